@@ -11,16 +11,19 @@ function job(key: string, onConflict: 'runOnceMore' | 'debounce' = 'runOnceMore'
   return { queue: 'q', name: 'n', payload: key, dedupe: { key, onConflict } };
 }
 
-/** A log with three marked jobs, of which one has a follower. */
+/** A log with four marked jobs, of which one has a follower and one is dead. */
 async function sampleLog(): Promise<string> {
   const directory = scratchDirectory();
   await using(openLogStore({ directory }), async (store) => {
-    await store.enqueue([job('followed'), job('working'), job('waiting')]);
+    await store.enqueue([job('followed'), job('working'), job('waiting'), job('dead', 'debounce')]);
     for (const { id, token, payload } of await store.claim(CLAIM)) {
       const state = payload === 'waiting' ? 'waiting' : 'working';
       await store.commit({ writes: [{ namespace: 'steps', key: id, value: '' }], mark: { id, token, state } });
       await store.release([{ id, token, delayMs: 3_600_000 }]);
     }
+    const dead = (await store.keyHolder('q', 'dead'))!;
+    const errors = { [dead]: { class: 'Error', message: 'down' } };
+    await store.endJobs({ ids: [dead] }, { state: 'dead', errors }, { actor: 'olga' });
     await store.enqueue([job('followed')]);
   });
   return directory;
@@ -33,6 +36,8 @@ async function expectSampleWorks(store: JobStore): Promise<void> {
   const follower = (await store.job(results[0]!.id))!;
   await store.cancel({ ids: [follower.follows!] }, { actor: 'olga' });
   expect(await store.claim({ ...CLAIM, waitMs: 10_000 })).toMatchObject([{ id: follower.id }]);
+  await store.redrive({ all: { state: 'dead' } }, { actor: 'olga' });
+  expect(await store.enqueue([job('dead', 'debounce')])).toMatchObject([{ outcome: 'created', state: 'scheduled' }]);
 }
 
 it('verify accepts marks, dump prints them, and repair keeps them', async () => {
@@ -41,7 +46,9 @@ it('verify accepts marks, dump prints them, and repair keeps them', async () => 
   for (const log of [directory, target]) {
     expect(await holdfast(['verify', log])).toMatchObject({ code: 0, err: '' });
     const marks = jsonLines((await holdfast(['dump', log])).out).filter(({ name }) => name === 'MARK');
-    expect(marks).toMatchObject(['working', 'working', 'waiting'].map((mark) => ({ mark, skippable: true })));
+    expect(marks).toMatchObject(
+      ['working', 'working', 'waiting', 'working'].map((mark) => ({ mark, skippable: true })),
+    );
   }
   await using(openLogStore({ directory: target }), expectSampleWorks);
 });

@@ -124,6 +124,7 @@ export type Decision =
 
 /**
  * Tells a store that a leased job has done part of its work. Ending, replacing or transferring the job clears its mark.
+ * - A debounced job that dies as `working` is the exception: it is *half done*, and still marked after a redrive.
  * - Marked jobs come before all others in their group, and keep their order among themselves.
  * - While a marked job is not leased, `runOnceMore` adds a follower, which starts after the job has ended. So does
  *   `debounce`, unless the job is `waiting`.

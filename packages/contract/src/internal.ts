@@ -28,6 +28,7 @@ export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
+export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
 export { memoizeRecent } from './rules/memoize.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
 export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';

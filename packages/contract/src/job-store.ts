@@ -104,8 +104,9 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
   job(id: JobId): Promise<JobDetail | undefined>;
 
   /**
-   * Returns the id of the job that holds a dedupe key, by direct lookup: the one that an enqueue would report as its
-   * duplicate. That job may have been deleted. A store with this method supports `Dedupe.until` and `Dedupe.windowMs`.
+   * Returns the id of the job that holds a dedupe key, by direct lookup: the oldest with a `JobMark`, or else the one
+   * that an enqueue would report as its duplicate. That job may have been deleted. A store with this method supports
+   * `Dedupe.until` and `Dedupe.windowMs`.
    */
   keyHolder?(queue: string, key: string): Promise<JobId | undefined>;
 
@@ -162,8 +163,10 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
    * Makes dead jobs ready again. Their attempts restart at 0, and they are ordered as if enqueued now. Skips jobs that
    * died without any attempt, because a dependency of theirs did.
    *
-   * A debounced job takes its key again. It is skipped if it is *superseded*: its queue has a newer debounced job with
-   * the same key, which is not cancelled. That does not apply to a job that holds its ordered group, and so runs first.
+   * A debounced job takes its key again. Unless it holds its ordered group, and so runs first, it is skipped:
+   * - while another unfinished job holds the key, because the two would overlap;
+   * - if it is *superseded*: its queue has a newer debounced job with the same key, which is not cancelled. To finish a
+   *   superseded job that is half done (see `JobMark`), select only its id, without `asOf`.
    */
   redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 

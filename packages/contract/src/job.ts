@@ -105,7 +105,7 @@ export interface Dedupe {
   readonly onConflict?: 'keep' | 'replace' | 'runOnceMore' | 'debounce';
   /**
    * With `debounce`: the job is due no later than this long after the first of the calls that it stands for. Default:
-   * calls can put it off indefinitely.
+   * calls can put it off indefinitely. In an ordered group, the job then keeps its place, and gets a follower.
    */
   readonly delayMsMax?: number;
   /**

@@ -45,7 +45,7 @@ export const SQL_MUTANTS: readonly Mutant[] = [
     name: 'sql-debounce-replaces-started-job',
     mistake: 'A debounce replaces a job that is between two steps.',
     file: `${SHARED}/enqueue/dedupe-plan.ts`,
-    text: " || mark === 'working'",
+    text: 'mark: markOf(row.group_position),',
     replacement: '',
     caughtBy: conformance('PostgreSQL', 'limits/marks', 'resolves a conflict by the latest mark'),
   },

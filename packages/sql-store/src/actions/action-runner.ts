@@ -7,6 +7,7 @@ import {
   LIFECYCLE,
   type Selection,
 } from '@holdfast/contract';
+import { isSingleJob } from '@holdfast/contract/internal';
 import { deadJobsHold } from '@holdfast/contract/rules';
 import { keyName } from '../enqueue/dedupe-plan.js';
 import { transferAndResume } from '../followers/followers.js';
@@ -17,6 +18,7 @@ import type { JobBrowser } from '../queries/job-browser.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
+import { markOf } from '../rows/marks.js';
 import { hasFailed, isSuspended } from '../rows/suspension.js';
 import type { ActionValues, AffectedRow, LocatedRow, Queries, SqlDatabase } from '../statements.js';
 import { endJobs } from './end-jobs.js';
@@ -88,7 +90,8 @@ export class ActionRunner {
     const skipped: Skipped = known.length < numbers.length ? { missing: numbers.length - known.length } : {};
     let done = 0;
     for (let from = 0; from < known.length; from += SLICE) {
-      done += await this.#runBatch(action, { numbers: known.slice(from, from + SLICE), snapshot }, by, skipped);
+      const batch = { numbers: known.slice(from, from + SLICE), snapshot, isSingle: isSingleJob(selection) };
+      done += await this.#runBatch(action, batch, by, skipped);
     }
     if (done > 0 && RELEASING_KEYS.includes(action.kind)) await this.#listeners.keysReleased();
     return { matched: numbers.length, done, skipped, ...(next === undefined ? {} : { next }) };
@@ -113,7 +116,7 @@ export class ActionRunner {
   /** Applies the action to one batch, retrying the jobs that changed state in the meantime. */
   async #runBatch(
     action: Action,
-    { numbers, snapshot }: Selected,
+    { numbers, snapshot, isSingle }: Selected & { readonly isSingle: boolean },
     by: ActionOrigin,
     skipped: Skipped,
   ): Promise<number> {
@@ -123,8 +126,10 @@ export class ActionRunner {
     const queueId = action.kind === 'transfer' ? await this.#target(action.queue, numbers) : NO_QUEUE;
     for (let attempt = 1; left.length > 0; attempt++) {
       const values: ActionValues = [left, snapshot, by.actor, by.reason ?? null];
-      const { rows, superseded } =
-        action.kind === 'redrive' ? await this.#redrive(values) : { rows: await this.#run(action, values, queueId) };
+      const { rows, blocked } =
+        action.kind === 'redrive'
+          ? await this.#redrive(values, isSingle)
+          : { rows: await this.#run(action, values, queueId) };
       this.#listeners.changed(rows.map(({ queue_id }) => queue_id));
       this.#listeners.ended(
         rows.flatMap(({ number, token }) => (typeof token === 'number' ? [{ number, token }] : [])),
@@ -139,8 +144,7 @@ export class ActionRunner {
       );
       left = left.filter((number) => {
         const job = located.get(number);
-        if (job !== undefined && appliesTo(action, job) && !superseded?.has(number) && attempt < attemptsMax)
-          return true;
+        if (job !== undefined && appliesTo(action, job) && !blocked?.has(number) && attempt < attemptsMax) return true;
         const state = job?.state ?? 'missing';
         skipped[state] = (skipped[state] ?? 0) + 1;
         return false;
@@ -149,9 +153,9 @@ export class ActionRunner {
     return done;
   }
 
-  async #redrive(values: ActionValues): ReturnType<typeof redrive> {
+  async #redrive(values: ActionValues, isSingle: boolean): ReturnType<typeof redrive> {
     const rules = await this.#parts.rules.current();
-    return this.#parts.database.transaction((queries) => redrive(queries, values, rules));
+    return this.#parts.database.transaction((queries) => redrive(queries, values, rules, isSingle));
   }
 
   async #run(
@@ -202,30 +206,36 @@ function appliesTo(action: Action, job: LocatedRow): boolean {
   return LIFECYCLE[job.state][action.kind] !== 'refused';
 }
 
-/** Retries dead jobs in a transaction. Debounced ones take their keys again, or are left out if they are superseded. */
+/** Retries dead jobs in a transaction. A debounced one takes its key again, unless another job with it blocks that. */
 async function redrive(
   queries: Queries,
   [numbers, ...rest]: ActionValues,
   rules: LimitRules,
-): Promise<{ rows: readonly AffectedRow[]; superseded: ReadonlySet<number> }> {
+  isSingle: boolean,
+): Promise<{ rows: readonly AffectedRow[]; blocked: ReadonlySet<number> }> {
   const debounced = await queries.run('deadDebounced', [numbers]);
   const names = new Set(debounced.map(({ queue_id, key }) => keyName(queue_id, key)));
   if (names.size > 0) await queries.run('lockNames', ['key', [...names]]);
-  const superseded = new Set<number>();
+  const blocked = new Set<number>();
   const unordered = debounced.filter(
     ({ queue, group_key }) => group_key === null || !deadJobsHold(rules.groups(queue)),
   );
   for (const queueId of new Set(unordered.map(({ queue_id }) => queue_id))) {
     const jobs = unordered.filter(({ queue_id }) => queue_id === queueId);
+    const holders = await queries.run('keyHolders', [jobs]);
+    const held = new Set(holders.filter(({ is_expired }) => !is_expired).map(({ key }) => key));
     const oldest = Math.min(...jobs.map(({ number }) => number));
     const found = await queries.run('newestDebounced', [queueId, oldest, jobs.map(({ key }) => key)]);
     const newest = new Map(found.map(({ key, number }) => [key, number]));
-    for (const { key, number } of jobs) if ((newest.get(key) ?? 0) > number) superseded.add(number);
+    for (const { key, number, group_position } of jobs) {
+      const mayFinish = isSingle && markOf(group_position) !== undefined;
+      if (held.has(key) || (!mayFinish && (newest.get(key) ?? 0) > number)) blocked.add(number);
+    }
   }
-  const wanted = numbers.filter((number) => !superseded.has(number));
+  const wanted = numbers.filter((number) => !blocked.has(number));
   const rows = wanted.length === 0 ? [] : await queries.run('redrive', [wanted, ...rest, rules.continuingQueues]);
   const retried = new Set(rows.map(({ number }) => number));
-  const holders = debounced.map(({ number }) => number).filter((number) => retried.has(number));
-  if (holders.length > 0) await queries.run('retakeKeys', [holders]);
-  return { rows, superseded };
+  const retaking = debounced.map(({ number }) => number).filter((number) => retried.has(number));
+  if (retaking.length > 0) await queries.run('retakeKeys', [retaking]);
+  return { rows, blocked };
 }

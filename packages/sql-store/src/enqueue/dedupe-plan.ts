@@ -1,5 +1,7 @@
 import type { Enqueued, JobMark, JobState } from '@holdfast/contract';
+import { resolveKeyConflict } from '@holdfast/contract/internal';
 import type { CheckedDedupe } from '@holdfast/contract/rules';
+import type { LimitRules } from '../limits/limit-rules.js';
 import type { KeyHolderRow, KeyWindowRow, NewJobRow } from '../rows/enqueue-rows.js';
 import { markOf } from '../rows/marks.js';
 import { isSuspended } from '../rows/suspension.js';
@@ -11,6 +13,7 @@ interface Holder {
   readonly insertIndex?: number;
   readonly suspended: boolean;
   state: JobState;
+  group?: string | null | undefined;
   mark?: JobMark['state'] | undefined;
   /** The time of the first debounced call, if that was before this plan. */
   sinceMs: number | null;
@@ -20,8 +23,6 @@ interface Holder {
 export interface PlannedResult extends Pick<Enqueued, 'state' | 'outcome'> {
   readonly number?: number;
   readonly insertIndex?: number;
-  /** A replacement that is past its `delayMsMax`. In its group, it has the position of its first call. */
-  readonly isOverdue?: boolean;
 }
 
 export interface Replacement {
@@ -40,14 +41,19 @@ export class DedupePlan {
   readonly #holders = new Map<string, Holder[]>();
   readonly #windows = new Map<string, Omit<PlannedResult, 'outcome'>>();
   readonly #nowMs: number;
+  readonly #rules: LimitRules | undefined;
 
-  /** @param nowMs only used for jobs for which `needsTime` is true */
-  constructor(holders: readonly KeyHolderRow[], windows: readonly KeyWindowRow[], nowMs: number) {
+  /**
+   * @param nowMs only used for jobs for which `needsTime` is true
+   * @param rules only used for jobs for which `needsRules` is true
+   */
+  constructor(holders: readonly KeyHolderRow[], windows: readonly KeyWindowRow[], nowMs: number, rules?: LimitRules) {
     for (const row of holders) {
       const { number, state, debounced_since_ms: sinceMs = null } = row;
       this.#holdersOf(keyName(row.queue_id, row.key)).push({
         number,
         state,
+        group: row.group_key,
         mark: markOf(row.group_position),
         suspended: isSuspended(row),
         sinceMs,
@@ -57,6 +63,7 @@ export class DedupePlan {
       this.#windows.set(keyName(queue_id, key), { number, state: state ?? 'completed' });
     }
     this.#nowMs = nowMs;
+    this.#rules = rules;
   }
 
   add(job: CheckedJob, queueId: number): void {
@@ -75,10 +82,12 @@ export class DedupePlan {
   }
 
   #conflict(job: CheckedJob, onConflict: CheckedDedupe['onConflict'], holder: Holder, holders: Holder[]): void {
-    const isLeased = holder.state === 'leased';
-    if (isLeased && onConflict === 'runOnceMore') holders.push(this.#create(job, false));
-    else if (mustFollow(onConflict, holder)) holders.push(this.#create(job, true));
-    else if (!isLeased && (onConflict === 'replace' || onConflict === 'debounce')) this.#replace(job, holder);
+    const { state, mark, group, suspended, sinceMs } = holder;
+    const isOrdered = group !== null && group === job.row.group_key && this.#rules?.groups(job.queue).ordered === true;
+    const isOverdueInGroup = isOrdered && !suspended && this.#isOverdue(job.row, sinceMs);
+    const resolution = resolveKeyConflict(onConflict, { isLeased: state === 'leased', mark, isOverdueInGroup });
+    if (resolution === 'replace') this.#replace(job, holder);
+    else if (resolution !== 'duplicate') holders.push(this.#create(job, resolution === 'follow'));
     else {
       if (onConflict === 'runOnceMore' && holder.number !== undefined) this.standIns.add(holder.number);
       this.results.push({ ...holder, outcome: 'duplicate' });
@@ -101,15 +110,18 @@ export class DedupePlan {
       this.replaces.set(number, { job, keepsSince });
     }
     holder.mark = undefined;
+    holder.group = job.row.group_key;
     holder.state = this.#stateOf(job.row, suspended, holder.sinceMs);
-    const isOverdue = holder.sinceMs !== null && holder.sinceMs + job.row.debounce_ms! < this.#nowMs;
-    this.results.push({ ...holder, outcome: 'replaced', isOverdue });
+    this.results.push({ ...holder, outcome: 'replaced' });
   }
 
-  #stateOf({ starts_at_ms, delay_ms, debounce_ms }: NewJobRow, suspended: boolean, sinceMs: number | null): JobState {
-    const isDelayed = starts_at_ms === null ? delay_ms > 0 : starts_at_ms > this.#nowMs;
-    const isOverdue = sinceMs !== null && debounce_ms !== null && sinceMs + debounce_ms <= this.#nowMs;
-    return suspended || (isDelayed && !isOverdue) ? 'scheduled' : 'ready';
+  #stateOf(row: NewJobRow, suspended: boolean, sinceMs: number | null): JobState {
+    const isDelayed = row.starts_at_ms === null ? row.delay_ms > 0 : row.starts_at_ms > this.#nowMs;
+    return suspended || (isDelayed && !this.#isOverdue(row, sinceMs)) ? 'scheduled' : 'ready';
+  }
+
+  #isOverdue({ debounce_ms }: NewJobRow, sinceMs: number | null): boolean {
+    return sinceMs !== null && debounce_ms !== null && sinceMs + debounce_ms <= this.#nowMs;
   }
 
   #holdersOf(name: string): Holder[] {
@@ -117,11 +129,6 @@ export class DedupePlan {
     this.#holders.set(name, holders);
     return holders;
   }
-}
-
-function mustFollow(onConflict: CheckedDedupe['onConflict'], { state, mark }: Holder): boolean {
-  if (onConflict === 'runOnceMore') return mark !== undefined;
-  return onConflict === 'debounce' && (state === 'leased' || mark === 'working');
 }
 
 /** Of the live jobs with one key: the newest that is waiting, else the newest that is leased. */
@@ -136,4 +143,9 @@ export function keyName(queueId: number, key: string): string {
 /** Whether the state of this job depends on the database's clock. */
 export function needsTime({ row, dedupe }: CheckedJob): boolean {
   return row.starts_at_ms !== null || dedupe?.delayMsMax !== undefined;
+}
+
+/** Whether the outcome of this job can depend on whether its group is ordered. */
+export function needsRules({ row, dedupe }: CheckedJob): boolean {
+  return row.group_key !== null && dedupe?.delayMsMax !== undefined;
 }

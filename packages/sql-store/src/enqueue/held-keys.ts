@@ -10,12 +10,12 @@ import type { Queries } from '../statements.js';
  * sweep reaches it, but holds no key.
  */
 export class HeldKeys {
+  readonly rules: RulesCache;
   readonly #retention: RetentionCache;
-  readonly #rules: RulesCache;
 
   constructor(retention: RetentionCache, rules: RulesCache) {
     this.#retention = retention;
-    this.#rules = rules;
+    this.rules = rules;
   }
 
   /** Holders are read before windows, because an ack turns one into the other. */
@@ -44,7 +44,7 @@ export class HeldKeys {
       return count === 0 || size > (bytes ?? size) || (ageMs !== null && keptUntilMs(ended_at_ms, ageMs) <= at_ms);
     });
     if (!beyond.some(mayHoldGroup)) return beyond;
-    const rules = await this.#rules.current(queries);
+    const rules = await this.rules.current(queries);
     return beyond.filter((job) => !(mayHoldGroup(job) && deadJobsHold(rules.groups(job.queue))));
   }
 }

@@ -3,7 +3,7 @@ import { together } from '../connection/pipeline.js';
 import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
-import { DedupePlan, needsTime, type PlannedResult } from './dedupe-plan.js';
+import { DedupePlan, needsRules, needsTime, type PlannedResult } from './dedupe-plan.js';
 import type { HeldKeys } from './held-keys.js';
 import type { CheckedJob } from './new-jobs.js';
 
@@ -102,7 +102,8 @@ export class JobWriter {
       () => this.#heldKeys.read(queries, keys),
       async () => (jobs.some(needsTime) ? queries.run('time', []) : []),
     );
-    return new DedupePlan(holders, windows, now?.at_ms ?? 0);
+    const rules = holders.length > 0 && jobs.some(needsRules) ? await this.#heldKeys.rules.current(queries) : undefined;
+    return new DedupePlan(holders, windows, now?.at_ms ?? 0, rules);
   }
 }
 
@@ -117,9 +118,9 @@ function jobsToMoveBack(
 ): number[] {
   const groups = new Set<string>();
   const moving = new Set<number>();
-  for (const [index, { outcome, isOverdue }] of results.entries()) {
+  for (const [index, { outcome }] of results.entries()) {
     const group = jobs[index]!.row.group_key;
-    if (group === null || outcome === 'duplicate' || isOverdue) continue;
+    if (group === null || outcome === 'duplicate') continue;
     if (outcome === 'replaced') groups.add(group);
     moving.delete(numbers[index]!);
     if (groups.has(group)) moving.add(numbers[index]!);

@@ -1,4 +1,4 @@
-import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
+import type { EnqueuedRow, KeyHolderRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { StatementSignature } from '../statement-signature.js';
 
 /** The part of `Statements` that resumes suspended jobs. See `followers.ts` for the protocol. */
@@ -11,7 +11,7 @@ export interface FollowerStatements {
   /** Those of these jobs that are dead and debounced. */
   deadDebounced: StatementSignature<
     [numbers: readonly number[]],
-    KeyRow & { readonly number: number; readonly queue: string; readonly group_key: string | null }
+    KeyRow & Pick<KeyHolderRow, 'number' | 'group_key' | 'group_position'> & { readonly queue: string }
   >;
   /** For each key, the newest debounced job after the job `after` that is not cancelled. It reads all newer jobs. */
   newestDebounced: StatementSignature<

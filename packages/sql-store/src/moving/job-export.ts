@@ -49,8 +49,8 @@ export function toExportedJob(
 
 function groupOf({ number, state, group_key = null, group_position = null, cost = null }: ExportRow) {
   const position = withoutMark(group_position);
-  // The row of a finished job may still hold its mark.
-  const mark = ['ready', 'scheduled', 'leased'].includes(state) ? markOf(group_position) : undefined;
+  // The row of a completed or cancelled job may still hold its mark.
+  const mark = state === 'completed' || state === 'cancelled' ? undefined : markOf(group_position);
   return {
     ...(group_key === null ? {} : { group: group_key }),
     ...(position === null || position === number ? {} : { groupPosition: position }),

@@ -21,6 +21,7 @@ import type { RulesCache } from '../limits/rules-cache.js';
 import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
+import { markOf } from '../rows/marks.js';
 import type { PauseRow, QueueRow } from '../rows/queue-rows.js';
 import type { Queries, Statements } from '../statements.js';
 import { JobBrowser, type JobBrowserParts } from './job-browser.js';
@@ -68,7 +69,7 @@ export class StoreReader {
     const queue_id = (await this.#queues.scopeOf({ queue }))?.queueId;
     if (queue_id === undefined) return undefined;
     const { holders, windows } = await this.#heldKeys.read(this.#database, [{ queue_id, key }]);
-    const holder = currentHolder(holders) ?? windows[0];
+    const holder = holders.find(({ group_position }) => markOf(group_position)) ?? currentHolder(holders) ?? windows[0];
     return holder && this.#jobIds.id(holder.number);
   }
 

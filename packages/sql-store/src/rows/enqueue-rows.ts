@@ -51,7 +51,9 @@ export interface KeyRow {
 export interface KeyHolderRow extends KeyRow, SuspensionColumns {
   readonly number: number;
   readonly state: JobState;
-  /** Holds the mark of a job that is not leased. */
+  /** Null for a leased job. */
+  readonly group_key?: string | null;
+  /** Holds the job's mark. */
   readonly group_position?: number | null;
   readonly debounced_since_ms?: number | null;
   /** The job is past its expiry, and the next sweep will cancel it. */

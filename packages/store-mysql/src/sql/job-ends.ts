@@ -1,6 +1,5 @@
 import type { JobDetail } from '@holdfast/contract';
 import { type CompletedLease, type FailedLease, runAtOf } from '@holdfast/sql-store';
-import { withoutMark } from '@holdfast/sql-store/internal';
 import { insertNumbered, insertRows, type NewRow } from './inserts.js';
 import { BY_END, commonColumns, deleteRows, type EndedRow, type LeaseRow, type LiveRow } from './job-tables.js';
 import { sql } from './sql-text.js';
@@ -42,7 +41,7 @@ function endedRow(end: JobEnd, { atMs, changedIn }: Change): NewRow {
     name,
     priority,
     attempts,
-    ...commonColumns({ ...end.job, group_position: withoutMark(end.job.group_position) }),
+    ...commonColumns(end.job),
     run_at_ms: runAtOf(end.job),
     ended_at_ms: atMs,
     changed_in: changedIn,
@@ -77,7 +76,7 @@ async function joinDeadGroups(
     queue_id,
     name,
     group_key,
-    group_position: withoutMark(group_position),
+    group_position,
     end_number: endNumber,
     died_at_ms: atMs,
   }));

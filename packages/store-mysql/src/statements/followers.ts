@@ -76,7 +76,7 @@ export const deadDebounced: Statement<'deadDebounced'> = {
   scope: 'transaction',
   run: (db, [numbers]) =>
     db.rows(sql`
-      select j.number, j.queue_id, j.dedupe_key as \`key\`, e.group_key, q.name as queue
+      select j.number, j.queue_id, j.dedupe_key as \`key\`, e.group_key, e.group_position, q.name as queue
       from hf.job j force index (primary) straight_join hf.ended e on e.number = j.number
       straight_join hf.queue q on q.id = j.queue_id
       where j.number in (${numbers}) and j.cloned_from = ${DEBOUNCED} and e.state = 'dead'`),

@@ -35,10 +35,7 @@ export const moveToBack: Statement<'moveToBack'> = {
     const found = await findJobs(db, numbers);
     const jobs = inOrderOf(numbers, found).filter(({ group_key }) => group_key !== null);
     const positions = await drawPositions(db, jobs);
-    const moved = jobs.map((job) => ({
-      ...job,
-      group_position: withMark(positions.get(job.number)!, markOf(job.group_position)),
-    }));
+    const moved = jobs.map((job) => ({ ...job, group_position: positions.get(job.number)! }));
     for (const table of Object.keys(PRIMARY_KEYS) as Table[]) {
       const rows = moved.filter((job) => job.table === (table === 'death' ? 'ended' : table));
       for (const slice of slices(rows, ANY_OF_MAX)) await storePositions(db, table, slice);
@@ -118,10 +115,10 @@ export async function newPositions(
   return drawPositions(db, moved);
 }
 
-/** Returns positions behind all existing jobs, by job number. */
+/** Returns positions behind all existing jobs, by job number. Each includes the job's mark. */
 async function drawPositions(
   db: StatementContext,
-  moved: readonly { readonly number: number }[],
+  moved: readonly Pick<LiveRow, 'number' | 'group_position'>[],
 ): Promise<ReadonlyMap<number, number>> {
   // Only an insert advances the counter of job numbers.
   const positions = await insertNumbered(
@@ -131,5 +128,5 @@ async function drawPositions(
     sql`(select queue_id from hf.job where number = ${LAST_INSERTED}) = ${NO_JOB.queue_id}`,
   );
   await deleteRows(db, 'job', positions);
-  return new Map(moved.map(({ number }, index) => [number, positions[index]!]));
+  return new Map(moved.map((job, index) => [job.number, withMark(positions[index]!, markOf(job.group_position))]));
 }

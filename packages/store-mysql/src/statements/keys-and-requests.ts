@@ -84,8 +84,7 @@ export const keyHolders: Statement<'keyHolders'> = {
 /**
  * A commit in the middle of an enqueue can leave a holder row without a live job, which would block its key forever.
  */
-const IS_LIVE = sql`coalesce(r.number, s.number,
-  (select l.number from hf.lease l force index (lease_number) where l.number = k.number)) is not null`;
+const IS_LIVE = sql`coalesce(r.number, s.number, l.number) is not null`;
 
 /** The job that job `j` with scheduled row `s` follows. */
 export const FOLLOWS = sql`case when s.keyed = 1 and s.suspended_run_at_ms is not null then (
@@ -105,10 +104,12 @@ export async function holdersOf(db: StatementContext, keys: readonly KeyRow[]): 
       ...(await db.rows<KeyHolderRow>(sql`
         select k.queue_id, k.dedupe_key as ${KEY}, k.number, s.suspended_run_at_ms, ${isExpired(db)} as is_expired,
           coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
-          coalesce(r.group_position, s.group_position) as group_position, k.until_ms,
+          coalesce(r.group_key, s.group_key) as group_key,
+          coalesce(r.group_position, s.group_position, l.group_position) as group_position, k.until_ms,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k force index (holder_of_key) left join hf.ready r force index (ready_number) on r.number = k.number
           left join hf.scheduled s force index (primary) on s.number = k.number
+          left join hf.lease l force index (lease_number) on l.number = k.number
         where ${anyOf(pairs)} and ${IS_LIVE} order by k.number`)),
     );
   }

@@ -1,6 +1,7 @@
 import type { Backoff } from '@holdfast/contract';
 import { backoffMs } from '@holdfast/contract/rules';
 import type { ExtendedLease, FailedLease, LeaseKey, LocatedRow, SettledRow } from '@holdfast/sql-store';
+import { DEBOUNCED, markOf, withoutMark } from '@holdfast/sql-store/internal';
 import { jobEvent, type NewEvent, writeEvents } from '../sql/event-writer.js';
 import { insertRows } from '../sql/inserts.js';
 import type { JobEnd } from '../sql/job-ends.js';
@@ -109,6 +110,7 @@ async function keepWindows(db: StatementContext, freed: readonly FreedRow[], { a
 
 interface RulesRow {
   readonly number: number;
+  readonly cloned_from: number | null;
   readonly max_attempts: number | null;
   readonly backoff_base_ms: number;
   readonly backoff_max_ms: number;
@@ -176,7 +178,7 @@ async function resolveFailures(
   const rules = new Map<number, RulesRow>();
   for (const slice of slices(rows.map(({ number }) => number))) {
     const found = await db.rows<RulesRow>(sql`
-      select number, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter
+      select number, cloned_from, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter
       from hf.job force index (primary) where number in (${slice})`);
     for (const row of found) rules.set(row.number, row);
   }
@@ -202,7 +204,9 @@ function resolveFailure(
   };
   const retryMs = ending === 'delay' ? retry_ms : backoffMs(backoff, row.attempts, db.random);
   const state = ending === 'cancel' ? 'cancelled' : ending === 'dead' || isLast ? 'dead' : 'scheduled';
-  return { ...row, state, retryAtMs: atMs + retryMs };
+  const isHalfDone = rule.cloned_from === DEBOUNCED && markOf(row.group_position) === 'working';
+  const group_position = state === 'dead' && !isHalfDone ? withoutMark(row.group_position) : row.group_position;
+  return { ...row, state, group_position, retryAtMs: atMs + retryMs };
 }
 
 async function recordFailures(

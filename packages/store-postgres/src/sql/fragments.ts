@@ -1,5 +1,4 @@
 import { type Count, DELETE_BATCH_ROWS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
-import { withoutMarkSql } from '@holdfast/sql-store/internal';
 
 /** One clock reading for the whole statement, however long it waits for locks. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
@@ -17,8 +16,6 @@ export const STILL_OPEN = "'open' = 'open'";
 /** The optional columns that all state tables share. A null position is the job number, and a null cost is 1. */
 const CARRIED_COLUMN_NAMES = ['group_key', 'group_position', 'cost', 'notice_tag'] as const;
 export const CARRIED_COLUMNS = CARRIED_COLUMN_NAMES.join(', ');
-/** For a job that may become dead. The position of other finished jobs is never used. */
-export const CARRIED_WITHOUT_MARK = CARRIED_COLUMNS.replace('group_position', withoutMarkSql('group_position'));
 
 const LIVE_COLUMN_NAMES = [
   'number',

@@ -20,6 +20,7 @@ import {
   writeEvents,
 } from '../sql/fragments.js';
 import { plainNotice, writeNotices } from '../sql/notices.js';
+import { keepingMark } from './group-positions.js';
 
 /**
  * Records an action in the history. All actions take $1 job numbers, $2 a snapshot or null, $3 the actor and $4 a
@@ -118,7 +119,7 @@ const REDRIVEN = liveColumns('x', {
   keyed: 'false',
   group_position: `case when x.group_key is not null and x.notice_tag is null
     and (select name from hf.queue where id = x.queue_id) = any($5::text[])
-    then nextval('hf.job_number') else x.group_position end`,
+    then ${keepingMark("nextval('hf.job_number')")} else x.group_position end`,
 });
 
 /** $5 names the queues in which a job without a tag goes to the back of its group. Failed jobs are skipped. */

@@ -46,9 +46,10 @@ export const FOLLOWS = `case when s.keyed and s.suspended_run_at_ms is not null 
 
 /** $1 job numbers. */
 export const DEAD_DEBOUNCED = `
-select g.number, j.queue_id, j.dedupe_key as key, e.group_key, (select name from hf.queue where id = j.queue_id) as queue
+select g.number, j.queue_id, j.dedupe_key as key, e.group_key, e.group_position,
+  (select name from hf.queue where id = j.queue_id) as queue
 from unnest($1::int8[]) as g(number)
-cross join lateral (select queue_id, state, group_key from hf.ended where number = g.number offset 0) e
+cross join lateral (select queue_id, state, group_key, group_position from hf.ended where number = g.number offset 0) e
 cross join lateral (select * from hf.job where queue_id = e.queue_id and number = g.number offset 0) j
 where e.state = 'dead' and j.cloned_from = ${DEBOUNCED}`;
 

@@ -4,12 +4,16 @@ import { nextNumber } from './id-protection.js';
 
 const DRAWN = '((select positions from drawn) ->> number::text)::int8';
 
+/** A new value for `group_position` that keeps the job's mark. */
+export function keepingMark(position: string): string {
+  return `case when group_position < 0 then ${withMarkSql(position, '(group_position & 1)')} else ${position} end`;
+}
+
 /** `is true` keeps the planner on the index of job numbers. */
 function moveIn(table: string, condition = 'true'): string {
   return `in_${table} as (
   update hf.${table}
-  set group_position = case when group_key is null then group_position
-    when group_position < 0 then ${withMarkSql(DRAWN, '(group_position & 1)')} else ${DRAWN} end
+  set group_position = case when group_key is null then group_position else ${keepingMark(DRAWN)} end
   where number = any($1::int8[]) and (${condition}) is true and ${STILL_OPEN}
   returning number, queue_id, group_key)`;
 }

@@ -38,12 +38,14 @@ where not pg_try_advisory_xact_lock(hashtextextended(name, $1::int8))`;
 export const KEY_HOLDERS = `
 select k.queue_id, k.key, k.number, s.suspended_run_at_ms,
   coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
-  coalesce(r.group_position, s.group_position) as group_position,
+  coalesce(r.group_key, s.group_key) as group_key,
+  coalesce(r.group_position, s.group_position, l.group_position) as group_position,
   (coalesce(r.expires_at_ms, s.expires_at_ms) <= (select hf.now_ms())) is true as is_expired,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
 ${lookUp('hf.key_holder', 'k', 'queue_id = g.queue_id and key = g.key')}
 left ${lookUp('hf.ready', 'r', 'number = k.number')} left ${lookUp('hf.scheduled', 's', 'number = k.number')}
+left ${lookUp('hf.lease', 'l', 'number = k.number')}
 order by k.number`;
 
 export const HOLD_WAITING = `

@@ -1,8 +1,7 @@
-import { ATTEMPTS_KEPT } from '@holdfast/sql-store/internal';
+import { ATTEMPTS_KEPT, DEBOUNCED, withoutMarkSql } from '@holdfast/sql-store/internal';
 import {
   appendLedger,
   CARRIED_COLUMNS,
-  CARRIED_WITHOUT_MARK,
   EVENT_COLUMNS,
   isAmong,
   jobOf,
@@ -74,6 +73,10 @@ export const ACK_WITH_RESULTS = ackText(true);
 
 const FAIL_NOTICE = `case when x.state = 'dead' then ${DEAD_NOTICE} else ${plainNotice('cancelled')} end`;
 
+/** Only a debounced job keeps a mark when it dies, and only `working`, which is even. */
+const DEAD_POSITION = `case when cloned_from = ${DEBOUNCED} and group_position & 1 = 0 then group_position
+  else ${withoutMarkSql('group_position')} end`;
+
 /** Ends unsuccessful attempts. $6 is the outcome: `failed` or `leaseExpired`. */
 export const FAIL = `
 with ${MOMENT},
@@ -87,7 +90,7 @@ gone as materialized (
 ${UNLEASED},
 ${TRIM_HISTORY},
 judged as materialized (
-  select g.*, m.at_ms,
+  select g.*, m.at_ms, j.cloned_from,
     case when g.ending = 'cancel' then 'cancelled'
       when g.ending = 'dead' or g.attempts >= j.max_attempts then 'dead' else 'scheduled' end as state,
     m.at_ms + case when g.ending = 'delay' then g.retry_ms
@@ -111,7 +114,8 @@ done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
     ${CARRIED_COLUMNS}, cancel_cause, error_kind)
   select number, queue_id, name, priority, attempts, run_at_ms, state, at_ms, nextval('hf.end_number'),
-    ${CARRIED_WITHOUT_MARK}, case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
+    ${CARRIED_COLUMNS.replace('group_position', DEAD_POSITION)},
+    case when state = 'cancelled' then 'handler' end, case when state = 'dead' then kind end
   from (select * from over order by ord) x),
 ${joinDeadGroups('over')},
 ${releaseKeys('over')},

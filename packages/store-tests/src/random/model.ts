@@ -36,6 +36,8 @@ export interface ModelJob {
   lease?: { readonly token: LeaseToken; untilMs: number };
   /** The job, or one that it replaced, may have steps or messages. */
   usesSteps?: true;
+  /** It has a debounce key, and has not ended or been transferred since it was stored or retried. */
+  holdsDebounceKey: boolean;
   /** What the store knows of the job's steps. */
   mark?: JobMark['state'] | undefined;
   /** Its handler has completed a step since the job was stored, retried or transferred. */
@@ -71,6 +73,10 @@ export function isDead({ status }: Pick<ModelJob, 'status'>): boolean {
 
 export function holdsGroup(job: ModelJob): boolean {
   return isDead(job) && job.queue === 'hold' && job.stored.group !== undefined;
+}
+
+export function debounceKeyOf({ queue, stored: { dedupe } }: ModelJob): string | undefined {
+  return dedupe?.onConflict === 'debounce' ? `${queue} ${dedupe.key}` : undefined;
 }
 
 export function describe(...jobs: readonly ModelJob[]): string {
@@ -110,10 +116,20 @@ export class Model {
 
   /** Whether a retry would apply an older change after a newer one. */
   isSuperseded(job: ModelJob): boolean {
-    const keyOf = ({ queue, stored: { dedupe } }: ModelJob) =>
-      dedupe?.onConflict === 'debounce' && `${queue} ${dedupe.key}`;
-    const newer = this.jobs.slice(this.jobs.indexOf(job) + 1).filter(({ status }) => status !== 'cancelled');
-    return keyOf(job) !== false && !holdsGroup(job) && newer.some((other) => keyOf(other) === keyOf(job));
+    const { jobs } = this;
+    return this.#rivalsOf(job).some((other) => other.status !== 'cancelled' && jobs.indexOf(other) > jobs.indexOf(job));
+  }
+
+  /** A retry never overlaps a job with the same key. It applies an older change only to finish one half-done job. */
+  #mayRetry(job: ModelJob, isSingle: boolean): boolean {
+    if (job.status !== 'dead' || this.#rivalsOf(job).some(({ holdsDebounceKey }) => holdsDebounceKey)) return false;
+    return !this.isSuperseded(job) || (isSingle && job.mark === 'working');
+  }
+
+  /** The jobs with the same debounce key as this dead job, unless it holds its group and so runs before them. */
+  #rivalsOf(job: ModelJob): ModelJob[] {
+    const key = debounceKeyOf(job);
+    return key === undefined || holdsGroup(job) ? [] : this.jobs.filter((other) => debounceKeyOf(other) === key);
   }
 
   apply(call: Call): void {
@@ -194,6 +210,7 @@ export class Model {
       expiresAtMs: nowMs + (stored.expiresInMs ?? Number.POSITIVE_INFINITY),
       attempts: 0,
       firstClaimAtMs: undefined,
+      holdsDebounceKey: stored.dedupe?.onConflict === 'debounce',
       ...UNSTARTED,
     } as const);
     this.#jobs.set(id, job);
@@ -245,8 +262,9 @@ export class Model {
 
   #applyAction({ method, args, result }: CallOf<'redrive' | 'cancel' | 'remove' | 'transfer'>): void {
     assert('ids' in args[0], 'The model supports only selections by id.');
+    const isSingle = args[0].ids.length === 1 && args[0].asOf === undefined;
     const applies = {
-      redrive: (job: ModelJob) => job.status === 'dead' && !this.isSuperseded(job),
+      redrive: (job: ModelJob) => this.#mayRetry(job, isSingle),
       cancel: isUnfinished,
       remove: (job: ModelJob) => job.status !== 'leased',
       transfer: (job: ModelJob) => isUnfinished(job) && job.status !== 'leased' && job.queue !== args[1],
@@ -260,7 +278,7 @@ export class Model {
         this.#delete(job, 'retention');
         continue;
       }
-      if (method === 'transfer') Object.assign(job, UNSTARTED, { queue: args[1] });
+      if (method === 'transfer') Object.assign(job, UNSTARTED, { queue: args[1], holdsDebounceKey: false });
       else if (method === 'redrive') this.#set(job, 'waiting', 0);
       else if (isUnfinished(job)) this.#set(job, 'cancelled');
       if (method === 'remove') this.#delete(job, 'remove');
@@ -282,7 +300,13 @@ export class Model {
   #set(job: ModelJob, status: Status, attempts: number = job.attempts): void {
     const previous = job.status;
     Object.assign(job, { status, attempts, changedAtMs: this.#clock.now() });
-    if (!isUnfinished(job)) Object.assign(job, UNSTARTED, { ends: job.ends + 1 });
+    const isDebounced = debounceKeyOf(job) !== undefined;
+    if (previous === 'dead') job.holdsDebounceKey = isDebounced;
+    if (!isUnfinished(job)) {
+      const hasMark = job.mark === 'working' && (job.holdsDebounceKey || job.stored.group !== undefined);
+      const mark = status === 'dead' && isDebounced && hasMark ? job.mark : undefined;
+      Object.assign(job, UNSTARTED, { mark, holdsDebounceKey: false, ends: job.ends + 1 });
+    }
     for (const changed of this.#plans.values()) changed.add(job);
     this.#listener.onStatus(job, previous);
   }

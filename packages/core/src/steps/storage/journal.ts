@@ -203,13 +203,18 @@ export class Journal {
     }
   }
 
-  /** Returns `undefined` if the stored mark is still right. A job that has only waited has not started. */
+  /**
+   * Returns `undefined` if the stored mark is still right. A job that has only waited has not started, and one without
+   * completed work is `waiting`, because debouncing loses nothing by replacing it.
+   */
   #markAfter(changes: readonly StepChange[]): JobMark | undefined {
     const changed = changes.map(({ step }) => step);
-    const state = changed.some((step) => step.state === 'waiting' && !hasCallback(step)) ? 'waiting' : 'working';
-    if (state === this.#mark || !this.#store.capabilities.jobMarks) return undefined;
+    const isWaiting = changed.some((step) => step.state === 'waiting' && !hasCallback(step));
+    if ((this.#mark === 'working' && !isWaiting) || !this.#store.capabilities.jobMarks) return undefined;
     const isWork = (step: StepRecord): boolean => hasCallback(step) || (step.flowId ?? step.message) !== undefined;
-    return [...changed, ...this.steps].some(isWork) ? { id: this.#job.id, token: this.#job.token, state } : undefined;
+    const work = [...changed, ...this.steps].filter(isWork);
+    const state = !isWaiting && work.some(isCompleted) ? 'working' : 'waiting';
+    return work.length > 0 && state !== this.#mark ? { id: this.#job.id, token: this.#job.token, state } : undefined;
   }
 
   #failureWrites(changes: readonly StepChange[]): EntryWrite[] {

@@ -1,9 +1,10 @@
 import type { Attempt, RetentionOptions } from '@holdfast/contract';
 import { checkedRetention } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { parseToken } from '../../../src/log-store/identity.js';
+import { formatToken, parseToken } from '../../../src/log-store/identity.js';
 import { LIMITS } from '../../../src/log-store/limits.js';
 import { EngineHarness, type HarnessOptions, SHAPE } from './engine-harness.js';
+import { commit, put } from './entry-harness.js';
 import { expectEqual } from './expect-equal.js';
 import { BACKOFF_MS, type NaiveAction, NaiveEngine, type NaiveTime, targetOf } from './naive-engine.js';
 import type { NaiveJob } from './naive-job.js';
@@ -195,7 +196,7 @@ export class ModelRun {
     expect(results).toEqual(this.model.enqueue(named, this.#time));
   }
 
-  #claim({ queues, names, limit, leaseMs }: Extract<Operation, { type: 'claim' }>): void {
+  #claim({ queues, names, limit, leaseMs, mark }: Extract<Operation, { type: 'claim' }>): void {
     const jobs = this.harness.claim({ queues, names, limit, leaseMs });
     const wanted = this.model.claimable(queues, names, limit);
     const facts = ({ id, attempts, payload }: NaiveJob) => ({ id, attempt: attempts + 1, payload });
@@ -205,6 +206,10 @@ export class ModelRun {
       this.#lastToken = job.token;
       this.model.lease(wanted[index]!, job.token, this.#time.monotonicMs + leaseMs);
       this.#handles.push({ id: job.id, token: job.token });
+      if (mark === undefined || !wanted[index]!.takesKey) continue;
+      const lease = { id: this.harness.text(job.id), token: formatToken(job.token) };
+      commit(this.harness, { writes: [put('none', null)], mark: { ...lease, state: mark } });
+      wanted[index]!.mark = mark;
     }
   }
 
@@ -218,7 +223,7 @@ export class ModelRun {
     const { jobs } = this.model;
     const chosen = picks === 'all' ? jobs : [...new Set(picks.map((pick) => jobs[pick % Math.max(1, jobs.length)]!))];
     const wanted = chosen.filter((job) => job !== undefined);
-    const done = this.model.redrive(wanted, this.#time);
+    const done = this.model.redrive(wanted, picks !== 'all' && wanted.length === 1, this.#time);
     const selection =
       picks === 'all' ? { all: { state: 'dead' as const } } : { ids: wanted.map(({ id }) => this.harness.text(id)) };
     expect(this.harness.act('redrive', selection).done).toBe(done);

@@ -58,7 +58,9 @@ export class NaiveEngine {
         return { id: window.id, state: 'completed', outcome: 'duplicate' };
       }
       const mode = dedupe?.onConflict;
-      if (holder === undefined || (holder.state === 'leased' && (mode === 'runOnceMore' || mode === 'debounce'))) {
+      const hasStarted =
+        holder?.state === 'leased' || (mode === 'debounce' ? holder?.mark === 'working' : holder?.mark);
+      if (holder === undefined || (hasStarted && (mode === 'runOnceMore' || mode === 'debounce'))) {
         const id = this.#nextId++;
         return { id, state: this.#put(id, spec, wallMs, holder), outcome: 'created' };
       }
@@ -155,11 +157,15 @@ export class NaiveEngine {
     return result;
   }
 
-  redrive(jobs: readonly NaiveJob[], { wallMs }: NaiveTime): number {
+  redrive(jobs: readonly NaiveJob[], isSingle: boolean, { wallMs }: NaiveTime): number {
     const debounced = this.jobs.filter(({ debounces, state }) => debounces && state !== 'cancelled');
     const isSuperseded = (job: NaiveJob) =>
       job.debounces && debounced.some(({ id, queue, key }) => id > job.id && queue === job.queue && key === job.key);
-    const dead = jobs.filter((job) => job.state === 'dead' && !isSuperseded(job));
+    const isKeyHeld = (job: NaiveJob) =>
+      job.debounces && this.jobs.some(({ takesKey, queue, key }) => takesKey && queue === job.queue && key === job.key);
+    const dead = jobs.filter(
+      (job) => job.state === 'dead' && !isKeyHeld(job) && (!isSuperseded(job) || (isSingle && job.mark)),
+    );
     for (const job of dead) {
       job.takesKey = job.debounces;
       job.state = 'ready';
@@ -325,6 +331,7 @@ export class NaiveEngine {
 
   #freeKey(job: NaiveJob): void {
     job.takesKey = false;
+    if (job.state !== 'dead' || !job.debounces || job.mark !== 'working') job.mark = undefined;
     const name = `${job.queue} ${job.key}`;
     if (this.#windows.get(name)?.id === job.id) this.#windows.delete(name);
   }

@@ -1,4 +1,4 @@
-import type { JobState } from '@holdfast/contract';
+import type { JobMark, JobState } from '@holdfast/contract';
 import type { CheckedDedupe } from '@holdfast/contract/rules';
 import { NaiveNotes } from './naive-notes.js';
 
@@ -18,6 +18,7 @@ export interface NaiveJob {
   debounces: boolean;
   debouncedSinceMs: number | undefined;
   suspended: boolean;
+  mark?: JobMark['state'] | undefined;
   /** 0 if the job never expires or has been leased. */
   expiresAtMs: number;
   state: JobState;
@@ -46,7 +47,7 @@ export interface NaiveSpec {
 }
 
 /**
- * @param holder the job that this one replaces or, if it is leased, runs after
+ * @param holder the job that this one replaces or runs after
  * @param nextRank returns the rank of a job without a delay
  */
 export function newNaiveJob(
@@ -59,7 +60,8 @@ export function newNaiveJob(
   const debounces = dedupe?.onConflict === 'debounce';
   const sinceMs = holder?.debouncedSinceMs ?? wallMs;
   const runAtMs = Math.min(wallMs + delayMs, sinceMs + (dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY));
-  const suspended = holder?.state === 'leased' ? debounces : holder?.suspended === true;
+  const suspended =
+    holder !== undefined && (holder.id === id ? holder.suspended : debounces || holder.state !== 'leased');
   const waits = runAtMs > wallMs || suspended;
   return {
     ...spec,

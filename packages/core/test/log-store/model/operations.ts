@@ -1,4 +1,4 @@
-import { JOB_STATES, type JobState } from '@holdfast/contract';
+import { JOB_STATES, type JobMark, type JobState } from '@holdfast/contract';
 import fc from 'fast-check';
 import type { NaiveSpec } from './naive-job.js';
 import type { NaiveNote } from './naive-notes.js';
@@ -12,6 +12,8 @@ export type Operation =
       readonly names: readonly string[] | undefined;
       readonly limit: number;
       readonly leaseMs: number;
+      /** Given to the claimed jobs that hold a key. */
+      readonly mark?: JobMark['state'] | undefined;
     }
   | { readonly type: 'ack'; readonly picks: readonly number[] }
   | { readonly type: 'fail'; readonly pick: number; readonly ending: 'backoff' | 'dead' | 'cancel' | number }
@@ -100,6 +102,7 @@ export const operation: fc.Arbitrary<Operation> = fc.oneof(
       names: fc.constantFrom(undefined, undefined, ['x'], ['y', 'x', 'y']),
       limit: fc.integer({ min: 1, max: 5 }),
       leaseMs: fc.integer({ min: 100, max: 4000 }),
+      mark: fc.constantFrom(undefined, 'working', 'working', 'waiting'),
     }),
   },
   {

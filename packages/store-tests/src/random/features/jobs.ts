@@ -1,22 +1,26 @@
 import assert from 'node:assert/strict';
 import { CancelJob, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { Queue } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
-import { describe, type ModelJob } from '../model.js';
+import { debounceKeyOf, describe, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
 import { JOB_NAMES, QUEUES } from '../scenario.js';
+
+const DEBOUNCES = [{ onConflict: 'debounce' }, { onConflict: 'debounce', delayMsMax: 200 }] as const;
 
 /** Enqueues, debounces and runs jobs. None starts before its delay, after its expiry, or beside one that it follows. */
 export function jobs(cluster: Cluster): Feature {
   const { random, scenario, clock, model } = cluster;
   const dueAtMs = new Map<ModelJob, number>();
-  const keyHolders = new Set<ModelJob>();
+  /** No later than the first of the debounced calls that a job stands for. */
+  const createdAtMs = new Map<ModelJob, number>();
 
   function enqueue(process: Process): void {
     const options = {
       ...scenario.jobOptions(),
       ...(random.chance(0.3) && { delayMs: random.below(1000) }),
-      ...(random.chance(0.5) && { dedupe: { key: random.pick(['k', 'l']), onConflict: 'debounce' as const } }),
+      ...(random.chance(0.5) && { dedupe: { key: random.pick(['k', 'l']), ...random.pick(DEBOUNCES) } }),
     };
     process.spawn(() =>
       process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options),
@@ -42,25 +46,42 @@ export function jobs(cluster: Cluster): Feature {
     operations: [
       { weight: 12, run: enqueue },
       { weight: 50, run: work },
+      { weight: 3, run: () => checkHalfDone(cluster) },
     ],
     onStored(job) {
-      dueAtMs.set(job, clock.now() + (job.stored.delayMs ?? 0));
-      if (job.stored.dedupe?.onConflict === 'debounce') keyHolders.add(job);
-    },
-    onCall() {
-      for (const job of keyHolders) if (job.ends > 0 || job.queue !== job.stored.queue) keyHolders.delete(job);
+      const { delayMs = 0, dedupe } = job.stored;
+      if (!createdAtMs.has(job)) createdAtMs.set(job, clock.now());
+      const latestMs = createdAtMs.get(job)! + (dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY);
+      dueAtMs.set(job, Math.min(clock.now() + delayMs, latestMs));
     },
     onStatus(job) {
       if (job.status !== 'leased') return;
       assert(dueAtMs.get(job)! <= clock.now(), `${job.label} started before its delay had passed.`);
       const running = model.jobs.filter(
-        (other) => (other.status === 'leased' || other.isHalfFinished) && keyHolders.has(other),
+        (other) => (other.status === 'leased' || other.isHalfFinished) && isExclusive(other),
       );
-      const keys = new Set(running.map(({ queue, stored }) => `${queue} ${stored.dedupe?.key}`));
+      const keys = new Set(running.map(debounceKeyOf));
       assert(keys.size === running.length, `Debounced jobs with one key overlap: ${describe(...running)}.`);
     },
     onHandler({ label, firstClaimAtMs = 0, expiresAtMs }) {
       assert(firstClaimAtMs < expiresAtMs, `${label} ran although it had expired.`);
     },
   };
+}
+
+/** A dead job that holds its group is retried even if a job of another group has its key. */
+function isExclusive({ holdsDebounceKey, ends, queue, stored }: ModelJob): boolean {
+  return holdsDebounceKey && (ends === 0 || queue !== 'hold' || stored.group === undefined);
+}
+
+/** A key finds the job that has started before its follower, and only a completed step prevents a replacement. */
+async function checkHalfDone({ model, store }: Cluster): Promise<void> {
+  for (const job of model.jobs.filter(({ holdsDebounceKey, mark }) => holdsDebounceKey && mark)) {
+    const queue = new Queue(job.queue, { store });
+    const found = model.job((await queue.jobByKey(job.stored.dedupe!.key))!.id);
+    assert(found.mark, `The key of ${describe(job)} finds ${describe(found)}, which has not started.`);
+    if (job.mark !== 'working' || job.ends > 0) continue;
+    const isHalfDone = (await queue.steps(job.id))?.some(({ state }) => state === 'completed');
+    assert(isHalfDone, `${describe(job)} cannot be replaced, although it has completed no step.`);
+  }
 }

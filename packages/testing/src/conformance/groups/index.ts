@@ -29,7 +29,7 @@ import { debounceRules, followerRules } from './limits/debounce.js';
 import { holdRules } from './limits/holds.js';
 import { debouncedRetryRules, endJobsRules, sqsLeaseRules } from './limits/late-ends.js';
 import { limiterRules } from './limits/limiters.js';
-import { markedGroupRules, markedKeyRules, markRules } from './limits/marks.js';
+import { markedGroupRules, markedKeyRules, markedRetryRules, markRules } from './limits/marks.js';
 import { orderedGroupRules } from './limits/ordered-groups.js';
 import { groupFieldRules, groupListRules, limitUsageRules } from './limits/queries.js';
 import { rateLimitRules } from './limits/rates.js';
@@ -132,4 +132,5 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'marks: a mark': markRules,
   'marks: an ordered group': markedGroupRules,
   'marks: a dedupe key': markedKeyRules,
+  'marks: a retried debounced job': markedRetryRules,
 };

@@ -1,7 +1,7 @@
 import { type ActionOutcome, type JobState, LIFECYCLE } from '@holdfast/contract';
 import { deadJobsHold } from '@holdfast/contract/rules';
 import type { SelectedJobs } from '../queries/selected-jobs.js';
-import { isSuperseded } from './dedupe-keys.js';
+import { isBlockedByKey } from './dedupe-keys.js';
 import type { JobAction } from './job-action.js';
 import type { JobTable } from './job-table.js';
 import type { MemoryJob } from './memory-job.js';
@@ -9,7 +9,7 @@ import type { MemoryJob } from './memory-job.js';
 /** Applies an action to the jobs whose state allows it, and counts the others as skipped. */
 export function applyToSelected(
   table: JobTable,
-  { jobs, next, changeMax }: SelectedJobs,
+  { jobs, next, changeMax, isSingleJob = false }: SelectedJobs,
   wanted: JobAction,
   action: (job: MemoryJob) => void,
 ): ActionOutcome {
@@ -21,7 +21,7 @@ export function applyToSelected(
   for (const job of jobs) {
     if (job === undefined) skip('missing');
     else if (changeMax !== undefined && job.changeNumber > changeMax) skip(job.state);
-    else if (!appliesTo(wanted, job, table)) skip(job.state);
+    else if (!appliesTo(wanted, job, table, isSingleJob)) skip(job.state);
     else {
       action(job);
       done++;
@@ -30,13 +30,13 @@ export function applyToSelected(
   return { matched: jobs.length, done, skipped, ...(next === undefined ? {} : { next }) };
 }
 
-function appliesTo(action: JobAction, job: MemoryJob, table: JobTable): boolean {
+function appliesTo(action: JobAction, job: MemoryJob, table: JobTable, isSingleJob: boolean): boolean {
   if (action.kind === 'end')
     return ['scheduled', 'ready', 'dead'].includes(job.state) && !job.suspended && !job.failure;
   if (LIFECYCLE[job.state][action.kind] === 'refused') return false;
   if (action.kind === 'redrive') {
     const holdsGroup = job.group !== undefined && deadJobsHold(table.settings.groupDefaults(job.shape.queue));
-    return job.failure === undefined && (holdsGroup || !isSuperseded(table.jobs, job));
+    return job.failure === undefined && (holdsGroup || !isBlockedByKey(table.jobs, job, isSingleJob));
   }
   if (action.kind === 'runNow') return !job.suspended;
   return action.kind !== 'transfer' || job.shape.queue !== action.queue;

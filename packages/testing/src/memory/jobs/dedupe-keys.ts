@@ -1,4 +1,4 @@
-import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
+import { resolveKeyConflict, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
@@ -12,18 +12,22 @@ interface Window {
 export type Conflict =
   | { readonly kind: 'duplicate'; readonly id: string; readonly state: MemoryJob['state'] }
   | { readonly kind: 'replace'; readonly job: MemoryJob }
-  | { readonly kind: 'follow' };
+  | { readonly kind: 'create' | 'follow' };
 
 /** Tracks dedupe keys, which are held by unfinished jobs or by a window. */
 export class DedupeKeys {
   readonly #windows = new Map<string, Window>();
 
-  /** Returns `undefined` if a new job should be stored. */
+  /**
+   * Returns `undefined` if the key is free.
+   * @param orderedGroup the new job's group, if that is ordered
+   */
   conflict(
     jobs: readonly MemoryJob[],
     queue: string,
-    { key, onConflict }: Pick<CheckedDedupe, 'key' | 'onConflict'>,
+    { key, onConflict, delayMsMax = Number.POSITIVE_INFINITY }: Omit<CheckedDedupe, 'forMs'>,
     wallMs: number,
+    orderedGroup?: string,
   ): Conflict | undefined {
     const holders = holdersOf(jobs, queue, key);
     const holder = holders.findLast(({ state }) => state !== 'leased') ?? holders.at(-1);
@@ -34,16 +38,17 @@ export class DedupeKeys {
       if (job === undefined && window.untilMs === UNTIL_DELETED_MS) return undefined;
       return { kind: 'duplicate', id: window.id, state: job?.state ?? 'completed' };
     }
-    if (onConflict === 'runOnceMore' && holder.state === 'leased') return undefined;
-    if (onConflict === 'runOnceMore' && holder.mark !== undefined) return { kind: 'follow' };
-    if (onConflict === 'debounce' && (holder.state === 'leased' || holder.mark === 'working'))
-      return { kind: 'follow' };
-    const replaces = onConflict === 'replace' || onConflict === 'debounce';
-    if (replaces && holder.state !== 'leased') return { kind: 'replace', job: holder };
-    return { kind: 'duplicate', id: holder.id, state: holder.state };
+    const { id, state, mark, group, suspended, debouncedSinceMs = wallMs } = holder;
+    const isOverdueInGroup =
+      group !== undefined && group === orderedGroup && !suspended && debouncedSinceMs + delayMsMax <= wallMs;
+    const kind = resolveKeyConflict(onConflict, { isLeased: state === 'leased', mark, isOverdueInGroup });
+    if (kind === 'duplicate') return { kind, id, state };
+    return kind === 'replace' ? { kind, job: holder } : { kind };
   }
 
   holder(jobs: readonly MemoryJob[], queue: string, key: string, wallMs: number): string | undefined {
+    const marked = holdersOf(jobs, queue, key).find(({ mark }) => mark !== undefined);
+    if (marked !== undefined) return marked.id;
     const conflict = this.conflict(jobs, queue, { key, onConflict: 'keep' }, wallMs);
     return conflict?.kind === 'duplicate' ? conflict.id : undefined;
   }
@@ -100,11 +105,14 @@ export function followersToResume(jobs: readonly MemoryJob[]): MemoryJob[] {
   return jobs.filter((job) => job.suspended && job.dedupe !== undefined && followedJob(jobs, job) === undefined);
 }
 
-/** See `JobStore.redrive`. */
-export function isSuperseded(jobs: readonly MemoryJob[], { isDebounced, number, shape, dedupe }: MemoryJob): boolean {
-  if (!isDebounced) return false;
+/** Whether another job with its debounce key keeps a dead job from being retried. See `JobStore.redrive`. */
+export function isBlockedByKey(jobs: readonly MemoryJob[], dead: MemoryJob, isSingleJob: boolean): boolean {
+  const { isDebounced, number, shape, dedupe, mark } = dead;
+  if (!isDebounced || dedupe === undefined) return false;
+  if (holdersOf(jobs, shape.queue, dedupe.key).length > 0) return true;
+  if (isSingleJob && mark !== undefined) return false;
   const newer = jobs.filter((job) => job.isDebounced && job.number > number && job.state !== 'cancelled');
-  return newer.some((job) => job.shape.queue === shape.queue && job.dedupe?.key === dedupe?.key);
+  return newer.some((job) => job.shape.queue === shape.queue && job.dedupe?.key === dedupe.key);
 }
 
 function holdersOf(jobs: readonly MemoryJob[], queue: string, key: string): MemoryJob[] {

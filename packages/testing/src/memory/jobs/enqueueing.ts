@@ -10,7 +10,8 @@ const SUSPENDED = { state: 'scheduled', suspended: true } as const;
 export function enqueue(table: JobTable, newJobs: readonly NewJob[], { wallMs }: Instant): Enqueued[] {
   return newJobs.map((newJob) => {
     const dedupe = dedupeOf(newJob);
-    const conflict = dedupe && table.keys.conflict(table.jobs, newJob.queue, dedupe, wallMs);
+    const orderedGroup = dedupe && table.settings.groupDefaults(newJob.queue).ordered ? newJob.group : undefined;
+    const conflict = dedupe && table.keys.conflict(table.jobs, newJob.queue, dedupe, wallMs, orderedGroup);
     if (conflict?.kind === 'duplicate') return { id: conflict.id, state: conflict.state, outcome: 'duplicate' };
     if (conflict?.kind === 'replace') return replace(table, conflict.job, newJob, wallMs);
     return add(table, { ...createJob(table, newJob, wallMs), ...(conflict?.kind === 'follow' && SUSPENDED) }, wallMs);
@@ -52,7 +53,7 @@ function add(table: JobTable, job: MemoryJob, wallMs: number): Enqueued {
   return { id: job.id, state: job.state, outcome: 'created' };
 }
 
-/** Overwrites the job, keeping its id, number and suspension. Unless it is overdue, it moves to the back of its group. */
+/** Overwrites the job, keeping its id, number and suspension. It moves to the back of its group. */
 function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number): Enqueued {
   const job = { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) };
   table.jobs = table.jobs.map((other) => (other === old ? job : other));
@@ -75,7 +76,7 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
     payload: copyOf(newJob.payload),
     extras: checkedExtras(newJob, 0) ?? {},
     ...(group === undefined ? {} : { group }),
-    position: replaced === undefined || group === undefined || runAtMs < wallMs ? number : table.nextNumber(),
+    position: replaced === undefined || group === undefined ? number : table.nextNumber(),
     cost,
     ...(dedupe && {
       dedupe: { key: dedupe.key, until: dedupe.until, untilMs: dedupe.forMs === 0 ? 0 : wallMs + dedupe.forMs },

@@ -104,7 +104,7 @@ export function note(table: JobTable, ref: LeaseRef, checked: CheckedNote): Sett
 
 export function mark(table: JobTable, { state, ...ref }: JobMark): void {
   settle(table, ref, (job) => {
-    job.mark = state;
+    if (job.holdsKey || job.group !== undefined) job.mark = state;
   });
 }
 
@@ -127,7 +127,7 @@ export function endAttempt(
   table.emit({ kind, ...eventFields(job), attempt: job.attempts, error: { class: name, message } });
   if (isDead) {
     job.state = 'dead';
-    delete job.mark;
+    if (!job.isDebounced || job.mark !== 'working') delete job.mark;
     job.endedNumber = table.nextEndedNumber();
     table.keys.died(job);
     table.totals.dead++;

@@ -7,6 +7,7 @@ import {
   type Selection,
   type SelectionPlan,
 } from '@holdfast/contract';
+import { isSingleJob } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
@@ -20,6 +21,7 @@ const SAMPLES_MAX = 5;
 export interface SelectedJobs {
   /** `undefined` stands for an unknown id. */
   readonly jobs: readonly (MemoryJob | undefined)[];
+  readonly isSingleJob?: boolean;
   /** Jobs with a greater `changeNumber` are skipped. */
   readonly changeMax?: number;
   /** The cursor of the next batch, if there is one. */
@@ -33,7 +35,8 @@ export interface SelectedJobs {
 export function selectedJobs(table: JobTable, selection: Selection, tag: string): SelectedJobs {
   if ('ids' in selection) {
     const jobs = [...new Set(selection.ids)].map((id) => table.find(id));
-    return selection.asOf === undefined ? { jobs } : { jobs, changeMax: changeAt(table, selection.asOf) };
+    if (selection.asOf === undefined) return { jobs, isSingleJob: isSingleJob(selection) };
+    return { jobs, changeMax: changeAt(table, selection.asOf) };
   }
   if ('asOf' in selection) return plannedBatch(table, selection, tag);
   return { jobs: table.jobs.filter((job) => jobMatches(job, selection.all)) };

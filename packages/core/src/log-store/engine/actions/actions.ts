@@ -8,6 +8,7 @@ import {
   type PlannedBatch,
   type Selection,
 } from '@holdfast/contract';
+import { isSingleJob } from '@holdfast/contract/internal';
 import { parseId } from '../../identity.js';
 import { NO_GROUP } from '../../state/groups/group-table.js';
 import { unchangedSince } from '../../state/jobs/as-of.js';
@@ -59,6 +60,7 @@ class ActionCall implements DurableCall {
   /** Set if the disk had no space for any part of the action. */
   rejection: HoldfastError | undefined;
   applied: Applied<ActionOutcome> | undefined;
+  isSingleJob = false;
   next = 0;
   done = 0;
   readonly skipped: Partial<Record<JobState | 'missing', number>> = {};
@@ -128,6 +130,7 @@ export class Actions {
     }, done);
     if (call !== undefined) {
       call.applied = applied;
+      call.isSingleJob = isSingleJob(selection);
       this.#pending.push(call);
     }
     this.#work();
@@ -229,7 +232,7 @@ export class Actions {
       if (state === undefined) call.skip('missing', 1);
       else if (!isAllowed(call.action, state) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
       else if (call.isUnchanged?.(slot) === false) call.skip(stateName(state), 1);
-      else if (this.#isExempt(slot, call.action, isSuperseded)) call.skip(stateName(state), 1);
+      else if (this.#isExempt(slot, call, isSuperseded)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;
     }
     if (count === 0) return;
@@ -275,13 +278,18 @@ export class Actions {
   }
 
   /** Whether the action skips this job although its state allows it. */
-  #isExempt(slot: number, action: JobAction, isSuperseded: (slot: number) => boolean): boolean {
-    const { table } = this.#parts;
+  #isExempt(slot: number, call: ActionCall, isSuperseded: (slot: number) => boolean): boolean {
+    const { table, clock } = this.#parts;
+    const { action } = call;
     if (action.kind === 'transfer') return table.shapeOf(slot).queue === action.queue;
     if (action.kind !== 'redrive' && action.kind !== 'runNow' && action.kind !== 'end') return false;
     if (table.columns.state[slot] !== STATE.dead) return table.columns.suspensions.has(slot);
-    const holdsGroup = table.shapeOf(slot).lane.queue.sparesGroups && table.groups.of(slot) !== NO_GROUP;
-    return table.hasFailed(slot) || (action.kind === 'redrive' && !holdsGroup && isSuperseded(slot));
+    const key = table.debounces.keyOf(slot);
+    if (action.kind !== 'redrive' || key === undefined) return table.hasFailed(slot);
+    const { queue } = table.shapeOf(slot).lane;
+    if (queue.sparesGroups && table.groups.of(slot) !== NO_GROUP) return false;
+    if (table.keys.holders(queue.name, key).some((holder) => !table.isOver(holder, clock.now()))) return true;
+    return !(call.isSingleJob && table.columns.marks.has(slot)) && isSuperseded(slot);
   }
 }
 

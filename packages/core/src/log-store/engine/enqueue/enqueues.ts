@@ -38,7 +38,14 @@ import {
 } from './engine-jobs.js';
 import { EnqueueCall, type NewCall, type NewEnqueue, RejectedEnqueue } from './enqueue-calls.js';
 import { moveToBack, POSITION_RECORD_BYTES } from './group-positions.js';
-import { featuresOfConflicts, type JobTerms, outcomeOf, reportedState, termsAfter } from './key-conflicts.js';
+import {
+  featuresOfConflicts,
+  type JobTerms,
+  OUTCOME_OF,
+  reportedState,
+  resolutionOf,
+  termsAfter,
+} from './key-conflicts.js';
 import { RequestIds, requestRecordsBytes } from './request-ids.js';
 import type { ShapeCache } from './shape-cache.js';
 
@@ -258,7 +265,8 @@ export class Enqueues {
     const { queue } = shapeOf(jobs, index);
     const isOver = (slot: number) => table.isOver(slot, nowMs);
     const taken = dedupe && table.keys.taken(queue, dedupe.key, nowMs, isOver, (id) => this.#slotOf(id));
-    const outcome = outcomeOf(table, dedupe, taken);
+    const resolution = dedupe && taken ? resolutionOf(table, taken, dedupe, jobs.groups?.[index], nowMs) : 'create';
+    const outcome = OUTCOME_OF[resolution];
     outcomes[index] = outcome;
     ids[index] = taken === undefined || outcome === OUTCOME.created ? table.nextId : taken.id;
     if (taken !== undefined && outcome === OUTCOME.duplicate) {
@@ -266,7 +274,7 @@ export class Enqueues {
       return;
     }
     const asked = this.#termsOf(jobs, index, nowMs);
-    const terms = dedupe === undefined ? asked : termsAfter(table, taken, dedupe, asked);
+    const terms = dedupe === undefined ? asked : termsAfter(table, taken, resolution, dedupe, asked);
     states[index] = terms.runAtMs > nowMs || terms.options?.suspended ? STATE.scheduled : STATE.ready;
     if (taken === undefined || outcome === OUTCOME.created) {
       this.#append(jobs, index, nowMs, terms);
@@ -301,8 +309,7 @@ export class Enqueues {
     const shape = shapes.intern(shapeOf(jobs, index));
     const { location, recordBytes } = this.#write(RECORD.replace, fields, shape, jobs, index, terms);
     table.replace(slot, fields, shape, location, recordBytes);
-    // A job that is past its `delayMsMax` has the position of its first call, so that further calls cannot starve it.
-    if (terms.runAtMs >= nowMs) moveToBack(table, this.#parts.commits, slot);
+    moveToBack(table, this.#parts.commits, slot);
     payloads.forget(id);
   }
 

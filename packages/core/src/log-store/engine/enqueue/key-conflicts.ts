@@ -1,3 +1,4 @@
+import { type KeyResolution, resolveKeyConflict } from '@holdfast/contract/internal';
 import { LOG_FEATURE } from '../../log/log-record.js';
 import type { Taken } from '../../state/dedupe/key-table.js';
 import { STATE } from '../../state/jobs/job-state.js';
@@ -12,20 +13,30 @@ export interface JobTerms {
   readonly options: RecordOptions | undefined;
 }
 
-/** @param holder the job that holds the dedupe key, if any */
-export function outcomeOf(table: JobTable, dedupe: CheckedDedupe | undefined, holder: Taken | undefined): number {
-  if (dedupe === undefined || holder === undefined) return OUTCOME.created;
-  const { onConflict } = dedupe;
-  if (onConflict === 'keep' || holder.isWindow || holder.state === STATE.completed) return OUTCOME.duplicate;
-  if (addsFollower(table, dedupe, holder)) return OUTCOME.created;
-  if (holder.state === STATE.leased) return onConflict === 'replace' ? OUTCOME.duplicate : OUTCOME.created;
-  return onConflict === 'runOnceMore' ? OUTCOME.duplicate : OUTCOME.replaced;
-}
+export const OUTCOME_OF: Readonly<Record<KeyResolution, number>> = {
+  create: OUTCOME.created,
+  follow: OUTCOME.created,
+  replace: OUTCOME.replaced,
+  duplicate: OUTCOME.duplicate,
+};
 
-/** Whether the new job must wait until the unfinished `holder` has ended. */
-function addsFollower({ columns }: JobTable, { onConflict }: CheckedDedupe, { slot, state }: Taken): boolean {
-  if (onConflict === 'debounce') return state === STATE.leased || columns.marks.at(slot) === 'working';
-  return onConflict === 'runOnceMore' && state !== STATE.leased && columns.marks.has(slot);
+/** @param group that of the new job */
+export function resolutionOf(
+  table: JobTable,
+  { slot, state, isWindow }: Taken,
+  { onConflict, delayMsMax = Number.POSITIVE_INFINITY }: CheckedDedupe,
+  group: string | undefined,
+  nowMs: number,
+): KeyResolution {
+  if (isWindow || state === STATE.completed) return 'duplicate';
+  const { marks, suspensions } = table.columns;
+  const isOverdueInGroup =
+    group !== undefined &&
+    (table.debounces.sinceMsOf(slot) ?? nowMs) + delayMsMax <= nowMs &&
+    !suspensions.has(slot) &&
+    table.groups.keyOfJob(slot) === group &&
+    table.shapeOf(slot).lane.queue.limits?.groups.ordered === true;
+  return resolveKeyConflict(onConflict, { isLeased: state === STATE.leased, mark: marks.at(slot), isOverdueInGroup });
 }
 
 /** The bits of `LOG_FEATURE` for the followers that `runOnceMore` may add, which the jobs' options do not show. */
@@ -41,12 +52,13 @@ export function featuresOfConflicts({ columns }: JobTable, { dedupes }: EngineJo
 export function termsAfter(
   table: JobTable,
   holder: Taken | undefined,
+  resolution: KeyResolution,
   dedupe: CheckedDedupe,
   asked: JobTerms,
 ): JobTerms {
   const debounce = asked.options?.debounce;
-  const follows = holder !== undefined && addsFollower(table, dedupe, holder);
-  const replaced = follows || holder?.state === STATE.leased ? undefined : holder?.slot;
+  const follows = resolution === 'follow';
+  const replaced = resolution === 'replace' ? holder?.slot : undefined;
   const suspended = follows || (replaced !== undefined && table.columns.suspensions.has(replaced)) ? true : undefined;
   if (debounce === undefined) return suspended ? { ...asked, options: { ...asked.options, suspended } } : asked;
   const sinceMs = (replaced === undefined ? undefined : table.debounces.sinceMsOf(replaced)) ?? debounce.sinceMs;

@@ -53,6 +53,18 @@ it.each([
   }
 });
 
+it('keeps the mark of a dead debounced job through compaction and a restart', () => {
+  const harness = new EngineHarness({ segmentBytes: 2000 });
+  harness.enqueue(keyed('k', 'debounce'));
+  const [job] = harness.claim();
+  mark(harness, job!, 'working');
+  harness.fail(job!, 'dead');
+  retireSegments(harness);
+  harness.reopen();
+  expect(harness.act('redrive', harness.ids(job!.id))).toMatchObject({ done: 1 });
+  expect(harness.tryEnqueue(keyed('k', 'debounce'))).toMatchObject([{ outcome: 'created', state: 'scheduled' }]);
+});
+
 it('writes nothing for a job without a key or group, or for an unchanged mark', () => {
   const harness = new EngineHarness();
   harness.enqueue(keyed('k'));

@@ -227,6 +227,8 @@ export class JobReader {
 
   keyHolder(queue: string, key: string): string | undefined {
     const { table, clock, storeTag } = this.#parts;
+    const marked = table.keys.holders(queue, key).findLast((slot) => table.columns.marks.has(slot));
+    if (marked !== undefined) return formatId(storeTag, table.columns.id[marked]!);
     const nowMs = clock.now();
     const isAbsent = (slot: number) => table.columns.state[slot] === STATE.hidden || table.isOver(slot, nowMs);
     const holder = table.keys.taken(queue, key, nowMs, isAbsent, (id) => table.ids.find(id));

@@ -39,6 +39,11 @@ export class Debounces {
     if (this.#keyTexts.size > 0) this.#keyTexts.delete(slot);
   }
 
+  /** The key of a debounced job, whether or not the job holds it. */
+  keyOf(slot: number): string | undefined {
+    return this.#keyTexts.get(slot);
+  }
+
   /** Gives a retried job its key again, if it is debounced. */
   retakeKey(slot: number, queue: string): void {
     const key = this.#keyTexts.get(slot);
@@ -46,13 +51,12 @@ export class Debounces {
       this.#keys.hold(slot, { id: this.#jobs.id[slot]!, enqueuedAtMs: 0, dedupe: { key, forMs: 0 } }, queue);
   }
 
-  /** Returns a test for superseded jobs (see `JobStore.redrive`), which is valid until the table changes. */
+  /** Returns a test for whether a debounced job is superseded (see `JobStore.redrive`), valid until the table changes. */
   supersededTest(queueOf: (slot: number) => string): (slot: number) => boolean {
     const { id, state } = this.#jobs;
     const nameOf = (slot: number): string => `${queueOf(slot)}\0${this.#keyTexts.get(slot)}`;
     const newestIds = new Map<string, number>();
     return (slot) => {
-      if (!this.#keyTexts.has(slot)) return false;
       for (const other of newestIds.size === 0 ? this.#keyTexts.keys() : []) {
         const name = nameOf(other);
         if (state[other] !== STATE.cancelled) newestIds.set(name, Math.max(id[other]!, newestIds.get(name) ?? 0));

@@ -124,6 +124,14 @@ export class KeyTable {
     return { id, slot, state: this.#jobs.state[slot]!, isWindow: true };
   }
 
+  /** The unfinished jobs that hold a key, newest first. */
+  holders(queue: string, text: string): number[] {
+    const slots: number[] = [];
+    const key = this.#index.find(queue, text);
+    for (let holder = this.#youngest.at(key); holder !== 0; holder = this.#older.at(holder)) slots.push(holder - 1);
+    return slots;
+  }
+
   /** The newest older job that holds the same key as this unfinished holder, or NONE. */
   holderBefore(slot: number): number {
     const older = this.#older.at(slot + 1);

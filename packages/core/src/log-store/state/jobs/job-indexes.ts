@@ -351,12 +351,18 @@ export abstract class JobIndexes {
   /** Counts a job's move between two states in its lane and group. `STATE.free` stands for outside them. */
   #count(slot: number, lane: Lane, from: number, to: number): void {
     this.plans.jobChanged(slot);
-    // A job loses its mark when it ends or leaves its lane, as it does to be replaced or transferred.
-    if (to > STATE.leased && this.columns.marks.has(slot)) this.columns.marks.set(slot, undefined);
+    if (to > STATE.leased && this.columns.marks.has(slot)) this.#endMark(slot, to);
     if (from !== STATE.free) lane.count(from, -1);
     if (to !== STATE.free) lane.count(to, 1);
     const group = this.groups.of(slot);
     if (group !== NO_GROUP || lane.queue.limits !== undefined) this.#countInLimits(slot, group, lane, from, to);
+  }
+
+  /** Call when a job ends or leaves its lane, as it does to be replaced or transferred. See `JobMark`. */
+  #endMark(slot: number, to: number): void {
+    const { marks } = this.columns;
+    const isHalfDone = to === STATE.dead && marks.at(slot) === 'working' && this.debounces.keyOf(slot) !== undefined;
+    if (!isHalfDone) marks.set(slot, undefined);
   }
 
   /** A separate method, so that `#count` stays small enough to be inlined. */

@@ -1,7 +1,7 @@
 import { BitColumn } from '../collections/bit-column.js';
 import type { Mark } from '../records/mark-record.js';
 
-/** The marks of the unfinished jobs that have done part of their work. See `JobMark`. */
+/** The marks of the unfinished or dead jobs that have done part of their work. See `JobMark`. */
 export class Marks {
   readonly #isMarked = new BitColumn();
   readonly #isWaiting = new BitColumn();

@@ -7,6 +7,7 @@ type Policy = NonNullable<NonNullable<NewJob['dedupe']>['onConflict']>;
 
 const ORDERED = { ordered: true };
 const KEYED = { dedupe: { key: 'k' } };
+const DEBOUNCED = { dedupe: { key: 'k', onConflict: 'debounce' } } as const;
 const WRITE = { namespace: 'steps', key: 'job', value: 'done' };
 
 /** Like `limitTests`, and skips the tests if the store has no marks. */
@@ -58,6 +59,14 @@ async function overtake(limits: LimitFixture, job: Partial<NewJob> = {}): Promis
   await limits.store.runNow(limits.select('A1'), BY);
   expect(await limits.claim()).toBe('');
   return limits.lease('A2');
+}
+
+/** Leaves a debounced job that died with a mark, and returns its selection. */
+async function dieMarked(limits: LimitFixture, fixture: Fixture, job: Partial<NewJob> = {}, state?: JobMark['state']) {
+  const lease = await fixture.leased({ ...DEBOUNCED, payload: 'first', ...job });
+  await mark(limits, lease, state);
+  await fixture.fail(lease, 'dead');
+  return { ids: [lease.id] };
 }
 
 export const markRules = markTests({
@@ -241,6 +250,19 @@ export const markedKeyRules = markTests({
     expect(await fixture.job(id)).toMatchObject({ suspended: true, follows: lease.id });
   },
 
+  async 'finds a marked job before its follower, whether it waits or runs'(limits, fixture) {
+    const holder = () => fixture.store.keyHolder?.('mail', 'k') ?? fixture.skip('does not support keyHolder');
+    const lease = await fixture.leased(KEYED);
+    const follower = await fixture.add(DEBOUNCED);
+    expect(await holder()).toBe(follower);
+    await interrupt(limits, lease, 'waiting');
+    expect(await holder()).toBe(lease.id);
+    const resumed = await resume(fixture, lease);
+    expect(await holder()).toBe(lease.id);
+    await fixture.ack(resumed);
+    expect(await holder()).toBe(follower);
+  },
+
   async 'treats a replacement as a job that has not started'(limits, fixture) {
     await interrupt(limits, await fixture.leased(KEYED));
     const policies = ['replace', 'runOnceMore'] as const;
@@ -280,5 +302,75 @@ export const markedKeyRules = markTests({
       expect(await limits.next()).toBe('next');
       await limits.ack('next');
     }
+  },
+});
+
+export const markedRetryRules = markTests({
+  async 'is still half done, through restarts and a second death'(limits, fixture) {
+    const first = await dieMarked(limits, fixture, { maxAttempts: 1 });
+    await fixture.reopen('closed');
+    await limits.store.redrive(first, BY);
+    const { id } = await fixture.claimOne({ leaseMs: 100 });
+    await fixture.time.advance(100);
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBe('dead'));
+    await limits.store.redrive({ all: { state: 'dead' } }, BY);
+    await fixture.reopen('killed');
+    expect(await call(fixture, 'debounce')).toBe('follower');
+    expect(await limits.claim()).toBe('first');
+    expect(await limits.next({}, () => limits.ack('first'))).toBe('next');
+  },
+
+  async 'is replaced or superseded if it died as waiting'(limits, fixture) {
+    await limits.store.redrive(await dieMarked(limits, fixture, {}, 'waiting'), BY);
+    expect([await call(fixture, 'debounce'), await limits.drain()]).toEqual(['replaced', 'next']);
+    const first = await dieMarked(limits, fixture, {}, 'waiting');
+    await fixture.ack(await fixture.leased(DEBOUNCED));
+    expect(await limits.store.redrive(first, BY)).toMatchObject({ done: 0 });
+  },
+
+  async 'finishes after a newer job only if it is retried on its own'(limits, fixture) {
+    const first = await dieMarked(limits, fixture);
+    const newer = await fixture.leased(DEBOUNCED);
+    await fixture.ack(newer);
+    const plan = await fixture.store.plan?.(first);
+    const planned = plan === undefined ? [] : [{ ...first, asOf: plan.asOf }];
+    for (const bulk of [{ all: { state: 'dead' } } as const, { ids: [...first.ids, newer.id] }, ...planned]) {
+      expect(await limits.store.redrive(bulk, BY)).toMatchObject({ done: 0, skipped: { dead: 1 } });
+    }
+    await limits.store.redrive(first, BY);
+    expect(await limits.drain()).toBe('first');
+  },
+
+  async 'is skipped while another job holds its key, so that the two never overlap'(limits, fixture) {
+    const retry = async (ids: string[]) => (await limits.store.redrive({ ids }, BY)).done;
+    const { ids } = await dieMarked(limits, fixture);
+    const newer = await fixture.add(DEBOUNCED);
+    expect(await retry(ids)).toBe(0);
+    const lease = await fixture.claimOne();
+    expect(await retry(ids)).toBe(0);
+    await fixture.fail(lease, 'dead');
+    expect([await retry(ids), await retry([newer])]).toEqual([1, 0]);
+    expect([await limits.drain(), await retry([newer])]).toEqual(['first', 1]);
+  },
+
+  async 'holds its ordered group while it is dead, and runs before a newer job'(limits, fixture) {
+    await limits.limitGroups(ORDERED);
+    await dieMarked(limits, fixture, { group: 'A' });
+    await limits.add('A2', DEBOUNCED);
+    expect(await limits.claim()).toBe('');
+    await limits.store.redrive({ all: { state: 'dead' } }, BY);
+    expect(await limits.drain()).toBe('first A2');
+  },
+
+  async 'rejoins a group that went on without it behind the job that has started'(limits, fixture) {
+    await limits.limitGroups({ ordered: true, onDead: 'continue' });
+    const first = await dieMarked(limits, fixture, { group: 'A' });
+    const started = await fixture.leased({ group: 'A' });
+    await interrupt(limits, started);
+    await limits.add('A3');
+    await limits.store.redrive(first, BY);
+    expect([await call(fixture, 'debounce'), await limits.claim()]).toEqual(['follower', '']);
+    await fixture.ack(await resume(fixture, started));
+    expect(await limits.claim()).toBe('first');
   },
 });

@@ -4,6 +4,7 @@ import { BY, groupScope, HOUR_MS, type LimitFixture, limitTests, PRINT } from '.
 
 const ORDERED = { ordered: true };
 const DEBOUNCED = { dedupe: { key: 'd', onConflict: 'debounce' } } as const;
+const CAPPED = { dedupe: { ...DEBOUNCED.dedupe, delayMsMax: 50 } };
 const CONTINUING = { ordered: true, onDead: 'continue' } as const;
 
 /** Claims the job, which must be the only one that can start, and makes it dead. */
@@ -154,6 +155,31 @@ export const orderedGroupRules = limitTests({
       await fixture.enqueue(...jobs.slice(stored));
       expect(await limits.drain()).toBe('A1 A2 A3');
     }
+  },
+
+  async 'neither reorders nor starves a debounced job that has reached delayMsMax'(limits, fixture) {
+    await limits.limitGroups(ORDERED);
+    for (const label of ['A1', 'A3', 'A5']) {
+      await limits.add(label, CAPPED);
+      await limits.add(`${label}1`);
+      await fixture.time.advance(60);
+    }
+    await fixture.reopen('closed');
+    // A5 has replaced the follower A3, so a backlog holds at most two jobs with the key.
+    for (const label of ['A1', 'A11', 'A31', 'A5', 'A51']) {
+      expect(await limits.next()).toBe(label);
+      await limits.ack(label);
+    }
+  },
+
+  async 'takes a job past delayMsMax at the back if it had no place in the order'(limits, fixture) {
+    await limits.add('B0', CAPPED);
+    await limits.add('A1');
+    await fixture.time.advance(60);
+    await limits.add('B1', CAPPED);
+    await limits.limitGroups(ORDERED);
+    await limits.add('A2', CAPPED);
+    expect(await limits.drain()).toBe('A1 A2');
   },
 
   async 'wakes a claim when its delayed head is replaced'(limits) {
