@@ -61,3 +61,14 @@ it.for(DATABASES)('a move to $kind and back keeps marks and followers', async (d
   await using(openLogStore({ directory: back }), expectSampleWorks);
   await using(schema.open(), expectSampleWorks);
 });
+
+it('retry finishes a superseded half-done job only by its id', async () => {
+  const directory = await sampleLog();
+  const id = await using(openLogStore({ directory }), async (store) => {
+    await store.enqueue([job('dead', 'debounce')]);
+    await store.ack((await store.claim(CLAIM)).map(({ id, token }) => ({ id, token })));
+    return (await store.browse({ state: 'dead' }, { limit: 1 })).rows[0]!.id;
+  });
+  expect((await holdfast(['retry', directory, 'queue:q'])).out).toContain('Retried 0 jobs.');
+  expect((await holdfast(['retry', directory, id])).out).toContain('Retried 1 job.');
+});

@@ -25,7 +25,7 @@ const ACTIONS = {
     method: 'redrive',
     past: 'Retried',
     states: 'dead',
-    missed: `${CHANGED}, died because a dependency did, or had a newer debounced job`,
+    missed: `${CHANGED}, died because a dependency did, or shared a debounce key with a newer or unfinished job`,
   },
   cancel: { method: 'cancel', past: 'Cancelled', states: 'scheduled, ready or running', missed: CHANGED },
 } as const;

@@ -122,7 +122,8 @@ function neverStarted(): OperatorError {
 
 function superseded(): OperatorError {
   const detail =
-    'A newer job has the same debounce key, so a retry would apply outdated data. Delete this job, or clone it.';
+    'Another job with the same debounce key is unfinished or newer. If this job is the newest or has completed a ' +
+    'step, retry it when the other has ended. Otherwise its data is outdated, so delete it or clone it.';
   return new OperatorError('JOB_STATE', `${detail} Nothing was changed.`);
 }
 

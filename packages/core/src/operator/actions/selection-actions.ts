@@ -104,6 +104,11 @@ function withoutSearchTerms(selection: Selected): Selected {
 
 async function* retryAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
   const { selection, asOf, eligibleStates: states } = plan;
+  if ('ids' in selection && selection.ids.length === 1) {
+    // With `asOf`, a store takes this for part of a bulk retry, which skips a half-done job that is superseded.
+    yield store.redrive({ ids: selection.ids }, by);
+    return;
+  }
   const jobs = 'ids' in selection ? selection : { filters: states.map((state) => ({ ...selection.filter, state })) };
   const ids = await new JobDependencies(store).retryOrder(jobs);
   for (let from = 0; from < ids.length; from += STORE_LIMITS.pieceJobsMax) {

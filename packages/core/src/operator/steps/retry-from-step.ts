@@ -67,7 +67,7 @@ export async function retryFromStep(
     const outcome = await store.redrive({ ids }, actionOrigin(by));
     if (outcome.done > 0 || !(await isDead())) return outcome;
     await replaceSteps(store, await readStored(store, job.id, identity), all);
-    throw rejection('A newer job has the same debounce key, so this one cannot be retried.');
+    throw rejection('Another job with the same debounce key is unfinished or newer, so this one cannot be retried.');
   };
   await activity.record(by, 'retryFromStep', { ids, step }, run, (outcome) => ({ outcome }));
   return result;
