@@ -126,6 +126,7 @@ export type {
   JobStore,
   LeaseRef,
   NoteItem,
+  PassedJob,
   PauseOptions,
   ReleaseItem,
   SettleResult,

@@ -50,7 +50,7 @@ export {
   type WakeRequest,
   wakeWrite,
 } from './rules/step-keys.js';
-export { perStore, storeView, underlyingStore } from './rules/store-views.js';
+export { heldCallsOf, perStore, releaseHeldCalls, storeView, underlyingStore } from './rules/store-views.js';
 export {
   RETENTION_NAMESPACE,
   RetentionSettings,

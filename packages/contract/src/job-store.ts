@@ -272,6 +272,8 @@ export interface EnqueueOptions<Transaction = never> {
    * `RequestIdBounds`). At most 200 bytes; a random UUID works well.
    */
   readonly requestId?: string;
+  /** For each job, the values that `requestId` compares in place of the job's own. Only `Queue` sets this. */
+  readonly asPassed?: readonly PassedJob[] | undefined;
   /**
    * Stores the jobs within the application's transaction on the store's database. They become durable and claimable
    * when it commits, and never exist if it rolls back, so the result is provisional. Stores that do not share a
@@ -279,6 +281,9 @@ export interface EnqueueOptions<Transaction = never> {
    */
   readonly transaction?: Transaction;
 }
+
+/** The parts of a job that its queue's codec and defaults change, as they were before. */
+export type PassedJob = Pick<NewJob, 'payload' | 'priority' | 'maxAttempts' | 'backoff' | 'timeoutMs'>;
 
 /** @typeParam Transaction See `EnqueueOptions`. */
 export interface AckOptions<Transaction = never> {

@@ -6,7 +6,15 @@ export { checkHistoryAge } from './history/start-history.js';
 export { LimitTable } from './limits/limit-table.js';
 export { jobWith } from './options/job-options.js';
 export { type DeclaredRules, QueueRules } from './queue-rules/queue-rules.js';
-export { declareRules, publishRules, type RuleReader, readRules, ruleReader } from './queue-rules/rule-table.js';
+export {
+  cachedRules,
+  declaredRules,
+  declareRules,
+  publishRules,
+  type RuleReader,
+  readRules,
+} from './queue-rules/rule-table.js';
+export { followerTimeOf } from './queue-rules/start-rule-follower.js';
 export { listenForAbort } from './runtime/abort-listener.js';
 export { runInFreshContext } from './runtime/async-context.js';
 export { asCallingListener } from './runtime/awaited-listeners.js';
@@ -16,6 +24,7 @@ export { LruMap } from './runtime/lru-map.js';
 export { PassLoop, periodicPass } from './runtime/pass-loop.js';
 export { systemClock } from './runtime/system-clock.js';
 export { warnOnce } from './runtime/warn-once.js';
+export { REGISTER } from './settings/declared-settings.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
 export { stepRuns } from './steps/step-runs.js';
 export { GATEWAY_BACKOFF } from './worker/named-backoff.js';

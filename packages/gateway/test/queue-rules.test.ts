@@ -128,25 +128,6 @@ test('another process knows the codec of a queue before its first worker starts'
 });
 
 describe("a producer's codec", () => {
-  // A database commits the codec and the job on different connections, so either can finish first.
-  test.for(
-    Object.entries({
-      enqueue: (queue) => queue.enqueue('x', VALUE),
-      enqueueMany: (queue) => queue.enqueueMany([{ name: 'x', payload: VALUE }]),
-    }),
-  )('is published when the first %s resolves, even if the job is stored earlier', async ([, enqueue], context) => {
-    const open = await sharedLog(context);
-    const [own, other] = [await open(), await open()];
-    const commit = vi.fn(async (change) => {
-      await expect.poll(() => own.queues(['q'])).toMatchObject([{ counts: { ready: 2 } }]);
-      return own.commit(change);
-    });
-    const store = storeView(own, { commit });
-    await Promise.race([1, 2].map(() => enqueue(new Queue('q', { store, codec: sealed }))));
-    await expect(writePlain(other)).rejects.toThrow('custom codec');
-    expect(commit).toHaveBeenCalledOnce();
-  });
-
   test('is published with the next job after a failure', async (context) => {
     const open = await sharedLog(context);
     const own = await open();

@@ -59,7 +59,13 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { type BackgroundTasks, checkedEnding, checkedKeyLookup, publishFailures } from '@holdfast/contract/internal';
+import {
+  type BackgroundTasks,
+  checkedEnding,
+  checkedKeyLookup,
+  publishFailures,
+  releaseHeldCalls,
+} from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkEndWait,
@@ -137,7 +143,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     this.#requireOpen();
     const id = checkedRequestId(options);
     const checked = checkedJobs(jobs);
-    const request = id === undefined ? undefined : { id, fingerprint: requestFingerprint(jobs) };
+    const request = id === undefined ? undefined : { id, fingerprint: requestFingerprint(jobs, options?.asPassed) };
     const transaction = options?.transaction;
     return this.#call(() =>
       transaction === undefined
@@ -360,6 +366,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   async close(): Promise<void> {
+    releaseHeldCalls(this);
     this.#closing ??= this.#runtime.close(async () => {
       // One call can start another: an aborted claim releases its jobs.
       while (this.#calls.size > 0) await Promise.allSettled(this.#calls);

@@ -28,3 +28,11 @@ export function perStore<State extends object>(create: (store: object) => State)
     return state;
   };
 }
+
+/** Each function passes on calls that the application has made, but that have not reached the store yet. */
+export const heldCallsOf = perStore(() => new Set<() => void>());
+
+/** Call this first in `close`, which promises to finish every call that was made before it. */
+export function releaseHeldCalls(store: object): void {
+  for (const release of heldCallsOf(store)) release();
+}

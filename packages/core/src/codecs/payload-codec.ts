@@ -3,6 +3,12 @@ import { InvalidArgumentError, type Payload } from '@holdfast/contract';
 /** Converts payloads and results to and from their stored form. A queue and its workers must use the same codec. */
 export interface PayloadCodec {
   /**
+   * Names the stored form, such as `'aes-orders'`, for processes that do not have the codec. Codecs with the same id
+   * must be able to read each other's output.
+   */
+  readonly id?: string;
+
+  /**
    * @param path The name of the value in error messages: `payload`, `jobs[3].payload` or `result`.
    * @throws An error with the path of the part that cannot be encoded.
    */

@@ -241,7 +241,7 @@ describe('OutboxRelay', () => {
     await relay.close();
   });
 
-  it('advises deleting a row that was already enqueued with other defaults', async () => {
+  it('deletes a row that was already enqueued with other defaults', async () => {
     outbox.put('send');
     outbox.onStep = (step) => {
       if (step === 'remove') throw new Error('connection lost');
@@ -253,10 +253,22 @@ describe('OutboxRelay', () => {
     reported = [];
     const after = start({ queue: new Queue('receipts', { store, defaults: { maxAttempts: 5 } }) });
     await clock.advance(0);
-    expect(reported).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', requestId: 'request-0' }]);
-    expect(reported[0]?.message).toContain('the job is in the queue: delete the row');
+    expect(reported).toEqual([]);
+    expect(outbox.rows).toHaveLength(0);
     expect(await harness.jobs()).toHaveLength(1);
     await after.close();
+  });
+
+  it('advises deleting a row whose request id has another fingerprint', async () => {
+    await store.enqueue([{ queue: 'receipts', name: 'send', payload: '1', maxAttempts: 3 }], {
+      requestId: 'request-0',
+    });
+    outbox.put('send');
+    const relay = start();
+    await clock.advance(0);
+    expect(reported).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', requestId: 'request-0' }]);
+    expect(reported[0]?.message).toContain('the job is in the queue: delete the row');
+    await relay.close();
   });
 
   it('retries rejected rows at startup and every hour', async () => {

@@ -1,6 +1,12 @@
-import { type JobDetail, type JobEnd, type JobId, type JobState, StoreFailedError } from '@holdfast/contract';
+import {
+  type JobDetail,
+  type JobEnd,
+  type JobId,
+  type JobState,
+  type Payload,
+  StoreFailedError,
+} from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
 import { listenForAbort, orAborted } from '../runtime/abort-listener.js';
 import { chunksOf } from '../runtime/chunks.js';
@@ -37,14 +43,14 @@ export class JobWatcher {
   readonly #store: WatchedStore;
   readonly #queue: string;
   readonly #ends: JobEndWaiter;
-  readonly #codec: PayloadCodec;
+  readonly #decode: (result: Payload) => Promise<unknown>;
   readonly #poll = startPoll((ids) => readStatuses(this.#store, ids));
 
-  constructor(store: WatchedStore, queue: string, ends: JobEndWaiter, codec: PayloadCodec) {
+  constructor(store: WatchedStore, queue: string, ends: JobEndWaiter, decode: (result: Payload) => Promise<unknown>) {
     this.#store = store;
     this.#queue = queue;
     this.#ends = ends;
-    this.#codec = codec;
+    this.#decode = decode;
   }
 
   async *watch(id: JobId, signal: AbortSignal | undefined): AsyncGenerator<JobUpdate> {
@@ -115,12 +121,12 @@ export class JobWatcher {
     }
   }
 
-  #lastUpdate(end: JobEnd, progress: string | undefined): JobUpdate {
+  async #lastUpdate(end: JobEnd, progress: string | undefined): Promise<JobUpdate> {
     if (end.state === 'missing') return { state: 'missing' };
     const update = toUpdate({ state: end.state, progress });
     if (end.state !== 'completed') return update;
     if (end.resultLost) return { ...update, resultLost: true };
-    return end.result === undefined ? update : { ...update, result: this.#codec.decode(end.result) };
+    return end.result === undefined ? update : { ...update, result: await this.#decode(end.result) };
   }
 }
 

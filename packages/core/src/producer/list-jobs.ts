@@ -25,7 +25,7 @@ const OPTIONS = optionsOf('jobs');
 export async function* listJobs(
   given: QueueStore<unknown>,
   queue: string,
-  codec: PayloadCodec,
+  readCodec: () => Promise<PayloadCodec>,
   options: ListJobsOptions,
 ): AsyncGenerator<StoredJob> {
   checkKeys(OPTIONS, options, ['states', 'name', 'onUndecodable']);
@@ -47,7 +47,7 @@ export async function* listJobs(
       if (!matches(detail)) continue;
       let job: StoredJob;
       try {
-        job = toStoredJob(detail, codec);
+        job = toStoredJob(detail, await readCodec());
       } catch (error) {
         await onUndecodable(detail, error);
         continue;

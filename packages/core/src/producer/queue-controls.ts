@@ -19,7 +19,7 @@ import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../limits/limits.js';
 import { withDefaultActor } from '../options/default-actor.js';
-import { checkTransfer } from '../queue-rules/rule-table.js';
+import { checkTransfer } from '../queue-rules/check-transfer.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';
 import type { QueueStore } from './queue-options.js';

@@ -61,10 +61,13 @@ export interface QueueOptions<Jobs extends object = JobMap, Transaction = never>
   readonly store: QueueStore<Transaction>;
   /**
    * Default `priority`, `maxAttempts`, `backoff` and `timeoutMs` for this queue's jobs. A job's own options take
-   * precedence.
+   * precedence. Default: those that an application has registered for the queue.
    */
   readonly defaults?: JobDefaults;
-  /** Encodes payloads and decodes results. The queue's workers must use the same codec. Default: `defaultCodec`. */
+  /**
+   * Encodes payloads and decodes results. The queue's workers must use the same codec. Default: the one that they have
+   * published, or else `defaultCodec`.
+   */
   readonly codec?: PayloadCodec;
   /**
    * Standard Schema validators (Zod, Valibot, ArkType) by job name, applied before a job is stored. Names without a

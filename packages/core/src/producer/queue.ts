@@ -18,7 +18,7 @@ import {
   type SendResult,
 } from '@holdfast/contract';
 import { optionsOf, warnUnknownOptions, withJobLabel } from '@holdfast/contract/internal';
-import { checkKeys, checkLimitSupport } from '@holdfast/contract/rules';
+import { checkKeys } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { AnySchemas } from '../codecs/schemas.js';
@@ -30,14 +30,11 @@ import {
   callOptionsOf,
   checkJobOptions,
   ENTRY_KEYS,
-  type JobDefaults,
   type JobMap,
   type JobName,
   type JobOptions,
   type JobToEnqueue,
-  jobWith,
 } from '../options/job-options.js';
-import { declareRules, offerCodec } from '../queue-rules/rule-table.js';
 import { orAborted } from '../runtime/abort-listener.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import { warnOnce } from '../runtime/warn-once.js';
@@ -56,6 +53,7 @@ import { createMailboxes } from '../steps/start-mailboxes.js';
 import { readSteps } from '../steps/storage/read-steps.js';
 import { JobEndWaiter } from './job-end-waiter.js';
 import { type JobUpdate, JobWatcher } from './job-watcher.js';
+import { JobWriter } from './job-writer.js';
 import { type ListJobsOptions, listJobs } from './list-jobs.js';
 import { PayloadEncoder } from './payload-encoder.js';
 import { QueueControls } from './queue-controls.js';
@@ -73,14 +71,11 @@ import { type NamedStoredJob, type StoredJob, toStoredJob, withDecodedPayload } 
  * await mail.enqueue('send', { to: 'ada@example.org' }, { delayMs: 60_000 });
  */
 export class Queue<Jobs extends object = JobMap, Transaction = never> extends QueueControls<Transaction> {
-  readonly codec: PayloadCodec;
-  readonly #defaults: JobDefaults | undefined;
+  readonly #writer: JobWriter<Transaction>;
   readonly #payloads: PayloadEncoder;
   readonly #ends: JobEndWaiter;
-  /** Waits for the first job, because a codec may not be usable earlier, for example while it loads a key. */
-  #mustOfferCodec: boolean;
   #watcher: JobWatcher | undefined;
-  #mailboxes: Mailboxes | undefined;
+  #sender: { readonly codec: PayloadCodec; readonly mailboxes: Mailboxes } | undefined;
   #allSchedules: Schedules | undefined;
 
   /**
@@ -93,12 +88,14 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     rejectLimitOptions(options);
     warnUnknownOptions('new Queue()', options, ['store', 'defaults', 'codec', 'schemas']);
     super(name, checkedStore(options.store, 'enqueue'));
-    this.codec = options.codec ?? defaultCodec;
-    this.#payloads = new PayloadEncoder(name, this.codec, options.schemas);
+    this.#writer = new JobWriter(name, options);
+    this.#payloads = new PayloadEncoder(name, options.codec ?? defaultCodec, options.schemas);
     this.#ends = new JobEndWaiter(options.store, name);
-    this.#defaults = options.defaults;
-    this.#mustOfferCodec = options.codec !== undefined;
-    if (options.codec !== undefined) declareRules(this.store, name, { codec: options.codec });
+  }
+
+  /** The `codec` option, or else the queue's codec as far as this process knows it. */
+  get codec(): PayloadCodec {
+    return this.#writer.ownCodec ?? this.#writer.rules.current.followedCodec;
   }
 
   /**
@@ -119,8 +116,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     // Not an async function, whose frame would be a fifth of the memory that an enqueue allocates on this thread.
     try {
       const encoded = this.#payloads.one(name, payload);
-      if (encoded instanceof Promise) return encoded.then((late) => this.#enqueueOne(name, late, options));
-      return this.#enqueueOne(name, encoded, options);
+      if (encoded instanceof Promise) return encoded.then((late) => this.#enqueueOne(name, payload, late, options));
+      return this.#enqueueOne(name, payload, encoded, options);
     } catch (error) {
       return Promise.reject(withJobLabel(error, { queue: this.name, name }));
     }
@@ -138,8 +135,9 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
       for (let index = 0; index < jobs.length; index++) checkJobOptions(jobs[index]!, index, ENTRY_KEYS);
       const encoded = this.#payloads.many(jobs);
       const payloads = encoded instanceof Promise ? await encoded : encoded;
-      const newJobs = jobs.map((job, index) => this.#newJob(job.name, payloads[index]!, job, index));
-      return await this.#storeJobs(newJobs, options);
+      const newJobs = jobs.map((job, index) => this.#writer.job(job.name, payloads[index]!, job, index));
+      const values = jobs.map(({ payload }) => payload);
+      return await this.#writer.enqueue(newJobs, values, options);
     } catch (error) {
       if (!(error instanceof InvalidJobError)) throw error;
       throw withJobLabel(error, { queue: this.name, name: jobs[error.index]?.name });
@@ -157,10 +155,12 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   ): JobDraft<NoInfer<After>> {
     const toJob = (index: number, path: string): NewJob | Promise<NewJob> => {
       const encoded = this.#payloads.one(name, payload, index, path);
-      const finish = (stored: Payload): NewJob => this.#newJob(name, stored, options, index);
+      const finish = (stored: Payload) =>
+        this.#writer.draft(this.#writer.job(name, stored, options, index), payload, index, path);
       return encoded instanceof Promise ? encoded.then(finish) : finish(encoded);
     };
-    return { queue: this.name, name, options, store: this.store, codec: this.codec, toJob };
+    const codec = this.#writer.ownCodec;
+    return { queue: this.name, name, options, store: this.store, ...(codec && { codec }), toJob };
   }
 
   /** Returns the number of jobs in each state. All counts are zero for a queue that has never held a job. */
@@ -176,7 +176,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
    */
   async job(id: JobId): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
     const detail = await this.store.job(id);
-    return detail?.queue === this.name ? toStoredJob(detail, this.codec) : undefined;
+    return detail?.queue === this.name ? toStoredJob(detail, await this.#readCodec()) : undefined;
   }
 
   /**
@@ -198,14 +198,17 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   jobs<Name extends JobName<Jobs> = JobName<Jobs>>(
     options: ListJobsOptions<Name> = {},
   ): AsyncIterable<NamedStoredJob<Jobs, Name>> {
-    return listJobs(this.store, this.name, this.codec, options) as AsyncIterable<NamedStoredJob<Jobs, Name>>;
+    return listJobs(this.store, this.name, () => this.#readCodec(), options) as AsyncIterable<
+      NamedStoredJob<Jobs, Name>
+    >;
   }
 
   /** Lists a job's recorded steps in the order in which they started, or returns `undefined` as `job` does. */
   async steps(id: JobId): Promise<JobStep[] | undefined> {
     const job = await this.store.job(id);
+    const codec = await this.#readCodec();
     // The result of a spawned job may need another queue's codec, and is then returned as stored.
-    const decode = (value: Payload): unknown => readOr<unknown>(value, () => this.codec.decode(value));
+    const decode = (value: Payload): unknown => readOr<unknown>(value, () => codec.decode(value));
     return job?.queue === this.name ? readSteps(this.store, job, decode) : undefined;
   }
 
@@ -222,8 +225,11 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     payload?: unknown,
     options: EnqueueOptions<Transaction> = {},
   ): Promise<SendResult> {
-    this.#mailboxes ??= createMailboxes(this.store, this.name, this.codec);
-    return this.#mailboxes.send(to, name, payload, options);
+    return this.#withCodec((codec) => {
+      if (this.#sender?.codec !== codec)
+        this.#sender = { codec, mailboxes: createMailboxes(this.store, this.name, codec) };
+      return this.#sender.mailboxes.send(to, name, payload, options);
+    });
   }
 
   /**
@@ -234,7 +240,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
    */
   async *watch(id: JobId, options: { readonly signal?: AbortSignal } = {}): AsyncIterable<JobUpdate> {
     checkKeys(optionsOf('watch'), options, ['signal']);
-    this.#watcher ??= new JobWatcher(this.store, this.name, this.#ends, this.codec);
+    this.#watcher ??= new JobWatcher(this.store, this.name, this.#ends, (result) => this.#decode(result));
     yield* this.#watcher.watch(id, options.signal);
   }
 
@@ -257,7 +263,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
       const job = await orAborted(this.store.job(id), options.signal).catch(() => undefined);
       throw new ResultLostError(id, 'unknown', { queue: this.name, name: job?.name });
     }
-    return end.result === undefined ? undefined : this.codec.decode(end.result);
+    return end.result === undefined ? undefined : this.#decode(end.result);
   }
 
   /**
@@ -283,7 +289,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
     checkScheduleKey(key);
     checkOptionNames(options);
     const { name = key, payload = null, ...settings }: AnyScheduleOptions = options;
-    const draft = checkedDraft(key, settings, this.#newJob(name, await this.#payloads.one(name, payload), settings));
+    const job = this.#writer.job(name, await this.#payloads.one(name, payload), settings);
+    const draft = checkedDraft(key, settings, await this.#writer.draft(job, payload));
     const subject = `Schedule ${JSON.stringify(key)} of the queue ${JSON.stringify(this.name)}`;
     for (const { option, message } of timingWarnings(draft.timing)) {
       warnOnce(this.store, option, `${subject}: ${message}`);
@@ -294,13 +301,14 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   /** Returns a schedule with its next ticks and recent outcomes, or `undefined` if it does not exist. */
   async getSchedule(key: string): Promise<ScheduleDetail<Jobs[JobName<Jobs>]> | undefined> {
     const detail = await this.#schedules.get(this.name, key);
-    return detail && withDecodedPayload(detail, this.codec);
+    return detail && withDecodedPayload(detail, await this.#readCodec());
   }
 
   /** Returns one page of this queue's schedules, ordered by key. */
   async schedules(request: SchedulesRequest = {}): Promise<SchedulePage<Jobs[JobName<Jobs>]>> {
     const page = await this.#schedules.list({ ...request, queue: this.name });
-    return { ...page, schedules: page.schedules.map((schedule) => withDecodedPayload(schedule, this.codec)) };
+    const codec = await this.#readCodec();
+    return { ...page, schedules: page.schedules.map((schedule) => withDecodedPayload(schedule, codec)) };
   }
 
   /** Stops a schedule's ticks until it is resumed. They are not made up for. Returns whether it was running. */
@@ -336,34 +344,26 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
 
   #enqueueOne(
     name: string,
+    value: unknown,
     payload: Payload,
     options: (JobOptions & EnqueueOptions<Transaction>) | undefined,
   ): Promise<Enqueued> {
     if (options !== undefined) checkJobOptions(options, 0, CALL_KEYS);
-    const job = this.#newJob(name, payload, options);
-    return this.#storeJobs([job], callOptionsOf(options)).then(first);
+    const job = this.#writer.job(name, payload, options);
+    return this.#writer.enqueue([job], [value], callOptionsOf(options)).then(first);
   }
 
-  #newJob(name: string, payload: Payload, options: JobOptions | undefined, index = 0): NewJob {
-    const job = jobWith({ queue: this.name, name, payload }, options, this.#defaults);
-    checkLimitSupport(this.store, job, index);
-    if (this.#mustOfferCodec) void this.#offerCodec();
-    return job;
+  #withCodec<Result>(use: (codec: PayloadCodec) => Result | Promise<Result>): Result | Promise<Result> {
+    const { ownCodec, rules } = this.#writer;
+    return ownCodec === undefined ? rules.whenReady(() => use(this.codec)) : use(ownCodec);
   }
 
-  /**
-   * Also waits until the codec is published, because other processes can store plain JSON in the queue until then. A
-   * call in a transaction cannot wait for that, because open transactions may be holding all connections.
-   */
-  #storeJobs(jobs: readonly NewJob[], options: EnqueueOptions<Transaction> | undefined): Promise<Enqueued[]> {
-    const stored = this.store.enqueue(jobs, options);
-    if (!this.#mustOfferCodec || options?.transaction !== undefined) return stored;
-    return Promise.all([stored, this.#offerCodec()]).then(([enqueued]) => enqueued);
+  async #readCodec(): Promise<PayloadCodec> {
+    return this.#withCodec((codec) => codec);
   }
 
-  /** Never rejects, because the job may have been stored regardless. After a failure, the next job tries again. */
-  async #offerCodec(): Promise<void> {
-    if (await offerCodec(this.store, this.name, this.codec)) this.#mustOfferCodec = false;
+  async #decode(result: Payload): Promise<unknown> {
+    return this.#withCodec((codec) => codec.decode(result));
   }
 }
 

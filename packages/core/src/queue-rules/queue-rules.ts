@@ -1,42 +1,75 @@
 import { InvalidArgumentError, InvalidJobError, type NewJob, type Payload } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/rules';
-import { BUILT_IN_CODECS, type CodecFormat, formatOf, needsEncoding } from '../codecs/codec-format.js';
+import {
+  BUILT_IN_CODECS,
+  type CodecProfile,
+  convertsJson,
+  isPlainJson,
+  mayBeSame,
+  profileOf,
+} from '../codecs/codec-profile.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
+import { readOr } from '../errors/error-cause.js';
 import { type JobDefaults, jobWith } from '../options/job-options.js';
+import type { PublishedRules } from './published-rules.js';
 
+/** What the workers and registrations of this process set. It takes precedence over what is published. */
 export interface DeclaredRules {
   readonly codec?: PayloadCodec | undefined;
   readonly defaults?: JobDefaults | undefined;
   readonly schemas?: AnySchemas | undefined;
+  /** A producer's codec. It applies to other writers unless a different one is published. */
+  readonly offeredCodec?: PayloadCodec | undefined;
+  /** The application's defaults for all queues. Published defaults take precedence. */
+  readonly rootDefaults?: JobDefaults | undefined;
 }
 
-/** What this process knows of a queue's codec, defaults and schemas. Every writer other than `Queue` applies these. */
+/** What this process knows of a queue's codec, defaults and schemas at one moment. */
 export class QueueRules {
   readonly queue: string;
-  /** Absent if no process has declared the queue. */
-  readonly format: CodecFormat | undefined;
+  /** Absent if no process has declared the queue's codec. */
+  readonly profile: CodecProfile | undefined;
+  /** Absent if this process does not have the queue's codec. */
+  readonly localCodec: PayloadCodec | undefined;
+  /** For a `Queue` that was given no codec. It keeps to JSON unless the queue stores something else. */
+  readonly followedCodec: PayloadCodec;
   readonly defaults: JobDefaults | undefined;
-  readonly #declared: DeclaredRules;
+  readonly declared: DeclaredRules;
+  readonly #ownCodec: PayloadCodec | undefined;
+  readonly #warn: ((message: string) => void) | undefined;
 
-  constructor(queue: string, declared: DeclaredRules, publishedFormat?: CodecFormat) {
+  constructor(
+    queue: string,
+    declared: DeclaredRules,
+    published: PublishedRules = {},
+    warn?: (message: string) => void,
+  ) {
+    const { offeredCodec: offered, rootDefaults } = declared;
+    const isOfferValid = offered && (published.codec === undefined || mayBeSame(published.codec, profileOf(offered)));
+    const codec = declared.codec ?? (isOfferValid ? offered : undefined);
+    const profile = codec ? profileOf(codec) : published.codec;
     this.queue = queue;
-    this.format = declared.codec ? formatOf(declared.codec) : publishedFormat;
-    this.defaults = declared.defaults;
-    this.#declared = declared;
+    this.profile = profile;
+    this.localCodec = codec ?? (profile && BUILT_IN_CODECS[profile.format]);
+    this.followedCodec = profile && convertsJson(profile) ? (this.localCodec ?? this.#substitute()) : defaultCodec;
+    this.defaults =
+      declared.defaults ?? (rootDefaults ? { ...rootDefaults, ...published.defaults } : published.defaults);
+    this.declared = declared;
+    this.#ownCodec = codec;
+    this.#warn = warn;
   }
 
   /**
+   * If only another process has the queue's codec, the result throws an InvalidArgumentError where JSON will not do.
    * @param assumed Used unless the queue is known to have another codec.
-   * @throws InvalidArgumentError if only another process has the codec
    */
   codec(assumed: PayloadCodec = defaultCodec): PayloadCodec {
-    const { format = formatOf(assumed) } = this;
-    const codec = this.#declared.codec ?? (format === formatOf(assumed) ? assumed : BUILT_IN_CODECS[format]);
-    if (codec !== undefined) return codec;
-    const problem = `The queue ${describedValue(this.queue)} has a custom codec, which this process does not have.`;
-    throw new InvalidArgumentError('payload', `${problem} Use an application that registers the queue with its codec.`);
+    const { profile, localCodec } = this;
+    if (this.#ownCodec !== undefined) return this.#ownCodec;
+    if (profile === undefined || mayBeSame(profile, profileOf(assumed))) return assumed;
+    return localCodec ?? { ...this.#substitute(), ...(convertsJson(profile) && { decode: () => this.#lackCodec() }) };
   }
 
   /** Converts a job from outside the application. @throws the errors of `storedPayload` */
@@ -51,37 +84,75 @@ export class QueueRules {
   /**
    * Validates a payload from outside the application. Plain JSON is encoded, and anything else is stored unchanged.
    * @param wasStored Whether it derives from a stored payload, as in an export or a clone.
-   * @throws InvalidPayloadError, InvalidJobError, the codec's error, or that of `codec`
+   * @throws InvalidPayloadError, InvalidJobError, or the error of `codec`
    */
   async storedPayload(name: string, given: Payload, wasStored = false): Promise<Payload> {
-    const isPlain = needsEncoding(this.format ?? 'json', given, wasStored);
-    const payload = isPlain ? this.codec().encode(defaultCodec.decode(given), 'payload') : given;
-    if (schemaOf(this.#declared.schemas, name) !== undefined) await this.checkSchema(name, this.#decode(payload));
-    else if (this.format === 'rich') this.#decode(payload);
-    else if (this.format?.startsWith('custom:')) this.checkReadable(payload);
+    const payload = this.#encoded(given, wasStored);
+    if (schemaOf(this.declared.schemas, name) === undefined) return payload;
+    await this.checkSchema(name, this.#decode(this.localCodec ?? defaultCodec, payload));
     return payload;
   }
 
   /** @throws InvalidPayloadError */
   async checkSchema(name: string, value: unknown, path = 'payload'): Promise<void> {
-    const schema = schemaOf(this.#declared.schemas, name);
+    const schema = schemaOf(this.declared.schemas, name);
     if (schema !== undefined) await checkPayload(schema, name, value, path);
   }
 
-  /** Any payload passes unless this process has the codec. @throws InvalidJobError */
+  /** Any payload passes unless this process declares the codec. @throws InvalidJobError */
   checkReadable(payload: Payload): void {
-    if (this.#declared.codec !== undefined) this.#decode(payload);
+    if (this.#ownCodec !== undefined) this.#decode(this.#ownCodec, payload);
   }
 
-  #decode(payload: Payload): unknown {
+  #encoded(given: Payload, wasStored: boolean): Payload {
+    const { profile, localCodec: codec } = this;
+    // Gateway clients may exchange any text through a queue that has the default codec.
+    if (profile === undefined || profile.format === 'json' || profile.format === 'raw') return given;
+    const isPlain = isPlainJson(profile, given, wasStored);
+    if (codec === undefined) return isPlain || profile.format === 'unknown' ? this.#unencoded(given) : given;
+    if (!isPlain && decodes(codec, given)) return given;
+    const payload = codec.encode(this.#decode(defaultCodec, given), 'payload');
+    this.#decode(codec, payload);
+    return payload;
+  }
+
+  /** Stands in for a custom codec that only another process has. */
+  #substitute(): PayloadCodec {
+    return { encode: (value, path) => this.#unencoded(defaultCodec.encode(value, path)), decode: defaultCodec.decode };
+  }
+
+  #unencoded(json: Payload): Payload {
+    const { format, readsJson } = this.profile!;
+    if (!readsJson && format !== 'unknown') this.#lackCodec();
+    const advice = readsJson ? '' : ' If the codec cannot read them, give it an id, and they will be rejected.';
+    this.#warn?.(`${this.#problem} Payloads from this process are stored without it.${advice}`);
+    return json;
+  }
+
+  #lackCodec(): never {
+    const advice = 'Use an application that gives the queue its codec, or defaultCodec if the codec was removed.';
+    throw new InvalidArgumentError('payload', `${this.#problem} ${advice}`);
+  }
+
+  get #problem(): string {
+    const id = this.profile?.id;
+    const codec = id === undefined ? 'a custom codec' : `the custom codec ${describedValue(id)}`;
+    return `The queue ${describedValue(this.queue)} has ${codec}, which this process does not have.`;
+  }
+
+  #decode(codec: PayloadCodec, payload: Payload): unknown {
     try {
-      return this.codec().decode(payload);
+      return codec.decode(payload);
     } catch {
-      throw new InvalidJobError(
-        0,
-        'payload',
-        `cannot be decoded by the codec of the queue ${JSON.stringify(this.queue)}`,
-      );
+      const problem = `cannot be decoded by the codec of the queue ${JSON.stringify(this.queue)}`;
+      throw new InvalidJobError(0, 'payload', problem);
     }
   }
+}
+
+export function decodes(codec: PayloadCodec, payload: Payload): boolean {
+  return readOr(false, () => {
+    codec.decode(payload);
+    return true;
+  });
 }

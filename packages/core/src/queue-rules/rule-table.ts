@@ -1,94 +1,78 @@
-/** Keeps the rules that this process declares, and shares them with other processes as far as they are data. */
+/** Keeps the rules that this process declares, and the published ones that it has read last. */
 
-import { InvalidArgumentError, type JobStore, type PlanRequest } from '@holdfast/contract';
-import { QUEUE_RULES_NAMESPACE as namespace, perStore } from '@holdfast/contract/internal';
-import { describedValue, STORE_LIMITS, supportsEntries, textProblem } from '@holdfast/contract/rules';
-import { type CodecFormat, formatOf, needsEncoding } from '../codecs/codec-format.js';
+import { AsyncResource } from 'node:async_hooks';
+import type { Clock, EntryStore } from '@holdfast/contract';
+import { heldCallsOf, perStore, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
+import { STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { convertsJson, profileOf } from '../codecs/codec-profile.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import type { JobDefaults } from '../options/job-options.js';
+import { endsWithin } from '../runtime/delays.js';
 import { LruMap } from '../runtime/lru-map.js';
+import { warnOnce } from '../runtime/warn-once.js';
+import { type PublishedRules, type RuleChange, type RuleStore, syncPublished } from './published-rules.js';
 import { type DeclaredRules, QueueRules } from './queue-rules.js';
 
-type Store = Partial<Pick<JobStore, 'capabilities' | 'entries' | 'commit' | 'plan' | 'job'>>;
 export type RuleReader = (queue: string) => Promise<QueueRules>;
-
-interface PublishedRules {
-  readonly format?: CodecFormat | undefined;
-  readonly defaults?: JobDefaults | undefined;
-}
 
 /** An application can create queues without limit, and never closes them. */
 const QUEUES_MAX = 10_000;
+const CACHE_MS = 1000;
+const REFRESH_MS = 10_000;
+/** The wait for the rules must end, because the callers' own transactions may be holding all connections. */
+const WAIT_MS = 2000;
+
+/** What all `Queue` objects of one queue and store share. */
+interface KnownRules {
+  /** Absent until the first read. */
+  published?: PublishedRules;
+  /** Derived on demand, and dropped when a part changes. */
+  rules?: QueueRules | undefined;
+  hasOffered?: boolean;
+  isSyncing?: boolean;
+  syncedAtMs?: number;
+  /** The writes that wait for the rules, in the order of their calls. */
+  held?: (() => void)[] | undefined;
+}
 
 const declaredOn = perStore(() => new LruMap<string, DeclaredRules>(QUEUES_MAX));
-const offeredOn = perStore(() => new LruMap<string, Promise<boolean>>(QUEUES_MAX));
+const knownOn = perStore(() => new LruMap<string, KnownRules>(QUEUES_MAX));
 
-/** Adds to the rules of a queue in this process. */
+/** Adds to the rules of a queue in this process. A part that is `undefined` stays as it is. */
 export function declareRules(store: object, queue: string, rules: DeclaredRules): void {
-  const declared = declaredOn(store);
-  declared.set(queue, { ...declared.get(queue), ...rules }, 1);
+  const parts = Object.entries(rules).filter(([, part]) => part !== undefined);
+  declaredOn(store).set(queue, { ...declaredRules(store, queue), ...Object.fromEntries(parts) }, 1);
+  knownRules(store, queue).rules = undefined;
 }
 
-/**
- * Publishes the codec of a producer, unless the queue has published rules, such as a worker's. The producers of a queue
- * share one write.
- * @returns false if the write failed, in which case the next call repeats it
- */
-export function offerCodec(store: Store, queue: string, codec: PayloadCodec): Promise<boolean> {
-  const offers = offeredOn(store);
-  const offer =
-    offers.get(queue) ??
-    publishFormatIfAbsent(store, queue, codec).then(
-      () => true,
-      () => {
-        offers.delete(queue);
-        return false;
-      },
-    );
-  offers.set(queue, offer, 1);
-  return offer;
+export function declaredRules(store: object, queue: string): DeclaredRules {
+  return declaredOn(store).get(queue) ?? {};
 }
 
-async function publishFormatIfAbsent(store: Store, queue: string, codec: PayloadCodec): Promise<void> {
-  if (!supportsEntries(store) || store.capabilities?.readOnly) return;
-  const format = formatOf(codec);
-  // Only these formats require other writers to encode their payloads.
-  if (format !== 'rich' && !format.startsWith('custom:')) return;
-  await store.commit({ writes: [{ namespace, key: queue, value: JSON.stringify({ format }), ifVersion: null }] });
-}
-
-/** A part that is omitted stays as it is stored. Writes only if something has changed. */
-export async function publishRules(store: Store, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
-  if (!supportsEntries(store) || store.capabilities?.readOnly || (codec ?? defaults) === undefined) return;
-  for (;;) {
-    const [entry] = (await store.entries({ namespace, keys: [queue] })).entries;
-    const stored: PublishedRules = JSON.parse(entry?.value ?? '{}');
-    const value = JSON.stringify({
-      format: codec ? formatOf(codec) : stored.format,
-      defaults: defaults ?? stored.defaults,
-    });
-    if (value === entry?.value) return;
-    const writes = [{ namespace, key: queue, value, ifVersion: entry?.version ?? null }];
-    if ((await store.commit({ writes })).outcome === 'committed') return;
+/** Reads the published rules, changes them if asked to, and passes them on to this process's `Queue` objects. */
+export async function syncRules(store: RuleStore, queues: readonly string[], change?: RuleChange): Promise<void> {
+  for (const [queue, published] of await syncPublished(store, queues, change)) {
+    Object.assign(knownRules(store, queue), { published, rules: undefined });
   }
 }
 
-/** What this process declares takes precedence over what is published. */
-export async function readRules(
-  store: Store,
-  queue: string,
-  declared = declaredOn(store).get(queue) ?? {},
-): Promise<QueueRules> {
+/** Publishes the rules of a worker, which replace any others. */
+export function publishRules(store: RuleStore, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
+  return syncRules(store, [queue], () => ({
+    ...(codec && { codec: profileOf(codec), isProducerCodec: false }),
+    ...(defaults && { defaults, isProducerDefaults: false }),
+  }));
+}
+
+export async function readRules(store: RuleStore, queue: string): Promise<QueueRules> {
   // An invalid name is reported when its job is validated.
   const isValid = typeof queue === 'string' && queue !== '' && !textProblem(queue, STORE_LIMITS.queueNameBytesMax);
-  if (!isValid || (declared.codec && declared.defaults)) return new QueueRules(queue, declared);
-  const [entry] = (await store.entries?.({ namespace, keys: [queue] }))?.entries ?? [];
-  const { format, defaults }: PublishedRules = JSON.parse(entry?.value ?? '{}');
-  return new QueueRules(queue, { ...declared, defaults: declared.defaults ?? defaults }, format);
+  const { codec, defaults } = declaredRules(store, queue);
+  if (isValid && !(codec && defaults)) await syncRules(store, [queue]);
+  return rulesOf(store, queue, knownOn(store).get(queue)?.published);
 }
 
 /** Reads the rules of each queue once, for one operation on many jobs. */
-export function ruleReader(store: Store): RuleReader {
+export function ruleReader(store: RuleStore): RuleReader {
   const known = new Map<string, Promise<QueueRules>>();
   return (queue) => {
     if (!known.has(queue)) known.set(queue, readRules(store, queue));
@@ -96,17 +80,113 @@ export function ruleReader(store: Store): RuleReader {
   };
 }
 
-/** A transfer does not convert payloads. @throws InvalidArgumentError if the target queue could not read them */
-export async function checkTransfer(store: Store, jobs: PlanRequest, target: string): Promise<void> {
-  const { format } = await readRules(store, target);
-  if (format === undefined || format === 'raw' || format === 'unknown') return;
-  const { queues = [], samples = [] } = (await store.plan?.(jobs)) ?? {};
-  const examples = await Promise.all(samples.map((id) => store.job?.(id)));
-  for (const { queue } of queues) {
-    const isPlain = examples.some((job) => job?.queue === queue && needsEncoding(format, job.payload, true));
-    const source: CodecFormat = (await readRules(store, queue)).format ?? (isPlain ? 'json' : format);
-    if (source === format || source === 'unknown') continue;
-    const problem = `The queues ${describedValue(queue)} and ${describedValue(target)} have different codecs, so jobs cannot move between them.`;
-    throw new InvalidArgumentError('queue', `${problem} Enqueue new jobs instead.`);
+/** For a server, until the signal aborts. The cache also expires, because a notification of a change can be lost. */
+export function cachedRules(store: EntryStore, clock: Clock, signal: AbortSignal): RuleReader {
+  let cache: { readonly read: RuleReader; readonly atMs: number } | undefined;
+  const unsubscribe = store.onEntriesChanged(QUEUE_RULES_NAMESPACE, () => {
+    cache = undefined;
+  });
+  signal.addEventListener('abort', unsubscribe);
+  return (queue) => {
+    const atMs = clock.monotonicMs();
+    if (cache === undefined || atMs - cache.atMs > CACHE_MS) cache = { read: ruleReader(store), atMs };
+    return cache.read(queue);
+  };
+}
+
+/**
+ * Gives a `Queue` its rules without a round trip for each call. The first write of a process waits until they are read
+ * and its codec is published. Later writes refresh them in the background.
+ */
+export class RuleFollower {
+  readonly #store: RuleStore;
+  readonly #queue: string;
+  readonly #codec: PayloadCodec | undefined;
+  readonly #clock: Clock;
+  readonly #known: KnownRules;
+
+  constructor(store: RuleStore, queue: string, codec: PayloadCodec | undefined, clock: Clock) {
+    this.#store = store;
+    this.#queue = queue;
+    this.#codec = codec;
+    this.#clock = clock;
+    this.#known = knownRules(store, queue);
+    if (codec && codec !== declaredRules(store, queue).offeredCodec)
+      declareRules(store, queue, { offeredCodec: codec });
   }
+
+  get current(): QueueRules {
+    this.#known.rules ??= rulesOf(this.#store, this.#queue, this.#known.published);
+    return this.#known.rules;
+  }
+
+  /** Whether a call can go ahead with `current`. If not, pass it to `hold`. Starts a read when one is due. */
+  prepare(): boolean {
+    const known = this.#known;
+    if (known.isSyncing || this.#store.entries === undefined) return known.held === undefined;
+    const { published, hasOffered } = known;
+    const isReady = published !== undefined && (!this.#codec || hasOffered || published.codec !== undefined);
+    const nowMs = this.#clock.monotonicMs();
+    known.syncedAtMs ??= nowMs;
+    if (isReady && nowMs - known.syncedAtMs < REFRESH_MS) return true;
+    Object.assign(known, { isSyncing: true, syncedAtMs: nowMs });
+    void this.#sync(!isReady);
+    return isReady;
+  }
+
+  hold<Result>(call: () => Result | Promise<Result>): Promise<Result> {
+    // Interceptors and tracing read the caller's async context.
+    const bound = AsyncResource.bind(async () => call());
+    return new Promise((resolve) => this.#known.held!.push(() => resolve(bound())));
+  }
+
+  whenReady<Result>(call: () => Result | Promise<Result>): Result | Promise<Result> {
+    return this.prepare() ? call() : this.hold(call);
+  }
+
+  async #sync(holdsCalls: boolean): Promise<void> {
+    const known = this.#known;
+    // The calls themselves report an unavailable store.
+    const reading = this.#readAndOffer().catch(() => {});
+    if (holdsCalls) {
+      const release = (): void => {
+        const { held = [] } = known;
+        known.held = undefined;
+        heldCallsOf(this.#store).delete(release);
+        for (const call of held) call();
+      };
+      known.held = [];
+      heldCallsOf(this.#store).add(release);
+      await endsWithin(this.#clock, WAIT_MS, reading);
+      release();
+    }
+    await reading;
+    known.isSyncing = false;
+  }
+
+  /** The codec of a `Queue` never replaces a published one, which other processes may depend on. */
+  async #readAndOffer(): Promise<void> {
+    const all = await syncPublished(this.#store, [this.#queue], (stored) => {
+      const { codec, offeredCodec } = declaredRules(this.#store, this.#queue);
+      const offered = codec ?? this.#codec ?? offeredCodec;
+      // This process's worker may have started before its codec was usable.
+      const isOpen = stored.codec === undefined || (stored.codec.format === 'unknown' && codec !== undefined);
+      const profile = isOpen && offered && profileOf(offered);
+      return profile && convertsJson(profile)
+        ? { codec: profile, isProducerCodec: stored.isProducerCodec ?? true }
+        : {};
+    });
+    Object.assign(this.#known, { published: all.get(this.#queue), rules: undefined });
+    this.#known.hasOffered ||= this.#codec !== undefined;
+  }
+}
+
+function knownRules(store: object, queue: string): KnownRules {
+  const known = knownOn(store).get(queue) ?? {};
+  knownOn(store).set(queue, known, 1);
+  return known;
+}
+
+function rulesOf(store: object, queue: string, published: PublishedRules | undefined): QueueRules {
+  return new QueueRules(queue, declaredRules(store, queue), published, (message) => warnOnce(store, 'codec', message));
 }

@@ -11,6 +11,8 @@ export interface Announcement {
   readonly declared: SettingValues;
   /** During startup: the values to restore if it fails. */
   readonly replaced: SettingValues;
+  /** The queues for which it has job defaults. Those with the highest precedence apply. */
+  readonly defaults?: readonly (readonly [queue: string, precedence: number])[];
 }
 
 export interface Announcements {
@@ -21,7 +23,11 @@ export interface Announcements {
 /** Of the processes that declare a setting, the one that started last. */
 export function winnerOf(setting: string, running: readonly Announcement[]): Announcement | undefined {
   const declarers = running.filter(({ declared }) => setting in declared);
-  return declarers.sort((one, other) => other.rank - one.rank || (one.id < other.id ? -1 : 1))[0];
+  return declarers.sort(latestFirst)[0];
+}
+
+export function latestFirst(one: Announcement, other: Announcement): number {
+  return other.rank - one.rank || (one.id < other.id ? -1 : 1);
 }
 
 /**

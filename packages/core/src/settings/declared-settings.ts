@@ -1,15 +1,19 @@
-import type { Clock, EntryStore, JobStore } from '@holdfast/contract';
+import { type Clock, type EntryStore, type JobStore, StoreFullError } from '@holdfast/contract';
 import { HEARTBEATS } from '@holdfast/contract/internal';
 import { endsWithin } from '../runtime/delays.js';
 import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
 import { AnnouncementTable } from './announcement-table.js';
 import { type Announcement, type Announcements, settledValue, valueBeforeStartup, winnerOf } from './announcements.js';
+import { defaultsClaims, publishRegistrations, type QueueRegistration } from './registered-queues.js';
 import { describeSetting, isRetention, SettingTable, type SettingValue, type SettingValues } from './setting-table.js';
 import { declaredValues, type SettingsDeclaration } from './settings-declaration.js';
 
 /** How long `close` waits for the store. After that, the announcement is left to expire. */
 const CLOSE_MS = 2000;
 const { renewalMs } = HEARTBEATS.process;
+
+/** The key of a method that is not part of the public API. */
+export const REGISTER = Symbol('register');
 
 export interface DeclaredSettingsOptions extends Pick<Announcement, 'id' | 'process'> {
   readonly store: EntryStore & Pick<JobStore, 'workers' | 'health'>;
@@ -32,6 +36,7 @@ export class DeclaredSettings {
   readonly #unwritten = new Set<string>();
   /** The last warning about each setting that differs from this process's declaration. */
   readonly #disagreements = new Map<string, string>();
+  readonly #registrations = new Map<string, QueueRegistration>();
   #isStarted = false;
   #closed: Promise<void> | undefined;
 
@@ -60,11 +65,21 @@ export class DeclaredSettings {
     });
   }
 
+  /** Adds to the registrations of queues, whose codecs and defaults are published from `start` on. Never rejects. */
+  async [REGISTER](queues: readonly (readonly [string, QueueRegistration])[]): Promise<void> {
+    for (const [queue, added] of queues)
+      this.#registrations.set(queue, { ...this.#registrations.get(queue), ...added });
+    // The next pass tries again, and reports a failure.
+    if (this.#isStarted && queues.length > 0) await this.#loop.betweenPasses(() => this.#renew()).catch(() => {});
+  }
+
   /** Puts the declaration in force. Call it once the startup has succeeded, before starting workers. Idempotent. */
   async start(): Promise<void> {
+    const wasStarted = this.#isStarted;
     this.#isStarted = true;
     void this.#loop.start(renewalMs);
     if (this.#unwritten.size > 0) await this.#loop.betweenPasses(() => this.#renew());
+    else if (!wasStarted) await this[REGISTER]([...this.#registrations]);
   }
 
   /** Hands each setting over to the processes that remain. Never rejects. */
@@ -75,7 +90,7 @@ export class DeclaredSettings {
   }
 
   get #declaresAny(): boolean {
-    return Object.keys(this.#own.declared).length > 0;
+    return Object.keys(this.#own.declared).length > 0 || Boolean(this.#own.defaults?.length);
   }
 
   /** Announces before it writes, so that the others can undo the write if this process ends in between. */
@@ -93,13 +108,17 @@ export class DeclaredSettings {
     if (!isStarted) return;
     this.#unwritten.clear();
     this.#reportDisagreements(values, others.running);
+    await publishRegistrations(this.#options.store, this.#registrations, this.#own, others.running).catch((error) => {
+      // A full disk must not prevent the boot.
+      if (!(error instanceof StoreFullError)) throw error;
+    });
     await this.#announcements.deleteEnded(others);
   }
 
   /** Returns the first writes of a process that has started. */
   #takeOver({ running }: Announcements): SettingValues {
     const rank = this.#own.rank || 1 + Math.max(0, ...running.map((other) => other.rank));
-    this.#own = { ...this.#own, rank, replaced: {} };
+    this.#own = { ...this.#own, rank, replaced: {}, defaults: defaultsClaims(this.#registrations) };
     return this.#winningValues([...this.#unwritten], running);
   }
 

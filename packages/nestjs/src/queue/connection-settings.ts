@@ -15,10 +15,11 @@ import {
   defaultCodec,
   Limits,
 } from '@holdfast/core';
-import { declareRules, publishRules, readRules } from '@holdfast/core/internal';
+import { declaredRules, declareRules, REGISTER } from '@holdfast/core/internal';
 import { type Logger } from '@nestjs/common';
 import { type HoldfastOptions, type QueueSettings } from '../holdfast-options.js';
 import { queueOptions } from '../option-rules.js';
+import { type RegisteredQueue } from './registered-queue.js';
 
 const PARTS = ['limits', 'groups'] as const;
 
@@ -90,26 +91,30 @@ export class ConnectionSettings {
    * Declares what this process has not declared yet, so that loading a module lazily does not undo what a newer
    * deployment has declared in the meantime.
    */
-  async declare(queues: ReadonlyMap<string, { readonly settings: QueueSettings }>): Promise<void> {
-    for (const [name, { settings }] of queues) {
-      if (this.#storedQueues.has(name)) continue;
-      const { codec = defaultCodec, defaults = {}, schemas } = settings;
-      declareRules(this.#store, name, { codec, defaults, schemas });
-      // A full disk must not prevent the boot. `publishProcessed` tries again.
-      void publishRules(this.#store, name, settings).catch(() => {});
-    }
-    const added = [...queues]
-      .filter(([name]) => !this.#storedQueues.has(name))
-      .map(([name, { settings }]) => [name, declarationOf(settings)] as const);
+  async declare(queues: ReadonlyMap<string, Pick<RegisteredQueue, 'settings' | 'rules'>>): Promise<void> {
+    const fresh = [...queues].filter(([name]) => !this.#storedQueues.has(name));
+    for (const [name, { rules }] of fresh) declareRules(this.#store, name, rules);
+    const added = fresh.map(([name, { settings }]) => [name, declarationOf(settings)] as const);
     await this.#declared?.declare({ ...(!this.#hasStoredOwn && this.#own), queues: Object.fromEntries(added) });
     this.#hasStoredOwn = true;
     for (const [name, declared] of added) this.#storedQueues.set(name, declared);
+    await this.#declared?.[REGISTER](
+      fresh.map(([name, { settings, rules }]) => [
+        name,
+        { defaults: settings.defaults, hasOwnDefaults: rules.defaults !== undefined },
+      ]),
+    );
+  }
+
+  /** An application with a queue's processor does not follow the published rules, which may be its own earlier ones. */
+  declareProcessor(queueName: string, settings: QueueSettings = {}): void {
+    const { codec = settings.codec ?? defaultCodec } = declaredRules(this.#store, queueName);
+    declareRules(this.#store, queueName, { codec, defaults: settings.defaults ?? {} });
   }
 
   /** The process that runs a queue's jobs also replaces the published rules that it leaves at their defaults. */
   async publishProcessed(queueName: string): Promise<void> {
-    const rules = await readRules(this.#store, queueName);
-    await publishRules(this.#store, queueName, { codec: rules.codec(), defaults: rules.defaults });
+    await this.#declared?.[REGISTER]([[queueName, { isProcessed: true }]]);
   }
 
   /** Puts the settings in force, once the bootstrap hooks have succeeded. */

@@ -77,7 +77,7 @@ export class QueueRegistry {
   }
 
   /** Every registered queue, keyed by its name in the store. */
-  byStoreName(): ReadonlyMap<string, Pick<RegisteredQueue, 'settings' | 'queue'>> {
+  byStoreName(): ReadonlyMap<string, Pick<RegisteredQueue, 'settings' | 'rules' | 'queue'>> {
     return new Map([...this.#queues].map(([name, registered]) => [registered.settings.queueName ?? name, registered]));
   }
 

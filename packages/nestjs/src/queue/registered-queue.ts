@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
-import { type JobDefaults, type Queue } from '@holdfast/core';
+import { defaultCodec, type JobDefaults, type Queue } from '@holdfast/core';
+import { type DeclaredRules, declareRules } from '@holdfast/core/internal';
 import { QueueConflictError } from '../holdfast.errors.js';
 import { type QueueSettings } from '../holdfast-options.js';
 import { ApplicationQueue } from './application-queue.js';
@@ -48,6 +49,17 @@ export class RegisteredQueue {
     return { ...own, defaults: { ...this.#rootDefaults, ...Object.fromEntries(overrides) } };
   }
 
+  /** For a part that no registration sets, the queue follows what other applications have published. */
+  get rules(): DeclaredRules {
+    const { codec, defaults, schemas } = this.settings;
+    return {
+      codec,
+      offeredCodec: codec ?? defaultCodec,
+      schemas,
+      ...(this.#values.has('defaults') ? { defaults } : { rootDefaults: defaults }),
+    };
+  }
+
   /** Announces a registration before any queue is created. @throws QueueConflictError */
   expect(registration: QueueRegistration): void {
     if (registration.settings === undefined) this.#pending.add(registration);
@@ -70,8 +82,12 @@ export class RegisteredQueue {
 
   /** Created on first use, which fixes its settings. */
   get queue(): Queue {
-    const { queueName = this.#name, limits, groups, retention, ...rest } = this.settings;
-    this.#queue ??= new ApplicationQueue(queueName, { ...rest, store: this.#store }, this.#waits);
+    if (this.#queue !== undefined) return this.#queue;
+    const { queueName = this.#name, limits, groups, retention, defaults: _, ...rest } = this.settings;
+    const { defaults, rootDefaults } = this.rules;
+    declareRules(this.#store, queueName, { rootDefaults });
+    const options = { ...rest, ...(defaults && { defaults }), store: this.#store };
+    this.#queue = new ApplicationQueue(queueName, options, this.#waits);
     return this.#queue;
   }
 

@@ -30,8 +30,9 @@ export class QueueChecks {
   /** Adds a queue for which this process has a worker. */
   addProcessed(queueName: string): void {
     this.#processed.add(queueName);
+    void this.#connection.settings.publishProcessed(queueName);
     // The next check repeats this, and reports a failure.
-    this.#checkSettings(queueName).catch(() => {});
+    this.#connection.settings.warnOfUndeclared(queueName).catch(() => {});
   }
 
   /** A read-only view is not checked, because it does not know the workers. */
@@ -50,12 +51,7 @@ export class QueueChecks {
     const added = unhandled.filter(({ name }) => !this.#reported.has(name));
     this.#reported = new Set(unhandled.map(({ name }) => name));
     if (added.length > 0) logger.warn(describeUnhandled(added));
-    for (const queueName of this.#processed) await this.#checkSettings(queueName);
-  }
-
-  async #checkSettings(queueName: string): Promise<void> {
-    await this.#connection.settings.warnOfUndeclared(queueName);
-    await this.#connection.settings.publishProcessed(queueName);
+    for (const queueName of this.#processed) await this.#connection.settings.warnOfUndeclared(queueName);
   }
 
   async #findUnhandled(nowMs: number): Promise<QueueSummary[]> {

@@ -42,7 +42,11 @@ export class WorkerFactory {
     if (added.length === 0) return;
     for (const connection of added.flatMap(connectionsOf)) this.#registry.addConnection(connection);
     const found = await this.#explorer.find(added, (type) => this.#has(type));
-    for (const schedule of this.#plan(found).schedules) await checkSchedule(schedule);
+    const planned = this.#plan(found);
+    for (const { connection, queue, queueName } of planned.plans) {
+      connection.settings.declareProcessor(queueName, connection.queues.settings(queue));
+    }
+    for (const schedule of planned.schedules) await checkSchedule(schedule);
     // After all validation, and before any worker exists that could claim the queues' jobs.
     await Promise.all(this.#registry.connections.map(({ settings, queues }) => settings.declare(queues.byStoreName())));
     // Planned again: a concurrent load may have added processors in the meantime.

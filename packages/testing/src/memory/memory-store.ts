@@ -59,7 +59,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedEnding, checkedKeyLookup } from '@holdfast/contract/internal';
+import { checkedEnding, checkedKeyLookup, releaseHeldCalls } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedClaim,
@@ -151,7 +151,7 @@ export class MemoryStore implements JobStore {
       const store = () => enqueue(this.#table, jobs, instant);
       return requestId === undefined || jobs.length === 0
         ? store()
-        : this.#requests.once(requestId, requestFingerprint(jobs), instant.wallMs, store);
+        : this.#requests.once(requestId, requestFingerprint(jobs, options?.asPassed), instant.wallMs, store);
     });
   }
 
@@ -337,6 +337,7 @@ export class MemoryStore implements JobStore {
 
   /** Releases leased jobs, as every store does on a clean shutdown. */
   async close(): Promise<void> {
+    releaseHeldCalls(this);
     if (this.#closed) return;
     this.#closed = true;
     this.#run.close();

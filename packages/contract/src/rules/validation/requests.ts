@@ -1,7 +1,7 @@
 import { createHash, hash } from 'node:crypto';
 import { InvalidArgumentError } from '../../errors.js';
 import type { Backoff, NewJob } from '../../job.js';
-import type { AckOptions, EnqueueOptions } from '../../job-store.js';
+import type { AckOptions, EnqueueOptions, PassedJob } from '../../job-store.js';
 import { DEFAULT_COST } from '../limiting/limits-in-force.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { checkText } from './calls.js';
@@ -62,32 +62,36 @@ export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): 
  * and trace headers are ignored.
  *
  * Fingerprints are persisted, so a new job option must not change the hash of jobs that do not use it.
+ * @param asPassed See `EnqueueOptions`.
  */
-export function requestFingerprint(jobs: readonly NewJob[]): string {
-  const [first] = jobs;
+export function requestFingerprint(jobs: readonly NewJob[], asPassed: readonly PassedJob[] = jobs): string {
+  const [first] = asPassed;
   // Fast path for one job with a string payload: creating and collecting a Hash object costs more than the hashing.
   if (jobs.length === 1 && typeof first?.payload === 'string') {
-    return hash('sha256', headOf(first, 0) + first.payload).slice(0, FINGERPRINT_HEX);
+    return hash('sha256', headOf(jobs[0]!, first, 0) + first.payload).slice(0, FINGERPRINT_HEX);
   }
   const all = createHash('sha256');
-  for (const [index, job] of jobs.entries()) all.update(headOf(job, index)).update(job.payload);
+  for (const [index, job] of jobs.entries()) {
+    const passed = asPassed[index] ?? job;
+    all.update(headOf(job, passed, index)).update(passed.payload);
+  }
   return all.digest('hex').slice(0, FINGERPRINT_HEX);
 }
 
 /** The prefix that is hashed before a job's payload. */
-function headOf(job: NewJob, index: number): string {
-  const { payload } = job;
-  const shape = shapeTermsOf(job, index);
-  const own = ownTermsOf(job, index);
+function headOf(job: NewJob, passed: PassedJob, index: number): string {
+  const { payload } = passed;
+  const shape = shapeTermsOf(job, passed, index);
+  const own = ownTermsOf(job, passed, index);
   const kind = typeof payload === 'string' ? 'text' : 'bytes';
   const termsBytes = shape.bytes + (own === NO_TERMS ? own.length : Buffer.byteLength(own));
   return `${termsBytes} ${Buffer.byteLength(payload)} ${kind} ${shape.text}${own}`;
 }
 
 /** The terms are one JSON object, whose key order is part of the hash. This is its start, which many jobs share. */
-function shapeTermsOf(job: NewJob, index: number): ShapeTerms {
-  const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
-  const shape = { queue, name, priority, maxAttempts, backoff: job.backoff ?? DEFAULT_BACKOFF };
+function shapeTermsOf({ queue, name }: NewJob, passed: PassedJob, index: number): ShapeTerms {
+  const { priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = passed;
+  const shape = { queue, name, priority, maxAttempts, backoff: passed.backoff ?? DEFAULT_BACKOFF };
   const recent = recentTerms.get(name);
   if (recent !== undefined && isSameShape(recent.shape, shape)) return recent;
   const { kind, baseMs, maxMs, jitter, name: backoffName } = checkedShape(shape, index).backoff;
@@ -118,8 +122,8 @@ function isSameShape(one: GivenShape, other: GivenShape): boolean {
 }
 
 /** The rest of the terms, up to the closing brace. `JSON.stringify` omits undefined values. */
-function ownTermsOf(job: NewJob, index: number): string {
-  const { delayMs, runAtMs, expiresInMs, timeoutMs, headers, group, cost } = job;
+function ownTermsOf(job: NewJob, { timeoutMs }: PassedJob, index: number): string {
+  const { delayMs, runAtMs, expiresInMs, headers, group, cost } = job;
   const anyTerm = delayMs ?? runAtMs ?? expiresInMs ?? timeoutMs ?? headers ?? job.dedupe ?? group ?? cost;
   if (anyTerm === undefined) return NO_TERMS;
   const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);

@@ -58,7 +58,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { BackgroundTasks } from '@holdfast/contract/internal';
+import { BackgroundTasks, releaseHeldCalls } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedEvents,
@@ -79,7 +79,7 @@ import { unpackQueues } from '../protocol/queue-columns.js';
 import { type CallName, QUEUES_PER_CALL } from '../protocol/store-calls.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';
-import { MergedCalls } from './batching/merged-calls.js';
+import { type IdentifiedRequest, MergedCalls } from './batching/merged-calls.js';
 import {
   AckBatching,
   ExtendBatching,
@@ -380,6 +380,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
   }
 
   close(): Promise<void> {
+    releaseHeldCalls(this);
     const closed = this.#engine.supervisor.close();
     return this.backup === undefined ? closed : closed.finally(() => this.backup?.close());
   }
@@ -387,18 +388,18 @@ export class LogStoreClient implements LogStore, PublicCalls {
   #merge<Name extends CallName<'custom'>, Item, Result>(
     calls: MergedCalls<Name, Item, Result>,
     items: readonly Item[],
-    requestId?: string,
+    request?: IdentifiedRequest,
   ): Promise<Result[]> {
     const rejection = this.#engine.supervisor.rejection();
-    return rejection === undefined ? calls.add(items, requestId) : Promise.reject(rejection);
+    return rejection === undefined ? calls.add(items, request) : Promise.reject(rejection);
   }
 
   /** Not an async function, which would add a promise to every call. */
   #enqueueWith(jobs: readonly NewJob[], options: EnqueueOptions): Promise<Enqueued[]> {
     try {
-      const requestId = checkedRequestId(options);
+      const id = checkedRequestId(options);
       rejectTransaction('enqueue', options);
-      return this.#merge(this.#enqueues, jobs, requestId);
+      return this.#merge(this.#enqueues, jobs, id === undefined ? undefined : { id, asPassed: options.asPassed });
     } catch (error) {
       return Promise.reject(error);
     }

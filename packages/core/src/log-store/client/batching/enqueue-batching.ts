@@ -22,7 +22,7 @@ import { fromErrorData } from '../../protocol/error-data.js';
 import { buffersOf } from '../../protocol/payload-column.js';
 import type { EnqueueBatch, EnqueuedBatch } from '../../protocol/store-messages.js';
 import { CheckedShapes } from './checked-shapes.js';
-import type { Batching } from './merged-calls.js';
+import type { Batching, IdentifiedRequest } from './merged-calls.js';
 
 interface EngineFacts {
   readonly storeTag: string;
@@ -75,8 +75,8 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     if (hasGroupOrCost) this.#writer.addGroupAndCost(group, cost);
   }
 
-  identify(jobs: readonly NewJob[], requestId: string, from: number): void {
-    this.#writer.addRequest(requestId, requestFingerprint(jobs), from);
+  identify(jobs: readonly NewJob[], { id, asPassed }: IdentifiedRequest, from: number): void {
+    this.#writer.addRequest(id, requestFingerprint(jobs, asPassed), from);
   }
 
   truncate(count: number, weight: number): void {

@@ -1,8 +1,10 @@
-import type { HoldfastError } from '@holdfast/contract';
+import type { EnqueueOptions, HoldfastError } from '@holdfast/contract';
 import type { CallName, StoreCalls } from '../../protocol/store-calls.js';
 import { pendingCall } from '../engine-connection.js';
 import type { CallSource, PortClient } from '../port-client.js';
 import type { EnqueueBacklog } from './enqueue-backlog.js';
+
+export type IdentifiedRequest = { readonly id: string } & Pick<EnqueueOptions, 'asPassed'>;
 
 /** Collects the items of many calls into one batch, and extracts each item's result from the batch's result. */
 export interface Batching<Item, Args, BatchResult, Result> {
@@ -17,7 +19,7 @@ export interface Batching<Item, Args, BatchResult, Result> {
    */
   append(item: Item, index: number): void;
   /** Makes the call's items, which were appended at `from`, one idempotent request. Throws to reject the call. */
-  identify?(items: readonly Item[], requestId: string, from: number): void;
+  identify?(items: readonly Item[], request: IdentifiedRequest, from: number): void;
   /**
    * Discards the items from `count` on.
    * @param weight The weight of the remaining items.
@@ -35,13 +37,13 @@ export interface Batching<Item, Args, BatchResult, Result> {
 function appendAll<Item>(
   batching: Batching<Item, unknown, never, unknown>,
   items: readonly Item[],
-  requestId?: string,
+  request?: IdentifiedRequest,
 ): void {
   const { count, weight } = batching;
   try {
     batching.begin(items);
     for (let index = 0; index < items.length; index++) batching.append(items[index]!, index);
-    if (requestId !== undefined && batching.count > count) batching.identify?.(items, requestId, count);
+    if (request !== undefined && batching.count > count) batching.identify?.(items, request, count);
   } catch (error) {
     batching.truncate(count, weight);
     throw error;
@@ -74,13 +76,13 @@ export class MergedCalls<Name extends CallName<'custom'>, Item, Result> implemen
   }
 
   /** Adds all items, or none if one is invalid. Resolves with one result per item, in order. */
-  add(items: readonly Item[], requestId?: string): Promise<Result[]> {
+  add(items: readonly Item[], request?: IdentifiedRequest): Promise<Result[]> {
     const rejection = this.#backlog?.rejection;
     if (rejection !== undefined) return Promise.reject(rejection);
     const batching = this.#batching;
     const before = batching.count;
     try {
-      appendAll(batching, items, requestId);
+      appendAll(batching, items, request);
     } catch (error) {
       return Promise.reject(error);
     }

@@ -17,6 +17,16 @@ export const requestRules: TestGroup = {
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(2);
   },
 
+  async 'a request compares asPassed in place of the payload and the defaults'({ store }) {
+    const send = (payload: string, passed: string) =>
+      store.enqueue([{ ...JOB, payload, priority: payload.length }], {
+        requestId: 'one',
+        asPassed: [{ payload: passed }],
+      });
+    expect(await send('a', 'same')).toEqual(await send('bb', 'same'));
+    await expect(send('a', 'other')).rejects.toThrow(RequestMismatchError);
+  },
+
   async 'concurrent repeats return the same result'(fixture) {
     const { store } = fixture;
     const again = () => store.enqueue(JOBS, { requestId: 'one' });

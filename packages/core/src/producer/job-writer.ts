@@ -1,0 +1,101 @@
+import {
+  type Enqueued,
+  type EnqueueOptions,
+  type NewJob,
+  type Payload,
+  RequestMismatchError,
+} from '@holdfast/contract';
+import { checkLimitSupport } from '@holdfast/contract/rules';
+import { defaultCodec } from '../codecs/default-codec.js';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { type JobDefaults, type JobOptions, jobWith } from '../options/job-options.js';
+import { comparablePayload, draftedForms } from '../queue-rules/passed-jobs.js';
+import type { RuleFollower } from '../queue-rules/rule-table.js';
+import { followRules } from '../queue-rules/start-rule-follower.js';
+import { encodePayload } from './payload-encoder.js';
+import type { QueueOptions, QueueStore } from './queue-options.js';
+
+/** Completes and stores the jobs of a `Queue`. The queue's rules supply the codec and defaults that it was not given. */
+export class JobWriter<Transaction> {
+  readonly rules: RuleFollower;
+  readonly ownCodec: PayloadCodec | undefined;
+  readonly #queue: string;
+  readonly #store: QueueStore<Transaction>;
+  readonly #ownDefaults: JobDefaults | undefined;
+
+  constructor(queue: string, { store, codec, defaults }: Omit<QueueOptions<object, Transaction>, 'schemas'>) {
+    this.rules = followRules(store, queue, codec);
+    this.ownCodec = codec;
+    this.#queue = queue;
+    this.#store = store;
+    this.#ownDefaults = defaults;
+  }
+
+  /** A job as the other methods take it: without defaults, and encoded with `ownCodec` or else the default codec. */
+  job(name: string, payload: Payload, options: JobOptions | undefined, index = 0): NewJob {
+    const job = jobWith({ queue: this.#queue, name, payload }, options);
+    checkLimitSupport(this.#store, job, index);
+    return job;
+  }
+
+  /** @param values The payloads before they were encoded. */
+  enqueue(jobs: NewJob[], values: unknown[], options: EnqueueOptions<Transaction> | undefined): Promise<Enqueued[]> {
+    const isReady = this.rules.prepare();
+    const given = isReady ? jobs : jobs.map(copyOf);
+    const passed = options?.requestId === undefined ? undefined : given.map((job, at) => this.#passed(job, values[at]));
+    if (isReady) return this.#enqueue(given, passed, options);
+    const copied = options && { ...options };
+    return this.rules.hold(() => this.#enqueue(given, passed, copied));
+  }
+
+  /** Completes a job that its caller will store. */
+  draft(job: NewJob, value: unknown, index = 0, path = 'payload'): NewJob | Promise<NewJob> {
+    const passed = this.#passed(job, value);
+    return this.rules.whenReady(() => {
+      const complete = this.#complete(job, index, path);
+      if (complete !== passed) draftedForms.set(complete, { passed, legacy: this.#legacy(job) });
+      return complete;
+    });
+  }
+
+  #enqueue(jobs: NewJob[], asPassed: NewJob[] | undefined, options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
+    const complete = jobs.map((job, index) => this.#complete(job, index));
+    if (asPassed?.every((job, index) => job === complete[index]) ?? true) return this.#store.enqueue(complete, options);
+    return this.#store.enqueue(complete, { ...options, asPassed }).catch((error: unknown) => {
+      if (!(error instanceof RequestMismatchError)) throw error;
+      return this.#store.enqueue(complete, { ...options, asPassed: jobs.map((job) => this.#legacy(job)) });
+    });
+  }
+
+  #complete(job: NewJob, index: number, path = 'payload'): NewJob {
+    const { followedCodec, defaults } = this.rules.current;
+    const isEncoded = this.ownCodec !== undefined || followedCodec === defaultCodec;
+    const payload = isEncoded
+      ? job.payload
+      : encodePayload(followedCodec, defaultCodec.decode(job.payload), index, path);
+    return changed(job, payload, this.#ownDefaults ?? defaults);
+  }
+
+  #passed(job: NewJob, value: unknown): NewJob {
+    return this.ownCodec === undefined ? job : changed(job, comparablePayload(this.ownCodec, value, job.payload));
+  }
+
+  #legacy(job: NewJob): NewJob {
+    return changed(job, job.payload, this.#ownDefaults ?? this.rules.current.declared.rootDefaults);
+  }
+}
+
+/** Returns the same object if there is nothing to apply. */
+function changed(job: NewJob, payload: Payload, defaults?: JobDefaults): NewJob {
+  if (payload === job.payload && defaults === undefined) return job;
+  return jobWith({ queue: job.queue, name: job.name, payload }, job, defaults);
+}
+
+/** The caller may reuse its buffer and options while the job waits. An invalid job is left for the store to reject. */
+function copyOf(job: NewJob): NewJob {
+  const copy = ([key, part]: [string, unknown]) => {
+    if (part instanceof Uint8Array) return [key, Buffer.from(part)];
+    return [key, part?.constructor === Object ? { ...part } : part];
+  };
+  return Object.fromEntries(Object.entries(job).map(copy));
+}

@@ -1,0 +1,54 @@
+/** Stores the rules of each queue in an entry, as far as they are data. */
+
+import type { Entry, JobStore } from '@holdfast/contract';
+import { QUEUE_RULES_NAMESPACE as namespace } from '@holdfast/contract/internal';
+import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+import type { CodecProfile } from '../codecs/codec-profile.js';
+import type { JobDefaults } from '../options/job-options.js';
+import { chunksOf } from '../runtime/chunks.js';
+
+export type RuleStore = Partial<Pick<JobStore, 'capabilities' | 'entries' | 'commit'>>;
+
+export interface PublishedRules {
+  readonly codec?: CodecProfile | undefined;
+  readonly defaults?: JobDefaults | undefined;
+  /** Whether each part comes from a process that does not run the queue's jobs. */
+  readonly isProducerCodec?: boolean;
+  readonly isProducerDefaults?: boolean;
+}
+
+/** Returns the parts to replace. It is called again if another process writes first. */
+export type RuleChange = (stored: PublishedRules, queue: string) => PublishedRules;
+
+/** Returns the rules of the queues after the change. Writes only those that it changes. */
+export async function syncPublished(
+  store: RuleStore,
+  queues: readonly string[],
+  change?: RuleChange,
+): Promise<Map<string, PublishedRules>> {
+  const published = new Map<string, PublishedRules>();
+  const isWritable = supportsEntries(store) && !store.capabilities?.readOnly;
+  const chunks = chunksOf([...new Set(queues)], STORE_LIMITS.entriesMax);
+  for (const keys of chunks) {
+    const entries = new Map((await store.entries?.({ namespace, keys }))?.entries.map((entry) => [entry.key, entry]));
+    const writes = keys.flatMap((key) => {
+      const stored = parse(entries.get(key));
+      const changed = { ...stored, ...(isWritable && change?.(stored, key)) };
+      published.set(key, changed);
+      const value = stringify(changed);
+      return value === stringify(stored) ? [] : { namespace, key, value, ifVersion: entries.get(key)?.version ?? null };
+    });
+    if (writes.length > 0 && (await store.commit!({ writes })).outcome === 'conflict') chunks.push(keys);
+  }
+  return published;
+}
+
+function parse(entry: Entry | undefined): PublishedRules {
+  const { format, id, readsJson, ...rest } = JSON.parse(entry?.value ?? '{}');
+  return { ...rest, codec: format && { format, id, readsJson } };
+}
+
+function stringify({ codec, defaults, isProducerCodec, isProducerDefaults }: PublishedRules): string {
+  const { format, id, readsJson } = codec ?? {};
+  return JSON.stringify({ format, id, readsJson, defaults, isProducerCodec, isProducerDefaults });
+}

@@ -1,0 +1,60 @@
+/** Decides which of the applications that register a queue publishes its codec and defaults. */
+
+import { profileOf } from '../codecs/codec-profile.js';
+import type { JobDefaults } from '../options/job-options.js';
+import type { PublishedRules, RuleStore } from '../queue-rules/published-rules.js';
+import { declaredRules, syncRules } from '../queue-rules/rule-table.js';
+import { type Announcement, latestFirst } from './announcements.js';
+
+export interface QueueRegistration {
+  /** Includes the application's defaults for all queues. */
+  readonly defaults?: JobDefaults | undefined;
+  readonly hasOwnDefaults?: boolean;
+  /** Whether this process has a worker for the queue. */
+  readonly isProcessed?: boolean;
+}
+
+type Registrations = ReadonlyMap<string, QueueRegistration>;
+
+/** The queues for which a process has defaults, as it announces them. */
+export function defaultsClaims(registrations: Registrations): [queue: string, precedence: number][] {
+  return [...registrations].filter(([, { defaults }]) => defaults).map(([queue, one]) => [queue, precedenceOf(one)]);
+}
+
+export function publishRegistrations(
+  store: RuleStore,
+  registrations: Registrations,
+  own: Announcement,
+  others: readonly Announcement[],
+): Promise<void> {
+  const rivals = others.map((other) => ({ claims: new Map(other.defaults), isLater: latestFirst(other, own) < 0 }));
+  return syncRules(store, [...registrations.keys()], (stored, queue) => {
+    const registration = registrations.get(queue)!;
+    const { defaults, isProcessed } = registration;
+    const { codec } = declaredRules(store, queue);
+    const precedence = precedenceOf(registration);
+    const yields = rivals.some(({ claims, isLater }) => {
+      const claimed = claims.get(queue) ?? -1;
+      // Having no defaults is not announced, so the rival would not know that it should yield.
+      return claimed > precedence || (claimed === precedence && (isLater || defaults === undefined));
+    });
+    const setsCodec = codec && (isProcessed || stored.isProducerCodec !== false);
+    return {
+      ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }),
+      ...(!yields && defaultsChange(registration, stored)),
+    };
+  });
+}
+
+function precedenceOf({ hasOwnDefaults, isProcessed }: QueueRegistration): number {
+  return (hasOwnDefaults ? 2 : 0) + (isProcessed ? 1 : 0);
+}
+
+/** A worker's defaults outlast it. Those of a producer that has ended give way, or they could never be removed. */
+function defaultsChange(registration: QueueRegistration, stored: PublishedRules): PublishedRules {
+  const { defaults, hasOwnDefaults, isProcessed } = registration;
+  if (isProcessed) return { defaults, isProducerDefaults: false };
+  if (JSON.stringify(defaults) === JSON.stringify(stored.defaults)) return {};
+  const isReplaceable = stored.isProducerDefaults ?? stored.defaults === undefined;
+  return hasOwnDefaults || isReplaceable ? { defaults, isProducerDefaults: true } : {};
+}
