@@ -94,6 +94,16 @@ test.for([
   else await expect(moved).rejects.toThrow('different codecs');
 });
 
+test.for([
+  ['one', 0],
+  ['two', 1],
+])('a Queue warns if its codec is not the published one: %s', async ([id, warnings], context) => {
+  const warn = vi.fn();
+  const store = otherProcess(await storeWith(context, { codec: { ...sealed(), id: 'one' } }), warn);
+  await new Queue('q', { store, codec: { ...sealed(), id } }).enqueue('x', VALUE);
+  expect(warn).toHaveBeenCalledTimes(warnings);
+});
+
 test("a second Queue does not replace the worker's codec", async (context) => {
   const store = await openStore(context);
   const handler = async ({ name }, { dependencies }) => (name === 'a' ? VALUE : (await dependencies()).a.result);

@@ -3,8 +3,8 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Clock, EntryStore } from '@holdfast/contract';
 import { heldCallsOf, perStore, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
-import { STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
-import { convertsJson, profileOf } from '../codecs/codec-profile.js';
+import { describedValue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { type CodecProfile, convertsJson, mayBeSame, profileOf } from '../codecs/codec-profile.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { endsWithin } from '../runtime/delays.js';
 import { LruMap } from '../runtime/lru-map.js';
@@ -177,8 +177,23 @@ export class RuleFollower {
         : {};
     });
     Object.assign(this.#known, { published: all.get(this.#queue), rules: undefined });
-    this.#known.hasOffered ||= this.#codec !== undefined;
+    if (this.#codec === undefined) return;
+    this.#known.hasOffered = true;
+    // Not an error, because a deployment may change the codec of the producers first.
+    if (mayRead(this.#known.published?.codec, profileOf(this.#codec))) return;
+    const problem = `This process gives the queue ${describedValue(this.#queue)} a codec other than the published one.`;
+    warnOnce(
+      this.#store,
+      'codec',
+      `${problem} Use the codec of its workers, because jobs that they cannot decode die.`,
+    );
   }
+}
+
+function mayRead(reader: CodecProfile | undefined, writer: CodecProfile): boolean {
+  if (reader === undefined || [reader, writer].some(({ format }) => format === 'raw' || format === 'unknown'))
+    return true;
+  return mayBeSame(reader, writer) || (writer.format === 'json' && reader.readsJson === true);
 }
 
 function knownRules(store: object, queue: string): KnownRules {
