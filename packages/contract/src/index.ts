@@ -130,6 +130,7 @@ export type {
   PauseOptions,
   ReleaseItem,
   SettleResult,
+  StoreEnqueueOptions,
 } from './job-store.js';
 export type {
   GroupHead,

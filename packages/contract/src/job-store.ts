@@ -62,7 +62,7 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
    * @throws StoreFailedError (rejected) if too many enqueues are waiting for a log store's disk: await earlier ones
    * @throws StoreFailedError (unknown), which is safe to retry if the call had a request id
    */
-  enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]>;
+  enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions<Transaction>): Promise<Enqueued[]>;
 
   /**
    * Leases up to `limit` ready jobs, ordered by priority (lowest number first), then due time, then enqueue order. If
@@ -272,14 +272,18 @@ export interface EnqueueOptions<Transaction = never> {
    * `RequestIdBounds`). At most 200 bytes; a random UUID works well.
    */
   readonly requestId?: string;
-  /** For each job, the values that `requestId` compares in place of the job's own. Only `Queue` sets this. */
-  readonly asPassed?: readonly PassedJob[] | undefined;
   /**
    * Stores the jobs within the application's transaction on the store's database. They become durable and claimable
    * when it commits, and never exist if it rolls back, so the result is provisional. Stores that do not share a
    * database with the application reject this option.
    */
   readonly transaction?: Transaction;
+}
+
+/** The options of `JobStore.enqueue`. */
+export interface StoreEnqueueOptions<Transaction = never> extends EnqueueOptions<Transaction> {
+  /** For each job, the values that `requestId` compares in place of the job's own. Pass it to `requestFingerprint`. */
+  readonly asPassed?: readonly PassedJob[] | undefined;
 }
 
 /** The parts of a job that its queue's codec and defaults change, as they were before. */

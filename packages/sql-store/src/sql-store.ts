@@ -11,7 +11,6 @@ import {
   type DeadGroupFilter,
   type DeadGroupPage,
   type Enqueued,
-  type EnqueueOptions,
   type EntryPage,
   type EntryQuery,
   type EntryStore,
@@ -53,6 +52,7 @@ import {
   type StorageReport,
   type StoreCapabilities,
   StoreClosedError,
+  type StoreEnqueueOptions,
   type StoreEvent,
   type StoreHealth,
   type StoreMetrics,
@@ -139,7 +139,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     publishFailures(this, `${hostname()}:${process.pid}`);
   }
 
-  async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
+  async enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions<Transaction>): Promise<Enqueued[]> {
     this.#requireOpen();
     const id = checkedRequestId(options);
     const checked = checkedJobs(jobs);

@@ -12,7 +12,6 @@ import {
   type DeadGroupPage,
   type DroppedRequestIds,
   type Enqueued,
-  type EnqueueOptions,
   type EntryPage,
   type EntryQuery,
   type EventsRequest,
@@ -53,6 +52,7 @@ import {
   type StorageReport,
   type StoreCapabilities,
   StoreClosedError,
+  type StoreEnqueueOptions,
   type StoreEvent,
   type StoreHealth,
   type StoreMetrics,
@@ -142,7 +142,7 @@ export class MemoryStore implements JobStore {
     this.#queries = new JobQueries(this.#table, openRun);
   }
 
-  async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
+  async enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions): Promise<Enqueued[]> {
     this.#rejectIfClosed();
     const requestId = checkedRequestId(options);
     if (!this.#ignoresTransactions) rejectTransaction('enqueue', options);

@@ -62,7 +62,7 @@ export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): 
  * and trace headers are ignored.
  *
  * Fingerprints are persisted, so a new job option must not change the hash of jobs that do not use it.
- * @param asPassed See `EnqueueOptions`.
+ * @param asPassed See `StoreEnqueueOptions`.
  */
 export function requestFingerprint(jobs: readonly NewJob[], asPassed: readonly PassedJob[] = jobs): string {
   const [first] = asPassed;

@@ -11,7 +11,6 @@ import {
   type DeadGroupFilter,
   type DeadGroupPage,
   type Enqueued,
-  type EnqueueOptions,
   type EntryPage,
   type EntryQuery,
   type EventsRequest,
@@ -52,6 +51,7 @@ import {
   type SnapshotReport,
   type StorageReport,
   type StoreCapabilities,
+  type StoreEnqueueOptions,
   type StoreEvent,
   type StoreHealth,
   type StoreMetrics,
@@ -166,7 +166,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
     this.#searches = new Searches(engine, options.clock);
   }
 
-  enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
+  enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions): Promise<Enqueued[]> {
     return options === undefined ? this.#merge(this.#enqueues, jobs) : this.#enqueueWith(jobs, options);
   }
 
@@ -395,7 +395,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
   }
 
   /** Not an async function, which would add a promise to every call. */
-  #enqueueWith(jobs: readonly NewJob[], options: EnqueueOptions): Promise<Enqueued[]> {
+  #enqueueWith(jobs: readonly NewJob[], options: StoreEnqueueOptions): Promise<Enqueued[]> {
     try {
       const id = checkedRequestId(options);
       rejectTransaction('enqueue', options);

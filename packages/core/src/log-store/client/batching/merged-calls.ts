@@ -1,10 +1,10 @@
-import type { EnqueueOptions, HoldfastError } from '@holdfast/contract';
+import type { HoldfastError, StoreEnqueueOptions } from '@holdfast/contract';
 import type { CallName, StoreCalls } from '../../protocol/store-calls.js';
 import { pendingCall } from '../engine-connection.js';
 import type { CallSource, PortClient } from '../port-client.js';
 import type { EnqueueBacklog } from './enqueue-backlog.js';
 
-export type IdentifiedRequest = { readonly id: string } & Pick<EnqueueOptions, 'asPassed'>;
+export type IdentifiedRequest = { readonly id: string } & Pick<StoreEnqueueOptions, 'asPassed'>;
 
 /** Collects the items of many calls into one batch, and extracts each item's result from the batch's result. */
 export interface Batching<Item, Args, BatchResult, Result> {
