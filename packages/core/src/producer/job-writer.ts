@@ -61,7 +61,8 @@ export class JobWriter<Transaction> {
   #enqueue(jobs: NewJob[], asPassed: NewJob[] | undefined, options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
     const complete = jobs.map((job, index) => this.#complete(job, index));
     if (asPassed?.every((job, index) => job === complete[index]) ?? true) return this.#store.enqueue(complete, options);
-    return this.#store.enqueue(complete, { ...options, asPassed }).catch((error: unknown) => {
+    // Adding a property to a spread would cost as much as the rest of the call.
+    return this.#store.enqueue(complete, Object.assign({ asPassed }, options)).catch((error: unknown) => {
       if (!(error instanceof RequestMismatchError)) throw error;
       return this.#store.enqueue(complete, { ...options, asPassed: jobs.map((job) => this.#legacy(job)) });
     });
