@@ -126,9 +126,11 @@ export type {
   JobStore,
   LeaseRef,
   NoteItem,
+  PassedJob,
   PauseOptions,
   ReleaseItem,
   SettleResult,
+  StoreEnqueueOptions,
 } from './job-store.js';
 export type {
   GroupHead,

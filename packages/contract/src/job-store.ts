@@ -62,7 +62,7 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
    * @throws StoreFailedError (rejected) if too many enqueues are waiting for a log store's disk: await earlier ones
    * @throws StoreFailedError (unknown), which is safe to retry if the call had a request id
    */
-  enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]>;
+  enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions<Transaction>): Promise<Enqueued[]>;
 
   /**
    * Leases up to `limit` ready jobs, ordered by priority (lowest number first), then due time, then enqueue order. If
@@ -282,6 +282,15 @@ export interface EnqueueOptions<Transaction = never> {
    */
   readonly transaction?: Transaction;
 }
+
+/** The options of `JobStore.enqueue`. */
+export interface StoreEnqueueOptions<Transaction = never> extends EnqueueOptions<Transaction> {
+  /** For each job, the values that `requestId` compares in place of the job's own. Pass it to `requestFingerprint`. */
+  readonly asPassed?: readonly PassedJob[] | undefined;
+}
+
+/** The parts of a job that its queue's codec and defaults change, as they were before. */
+export type PassedJob = Pick<NewJob, 'payload' | 'priority' | 'maxAttempts' | 'backoff' | 'timeoutMs'>;
 
 /** @typeParam Transaction See `EnqueueOptions`. */
 export interface AckOptions<Transaction = never> {

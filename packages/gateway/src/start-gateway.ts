@@ -4,7 +4,7 @@ import { type Clock, type EntryStore, InvalidArgumentError, type JobStore } from
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { toJobError } from '@holdfast/core';
-import { RemoteWorkers, type RuleReader, ruleReader, systemClock } from '@holdfast/core/internal';
+import { cachedRules, RemoteWorkers, systemClock } from '@holdfast/core/internal';
 import { createBeanstalkServer } from './beanstalk/beanstalk-server.js';
 import { checkGatewayOptions, DEFAULT_HOST, type GatewayOptions } from './gateway-options.js';
 import type { GatewayParts, ProtocolServer } from './protocol-server.js';
@@ -12,7 +12,6 @@ import { GatewayQueues, type Registration } from './queues/gateway-queues.js';
 import { createSqsServer } from './sqs/sqs-server.js';
 
 const CONNECTIONS_MAX = 1000;
-const RULES_CACHE_MS = 1000;
 const LOG_PERIOD_MS = 10_000;
 const LINES_PER_PERIOD = 10;
 
@@ -37,7 +36,8 @@ export interface Gateway {
 export async function startGateway(options: GatewayOptions, gatewayHost: GatewayHost): Promise<Gateway> {
   checkGatewayOptions(options);
   const { sqs, beanstalk, host = DEFAULT_HOST } = options;
-  const parts = createParts(options, gatewayHost);
+  const closing = new AbortController();
+  const parts = createParts(options, gatewayHost, closing.signal);
   const protocols: ProtocolServer[] = [];
   const open = (protocol: ProtocolServer, option: string, port: number): Promise<string> => {
     protocols.push(protocol);
@@ -45,6 +45,7 @@ export async function startGateway(options: GatewayOptions, gatewayHost: Gateway
   };
   let closed: Promise<void> | undefined;
   const close = (): Promise<void> => {
+    closing.abort();
     for (const { server } of protocols) if (server.listening) server.close();
     closed ??= Promise.all(protocols.map((protocol) => protocol.close())).then(() => parts.workers.close());
     return closed;
@@ -67,7 +68,7 @@ export function describeAddresses({ sqs, beanstalk }: Gateway['addresses']): str
   return [sqs && `SQS on ${sqs}`, beanstalk && `beanstalkd on ${beanstalk}`].filter(Boolean).join(' and ');
 }
 
-function createParts({ queues }: GatewayOptions, host: GatewayHost): GatewayParts {
+function createParts({ queues }: GatewayOptions, host: GatewayHost, closing: AbortSignal): GatewayParts {
   const { store, registrationOf = () => undefined, scheduler = true, clock = systemClock } = host;
   checkStore(store);
   const reportError = errorLog(store, clock);
@@ -77,16 +78,7 @@ function createParts({ queues }: GatewayOptions, host: GatewayHost): GatewayPart
     clock,
     workers,
     reportError,
-    queues: new GatewayQueues(queues, registrationOf, cachedRules(store, clock)),
-  };
-}
-
-function cachedRules(store: JobStore, clock: Clock): RuleReader {
-  let cache = { read: ruleReader(store), atMs: clock.monotonicMs() };
-  return (queue) => {
-    if (clock.monotonicMs() - cache.atMs > RULES_CACHE_MS)
-      cache = { read: ruleReader(store), atMs: clock.monotonicMs() };
-    return cache.read(queue);
+    queues: new GatewayQueues(queues, registrationOf, cachedRules(store, clock, closing)),
   };
 }
 

@@ -11,7 +11,6 @@ import {
   type DeadGroupFilter,
   type DeadGroupPage,
   type Enqueued,
-  type EnqueueOptions,
   type EntryPage,
   type EntryQuery,
   type EntryStore,
@@ -53,13 +52,20 @@ import {
   type StorageReport,
   type StoreCapabilities,
   StoreClosedError,
+  type StoreEnqueueOptions,
   type StoreEvent,
   type StoreHealth,
   type StoreMetrics,
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { type BackgroundTasks, checkedEnding, checkedKeyLookup, publishFailures } from '@holdfast/contract/internal';
+import {
+  type BackgroundTasks,
+  checkedEnding,
+  checkedKeyLookup,
+  publishFailures,
+  releaseHeldCalls,
+} from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkEndWait,
@@ -133,11 +139,11 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     publishFailures(this, `${hostname()}:${process.pid}`);
   }
 
-  async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
+  async enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions<Transaction>): Promise<Enqueued[]> {
     this.#requireOpen();
     const id = checkedRequestId(options);
     const checked = checkedJobs(jobs);
-    const request = id === undefined ? undefined : { id, fingerprint: requestFingerprint(jobs) };
+    const request = id === undefined ? undefined : { id, fingerprint: requestFingerprint(jobs, options?.asPassed) };
     const transaction = options?.transaction;
     return this.#call(() =>
       transaction === undefined
@@ -360,6 +366,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   async close(): Promise<void> {
+    releaseHeldCalls(this);
     this.#closing ??= this.#runtime.close(async () => {
       // One call can start another: an aborted claim releases its jobs.
       while (this.#calls.size > 0) await Promise.allSettled(this.#calls);

@@ -208,10 +208,10 @@ it.each(['claim', 'ack', 'release'] as const)('closes in bounded time although %
 
 it.each(['claim', 'ack'] as const)('stops retrying %s when the store keeps failing', async (failing) => {
   const errors: unknown[] = [];
-  const worker = startWorker(() => 'done');
-  worker.on('error', ({ error }) => errors.push(error));
   await queue.enqueue('send', null);
   harness.fail(failing, new StoreFailedError('unknown', 'The disk is gone.'));
+  const worker = startWorker(() => 'done');
+  worker.on('error', ({ error }) => errors.push(error));
   await clock.advance(950);
   const end = endOf(worker.close({ graceMs: 0 }));
   await clock.advance(2500);

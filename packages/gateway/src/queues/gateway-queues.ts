@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import type { NewJob, Payload } from '@holdfast/contract';
 import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
 import type { JobDefaults, JobOptions } from '@holdfast/core';
-import { type DeclaredRules, GATEWAY_BACKOFF, jobWith, QueueRules, type RuleReader } from '@holdfast/core/internal';
+import { type DeclaredRules, GATEWAY_BACKOFF, jobWith, type RuleReader } from '@holdfast/core/internal';
 import type { GatewayOptions, GatewayQueueOptions } from '../gateway-options.js';
 import { openEnvelope, toEnvelope } from './envelope.js';
 
@@ -82,7 +82,7 @@ export class GatewayQueue {
       ? openEnvelope(stored)
       : { name: jobName ?? this.options.name ?? DEFAULT_JOB_NAME, payload: stored };
     const registration = this.#registration;
-    const rules = registration ? new QueueRules(this.name, registration) : await this.#publishedRulesOf(this.name);
+    const rules = await this.#publishedRulesOf(this.name);
     // The handlers of a registered queue rely on its attempt limit.
     const defaults = { ...(registration ? {} : BROKER_DEFAULTS), ...rules.defaults, ...this.options.defaults };
     const job = jobWith(

@@ -167,7 +167,7 @@ export class TestOverrides implements RuntimeOverrides {
 
   #record({ payload, ...job }: NewJob, id: JobId, { queues }: Connection): void {
     const known = queues.registeredName(job.queue);
-    const codec = (known === undefined ? undefined : queues.settings(known)?.codec) ?? defaultCodec;
+    const codec = queues.byStoreName().get(job.queue)?.queue.codec ?? defaultCodec;
     this.enqueued.add({ ...job, id, queue: known ?? job.queue, payload: codec.decode(payload) });
   }
 }

@@ -146,7 +146,8 @@ export class Cluster {
     this.turn++;
     const calls = await Promise.all(chosen.map(({ process, call }) => execute(process.connection, call)));
     for (const call of calls) {
-      if (call.method === 'commit') this.#commits++;
+      // A wake can time out a handler, and the coordinators need another one to see that failure.
+      if (call.method === 'commit' || call.method === 'fail') this.#commits++;
       this.model.apply(call);
       for (const feature of this.features) feature.onCall?.(call);
     }

@@ -2,6 +2,7 @@ import { AssertionError } from 'node:assert';
 import { type ClaimRequest, type JobStore, type LeasedJob, StoreFullError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { createWorker, type FlowContext, Flows, type Job, Queue, type StepContext, type Worker } from '@holdfast/core';
+import { followerTimeOf } from '@holdfast/core/internal';
 import { VirtualClock } from '@holdfast/testing';
 import { LEASE_MS, QUEUES, type Scenario } from './scenario.js';
 import { deferredStore, type PendingCall } from './store-calls.js';
@@ -43,6 +44,7 @@ export class Process {
     const onCall = (call: PendingCall) => (isLongPoll(call) ? this.#claims.push(call) : this.calls.add(call));
     const store = deferredStore(connection, onCall, this.#listeners);
     const clock = new VirtualClock({ wallMs: nowMs });
+    followerTimeOf(store).clock = clock;
     const handler = async (job: Job, context: StepContext) => {
       await onHandler(job, context).catch(onError);
       await handle(context).catch((error) => {

@@ -3,6 +3,7 @@ import { env } from 'node:process';
 import { chooseSeed, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Cluster } from './cluster.js';
 import { alerts } from './features/alerts.js';
+import { codecs } from './features/codecs.js';
 import { deaths } from './features/deaths.js';
 import { deployments } from './features/deployments.js';
 import { errorGroups } from './features/error-groups.js';
@@ -44,6 +45,7 @@ const FEATURES = [
   jobFiles,
   operatorActions,
   queueMethods,
+  codecs,
   faults,
   deployments,
   alerts,

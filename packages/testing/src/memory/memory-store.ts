@@ -12,7 +12,6 @@ import {
   type DeadGroupPage,
   type DroppedRequestIds,
   type Enqueued,
-  type EnqueueOptions,
   type EntryPage,
   type EntryQuery,
   type EventsRequest,
@@ -53,13 +52,14 @@ import {
   type StorageReport,
   type StoreCapabilities,
   StoreClosedError,
+  type StoreEnqueueOptions,
   type StoreEvent,
   type StoreHealth,
   type StoreMetrics,
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedEnding, checkedKeyLookup } from '@holdfast/contract/internal';
+import { checkedEnding, checkedKeyLookup, releaseHeldCalls } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedClaim,
@@ -142,7 +142,7 @@ export class MemoryStore implements JobStore {
     this.#queries = new JobQueries(this.#table, openRun);
   }
 
-  async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
+  async enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions): Promise<Enqueued[]> {
     this.#rejectIfClosed();
     const requestId = checkedRequestId(options);
     if (!this.#ignoresTransactions) rejectTransaction('enqueue', options);
@@ -151,7 +151,7 @@ export class MemoryStore implements JobStore {
       const store = () => enqueue(this.#table, jobs, instant);
       return requestId === undefined || jobs.length === 0
         ? store()
-        : this.#requests.once(requestId, requestFingerprint(jobs), instant.wallMs, store);
+        : this.#requests.once(requestId, requestFingerprint(jobs, options?.asPassed), instant.wallMs, store);
     });
   }
 
@@ -337,6 +337,7 @@ export class MemoryStore implements JobStore {
 
   /** Releases leased jobs, as every store does on a clean shutdown. */
   async close(): Promise<void> {
+    releaseHeldCalls(this);
     if (this.#closed) return;
     this.#closed = true;
     this.#run.close();

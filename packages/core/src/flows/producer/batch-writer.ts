@@ -12,13 +12,8 @@ import {
   RequestMismatchError,
 } from '@holdfast/contract';
 import { readPrefix, SerialQueue } from '@holdfast/contract/internal';
-import {
-  checkedCommit,
-  checkNewJobs,
-  describedValue,
-  STORE_LIMITS as LIMITS,
-  requestFingerprint,
-} from '@holdfast/contract/rules';
+import { checkedCommit, checkNewJobs, describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { draftsFingerprint } from '../../queue-rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import type { CheckedFlowStore } from '../flow-support.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';
@@ -102,7 +97,8 @@ export class BatchWriter {
     const call = requestId === undefined ? randomUUID() : createHash('sha256').update(requestId).digest('base64url');
     const prefix = `${flowKeys.additions(id)}${call}/`;
     if (requestId !== undefined) checkNewJobs(jobs);
-    const fingerprint = requestId === undefined ? '' : requestFingerprint(jobs);
+    const fingerprint = requestId === undefined ? '' : draftsFingerprint(jobs, 'passed');
+    const matches = (stored: string) => stored === fingerprint || stored === draftsFingerprint(jobs, 'legacy');
     const additions = chunksOf(jobs, LIMITS.entriesMax).map((chunk, number): EntryWrite => {
       const tagged = chunk.map((job) => ({ ...job, noticeTag: id }));
       return {
@@ -116,7 +112,7 @@ export class BatchWriter {
     for (;;) {
       // Read first: if the release follows the checks below, the commit conflicts.
       const stored = await this.#read(id);
-      const earlier = requestId === undefined ? undefined : await this.#earlierIds(prefix, requestId, fingerprint);
+      const earlier = requestId === undefined ? undefined : await this.#earlierIds(prefix, requestId, matches);
       if (earlier !== undefined) return earlier;
       const { sealByMs, cancelled, callbackGroup } = stored.intake;
       // An empty call leaves no entry by which its repetition could be recognized.
@@ -140,10 +136,14 @@ export class BatchWriter {
     return { intake: JSON.parse(entry.value), version: entry.version, dueAtMs: entry.dueAtMs, nowMs };
   }
 
-  async #earlierIds(prefix: string, requestId: string, fingerprint: string): Promise<JobId[] | undefined> {
+  async #earlierIds(
+    prefix: string,
+    requestId: string,
+    matches: (fingerprint: string) => boolean,
+  ): Promise<JobId[] | undefined> {
     const ids: JobId[] = [];
     for await (const { entries } of readPrefix(this.store, FLOWS_NAMESPACE, prefix)) {
-      if (entries.some(({ value }) => value !== fingerprint)) throw new RequestMismatchError(requestId);
+      if (entries.some(({ value }) => !matches(value))) throw new RequestMismatchError(requestId);
       ids.push(...entries.flatMap(({ jobIds }) => jobIds));
     }
     return ids.length === 0 ? undefined : ids;

@@ -22,7 +22,7 @@ export interface JobDraft<After extends string = string> {
   readonly options: DraftOptions<After>;
   /** The store of its queue. */
   readonly store: object;
-  /** Decodes its result in `step.spawn`. Default: the worker's codec. */
+  /** Decodes its result in `step.spawn`. Default: the codec of its queue. */
   readonly codec?: PayloadCodec;
   /** Validates and encodes the payload, and applies the queue's defaults. The arguments are for error messages. */
   toJob(index: number, path: string): NewJob | Promise<NewJob>;

@@ -9,7 +9,8 @@ import {
   type NewJob,
   RequestMismatchError,
 } from '@holdfast/contract';
-import { checkNewJobs, describedValue, requestFingerprint } from '@holdfast/contract/rules';
+import { checkNewJobs, describedValue } from '@holdfast/contract/rules';
+import { draftsFingerprint, type JobForms } from '../../queue-rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { sortByDependencies } from '../dependency-order.js';
 import { EntryLoader } from '../storage/entry-loader.js';
@@ -53,7 +54,7 @@ export async function createFlow<Transaction>(
   flow: NewFlow<Transaction>,
 ): Promise<CreatedFlow> {
   const { requestId, transaction } = flow;
-  const fingerprint = requestId === undefined ? '' : fingerprintOf(flow);
+  const fingerprint = requestId === undefined ? '' : fingerprintOf(flow, 'passed');
   const order = await enqueueOrder(flow.graph, store);
   // The store would report an invalid job by its place in the enqueue order.
   if (order.some((keyIndex, index) => keyIndex !== index)) checkNewJobs(flow.jobs);
@@ -69,7 +70,7 @@ export async function createFlow<Transaction>(
       return { id, jobIds: inverseOf(order).map((index) => enqueued[index]!) };
     }
     if (requestId === undefined) continue;
-    const earlier = await earlierFlow(store, requestId, fingerprint);
+    const earlier = await earlierFlow(store, requestId, [fingerprint, fingerprintOf(flow, 'legacy')]);
     if (earlier !== undefined) return earlier;
     if (transaction !== undefined) throw requestNotCommitted(requestId);
   }
@@ -93,14 +94,14 @@ export function spawnedFlowWrites(
 async function earlierFlow(
   store: EntryStore,
   requestId: string,
-  fingerprint: string,
+  fingerprints: readonly string[],
 ): Promise<CreatedFlow | undefined> {
   const loader = new EntryLoader(store);
   await loader.load([flowKeys.request(requestId)]);
   const entry = loader.get(flowKeys.request(requestId));
   if (entry === undefined) return undefined;
   const request: FlowRequest = JSON.parse(entry.value);
-  if (request.fingerprint !== fingerprint) throw new RequestMismatchError(requestId);
+  if (!fingerprints.includes(request.fingerprint)) throw new RequestMismatchError(requestId);
   if (request.jobIds !== undefined) return { id: request.id, jobIds: request.jobIds };
   try {
     const members = await (await StoredFlow.require(loader, request.id)).loadAll();
@@ -109,7 +110,7 @@ async function earlierFlow(
     // Deleting the flow meanwhile has changed the request too.
     const [current] = (await store.entries({ namespace: FLOWS_NAMESPACE, keys: [entry.key] })).entries;
     if (current?.version === entry.version) throw error;
-    return earlierFlow(store, requestId, fingerprint);
+    return earlierFlow(store, requestId, fingerprints);
   }
 }
 
@@ -120,11 +121,11 @@ function requestNotCommitted(requestId: string): InvalidArgumentError {
   );
 }
 
-function fingerprintOf({ graph, jobs, intake }: NewFlow<unknown>): string {
+function fingerprintOf({ graph, jobs, intake }: NewFlow<unknown>, form: keyof JobForms): string {
   checkNewJobs(jobs);
-  if (intake !== undefined) return `batch ${requestFingerprint(jobs)}`;
+  if (intake !== undefined) return `batch ${draftsFingerprint(jobs, form)}`;
   const shape = [graph.keys, graph.after, graph.drafts.map(({ options }) => options.ifFailed ?? 'stop')];
-  return createHash('sha256').update(requestFingerprint(jobs)).update(JSON.stringify(shape)).digest('base64url');
+  return createHash('sha256').update(draftsFingerprint(jobs, form)).update(JSON.stringify(shape)).digest('base64url');
 }
 
 function headWrites(id: FlowId, { jobs, nowMs, name, requestId, intake, spawnedBy }: NewFlow<unknown>): EntryWrite[] {

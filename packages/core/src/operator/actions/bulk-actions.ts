@@ -8,7 +8,7 @@ import {
   type JobStore,
   StoreFullError,
 } from '@holdfast/contract';
-import { checkTransfer } from '../../queue-rules/rule-table.js';
+import { checkTransfer } from '../../queue-rules/check-transfer.js';
 import { findFinalFailures } from '../../steps/final-failures.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';

@@ -59,6 +59,8 @@ export class EnqueueActions {
     if (job.group !== undefined) checkText('group', job.group, STORE_LIMITS.groupBytesMax);
     const target = this.#targets.queueFor(queue, name);
     const value = parseTypedPayload(payload);
+    // The `Queue` may not have seen the latest rules yet.
+    await readRules(this.#store, queue);
     await target.draft(name, value).toJob(0, 'payload');
 
     // The entry's key includes the job, so that reusing an id for another job cannot overwrite the first entry.

@@ -11,7 +11,8 @@ import {
   type RetryFromBody,
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
-import { checkTransfer, readRules } from '../../queue-rules/rule-table.js';
+import { checkTransfer } from '../../queue-rules/check-transfer.js';
+import { readRules } from '../../queue-rules/rule-table.js';
 import { findFinalFailures } from '../../steps/final-failures.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';

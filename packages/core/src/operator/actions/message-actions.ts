@@ -66,9 +66,9 @@ export class MessageActions {
 
   async #codecOf(queue: string, { payload, assumeDefaultCodec }: MessageRequest): Promise<PayloadCodec> {
     const settings = this.#application.queues().get(queue)?.settings;
-    if (settings || payload === undefined) return settings?.codec ?? defaultCodec;
+    if (settings?.codec || payload === undefined) return settings?.codec ?? defaultCodec;
     const rules = await readRules(this.#store, queue);
-    if (rules.format !== undefined || assumeDefaultCodec) return rules.codec();
+    if (settings || rules.profile || assumeDefaultCodec) return rules.codec();
     const problem = `payload cannot be encoded: this application does not register the queue ${describedValue(queue)}.`;
     throw new OperatorError('INVALID_REQUEST', `${problem} Register it, or use "holdfast send".`, 'payload');
   }
