@@ -56,7 +56,7 @@ export class OutboxRowRejectedError extends HoldfastError {
 function nextStepOf(cause: unknown): string {
   if (cause instanceof HoldfastError && cause.code === 'REQUEST_MISMATCH') {
     return (
-      'This request id was already used, probably when another version of Holdfast enqueued this row but could ' +
+      'This request id was already used, probably when this row was enqueued by another version of Holdfast but could ' +
       'not be deleted. In that case the job is in the queue: delete the row. If you assign request ids yourself ' +
       'and this one belongs to another job, give the row a new id and set "refused" to null.'
     );

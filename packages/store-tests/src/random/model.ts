@@ -26,6 +26,8 @@ export interface ModelJob {
   queue: string;
   status: Status;
   storedAtMs: number;
+  /** Unlike `storedAtMs`, a replacement keeps it. */
+  createdAtMs: number;
   changedAtMs: number;
   expiresAtMs: number;
   /** The number of counted attempts since the job was stored or retried. */
@@ -208,6 +210,7 @@ export class Model {
       queue: stored.queue,
       status: stored.suspended ? 'suspended' : 'waiting',
       storedAtMs: nowMs,
+      createdAtMs: replaced?.createdAtMs ?? nowMs,
       changedAtMs: nowMs,
       expiresAtMs: nowMs + (stored.expiresInMs ?? Number.POSITIVE_INFINITY),
       attempts: 0,

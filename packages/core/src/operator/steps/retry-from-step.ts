@@ -5,7 +5,7 @@ import { endSpawned } from '../../steps/coordinator/spawn-pass.js';
 import { failureChain } from '../../steps/final-failures.js';
 import { replaceSteps } from '../../steps/storage/journal.js';
 import { inOrder, readStored } from '../../steps/storage/read-steps.js';
-import type { StepRecord } from '../../steps/storage/step-records.js';
+import { isOutcomeUnknown, restarted, type StepRecord } from '../../steps/storage/step-records.js';
 import { supportsSteps } from '../../steps/storage/step-store.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
@@ -76,7 +76,7 @@ export async function retryFromStep(
 /** Discards the steps that started no earlier than this one. Only its own unknown outcome is remembered. */
 function resetFrom(all: readonly StepRecord[], first: StepRecord): Reset {
   const repeated = withOuterSteps(all, all.slice(all.indexOf(first)));
-  const remembered = first.outcomeUnknown ? withOuterSteps(all, [first]) : [];
+  const remembered = isOutcomeUnknown(first) ? withOuterSteps(all, [first]) : [];
   const remaining = all.filter((step) => remembered.includes(step) || !repeated.includes(step));
   return { repeated, records: remaining.map((step) => (remembered.includes(step) ? restarted(step) : step)) };
 }
@@ -95,13 +95,9 @@ function resetOnly(all: readonly StepRecord[], failed: StepRecord): Reset {
   }
   return {
     repeated,
-    records: all.map((step) => (repeated.includes(step) ? { ...restarted(step), cursor: step.cursor } : step)),
+    records: all.map((step) => (repeated.includes(step) ? restarted(step, step.cursor) : step)),
     completedLater: completed.filter(({ order }) => order > failed.order).map(({ name }) => name),
   };
-}
-
-function restarted({ name, kind, parent, order, startedAtMs, outcomeUnknown }: StepRecord): StepRecord {
-  return { name, kind, parent, state: 'started', order, startedAtMs, ...(outcomeUnknown && { outcomeUnknown }) };
 }
 
 /** Adds the steps around these, whose callbacks must run to reach them. */

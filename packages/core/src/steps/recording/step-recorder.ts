@@ -41,6 +41,7 @@ import {
   isReplayed,
   positionOf,
   recordWrite,
+  restarted,
   STEP_LIMITS,
   type StepRecord,
   type StoredValue,
@@ -435,9 +436,7 @@ export class StepRecorder extends StepValues implements StepBackend {
         redrive === step.redrive
       )
         return undefined;
-      const { kind, parent, order, startedAtMs, cursor } = step;
-      const outcomeUnknown = isOutcomeUnknown(step) || undefined;
-      return { step: { name, kind, parent, state: 'started', order, startedAtMs, cursor, outcomeUnknown } };
+      return { step: restarted(step, step.cursor) };
     });
   }
 

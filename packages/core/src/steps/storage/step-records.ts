@@ -138,6 +138,13 @@ export function isOutcomeUnknown({ state, outcomeUnknown, error }: JobStep): boo
   return outcomeUnknown ?? (state !== 'completed' && /^(Step|Job)TimeoutError$/.test(error?.class ?? ''));
 }
 
+/** The record of a step that gets new attempts. An unknown outcome stays unknown. */
+export function restarted(step: StepRecord, cursor?: StoredValue): StepRecord {
+  const { name, kind, parent, order, startedAtMs } = step;
+  const outcomeUnknown = isOutcomeUnknown(step) || undefined;
+  return { name, kind, parent, state: 'started', order, startedAtMs, cursor, outcomeUnknown };
+}
+
 export function isReplayed(step: StepRecord): boolean {
   return hasEnded(step) || step.pin !== undefined;
 }

@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { debounceKeyOf, describe, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
-import { JOB_NAMES, QUEUES } from '../scenario.js';
+import { BY, JOB_NAMES, QUEUES } from '../scenario.js';
 
 const DEBOUNCES = [{ onConflict: 'debounce' }, { onConflict: 'debounce', delayMsMax: 200 }] as const;
 
@@ -13,8 +13,6 @@ const DEBOUNCES = [{ onConflict: 'debounce' }, { onConflict: 'debounce', delayMs
 export function jobs(cluster: Cluster): Feature {
   const { random, scenario, clock, model } = cluster;
   const dueAtMs = new Map<ModelJob, number>();
-  /** No later than the first of the debounced calls that a job stands for. */
-  const createdAtMs = new Map<ModelJob, number>();
 
   function enqueue(process: Process): void {
     const options = {
@@ -50,9 +48,12 @@ export function jobs(cluster: Cluster): Feature {
     ],
     onStored(job) {
       const { delayMs = 0, dedupe } = job.stored;
-      if (!createdAtMs.has(job)) createdAtMs.set(job, clock.now());
-      const latestMs = createdAtMs.get(job)! + (dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY);
+      const latestMs = job.createdAtMs + (dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY);
       dueAtMs.set(job, Math.min(clock.now() + delayMs, latestMs));
+    },
+    onCall({ method, args, result }) {
+      if (method !== 'runNow' || args[1].actor !== BY.actor || result.done === 0 || !('ids' in args[0])) return;
+      for (const id of args[0].ids) dueAtMs.set(model.job(id), clock.now());
     },
     onStatus(job) {
       if (job.status !== 'leased') return;
