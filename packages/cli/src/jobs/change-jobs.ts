@@ -14,6 +14,7 @@ import { stateText } from './job-text.js';
 interface ChangeCommand extends StoreCommand<'retry' | 'cancel'>, FilterWords {
   readonly all: boolean;
   readonly dryRun: boolean;
+  readonly skipUnneededChildren?: boolean;
   readonly reason?: string;
 }
 
@@ -34,8 +35,8 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
   const { method, past, states: stateNames, missed } = ACTIONS[command.name];
   const selection = await selectionOf(command, store, context.now());
   const actions = actionsOn(store, context).selection;
-  const plan = await actions.plan(method, selection);
-  const { eligible, halfDone, eligibleStates: states } = plan;
+  const plan = await actions.plan(method, selection, command);
+  const { eligible, halfDone, unneededChildren, eligibleStates: states } = plan;
   const done = command.dryRun ? 0 : await actions.apply(plan, commandUser(context, command.reason));
 
   const { out } = context;
@@ -48,18 +49,26 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
       done,
       states: plan.states,
       ...(halfDone && { halfDone }),
+      ...(unneededChildren && { unneededChildren }),
     });
   else {
     out.line(
       command.dryRun ? `Would ${command.name} ${counted(eligible, 'job')}.` : `${past} ${counted(done, 'job')}.`,
     );
     if (halfDone) out.line(`${countText(halfDone.value)} of them had done some steps, which are not undone.`);
+    if (unneededChildren) out.line(unneededText(unneededChildren, command));
     const others = JOB_STATES.filter((state) => plan.states[state] && !states.includes(state));
     const skipped = others.map((state) => `${countText(plan.states[state] ?? 0)} ${stateText(state)}`).join(', ');
     if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
     if (!command.dryRun && done < eligible) out.line(`${counted(eligible - done, 'job')} ${missed}.`);
   }
   return 'ids' in selection && eligible === 0 ? EXIT.rejected : EXIT.ok;
+}
+
+function unneededText(count: number, { skipUnneededChildren, dryRun }: ChangeCommand): string {
+  const jobs = `${counted(count, 'spawned job')} whose parent has moved on`;
+  if (skipUnneededChildren) return `Skipped ${jobs}.`;
+  return `This includes ${jobs}.${dryRun ? ' Use --skip-unneeded-children to leave such jobs dead.' : ''}`;
 }
 
 async function selectionOf(command: ChangeCommand, store: JobStore, nowMs: number): Promise<BulkTarget['selection']> {

@@ -4,7 +4,11 @@ import type { AdminRole } from './shared.js';
 
 /** `drain` cancels all ready and scheduled jobs in a queue. */
 export type BulkAction =
-  | { readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' | 'drain' }
+  | {
+      readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' | 'drain';
+      /** For `redrive`: leaves out the spawned jobs whose parent has moved on without them. Default: false. */
+      readonly skipUnneededChildren?: boolean;
+    }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 

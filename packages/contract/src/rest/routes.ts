@@ -281,6 +281,11 @@ export interface BulkPlanResponse extends ServerTime {
     readonly suspendedMax?: number;
     /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
     readonly halfDone?: Total;
+    /**
+     * For `redrive`: the spawned jobs whose parent has moved on without them. They count as eligible unless the action
+     * has `skipUnneededChildren`. Absent if there are none.
+     */
+    readonly unneededChildren?: number;
     readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
     readonly asOfMs: number;
     /** The plan is rejected after this time. */

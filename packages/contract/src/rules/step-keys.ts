@@ -7,15 +7,18 @@ import type { JobStep } from '../step.js';
 export const STEPS_NAMESPACE = 'holdfast.steps';
 /** Has a `Waiter` under the id of each flow whose outcomes a job still needs. */
 export const SPAWNS_NAMESPACE = 'holdfast.steps.spawns';
+/** That `Waiter` moves here if the outcomes include dead jobs, and stays until its job can no longer run. */
+export const DEAD_SPAWNS_NAMESPACE = 'holdfast.steps.dead-spawns';
 export const WAKES_NAMESPACE = 'holdfast.steps.wakes';
-/** The actor of wake-ups, and of the cancellation of spawned jobs. */
+/** The actor of wake-ups, and of the retry and cancellation of spawned jobs. */
 export const STEPS_ACTOR = 'holdfast.steps';
 
 export const stepKeys = {
   head: (id: JobId): string => `j/${id}`,
   page: (id: JobId, identity: string, page: number): string => `p/${id}/${identity}/${page}`,
-  transaction: (idempotencyKey: string): string => `t/${idempotencyKey}`,
-  failure: (idempotencyKey: string): string => `f/${idempotencyKey}`,
+  /** A `stepId` is the hash of a job's id, its identity and the step's name, so no two jobs share one. */
+  transaction: (stepId: string): string => `t/${stepId}`,
+  failure: (stepId: string): string => `f/${stepId}`,
   /** The prefix of the keys below. */
   mailbox: (to: JobId | NonNullable<JobStep['mailbox']>): string =>
     `m/${typeof to === 'string' ? hashOf(to) : hashOf(to.queue, to.key)}/`,

@@ -4,6 +4,7 @@ import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type RuleReader, ruleReader } from '../queue-rules/rule-table.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { countsOf } from './flow-view.js';
+import { checkAncestors, mayBeSpawned } from './spawned-members.js';
 import { checkStart, postponeOnStoreFailure, type StartCheckStore } from './start-check.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import type { FlowTag } from './storage/flow-keys.js';
@@ -90,16 +91,17 @@ export class MemberReads implements FlowReads {
   /** Whether `prepare` must resolve before the handler is called. */
   get needsPreparation(): boolean {
     const { index, key } = this.#tag;
-    return index !== undefined && (key === undefined || key === CALLBACK_KEY);
+    return index !== undefined && (key === undefined || key === CALLBACK_KEY || mayBeSpawned(this.#tag));
   }
 
-  /** Completes `flow` with the key, and checks that the job may start. @throws what `checkStart` throws */
+  /** Completes `flow` with the key, and checks that the job may start. @throws Snooze, CancelJob */
   prepare(log: (line: string) => void): Promise<void> {
     return this.#prepare(log).catch((error) => postponeOnStoreFailure(error, log));
   }
 
   async #prepare(log: (line: string) => void): Promise<void> {
     const { id, index } = this.#tag;
+    if (mayBeSpawned(this.#tag)) return checkAncestors(this.#store, this.#tag);
     const flow = await StoredFlow.find(new EntryLoader(this.#store), id);
     if (flow === undefined || index === undefined) return;
     await flow.load([index]);

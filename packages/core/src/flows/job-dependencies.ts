@@ -17,6 +17,7 @@ import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';
 import { NO_OUTCOME, sumOfOutcomes } from './flow-actions.js';
 import { hasDependencies } from './flow-view.js';
+import { deadMembers } from './retention/dead-members.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowIdOfKey, HEAD_PREFIX, parseTag } from './storage/flow-keys.js';
 import { readableHead } from './storage/flow-records.js';
@@ -29,6 +30,11 @@ const FLOWS_PER_READ = 100;
 type Store = Pick<JobStore, 'job' | 'redrive' | 'remove'> &
   Partial<Pick<JobStore, 'capabilities' | 'browse'> & EntryStore>;
 type Jobs = { readonly ids: readonly JobId[] } | { readonly all: JobsInState };
+
+export interface Spawn {
+  readonly flowId: FlowId;
+  readonly parentId: JobId;
+}
 
 /** Lets tools that select jobs, rather than flows, respect dependencies. */
 export class JobDependencies {
@@ -60,7 +66,7 @@ export class JobDependencies {
 
   /**
    * The order in which to retry jobs a few at a time: oldest first, for ordered groups, except that a job which runs
-   * despite dead dependencies comes after those.
+   * despite dead dependencies comes after those. Spawned jobs precede their parent, which would retry them all at once.
    */
   async retryOrder(
     jobs: { readonly ids: readonly JobId[] } | { readonly filters: readonly JobFilter[] },
@@ -69,14 +75,29 @@ export class JobDependencies {
     // The ids of the included stores end in a counter.
     const byNumber = new Intl.Collator('en', { numeric: true }).compare;
     const ids = 'ids' in jobs ? jobs.ids.toSorted(byNumber) : await this.#oldestFirst(jobs.filters, signal);
-    return ids.length < 2 ? ids : movedToEnd(ids, await this.#runningInAnyCase());
+    if (ids.length < 2) return ids;
+    const flows = await this.#flowsWithDeadJobs();
+    return childrenFirst(movedToEnd(ids, await this.#runningInAnyCase(flows)), await this.deadChildren(flows));
+  }
+
+  /** The spawned jobs that are recorded as dead, in these flows or in all. */
+  async deadChildren(flowIds?: readonly FlowId[]): Promise<Map<JobId, Spawn>> {
+    const children = new Map<JobId, Spawn>();
+    for await (const flows of this.#read(flowIds ?? (await this.#flowsWithDeadJobs()))) {
+      for (const flow of flows) {
+        if (flow.head.spawnedBy === undefined) continue;
+        const spawn = { flowId: flow.id, parentId: flow.head.spawnedBy };
+        for (const { jobId } of await deadMembers(flow)) children.set(jobId, spawn);
+      }
+    }
+    return children;
   }
 
   /** Like `JobStore.redrive`, but no job is retried before its dependencies. */
   async redrive(jobs: Jobs, by: ActionOrigin): Promise<ActionOutcome> {
     const store = this.#store;
     const needsOrder = 'ids' in jobs ? jobs.ids?.length > FEW_JOBS : store.browse !== undefined;
-    const last = needsOrder ? await this.#runningInAnyCase() : [];
+    const last = needsOrder ? await this.#runningInAnyCase(await this.#flowsWithDeadJobs()) : [];
     if (last.length === 0) return store.redrive(jobs, by);
     if ('ids' in jobs) return store.redrive({ ids: movedToEnd(jobs.ids, last) }, by);
     let outcome = NO_OUTCOME;
@@ -118,9 +139,9 @@ export class JobDependencies {
   }
 
   /** The jobs that may have run despite a dead dependency, in dependency order. */
-  async #runningInAnyCase(): Promise<JobId[]> {
+  async #runningInAnyCase(flowIds: readonly FlowId[]): Promise<JobId[]> {
     const ids: JobId[] = [];
-    for await (const flows of this.#read(await this.#flowsWithDeadJobs())) {
+    for await (const flows of this.#read(flowIds)) {
       for (const flow of flows) {
         const members = await flow.loadAll();
         for (const index of sortByDependencies(members.map(({ after }) => after)).order ?? []) {
@@ -173,5 +194,17 @@ export class JobDependencies {
 function movedToEnd(ids: readonly JobId[], last: readonly JobId[]): JobId[] {
   const ordered = new Set(ids);
   for (const id of last) if (ordered.delete(id)) ordered.add(id);
+  return [...ordered];
+}
+
+function childrenFirst(ids: readonly JobId[], spawns: ReadonlyMap<JobId, Spawn>): JobId[] {
+  const children = new Map([...spawns.values()].map(({ parentId }): [JobId, JobId[]] => [parentId, []]));
+  for (const id of ids) if (spawns.has(id)) children.get(spawns.get(id)!.parentId)!.push(id);
+  const ordered = new Set<JobId>();
+  const add = (id: JobId): void => {
+    if (!ordered.has(id)) children.get(id)?.forEach(add);
+    ordered.add(id);
+  };
+  ids.forEach(add);
   return [...ordered];
 }

@@ -4,7 +4,7 @@ import { calendarOf, firstTicks } from './calendar/calendar.js';
 import { type Origin, withAction } from './changes.js';
 import { TIME_MS_MAX } from './schedule-options.js';
 import type { ScheduleRecord } from './storage/schedule-record.js';
-import { jobFor } from './ticks.js';
+import { SCHEDULE_ID_HEADER, tickJob } from './ticks.js';
 
 /**
  * Returns a job for each tick from `fromMs` up to but not including `toMs`.
@@ -25,7 +25,13 @@ export function backfillJobs(record: ScheduleRecord, fromMs: number, toMs: numbe
     const advice = `End it at ${latest} or earlier, and backfill the rest separately.`;
     throw new InvalidArgumentError('toMs', `The range has more than ${jobsMax} ticks. ${advice}`);
   }
-  return ticks.map((tickMs) => jobFor(record, tickMs));
+  return ticks.map((tickMs) => tickJob(record, tickMs));
+}
+
+/** The job as earlier releases enqueued it, which a request that one of them stored is compared with. */
+export function withoutScheduleId(job: NewJob): NewJob {
+  const { [SCHEDULE_ID_HEADER]: _, ...headers } = job.headers ?? {};
+  return { ...job, headers };
 }
 
 /** Adds a backfill to the history, unless it is a repeated request that is already there. */

@@ -5,6 +5,7 @@ import {
   type EntryStore,
   InvalidArgumentError,
   type JobStore,
+  RequestMismatchError,
   type Schedule,
   ScheduleDeclaredError,
   type ScheduleDefined,
@@ -25,7 +26,7 @@ import {
 } from '@holdfast/contract/rules';
 import { checkedStore } from '../runtime/checked-store.js';
 import { warn } from '../runtime/emitter.js';
-import { backfillJobs, withBackfill } from './backfill.js';
+import { backfillJobs, withBackfill, withoutScheduleId } from './backfill.js';
 import { type Origin, paused, resumed, runNow } from './changes.js';
 import { checkScheduleKey, type ScheduleDraft, withoutUndefined } from './schedule-options.js';
 import { toDetail, toSchedule } from './schedule-view.js';
@@ -132,7 +133,11 @@ export class Schedules {
     const record = schedules[0]?.record ?? (await this.#throwNotFound(queue, key));
     const jobs = backfillJobs(record, fromMs, toMs, nowMs);
     if (jobs.length === 0) return [];
-    const enqueued = await this.#store.enqueue(jobs, withoutUndefined({ requestId }));
+    const request = withoutUndefined({ requestId });
+    const enqueued = await this.#store.enqueue(jobs, request).catch((error) => {
+      if (!(error instanceof RequestMismatchError)) throw error;
+      return this.#store.enqueue(jobs.map(withoutScheduleId), request);
+    });
     const backfill = { fromMs, toMs, jobs: jobs.length, firstJobId: enqueued[0]!.id };
     // The jobs are stored, so the call must not fail now.
     await this.#act(queue, key, origin, (stored, at) => ({ record: withBackfill(stored, backfill, at) })).catch(warn);

@@ -1,7 +1,8 @@
 /** What a schedule does with its due ticks. No I/O: the result is committed as a whole or not at all. */
 import { hash } from 'node:crypto';
 import type { JobId, NewJob, TickOutcome } from '@holdfast/contract';
-import { SCHEDULE_HEADER, scheduleHeaderValue } from '@holdfast/contract/rules';
+import { hashOf } from '@holdfast/contract/internal';
+import { SCHEDULE_HEADER, STORE_LIMITS, scheduleHeaderValue } from '@holdfast/contract/rules';
 import { calendarOf, firstTicks, lastTicks } from './calendar/calendar.js';
 import type { ScheduleDraft } from './schedule-options.js';
 import { NEW_JOB, type ScheduleRecord } from './storage/schedule-record.js';
@@ -26,6 +27,9 @@ export interface LiveJob {
   /** It has the schedule's former job name, and is neither running nor between steps. */
   readonly isStranded: boolean;
 }
+
+/** Identifies the schedule of a tick, even among those with its key in other stores. A manual run does not have it. */
+export const SCHEDULE_ID_HEADER = 'holdfast-schedule-id';
 
 const OUTCOMES_KEPT = 20;
 const MISSED_COUNT_MAX = 1000;
@@ -78,7 +82,7 @@ export function handleDueTicks(record: DueRecord, nowMs: number, liveJob: LiveJo
     carriedTicks: carried.length > 0 ? carried : undefined,
   };
   if (outcomes[0]?.kind !== 'enqueued') return { record: next, outcomes };
-  const jobs = ticks.map((tickAtMs) => withJitter(jobFor(record, tickAtMs), record, tickAtMs));
+  const jobs = ticks.map((tickAtMs) => withJitter(tickJob(record, tickAtMs), record, tickAtMs));
   const cancel = liveJob && [liveJob.id, ...(liveJob.others ?? [])];
   return { record: { ...next, earlierJobIds: undefined }, outcomes, jobs, ...(cancel && { cancel }) };
 }
@@ -94,6 +98,14 @@ export function keepDueTicks(record: DueRecord, nowMs: number, keep: number): Sc
 
 export function jobFor({ queue, key, job }: ScheduleDraft, tickAtMs: number): NewJob {
   return { ...job, queue, headers: { ...job.headers, [SCHEDULE_HEADER]: scheduleHeaderValue({ key, tickAtMs }) } };
+}
+
+/** A schedule whose own headers leave no space for its id still runs, with the idempotency keys of ordinary jobs. */
+export function tickJob(record: ScheduleRecord, tickAtMs: number): NewJob {
+  const job = jobFor(record, tickAtMs);
+  const headers = { ...job.headers, [SCHEDULE_ID_HEADER]: hashOf(record.queue, record.key, record.createdAtMs) };
+  const bytes = Buffer.byteLength(Object.entries(headers).flat().join(''));
+  return bytes <= STORE_LIMITS.headersBytesMax ? { ...job, headers } : job;
 }
 
 /** Adds outcomes, which are newest first, to the history and the counts. */
@@ -114,7 +126,7 @@ function underNewName(record: DueRecord, nowMs: number): ScheduleChange {
   const next = withOutcomes(record, [outcomeOf('cancel', tickAtMs, nowMs, jobId)]);
   return {
     record: { ...next, counts: record.counts, delayed: undefined },
-    jobs: [jobFor(record, tickAtMs)],
+    jobs: [tickJob(record, tickAtMs)],
     cancel: [jobId],
   };
 }

@@ -15,13 +15,72 @@ it('removes the dead children of a cancelled parent', async () => {
   expect(await f.queue.counts()).toMatchObject({ dead: 0, cancelled: 2 });
 });
 
+describe('the end of a parent', () => {
+  /** Each job above the last level spawns one child. The root then sleeps, and all others die. */
+  async function family(levels: number, retention = {}) {
+    const charge = vi.fn(fail);
+    const f = stepFixture(
+      async ({ spawn, sleep }, { name, payload }) => {
+        if (payload === 0) return charge();
+        await spawn('bill', [{ ...CHILD, payload: payload - 1 }]);
+        return name === 'main' ? sleep('grace', 60_000) : fail();
+      },
+      { retention },
+    );
+    const id = await f.start({}, levels);
+    await f.advance(2000);
+    expect(await f.queue.counts()).toMatchObject({ dead: levels, scheduled: 1 });
+    return { f, id, charge };
+  }
+
+  it.each([
+    ['cancel', {}],
+    ['cancel', { cancelled: { count: 0 } }],
+    ['remove', {}],
+  ])('by %s removes the dead descendants of an earlier step (retention %j)', async (action, retention) => {
+    const { f, id } = await family(3, retention);
+    await f.queue[action]([id]);
+    await f.advance(6000);
+    expect(await f.queue.counts()).toMatchObject({ dead: 0 });
+  });
+
+  it.each([1, 3])('by cancellation starts no descendant that is retried at once (%i levels)', async (levels) => {
+    const { f, id, charge } = await family(levels);
+    await f.queue.cancel([id]);
+    await f.queue.redrive('allDead');
+    await f.advance(6000);
+    expect(charge).toHaveBeenCalledOnce();
+  });
+
+  it.each([{}, { completed: { count: 0 } }])('by completion keeps its dead children (retention %j)', async (kept) => {
+    const { f, charge } = await family(1, kept);
+    await f.advance(100_000);
+    await f.queue.redrive('allDead');
+    await f.advance();
+    expect(charge).toHaveBeenCalledTimes(2);
+  });
+
+  it.each(['cancel', 'remove'])('by %s starts no child that becomes due, or is behind a dead one', async (action) => {
+    const child = vi.fn(fail);
+    const drafts = [{ group: 'a' }, { group: 'a' }, { delayMs: 1500 }].map((options) => ({ ...CHILD, ...options }));
+    const f = stepFixture(({ spawn }, { name }) => (name === 'child' ? child() : spawn('pack', drafts)));
+    await new Limits(f.store).declare({ queues: { work: { groups: { ordered: true, onDead: 'hold' } } } });
+    const id = await f.start();
+    await f.advance(1000);
+    await f.queue[action]([id]);
+    await f.advance(10_000);
+    expect(child).toHaveBeenCalledOnce();
+    expect(await f.queue.counts()).toMatchObject({ dead: 0, ready: 0, scheduled: 0 });
+  });
+});
+
 it('seldom checks many idle parents, but notices a cancellation as soon', async () => {
   const f = stepFixture(({ spawn }) => spawn('pack', [{ ...CHILD, queue: 'unserved' }]), { concurrency: 100 });
   const [{ id }] = await f.store.enqueue(Array(600).fill({ queue: 'work', name: 'main', payload: 'null' }));
   await f.advance(30_000);
   f.faults.calls.length = 0;
   await f.advance(60_000);
-  const checks = f.faults.callsTo('entries').filter(([{ namespace, after }]) => /spawns/.test(namespace) && !after);
+  const checks = f.faults.callsTo('entries').filter(([{ namespace, after }]) => /\.spawns/.test(namespace) && !after);
   expect([1, 2]).toContain(checks.length);
   await f.queue.cancel([id]);
   await f.advance(5000);
@@ -92,6 +151,7 @@ describe('a retried parent', () => {
     [0, {}],
     [5000, {}],
     [0, { completed: { count: 0 } }],
+    [300_000, { completed: { count: 0 }, flows: { completed: { count: 0 } } }],
     [0, { flows: { dead: { count: 0 } } }],
   ])('gets the result of a child that was retried %i ms earlier (retention %j)', async (ms, retention) => {
     const { f, id, childId, seen } = await deadParent(undefined, retention);
@@ -100,6 +160,68 @@ describe('a retried parent', () => {
     await f.redrive(id);
     await f.advance(10_000);
     expect(seen).toEqual(['dead', 'completed']);
+  });
+
+  it.each([{}, { completed: { count: 0 } }])('retries its dead children (retention %j)', async (retention) => {
+    const { f, id, seen } = await deadParent(undefined, retention);
+    await f.redrive(id);
+    await f.advance(2000);
+    expect(seen).toEqual(['dead', 'completed']);
+  });
+
+  it('retries its dead descendants once, whatever its own attempts, and sees their new errors', async () => {
+    let runs = 0;
+    const f = stepFixture(async ({ spawn }, { payload }) => {
+      if (payload === 0) throw new Error(`run ${++runs}`);
+      const [{ error }] = await spawn('pack', [{ ...CHILD, payload: payload - 1 }]);
+      throw new Error(error.message);
+    });
+    const id = await f.start({ maxAttempts: 3 }, 2);
+    for (const message of ['run 1', 'run 2', 'run 3']) {
+      await f.advance(300_000);
+      expect(await f.queue.job(id)).toMatchObject({ state: 'dead', lastError: { message } });
+      await f.redrive(id);
+    }
+  });
+
+  it('does not retry the children that it spawns afterwards', async () => {
+    const f = stepFixture(fail);
+    const [id, child] = [await f.start(), vi.fn(fail)];
+    f.script = ({ spawn }, { name }) => (name === 'child' ? child() : spawn('pack', [CHILD]));
+    await f.redrive(id);
+    await f.advance(10_000);
+    expect(child).toHaveBeenCalledOnce();
+  });
+
+  it('retries the dead children of a spawn that it was still waiting for', async () => {
+    const [child, connect] = [vi.fn().mockImplementationOnce(fail), vi.fn()];
+    connect.mockReturnValueOnce(undefined).mockImplementationOnce(fail);
+    const f = stepFixture(({ spawn }, { name }) =>
+      name === 'child' ? child() : (connect() ?? spawn('pack', [CHILD])),
+    );
+    const id = await f.start();
+    await f.advance(1000);
+    await f.redrive(id);
+    await f.advance(1000);
+    expect((await f.queue.job(id)).result).toMatchObject([{ state: 'completed' }]);
+  });
+
+  it('retries a child whose siblings have returned more than a megabyte', async () => {
+    const child = vi.fn(() => 'x'.repeat(200_000)).mockImplementationOnce(fail);
+    const f = stepFixture(async ({ spawn }, { name }) =>
+      name === 'child' ? child() : (await spawn('pack', Array(7).fill(CHILD)))[0].state === 'dead' && fail(),
+    );
+    const id = await f.start();
+    await f.advance(1000);
+    await f.redrive(id);
+    await f.advance(1000);
+    expect((await f.queue.job(id)).state).toBe('completed');
+  });
+
+  it('leaves its children dead once a later step has started', async () => {
+    const { f, id, childId } = await deadParent(({ run }) => run('refund', () => {}));
+    await f.redrive(id);
+    expect(await f.queue.job(childId)).toMatchObject({ state: 'dead', acts: [] });
   });
 
   it('keeps the outcome of a child that was removed', async () => {

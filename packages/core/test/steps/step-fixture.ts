@@ -1,5 +1,5 @@
 import type { JobId, RetentionOptions } from '@holdfast/contract';
-import { SPAWNS_NAMESPACE, STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
+import { DEAD_SPAWNS_NAMESPACE, SPAWNS_NAMESPACE, STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import { FaultInjector, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { onTestFinished } from 'vitest';
 import type { JobOptions } from '../../src/options/job-options.js';
@@ -45,7 +45,7 @@ export function stepFixture(
       await advance();
     },
     async keys(): Promise<string[]> {
-      const namespaces = [STEPS_NAMESPACE, SPAWNS_NAMESPACE, WAKES_NAMESPACE];
+      const namespaces = [STEPS_NAMESPACE, SPAWNS_NAMESPACE, DEAD_SPAWNS_NAMESPACE, WAKES_NAMESPACE];
       const pages = await Promise.all(
         namespaces.map((namespace) => store.entries({ namespace, prefix: '', limit: 1000 })),
       );

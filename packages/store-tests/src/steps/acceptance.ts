@@ -31,6 +31,7 @@ export function exerciseSteps(test: FlowTest): void {
   add(`${SENDS} repeated sends race receives, and each is received once`, raceSends);
   add('a job with the only slot spawns once, and gets the outcomes in input order', spawnWithOneSlot);
   add('cancelling a waiting job cancels the jobs that it spawned', cancelParent);
+  add('a dead child is retried with its parent, and removed when that is cancelled', followParent);
   add('a worker that has lost its lease neither overwrites a step nor runs the next', loseLease);
   add('a step resumes after its last checkpoint', resumeLoop);
   add('a step that has used up its attempts is compensated once', compensate);
@@ -135,6 +136,25 @@ async function cancelParent(deployment: Deployment): Promise<void> {
   await maintain(deployment);
   expect(await countJobs(deployment.store)).toEqual({ completed: 1, cancelled: 3 });
   expect(await deployment.queue(QUEUE).send(id, 'yes')).toBe('ended');
+}
+
+async function followParent(deployment: Deployment): Promise<void> {
+  const queue = deployment.queue(QUEUE);
+  const charge = vi.fn(() => Promise.reject(new Error('Declined')));
+  deployment.work(QUEUE, async ({ name }, { step }) => {
+    if (name === 'charge') return charge();
+    await step.spawn('bill', [queue.draft('charge', null, { maxAttempts: 1 })]);
+    if (charge.mock.calls.length === 1) throw new Error('Not paid');
+    return step.sleep('grace', 86_400_000);
+  });
+  const id = await enqueue(deployment, { maxAttempts: 1 });
+  await untilCounts(deployment, { dead: 2 });
+  await queue.redrive([id]);
+  await deployment.eventually(async () => expect(await queue.steps(id)).toHaveLength(2));
+  await queue.cancel([id]);
+  await maintain(deployment);
+  expect(await countJobs(deployment.store)).toEqual({ cancelled: 1 });
+  expect(charge).toHaveBeenCalledTimes(2);
 }
 
 async function loseLease(deployment: Deployment): Promise<void> {

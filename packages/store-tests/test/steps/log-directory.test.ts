@@ -1,7 +1,7 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { openLogStore } from '@holdfast/core';
+import { openLogStore, Queue, startWorker } from '@holdfast/core';
 import { chooseSeed } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { FLOW_TEST_TIMEOUT_MS as timeout } from '../../src/flows/acceptance.js';
@@ -39,4 +39,32 @@ it('steps, waits and unread messages survive the compaction of their segments', 
     store = await openLogStore(options);
     await proceed(store);
   }
+});
+
+it('a tick and its child have the same keys after a restore, although their ids differ', { timeout }, async () => {
+  const [original, restored] = [logOptions(), logOptions()];
+  const before = await openLogStore(original);
+  await new Queue('pay', { store: before }).schedule('payroll', {
+    everyMs: 1000,
+    missed: 'all',
+    missedMax: 1000,
+    runsMax: 1,
+  });
+  await before.close();
+  cpSync(original.directory, restored.directory, { recursive: true });
+
+  async function keysIn(options, otherJobs: number): Promise<string[]> {
+    const store = await openLogStore(options);
+    await store.enqueue(Array(otherJobs).fill({ queue: 'other', name: 'x', payload: '1' }));
+    const keys = [];
+    const handler = async ({ name }, { step }) => {
+      await step.run('pay', ({ key }) => keys.push(key));
+      if (name === 'payroll') await step.spawn('payouts', [{ queue: 'pay', name: 'payout', payload: 'ada' }]);
+    };
+    const worker = startWorker({ store, queue: 'pay', handler });
+    onTestFinished(() => worker.close().then(() => store.close()));
+    await expect.poll(() => new Set(keys).size).toBe(2);
+    return keys;
+  }
+  expect(await keysIn(original, 1)).toEqual(await keysIn(restored, 5));
 });

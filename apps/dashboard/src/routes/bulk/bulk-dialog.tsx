@@ -1,5 +1,5 @@
 import type { BulkAction, BulkPlanResponse, BulkTarget } from '@holdfast/contract';
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { planQuery, useStartOperation } from '../../api/bulk.js';
 import { metaQuery } from '../../api/meta.js';
@@ -49,14 +49,14 @@ interface ParameterFormProps extends IncompleteAction {
 /** Confirms a bulk action: counts the jobs, shows which will be skipped, and starts the operation on the server. */
 export function BulkDialog({ request, onClose }: BulkDialogProps) {
   const { action: requested, selection } = request.target;
-  const [action, setAction] = useState(isComplete(requested) ? requested : undefined);
+  const [action, setAction] = useState(isComplete(requested) ? withDefaults(requested) : undefined);
   return (
     <Dialog open title={bulkText.title(requested)} closeLabel={actionText.close} onClose={onClose}>
       <p className={form.description}>{actionLabels[requested.kind].description}</p>
       {request.description !== undefined && <p className={form.about}>{request.description}</p>}
       <Scope selection={selection} hideFingerprint={request.description !== undefined} />
       {action !== undefined ? (
-        <PlanLoader request={request} target={{ act: action, selection }} onClose={onClose} />
+        <PlanLoader request={request} target={{ act: action, selection }} onAction={setAction} onClose={onClose} />
       ) : (
         <ParameterForm
           kind={requested.kind === 'transfer' ? 'transfer' : 'reprioritise'}
@@ -68,15 +68,20 @@ export function BulkDialog({ request, onClose }: BulkDialogProps) {
   );
 }
 
+function withDefaults(action: BulkAction): BulkAction {
+  return action.kind === 'redrive' ? { skipUnneededChildren: true, ...action } : action;
+}
+
 interface PlanLoaderProps extends BulkDialogProps {
+  readonly onAction: (action: BulkAction) => void;
   readonly target: BulkTarget;
 }
 
-function PlanLoader({ request, target, onClose }: PlanLoaderProps) {
+function PlanLoader(props: PlanLoaderProps) {
   const [dialogId] = useState(() => ++lastDialogId);
-  const plan = useQuery(planQuery(target, dialogId));
+  const plan = useQuery({ ...planQuery(props.target, dialogId), placeholderData: keepPreviousData });
   if (plan.data !== undefined) {
-    return <PlannedForm request={request} target={target} response={plan.data} onClose={onClose} />;
+    return <PlannedForm {...props} response={plan.data} isOutdated={plan.isPlaceholderData} />;
   }
   if (plan.error !== null) return <ErrorView error={plan.error} onRetry={() => void plan.refetch()} />;
   return (
@@ -88,13 +93,16 @@ function PlanLoader({ request, target, onClose }: PlanLoaderProps) {
 
 interface PlannedFormProps extends PlanLoaderProps {
   readonly response: BulkPlanResponse;
+  /** The action has changed, and its plan is still being counted. */
+  readonly isOutdated: boolean;
 }
 
-function PlannedForm({ request, target, response, onClose }: PlannedFormProps) {
+function PlannedForm({ request, target, response, isOutdated, onAction, onClose }: PlannedFormProps) {
   const { act: action } = target;
   const { plan, planId } = response;
   const [reason, setReason] = useState('');
-  const [rate, setRate] = useState(String(plan.eligible <= UNTHROTTLED_JOBS_MAX ? RATE_MAX : RATE_DEFAULT));
+  const [chosenRate, setRate] = useState(String(RATE_DEFAULT));
+  const rate = plan.eligible <= UNTHROTTLED_JOBS_MAX ? String(RATE_MAX) : chosenRate;
   const [typed, setTyped] = useState('');
   // Shared by all submissions of this dialog, so that resubmitting after a lost response starts no second operation.
   const [requestId] = useState(newRequestId);
@@ -104,7 +112,7 @@ function PlannedForm({ request, target, response, onClose }: PlannedFormProps) {
   const mustType = removes && plan.eligible > REMOVE_UNTYPED_MAX;
   const deniedReason = useDeniedReason(roleFor(action.kind));
   const disabledReason =
-    deniedReason ??
+    (isOutdated ? bulkText.counting : deniedReason) ??
     validationError({ eligible: plan.eligible, rate, noReason: removes && reason.trim() === '', mustType, typed });
   const send = useSubmitAction({
     send: start.mutateAsync,
@@ -132,20 +140,10 @@ function PlannedForm({ request, target, response, onClose }: PlannedFormProps) {
       onSubmit={submit}
       onClose={onClose}
     >
-      <PlanView plan={plan} action={action} />
+      <PlanView plan={plan} action={action} onAction={onAction} />
       {plan.eligible > UNTHROTTLED_JOBS_MAX && <RateField rate={rate} eligible={plan.eligible} onRate={setRate} />}
       <ReasonField reason={reason} required={removes} onReason={setReason} />
-      {mustType && (
-        <label className={form.field}>
-          <span>{bulkText.typeNumber(plan.eligible)}</span>
-          <input
-            inputMode="numeric"
-            autoComplete="off"
-            value={typed}
-            onChange={(event) => setTyped(event.target.value)}
-          />
-        </label>
-      )}
+      {mustType && <CountField typed={typed} eligible={plan.eligible} onTyped={setTyped} />}
       {removes && undoWindowMs !== undefined && <p className={form.hint}>{bulkText.undoNote(undoWindowMs)}</p>}
     </ActionForm>
   );
@@ -165,6 +163,21 @@ function validationError({ eligible, rate, noReason, mustType, typed }: FormValu
   if (!isRate(rate)) return bulkText.rateRange;
   if (noReason) return bulkText.reasonRequired;
   return mustType && typed !== String(eligible) ? bulkText.numberRequired : undefined;
+}
+
+interface CountFieldProps {
+  readonly typed: string;
+  readonly eligible: number;
+  readonly onTyped: (typed: string) => void;
+}
+
+function CountField({ typed, eligible, onTyped }: CountFieldProps) {
+  return (
+    <label className={form.field}>
+      <span>{bulkText.typeNumber(eligible)}</span>
+      <input inputMode="numeric" autoComplete="off" value={typed} onChange={(event) => onTyped(event.target.value)} />
+    </label>
+  );
 }
 
 interface RateFieldProps {

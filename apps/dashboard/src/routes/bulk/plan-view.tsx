@@ -36,8 +36,14 @@ function shownFilter({ errorFingerprint, ...filter }: JobFilter, hideFingerprint
   return hideFingerprint || errorFingerprint === undefined ? filter : { ...filter, errorFingerprint };
 }
 
+interface PlanViewProps {
+  readonly plan: BulkPlanResponse['plan'];
+  readonly action: BulkAction;
+  readonly onAction: (action: BulkAction) => void;
+}
+
 /** Shows how many jobs are eligible or skipped, their queues and a few sample IDs. */
-export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['plan']; readonly action: BulkAction }) {
+export function PlanView({ plan, action, onAction }: PlanViewProps) {
   const ineligible = bulkText.ineligible(plan);
   return (
     <div className={styles.plan}>
@@ -50,6 +56,7 @@ export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['pl
           {bulkText.halfDoneNote}
         </Banner>
       )}
+      <UnneededChildren plan={plan} action={action} onAction={onAction} />
       {plan.suspendedMax !== undefined && <p className={styles.note}>{bulkText.suspended(plan.suspendedMax)}</p>}
       {plan.matched.relation === 'atLeast' && <p className={styles.note}>{bulkText.atLeast}</p>}
       <dl className={styles.properties}>
@@ -82,5 +89,22 @@ export function PlanView({ plan, action }: { readonly plan: BulkPlanResponse['pl
       </dl>
       <p className={styles.note}>{bulkText.asOf(plan.asOfMs)}</p>
     </div>
+  );
+}
+
+function UnneededChildren({ plan: { unneededChildren: count }, action, onAction }: PlanViewProps) {
+  if (count === undefined || action.kind !== 'redrive') return null;
+  return (
+    <Banner tone="caution" title={bulkText.unneeded(count)}>
+      {bulkText.unneededNote}
+      <label className={styles.choice}>
+        <input
+          type="checkbox"
+          checked={!action.skipUnneededChildren}
+          onChange={(event) => onAction({ ...action, skipUnneededChildren: !event.target.checked })}
+        />
+        {bulkText.includeUnneeded(count)}
+      </label>
+    </Banner>
   );
 }

@@ -12,6 +12,7 @@ import {
 import { checkNewJobs, describedValue, requestFingerprint } from '@holdfast/contract/rules';
 import { chunksOf } from '../../runtime/chunks.js';
 import { sortByDependencies } from '../dependency-order.js';
+import type { Lineage, SpawnedJob } from '../spawned-members.js';
 import { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys, memberTag, newFlowId } from '../storage/flow-keys.js';
 import {
@@ -35,7 +36,8 @@ export interface NewFlow<Transaction> {
   readonly transaction?: Transaction | undefined;
   /** Makes it a batch, whose callback is the only job. */
   readonly intake?: Intake;
-  readonly spawnedBy?: JobId;
+  readonly lineage?: Lineage;
+  readonly workIds?: readonly string[];
 }
 
 export interface CreatedFlow {
@@ -79,13 +81,15 @@ export async function createFlow<Transaction>(
 export function spawnedFlowWrites(
   id: FlowId,
   name: string,
-  jobs: readonly NewJob[],
-  spawnedBy: JobId,
+  spawned: readonly SpawnedJob[],
+  lineage: Lineage,
   nowMs: number,
 ): EntryWrite[] {
+  const jobs = spawned.map(({ job }) => job);
   const order = [...jobs.keys()];
   const drafts = jobs.map(({ queue, name }) => ({ queue, name, options: {} }));
-  const flow = { graph: { keys: order.map(String), drafts, after: jobs.map(() => []) }, jobs, nowMs, name, spawnedBy };
+  const graph = { keys: order.map(String), drafts, after: jobs.map(() => []) };
+  const flow = { graph, jobs, nowMs, name, lineage, workIds: spawned.map(({ workId }) => workId) };
   return [...headWrites(id, flow), ...planWrites(id, flow, order)];
 }
 
@@ -127,12 +131,12 @@ function fingerprintOf({ graph, jobs, intake }: NewFlow<unknown>): string {
   return createHash('sha256').update(requestFingerprint(jobs)).update(JSON.stringify(shape)).digest('base64url');
 }
 
-function headWrites(id: FlowId, { jobs, nowMs, name, requestId, intake, spawnedBy }: NewFlow<unknown>): EntryWrite[] {
+function headWrites(id: FlowId, { jobs, nowMs, name, requestId, intake, lineage }: NewFlow<unknown>): EntryWrite[] {
   const head: FlowHead = {
     kind: intake === undefined ? 'flow' : 'batch',
     ...(name !== undefined && { name }),
     ...(requestId !== undefined && { requestId }),
-    ...(spawnedBy !== undefined && { spawnedBy }),
+    ...lineage,
     createdAtMs: nowMs,
     size: jobs.length,
     ended: {},
@@ -156,6 +160,7 @@ function planWrites(id: FlowId, { graph, intake, ...flow }: NewFlow<unknown>, or
     const ifFailed = intake === undefined ? (options.ifFailed ?? 'stop') : 'run';
     const member = [keys[index]!, queue, name, ifFailed, after[index]!, dependants[index]!] as const;
     const { expiresInMs } = jobs[index]!;
+    if (flow.workIds) return [...member, expiresInMs ?? null, index, flow.workIds[index]!];
     if (order[index] !== index) return [...member, expiresInMs ?? null, order[index]!];
     return expiresInMs === undefined ? member : [...member, expiresInMs];
   });

@@ -4,7 +4,7 @@ import { requestIdBoundsOf, retentionOf } from '@holdfast/contract/rules';
 import type { FlowChange } from '../coordinator/flow-change.js';
 import { isQuiet } from '../coordinator/reconcile.js';
 import type { EntryLoader } from '../storage/entry-loader.js';
-import { isAwaitedByStep, isUnfinished, storedJobs } from '../storage/flow-jobs.js';
+import { deadSpawnEntry, isAwaitedByStep, isUnfinished, storedJobs } from '../storage/flow-jobs.js';
 import { afterAge, type FlowEnd } from '../storage/flow-records.js';
 import type { StoredFlow } from '../storage/stored-flow.js';
 import {
@@ -95,10 +95,16 @@ async function retainMembers(
 
 /** Whether a step needs its outcomes, or one of its jobs can be retried or just has been. */
 async function isNeeded(store: EntryStore, flow: StoredFlow, loader: EntryLoader): Promise<boolean> {
-  if (flow.head.spawnedBy !== undefined && (await isAwaitedByStep(store, flow.id))) return true;
+  if (flow.head.spawnedBy !== undefined && (await belongsToParent(store, flow.id))) return true;
   if (flow.head.end?.state !== 'dead') return false;
   for await (const jobs of storedJobs(store, flow.id)) {
     if (jobs.some((job) => job.state === 'dead' || isUnfinished(job))) return true;
   }
   return !(await isQuiet(store, flow, loader));
+}
+
+/** The waiter moves between two namespaces in both directions, so one of them is read twice. */
+async function belongsToParent(store: EntryStore, id: FlowId): Promise<boolean> {
+  for (const read of [isAwaitedByStep, deadSpawnEntry, isAwaitedByStep]) if (await read(store, id)) return true;
+  return false;
 }

@@ -1,5 +1,5 @@
-import type { EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
-import { readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
+import type { Entry, EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
+import { DEAD_SPAWNS_NAMESPACE, readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../../runtime/chunks.js';
 import { FLOWS_NAMESPACE, flowKeys } from './flow-keys.js';
@@ -33,4 +33,9 @@ export function isUnfinished({ state }: { readonly state: JobState | 'missing' }
 /** Whether the job that spawned a flow has yet to copy its outcomes. */
 export async function isAwaitedByStep(store: EntryStore, id: FlowId): Promise<boolean> {
   return (await store.entries({ namespace: SPAWNS_NAMESPACE, keys: [id] })).entries.length > 0;
+}
+
+/** Exists while a job that has copied the outcomes of dead members can still be retried or cancelled. */
+export async function deadSpawnEntry(store: EntryStore, id: FlowId): Promise<Entry | undefined> {
+  return (await store.entries({ namespace: DEAD_SPAWNS_NAMESPACE, keys: [id] })).entries[0];
 }

@@ -26,6 +26,8 @@ export interface FlowHead {
   readonly requestId?: string;
   /** The job whose `step.spawn` created the flow, and reads its results. */
   readonly spawnedBy?: JobId;
+  /** If that job was spawned too: its parent, that job's parent and so on. */
+  readonly ancestors?: readonly JobId[];
   readonly createdAtMs: number;
   /** The number of planned members. */
   readonly size: number;
@@ -76,6 +78,7 @@ export type PlannedMember = readonly [
   dependants: readonly number[],
   expiresInMs?: number | null,
   keyIndex?: number,
+  workId?: string,
 ];
 
 /** By index within the chunk. A member is absent until something happens to it. */

@@ -39,6 +39,8 @@ export interface Member {
   readonly after: readonly number[];
   readonly dependants: readonly number[];
   readonly expiresInMs: number | undefined;
+  /** What the idempotency keys of a spawned job derive from. */
+  readonly workId: string | undefined;
 }
 
 export function inKeyOrder(members: readonly Member[]): Member[] {
@@ -193,7 +195,8 @@ export class StoredFlow {
   #decodeChunk(number: number): Chunk {
     const { value, jobIds } = this.#entry(flowKeys.plan(this.id, number));
     const planned: PlannedMember[] = JSON.parse(value);
-    const members = planned.map(([key, queue, name, ifFailed, after, dependants, expiresInMs, keyIndex], offset) => {
+    const members = planned.map((fields, offset) => {
+      const [key, queue, name, ifFailed, after, dependants, expiresInMs, keyIndex, workId] = fields;
       const index = number * CHUNK_MEMBERS + offset;
       return {
         index,
@@ -206,6 +209,7 @@ export class StoredFlow {
         after,
         dependants,
         expiresInMs: expiresInMs ?? undefined,
+        workId,
       };
     });
     if (number === 0) return { members, progress: this.head.progress };

@@ -14,6 +14,7 @@ import {
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { unsupported } from '../operator-error.js';
 import { countHalfDone } from '../steps/step-counts.js';
+import { countUnneeded } from './unneeded-children.js';
 
 const PLAN_VALID_MS = 15 * 60_000;
 /** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
@@ -36,6 +37,7 @@ export interface PlanResult {
   readonly ineligible: SelectionPlan['states'];
   readonly suspendedMax?: number;
   readonly halfDone?: Total;
+  readonly unneededChildren?: number;
 }
 
 /** Counts the jobs that a bulk action would affect. Changes nothing. */
@@ -50,11 +52,12 @@ export async function makePlan(store: JobStore, target: BulkTarget, nowMs: numbe
     if (states.some((fitting) => fitting === state)) eligible += count;
     else ineligible[state as JobState] = count;
   }
-  const plan = { target, asOf: selection.asOf, planned: eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
+  const counts = await countUnneeded(store, target, eligible);
+  const plan = { target, asOf: selection.asOf, planned: counts.eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
   const suspendedMax = target.act.kind === 'runNow' ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
   const endsJobs = eventOf(target) === 'cancel' || eventOf(target) === 'remove';
   const halfDone = endsJobs ? await countHalfDone(store, planRequest(target), states) : {};
-  return { plan, selection, eligible, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
+  return { plan, selection, ...counts, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
 }
 
 /** An upper bound on the suspended jobs of a selection. Stores count them by queue, but not by filter. */

@@ -21,6 +21,7 @@ import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf } from './bulk-plan.js';
 import { isOver, type OperationRecord } from './operation-record.js';
 import type { RunName } from './operation-storage.js';
+import { childFilter } from './unneeded-children.js';
 
 /** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
 const BATCH_MS = 200;
@@ -121,6 +122,7 @@ export class BulkRunner {
     let record = await this.#operations.save({ ...resumed, status: 'running', runner: token });
     const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
     const nextBatch = await batchSource(this.#store, record, limit, signal);
+    const withoutSkipped = await childFilter(this.#store, record.act);
     const { clock } = this.#options;
     let dueAtMs = clock.monotonicMs();
     for (;;) {
@@ -139,7 +141,7 @@ export class BulkRunner {
       }
       const batch = await nextBatch(record);
       if (batch === undefined) return this.#end(record, 'done');
-      const next = await this.#apply(record, batch);
+      const next = await this.#apply(record, { ...batch, ids: await withoutSkipped(batch.ids) });
       // Time lost to a slow store is not made up for.
       dueAtMs = Math.max(
         dueAtMs + ((next.done - record.done) * 1000) / record.ratePerSecond,

@@ -1,9 +1,16 @@
 import type { Entry, FlowId, JobId } from '@holdfast/contract';
-import { readKeys, readPrefix, SPAWNS_NAMESPACE, STEPS_ACTOR } from '@holdfast/contract/internal';
-import { isUnfinished, storedJobs } from '../../flows/storage/flow-jobs.js';
+import {
+  DEAD_SPAWNS_NAMESPACE,
+  readKeys,
+  readPrefix,
+  SPAWNS_NAMESPACE,
+  STEPS_ACTOR,
+} from '@holdfast/contract/internal';
+import { isUnfinished, type StoredJob, storedJobs } from '../../flows/storage/flow-jobs.js';
 import { FLOWS_NAMESPACE, flowIdOfKey, flowKeys } from '../../flows/storage/flow-keys.js';
 import { readableHead } from '../../flows/storage/flow-records.js';
 import { idleFor, type Pass } from '../../runtime/pass-loop.js';
+import { stepsOfJobs } from '../spawn-records.js';
 import type { StepStore } from '../storage/step-store.js';
 import { DeadlockChecks } from './deadlock-checks.js';
 import { readWaitingJobs, type WaitingJob, WakeUps } from './waiting-jobs.js';
@@ -12,7 +19,7 @@ import { readWaitingJobs, type WaitingJob, WakeUps } from './waiting-jobs.js';
 const IDLE_CHECKS_PER_PASS = 100;
 
 /**
- * Checks the jobs that wait for spawned jobs, because no notice reports that one was cancelled or replaced. Many jobs
+ * Checks the parents of spawned jobs, because no notice reports that one was cancelled or replaced. Many jobs
  * are checked less often, unless the counts of the queues suggest that one of them has changed.
  */
 export function spawnPass(store: StepStore, pauseMs: number): Pass {
@@ -22,7 +29,7 @@ export function spawnPass(store: StepStore, pauseMs: number): Pass {
   let checked = 0;
   return {
     task: 'spawned jobs',
-    namespaces: [SPAWNS_NAMESPACE],
+    namespaces: [SPAWNS_NAMESPACE, DEAD_SPAWNS_NAMESPACE],
     pauseMs,
     onChange() {
       counts = undefined;
@@ -35,7 +42,7 @@ export function spawnPass(store: StepStore, pauseMs: number): Pass {
       if (isQuiet && passesToSkip-- > 0) return idleFor(0);
       passesToSkip = 0;
       const wakeUps = new WakeUps(store);
-      checked = await checkAllSpawns(store, deadlocks, wakeUps);
+      checked = (await checkAllSpawns(store, deadlocks, wakeUps)) + (await checkDeadSpawns(store, wakeUps));
       // A change is followed by two checks, because a new wait is too young for the first to search it for deadlocks.
       if (isQuiet) passesToSkip = checked / IDLE_CHECKS_PER_PASS;
       return { outcome: 'idle', nextDueInMs: checked > 0 ? 0 : Number.POSITIVE_INFINITY, hadWork: wakeUps.hadWork };
@@ -89,16 +96,53 @@ export async function checkSpawns(
   return { postponed, waiting };
 }
 
-/** Dead jobs are removed, because retrying all dead jobs would run them. A job can die or be retried meanwhile. */
+/** Ends the dead children of earlier steps with their parent, unless that completed. @returns the number of spawns */
+async function checkDeadSpawns(store: StepStore, wakeUps: WakeUps): Promise<number> {
+  let count = 0;
+  for await (const page of readPrefix(store, DEAD_SPAWNS_NAMESPACE, '')) {
+    count += page.entries.length;
+    for (const parent of await readWaitingJobs(store, DEAD_SPAWNS_NAMESPACE, page)) {
+      if (isUnfinished(parent) || parent.state === 'dead') continue;
+      if (await wasStopped(store, parent)) await endSpawned(store, parent.entry.key, parent.waiter.jobId);
+      wakeUps.delete(DEAD_SPAWNS_NAMESPACE, parent.entry);
+    }
+    await wakeUps.flush();
+  }
+  return count;
+}
+
+/** A missing job may have completed and not been retained, unless its steps show that it was waiting or replaced. */
+async function wasStopped(store: StepStore, { state, waiter }: WaitingJob): Promise<boolean> {
+  if (state !== 'missing') return state === 'cancelled';
+  for await (const { head, steps } of stepsOfJobs(store, [waiter.jobId])) {
+    const isReplaced = waiter.identity !== undefined && waiter.identity !== head.identity;
+    if (isReplaced || steps.find(({ name }) => name === head.latest)?.state === 'waiting') return true;
+  }
+  return false;
+}
+
+/**
+ * Ends the jobs of a spawn and their descendants. Dead jobs are removed, because retrying all dead jobs would run them.
+ * There are two rounds, because a job can die or be retried meanwhile.
+ */
 export async function endSpawned(store: StepStore, flowId: FlowId, parentId: JobId): Promise<void> {
   const by = { actor: STEPS_ACTOR, reason: `Job ${parentId} spawned this job, and no longer waits for it.` };
   for (let round = 0; round < 2; round++) {
     for await (const jobs of storedJobs(store, flowId)) {
+      // The last job goes first and the dead ones last, so that no end lets the next job of an ordered group start.
+      const ids = jobs.filter(isUnfinished).map(({ id }) => id);
+      if (ids.length > 0) await store.cancel({ ids: ids.reverse() }, by);
+      if (round === 0) await endChildrenOf(store, jobs);
       const dead = jobs.filter(({ state }) => state === 'dead').map(({ id }) => id);
       if (dead.length > 0) await store.remove?.({ ids: dead }, by);
-      const ids = jobs.filter(isUnfinished).map(({ id }) => id);
-      if (ids.length > 0) await store.cancel({ ids }, by);
     }
+  }
+}
+
+async function endChildrenOf(store: StepStore, parents: readonly StoredJob[]): Promise<void> {
+  const ids = parents.map(({ id }) => id);
+  for await (const { head, steps } of stepsOfJobs(store, ids)) {
+    for (const { flowId } of steps) if (flowId !== undefined) await endSpawned(store, flowId, head.jobId);
   }
 }
 

@@ -4,19 +4,22 @@ import {
   type FlowId,
   type JobDetail,
   type JobId,
-  type NewJob,
   StepUsageError,
 } from '@holdfast/contract';
-import { SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
+import { DEAD_SPAWNS_NAMESPACE, SPAWNS_NAMESPACE, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { describedValue, type Notice } from '@holdfast/contract/rules';
 import { spawnedFlowWrites } from '../../flows/producer/new-flow.js';
 import { orderedQueues } from '../../flows/producer/ordered-queues.js';
+import { lineageBelow, type SpawnedJob } from '../../flows/spawned-members.js';
+import { pendingRevivals } from '../../flows/storage/current-states.js';
 import { EntryLoader } from '../../flows/storage/entry-loader.js';
-import { isUnfinished } from '../../flows/storage/flow-jobs.js';
+import { deadSpawnEntry, isUnfinished, storedJobs } from '../../flows/storage/flow-jobs.js';
 import { newFlowId } from '../../flows/storage/flow-keys.js';
 import { type Member, StoredFlow } from '../../flows/storage/stored-flow.js';
+import { jobDetails } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { SpawnCycles } from '../spawn-cycles.js';
+import { needsChildren } from '../spawn-records.js';
 import type { StepChange } from '../storage/journal.js';
 import { STEP_LIMITS, type StepRecord, type StoredValue, toStored, type Waiter } from '../storage/step-records.js';
 import { type StepStore, supportsSteps } from '../storage/step-store.js';
@@ -30,12 +33,13 @@ type Outcome = DependencyOutcome<StoredValue>;
 /** Enqueues the jobs as a flow, in the commit that records the step. @param stores Those of the drafts. */
 export async function planSpawn(
   step: StepRecord,
-  jobs: readonly NewJob[],
+  spawned: readonly SpawnedJob[],
   stores: readonly object[],
   context: WaitContext,
 ): Promise<StepChange> {
-  if (step.flowId !== undefined) return planOutcomes(step, step.flowId, context);
+  if (step.flowId !== undefined) return planOutcomes(await retryChildren(step, context), step.flowId, context);
   const { job, nowMs } = context;
+  const jobs = spawned.map((one) => one.job);
   if (jobs.length === 0) return { step: { ...step, state: 'completed', endedAtMs: nowMs, outcomes: [] } };
   const joinsOwnGroup =
     job.group !== undefined && jobs.some(({ queue, group }) => queue === job.queue && group === job.group);
@@ -50,8 +54,39 @@ export async function planSpawn(
     jobs.filter(({ group }) => group !== undefined),
     context,
   );
-  const writes = [...spawnedFlowWrites(flowId, step.name, jobs, job.id, nowMs), waiterWrite(flowId, waiter)];
-  return { step: { ...step, state: 'waiting', flowId }, writes, store };
+  const [lineage, redrive] = await Promise.all([lineageBelow(context.store, job), lastRedrive(context.store, job.id)]);
+  const writes = [...spawnedFlowWrites(flowId, step.name, spawned, lineage, nowMs), waiterWrite(flowId, waiter)];
+  return { step: { ...step, state: 'waiting', flowId, redrive }, writes, store };
+}
+
+/** Identifies a redrive by its time and its rank within that millisecond, because older history can be dropped. */
+export async function lastRedrive(store: StepStore, id: JobId): Promise<string | undefined> {
+  const { acts = [] } = (await store.job(id)) ?? {};
+  const times = acts.filter(({ act }) => act === 'redrive').map(({ atMs }) => atMs);
+  const last = times.at(-1);
+  return last === undefined ? undefined : `${last}.${times.length - times.indexOf(last)}`;
+}
+
+/** Passes each retry of the job on to its children, once. */
+async function retryChildren(step: StepRecord, { store, job }: WaitContext): Promise<StepRecord> {
+  const redrive = await lastRedrive(store, job.id);
+  const ids = await childrenToRetry(step, redrive, store);
+  const by = { actor: STEPS_ACTOR, reason: `Job ${job.id} spawned this job, and was retried.` };
+  if (ids.length > 0) await store.redrive?.({ ids }, by);
+  return { ...step, redrive };
+}
+
+/** Those that died after the parent's redrive are left out, because they have had their attempts since. */
+async function childrenToRetry(step: StepRecord, redrive: string | undefined, store: StepStore): Promise<JobId[]> {
+  const ids: JobId[] = [];
+  if (redrive === undefined || redrive === step.redrive) return ids;
+  const redrivenAtMs = Number.parseInt(redrive, 10);
+  for await (const jobs of storedJobs(store, step.flowId!)) {
+    const dead = jobs.filter(isDead).map(({ id }) => id);
+    for await (const { id, updatedAtMs } of jobDetails(store, dead))
+      if (Math.floor(updatedAtMs) <= redrivenAtMs) ids.push(id);
+  }
+  return ids;
 }
 
 async function checkedView(view: object, { name }: StepRecord, { store, job }: WaitContext): Promise<StepStore> {
@@ -59,12 +94,13 @@ async function checkedView(view: object, { name }: StepRecord, { store, job }: W
   throw new StepUsageError(name, "has a draft from another store. Spawn only into queues of the job's own store.");
 }
 
-/** Copies the outcomes once the flow has ended. Deleting the waiter leaves the flow to its retention. */
+/** Copies the outcomes once the flow has ended. Unless some are dead, that leaves the flow to its retention. */
 async function planOutcomes(step: StepRecord, id: FlowId, context: WaitContext): Promise<StepChange> {
   const { store, nowMs: endedAtMs } = context;
   const outcomes = await currentOutcomes(step, id, store);
   if (outcomes === 'unfinished') return planWait(step, id, context);
-  const writes = [{ namespace: SPAWNS_NAMESPACE, key: id, value: null }];
+  const writes: EntryWrite[] = [{ namespace: SPAWNS_NAMESPACE, key: id, value: null }];
+  if (outcomes?.some(isDead)) writes.push(waiterWrite(id, await context.waiter(), DEAD_SPAWNS_NAMESPACE));
   if (outcomes !== undefined) return { step: { ...step, state: 'completed', endedAtMs, outcomes }, writes };
   const error = { class: 'FlowLost', message: `The flow ${id} is lost. Retrying the job spawns its jobs again.` };
   return { step: { ...step, state: 'failed', endedAtMs, error }, writes };
@@ -81,13 +117,31 @@ async function planWait(step: StepRecord, id: FlowId, context: WaitContext): Pro
   throw new StepUsageError(step.name, `${problem} Cancel one of them, and spawn into another group or queue.`);
 }
 
-/** Reopens a completed spawn if any of its dead jobs has been retried since. */
-export async function planRetry(step: StepRecord | undefined, store: StepStore): Promise<StepChange | undefined> {
-  if (step?.flowId === undefined || step.state !== 'completed') return undefined;
-  const outcomes = await currentOutcomes(step, step.flowId, store);
-  const hasChanged =
-    outcomes === 'unfinished' || outcomes?.some(({ state }, index) => state !== step.outcomes?.[index]?.state);
-  return hasChanged ? { step: { ...step, state: 'waiting', endedAtMs: undefined } } : undefined;
+/** Reopens the completed spawn of a retried job, if it still needs dead children that can be or have been retried. */
+export async function planRetry(
+  step: StepRecord | undefined,
+  steps: readonly StepRecord[],
+  jobId: JobId,
+  store: StepStore,
+): Promise<StepChange | undefined> {
+  if (step?.state !== 'completed' || !step.outcomes?.some(isDead) || !needsChildren(step, steps)) return undefined;
+  const [id, redrive] = [step.flowId!, await lastRedrive(store, jobId)];
+  if (redrive === undefined) return undefined;
+  const outcomes =
+    (await childrenToRetry(step, redrive, store)).length > 0 ? 'unfinished' : await currentOutcomes(step, id, store);
+  if (outcomes !== 'unfinished' && outcomes?.every(({ state }, index) => state === step.outcomes?.[index]?.state))
+    return undefined;
+  const reopened = { ...step, state: 'waiting', endedAtMs: undefined } as const;
+  const loader = new EntryLoader(store);
+  const entry = (await loader.unlessDamaged(StoredFlow.require(loader, id))) && (await deadSpawnEntry(store, id));
+  if (entry === undefined) return { step: reopened };
+  // The entry has kept the flow, so the outcomes need not count against the lower size limit of unfinished steps.
+  const writes = [waiterWrite(id, JSON.parse(entry.value)), { namespace: DEAD_SPAWNS_NAMESPACE, key: id, value: null }];
+  return { step: { ...reopened, outcomes: undefined }, writes };
+}
+
+function isDead({ state }: { readonly state: string }): boolean {
+  return state === 'dead';
 }
 
 /** Returns `undefined` if the flow is lost before its outcomes were copied. */
@@ -100,8 +154,9 @@ async function currentOutcomes(
   const flow = await loader.unlessDamaged(StoredFlow.require(loader, id));
   if (flow !== undefined && flow.head.end === undefined) return 'unfinished';
   const ofFlow = flow && (await loader.unlessDamaged(readOutcomes(flow, store, loader)));
+  if (flow && ofFlow?.some(isDead) && (await missesRetry(flow, store))) return 'unfinished';
   if (recorded === undefined) return ofFlow;
-  // The flow may be deleted by now, or may not know of a retry yet. A job that was removed keeps its outcome.
+  // The flow may be deleted by now. A job that was removed keeps its outcome.
   const outcomes = [...recorded];
   for (const [index, { jobId, state }] of recorded.entries()) {
     if (state !== 'dead') continue;
@@ -114,13 +169,20 @@ async function currentOutcomes(
   return outcomes;
 }
 
+/** Whether a dead job was retried, but the flow did not show that yet when it was read. */
+async function missesRetry({ id, head }: StoredFlow, store: StepStore): Promise<boolean> {
+  if ((await pendingRevivals(store, id)).length > 0) return true;
+  const latest = (await StoredFlow.find(new EntryLoader(store), id))?.head ?? head;
+  return latest.end?.atMs !== head.end?.atMs || latest.ended.dead !== head.ended.dead;
+}
+
 async function waiterOf(grouped: readonly { readonly queue: string }[], context: WaitContext): Promise<Waiter> {
   const queues = [...new Set(grouped.map(({ queue }) => queue))];
   return { ...(await context.waiter()), ...(queues.length > 0 && { queues }) };
 }
 
-function waiterWrite(id: FlowId, waiter: Waiter): EntryWrite {
-  return { namespace: SPAWNS_NAMESPACE, key: id, value: JSON.stringify(waiter) };
+function waiterWrite(id: FlowId, waiter: Waiter, namespace: string = SPAWNS_NAMESPACE): EntryWrite {
+  return { namespace, key: id, value: JSON.stringify(waiter) };
 }
 
 async function readOutcomes(flow: StoredFlow, store: StepStore, loader: EntryLoader): Promise<Outcome[]> {

@@ -24,6 +24,8 @@ export function retention(cluster: Cluster): Feature {
     for (const namespace of namespaces) {
       // Idle time is recorded too, so the history checks its own expiry.
       if (namespace.startsWith(HISTORY_NAMESPACE)) continue;
+      // The audit trail is kept for longer than a run lasts.
+      if (namespace.startsWith('holdfast.activity')) continue;
       const { entries } = await cluster.store.entries!({ namespace, prefix: '', limit: 1000 });
       keys.push(...entries.map(({ key }) => `${namespace} ${key.replace(/\d{13}/, '<time>')}`));
     }

@@ -1,0 +1,73 @@
+/** What the flow of a `step.spawn` knows about its jobs' parents and work (docs/internals/steps.md). */
+import { CancelJob, type EntryStore, type FlowId, type JobId, type LeasedJob, type NewJob } from '@holdfast/contract';
+import { batched } from '../runtime/batched.js';
+import { stateOf } from './storage/current-states.js';
+import { EntryLoader } from './storage/entry-loader.js';
+import { isAwaitedByStep } from './storage/flow-jobs.js';
+import { type FlowTag, parseTag } from './storage/flow-keys.js';
+import type { FlowHead } from './storage/flow-records.js';
+import { StoredFlow } from './storage/stored-flow.js';
+
+/** Bounds the reads before each start. The coordinator ends the descendants of a more distant ancestor. */
+const ANCESTORS_MAX = 16;
+
+export interface SpawnedJob {
+  readonly job: NewJob;
+  readonly workId: string;
+}
+
+export type Lineage = Pick<FlowHead, 'spawnedBy' | 'ancestors'>;
+
+interface SpawnedMember {
+  /** Starts with its parent. */
+  readonly ancestors: readonly JobId[];
+  /** Absent if an earlier release spawned it. */
+  readonly workId: string | undefined;
+}
+
+const readers = new WeakMap<EntryStore, (tag: Required<FlowTag>) => Promise<SpawnedMember | undefined>>();
+
+/** A spawned job has its index as its key, which spares the jobs of other flows a read. */
+export function mayBeSpawned(tag: FlowTag | undefined): tag is Required<FlowTag> {
+  return tag?.index !== undefined && tag.key === String(tag.index);
+}
+
+/** Returns `undefined` if the job was not spawned, or its flow is lost. Concurrent calls share their reads. */
+export async function spawnedMember(store: EntryStore, tag: FlowTag | undefined): Promise<SpawnedMember | undefined> {
+  if (!mayBeSpawned(tag)) return undefined;
+  const read = readers.get(store) ?? batched((tags: Required<FlowTag>[]) => readMembers(store, tags));
+  readers.set(store, read);
+  return read(tag);
+}
+
+function readMembers(store: EntryStore, tags: readonly Required<FlowTag>[]): Promise<(SpawnedMember | undefined)[]> {
+  const loader = new EntryLoader(store);
+  const flows = new Map<FlowId, Promise<StoredFlow>>();
+  const read = async ({ id, index }: Required<FlowTag>) => {
+    if (!flows.has(id)) flows.set(id, StoredFlow.require(loader, id));
+    const flow = await flows.get(id)!;
+    const { spawnedBy, ancestors = [] } = flow.head;
+    if (spawnedBy === undefined) return undefined;
+    await flow.load([index]);
+    return { ancestors: [spawnedBy, ...ancestors], workId: flow.member(index).workId };
+  };
+  return Promise.all(tags.map((tag) => loader.unlessDamaged(read(tag))));
+}
+
+/** The lineage of the jobs that `parent` spawns. */
+export async function lineageBelow(store: EntryStore, parent: LeasedJob): Promise<Lineage> {
+  const member = await spawnedMember(store, parseTag(parent.noticeTag));
+  return { spawnedBy: parent.id, ...(member && { ancestors: member.ancestors.slice(0, ANCESTORS_MAX) }) };
+}
+
+/**
+ * Keeps a job from starting in the seconds before a coordinator ends it.
+ * @throws CancelJob if an ancestor was cancelled, or the parent was deleted while it waited
+ */
+export async function checkAncestors(store: EntryStore, tag: FlowTag): Promise<void> {
+  const { ancestors = [] } = (await spawnedMember(store, tag)) ?? {};
+  const states = await Promise.all(ancestors.map((id) => stateOf(store, id)));
+  const isDeleted = states[0] === 'missing' && (await isAwaitedByStep(store, tag.id));
+  const ended = ancestors[isDeleted ? 0 : states.indexOf('cancelled')];
+  if (ended !== undefined) throw new CancelJob(`The job belongs to job ${ended}, which was cancelled or deleted.`);
+}

@@ -1,0 +1,62 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { fail, stepFixture } from '../../../test/steps/step-fixture.js';
+import { Operator } from '../start-operator.js';
+
+const BY = { actor: 'ada', role: 'admin' } as const;
+const ALL = { filter: { queue: 'work' } };
+
+/** Each parent has a dead child and a dead grandchild, and its payload says what it did about that. */
+async function afterOutage(...reactions: string[]) {
+  let isDown = true;
+  const shipped = [];
+  const f = stepFixture(async ({ run, spawn }, { name, payload }) => {
+    if (name === 'parcel') return isDown ? fail() : shipped.push(payload);
+    const [{ state }] = await spawn('ship', [f.queue.draft(name === 'main' ? 'delivery' : 'parcel', payload)]);
+    if (state === 'completed' || (name === 'main' && payload === 'completed')) return;
+    if (name === 'main' && payload === 'refunded') await run('refund', () => {});
+    fail();
+  });
+  const ids = [];
+  for (const reaction of reactions) ids.push(await f.start({}, reaction));
+  await f.advance(5000);
+  isDown = false;
+  const operator = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
+  onTestFinished(() => operator.bulkRunner.stop());
+  const { bulk, selection } = operator.actions;
+  async function retryAll(options = {}, ratePerSecond = 1000) {
+    const { plan, summary } = await bulk.plan({ act: { kind: 'redrive', ...options }, selection: ALL });
+    const { id } = await bulk.start(plan, BY, { ratePerSecond, undoWindowMs: 0 });
+    await expect
+      .poll(() => f.advance(100).then(() => operator.bulkOperations.get(id)))
+      .toHaveProperty('status', 'done');
+    await f.advance(5000);
+    return { ...summary, done: (await operator.bulkOperations.get(id)).done };
+  }
+  return { f, ids, shipped, selection, retryAll };
+}
+
+it('completes whole families in a slow bulk retry, and counts every job', async () => {
+  const { f, retryAll } = await afterOutage('died', 'died');
+  const result = await retryAll({}, 9);
+  expect([result.done, result.unneededChildren]).toEqual([6, undefined]);
+  expect(await f.queue.counts()).toMatchObject({ completed: 6 });
+});
+
+it.each([
+  [{}, 10, ['completed', 'died', 'refunded', 'removed']],
+  [{ skipUnneededChildren: true }, 4, ['died']],
+])('counts the descendants of parents that have moved on (%j)', async (options, eligible, expected) => {
+  const { f, ids, shipped, retryAll } = await afterOutage('removed', 'died', 'refunded', 'completed');
+  await f.queue.remove([ids[0]]);
+  expect(await retryAll(options)).toMatchObject({ unneededChildren: 6, eligible, done: eligible });
+  expect(shipped.sort()).toEqual(expected);
+});
+
+it('counts only selected jobs, and can skip them while the caller waits', async () => {
+  const { f, ids, shipped, selection } = await afterOutage('died', 'refunded');
+  expect(await selection.plan('redrive', { ids })).not.toHaveProperty('unneededChildren');
+  const plan = await selection.plan('redrive', { filter: { name: 'parcel' } }, { skipUnneededChildren: true });
+  expect([plan.unneededChildren, plan.eligible, await selection.apply(plan, BY)]).toEqual([1, 1, 1]);
+  await f.advance();
+  expect(shipped).toEqual(['died']);
+});
