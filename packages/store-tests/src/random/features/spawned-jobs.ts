@@ -39,6 +39,7 @@ class SpawnedJobs implements Feature {
   readonly operations: Operation[] = [
     { weight: 1, run: (process) => this.#enqueue(process) },
     { weight: 4, run: (process) => this.#retryOrCancel(process) },
+    { weight: 1, run: (process) => this.#cancelBeforeStart(process) },
     { weight: 2, run: () => this.#checkCancelled() },
   ];
   readonly #cluster: Cluster;
@@ -150,6 +151,15 @@ class SpawnedJobs implements Feature {
       action === 'retryFrom' ? spawnAgain(process, job) : process.store[action]({ ids: [job.id] }, BY),
     );
     await this.#hurry(process);
+  }
+
+  /** The claim comes before a coordinator has noticed the cancellation. */
+  #cancelBeforeStart(process: Process): void {
+    const child = this.#cluster.model.jobs.findLast((job) => job.status === 'waiting' && this.#parents.has(job));
+    if (child === undefined) return;
+    const { id, label } = this.#parents.get(child)!;
+    this.#cluster.log(`${process.name} cancels ${label}`);
+    process.spawn(() => process.store.cancel({ ids: [id] }, BY).then(() => process.claim()));
   }
 
   #hasCancelledAncestor(job: ModelJob): boolean {
