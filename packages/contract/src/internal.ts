@@ -38,6 +38,7 @@ export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
 export { SerialQueue } from './rules/serial-queue.js';
 export { bytesAsText, readSqlRows } from './rules/sql-rows.js';
 export {
+  DEAD_SPAWNS_NAMESPACE,
   hashOf,
   hasRecordedSteps,
   identityOf,

@@ -61,7 +61,7 @@ function defineChanges(program: Command, runner: Runner): void {
     ['cancel', 'Cancels waiting and running jobs', 'This cannot be undone.'],
   ] as const;
   for (const [name, summary, details] of changes) {
-    filterCommand(program, name)
+    const command = filterCommand(program, name)
       .summary(summary)
       .description(`${details} Give ids, a filter or --all. To select jobs by text, write text:<words>. ${WRITES}`)
       .option('--all', 'selects the jobs of every queue', false)
@@ -72,6 +72,7 @@ function defineChanges(program: Command, runner: Runner): void {
         const { changeJobs } = await import('../jobs/change-jobs.js');
         await runner.onStore(access, changeJobs, { name, store, filter, timeZone, ...options });
       });
+    if (name === 'retry') command.option('--skip-unneeded-children', 'skips spawned jobs whose parent has moved on');
   }
 }
 

@@ -15,6 +15,7 @@ import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.j
 import { readOr } from '../errors/error-cause.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
 import type { Writable } from '../runtime/writable.js';
+import { SCHEDULE_ID_HEADER } from '../schedules/ticks.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
 import type { Job, StepHandler } from './handler.js';
 import type { JobNotes } from './job-notes.js';
@@ -184,7 +185,7 @@ function toJob(leased: LeasedJob, payload: unknown): Job {
   if (schedule === undefined) job.headers = headers;
   else {
     // Removed, so that a handler that forwards its headers does not mark other jobs as scheduled.
-    const { [SCHEDULE_HEADER]: _, ...own } = headers;
+    const { [SCHEDULE_HEADER]: _tick, [SCHEDULE_ID_HEADER]: _id, ...own } = headers;
     job.schedule = schedule;
     if (Object.keys(own).length > 0) job.headers = own;
   }

@@ -22,6 +22,8 @@ export interface ModelJob {
   readonly id: JobId;
   /** The job's payload, which names it in the history. */
   label: string;
+  /** The feature that enqueued it also runs it. */
+  hasOwnHandler?: true;
   stored: CommitJob;
   queue: string;
   status: Status;

@@ -20,6 +20,7 @@ import { remoteClients } from './features/remote-clients.js';
 import { retention } from './features/retention.js';
 import { runOnceMore } from './features/run-once-more.js';
 import { schedules } from './features/schedules.js';
+import { spawnedJobs } from './features/spawned-jobs.js';
 import { steps } from './features/steps.js';
 import { describe, isDead, isUnfinished } from './model.js';
 import { DAY_MS, LEASE_MS, Scenario } from './scenario.js';
@@ -28,6 +29,7 @@ import type { CreateStorage } from './storage.js';
 const FEATURES = [
   jobs,
   flows,
+  spawnedJobs,
   steps,
   remoteClients,
   orderedGroups,

@@ -14,6 +14,7 @@ import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { selectionTarget } from '../audit/entry-parts.js';
 import { eligibleStates, planRequest } from '../bulk/bulk-plan.js';
+import { childFilter, countUnneeded } from '../bulk/unneeded-children.js';
 import { rejectInternalJobs, rejectInternalQueue, rejectInternalTarget } from '../checks/queue-names.js';
 import { unsupported } from '../operator-error.js';
 import { REDACTED } from '../redaction/redact-json.js';
@@ -29,6 +30,8 @@ export interface PlannedSelection extends SelectionPlan {
   readonly eligibleStates: readonly JobState[];
   readonly eligible: number;
   readonly halfDone?: Total;
+  readonly unneededChildren?: number;
+  readonly skipUnneededChildren: boolean;
 }
 
 /** Retries or cancels many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
@@ -55,15 +58,20 @@ export class SelectionActions {
   }
 
   /** Only counts. A filter also matches redacted values, so the caller must be allowed to read those. */
-  async plan(kind: PlannedSelection['kind'], selection: Selected): Promise<PlannedSelection> {
+  async plan(
+    kind: PlannedSelection['kind'],
+    selection: Selected,
+    { skipUnneededChildren = false }: { readonly skipUnneededChildren?: boolean } = {},
+  ): Promise<PlannedSelection> {
     if (this.#store.plan === undefined) throw unsupported('plans');
-    const target = { act: { kind }, selection };
+    const target = { act: { kind, skipUnneededChildren }, selection };
     await rejectInternalTarget(this.#store, target);
     const plan = await this.#store.plan(planRequest(target));
     const states = eligibleStates(target).filter((state) => plan.states[state]);
     const eligible = states.reduce((count, state) => count + (plan.states[state] ?? 0), 0);
     const halfDone = kind === 'cancel' ? await countHalfDone(this.#store, planRequest(target), states) : {};
-    return { ...plan, kind, ...halfDone, selection, eligibleStates: states, eligible };
+    const counts = await countUnneeded(this.#store, target, eligible);
+    return { ...plan, ...target.act, ...halfDone, selection, eligibleStates: states, ...counts };
   }
 
   /** Jobs that began to match after the plan are left alone. @returns the number of jobs changed */
@@ -99,7 +107,8 @@ function withoutSearchTerms(selection: Selected): Selected {
 async function* retryAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
   const { selection, asOf, eligibleStates: states } = plan;
   const jobs = 'ids' in selection ? selection : { filters: states.map((state) => ({ ...selection.filter, state })) };
-  const ids = await new JobDependencies(store).retryOrder(jobs);
+  const withoutSkipped = await childFilter(store, plan);
+  const ids = await withoutSkipped(await new JobDependencies(store).retryOrder(jobs));
   for (let from = 0; from < ids.length; from += STORE_LIMITS.pieceJobsMax) {
     yield store.redrive({ ids: ids.slice(from, from + STORE_LIMITS.pieceJobsMax), asOf }, by);
   }

@@ -1,4 +1,5 @@
 import type { JobError, JobStep, NewJob } from '@holdfast/contract';
+import type { SpawnedJob } from '../../flows/spawned-members.js';
 import type { ReceiveOptions, StepOptions } from '../step.js';
 import type { StepRecord, StoredValue } from '../storage/step-records.js';
 
@@ -58,7 +59,7 @@ export interface StepBackend {
   sleep(name: string, msOrDate: number | Date): Promise<StepStatus>;
   receive(name: string, options: ReceiveOptions): Promise<StepStatus>;
   /** @param stores Those of the drafts. They cannot be forwarded. */
-  spawn(name: string, jobs: readonly NewJob[], stores?: readonly object[]): Promise<StepStatus>;
+  spawn(name: string, jobs: readonly SpawnedJob[], stores?: readonly object[]): Promise<StepStatus>;
   encode(value: unknown, path: string, bytesMax?: number): StoredValue | Promise<StoredValue>;
   /** Adds its payload to a job, by the rules of its queue. */
   encodeJob(job: NewJob, payload: unknown, path: string): Promise<NewJob>;

@@ -12,6 +12,7 @@ import {
   type StepRecord,
   type StoredValue,
 } from '../storage/step-records.js';
+import { withWorkIds } from '../work-ids.js';
 import { CallbackAttempts, type CallbackStep } from './callback-attempts.js';
 import { replayedError } from './error-copies.js';
 import { checkCallback, checkedPolicy, checkReceive, checkSleep, encodeSpawned } from './step-arguments.js';
@@ -78,11 +79,12 @@ class StepRunner {
   }
 
   spawn(name: string, drafts: Drafts): Promise<unknown> {
-    const work: Work = async (called, { step }) => {
+    const work: Work = async (called, { step, key }) => {
       if (step.flowId !== undefined) return this.#wait(called, step, () => this.#backend.spawn(name, []));
       const jobs = await this.#tracker.checked(name, 'is invalid', () => encodeSpawned(drafts, this.#backend));
+      const spawned = await withWorkIds(key, jobs, drafts, this.#backend);
       const stores = new Set(drafts.flatMap((draft) => ('store' in draft ? [draft.store] : [])));
-      return this.#wait(called, step, () => this.#backend.spawn(name, jobs, [...stores]));
+      return this.#wait(called, step, () => this.#backend.spawn(name, spawned, [...stores]));
     };
     return this.#step(name, 'spawn', work, drafts);
   }

@@ -3,6 +3,7 @@ import { hashOf, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract
 import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { toJobError } from '../../errors/job-error.js';
+import type { SpawnedJob } from '../../flows/spawned-members.js';
 import { type RuleReader, readRules } from '../../queue-rules/rule-table.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { errorProperties } from '../handler/error-copies.js';
@@ -33,8 +34,9 @@ import {
   type Waiter,
 } from '../storage/step-records.js';
 import { checkedStepStore, type StepStore } from '../storage/step-store.js';
+import { workIdOf } from '../work-ids.js';
 import { failureFields, planFinal, planUnpin } from './failures.js';
-import { planRetry, planSpawn } from './spawn.js';
+import { lastRedrive, planRetry, planSpawn } from './spawn.js';
 import type { StepAttempt, StepParts } from './step-parts.js';
 import { asMisuse, codeOf, StoreCalls } from './store-calls.js';
 import { planReceive, planSleep, type WaitContext } from './waits.js';
@@ -137,12 +139,14 @@ export class StepRecorder extends StepValues implements StepBackend {
     }
     if ((state === 'failed' && !isFinal) || jobTimedOut)
       await this.#calls.retrying(name, () => this.#resetIfRedriven(name));
-    if (kind === 'spawn') await this.#calls.retrying(name, () => this.#reopenIfRedriven(name));
+    if (kind === 'spawn' && state === 'completed') await this.#calls.retrying(name, () => this.#reopenIfRedriven(name));
     if (!isReplayed(this.#current(name))) {
       if (this.#mayHaveLostLease) await this.#calls.retrying(name, () => this.#confirmLease());
       if (hasCallback({ kind }) && parent === undefined) this.#checkHandover();
     }
-    return { key: this.#keyOf(name), defaults: this.#parts.steps, ...this.#status(name) };
+    const { workId } = this.#journal;
+    const key = workId === undefined ? this.#keyOf(name) : hashOf(workId, name);
+    return { key, defaults: this.#parts.steps, ...this.#status(name) };
   }
 
   async checkpoint(name: string, cursor: StoredValue | undefined): Promise<void> {
@@ -227,13 +231,15 @@ export class StepRecorder extends StepValues implements StepBackend {
     });
   }
 
-  spawn(name: string, jobs: readonly NewJob[], stores: readonly object[] = []): Promise<StepStatus> {
+  spawn(name: string, jobs: readonly SpawnedJob[], stores: readonly object[] = []): Promise<StepStatus> {
     return this.#wait(name, (step, context) => planSpawn(step, jobs, stores, context));
   }
 
   async #load(): Promise<void> {
     checkedStepStore(this.#store);
     await this.#journal.load();
+    if (!this.#journal.hasHead)
+      this.#journal.workId = await workIdOf(this.#store, this.#attempt.leased, this.#parts.codec);
     const { steps, earlierRunMs } = this.#journal;
     const facts = { isResumed: steps.length > 0, earlierRunMs, retriedFailures: 0, thrownFailures: 0 };
     stepRuns.set(this.#attempt.eventJob, facts);
@@ -305,7 +311,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   async #withRedrive(planned: ReturnType<Plan>): Promise<StepChange | undefined> {
     const change = await planned;
     if (change?.step.state !== 'failed' && !change?.step.jobTimedOut) return change;
-    return { ...change, step: { ...change.step, redrive: await this.#lastRedrive() } };
+    return { ...change, step: { ...change.step, redrive: await lastRedrive(this.#store, this.#attempt.leased.id) } };
   }
 
   #change(name: string, plan: Plan): Promise<StepStatus> {
@@ -347,16 +353,8 @@ export class StepRecorder extends StepValues implements StepBackend {
     return { jobId, atMs, identity: this.#isReplaceable ? this.#journal.identity : undefined };
   }
 
-  /** Identifies a redrive by its time and its rank within that millisecond, because older history can be dropped. */
-  async #lastRedrive(): Promise<string | undefined> {
-    const { acts = [] } = (await this.#store.job(this.#attempt.leased.id)) ?? {};
-    const times = acts.filter(({ act }) => act === 'redrive').map(({ atMs }) => atMs);
-    const last = times.at(-1);
-    return last === undefined ? undefined : `${last}.${times.length - times.indexOf(last)}`;
-  }
-
   async #resetIfRedriven(name: string): Promise<void> {
-    const redrive = await this.#lastRedrive();
+    const redrive = await lastRedrive(this.#store, this.#attempt.leased.id);
     await this.#journal.update(name, (step) => {
       if (
         (step?.state !== 'failed' && !step?.jobTimedOut) ||
@@ -370,13 +368,10 @@ export class StepRecorder extends StepValues implements StepBackend {
     });
   }
 
-  /** The outcomes of a spawn are final once a later step is recorded. */
-  async #reopenIfRedriven(name: string): Promise<void> {
-    const { order, outcomes = [] } = this.#current(name);
-    if (!outcomes.some(({ state }) => state === 'dead') || this.#journal.steps.some((step) => step.order > order))
-      return;
-    if ((await this.#lastRedrive()) !== undefined)
-      await this.#journal.update(name, (step) => planRetry(step, this.#store));
+  #reopenIfRedriven(name: string): Promise<void> {
+    return this.#journal.update(name, (step) =>
+      planRetry(step, this.#journal.steps, this.#attempt.leased.id, this.#store),
+    );
   }
 
   /** The entry outlasts the step, so that a late transaction of an earlier lease still conflicts with it. */

@@ -58,6 +58,8 @@ export class Journal {
   /** About how many bytes this attempt has written. */
   writtenBytes = 0;
   firstQueue: string;
+  /** See `Head.workId`. */
+  workId: string | undefined;
   /** How long this attempt ran under earlier leases. */
   earlierRunMs = 0;
   readonly #store: StepStore;
@@ -92,6 +94,10 @@ export class Journal {
     return Math.round(this.#offsetMs + this.#clock.monotonicMs());
   }
 
+  get hasHead(): boolean {
+    return this.#version !== null;
+  }
+
   get steps(): StepRecord[] {
     return [...this.#paged.values(), ...this.#inHead.values()];
   }
@@ -114,6 +120,7 @@ export class Journal {
       await this.#store.commit({ writes: [this.#headWrite(0, []), ...pageDeletions(head)], essential: true });
       return this.load();
     }
+    this.workId = head.workId;
     this.firstQueue = head.queue ?? this.firstQueue;
     if (head.token !== token && head.run?.[0] === this.#job.attempt) this.earlierRunMs = head.run[1];
     this.#inHead = byName(head.steps);
@@ -241,6 +248,7 @@ export class Journal {
     const head: Head = {
       jobId,
       identity: this.identity,
+      workId: this.workId,
       queue: this.firstQueue,
       token,
       atMs: this.nowMs,

@@ -29,7 +29,7 @@ export interface StepRecord extends JobStep<StoredValue> {
   readonly order: number;
   /** The step whose callback started this one. */
   readonly parent?: string | undefined;
-  /** Identifies the job's last redrive before the step failed. */
+  /** Identifies the job's last redrive before the step failed, or the last that a spawn has handled. */
   readonly redrive?: string | undefined;
   /**
    * Sorts steps by the end of their last attempt. It is a time, raised where that would not follow the previous one.
@@ -54,6 +54,8 @@ export interface Lifetime {
 export interface Head extends Lifetime {
   readonly jobId: JobId;
   readonly identity: string;
+  /** What the job's idempotency keys derive from, in place of its id and identity. The first write decides. */
+  readonly workId?: string | undefined;
   /** The job's queue at its first step. */
   readonly queue?: string;
   /** The lease of the last writer, which fences earlier ones. */

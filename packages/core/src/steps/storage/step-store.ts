@@ -5,7 +5,8 @@ import { supportsFlows } from '@holdfast/contract/rules';
 export type StepStore = EntryStore<unknown> &
   Pick<JobStore, 'capabilities' | 'job' | 'runNow' | 'cancel'> &
   Partial<
-    Pick<JobStore<unknown>, 'jobInTransaction' | 'health' | 'plan' | 'browse' | 'remove' | 'queues'> & LimitStore
+    Pick<JobStore<unknown>, 'jobInTransaction' | 'health' | 'plan' | 'browse' | 'redrive' | 'remove' | 'queues'> &
+      LimitStore
   >;
 
 export function supportsSteps(store: Partial<JobStore>): store is StepStore {

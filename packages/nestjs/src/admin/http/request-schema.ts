@@ -267,6 +267,7 @@ const ACTION_ERROR =
 const bulkAction = z.union(
   [
     z.strictObject({ kind: z.enum(['redrive', 'runNow', 'cancel', 'remove', 'drain']) }),
+    z.strictObject({ kind: z.literal('redrive'), skipUnneededChildren: z.boolean() }),
     z.strictObject({ kind: z.literal('reprioritise'), priority }),
     z.strictObject({ kind: z.literal('transfer'), queue: queueName }),
   ],

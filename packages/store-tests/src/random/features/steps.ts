@@ -49,7 +49,7 @@ class Steps implements Feature {
     assert(!parent?.children.get(job.label) || parent.isDiscarded, `${job.label} was spawned twice.`);
     parent?.children.set(job.label, job);
     this.#suspended.delete(job);
-    if (!this.#cluster.random.chance(this.#density)) return;
+    if (job.hasOwnHandler || !this.#cluster.random.chance(this.#density)) return;
     job.usesSteps = true;
     this.#scripts.push(new StepScript(this.#cluster, this.#messages, job, parent === undefined));
   }
