@@ -17,6 +17,7 @@ import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { selectionTarget } from '../audit/entry-parts.js';
 import { eligibleStates, planRequest } from '../bulk/bulk-plan.js';
+import { childFilter, countUnneeded } from '../bulk/unneeded-children.js';
 import { rejectInternalJobs, rejectInternalQueue, rejectInternalTarget } from '../checks/queue-names.js';
 import { unsupported } from '../operator-error.js';
 import { REDACTED } from '../redaction/redact-json.js';
@@ -33,6 +34,8 @@ export interface PlannedSelection extends SelectionPlan {
   readonly eligible: number;
   readonly halfDone?: Total;
   readonly finalFailures?: FinalFailures;
+  readonly unneededChildren?: number;
+  readonly skipUnneededChildren: boolean;
 }
 
 /** Retries or cancels many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
@@ -60,16 +63,21 @@ export class SelectionActions {
   }
 
   /** Only counts. A filter also matches redacted values, so the caller must be allowed to read those. */
-  async plan(kind: PlannedSelection['kind'], selection: Selected): Promise<PlannedSelection> {
+  async plan(
+    kind: PlannedSelection['kind'],
+    selection: Selected,
+    { skipUnneededChildren = false }: { readonly skipUnneededChildren?: boolean } = {},
+  ): Promise<PlannedSelection> {
     if (this.#store.plan === undefined) throw unsupported('plans');
-    const target = { act: { kind }, selection };
+    const target = { act: { kind, skipUnneededChildren }, selection };
     await rejectInternalTarget(this.#store, target);
     const plan = await this.#store.plan(planRequest(target));
     const states = eligibleStates(target).filter((state) => plan.states[state]);
     const eligible = states.reduce((count, state) => count + (plan.states[state] ?? 0), 0);
     const halfDone = kind === 'cancel' ? await countHalfDone(this.#store, planRequest(target), states) : {};
     const failures = kind === 'redrive' ? await findFinalFailures(this.#store, planRequest(target)) : {};
-    return { ...plan, kind, ...halfDone, ...failures, selection, eligibleStates: states, eligible };
+    const counts = await countUnneeded(this.#store, target, eligible);
+    return { ...plan, ...target.act, ...halfDone, ...failures, selection, eligibleStates: states, ...counts };
   }
 
   /** Jobs that began to match after the plan are left alone. @returns the number of jobs changed */
@@ -104,15 +112,13 @@ function withoutSearchTerms(selection: Selected): Selected {
 
 async function* retryAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
   const { selection, asOf, eligibleStates: states } = plan;
-  if ('ids' in selection && selection.ids.length === 1) {
-    // With `asOf`, a store takes this for part of a bulk retry, which skips a half-done job that is superseded.
-    yield store.redrive({ ids: selection.ids }, by);
-    return;
-  }
   const jobs = 'ids' in selection ? selection : { filters: states.map((state) => ({ ...selection.filter, state })) };
-  const ids = await new JobDependencies(store).retryOrder(jobs);
+  const withoutSkipped = await childFilter(store, plan);
+  const ids = await withoutSkipped(await new JobDependencies(store).retryOrder(jobs));
+  // With `asOf`, a store takes one id for part of a bulk retry, which skips a half-done job that is superseded.
+  const snapshot = 'ids' in selection && selection.ids.length === 1 ? {} : { asOf };
   for (let from = 0; from < ids.length; from += STORE_LIMITS.pieceJobsMax) {
-    yield store.redrive({ ids: ids.slice(from, from + STORE_LIMITS.pieceJobsMax), asOf }, by);
+    yield store.redrive({ ids: ids.slice(from, from + STORE_LIMITS.pieceJobsMax), ...snapshot }, by);
   }
 }
 

@@ -2,17 +2,16 @@ import {
   type JobDetail,
   type JobStep,
   type JobTimeoutError,
-  type NewJob,
   type OperatorAction,
   Snooze,
   StepTimeoutError,
   StepUsageError,
 } from '@holdfast/contract';
 import { hashOf, STEPS_ACTOR, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract/internal';
-import { DEFAULT_BACKOFF, describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
-import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { DEFAULT_BACKOFF, describedValue } from '@holdfast/contract/rules';
 import { codesOf, fromJobError, toJobError } from '../../errors/job-error.js';
-import { type RuleReader, readRules } from '../../queue-rules/rule-table.js';
+import type { SpawnedJob } from '../../flows/spawned-members.js';
+import { readRules } from '../../queue-rules/rule-table.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { errorProperties } from '../handler/error-copies.js';
 import { planPin, planUnpin, warnOfDeprecatedForm } from '../handler/pins.js';
@@ -33,8 +32,6 @@ import { stepRuns } from '../step-runs.js';
 import { Journal, type StepChange } from '../storage/journal.js';
 import {
   DAY_MS,
-  encodeValue,
-  fromStored,
   hasCallback,
   hasEnded,
   isOutcomeUnknown,
@@ -48,10 +45,12 @@ import {
   type Waiter,
 } from '../storage/step-records.js';
 import { checkedStepStore, type StepStore } from '../storage/step-store.js';
+import { workIdOf } from '../work-ids.js';
 import { failureFields, planFinal } from './failures.js';
 import { RunningCallbacks } from './running-callbacks.js';
 import { planRetry, planSpawn } from './spawn.js';
 import type { StepAttempt, StepParts } from './step-parts.js';
+import { StepValues } from './step-values.js';
 import { asMisuse, codeOf, StoreCalls } from './store-calls.js';
 import { planReceive, planSleep, type WaitContext } from './waits.js';
 
@@ -63,40 +62,6 @@ type Plan<Args extends unknown[] = []> = (
   step: StepRecord,
   ...args: Args
 ) => Promise<StepChange | undefined> | StepChange | undefined;
-
-/** The part of `StepBackend` that converts values. Those of spawned jobs follow the rules of their own queues. */
-class StepValues {
-  readonly #codec: PayloadCodec;
-  readonly #read: RuleReader;
-  #latest: { readonly queue: string; readonly rules: ReturnType<RuleReader> } | undefined;
-
-  constructor(codec: PayloadCodec, read: RuleReader) {
-    this.#codec = codec;
-    this.#read = read;
-  }
-
-  encode(value: unknown, path: string, bytesMax?: number): StoredValue {
-    return encodeValue(this.#codec, value, path, bytesMax);
-  }
-
-  async encodeJob(job: NewJob, value: unknown, path: string): Promise<NewJob> {
-    const rules = await this.#rulesOf(job.queue);
-    const payload = fromStored(encodeValue(rules.codec(this.#codec), value, path, STORE_LIMITS.payloadBytesMax));
-    await rules.checkSchema(job.name, value, path);
-    return rules.withDefaults({ ...job, payload });
-  }
-
-  decode(value: StoredValue, queue?: string): unknown {
-    if (queue === undefined) return this.#codec.decode(fromStored(value));
-    return this.#rulesOf(queue).then((rules) => rules.codec(this.#codec).decode(fromStored(value)));
-  }
-
-  /** The jobs of a spawn usually share a queue. */
-  #rulesOf(queue: string): ReturnType<RuleReader> {
-    if (this.#latest?.queue !== queue) this.#latest = { queue, rules: this.#read(queue) };
-    return this.#latest.rules;
-  }
-}
 
 /** Reads and records the steps of one attempt, on the worker's thread. */
 export class StepRecorder extends StepValues implements StepBackend {
@@ -149,7 +114,7 @@ export class StepRecorder extends StepValues implements StepBackend {
     }
     if ((state === 'failed' && !isFinal) || jobTimedOut)
       await this.#calls.retrying(name, () => this.#resetIfRedriven(name));
-    if (kind === 'spawn') await this.#calls.retrying(name, () => this.#reopenIfRedriven(name));
+    if (kind === 'spawn' && state === 'completed') await this.#calls.retrying(name, () => this.#reopenIfRedriven(name));
     if (!isReplayed(this.#current(name))) {
       if (this.#mayHaveLostLease) await this.#calls.retrying(name, () => this.#confirmLease());
       if (hasCallback({ kind }) && parent === undefined) this.#checkHandover();
@@ -160,7 +125,9 @@ export class StepRecorder extends StepValues implements StepBackend {
       if (runNow !== undefined && runNow !== status.step.runNow) status = { step: status.step };
     }
     const { maxAttempts: jobAttempts } = this.#attempt.leased;
-    return { key: this.#keyOf(name), settings: this.#parts.steps, jobAttempts, ...status };
+    const { workId } = this.#journal;
+    const key = workId === undefined ? this.#keyOf(name) : hashOf(workId, name);
+    return { key, settings: this.#parts.steps, jobAttempts, ...status };
   }
 
   start(callback: CallbackStart, onTimeout: (timeout: CallbackTimeout) => void): () => void {
@@ -253,7 +220,7 @@ export class StepRecorder extends StepValues implements StepBackend {
     });
   }
 
-  spawn(name: string, jobs: readonly NewJob[], stores: readonly object[] = []): Promise<StepStatus> {
+  spawn(name: string, jobs: readonly SpawnedJob[], stores: readonly object[] = []): Promise<StepStatus> {
     return this.#wait(name, (step, context) => planSpawn(step, jobs, stores, context));
   }
 
@@ -294,6 +261,8 @@ export class StepRecorder extends StepValues implements StepBackend {
     checkedStepStore(this.#store);
     if (this.#parts.steps.defaults === undefined) warnOfDeprecatedForm(this.#store, this.#attempt.leased.queue);
     await this.#journal.load();
+    if (!this.#journal.hasHead)
+      this.#journal.workId = await workIdOf(this.#store, this.#attempt.leased, this.#parts.codec);
     const { steps, earlierRunMs } = this.#journal;
     const facts = { isResumed: steps.length > 0, earlierRunMs, retriedFailures: 0, thrownFailures: 0 };
     stepRuns.set(this.#attempt.eventJob, facts);
@@ -365,7 +334,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   async #withRedrive(planned: ReturnType<Plan>): Promise<StepChange | undefined> {
     const change = await planned;
     if (change?.step.state !== 'failed' && !change?.step.jobTimedOut) return change;
-    return { ...change, step: { ...change.step, redrive: await this.#lastAction('redrive') } };
+    return { ...change, step: { ...change.step, redrive: await this.#lastRedrive() } };
   }
 
   #change(name: string, plan: Plan): Promise<StepStatus> {
@@ -390,7 +359,15 @@ export class StepRecorder extends StepValues implements StepBackend {
       const nowMs = await storeTime(store);
       try {
         await this.#update(name, (step) =>
-          plan(step, { store, job, identity, firstQueue, nowMs, waiter: () => this.#waiter(nowMs) }),
+          plan(step, {
+            store,
+            job,
+            identity,
+            firstQueue,
+            nowMs,
+            lastRedrive: this.#lastRedrive,
+            waiter: () => this.#waiter(nowMs),
+          }),
         );
         return this.#status(name, nowMs);
       } catch (error) {
@@ -426,8 +403,10 @@ export class StepRecorder extends StepValues implements StepBackend {
     return last === undefined ? undefined : `${last}.${times.length - times.indexOf(last)}`;
   }
 
+  readonly #lastRedrive = (): Promise<string | undefined> => this.#lastAction('redrive');
+
   async #resetIfRedriven(name: string): Promise<void> {
-    const redrive = await this.#lastAction('redrive');
+    const redrive = await this.#lastRedrive();
     await this.#journal.update(name, (step) => {
       if (
         (step?.state !== 'failed' && !step?.jobTimedOut) ||
@@ -440,13 +419,10 @@ export class StepRecorder extends StepValues implements StepBackend {
     });
   }
 
-  /** The outcomes of a spawn are final once a later step is recorded. */
-  async #reopenIfRedriven(name: string): Promise<void> {
-    const { order, outcomes = [] } = this.#current(name);
-    if (!outcomes.some(({ state }) => state === 'dead') || this.#journal.steps.some((step) => step.order > order))
-      return;
-    if ((await this.#lastAction('redrive')) !== undefined)
-      await this.#journal.update(name, (step) => planRetry(step, this.#store));
+  #reopenIfRedriven(name: string): Promise<void> {
+    return this.#journal.update(name, (step) =>
+      planRetry(step, this.#journal.steps, { store: this.#store, lastRedrive: this.#lastRedrive }),
+    );
   }
 
   /** The entry outlasts the step, so that a late transaction of an earlier lease still conflicts with it. */

@@ -15,6 +15,8 @@ export interface WaitContext {
   readonly firstQueue: string;
   /** The store's time, read before anything else. */
   readonly nowMs: number;
+  /** Identifies the job's last redrive, and begins with its time. */
+  readonly lastRedrive: () => Promise<string | undefined>;
   waiter(): Promise<Waiter>;
 }
 
