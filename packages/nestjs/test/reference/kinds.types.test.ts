@@ -7,7 +7,7 @@ const WORKER_EVENTS = exactly<keyof JobEvents>()(
   'started progress completed failed stepFailed dead released cancelled runaway runawayEnded leaseLost stale blocked error unhandled',
 );
 const WORKER_ERRORS = exactly<JobEvents['error']['during']>()(
-  'claim settle extend result note backoff schedule flow step',
+  'claim settle extend result note backoff schedule flow step cleanup',
 );
 const STORE_EVENTS = exactly<StoreEventKind>()(
   'enqueued completed cancelled retried dead leaseExpired redriven removed paused resumed clockJumped gap',
