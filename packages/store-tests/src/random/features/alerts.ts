@@ -3,7 +3,7 @@ import type { AlertMessage } from '@holdfast/contract';
 import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
-import { isUnfinished, type ModelJob } from '../model.js';
+import { isUnfinished } from '../model.js';
 import type { Process } from '../process.js';
 import { QUEUES } from '../scenario.js';
 
@@ -89,17 +89,14 @@ async function checkStalls({ store, clock, model }: Cluster): Promise<void> {
     );
     assert(paused || !starving || isUnhealthy, `The job ${starving?.id} starves unnoticed.`);
     assert(isWarned || !isUnhealthy, `The health of ${queue} is down, but it has no warning.`);
-    const hasOldJobs = model.jobs.some(
-      (job) => job.queue === queue && isUnfinished(job) && waitingSinceMs(job) <= oldAtMs,
-    );
+    const hasOldJobs = model.jobs.some((job) => job.queue === queue && isUnfinished(job) && job.storedAtMs <= oldAtMs);
+    // Jobs that keep expiring are reported as a backlog, although none of them gets old.
+    const hasExpired = (id?: string) =>
+      id && model.job(id).status === 'cancelled' && model.job(id).expiresAtMs <= clock.now();
+    const stalls = items.filter((item) => 'queue' in item && item.queue === queue && STALLS.includes(item.kind));
     assert(
-      hasOldJobs || !STALLS.some((kind) => kinds.includes(kind)),
+      hasOldJobs || stalls.every((item) => item.kind === 'oldBacklog' && hasExpired(item.jobId)),
       `${queue} has no old job, but the warnings ${kinds}.`,
     );
   }
-}
-
-/** A replacement does not make a job young again once its `delayMsMax` has passed. */
-function waitingSinceMs({ createdAtMs, storedAtMs, stored }: ModelJob): number {
-  return Math.min(storedAtMs, createdAtMs + (stored.dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY));
 }
