@@ -54,14 +54,14 @@ it('passes the failures of all queues and steps to onFailure, in the context of 
 });
 
 it('logs failures in the context of around', async () => {
-  const { app, orders } = await setUp({});
+  const { app, orders } = await setUp({ steps: true });
   const contexts = [];
   for (const level of ['warn', 'error'])
     vi.spyOn(Logger.prototype, level).mockImplementation(() => contexts.push(storage.getStore()));
   onTestFinished(() => vi.restoreAllMocks());
   await orders.enqueue('order', null);
   await app.get(HoldfastTesting).advance(60_000);
-  expect(contexts).toEqual(Array(4).fill('order'));
+  expect(contexts).toEqual(Array(3).fill('order'));
 });
 
 it('waits for onFailure at shutdown', async () => {

@@ -41,9 +41,10 @@ export function flows(cluster: Cluster): Feature {
     async onHandler(job, context) {
       const unfinished = awaited.get(context.token)?.() ?? [];
       assert(unfinished.length === 0 || begun.has(job), `${job.label} ran before ${describe(...unfinished)}.`);
+      const isResumed = begun.has(job);
       if (job.usesSteps) begun.add(job);
       const flow = operations.flowOf(job);
-      if (flow?.graph) await checkResults(job, flow.dependenciesOf(job), context);
+      if (flow?.graph) await checkResults(job, flow.dependenciesOf(job), context, isResumed);
     },
     checkIdle: () => checkIdle(cluster, operations.stored, spawns.size),
     recover: async (process) => operations.recover(process),
@@ -87,7 +88,12 @@ async function checkIdle(
   }
 }
 
-async function checkResults(job: ModelJob, dependencies: readonly ModelJob[], context: FlowContext): Promise<void> {
+async function checkResults(
+  job: ModelJob,
+  dependencies: readonly ModelJob[],
+  context: FlowContext,
+  isResumed: boolean,
+): Promise<void> {
   const completed = dependencies.filter(({ status }) => status === 'completed');
   if (completed.length === 0) return;
   const outcomes = await context.dependencies().catch((error) => {
@@ -97,6 +103,8 @@ async function checkResults(job: ModelJob, dependencies: readonly ModelJob[], co
   for (const dependency of outcomes ? completed : []) {
     const outcome = outcomes?.[keyOf(dependency)];
     const hasResult = outcome?.state === 'completed' && outcome.result === resultOf(dependency);
-    assert(hasResult, `${job.label} got ${JSON.stringify(outcome)} for ${describe(dependency)}.`);
+    // A resumed job does not wait for a retry, so it can still read the death that let it start.
+    const isEarlierDeath = isResumed && dependency.ends > 1 && outcome?.state === 'dead';
+    assert(hasResult || isEarlierDeath, `${job.label} got ${JSON.stringify(outcome)} for ${describe(dependency)}.`);
   }
 }
