@@ -296,7 +296,7 @@ describe.for(STORE_KINDS)('on the %s store', (kind) => {
     await save();
     await queue.enqueue('edit', null, { group: 'g' });
     await sleep(20).then(save);
-    expect(await store.claim({ queues: ['q'], limit: 1, leaseMs: 1000, worker: 'w' })).toMatchObject([
+    expect(await store.claim({ queues: ['q'], limit: 1, waitMs: 10_000, leaseMs: 1000, worker: 'w' })).toMatchObject([
       { name: 'save' },
     ]);
   });

@@ -1,6 +1,8 @@
 /** What the flow of a `step.spawn` knows about its jobs' parents and work (docs/internals/steps.md). */
 import { CancelJob, type EntryStore, type FlowId, type JobId, type LeasedJob, type NewJob } from '@holdfast/contract';
+import { identityOf } from '@holdfast/contract/internal';
 import { batched } from '../runtime/batched.js';
+import type { StartCheckStore } from './start-check.js';
 import { stateOf } from './storage/current-states.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import { isAwaitedByStep } from './storage/flow-jobs.js';
@@ -16,9 +18,9 @@ export interface SpawnedJob {
   readonly workId: string;
 }
 
-export type Lineage = Pick<FlowHead, 'spawnedBy' | 'ancestors'>;
+export type Lineage = Pick<FlowHead, 'spawnedBy' | 'ancestors' | 'replaceable'>;
 
-interface SpawnedMember {
+interface SpawnedMember extends Pick<Lineage, 'replaceable'> {
   /** Starts with its parent. */
   readonly ancestors: readonly JobId[];
   /** Absent if an earlier release spawned it. */
@@ -46,28 +48,32 @@ function readMembers(store: EntryStore, tags: readonly Required<FlowTag>[]): Pro
   const read = async ({ id, index }: Required<FlowTag>) => {
     if (!flows.has(id)) flows.set(id, StoredFlow.require(loader, id));
     const flow = await flows.get(id)!;
-    const { spawnedBy, ancestors = [] } = flow.head;
+    const { spawnedBy, ancestors = [], replaceable } = flow.head;
     if (spawnedBy === undefined) return undefined;
     await flow.load([index]);
-    return { ancestors: [spawnedBy, ...ancestors], workId: flow.member(index).workId };
+    return { ancestors: [spawnedBy, ...ancestors], replaceable, workId: flow.member(index).workId };
   };
   return Promise.all(tags.map((tag) => loader.unlessDamaged(read(tag))));
 }
 
-/** The lineage of the jobs that `parent` spawns. */
-export async function lineageBelow(store: EntryStore, parent: LeasedJob): Promise<Lineage> {
+/** The lineage of the jobs that `parent` spawns. @param identity That of the parent, if it can be replaced. */
+export async function lineageBelow(store: EntryStore, parent: LeasedJob, identity?: string): Promise<Lineage> {
   const member = await spawnedMember(store, parseTag(parent.noticeTag));
-  return { spawnedBy: parent.id, ...(member && { ancestors: member.ancestors.slice(0, ANCESTORS_MAX) }) };
+  const replaceable = identity === undefined ? member?.replaceable : { id: parent.id, identity };
+  return { spawnedBy: parent.id, replaceable, ...(member && { ancestors: member.ancestors.slice(0, ANCESTORS_MAX) }) };
 }
 
 /**
  * Keeps a job from starting in the seconds before a coordinator ends it.
- * @throws CancelJob if an ancestor was cancelled, or the parent was deleted while it waited
+ * @throws CancelJob if an ancestor was cancelled or replaced, or the parent was deleted while it waited
  */
-export async function checkAncestors(store: EntryStore, tag: FlowTag): Promise<void> {
-  const { ancestors = [] } = (await spawnedMember(store, tag)) ?? {};
+export async function checkAncestors(store: StartCheckStore, tag: FlowTag): Promise<void> {
+  const { ancestors = [], replaceable } = (await spawnedMember(store, tag)) ?? {};
   const states = await Promise.all(ancestors.map((id) => stateOf(store, id)));
   const isDeleted = states[0] === 'missing' && (await isAwaitedByStep(store, tag.id));
   const ended = ancestors[isDeleted ? 0 : states.indexOf('cancelled')];
   if (ended !== undefined) throw new CancelJob(`The job belongs to job ${ended}, which was cancelled or deleted.`);
+  const root = replaceable && (await store.job?.(replaceable.id));
+  if (root && identityOf(root) !== replaceable?.identity)
+    throw new CancelJob(`The job belongs to job ${root.id}, which was replaced.`);
 }

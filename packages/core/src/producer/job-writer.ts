@@ -15,7 +15,7 @@ import { followRules } from '../queue-rules/start-rule-follower.js';
 import { encodePayload } from './payload-encoder.js';
 import type { QueueOptions, QueueStore } from './queue-options.js';
 
-/** Completes and stores the jobs of a `Queue`. The queue's rules supply the codec and defaults that it was not given. */
+/** Completes and stores the jobs of a `Queue`. The queue's rules supply a missing codec and missing defaults. */
 export class JobWriter<Transaction> {
   readonly rules: RuleFollower;
   readonly ownCodec: PayloadCodec | undefined;

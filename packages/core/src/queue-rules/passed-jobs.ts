@@ -1,4 +1,4 @@
-/** A request id compares what the caller passed, because a codec's output and a queue's defaults can differ each time. */
+/** A request id compares what the caller passed, because a codec's output and a queue's defaults can change. */
 
 import type { NewJob, PassedJob, Payload } from '@holdfast/contract';
 import { requestFingerprint, STORE_LIMITS } from '@holdfast/contract/rules';

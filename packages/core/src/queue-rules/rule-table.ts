@@ -136,8 +136,16 @@ export class RuleFollower {
 
   hold<Result>(call: () => Result | Promise<Result>): Promise<Result> {
     // Interceptors and tracing read the caller's async context.
-    const bound = AsyncResource.bind(async () => call());
-    return new Promise((resolve) => this.#known.held!.push(() => resolve(bound())));
+    const bound = AsyncResource.bind(call);
+    return new Promise((resolve, reject) =>
+      this.#known.held!.push(() => {
+        try {
+          Promise.resolve(bound()).then(resolve, reject);
+        } catch (error) {
+          reject(error);
+        }
+      }),
+    );
   }
 
   whenReady<Result>(call: () => Result | Promise<Result>): Result | Promise<Result> {

@@ -1,6 +1,9 @@
 import { StoreFailedError } from '@holdfast/contract';
+import { identityOf } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { stepFixture } from '../../test/steps/step-fixture.js';
+import { replaceSteps } from './storage/journal.js';
+import { readStored } from './storage/read-steps.js';
 
 const TWICE = { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 1000, jitter: 'none' } } as const;
 const hang = () => new Promise(() => {});
@@ -120,4 +123,13 @@ it('lists a step whose result cannot be stored', async () => {
   const id = await f.start();
   expect((await f.queue.job(id)).lastError.message).toContain('callback succeeded, and retrying the job repeats it');
   expect(await f.queue.steps(id)).toMatchObject([{ name: 'post', error: { class: 'StepUsageError' } }]);
+});
+
+it('does not record a late result once an operator has discarded its step', async () => {
+  const f = stepFixture(({ run }) => run('label', f.slowly(2000, 'outdated')), { steps: true });
+  const id = await f.start({ timeoutMs: 100 });
+  await f.advance(1000);
+  await replaceSteps(f.store, await readStored(f.store, id, identityOf(await f.store.job(id))), []);
+  await f.advance(1000);
+  expect(await f.queue.steps(id)).toEqual([]);
 });

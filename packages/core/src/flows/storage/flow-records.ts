@@ -28,6 +28,8 @@ export interface FlowHead {
   readonly spawnedBy?: JobId;
   /** If that job was spawned too: its parent, that job's parent and so on. */
   readonly ancestors?: readonly JobId[];
+  /** The first ancestor, if it has a dedupe key. Its replacement would have the same id and another identity. */
+  readonly replaceable?: { readonly id: JobId; readonly identity: string } | undefined;
   readonly createdAtMs: number;
   /** The number of planned members. */
   readonly size: number;

@@ -54,7 +54,10 @@ export async function planSpawn(
     jobs.filter(({ group }) => group !== undefined),
     context,
   );
-  const [lineage, redrive] = await Promise.all([lineageBelow(context.store, job), context.lastRedrive()]);
+  const [lineage, redrive] = await Promise.all([
+    lineageBelow(context.store, job, waiter.identity),
+    context.lastRedrive(),
+  ]);
   const writes = [...spawnedFlowWrites(flowId, step.name, spawned, lineage, nowMs), waiterWrite(flowId, waiter)];
   return { step: { ...step, state: 'waiting', flowId, redrive }, writes, store };
 }

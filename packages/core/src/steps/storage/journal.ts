@@ -71,6 +71,8 @@ export class Journal {
   #paged = new Map<string, StepRecord>();
   #pagedBytes = 0;
   #pages = 0;
+  /** `Head.resets` at the first load. */
+  #resets: number | undefined;
   #version: string | null = null;
   /** The store's time minus the monotonic time. */
   #offsetMs = 0;
@@ -106,12 +108,14 @@ export class Journal {
     return this.#inHead.get(name) ?? this.#paged.get(name);
   }
 
-  /** Adopts what is stored. @throws JobAbortedError if a later lease has written, or the job is gone */
+  /** Adopts what is stored. @throws JobAbortedError if a later lease or an operator has written, or the job is gone */
   async load(): Promise<void> {
     const { id, token } = this.#job;
     const { head, version, paged, nowMs } = await readStored(this.#store, id, this.identity);
     if (head === undefined ? await this.#wasDeleted(nowMs) : head.token > token)
       throw new JobAbortedError(id, 'leaseLost');
+    this.#resets ??= head?.resets ?? 0;
+    if ((head?.resets ?? 0) > this.#resets) throw new JobAbortedError(id, 'leaseLost');
     this.#offsetMs = nowMs - this.#clock.monotonicMs();
     this.#version = version;
     if (head === undefined) return;
@@ -256,6 +260,7 @@ export class Journal {
       workId: this.workId,
       queue: this.firstQueue,
       token,
+      resets: this.#resets || undefined,
       atMs: this.nowMs,
       pages,
       steps,
@@ -280,10 +285,16 @@ export async function replaceSteps(
   { head, version }: StoredSteps,
   records: readonly StepRecord[],
 ): Promise<boolean> {
-  const { run: _run, ...before } = head!;
+  const { run: _run, resets = 0, ...before } = head!;
   const steps = byName(records);
   const pages = toPages(takeCompleted(steps));
-  const after = { ...before, pages: pages.length, steps: [...steps.values()], latest: records.at(-1)?.name };
+  const after = {
+    ...before,
+    resets: resets + 1,
+    pages: pages.length,
+    steps: [...steps.values()],
+    latest: records.at(-1)?.name,
+  };
   const writes = [
     { ...recordWrite(stepKeys.head(before.jobId), after), ifVersion: version },
     ...pages.map((value, page) => ({

@@ -62,6 +62,8 @@ export interface Head extends Lifetime {
   readonly queue?: string;
   /** The lease of the last writer, which fences earlier ones. */
   readonly token: LeaseToken;
+  /** How often an operator has reset steps. A reset fences the runs that began before it. */
+  readonly resets?: number | undefined;
   /** The number of pages, which hold the completed steps that are not in `steps`. */
   readonly pages: number;
   readonly steps: readonly StepRecord[];

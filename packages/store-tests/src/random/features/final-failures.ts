@@ -17,7 +17,7 @@ interface Order {
   reset?: 'started' | 'done';
 }
 
-/** Some handlers report a step's failure and rethrow it. Operators are told so, and can retry that step alone. */
+/** Some handlers report a step's failure and rethrow it. Operators are warned, and can retry that step alone. */
 export function finalFailures(cluster: Cluster): Feature {
   return new FinalFailures(cluster);
 }

@@ -51,7 +51,7 @@ export class Debounces {
       this.#keys.hold(slot, { id: this.#jobs.id[slot]!, enqueuedAtMs: 0, dedupe: { key, forMs: 0 } }, queue);
   }
 
-  /** Returns a test for whether a debounced job is superseded (see `JobStore.redrive`), valid until the table changes. */
+  /** Returns a test for superseded debounced jobs (see `JobStore.redrive`), valid until the table changes. */
   supersededTest(queueOf: (slot: number) => string): (slot: number) => boolean {
     const { id, state } = this.#jobs;
     const nameOf = (slot: number): string => `${queueOf(slot)}\0${this.#keyTexts.get(slot)}`;
