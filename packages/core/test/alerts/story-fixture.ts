@@ -1,0 +1,174 @@
+import {
+  type AlertNotification,
+  type AlertThresholds,
+  type RetentionOptions,
+  UnrecoverableError,
+} from '@holdfast/contract';
+import { MemoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { onTestFinished } from 'vitest';
+import { startHistory } from '../../src/history/start-history.js';
+import { Limits } from '../../src/limits/limits.js';
+import { Operator } from '../../src/operator/start-operator.js';
+import { Queue } from '../../src/producer/queue.js';
+import { startWorker, type Worker } from '../../src/start-worker.js';
+
+export const SECOND = 1000;
+export const MINUTE = 60 * SECOND;
+export const HOUR = 60 * MINUTE;
+export const QUEUE = 'shop';
+export const ERROR = 'The provider is down';
+
+export const succeed = () => {};
+export const bounce = () => Promise.reject(new UnrecoverableError('The mailbox does not exist'));
+export const retryEvery = (baseMs: number) => ({
+  maxAttempts: null,
+  backoff: { kind: 'fixed', baseMs, jitter: 'none' },
+});
+export const isCritical = ({ severity }: DeliveredAlert) => severity === 'critical';
+export const isFiring = ({ clearedAtMs }: DeliveredAlert) => clearedAtMs === undefined;
+
+type DeliveredAlert = AlertNotification['alerts'][number] & { readonly deliveredAtMs: number };
+
+export interface AppOptions {
+  readonly thresholds?: AlertThresholds;
+  readonly retention?: RetentionOptions;
+}
+
+/** An application with one queue, its workers, history and alerts, on virtual time. */
+export class App {
+  readonly clock = new VirtualClock();
+  readonly store: MemoryStore;
+  readonly queue: Queue;
+  readonly delivered: DeliveredAlert[] = [];
+  /** While it is set, `call` fails and `hang` does not return. */
+  isBroken = false;
+  failedCalls = 0;
+  readonly #startMs = this.clock.now();
+  readonly #thresholds: AlertThresholds | undefined;
+  readonly #workers = new Map<object, Worker>();
+  #workersStarted = 0;
+  #stopMonitoring: () => Promise<unknown>;
+
+  constructor({ thresholds, retention }: AppOptions) {
+    this.store = new MemoryStore({ clock: this.clock, random: new SeededRandom(1), retention });
+    this.queue = new Queue(QUEUE, { store: this.store });
+    this.#thresholds = thresholds;
+    onTestFinished(async () => {
+      await this.stopWorkers();
+      await this.#finish(this.#stopMonitoring());
+      await this.store.close();
+    });
+  }
+
+  /** A call to an external provider. */
+  readonly call = () => {
+    if (!this.isBroken) return;
+    this.failedCalls++;
+    throw new Error(ERROR);
+  };
+
+  readonly hang = async (_job, { signal }) => {
+    while (this.isBroken) await this.sleep(MINUTE, signal);
+  };
+
+  /** @returns a handler that succeeds after `ms` */
+  takes(ms: number) {
+    return (_job, { signal }) => this.sleep(ms, signal);
+  }
+
+  sleep(ms: number, signal?: AbortSignal): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const abort = () => reject(signal.reason);
+      signal?.addEventListener('abort', abort);
+      this.clock.setTimer(ms, () => resolve(signal?.removeEventListener('abort', abort)));
+    });
+  }
+
+  /** Starts a worker with handlers by job name, or with one handler for all names. */
+  work(handlers: object, options: object = {}): void {
+    this.#startWorker({ [typeof handlers === 'function' ? 'handler' : 'handlers']: handlers, ...options });
+  }
+
+  add(length: number, name: string, options: object = {}) {
+    return this.queue.enqueueMany(Array.from({ length }, (_, payload) => ({ name, payload, ...options })));
+  }
+
+  /** Calls `action` immediately and then periodically, also during restarts. */
+  every(ms: number, action: (round: number) => unknown, round = 0): void {
+    action(round);
+    this.clock.setTimer(ms, () => this.every(ms, action, round + 1));
+  }
+
+  /** Keeps enqueuing jobs, whose payloads count up from 0. */
+  addEvery(ms: number, name: string, options: object = {}): void {
+    this.every(ms, (round) => this.queue.enqueue(name, round, options));
+  }
+
+  limit(limits: object) {
+    return new Limits(this.store).declare({ queues: { [QUEUE]: limits } });
+  }
+
+  /** The number of jobs in each state, and of failed calls, which show that a story stages what it says. */
+  async facts() {
+    return { ...(await this.queue.counts()), failedCalls: this.failedCalls };
+  }
+
+  async stopWorkers(): Promise<void> {
+    await this.#finish(Promise.all([...this.#workers.values()].map((worker) => worker.close())));
+    this.#workers.clear();
+  }
+
+  /** Shuts down gracefully and starts again. Only the store survives. */
+  async restart(downMs = 5 * SECOND): Promise<void> {
+    const workers = [...this.#workers.keys()];
+    await this.stopWorkers();
+    await this.#finish(this.#stopMonitoring());
+    await this.clock.advance(downMs);
+    this.monitor();
+    for (const options of workers) this.#startWorker(options);
+  }
+
+  /** The alerts that the receiver considers open, as they were last delivered. */
+  openAlerts(): DeliveredAlert[] {
+    return [...new Map(this.delivered.map((alert) => [alert.id, alert])).values()].filter(isFiring);
+  }
+
+  /** Adds the delivered alerts to the message of an assertion. */
+  explain(expectation: string): string {
+    const lines = this.delivered.slice(0, 12).map((alert) => {
+      const minute = ((alert.deliveredAtMs - this.#startMs) / MINUTE).toFixed(1);
+      return `[minute ${minute}, ${isFiring(alert) ? alert.severity : 'cleared'}] ${alert.plainText}`;
+    });
+    return `${expectation}. Delivered: ${lines.join(' ') || 'nothing'}`;
+  }
+
+  /** Starts the history and the alerts. */
+  monitor(): void {
+    const { store, clock } = this;
+    const history = startHistory({ store, clock });
+    const deliver = (_message, _signal, { alerts }: AlertNotification) => {
+      this.delivered.push(...alerts.map((alert) => ({ ...alert, deliveredAtMs: clock.now() })));
+    };
+    const operator = new Operator({ store, clock, thresholds: this.#thresholds, warn() {} });
+    const monitor = operator.alerts.monitor({ label: 'production', clock, deliver });
+    this.#stopMonitoring = () => Promise.all([monitor.stop(), history.close()]);
+  }
+
+  #startWorker(options: object): void {
+    const { store, clock } = this;
+    const worker = startWorker({ store, clock, queue: QUEUE, name: `worker-${++this.#workersStarted}`, ...options });
+    // Without a listener, each death is logged.
+    worker.on('dead', () => {});
+    this.#workers.set(options, worker);
+  }
+
+  async #finish(closing: Promise<unknown>): Promise<void> {
+    let isClosed = false;
+    const closed = closing.finally(() => {
+      isClosed = true;
+    });
+    await this.clock.advance(0);
+    while (!isClosed) await this.clock.advance(SECOND);
+    await closed;
+  }
+}
