@@ -83,6 +83,6 @@ export interface WorkerSummary {
   readonly free: number;
   /** Whether one of its claims is currently waiting for jobs. */
   readonly waiting: boolean;
-  /** When it last claimed a job, or extended or settled a lease. */
+  /** When it last began a claim, received a job or extended a lease. */
   readonly lastSeenAtMs: number;
 }

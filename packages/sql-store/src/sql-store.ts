@@ -166,7 +166,9 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     }
     if (jobs.length > 0) this.#runtime.waiting.found(checked);
     if (jobs.length > 0 || checked.waitMs === 0 || this.#closing !== undefined) return jobs;
-    return this.#runtime.waiting.wait(checked, signal, wakeUps);
+    const found = await this.#runtime.waiting.wait(checked, signal, wakeUps);
+    if (found.length > 0) this.#runtime.workers.seen(checked.worker);
+    return found;
   }
 
   async ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleResult[]> {

@@ -222,7 +222,7 @@ export class StoreRuntime<Transaction> {
     this.#waker.ready(this.limits.freedBy(settled));
     if (settled.hasNotices) this.#noticed();
     this.#ends.settled(call.leases);
-    for (const worker of workers) this.workers.extended(worker);
+    for (const worker of workers) this.workers.seen(worker);
     if (isFollowed) await resumeFollowers(this.#parts.database, (jobs) => this.#waker.starting(jobs));
     return results;
   }

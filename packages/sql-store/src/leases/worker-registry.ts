@@ -65,7 +65,7 @@ export class WorkerRegistry {
     }
   }
 
-  extended(worker: WorkerName): void {
+  seen(worker: WorkerName): void {
     const known = this.#seen.get(worker);
     if (known !== undefined) this.#keep(worker, { ...known, seenAtMs: realTime.monotonicMs() });
   }

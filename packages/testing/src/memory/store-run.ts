@@ -95,6 +95,7 @@ export class StoreRun {
         deadlineMs: this.#clock.monotonicMs() + request.waitMs,
         resolve: (found) => {
           signal?.removeEventListener('abort', cancel);
+          if (found.length > 0) this.#workers.seen(request.worker, this.#clock.now());
           resolve(found);
         },
       };
@@ -116,7 +117,7 @@ export class StoreRun {
   extend(item: ExtendItem, leaseMs: number, instant: Instant): SettleResult {
     const result = extend(this.#table, item, leaseMs, instant);
     const worker = this.#table.find(item.id)?.lease?.worker;
-    if (result === 'ok' && worker !== undefined) this.#workers.extended(worker, instant.wallMs);
+    if (result === 'ok' && worker !== undefined) this.#workers.seen(worker, instant.wallMs);
     return result;
   }
 

@@ -24,7 +24,7 @@ export class WorkerRegistry {
     });
   }
 
-  extended(worker: WorkerName, seenAtMs: number): void {
+  seen(worker: WorkerName, seenAtMs: number): void {
     const known = this.#seen.get(worker);
     if (known !== undefined) this.#seen.set(worker, { ...known, seenAtMs });
   }

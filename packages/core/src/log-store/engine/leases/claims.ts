@@ -243,6 +243,7 @@ export class Claims {
       call.subscription.waiting.delete(call);
       call.subscription.claimedAtMs = this.#parts.clock.now();
       this.#parts.workers.waitEnds(call.request.worker);
+      if (call.state === 'leased') this.#parts.workers.seen(call.request.worker);
     }
     this.#subscriptions.release(call.subscription);
   }

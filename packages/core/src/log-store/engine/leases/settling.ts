@@ -144,7 +144,7 @@ export class Settling {
     const { leases, columns } = table;
     const lease = columns.position[slot]!;
     leases.extend(lease, leaseMs, deadlineMs);
-    workers.extended(leases.worker[lease]!);
+    workers.seen(leases.worker[lease]!);
     // Other leases end with their process, so their extensions need no record.
     if (leases.holder[lease] !== DETACHED) return;
     const totalMs = Math.min(Math.max(0, clock.now() - leases.leasedAtMs[lease]!) + leaseMs, 2 ** 32 - 1);

@@ -49,7 +49,7 @@ export class WorkerRegistry {
     if (seen !== undefined) seen.waits = Math.max(0, seen.waits - 1);
   }
 
-  extended(worker: WorkerName): void {
+  seen(worker: WorkerName): void {
     const seen = this.#seen.get(worker);
     if (seen !== undefined) seen.seenAtMs = this.#clock.now();
   }

@@ -156,6 +156,17 @@ export const searchingRules: TestGroup = {
     expect(seen[1]).not.toHaveProperty('names');
   },
 
+  async 'counts a worker as seen when its waiting claim receives a job'(fixture) {
+    const workers = fixture.store.workers?.bind(fixture.store);
+    if (workers === undefined) return fixture.skip('does not support workers');
+    const claim = fixture.claim({ limit: 1, waitMs: 60_000 });
+    await fixture.time.advance(1000);
+    await fixture.add();
+    const { enqueuedAtMs } = present((await claim)[0]);
+    // A SQL store converts between two clocks, which is off by the duration of a query.
+    expect((await workers())[0]?.lastSeenAtMs).toBeGreaterThan(enqueuedAtMs - 700);
+  },
+
   async 'reports the free slots of a worker as its concurrency minus its running jobs'(fixture) {
     const workers = fixture.store.workers?.bind(fixture.store);
     if (workers === undefined) return fixture.skip('does not support workers');
