@@ -1,6 +1,6 @@
 import type { AttentionFact } from '../rest/attention.js';
 
-/** The dashboard page that lists what a warning is about, relative to the dashboard's root. */
+/** @deprecated Use the `path` of the `AttentionItem`. */
 export function warningPath(fact: AttentionFact): string {
   switch (fact.kind) {
     case 'newError':

@@ -8,10 +8,17 @@ export interface Alert {
   readonly key: string;
   readonly kind: AttentionItem['kind'];
   readonly tone: AttentionItem['tone'];
-  /** A redacted description of the condition when the alert was last sent. */
+  /** `critical` means that work is failing or has stopped. It never changes: a worse state is a new alert. */
+  readonly severity: 'critical' | 'warning';
+  /** A redacted description of the condition. It is updated every minute while the condition is observed. */
   readonly text: string;
   readonly queue?: string;
-  /** The dashboard page for the condition. Present in messages if `alerts.dashboardUrl` is set. */
+  /** Present if the condition concerns one job name, or one of its steps. */
+  readonly jobName?: string;
+  readonly step?: string;
+  /** The dashboard page for the condition, relative to the dashboard's root. */
+  readonly path?: string;
+  /** The address of that page. Present in messages if `alerts.dashboardUrl` is set. */
   readonly url?: string;
   readonly firedAtMs: number;
   /** Absent while the alert is firing. */
@@ -37,7 +44,7 @@ export interface AlertNotification extends AlertMessage {
 export interface AlertsResponse extends ServerTime {
   /** Whether a process that sends alerts has checked this store within the last 15 minutes. */
   readonly configured: boolean;
-  /** Firing alerts and then cleared ones, each newest first. */
+  /** Firing critical alerts, firing warnings and then cleared alerts, each newest first. */
   readonly alerts: readonly Alert[];
   readonly more: boolean;
   readonly silences: readonly { readonly key: string; readonly untilMs: number; readonly actor: string }[];

@@ -4,7 +4,20 @@ import type { QueuePause } from '../queue-status.js';
 import type { DroppedRequestIds, FailingTask, StoreHealth } from '../store-report.js';
 
 /** Something that needs an operator's attention. `danger` marks a problem; `caution` is informational. */
-export type AttentionItem = { readonly tone: 'danger' | 'caution' } & AttentionFact;
+export type AttentionItem = AttentionFact & {
+  readonly tone: 'danger' | 'caution';
+  /** Stays the same while the problem lasts. */
+  readonly id: string;
+  /** A redacted description. */
+  readonly text: string;
+  /** The dashboard page that shows the problem, relative to the dashboard's root. */
+  readonly path: string;
+  /** `critical` means that work is failing or has stopped. Absent if the item raises no alert. */
+  readonly severity?: 'critical' | 'warning' | undefined;
+  /** Present if the problem concerns one job name, or one of its steps. */
+  readonly jobName?: string | undefined;
+  readonly step?: string | undefined;
+};
 
 /** Schedules that have the same warning. GET schedules?warnings=true lists them. */
 export interface SchedulesAttention {
@@ -25,13 +38,13 @@ export interface AlertThresholds extends QueueThresholds {
 }
 
 interface QueueThresholds {
-  /** The share of attempts that failed, from 0 to 1, over the last minute or the last five. Default: 0.5. */
+  /** The share of a name's recent jobs that failed, from 0 to 1. Default: 0.5. */
   readonly failureRate?: number;
   /** The number of failures from which `failureRate` applies. Default: 10. */
   readonly minFailures?: number;
   /** How long a job has been ready or failing, or has blocked its schedule. Default: 15 minutes. */
   readonly backlogMs?: number;
-  /** How long a job without a `timeoutMs` has been running. Default: one hour. */
+  /** How long a job without a timeout has been running without progress. Default: one hour. */
   readonly runningMs?: number;
   /** How long a job has been ready while none is running. At least a minute, which is the default. */
   readonly idleMs?: number;
@@ -49,7 +62,7 @@ type DescribedFact =
       readonly kind: 'failureRate' | 'oldBacklog' | 'failingJobs' | 'failingSteps' | 'longRunning';
       readonly queue: string;
       /** One of the affected jobs. */
-      readonly jobId?: JobId;
+      readonly jobId?: JobId | undefined;
     }
   | { readonly kind: 'deletedDeadJobs'; readonly queue: string }
   | { readonly kind: 'pausedGroups'; readonly queue: string; readonly forgotten?: true }

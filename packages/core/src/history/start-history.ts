@@ -6,12 +6,14 @@ import { checkInteger, checkKeys, supportsEntries } from '@holdfast/contract/rul
 import { endsWithin } from '../runtime/delays.js';
 import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
 import { systemClock } from '../runtime/system-clock.js';
+import { endedStepsOf } from '../steps/step-runs.js';
 import { endedAttemptsOf } from '../worker/ended-attempts.js';
 import { publishMaxAge, readMaxAge } from './history-table.js';
 import { IncidentRecorder } from './incidents/incident-recorder.js';
 import type { LocalHistory } from './read-intervals.js';
 import { SeriesRecorder } from './series-recorder.js';
 import { HOUR_MS, MAX_AGE_MS } from './slots.js';
+import { WorkRecorder } from './work-recorder.js';
 
 /** How long `close` waits for the store, in case it is unavailable. */
 const CLOSE_MS = 5000;
@@ -55,10 +57,14 @@ export function startHistory(options: HistoryOptions): HistoryRecording {
   };
   const series = new SeriesRecorder(parts);
   const incidents = new IncidentRecorder(parts);
+  const work = new WorkRecorder(parts);
   let unpublishedMs = maxAgeMs;
   const record = async (isFinal: boolean): Promise<void> => {
     parts.maxAgeMs = maxAgeMs ?? (await readMaxAge(store));
-    await incidents.record(isFinal).finally(() => series.flush(isFinal).catch(ignoreFullStore));
+    await incidents
+      .record(isFinal)
+      .finally(() => work.flush().catch(ignoreFullStore))
+      .finally(() => series.flush(isFinal).catch(ignoreFullStore));
     if (unpublishedMs !== undefined)
       unpublishedMs = await publishMaxAge(store, unpublishedMs).then(
         () => undefined,
@@ -67,14 +73,18 @@ export function startHistory(options: HistoryOptions): HistoryRecording {
   };
   const pass = periodicPass('history', HEARTBEATS.history.renewalMs, () => record(false));
   const loop = new PassLoop(pass, { store, clock, onStoreClosed: () => void close() });
-  const unsubscribe = endedAttemptsOf(store).add(({ job, outcome, runMs }) => series.addAttempt(job, outcome, runMs));
+  const subscriptions = [
+    endedAttemptsOf(store).add(({ job, outcome, runMs }) => series.addAttempt(job, outcome, runMs)),
+    endedAttemptsOf(store).add((attempt) => work.addAttempt(attempt)),
+    endedStepsOf(store).add((step) => work.addStep(step)),
+  ];
   let closed: Promise<void> | undefined;
 
   async function close(): Promise<void> {
     closed ??= loop.close(async () => {
       // Nothing is left to retry a failure.
       if (store.health().status !== 'closed') await record(true).catch(() => {});
-      unsubscribe();
+      for (const unsubscribe of subscriptions) unsubscribe();
       local.recorder = undefined;
     });
     if (store.health().status !== 'failed') await endsWithin(clock, CLOSE_MS, closed);

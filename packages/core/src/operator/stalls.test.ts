@@ -91,19 +91,19 @@ describe('alerts', () => {
     ]);
   });
 
-  it('repeat for new deaths, and clear after a success of that job even during a silence', async () => {
+  it('report repeated deaths once, and clear after a success of that job even during a silence', async () => {
     const { clock, queue, sent, operator } = setUp(({ payload }) => payload || down());
     const run = (name, payload) =>
       queue.enqueue(name, payload, { maxAttempts: 1 }).then(() => clock.advance(30 * MINUTE));
     for (const name of ['order', 'other', 'order']) await run(name, false);
     expect(sent.map(({ plainText }) => plainText)).toEqual([
       expect.stringContaining('1 job (order) in q died of Error'),
-      expect.stringContaining('2 jobs (order)'),
     ]);
+    expect((await operator.alerts.list({ limit: 1 })).alerts[0].text).toContain('2 jobs (order)');
     await operator.alerts.silence('*', 600 * MINUTE, ADMIN);
     await run('order', true);
     await run('order', false);
-    expect(sent.slice(2)).toMatchObject([{ id: sent[0].id, clearedAtMs: expect.any(Number) }]);
+    expect(sent.slice(1)).toMatchObject([{ id: sent[0].id, clearedAtMs: expect.any(Number) }]);
   });
 
   it.each([
@@ -117,6 +117,24 @@ describe('alerts', () => {
     await queue.enqueue('order', true);
     await clock.advance(2 * MINUTE);
     expect(sent[1]).toHaveProperty('clearedAtMs');
+  });
+
+  it('name the error of a deleted job without the strings of its payload', async () => {
+    const handler = ({ payload }) => Promise.reject(new Error(`The login ${payload.password} was rejected`));
+    const { clock, queue, sent } = setUp(handler, { retention: { dead: { count: 0 } } });
+    await queue.enqueue('order', { password: 'swordfish' }, { maxAttempts: 1 });
+    await clock.advance(MINUTE);
+    expect(sent).toMatchObject([{ text: expect.stringContaining('The login … was rejected') }]);
+  });
+
+  it('do not clear a death that larger groups push off the list', async () => {
+    const { clock, queue, sent } = setUp(({ payload: name }) => Promise.reject(Object.assign(new Error(), { name })));
+    await queue.enqueue('order', 'First', { maxAttempts: 1 });
+    await clock.advance(MINUTE);
+    for (let job = 0; job < 120; job++) await queue.enqueue('order', `Error${job % 60}`, { maxAttempts: 1 });
+    await clock.advance(3 * MINUTE);
+    expect(sent.length).toBeGreaterThan(50);
+    expect(sent.filter(({ clearedAtMs }) => clearedAtMs)).toEqual([]);
   });
 });
 

@@ -32,7 +32,6 @@ import { LimitReader } from './views/limit-reader.js';
 import { QueueSnapshots } from './views/queue-snapshots.js';
 import { QueueStatistics } from './views/queue-statistics.js';
 import { ScheduleReader } from './views/schedule-reader.js';
-import { LimitWarnings } from './warnings/limit-warnings.js';
 import { Warnings } from './warnings/warnings.js';
 
 export interface OperatorOptions {
@@ -116,8 +115,16 @@ export class Operator {
       enqueueTargets,
     };
     const processName = `${hostname()}:${process.pid}`;
-    const sources = { ...this.views, processName, redaction, thresholds: options.thresholds };
-    this.warnings = new Warnings(store, sources, new LimitWarnings(store, limits, redacted, queues, clock), clock);
+    const { thresholds } = options;
+    this.warnings = new Warnings({
+      ...history,
+      views: this.views,
+      processName,
+      redaction,
+      redacted,
+      thresholds,
+      clock,
+    });
 
     const onChange = () => queues.invalidate();
     const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });

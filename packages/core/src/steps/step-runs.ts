@@ -1,3 +1,7 @@
+import type { LeasedJob } from '@holdfast/contract';
+import { perStore } from '@holdfast/contract/internal';
+import { Listeners } from '@holdfast/contract/rules';
+
 /** What the steps of one run add to the measurements of its attempt. */
 export interface StepRunFacts {
   /** The job had recorded steps already, so the time since its enqueue was not spent waiting for a worker. */
@@ -13,3 +17,16 @@ export interface StepRunFacts {
 
 /** By the job of the run's events. */
 export const stepRuns = new WeakMap<object, StepRunFacts>();
+
+/** An attempt of a step's callback that has returned or failed. */
+export interface EndedStep {
+  readonly job: Omit<LeasedJob, 'payload'>;
+  readonly step: string;
+  /** Includes this attempt, if it failed. */
+  readonly failures: number;
+  /** Absent after a success. */
+  readonly error?: Error;
+}
+
+/** The steps of all workers that this process runs on a store. */
+export const endedStepsOf: (store: object) => Listeners<EndedStep> = perStore(() => new Listeners());

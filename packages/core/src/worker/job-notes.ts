@@ -47,6 +47,7 @@ export class JobNotes {
   /** Never throws: a value that cannot be stored must not fail the work that it describes. */
   progress(run: RunningJob, value: unknown): void {
     if (!run.working) return;
+    run.hasProgress = true;
     try {
       const json = progressJson(value);
       if (json !== undefined) this.#pendingOf(run).progress = { value, json };

@@ -51,6 +51,8 @@ export class RunningJob implements StepContext {
   #controller: AbortController | undefined;
   /** Whether the handler has reported progress or logged a line. */
   hasNotes = false;
+  /** Whether it has reported progress or recorded a step since `takeProgress` was last called. */
+  hasProgress = false;
   /** The handler's outcome, which is available even after the attempt was abandoned. Never rejects. */
   work: Promise<Outcome> | undefined;
   /** Present if the job belongs to a flow or a batch. */
@@ -192,6 +194,13 @@ export class RunningJob implements StepContext {
   /** Reports a progress value that a handler in another thread or process could not encode. */
   rejectProgress(error: unknown): void {
     this.#notes.rejectProgress(this, error);
+  }
+
+  /** Whether the attempt has advanced since the last call, or runs under a timeout that will end it if it hangs. */
+  takeProgress(): boolean {
+    const { hasProgress } = this;
+    this.hasProgress = false;
+    return hasProgress || this.timeLimit !== undefined || this.#stepRecorder?.hasTimeLimit === true;
   }
 
   keepUntil(atMs: number): void {

@@ -18,7 +18,7 @@ import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js'
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
 import { claimUntilStopped } from './claim-loop.js';
 import { DeathReporter } from './death-reporter.js';
-import { endedAttemptsOf } from './ended-attempts.js';
+import { endedAttemptsOf, runListsOf } from './ended-attempts.js';
 import { JobNotes } from './job-notes.js';
 import { LeaseRenewer } from './lease-renewer.js';
 import { namedDelayMs } from './named-backoff.js';
@@ -152,6 +152,7 @@ export class Worker<Jobs extends object = JobMap> {
     if (this.#closed !== undefined) throw new WorkerClosedError(this.name);
     this.#unsubscribeCancels ??= this.#plan.store.onLeasesCancelled?.((leases) => this.#cancelled(leases));
     this.#unregister ??= this.#cancelledRuns.register(this.name, this.#plan.clock);
+    runListsOf(this.#plan.store).add(this.#slots.runs);
     // Codecs, schemas and backoff functions run in the context of this loop.
     this.#claiming ??= this.#runInContext(() =>
       claimUntilStopped({
@@ -237,6 +238,7 @@ export class Worker<Jobs extends object = JobMap> {
     this.#runaways.stop();
     this.#noMoreRetries.abort();
     this.#unregister?.();
+    runListsOf(this.#plan.store).delete(this.#slots.runs);
     this.#slots.countToward(undefined);
   }
 

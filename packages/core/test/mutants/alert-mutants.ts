@@ -23,9 +23,9 @@ export const ALERT_MUTANTS: readonly Mutant[] = [
   {
     name: 'stalled-coordinator-never-fires',
     mistake: 'No alert reports that flows have stopped advancing.',
-    file: `${OPERATOR}/warnings/progress-warnings.ts`,
-    text: 'await stalledCoordinator(sources),',
-    replacement: '',
+    file: `${OPERATOR}/warnings/rules.ts`,
+    text: 'notice.atMs > oldAtMsOf(facts)',
+    replacement: 'notice.atMs > 0',
     caughtBy: { file: TESTS, title: 'fires when no process has advanced a flow' },
   },
   {
@@ -40,9 +40,9 @@ export const ALERT_MUTANTS: readonly Mutant[] = [
     name: 'alert-cleared-by-flood',
     mistake: 'An alert clears because others push it off the list.',
     file: `${OPERATOR}/alerts/alert-state.ts`,
-    text: ' || truncatedKinds?.includes(kind)',
+    text: ' || unrecovered?.includes(key)',
     replacement: '',
-    caughtBy: { file: TESTS, title: 'groups a flood' },
+    caughtBy: { file: `${OPERATOR}/stalls.test.ts`, title: 'do not clear a death that larger groups' },
   },
   {
     name: 'frozen-store-not-reported',

@@ -1,4 +1,5 @@
 import type { Alert, AlertsResponse } from '@holdfast/contract';
+import { Link } from 'wouter';
 import { useSilenceAlert } from '../../api/alerts.js';
 import { classNames } from '../../components/class-names.js';
 import { showToast } from '../../components/feedback/toasts.js';
@@ -15,13 +16,14 @@ interface AlertItemProps {
 
 export function AlertItem({ alert, silence }: AlertItemProps) {
   const isFiring = alert.clearedAtMs === undefined;
+  const description = <VisibleText text={alert.text} />;
   return (
     <li className={styles.alert}>
-      <span className={classNames(styles.state, isFiring && styles.firing)}>
-        {isFiring ? text.firing : text.cleared}
+      <span className={classNames(styles.state, isFiring && styles[alert.severity])}>
+        {isFiring ? text[alert.severity] : text.cleared}
       </span>
       <div className={styles.text}>
-        <VisibleText text={alert.text} />
+        {alert.path === undefined ? description : <Link href={alert.path}>{description}</Link>}
         <p className={styles.detail}>
           {text.period(alert.firedAtMs, alert.clearedAtMs)}
           {silence && <VisibleText text={text.silenced(silence.actor, silence.untilMs)} />}

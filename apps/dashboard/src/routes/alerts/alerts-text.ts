@@ -15,7 +15,8 @@ export const alertsText = {
   testing: 'Sending…',
   testSent: 'The test message was delivered',
   testFailed: 'The test message was not delivered',
-  firing: 'Firing',
+  critical: 'Critical',
+  warning: 'Warning',
   cleared: 'Cleared',
   period: (firedAtMs: number, clearedAtMs: number | undefined) =>
     clearedAtMs === undefined

@@ -10,7 +10,7 @@ const UNKNOWN = 'Could not check for problems.';
 const quiet: AttentionResponse = { serverTimeMs: 0, items: [], total: 0 };
 const dead: AttentionResponse = {
   ...quiet,
-  items: [{ tone: 'danger', kind: 'deadJobs', jobs: 2, queues: 2 }],
+  items: [{ tone: 'danger', kind: 'deadJobs', jobs: 2, queues: 2, id: 'deadJobs', text: '2 dead jobs', path: '/dead' }],
   total: 1,
 };
 

@@ -1,4 +1,4 @@
-import type { AttentionResponse } from '@holdfast/contract';
+import type { AttentionItem, AttentionResponse } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../components/class-names.js';
@@ -7,8 +7,6 @@ import { Icon } from '../../components/icon.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useKeepRange } from '../../history/use-time-range.js';
-import { useServerNow } from '../../live/server-now.js';
-import { type AttentionLine, attentionKey, attentionLine } from './attention-line.js';
 import styles from './overview.module.css';
 import { overviewText } from './overview-text.js';
 
@@ -45,14 +43,13 @@ export function AttentionList({ response, failed }: AttentionListProps) {
 
 function AttentionLines({ response: { items, total } }: { readonly response: AttentionResponse }) {
   const [all, setAll] = useState(false);
-  const nowMs = useServerNow();
   const shown = all ? items : items.slice(0, INITIAL_ITEMS);
   return (
     <>
       <ul>
         {shown.map((item) => (
-          <li key={attentionKey(item)}>
-            <OneLine line={attentionLine(item, nowMs)} />
+          <li key={item.id}>
+            <OneLine line={item} />
           </li>
         ))}
       </ul>
@@ -67,11 +64,11 @@ function AttentionLines({ response: { items, total } }: { readonly response: Att
   );
 }
 
-function OneLine({ line }: { readonly line: AttentionLine }) {
+function OneLine({ line }: { readonly line: AttentionItem }) {
   const keepRange = useKeepRange();
   return (
     <Link
-      href={keepRange(line.href)}
+      href={keepRange(line.path)}
       className={classNames(styles.line, styles[line.tone])}
       title={visibleText(line.text)}
     >

@@ -5,8 +5,3 @@
 export function queueHref(queue: string, group?: string): string {
   return `/queue?name=${encodeURIComponent(queue)}${group === undefined ? '' : `&q=${encodeURIComponent(group)}`}`;
 }
-
-/** The queue's page, listing only the groups that a dead job holds. */
-export function heldGroupsHref(queue: string): string {
-  return `${queueHref(queue)}&groups=held`;
-}

@@ -55,7 +55,7 @@ function summaryOf(label: string, alerts: readonly Alert[], omitted: number): st
   const latest = new Map(alerts.map((alert) => [alert.key, alert]));
   const groups = new Map<string, Alert[]>();
   for (const alert of latest.values()) {
-    const group = `${statusOf(alert)} ${alert.kind}`;
+    const group = `${statusOf(alert)} ${alert.kind} ${alert.severity}`;
     groups.set(group, [...(groups.get(group) ?? []), alert]);
   }
   const lines = [...groups.values()].flatMap(linesOf);

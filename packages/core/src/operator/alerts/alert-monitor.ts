@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import type { AttentionItem, Clock, EntryStore, JobStore } from '@holdfast/contract';
 import { backgroundTasksOf, HEARTBEATS } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
@@ -6,13 +6,18 @@ import { toJobError } from '../../errors/job-error.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { idleFor, PassLoop, type PassResult, periodicPass } from '../../runtime/pass-loop.js';
 import type { Redaction } from '../redaction/redaction.js';
-import { alertOf } from '../warnings/alert-of.js';
-import { hasRecovered } from '../warnings/recovery.js';
-import { ITEMS_PER_KIND_MAX } from '../warnings/thresholds.js';
-import type { Warnings } from '../warnings/warnings.js';
+import type { Warning, Warnings } from '../warnings/warnings.js';
 import { AlertSender, type Deliver } from './alert-sender.js';
-import { applyObservation, type Condition, type Observation } from './alert-state.js';
-import { ALERTS_NAMESPACE, MemoryAlerts, StoredAlerts } from './alert-storage.js';
+import {
+  applyObservation,
+  type Condition,
+  covers,
+  type MonitorRecord,
+  type Observation,
+  type StoredAlert,
+} from './alert-state.js';
+import { ALERTS_NAMESPACE, type Draft, MemoryAlerts, StoredAlerts } from './alert-storage.js';
+import { endOrphanedAlerts, readQuickRestarts, register, STORE_ALERT } from './store-alert.js';
 
 const CHECK_MS = 15_000;
 /** The result of a slower check is discarded. After a freeze, it could fire an alert that has cleared since. */
@@ -27,11 +32,10 @@ const TEXT_BYTES_MAX = 500;
 const KEY_BYTES_MAX = 150;
 const DELIVERY_TASK = 'alert delivery';
 const CHECK_TASK = 'alert checks';
-export const STORE_ALERT_KEY = 'storeNotOpen';
 
 export interface MonitorOptions {
   readonly store: JobStore & EntryStore;
-  readonly warnings: Pick<Warnings, 'list'>;
+  readonly warnings: Pick<Warnings, 'check'>;
   readonly redaction: Redaction;
   readonly processName: string;
   readonly deliver: Deliver;
@@ -54,6 +58,10 @@ export class AlertMonitor {
   #unhealthyProbes = 0;
   #uncheckedProbes = 0;
   #checkError: unknown;
+  /** By key: since when this process has observed each current warning, on the monotonic clock. */
+  #observedSinceMs = new Map<string, number>();
+  /** The id of the current or next alert about the store. */
+  #storeAlertId: string = randomUUID();
 
   /** Starts immediately. The pauses between checks do not keep the process alive. */
   constructor(options: MonitorOptions) {
@@ -73,7 +81,28 @@ export class AlertMonitor {
 
   /** Waits briefly for a delivery in progress, which would otherwise be repeated after the restart. */
   async stop(): Promise<void> {
-    await endsWithin(this.#options.clock, STOP_WAIT_MS, Promise.all([this.#checks.close(), this.#probes.close()]));
+    const closed = Promise.all([this.#checks.close(), this.#probes.close()]);
+    await endsWithin(
+      this.#options.clock,
+      STOP_WAIT_MS,
+      closed.then(() => this.#storeRecord(true)),
+    );
+  }
+
+  /** Uses the reserve of a full store. If that fails too, a later monitor treats the alert as possibly firing. */
+  async #storeRecord(isStopping: boolean): Promise<void> {
+    const record = this.#record;
+    const storage = new StoredAlerts(this.#options.store, { essential: true });
+    const change = ({ state, nowMs }: Draft): void => {
+      const others = (state.monitors ?? []).filter(({ alertId }) => alertId !== record.alertId);
+      state.monitors = record.alert ? [...others, { ...record, ...(isStopping && { doubtedAtMs: nowMs }) }] : others;
+    };
+    await storage.update(change).catch(() => {});
+  }
+
+  get #record(): MonitorRecord {
+    const alert = this.#memory.state.firing.find(({ isAnnounced }) => isAnnounced)?.alert;
+    return { alertId: this.#storeAlertId, process: this.#options.processName, ...(alert && { alert }) };
   }
 
   async #checkAndSend(sender: AlertSender): Promise<PassResult> {
@@ -98,10 +127,11 @@ export class AlertMonitor {
   }
 
   async #check(): Promise<void> {
-    const { warnings, clock } = this.#options;
+    const { store, clock } = this.#options;
     const startMs = clock.monotonicMs();
-    const observed = this.#observationOf((await warnings.list()).items);
-    const observation = { ...observed, unrecovered: await this.#unrecovered(observed) };
+    const before = (await this.#stored.read()).state;
+    const observation = await this.#observe(before.firing.map(({ alert }) => alert));
+    const quickRestarts = await readQuickRestarts(store, before);
     const outages = [...this.#memory.cleared];
     const needsTrim = await this.#stored.update(({ state, nowMs, cleared }) => {
       this.#memory.state.silences = state.silences;
@@ -109,6 +139,8 @@ export class AlertMonitor {
         throw new Error(`Reading the warnings took more than ${CHECK_MS_MAX / 1000} seconds.`);
       }
       cleared.push(...outages, ...applyObservation(state, observation, nowMs));
+      register(state, this.#record, outages, nowMs);
+      if (store.health().status === 'open') cleared.push(...endOrphanedAlerts(state, quickRestarts, nowMs));
       if (Math.abs(nowMs - (state.heartbeatAtMs ?? 0)) >= HEARTBEATS.alerts.renewalMs) state.heartbeatAtMs = nowMs;
       return cleared.length > 0 || state.heartbeatAtMs === nowMs;
     });
@@ -116,33 +148,36 @@ export class AlertMonitor {
     if (needsTrim) await this.#stored.trim();
   }
 
-  async #unrecovered({ conditions }: Observation): Promise<string[]> {
-    const { store, clock } = this.#options;
-    const keys: string[] = [];
-    for (const { alert, absentSinceMs } of (await this.#stored.read()).state.firing) {
-      if (absentSinceMs !== undefined || conditions.some(({ key }) => key === alert.key)) continue;
-      if (!(await hasRecovered(store, alert, alert.evidence ?? {}, clock.now()))) keys.push(alert.key);
-    }
-    return keys;
-  }
-
-  #observationOf(items: readonly AttentionItem[]): Observation {
-    const conditions = items.flatMap((item) => {
-      const described = isReportedOtherwise(item) ? undefined : alertOf(item, this.#options.clock.now());
-      return described === undefined ? [] : [this.#storable({ ...described, kind: item.kind, tone: item.tone })];
+  async #observe(open: readonly StoredAlert[]): Promise<Observation> {
+    const { warnings, hasRecovered } = await this.#options.warnings.check(open);
+    const nowMs = this.#options.clock.monotonicMs();
+    const earlier = this.#observedSinceMs;
+    this.#observedSinceMs = new Map(warnings.map(({ id }) => [id, earlier.get(id) ?? nowMs]));
+    const conditions = warnings.flatMap((warning) => {
+      const condition = conditionOf(warning);
+      if (condition === undefined) return [];
+      const storable = this.#storable(condition);
+      const isConfirmed = nowMs - (earlier.get(warning.id) ?? nowMs) >= (warning.alert?.confirmMs ?? 0);
+      return isConfirmed || open.some((alert) => covers(alert, storable)) ? [storable] : [];
     });
-    const kinds = [...new Set(items.map(({ kind }) => kind))];
-    const isTruncated = (kind: string) => items.filter((item) => item.kind === kind).length >= ITEMS_PER_KIND_MAX;
-    return { conditions, truncatedKinds: kinds.filter(isTruncated) };
+    const unrecovered: string[] = [];
+    for (const alert of open.filter((each) => !conditions.some((condition) => covers(each, condition)))) {
+      if (warnings.some((warning) => hasWorsened(alert, warning)) || !(await hasRecovered(alert)))
+        unrecovered.push(alert.key);
+    }
+    return { conditions, unrecovered };
   }
 
   async #probeAndSend(sender: AlertSender): Promise<void> {
     const text = this.#probe();
-    const conditions =
-      text === undefined ? [] : [this.#storable({ key: STORE_ALERT_KEY, kind: 'storeNotOpen', tone: 'danger', text })];
+    const conditions = text === undefined ? [] : [this.#storable({ ...STORE_ALERT, id: this.#storeAlertId, text })];
+    const wasFiring = this.#record.alert !== undefined;
     await this.#memory.update(({ state, nowMs, cleared }) => {
       cleared.push(...applyObservation(state, { conditions }, nowMs));
+      if (cleared.some(({ id }) => id === this.#storeAlertId)) this.#storeAlertId = randomUUID();
     });
+    if (!wasFiring && this.#record.alert && this.#options.store.health().status === 'full')
+      void this.#storeRecord(false);
     await sender.sendDue();
   }
 
@@ -183,6 +218,24 @@ export class AlertMonitor {
     const task = backgroundTasksOf(this.#options.store).create(DELIVERY_TASK, { reportsOutages: true });
     return new AlertSender(storage, task, { ...this.#options, describeError });
   }
+}
+
+function conditionOf(warning: Warning): Condition | undefined {
+  const { id: key, kind, tone, severity, path, jobName, step } = warning;
+  if (severity === undefined || isReportedOtherwise(warning)) return undefined;
+  const { queue = queueOf(warning), text = warning.text, confirmMs: _confirmMs, ...policy } = warning.alert ?? {};
+  const names = { ...(queue && { queue }), ...(jobName && { jobName }), ...(step && { step }) };
+  return { key, kind, tone, severity, text, path, ...names, ...policy };
+}
+
+/** A warning must not be reported as over because a critical state of the same jobs has replaced it. */
+function hasWorsened({ severity, queue, jobName }: StoredAlert, warning: Warning): boolean {
+  if (severity === 'critical' || warning.severity !== 'critical' || jobName === undefined) return false;
+  return queueOf(warning) === queue && (warning.jobName ?? jobName) === jobName;
+}
+
+function queueOf(warning: Warning): string | undefined {
+  return 'queue' in warning ? warning.queue : undefined;
 }
 
 /** The probes report the store and the checks. An alert about failing delivery would arrive only once it is over. */

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Alert, AlertMessage, AlertsResponse, TestAlertResponse } from '@holdfast/contract';
-import type { DescribedAlert } from '../warnings/alert-of.js';
+import type { AlertPolicy } from '../warnings/finding.js';
 
 /** Longer than the interval between checks, so an alert stays while any one process observes its condition. */
 const CLEAR_AFTER_MS = 25_000;
@@ -9,10 +9,12 @@ const FLAPPING_MS = 600_000;
 /** Bounds each list of the state, which must fit in one entry. */
 export const ALERTS_MAX = 150;
 const UNSENT_MAX = 200;
-/** An alert is sent again when its number of dead jobs has grown this many times. */
-const REPEAT_FACTOR = 10;
+/** Leaves the rest of the state to critical alerts. */
+const WARNINGS_MAX = 100;
+const DAY_MS = 86_400_000;
+const TEXT_REFRESH_MS = 60_000;
 
-export interface StoredAlert extends Alert, Partial<Pick<DescribedAlert, 'path' | 'evidence' | 'count'>> {
+export interface StoredAlert extends Alert, Pick<AlertPolicy, 'incident' | 'evidence' | 'isDaily'> {
   /** The application's `redact` function was applied. */
   readonly customRedaction?: true;
 }
@@ -20,12 +22,10 @@ export interface StoredAlert extends Alert, Partial<Pick<DescribedAlert, 'path' 
 /** Earlier releases stored no plain texts. */
 export type StoredMessage = AlertMessage & { readonly plainText?: string; readonly plainTexts?: readonly string[] };
 
-export type Condition = Omit<StoredAlert, 'id' | 'firedAtMs' | 'clearedAtMs'>;
+export type Condition = Omit<StoredAlert, 'id' | 'firedAtMs' | 'clearedAtMs'> & { readonly id?: string };
 
 export interface Observation {
   readonly conditions: readonly Condition[];
-  /** The kinds that have more conditions than are listed. Their alerts do not clear. */
-  readonly truncatedKinds?: readonly Alert['kind'][];
   /** The keys of the alerts whose condition is absent, but which lack evidence of recovery. */
   readonly unrecovered?: readonly string[];
 }
@@ -33,11 +33,21 @@ export interface Observation {
 interface Firing {
   alert: StoredAlert;
   readonly clearAfterMs: number;
-  /** False while it has been silenced ever since it fired. */
+  /** False while it has been silenced or held back ever since it fired. */
   isAnnounced: boolean;
   absentSinceMs?: number;
-  /** Since when it has been among the `unrecovered`. */
-  quietSinceMs?: number;
+  refreshedAtMs?: number;
+}
+
+/** Lets another process end the alert that this one sends about the store, while it cannot write to it. */
+export interface MonitorRecord {
+  /** The id that the monitor's current or next such alert has. */
+  readonly alertId: string;
+  readonly process: string;
+  /** Present if the monitor has managed to store that the alert is firing. */
+  readonly alert?: StoredAlert;
+  /** Set by a monitor that starts. The record's owner removes it, if it is still running. */
+  doubtedAtMs?: number;
 }
 
 export type TestOutcome = Omit<TestAlertResponse, 'serverTimeMs'>;
@@ -46,6 +56,9 @@ export type TestOutcome = Omit<TestAlertResponse, 'serverTimeMs'>;
 export interface AlertState {
   firing: Firing[];
   recentlyCleared: { readonly key: string; readonly untilMs: number }[];
+  /** The daily alerts that have been sent within a day. */
+  sentToday?: { readonly key: string; readonly untilMs: number }[];
+  monitors?: MonitorRecord[];
   silences: AlertsResponse['silences'];
   /** The changes for the next message, and the number of older ones that did not fit. */
   unsent: StoredAlert[];
@@ -67,23 +80,31 @@ export function emptyState(): AlertState {
 export function applyObservation(state: AlertState, observation: Observation, nowMs: number): StoredAlert[] {
   state.silences = state.silences.filter(({ untilMs }) => untilMs > nowMs);
   state.recentlyCleared = state.recentlyCleared.filter(({ untilMs }) => untilMs > nowMs).slice(-ALERTS_MAX);
+  state.sentToday = (state.sentToday ?? []).filter(({ untilMs }) => untilMs > nowMs).slice(-2 * ALERTS_MAX);
   const cleared = clearAbsent(state, observation, nowMs);
   for (const condition of observation.conditions) fire(state, condition, nowMs);
-  for (const firing of state.firing) firing.isAnnounced ||= announce(state, firing.alert);
+  for (const firing of state.firing) {
+    const { key, isDaily } = firing.alert;
+    const isDue = isDaily
+      ? observation.conditions.some((each) => each.key === key) && !state.sentToday.some((sent) => sent.key === key)
+      : !firing.isAnnounced;
+    if (!isDue || !announce(state, firing.alert)) continue;
+    firing.isAnnounced = true;
+    if (isDaily) state.sentToday.push({ key, untilMs: nowMs + DAY_MS });
+  }
   return cleared;
 }
 
-function clearAbsent(
-  state: AlertState,
-  { conditions, truncatedKinds, unrecovered }: Observation,
-  nowMs: number,
-): StoredAlert[] {
-  const present = new Set(conditions.map(({ key }) => key));
+/** Whether an alert stands for a condition, so that the condition needs no alert of its own. */
+export function covers(alert: Condition, { key, incident, severity }: Condition): boolean {
+  return alert.key === key || (incident !== undefined && alert.incident === incident && alert.severity === severity);
+}
+
+function clearAbsent(state: AlertState, { conditions, unrecovered }: Observation, nowMs: number): StoredAlert[] {
   const cleared: StoredAlert[] = [];
   for (const firing of state.firing) {
-    const { key, kind } = firing.alert;
-    if (unrecovered?.includes(key)) firing.quietSinceMs ??= nowMs;
-    if (present.has(key) || unrecovered?.includes(key) || truncatedKinds?.includes(kind)) {
+    const { key } = firing.alert;
+    if (conditions.some((condition) => covers(firing.alert, condition)) || unrecovered?.includes(key)) {
       delete firing.absentSinceMs;
       continue;
     }
@@ -102,26 +123,26 @@ function fire(state: AlertState, condition: Condition, nowMs: number): void {
   const { firing, recentlyCleared } = state;
   const current = firing.find(({ alert }) => alert.key === condition.key);
   if (current !== undefined) {
-    repeatIfWorse(state, current, condition, nowMs);
+    refresh(current, condition, nowMs);
     return;
   }
+  if (firing.some(({ alert }) => covers(alert, condition))) return;
   // A flood of some kinds must not hide the first alert of another.
-  if (firing.length >= ALERTS_MAX && firing.some(({ alert }) => alert.kind === condition.kind)) return;
+  const isFull = firing.length >= (condition.severity === 'critical' ? ALERTS_MAX : WARNINGS_MAX);
+  if (isFull && firing.some(({ alert }) => alert.kind === condition.kind)) return;
   const clearAfterMs = recentlyCleared.some(({ key }) => key === condition.key) ? FLAPPING_MS : CLEAR_AFTER_MS;
   firing.push({ alert: { id: randomUUID(), ...condition, firedAtMs: nowMs }, clearAfterMs, isAnnounced: false });
 }
 
-/** An alert that is still firing must not hide a new wave of its problem. */
-function repeatIfWorse(state: AlertState, firing: Firing, condition: Condition, nowMs: number): void {
-  const { alert, quietSinceMs = nowMs } = firing;
-  delete firing.quietSinceMs;
-  if (nowMs - quietSinceMs < FLAPPING_MS && (condition.count ?? 0) < REPEAT_FACTOR * (alert.count ?? 1)) return;
-  firing.alert = { id: alert.id, ...condition, firedAtMs: alert.firedAtMs };
-  if (firing.isAnnounced) announce(state, firing.alert);
+function refresh(firing: Firing, condition: Condition, nowMs: number): void {
+  const { alert, refreshedAtMs = alert.firedAtMs } = firing;
+  if (alert.text === condition.text || Math.abs(nowMs - refreshedAtMs) < TEXT_REFRESH_MS) return;
+  firing.alert = { ...condition, id: alert.id, firedAtMs: alert.firedAtMs };
+  firing.refreshedAtMs = nowMs;
 }
 
 /** Adds a change to the next message. The end of an alert is never silenced. @returns false if it is silenced */
-function announce(state: AlertState, alert: StoredAlert): boolean {
+export function announce(state: AlertState, alert: StoredAlert): boolean {
   const keys = ['*', alert.key, alert.queue && `queue:${alert.queue}`];
   if (alert.clearedAtMs === undefined && state.silences.some(({ key }) => keys.includes(key))) return false;
   state.unsent.push(alert);
@@ -144,9 +165,9 @@ export function trimUnsent(state: AlertState): void {
 /** Removes the fields that only the monitor uses. */
 export function publicAlert({
   customRedaction: _custom,
-  path: _path,
+  incident: _incident,
   evidence: _evidence,
-  count: _count,
+  isDaily: _isDaily,
   ...alert
 }: StoredAlert): Alert {
   return alert;

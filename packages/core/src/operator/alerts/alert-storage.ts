@@ -1,5 +1,6 @@
 import type { Clock, EntryStore, EntryWrite } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
+import { RULES } from '../warnings/rules.js';
 import { type AlertState, emptyState, type StoredAlert } from './alert-state.js';
 
 export const ALERTS_NAMESPACE = 'holdfast.alerts';
@@ -36,7 +37,7 @@ export class StoredAlerts implements AlertStorage {
   async read(): Promise<{ state: AlertState; nowMs: number; version: string | null }> {
     const { entries, nowMs } = await this.#store.entries({ namespace, keys: [STATE] });
     const [entry] = entries;
-    const state = entry === undefined ? emptyState() : (JSON.parse(entry.value) as AlertState);
+    const state = entry === undefined ? emptyState() : (JSON.parse(entry.value, upgrade) as AlertState);
     return { state, nowMs: Math.floor(nowMs), version: entry?.version ?? null };
   }
 
@@ -57,7 +58,8 @@ export class StoredAlerts implements AlertStorage {
   async history(): Promise<StoredAlert[]> {
     const alerts: StoredAlert[] = [];
     for await (const { entries, nowMs } of readPrefix(this.#store, namespace, CLEARED)) {
-      for (const { value, dueAtMs = 0 } of entries) if (dueAtMs > nowMs) alerts.push(JSON.parse(value) as StoredAlert);
+      for (const { value, dueAtMs = 0 } of entries)
+        if (dueAtMs > nowMs) alerts.push(JSON.parse(value, upgrade) as StoredAlert);
     }
     return alerts;
   }
@@ -74,6 +76,13 @@ export class StoredAlerts implements AlertStorage {
       await this.#store.commit({ writes });
     }
   }
+}
+
+/** The alerts of earlier releases have no severity, and some have an internal count. */
+function upgrade(_key: string, value: (Partial<StoredAlert> & { count?: number }) | null): unknown {
+  if (value?.kind === undefined || value.severity !== undefined) return value;
+  const { count: _count, ...alert } = value;
+  return { ...alert, severity: RULES[value.kind]?.severity ?? 'warning' };
 }
 
 function historyEntry(alert: StoredAlert): EntryWrite {

@@ -1,4 +1,4 @@
-import { type AlertMessage, type AttentionItem, StoreFailedError } from '@holdfast/contract';
+import { type AlertMessage, StoreFailedError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
@@ -14,7 +14,8 @@ const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 const BY = { actor: 'test', role: 'operator' } as const;
 const ALL = { limit: 2000 };
-const CONDITION = { key: 'key', kind: 'newError', tone: 'danger', text: 'text' } as const;
+const CONDITION = { key: 'key', kind: 'newError', tone: 'danger', severity: 'critical', text: 'text' } as const;
+const checkWith = (warnings) => ({ warnings, hasRecovered: async () => true });
 const never = () => new Promise<never>(() => {});
 
 function setUp(processes = 2) {
@@ -22,14 +23,14 @@ function setUp(processes = 2) {
   const store = memoryStore({ clock, random: new SeededRandom(1) });
   const tasks = backgroundTasksOf(store);
   tasks.logger = { log: vi.fn(), error: vi.fn() };
-  const list = vi.fn(async () => ({ items: [] as AttentionItem[], total: 0 }));
+  const check = vi.fn(async () => checkWith([]));
   const deliver = vi.fn<Deliver>();
   const { activity } = new Operator({ store, clock, warn: expect.unreachable });
-  const parts = { warnings: { list }, activity, redaction: new Redaction({}), processName: 'web:1', clock };
+  const parts = { warnings: { check }, activity, redaction: new Redaction({}), processName: 'web:1', clock };
   const start = (own = {}) => new Alerts(store, { ...parts, ...own }).monitor({ deliver, label: 'shop' });
   const messages = (): AlertMessage[] => deliver.mock.calls.map(([message]) => message);
   return {
-    ...{ clock, store, tasks, list, deliver, start, messages },
+    ...{ clock, store, tasks, check, deliver, start, messages },
     alerts: new Alerts(store, parts),
     monitors: Array.from({ length: processes }, () => start()),
     /** `+` for firing and `-` for cleared, for each attempted delivery. */
@@ -37,8 +38,8 @@ function setUp(processes = 2) {
       messages().map(({ alerts }) => alerts.map((a) => `${a.clearedAtMs ? '-' : '+'}${a.queue ?? a.key}`).join(' ')),
     /** Lets time pass while these queues have no worker. */
     async idle(queues: string[], ms = MINUTE_MS) {
-      const item = { kind: 'nobodyWorks', tone: 'danger', ready: 1, oldestReadyAtMs: clock.now() } as const;
-      list.mockResolvedValue({ items: queues.map((queue) => ({ ...item, queue })), total: queues.length });
+      const item = { kind: 'nobodyWorks', tone: 'danger', severity: 'critical', text: 'No worker' };
+      check.mockResolvedValue(checkWith(queues.map((queue) => ({ ...item, queue, id: `nobodyWorks:${queue}` }))));
       await clock.advance(ms);
     },
   };
@@ -83,25 +84,25 @@ it('keeps a flapping alert firing until it has settled', async () => {
 
 it('keeps an alert that only one process observes', async () => {
   const { idle, changes, start } = setUp(1);
-  start({ warnings: { list: async () => ({ items: [] }) } });
+  start({ warnings: { check: async () => checkWith([]) } });
   await idle(['mail'], 3 * MINUTE_MS);
   expect(changes()).toEqual(['+mail']);
 });
 
 it('discards what a process observed before it froze', async () => {
-  const { idle, changes, start, clock, list } = setUp(1);
+  const { idle, changes, start, clock, check } = setUp(1);
   await idle(['mail']);
-  const stale = await list();
-  list.mockReturnValueOnce(new Promise((resolve) => clock.setTimer(2 * MINUTE_MS, () => resolve(stale))));
+  const stale = await check();
+  check.mockReturnValueOnce(new Promise((resolve) => clock.setTimer(2 * MINUTE_MS, () => resolve(stale))));
   start();
   await idle([], 3 * MINUTE_MS);
   expect(changes().filter((change) => change.includes('mail'))).toEqual(['+mail', '-mail']);
 });
 
-it('groups a flood, and does not clear an alert that the flood pushes off the list', async () => {
+it('groups a flood', async () => {
   const { idle, messages } = setUp();
   await idle(['mail']);
-  await idle(Array.from({ length: 50 }, (_, index) => `queue-${index}`));
+  await idle([...Array.from({ length: 50 }, (_, index) => `queue-${index}`), 'mail']);
   expect(messages().map(({ alerts }) => alerts.length)).toEqual([1, 50]);
   expect(messages()[1].text.split('\n').slice(4)).toEqual(['… and 47 more of this kind.']);
 });
@@ -147,12 +148,12 @@ it.each([
   ['full', 'is full'],
   ['open', 'cannot be checked for alerts'],
 ] as const)('reports a store that is %s and rejects reads, and clears nothing meanwhile', async (status, text) => {
-  const { idle, changes, messages, store, list, clock, alerts } = setUp(1);
+  const { idle, changes, messages, store, check, clock, alerts } = setUp(1);
   await idle(['mail']);
   const error = new StoreFailedError('rejected', 'Broken');
   const health = vi.spyOn(store, 'health').mockReturnValue({ status, reopened: 0 });
   const entries = vi.spyOn(store, 'entries').mockRejectedValue(error);
-  list.mockRejectedValue(error);
+  check.mockRejectedValue(error);
   await clock.advance(MINUTE_MS);
   expect(messages()[1].text).toContain(`web:1 ${text}`);
   health.mockRestore();
@@ -160,6 +161,49 @@ it.each([
   await idle(['mail'], 2 * MINUTE_MS);
   expect(changes()).toEqual(['+mail', '+storeNotOpen', '-storeNotOpen']);
   expect((await alerts.list(ALL)).alerts.map(({ kind }) => kind)).toEqual(['nobodyWorks', 'storeNotOpen']);
+});
+
+it.each(['full', 'failed'])('clears the alert about a %s store after its process was replaced', async (status) => {
+  const { store, clock, monitors, start, messages, changes } = setUp(1);
+  await clock.advance(MINUTE_MS);
+  const mocks = [vi.spyOn(store, 'health').mockReturnValue({ status, reopened: 0 })];
+  if (status === 'failed') mocks.push(vi.spyOn(store, 'entries').mockRejectedValue(new Error('Down')));
+  await clock.advance(MINUTE_MS);
+  await monitors[0].stop();
+  for (const mock of mocks) mock.mockRestore();
+  for (const processName of ['web:2', 'web:3']) start({ processName });
+  await clock.advance(10 * MINUTE_MS);
+  expect(changes()).toEqual(['+storeNotOpen', '-storeNotOpen']);
+  expect(messages()[1].alerts[0].id).toBe(messages()[0].alerts[0].id);
+});
+
+it('gives the open alert of release 0.1.0 a severity, and clears it', async () => {
+  const { store, start, idle, messages } = setUp(0);
+  const alert = { id: 'old', key: 'newError:1-a', kind: 'newError', tone: 'danger', text: 'text', firedAtMs: 0 };
+  await new StoredAlerts(store).update(({ state }) => {
+    state.firing.push({ alert: { ...alert, count: 1, evidence: {} }, clearAfterMs: 25_000, isAnnounced: true });
+  });
+  start();
+  await idle([]);
+  expect(messages()[0].alerts).toEqual([{ ...alert, severity: 'warning', clearedAtMs: expect.any(Number) }]);
+});
+
+it('admits a critical alert during a flood of warnings of its kind', () => {
+  const state = emptyState();
+  const flood = Array.from({ length: 1000 }, (_, index) => ({ ...CONDITION, key: String(index), severity: 'warning' }));
+  applyObservation(state, { conditions: [...flood, CONDITION] }, 0);
+  expect(state.unsent.at(-1)).toMatchObject(CONDITION);
+});
+
+it('updates the text of a daily alert, and repeats it only after a day', () => {
+  const state = emptyState();
+  const observe = (text, atMs) =>
+    applyObservation(state, { conditions: [{ ...CONDITION, isDaily: true, text }] }, atMs);
+  observe('1 job', 0);
+  observe('50 jobs', DAY_MS / 2);
+  expect(state.firing[0].alert.text).toBe('50 jobs');
+  observe('90 jobs', DAY_MS);
+  expect(state.unsent).toMatchObject([{ text: '1 job' }, { text: '90 jobs', id: state.unsent[0].id }]);
 });
 
 it('reports a frozen store, and stops without it', async () => {

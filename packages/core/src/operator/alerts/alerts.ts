@@ -7,9 +7,10 @@ import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { OperatorError, unsupported } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
-import { AlertMonitor, type MonitorOptions, STORE_ALERT_KEY } from './alert-monitor.js';
+import { AlertMonitor, type MonitorOptions } from './alert-monitor.js';
 import { ALERTS_MAX, type AlertState, publicAlert, type StoredAlert, type TestOutcome } from './alert-state.js';
 import { StoredAlerts } from './alert-storage.js';
+import { STORE_ALERT } from './store-alert.js';
 
 /** Outlasts the interval between checks, in case the notification of the request is lost, and then a delivery. */
 const TEST_WAIT_MS = 25_000;
@@ -66,7 +67,7 @@ export class Alerts {
   async silence(key: string, durationMs: number, by: ActingPerson): Promise<number> {
     const { state } = await this.#storage.read();
     const queues = (await this.#store.queues()).map(({ name }) => ({ key: `queue:${name}` }));
-    const known = [{ key: STORE_ALERT_KEY }, { key: '*' }, ...queues, ...state.silences, ...(await this.#all(state))];
+    const known = [STORE_ALERT, { key: '*' }, ...queues, ...state.silences, ...(await this.#all(state))];
     if (!known.some((other) => other.key === key)) {
       throw new OperatorError(
         'INVALID_REQUEST',
@@ -117,6 +118,7 @@ export class Alerts {
     // An alert may have cleared since the state was read.
     const cleared = new Set(history.map(({ id }) => id));
     const current = firing.map(({ alert }) => alert).filter(({ id }) => !cleared.has(id));
+    current.sort((one, other) => Number(one.severity === 'critical') - Number(other.severity === 'critical'));
     return [...current.reverse(), ...history];
   }
 

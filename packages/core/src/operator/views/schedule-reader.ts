@@ -37,6 +37,7 @@ export interface FailingSchedule extends ScheduleQuery {
   /** The number of its jobs that died since one last completed. `jobId` is the latest of them. */
   readonly failedInRow: number;
   readonly jobId: JobId;
+  readonly nextAtMs: number;
 }
 
 /** Reads schedules in the form in which the API shows them. */
@@ -71,9 +72,9 @@ export class ScheduleReader {
     const { schedules } = await table.get(ids);
     const active = schedules.map(({ record }) => record).filter(({ nextAtMs }) => nextAtMs !== undefined);
     const stored = await table.notes.resultsOf(active);
-    return active.flatMap(({ queue, key }, index) => {
+    return active.flatMap(({ queue, key, nextAtMs = 0 }, index) => {
       const { failing } = stored[index]!.results;
-      return failing === undefined ? [] : { queue, key, ...failing };
+      return failing === undefined ? [] : { queue, key, nextAtMs, ...failing };
     });
   }
 

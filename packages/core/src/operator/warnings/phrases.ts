@@ -1,3 +1,7 @@
+/** The parts of the texts and links of warnings. */
+import type { JobRow } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
+
 export function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 }
@@ -11,4 +15,26 @@ export function duration(ms: number): string {
 
 export function firstFew(names: readonly string[]): string {
   return names.length > 3 ? `${names.slice(0, 3).join(', ')} and others` : names.join(', ');
+}
+
+export function nameOf({ id, name }: Pick<JobRow, 'id' | 'name'>): string {
+  return `Job ${id} (${name})`;
+}
+
+export function withError(problem: string, error: JobRow['lastError']): string {
+  if (error === undefined) return `${problem}.`;
+  return `${problem} with ${error.class}${error.message === '' ? '.' : `: ${errorSummary(error.message)}`}`;
+}
+
+export function pagePath(page: string, parameters: Readonly<Record<string, string>>): string {
+  const pairs = Object.entries(parameters).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+  return pairs.length === 0 ? page : `${page}?${pairs.join('&')}`;
+}
+
+export function queuePath(name: string): string {
+  return pagePath('/queue', { name });
+}
+
+export function jobPath({ id, queue, state }: Pick<JobRow, 'id' | 'queue' | 'state'>): string {
+  return pagePath('/jobs', { queue, state, job: id });
 }

@@ -1,4 +1,4 @@
-import type { AttemptOutcome, JobDetail, JobId, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
+import type { AttemptOutcome, JobDetail, JobFilter, JobId, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
 import { limitsInForce, STORE_LIMITS, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { LimitTable } from '../../limits/limit-table.js';
@@ -10,16 +10,17 @@ import { storedSteps } from '../views/job-steps.js';
 
 /** If this many pages of old jobs all wait as intended, the rest are assumed to do so too. */
 const PAGES_MAX = 100;
+const EXAMPLES_MAX = 5;
 
 /**
- * Looks for a job that has been ready since `oldAtMs`, although nothing intends that.
- * @returns `undefined` if there is none, and no `job` if it is behind too many newer ones to be found
+ * Looks for jobs that have been ready since `oldAtMs`, although nothing intends that.
+ * @returns `undefined` if there is none, and no `jobs` if they are behind too many newer ones to be found
  */
 export async function findStalledJob(
   store: JobStore,
   summary: QueueSummary,
   oldAtMs: number,
-): Promise<{ job?: JobRow } | undefined> {
+): Promise<{ jobs: JobRow[] } | undefined> {
   const { name: queue, paused, oldestReadyAtMs = Number.POSITIVE_INFINITY } = summary;
   if (paused !== undefined || oldestReadyAtMs > oldAtMs) return undefined;
   const filter = { queue, state: 'ready', enqueuedBeforeMs: Math.floor(oldAtMs) + 1 } as const;
@@ -30,12 +31,13 @@ export async function findStalledJob(
     const old = page.rows.filter(({ runAtMs, group }) => runAtMs <= oldAtMs && !intended.has(group)).reverse();
     const groups = [...new Set(old.flatMap(({ group }) => group ?? []))];
     for await (const group of waitingAsIntended(store, queue, groups, oldAtMs)) intended.add(group);
-    const job = old.find(({ group }) => !intended.has(group));
-    if (job !== undefined) return { job };
+    const first = old.find(({ group }) => !intended.has(group));
+    // The groups after that of the first job have not been examined.
+    if (first) return { jobs: old.filter(({ group }) => group === undefined || group === first.group) };
     cursor = page.next;
     if (cursor === undefined) return undefined;
   }
-  return intended.size > 0 ? undefined : {};
+  return intended.size > 0 ? undefined : { jobs: [] };
 }
 
 /** Yields the groups in order, up to the first that is neither paused nor behind an intended wait. */
@@ -73,6 +75,34 @@ export async function hasWaited(store: JobStore, id: JobId, oldAtMs: number): Pr
   if (job.state === 'dead' || job.runAtMs <= oldAtMs) return false;
   if (job.attemptLog.every(({ outcome }) => outcome === 'running')) return true;
   return (await storedSteps(store, job).catch(() => [])).some((step) => !hasCallback(step));
+}
+
+/** One example each of the first few names. */
+export function firstOfEachName<Row extends { readonly name: string }>(rows: readonly Row[]): Row[] {
+  const names = [...new Set(rows.map(({ name }) => name))].slice(0, EXAMPLES_MAX);
+  return names.map((name) => rows.find((row) => row.name === name)!);
+}
+
+/** Finds a few jobs whose attempts have all had one of these outcomes since `oldAtMs`. */
+export async function findRepeating(
+  store: JobStore,
+  filter: JobFilter,
+  outcomes: readonly AttemptOutcome[],
+  oldAtMs: number,
+): Promise<{ job: JobDetail; sinceMs: number }[]> {
+  if (oldAtMs < 0) return [];
+  const { rows } = await store.browse(
+    { ...filter, enqueuedBeforeMs: oldAtMs + 1 },
+    { limit: STORE_LIMITS.pageRowsMax },
+  );
+  const candidates = rows.toSorted((one, other) => one.attempts - other.attempts).reverse();
+  const found: { job: JobDetail; sinceMs: number }[] = [];
+  for (const { id } of new Set([...candidates.slice(0, EXAMPLES_MAX), ...firstOfEachName(candidates)])) {
+    const job = await store.job(id);
+    const sinceMs = (job && repeatingSinceMs(job, outcomes)) ?? Infinity;
+    if (job !== undefined && sinceMs <= oldAtMs) found.push({ job, sinceMs });
+  }
+  return found;
 }
 
 /** Since when the job has been failing or rate limited without making progress, if it has. */

@@ -15,15 +15,27 @@ const DEFAULTS: Thresholds = {
   diskFreeBytes: 256 * 1024 * 1024,
 };
 
-/** What every rule needs. */
-export interface RuleContext {
+/** A death or a crash is a warning for this long. */
+export const RECENT_MS = 900_000;
+
+interface RuleContext {
   readonly nowMs: number;
   readonly thresholds?: AlertThresholds | undefined;
 }
 
-export function threshold({ thresholds }: RuleContext, name: keyof Thresholds, queue = ''): number {
+/** The value that the application has set, if any. */
+export function configured({ thresholds }: RuleContext, name: keyof Thresholds, queue = ''): number | undefined {
   const own: Partial<Thresholds> | undefined = thresholds?.queues?.[queue];
-  return own?.[name] ?? thresholds?.[name] ?? DEFAULTS[name];
+  return own?.[name] ?? thresholds?.[name];
+}
+
+export function threshold(context: RuleContext, name: keyof Thresholds, queue?: string): number {
+  return configured(context, name, queue) ?? DEFAULTS[name];
+}
+
+/** Work that has been due or failing since this time is old. */
+export function oldAtMsOf(context: RuleContext, queue?: string): number {
+  return Math.floor(context.nowMs - threshold(context, 'backlogMs', queue));
 }
 
 export function isForgotten(context: RuleContext, queue: string, { sinceMs, untilMs }: QueuePause): boolean {

@@ -40,6 +40,10 @@ export class RunningCallbacks {
     this.#parts = parts;
   }
 
+  get hasTimeLimit(): boolean {
+    return [...this.#unrecorded.values()].some(({ limit }) => limit !== undefined);
+  }
+
   get(name: string | undefined): RunningCallback | undefined {
     return name === undefined ? undefined : this.#unrecorded.get(name);
   }

@@ -30,6 +30,7 @@ export interface StepParts {
 
 /** Implemented by RunningJob. */
 export interface StepAttempt {
+  hasProgress: boolean;
   readonly leased: LeasedJob;
   readonly eventJob: EventJob;
   readonly startedAtMs: number;

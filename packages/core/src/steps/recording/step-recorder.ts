@@ -28,7 +28,7 @@ import type {
 } from '../handler/step-backend.js';
 import type { ReceiveOptions } from '../step.js';
 import { afterFailure, checkedRetries, inherited, stepBackoffMs } from '../step-policy.js';
-import { stepRuns } from '../step-runs.js';
+import { endedStepsOf, stepRuns } from '../step-runs.js';
 import { Journal, type StepChange } from '../storage/journal.js';
 import {
   DAY_MS,
@@ -98,6 +98,11 @@ export class StepRecorder extends StepValues implements StepBackend {
   get transactions(): StepTransactions | undefined {
     if (this.#store.capabilities.kind === 'log') return undefined;
     return { record: this.#recordIn.bind(this), check: this.#checkTransaction.bind(this) };
+  }
+
+  /** Whether a callback with a `timeoutMs` is running. */
+  get hasTimeLimit(): boolean {
+    return this.#callbacks.hasTimeLimit;
   }
 
   async open(name: string, kind: JobStep['kind'], parent: string | undefined): Promise<OpenedStep> {
@@ -171,6 +176,8 @@ export class StepRecorder extends StepValues implements StepBackend {
 
   complete(name: string, result: StoredValue | undefined): Promise<StepStatus> {
     if (this.#callbacks.take(name) !== undefined) this.#attempt.warnIfAborted(name);
+    const { failures = 0 } = this.#current(name);
+    endedStepsOf(this.#store).emit({ job: this.#attempt.leased, step: name, failures });
     return this.#record(name, {
       state: 'completed',
       endedAtMs: this.#journal.nowMs,
@@ -231,6 +238,7 @@ export class StepRecorder extends StepValues implements StepBackend {
     const retryInMs = await this.#retryInMs(name, failure, thrown ?? error);
     if (failures > (this.#current(name).failures ?? 0)) {
       stepRuns.get(job)![retryInMs === undefined ? 'thrownFailures' : 'retriedFailures']++;
+      endedStepsOf(this.#store).emit({ job, step: name, failures, error });
       this.#parts.onStepFailed({ job, step: name, failures, error, ...(retryInMs !== undefined && { retryInMs }) });
     }
     const related = this.#journal.steps.filter((step) => step.name === name || step.parent === name);
@@ -342,6 +350,7 @@ export class StepRecorder extends StepValues implements StepBackend {
   }
 
   #record(name: string, fields: Partial<StepRecord>): Promise<StepStatus> {
+    this.#attempt.hasProgress = true;
     if (fields.endedAtMs !== undefined) stepRuns.get(this.#attempt.eventJob)!.hasAdvanced = true;
     return this.#change(name, (step) => {
       this.#position = Math.max(this.#position + 1, fields.endedAtMs ?? this.#journal.nowMs);

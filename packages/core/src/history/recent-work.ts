@@ -1,0 +1,110 @@
+/** The entry that holds what workers have lately done in a queue. See docs/internals/alerts.md. */
+import type { JobError, JobId, JobStore, LeaseToken } from '@holdfast/contract';
+import { HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
+import { supportsEntries } from '@holdfast/contract/rules';
+import { MINUTE_MS } from './slots.js';
+
+export const RECENT_WORK_PREFIX = 'recent/';
+const TALLIES_MAX = 100;
+const INTERVAL_MS = 30_000;
+const INTERVALS_MAX = 20;
+const PROGRESS_MAX = 30;
+const RUNS_MAX = 1000;
+
+/**
+ * Counts jobs, not attempts. A job's first failure adds one to `failed`, and its later success subtracts one. The value
+ * can therefore be negative.
+ */
+export type Interval = [atMs: number, succeeded: number, failed: number, dead: number];
+
+/** The outcomes of a queue, of one of its job names, or of one step of that name. */
+export interface Tally {
+  readonly name?: string | undefined;
+  readonly step?: string | undefined;
+  /** Newest first. Idle time takes no space, so the tally of a rare job reaches further back. */
+  intervals: Interval[];
+  succeededAtMs?: number;
+  /** The duration of the longest run that has succeeded. */
+  longestRunMs?: number;
+  /** The latest failure. */
+  failure?: { readonly atMs: number; readonly jobId: JobId; readonly error?: JobError };
+}
+
+export interface RecentWork {
+  readonly tallies: Tally[];
+  /** For each minute in which jobs advanced, newest first: when one last did, and when the oldest was enqueued. */
+  readonly progress: [atMs: number, enqueuedAtMs: number][];
+  /** When each long run last advanced or was within a timeout. In an addition, 0 means that the run has ended. */
+  readonly runs: [LeaseToken, atMs: number][];
+}
+
+export const NO_WORK: RecentWork = { tallies: [], progress: [], runs: [] };
+
+/** By queue. A queue is absent if none of its workers records history. */
+export async function readRecentWork(store: JobStore, queues: readonly string[]): Promise<Map<string, RecentWork>> {
+  if (!supportsEntries(store) || queues.length === 0) return new Map();
+  const keys = queues.map((queue) => RECENT_WORK_PREFIX + queue);
+  const { entries } = await readKeys(store, HISTORY_NAMESPACE, keys);
+  return new Map(entries.map(({ key, value }) => [key.slice(RECENT_WORK_PREFIX.length), JSON.parse(value)]));
+}
+
+/** Steps whose names differ only in numbers or ids, such as `page-1` and `page-2`, share a tally. */
+export function tallyKey(name = '', step?: string): string {
+  return step === undefined ? name : `${name}\0${step.replace(/[\da-f-]*\d[\da-f-]*/gi, '*')}`;
+}
+
+/** Returns the sum of both, within the limits of an entry. */
+export function addWork(work: RecentWork, added: RecentWork): RecentWork {
+  const tallies = new Map<string, Tally>();
+  for (const tally of [...work.tallies, ...added.tallies]) {
+    const key = tallyKey(tally.name, tally.step);
+    tallies.set(key, addTally(tallies.get(key) ?? { intervals: [] }, tally));
+  }
+  const progress = merged([...work.progress, ...added.progress], MINUTE_MS, (later, earlier) => [
+    later[0],
+    Math.min(later[1], earlier[1]),
+  ]);
+  const runs = [...new Map([...work.runs, ...added.runs])].filter(([, atMs]) => atMs > 0);
+  return {
+    tallies: [...tallies.values()].sort((one, other) => relevance(other) - relevance(one)).slice(0, TALLIES_MAX),
+    progress: progress.slice(0, PROGRESS_MAX),
+    runs: runs.sort((one, other) => other[1] - one[1]).slice(0, RUNS_MAX),
+  };
+}
+
+function addTally(tally: Tally, added: Tally): Tally {
+  const intervals = merged([...tally.intervals, ...added.intervals], INTERVAL_MS, (later, earlier) => [
+    later[0],
+    later[1] + earlier[1],
+    later[2] + earlier[2],
+    later[3] + earlier[3],
+  ]);
+  return {
+    ...((added.failure?.atMs ?? 0) >= (tally.failure?.atMs ?? 0) ? added : tally),
+    // Repeated failures of the same jobs count nothing, and must not displace their first ones.
+    intervals: intervals.filter(([, ...counts]) => counts.some(Boolean)).slice(0, INTERVALS_MAX),
+    succeededAtMs: Math.max(tally.succeededAtMs ?? 0, added.succeededAtMs ?? 0),
+    longestRunMs: Math.ceil(Math.max(tally.longestRunMs ?? 0, added.longestRunMs ?? 0)),
+  };
+}
+
+/** Sorts points newest first, and joins those within the same multiple of `widthMs`. */
+function merged<Point extends [number, ...number[]]>(
+  points: Point[],
+  widthMs: number,
+  join: (later: Point, earlier: Point) => NoInfer<Point>,
+): Point[] {
+  const byTime = new Map<number, Point>();
+  for (const point of points.sort((one, other) => other[0] - one[0])) {
+    const time = Math.floor(point[0] / widthMs);
+    const later = byTime.get(time);
+    byTime.set(time, later === undefined ? point : join(later, point));
+  }
+  return [...byTime.values()];
+}
+
+/** The queue's own tally is always kept. Many healthy names cannot displace one that has failed in the last hour. */
+function relevance({ name, intervals, failure }: Tally): number {
+  if (name === undefined) return Number.MAX_SAFE_INTEGER;
+  return Math.max(intervals[0]?.[0] ?? 0, (failure?.atMs ?? 0) + 60 * MINUTE_MS);
+}

@@ -1,0 +1,123 @@
+import type {
+  AlertThresholds,
+  Clock,
+  JobFilter,
+  JobRow,
+  LeaseExpiry,
+  LeaseRow,
+  QueueSummary,
+  QueueThroughput,
+  Retention,
+  StoreMetrics,
+} from '@holdfast/contract';
+import { retentionOf, STORE_LIMITS } from '@holdfast/contract/rules';
+import { readLeaseExpiries } from '../../history/incidents/incident-table.js';
+import type { HistorySource } from '../../history/read-intervals.js';
+import { type RecentWork, readRecentWork, type Tally, tallyKey } from '../../history/recent-work.js';
+import { HOUR_MS } from '../../history/slots.js';
+import type { ErrorGroups } from '../redaction/error-groups.js';
+import type { RedactedJobs } from '../redaction/redacted-jobs.js';
+import type { Redaction } from '../redaction/redaction.js';
+import type { LimitReader } from '../views/limit-reader.js';
+import type { QueueSnapshots } from '../views/queue-snapshots.js';
+import type { FailingSchedule, ScheduleReader, ScheduleWarnings } from '../views/schedule-reader.js';
+import type { OpenAlert } from './finding.js';
+import { ITEMS_PER_KIND_MAX, RECENT_MS } from './thresholds.js';
+
+/** Longer than the interval between server-sent events, so their snapshots are reused while a dashboard is open. */
+const SNAPSHOT_MAX_AGE_MS = 1500;
+/** Workers store their recent work this much later at most. */
+export const RECORDING_LAG_MS = 40_000;
+
+export interface Sources extends HistorySource {
+  readonly views: {
+    readonly queues: QueueSnapshots;
+    readonly errors: ErrorGroups;
+    readonly limits: LimitReader;
+    readonly schedules: ScheduleReader;
+  };
+  readonly redaction: Redaction;
+  readonly redacted: RedactedJobs;
+  /** The name under which this process publishes its failing tasks. */
+  readonly processName: string;
+  readonly thresholds: AlertThresholds | undefined;
+  readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
+}
+
+/** What several rules need. It is read once for each check. */
+export interface Facts extends Sources {
+  readonly nowMs: number;
+  readonly openAlerts: readonly OpenAlert[];
+  readonly queues: readonly QueueSummary[];
+  readonly work: ReadonlyMap<string, RecentWork>;
+  readonly leases: readonly LeaseRow[];
+  /** Those of the last hour, newest first. */
+  readonly expiries: readonly LeaseExpiry[];
+  readonly errors: Awaited<ReturnType<ErrorGroups['recent']>>;
+  readonly metrics: StoreMetrics;
+  readonly retention: Retention | undefined;
+  readonly scheduleWarnings: ScheduleWarnings;
+  readonly failingSchedules: readonly FailingSchedule[];
+}
+
+export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert[]): Promise<Facts> {
+  const { store, views, clock } = sources;
+  const nowMs = clock.now();
+  const { queues } = (await views.queues.shared(SNAPSHOT_MAX_AGE_MS)).shown;
+  const names = queues.map(({ name }) => name);
+  return {
+    ...sources,
+    nowMs,
+    openAlerts,
+    queues,
+    work: await readRecentWork(store, names),
+    leases: queues.some(({ counts }) => counts.leased > 0) ? await store.leases(STORE_LIMITS.settleItemsMax) : [],
+    expiries: await readLeaseExpiries(store, { fromMs: nowMs - HOUR_MS }),
+    errors: await views.errors.recent(nowMs - RECENT_MS, ITEMS_PER_KIND_MAX),
+    metrics: await store.metrics(),
+    retention: await store.retentionInForce?.(),
+    scheduleWarnings: await views.schedules.warnings(),
+    failingSchedules: await views.schedules.failing(),
+  };
+}
+
+/** A queue, one of its job names, or one step of that name. */
+export type Scope = { readonly queue: string } & Pick<Tally, 'name' | 'step'>;
+
+export function findTally(tallies: readonly Tally[] | undefined, { name, step }: Scope): Tally | undefined {
+  return tallies?.find((tally) => tally.name === name && tallyKey(name, tally.step) === tallyKey(name, step));
+}
+
+export async function newestJobs(
+  { store }: Facts,
+  { queue, name }: Scope,
+  filter: JobFilter,
+  limit: number = STORE_LIMITS.pageRowsMax,
+): Promise<readonly JobRow[]> {
+  return (await store.browse({ queue, ...(name !== undefined && { name }), ...filter }, { limit })).rows;
+}
+
+/** Workers that record no history leave only their retained jobs, or failing that the queue's counters. */
+export async function hasSucceededSince(facts: Facts, scope: Scope, sinceMs: number): Promise<boolean> {
+  const tally = findTally(facts.work.get(scope.queue)?.tallies, scope);
+  if ((tally?.succeededAtMs ?? 0) > sinceMs) return true;
+  const summary = facts.queues.find(({ name }) => name === scope.queue);
+  if (summary === undefined || (tally && scope.step !== undefined)) return false;
+  if (summary.counts.completed === 0) return !tally && countSince(summary.throughput, 'completed', sinceMs) > 0;
+  return (await newestJobs(facts, scope, { state: 'completed', updatedFromMs: Math.floor(sinceMs) + 1 }, 1)).length > 0;
+}
+
+export function countSince(
+  throughput: QueueThroughput,
+  counter: 'enqueued' | 'completed' | 'failed',
+  fromMs: number,
+): number {
+  const first = Math.max(0, Math.ceil((fromMs - throughput.fromMs) / throughput.stepMs));
+  return throughput[counter].slice(first).reduce((sum, count) => sum + count, 0);
+}
+
+/** How long retention keeps the newest dead job of a queue. */
+export function deadJobsKeptMs({ retention }: Facts, queue = ''): number {
+  const bounds = retention && retentionOf(retention, queue).dead;
+  return bounds?.count === 0 || bounds?.bytes === 0 ? 0 : (bounds?.ageMs ?? Number.POSITIVE_INFINITY);
+}

@@ -1,0 +1,255 @@
+/** Judges which job names of a queue are failing. See docs/internals/alerts.md. */
+import type { JobDetail, JobRow, QueueSummary } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { addWork, NO_WORK, type Tally } from '../../history/recent-work.js';
+import { HOUR_MS, MINUTE_MS } from '../../history/slots.js';
+import { CANCELLED_BY } from '../../schedules/storage/schedule-table.js';
+import { DAY_MS, type FailingStep } from '../../steps/storage/step-records.js';
+import { readFailingSteps } from '../steps/step-progress.js';
+import {
+  countSince,
+  deadJobsKeptMs,
+  type Facts,
+  findTally,
+  hasSucceededSince,
+  newestJobs,
+  RECORDING_LAG_MS,
+  type Scope,
+} from './facts.js';
+import type { Finding, JobFinding, OpenAlert } from './finding.js';
+import { counted, duration, jobPath, nameOf, queuePath, withError } from './phrases.js';
+import { FAILED, findRepeating, firstOfEachName, repeatingSinceMs } from './stalled-jobs.js';
+import { configured, oldAtMsOf, RECENT_MS, threshold } from './thresholds.js';
+import { RETRY_GRACE_MS, type Verdict, verdictOf } from './verdict.js';
+
+/** Nobody can retry or delete the loss of an expired job, so it counts only for this long. */
+const DROPPED_MS = 2 * HOUR_MS;
+const EXPIRED = { class: 'LeaseExpired', message: 'The worker did not renew the lease.' };
+
+/** At most one finding for each name. The queue as a whole is judged only if none of its names is critical. */
+export async function findFailures(
+  facts: Facts,
+  summary: QueueSummary,
+  steps: readonly FailingStep[],
+): Promise<Finding[]> {
+  const tallies = await talliesOf(facts, summary);
+  const byName = new Map<string | undefined, Finding>();
+  // Steps come first, because they locate the problem best.
+  for (const tally of tallies.toSorted((one, other) => Number(!one.step) - Number(!other.step))) {
+    const finding = tally.name !== undefined && !byName.has(tally.name) && (await failingShare(facts, summary, tally));
+    if (finding) byName.set(tally.name, finding);
+  }
+  const whole = findTally(tallies, { queue: summary.name });
+  const ofQueue =
+    byName.size === 0 &&
+    ((whole && (await failingShare(facts, summary, whole))) ?? (await failingAttempts(facts, summary, whole)));
+  if (ofQueue) return [ofQueue];
+  for (const finding of summary.paused ? [] : await lastingFailures(facts, summary, steps)) {
+    if (!byName.has(finding.jobName)) byName.set(finding.jobName, finding);
+  }
+  return [...byName.values()];
+}
+
+/** A failure is over when its name succeeds again, or when none of the failed work is left. */
+export async function hasStoppedFailing(facts: Facts, alert: OpenAlert): Promise<boolean> {
+  const summary = facts.queues.find(({ name }) => name === alert.queue);
+  if (summary === undefined) return true;
+  const { jobId, sinceMs = alert.firedAtMs - RECENT_MS } = alert.evidence ?? {};
+  const job = jobId === undefined ? undefined : await facts.store.job(jobId);
+  if (alert.severity === 'warning') {
+    if (alert.step !== undefined) return !(await readFailingSteps(facts.store)).some((step) => step.jobId === jobId);
+    return job === undefined || repeatingSinceMs(job, FAILED) === undefined;
+  }
+  const scope = { queue: summary.name, name: alert.jobName, step: alert.step };
+  const tally = findTally(await talliesOf(facts, summary), scope);
+  const failedAtMs = tally?.failure?.atMs ?? alert.firedAtMs;
+  const isHealthy = judge(facts, summary.name, tally).state === 'healthy';
+  if (isHealthy && (await hasSucceededSince(facts, scope, Math.min(failedAtMs, alert.firedAtMs)))) return true;
+  return !(await hasFailedWork(facts, scope, job, sinceMs, failedAtMs));
+}
+
+/** Adds the failures that no worker sees to the recorded ones. A job's first lost lease is usually a deployment. */
+export async function talliesOf(facts: Facts, summary: QueueSummary): Promise<Tally[]> {
+  const lostLeases = facts.expiries
+    .filter(({ queue }) => queue === summary.name)
+    .map(
+      ({ id, name, atMs, attempt, then }): Tally => ({
+        name,
+        intervals: [[atMs, 0, Number(attempt === 2 || (attempt === 1 && then === 'dead')), Number(then === 'dead')]],
+        failure: { atMs, jobId: id, error: EXPIRED },
+      }),
+    );
+  const unseen = [...lostLeases, ...(await droppedJobs(facts, summary))];
+  const recorded = facts.work.get(summary.name);
+  if (unseen.length === 0) return recorded?.tallies ?? [];
+  // Without a record of the successes, every name is credited with those of the whole queue.
+  const { fromMs, stepMs, completed } = summary.throughput;
+  const intervals: Tally['intervals'] = completed.map((count, index) => [fromMs + index * stepMs, count, 0, 0]);
+  const all = unseen.flatMap((tally) => [tally, { ...tally, name: undefined }]);
+  const successes = recorded ? [] : [...new Set(all.map(({ name }) => name))].map((name) => ({ name, intervals }));
+  return addWork(recorded ?? NO_WORK, { ...NO_WORK, tallies: [...all, ...successes] }).tallies;
+}
+
+/** Lists lack the cause of a cancellation, so the newest, middle and oldest job of a name stand for the others. */
+async function droppedJobs(facts: Facts, { name: queue, counts, paused }: QueueSummary): Promise<Tally[]> {
+  const { store, nowMs } = facts;
+  if (counts.cancelled === 0 || paused || oldAtMsOf(facts, queue) < 0) return [];
+  const rows = await newestJobs(facts, { queue }, { state: 'cancelled' });
+  const recent = rows.filter(({ updatedAtMs }) => nowMs - updatedAtMs < DROPPED_MS);
+  const tallies: Tally[] = [];
+  for (const { name } of firstOfEachName(recent)) {
+    const own = rows.filter((row) => row.name === name);
+    let count = 0;
+    for (const end of new Set(
+      [1, Math.min(5, own.length), Math.ceil(own.length / 2), own.length].sort((a, b) => a - b),
+    )) {
+      if (!dropCauseOf(await store.job(own[end - 1]!.id))) break;
+      count = end;
+    }
+    // A flood fills the page within the grace period.
+    const latestMs = nowMs - (rows.length === STORE_LIMITS.pageRowsMax ? RETRY_GRACE_MS : 0);
+    const intervals: Tally['intervals'] = own
+      .slice(0, count)
+      .map((row) => [Math.min(latestMs, row.updatedAtMs), 0, 1, 0]);
+    if (count > 0) tallies.push({ name, intervals, failure: { atMs: own[0]!.updatedAtMs, jobId: own[0]!.id } });
+  }
+  return tallies;
+}
+
+function dropCauseOf(job: JobDetail | undefined): string | undefined {
+  if (job?.state !== 'cancelled') return undefined;
+  if (job.cancelCause === 'expired') return 'expiring before they start';
+  return job.acts.at(-1)?.reason === CANCELLED_BY.reason ? "being cancelled by their schedule's next tick" : undefined;
+}
+
+function judge(facts: Facts, queue: string, tally: Tally | undefined): Verdict {
+  const [failureRate, minFailures] = [threshold(facts, 'failureRate', queue), threshold(facts, 'minFailures', queue)];
+  return verdictOf(tally?.intervals ?? [], { failureRate, minFailures }, facts.nowMs);
+}
+
+async function failingShare(facts: Facts, { name: queue }: QueueSummary, tally: Tally): Promise<Finding | undefined> {
+  const { name, step, failure } = tally;
+  const verdict = judge(facts, queue, tally);
+  if (verdict.state !== 'failing' || failure === undefined) return undefined;
+  const scope = { queue, name, step };
+  const job = await facts.store.job(failure.jobId);
+  if (!(await hasFailedWork(facts, scope, job, verdict.sinceMs, failure.atMs))) return undefined;
+  const jobs = `${verdict.failed.toLocaleString('en')} of the last ${counted(verdict.total, 'job')}`;
+  const problem = `${jobs}${name === undefined ? '' : ` (${name})`} in ${queue} failed${inStep(step)}`;
+  const fields = failing(scope, job, verdict.sinceMs);
+  const cause = dropCauseOf(job);
+  if (cause !== undefined) return { ...fields, kind: 'oldBacklog', text: `${problem}: they keep ${cause}.` };
+  const error = (!step && lastErrorOf(facts, job)) || (failure.error && facts.redaction.stepError(job, failure.error));
+  return { ...fields, kind: step ? 'failingSteps' : 'failureRate', text: withError(problem, error) };
+}
+
+/**
+ * Judges the store's count of attempts, which has no names. It covers the workers that record no history, and a
+ * `failureRate` that the application has set, which also applies to attempts whose retries succeed.
+ */
+async function failingAttempts(
+  facts: Facts,
+  summary: QueueSummary,
+  whole: Tally | undefined,
+): Promise<Finding | undefined> {
+  const { nowMs, local, work } = facts;
+  const { name: queue, throughput } = summary;
+  const isConfigured = configured(facts, 'failureRate', queue) !== undefined;
+  const unknownFromMs = isConfigured ? 0 : (whole?.failure?.atMs ?? 0) + RECORDING_LAG_MS;
+  // The judgement by name gets the time to come first.
+  const toMs = local.recorder || work.has(queue) ? nowMs - RECORDING_LAG_MS - RETRY_GRACE_MS : Infinity;
+  if (countSince(throughput, 'failed', unknownFromMs) <= countSince(throughput, 'failed', toMs)) return undefined;
+  for (const windowMs of [5 * MINUTE_MS, MINUTE_MS]) {
+    const failed = countSince(throughput, 'failed', nowMs - windowMs);
+    const total = failed + countSince(throughput, 'completed', nowMs - windowMs);
+    if (failed < threshold(facts, 'minFailures', queue) || failed / total < threshold(facts, 'failureRate', queue))
+      continue;
+    const row = await findFailedJob(facts, { queue }, nowMs - windowMs);
+    const job = row && (await facts.store.job(row.id));
+    const problem = `${failed.toLocaleString('en')} of ${counted(total, 'attempt')} in ${queue} failed within ${duration(windowMs)}`;
+    const text = withError(job ? `${problem}. ${nameOf(job)} failed` : problem, lastErrorOf(facts, job));
+    return { ...failing({ queue }, job, nowMs - windowMs), kind: 'failureRate', text };
+  }
+  return undefined;
+}
+
+/** Jobs that have been retried for `backlogMs`. That is critical only if no other job of the name has succeeded. */
+async function lastingFailures(
+  facts: Facts,
+  { name: queue, retrying }: QueueSummary,
+  steps: readonly FailingStep[],
+): Promise<Finding[]> {
+  const { store, leases, redaction, nowMs } = facts;
+  const oldAtMs = oldAtMsOf(facts, queue);
+  const found: { job: JobDetail; sinceMs: number; step?: FailingStep }[] = [];
+  const old = steps.filter((step) => step.queue === queue && step.failures > 1 && step.startedAtMs <= oldAtMs);
+  for (const step of firstOfEachName(old.map((each) => ({ ...each, name: each.step })))) {
+    const job = await store.job(step.jobId);
+    if (job !== undefined) found.push({ job, sinceMs: step.startedAtMs, step });
+  }
+  if (retrying > 0)
+    found.push(...(await findRepeating(store, { queue, state: 'scheduled', attemptsMin: 2 }, FAILED, oldAtMs)));
+  // A job whose attempts take longer than its backoff is nearly always running.
+  if (leases.some((lease) => lease.queue === queue && lease.attempt > 2))
+    found.push(...(await findRepeating(store, { queue, state: 'leased', attemptsMin: 3 }, FAILED, oldAtMs)));
+  const findings: Finding[] = [];
+  for (const { job, sinceMs, step } of found) {
+    const scope = { queue, name: job.name, step: step?.step };
+    const problem = `${nameOf(job)} in ${queue} has been failing${inStep(scope.step)} for ${duration(nowMs - sinceMs)}`;
+    findings.push({
+      ...failing(scope, job, sinceMs),
+      kind: step ? 'failingSteps' : 'failingJobs',
+      severity: (await hasSucceededSince(facts, scope, sinceMs - 1000)) ? 'warning' : 'critical',
+      text: withError(problem, step ? redaction.stepError(job, step.error) : lastErrorOf(facts, job)),
+    });
+  }
+  return findings;
+}
+
+/** The fields that all findings about a failing name share. */
+export function failing({ queue, name, step }: Scope, job: JobRow | undefined, sinceMs: number): JobFinding {
+  const alert = { incident: JSON.stringify(['failing', queue, name]), evidence: { jobId: job?.id, sinceMs } };
+  const path = job ? jobPath(job) : queuePath(queue);
+  return { queue, jobName: name, step, subject: name, jobId: job?.id, severity: 'critical', path, alert };
+}
+
+/** False once the failed jobs have been cancelled or deleted by a person, or have completed after all. */
+async function hasFailedWork(
+  facts: Facts,
+  scope: Scope,
+  job: JobDetail | undefined,
+  sinceMs: number,
+  failedAtMs: number,
+): Promise<boolean> {
+  const ageMs = facts.nowMs - failedAtMs;
+  if (dropCauseOf(job)) return ageMs < DROPPED_MS;
+  // The name succeeds without the step, which a deployment may have removed.
+  if (
+    scope.step !== undefined &&
+    ageMs > HOUR_MS &&
+    (await hasSucceededSince(facts, { ...scope, step: undefined }, failedAtMs + HOUR_MS))
+  )
+    return (await readFailingSteps(facts.store)).some(
+      ({ queue, step }) => queue === scope.queue && step === scope.step,
+    );
+  if (job?.queue === scope.queue && job.state !== 'completed' && job.state !== 'cancelled') return true;
+  if (await findFailedJob(facts, scope, sinceMs - MINUTE_MS)) return true;
+  // A job that caught the failure of its step, or that retention has deleted, leaves nothing to retry or delete.
+  const ofName = findTally(facts.work.get(scope.queue)?.tallies, { ...scope, step: undefined });
+  const wasCaught =
+    scope.step !== undefined && job?.state !== 'cancelled' && (ofName?.succeededAtMs ?? 0) >= failedAtMs;
+  return ageMs < DAY_MS && (wasCaught || (job === undefined && ageMs >= deadJobsKeptMs(facts, scope.queue)));
+}
+
+async function findFailedJob(facts: Facts, scope: Scope, sinceMs: number): Promise<JobRow | undefined> {
+  const [dead] = await newestJobs(facts, scope, { state: 'dead', updatedFromMs: Math.max(0, Math.floor(sinceMs)) }, 1);
+  return dead ?? (await newestJobs(facts, scope, { state: 'scheduled', attemptsMin: 1 }, 1))[0];
+}
+
+export function lastErrorOf({ redaction }: Facts, job: JobDetail | undefined): JobRow['lastError'] {
+  return job && redaction.tryJob(job)?.attemptLog.findLast(({ error }) => error !== undefined)?.error;
+}
+
+function inStep(step: string | undefined): string {
+  return step === undefined ? '' : ` in the step ${step}`;
+}

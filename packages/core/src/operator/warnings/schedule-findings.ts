@@ -1,0 +1,83 @@
+import type { ScheduleWarning } from '@holdfast/contract';
+import { isUnfinished } from '../../flows/storage/flow-jobs.js';
+import { HOUR_MS } from '../../history/slots.js';
+import type { Facts } from './facts.js';
+import { failing, lastErrorOf } from './failures.js';
+import { type Finding, STALL_CONFIRM_MS } from './finding.js';
+import { counted, nameOf, pagePath, withError } from './phrases.js';
+import { hasWaited } from './stalled-jobs.js';
+import { explain, isActive, stallAtMsOf, stalled } from './stalls.js';
+import { ITEMS_PER_KIND_MAX, oldAtMsOf, threshold } from './thresholds.js';
+
+/** One or two deaths are only a warning if the schedule will soon try again. */
+export async function failingSchedules(facts: Facts): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const { queue, key, failedInRow, jobId, nextAtMs } of facts.failingSchedules) {
+    if (failedInRow < threshold(facts, 'scheduleFailures', queue)) continue;
+    const job = findings.length < ITEMS_PER_KIND_MAX ? await facts.store.job(jobId) : undefined;
+    const runs = `The last ${failedInRow === 1 ? 'run' : counted(failedInRow, 'run')} of the schedule ${key} in ${queue} failed`;
+    const isCritical = failedInRow > 2 || nextAtMs - facts.nowMs > HOUR_MS;
+    const { incident } = failing({ queue, name: job?.name }, job, 0).alert ?? {};
+    findings.push({
+      ...scheduleFields(queue, key),
+      kind: 'failingSchedule',
+      jobName: job?.name,
+      severity: isCritical ? 'critical' : 'warning',
+      text: withError(job ? `${runs}. ${nameOf(job)} died` : runs, lastErrorOf(facts, job)),
+      alert: isCritical ? { incident } : { isDaily: true },
+    });
+  }
+  return findings;
+}
+
+/** Critical if the job hangs. If it waits or fails, the judgement of its queue decides how serious that is. */
+export async function blockedSchedules(facts: Facts): Promise<Finding[]> {
+  const { store, queues, leases, scheduleWarnings } = facts;
+  const findings: Finding[] = [];
+  for (const { queue, key, warnings } of scheduleWarnings.schedules) {
+    const skipping = warnings.find((warning) => warning.kind === 'skipping');
+    if (skipping === undefined || queues.some(({ name, paused }) => name === queue && paused)) continue;
+    const lease = leases.find(({ id }) => id === skipping.jobId);
+    if (lease && (await isActive(facts, lease, stallAtMsOf(facts, queue)))) continue;
+    const oldAtMs = oldAtMsOf(facts, queue);
+    const waiting = await explain(facts, skipping.jobId);
+    if (waiting === undefined || !isUnfinished(waiting.job) || waiting.job.enqueuedAtMs > oldAtMs) continue;
+    if (await hasWaited(store, skipping.jobId, oldAtMs)) continue;
+    findings.push({
+      ...stalled(queue, [waiting]),
+      ...scheduleFields(queue, key),
+      kind: 'blockedSchedule',
+      severity: lease ? 'critical' : 'warning',
+      text: `The schedule ${key} in ${queue} has skipped ${counted(skipping.ticks, 'tick')}. ${waiting.cause}`,
+    });
+    if (findings.length === ITEMS_PER_KIND_MAX) break;
+  }
+  return findings;
+}
+
+/** One finding for all of them, because a stopped scheduler makes every schedule overdue. */
+export function schedulesThatAre(
+  { scheduleWarnings }: Facts,
+  warning: ScheduleWarning['kind'],
+  problem: string,
+): Finding[] {
+  const { schedules, relation } = scheduleWarnings;
+  const affected = schedules.filter(({ warnings }) => warnings.some(({ kind }) => kind === warning));
+  if (affected[0] === undefined) return [];
+  const { queue, key } = affected[0];
+  const others = `${relation === 'exact' ? '' : 'at least '}${counted(affected.length - 1, 'other')}`;
+  return [
+    {
+      kind: `${warning}Schedules`,
+      schedules: { value: affected.length, relation },
+      first: { queue, key },
+      text: `The schedule ${key} in ${queue} ${affected.length === 1 ? 'is' : `and ${others} are`} ${problem}.`,
+      path: affected.length === 1 ? scheduleFields(queue, key).path : '/schedules?view=warnings',
+      alert: { confirmMs: STALL_CONFIRM_MS },
+    },
+  ];
+}
+
+export function scheduleFields(queue: string, key: string): Record<'queue' | 'key' | 'subject' | 'path', string> {
+  return { queue, key, subject: key, path: pagePath('/schedule', { queue, key }) };
+}

@@ -1,0 +1,83 @@
+/** The groups that a pause or a dead job stops. No alert names a group, because its key may identify a customer. */
+import type { EntryStore, GroupDefaults, QueuePause } from '@holdfast/contract';
+import { readPrefix } from '@holdfast/contract/internal';
+import {
+  deadJobsHold,
+  LIMITS_NAMESPACE,
+  limitKey,
+  limitsInForce,
+  parseLimitEntry,
+  STORE_LIMITS,
+} from '@holdfast/contract/rules';
+import { hasLimits } from '../checks/store-support.js';
+import type { Facts } from './facts.js';
+import { lastErrorOf } from './failures.js';
+import type { Finding } from './finding.js';
+import { counted, duration, nameOf, pagePath, queuePath, withError } from './phrases.js';
+import { isForgotten } from './thresholds.js';
+
+type GroupPauses = Map<string, QueuePause[]>;
+
+/** Critical once a job waits behind a dead one. */
+export async function heldGroups(facts: Facts): Promise<Finding[]> {
+  const { store, queues, views, redacted } = facts;
+  const withDeadJobs = queues.filter(({ counts }) => counts.dead > 0).map(({ name }) => name);
+  const findings: Finding[] = [];
+  for (const queue of hasLimits(store) ? await whereDeadJobsHold(store, withDeadJobs) : []) {
+    const { groups, total } = await views.limits.unredactedGroups({ queue, limit: 1, heldByDeadJob: true });
+    const job = groups[0]?.head && (await store.job(groups[0].head.id));
+    if (job === undefined) continue;
+    const first = { group: await redacted.groupKey(queue, groups[0]!), jobId: job.id, waiting: groups[0]!.waiting };
+    const ofAll = `Dead jobs hold ${total.relation === 'exact' ? '' : 'at least '}${counted(total.value, 'ordered group')} in ${queue}. Retry or delete them.`;
+    const ofOne = `A dead job holds the group ${first.group} in ${queue}, with ${counted(first.waiting, 'job')} waiting. Retry or delete it.`;
+    findings.push({
+      kind: 'groupsHeldByDeadJobs',
+      queue,
+      groups: total,
+      first,
+      jobName: job.name,
+      severity: first.waiting > 0 ? 'critical' : 'warning',
+      text: total.value === 1 ? ofOne : ofAll,
+      path: total.value === 1 ? pagePath('/jobs', { job: job.id }) : `${queuePath(queue)}&groups=held`,
+      alert: { text: withError(`${ofAll} ${nameOf(job)} died`, lastErrorOf(facts, job)) },
+    });
+  }
+  return findings;
+}
+
+export async function pausedGroups(facts: Facts): Promise<Finding[]> {
+  return [...(hasLimits(facts.store) ? await readGroupPauses(facts.store) : [])].map(([queue, pauses]) => {
+    const forgotten = pauses.find((pause) => isForgotten(facts, queue, pause));
+    const text = `${queue} has ${counted(pauses.length, 'paused group')}.`;
+    const finding = { kind: 'pausedGroups', queue, text, path: queuePath(queue) } as const;
+    if (forgotten === undefined) return finding;
+    const reminder = `A pause without an end began ${duration(facts.nowMs - forgotten.sinceMs)} ago.`;
+    return { ...finding, forgotten: true, severity: 'warning', text: `${text} ${reminder}` };
+  });
+}
+
+async function readGroupPauses(store: EntryStore): Promise<GroupPauses> {
+  const byQueue: GroupPauses = new Map();
+  for await (const { entries, nowMs } of readPrefix(store, LIMITS_NAMESPACE, 'group/')) {
+    for (const { target, settings } of entries.map(({ key, value }) => parseLimitEntry(key, value))) {
+      const { paused } = settings;
+      if (target.kind !== 'group' || paused === undefined || (paused.untilMs ?? Infinity) <= nowMs) continue;
+      const pauses = byQueue.get(target.queue) ?? [];
+      pauses.push(paused);
+      byQueue.set(target.queue, pauses);
+    }
+  }
+  return byQueue;
+}
+
+async function whereDeadJobsHold(store: EntryStore, queues: readonly string[]): Promise<string[]> {
+  const found: string[] = [];
+  for (let from = 0; from < queues.length; from += STORE_LIMITS.entriesMax) {
+    const keys = queues.slice(from, from + STORE_LIMITS.entriesMax).map((queue) => limitKey({ kind: 'groups', queue }));
+    for (const { key, value } of (await store.entries({ namespace: LIMITS_NAMESPACE, keys })).entries) {
+      const { target, settings } = parseLimitEntry(key, value);
+      if (target.kind === 'groups' && deadJobsHold(limitsInForce<GroupDefaults>(settings))) found.push(target.queue);
+    }
+  }
+  return found;
+}
