@@ -72,3 +72,35 @@ it('finds a sleeping job by its key before its follower', async () => {
   expect(await f.queue.job(await f.start(options))).toMatchObject({ follows: id });
   expect(await f.queue.jobByKey('k')).toMatchObject({ id });
 });
+
+it.each([false, true])('gets past a spawn during constant debounced calls (earlier step: %s)', async (prepares) => {
+  const [rendered, published] = [[], []];
+  const f = stepFixture(
+    async ({ run, spawn }, { name, payload }) => {
+      if (name === 'child') return rendered.push(payload);
+      if (prepares) await run('prepare', () => {});
+      await spawn('render', [f.queue.draft('child', payload, { delayMs: 3000 })]);
+      await run('publish', () => published.push(payload));
+    },
+    { steps: TWICE },
+  );
+  for (let version = 1; version <= 22; version++) {
+    await f.start({ delayMs: 2000, dedupe: { ...DEBOUNCED.dedupe, delayMsMax: 5000 } }, version);
+    await f.advance(1000);
+  }
+  expect(published).toEqual([5, 10, 15]);
+  await f.advance(10_000);
+  expect(published).toEqual([5, 10, 15, 20, 22]);
+  expect(rendered).toEqual(published);
+});
+
+it('replaces a debounced job that sleeps after a spawn', async () => {
+  const f = stepFixture(
+    ({ spawn, sleep }, { name }) =>
+      name === 'main' && spawn('render', [f.queue.draft('child', null)]).then(() => sleep('settle', 60_000)),
+    { steps: TWICE },
+  );
+  await f.start(DEBOUNCED);
+  await f.advance(5000);
+  expect(await f.queue.enqueue('main', null, DEBOUNCED)).toMatchObject({ outcome: 'replaced' });
+});

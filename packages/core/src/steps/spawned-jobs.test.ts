@@ -241,12 +241,12 @@ describe('a retried parent', () => {
   });
 });
 
-it.each([1, 2])('starts no descendant of a job that debouncing has replaced (%i levels)', async (levels) => {
+it.each([1, 2])('starts no descendant of a job that was replaced (%i levels)', async (levels) => {
   const written = [];
   const f = stepFixture(({ spawn }, { payload: [version, level] }) =>
     level === 0 ? written.push(version) : spawn('save', [{ ...CHILD, payload: [version, level - 1], delayMs: 100 }]),
   );
-  const options = { dedupe: { key: 'page', onConflict: 'debounce' } };
+  const options = { dedupe: { key: 'page', onConflict: 'replace' } };
   await f.start(options, ['old', levels]);
   await f.advance(100 * levels - 50);
   await f.start(options, ['new', levels]);

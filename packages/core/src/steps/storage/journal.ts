@@ -216,15 +216,16 @@ export class Journal {
 
   /**
    * Returns `undefined` if the stored mark is still right. A job that has only waited has not started, and one without
-   * completed work is `waiting`, because debouncing loses nothing by replacing it.
+   * completed work is `waiting`, because debouncing loses nothing by replacing it. A spawn counts as work from its
+   * start, because a replacement would cancel its jobs.
    */
   #markAfter(changes: readonly StepChange[]): JobMark | undefined {
     const changed = changes.map(({ step }) => step);
-    const isWaiting = changed.some((step) => step.state === 'waiting' && !hasCallback(step));
+    const isWaiting = changed.some((step) => step.state === 'waiting' && !hasCallback(step) && !hasSpawned(step));
     if ((this.#mark === 'working' && !isWaiting) || !this.#store.capabilities.jobMarks) return undefined;
-    const isWork = (step: StepRecord): boolean => hasCallback(step) || (step.flowId ?? step.message) !== undefined;
+    const isWork = (step: StepRecord): boolean => hasCallback(step) || hasSpawned(step) || step.message !== undefined;
     const work = [...changed, ...this.steps].filter(isWork);
-    const state = !isWaiting && work.some(isCompleted) ? 'working' : 'waiting';
+    const state = !isWaiting && work.some((step) => isCompleted(step) || hasSpawned(step)) ? 'working' : 'waiting';
     return work.length > 0 && state !== this.#mark ? { id: this.#job.id, token: this.#job.token, state } : undefined;
   }
 
@@ -329,6 +330,10 @@ function toPages(steps: readonly StepRecord[]): string[] {
 
 function isCompleted({ state }: StepRecord): boolean {
   return state === 'completed';
+}
+
+function hasSpawned({ flowId }: StepRecord): boolean {
+  return flowId !== undefined;
 }
 
 function byName(steps: readonly StepRecord[]): Map<string, StepRecord> {
