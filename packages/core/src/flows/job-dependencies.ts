@@ -1,6 +1,7 @@
 import type {
   ActionOrigin,
   ActionOutcome,
+  Entry,
   EntryStore,
   FlowId,
   JobDetail,
@@ -9,8 +10,10 @@ import type {
   JobRow,
   JobStore,
   JobsInState,
+  NamedJobs,
 } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
+import { StoreFullError } from '@holdfast/contract';
+import { DEAD_SPAWNS_NAMESPACE, readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS, supportsFlows } from '@holdfast/contract/rules';
 import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
@@ -18,6 +21,7 @@ import { sortByDependencies } from './dependency-order.js';
 import { NO_OUTCOME, sumOfOutcomes } from './flow-actions.js';
 import { hasDependencies } from './flow-view.js';
 import { deadMembers } from './retention/dead-members.js';
+import { type FoundState, statesOf } from './storage/current-states.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowIdOfKey, HEAD_PREFIX, parseTag } from './storage/flow-keys.js';
 import { readableHead } from './storage/flow-records.js';
@@ -29,7 +33,7 @@ const FLOWS_PER_READ = 100;
 
 type Store = Pick<JobStore, 'job' | 'redrive' | 'remove'> &
   Partial<Pick<JobStore, 'capabilities' | 'browse'> & EntryStore>;
-type Jobs = { readonly ids: readonly JobId[] } | { readonly all: JobsInState };
+type Jobs = NamedJobs | { readonly all: JobsInState };
 
 export interface Spawn {
   readonly flowId: FlowId;
@@ -107,13 +111,44 @@ export class JobDependencies {
     return outcome;
   }
 
-  /** Like `JobStore.remove`, followed by `afterRemoval`. */
+  /** One call of a `remover`, followed by `afterRemoval`. */
   async remove(jobs: Jobs, by: ActionOrigin): Promise<ActionOutcome> {
     const areFew = 'ids' in jobs && Array.isArray(jobs.ids) && jobs.ids.length <= FEW_JOBS;
     const flows = areFew ? await this.#flowsOfDead(jobs.ids) : undefined;
-    const outcome = await this.#store.remove(jobs, by);
+    const outcome = await this.remover()(jobs, by);
     if (outcome.done > 0) await this.afterRemoval(flows);
     return outcome;
+  }
+
+  /**
+   * Returns a `JobStore.remove` for the batches of one operation, which has a coordinator end the dead children of dead
+   * jobs. The coordinator cannot tell a deleted parent from one that completed or expired, unless it has a waiter.
+   */
+  remover(): (jobs: Jobs, by: ActionOrigin) => Promise<ActionOutcome> {
+    const store = this.#entries;
+    if (store === undefined) return (jobs, by) => this.#store.remove(jobs, by);
+    let spawns: Map<JobId, Entry[]> | undefined;
+    const deadParents = async (jobs: Jobs): Promise<JobId[]> => {
+      const named = 'ids' in jobs ? await inState(store, [...new Set(jobs.ids)], 'dead') : [];
+      if ('ids' in jobs ? named.length === 0 : jobs.all.state !== 'dead') return [];
+      spawns ??= await deadSpawnsByParent(store);
+      const dead = 'all' in jobs && spawns.size > 0 ? await this.#oldestFirst([jobs.all]) : named;
+      return dead.filter((id) => spawns!.has(id));
+    };
+    return async (jobs, by) => {
+      // A failed read must not prevent the removal, which has its own errors for an invalid selection.
+      const parents = await deadParents(jobs).catch(() => []);
+      const outcome = await this.#store.remove(jobs, by);
+      const waiters = (await inState(store, parents, 'missing')).flatMap((id) => spawns!.get(id)!);
+      for (const chunk of chunksOf(waiters, FEW_JOBS)) {
+        const writes = chunk.map(({ key, value }) => ({ namespace: SPAWNS_NAMESPACE, key, value }));
+        await store.commit({ writes, essential: true }).catch((error) => {
+          // Deleting jobs is how an operator frees a full disk.
+          if (!(error instanceof StoreFullError)) throw error;
+        });
+      }
+      return outcome;
+    };
   }
 
   /** Has the dependants of deleted dead jobs cancelled, in these flows or in all. */
@@ -189,6 +224,22 @@ export class JobDependencies {
       yield reads.flatMap((read) => (read.status === 'fulfilled' ? [read.value] : []));
     }
   }
+}
+
+async function deadSpawnsByParent(store: EntryStore): Promise<Map<JobId, Entry[]>> {
+  const spawns = new Map<JobId, Entry[]>();
+  for await (const { entries } of readPrefix(store, DEAD_SPAWNS_NAMESPACE, '')) {
+    for (const entry of entries) {
+      const { jobId }: { jobId: JobId } = JSON.parse(entry.value);
+      spawns.set(jobId, [...(spawns.get(jobId) ?? []), entry]);
+    }
+  }
+  return spawns;
+}
+
+async function inState(store: EntryStore, ids: readonly JobId[], state: FoundState): Promise<JobId[]> {
+  const states = await statesOf(store, ids);
+  return ids.filter((_, index) => states[index] === state);
 }
 
 function movedToEnd(ids: readonly JobId[], last: readonly JobId[]): JobId[] {

@@ -47,7 +47,8 @@ it.each([
   [{ skipUnneededChildren: true }, 4, ['died']],
 ])('counts the descendants of parents that have moved on (%j)', async (options, eligible, expected) => {
   const { f, ids, shipped, retryAll } = await afterOutage('removed', 'died', 'refunded', 'completed');
-  await f.queue.remove([ids[0]]);
+  // Like retention, the store leaves the children.
+  await f.store.remove({ ids: [ids[0]] }, { actor: 'ada' });
   expect(await retryAll(options)).toMatchObject({ unneededChildren: 6, eligible, done: eligible });
   expect(shipped.sort()).toEqual(expected);
 });
