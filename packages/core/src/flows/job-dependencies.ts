@@ -34,6 +34,7 @@ const FLOWS_PER_READ = 100;
 type Store = Pick<JobStore, 'job' | 'redrive' | 'remove'> &
   Partial<Pick<JobStore, 'capabilities' | 'browse'> & EntryStore>;
 type Jobs = NamedJobs | { readonly all: JobsInState };
+export type Remover = (jobs: Jobs, by: ActionOrigin) => Promise<ActionOutcome>;
 
 export interface Spawn {
   readonly flowId: FlowId;
@@ -124,7 +125,7 @@ export class JobDependencies {
    * Returns a `JobStore.remove` for the batches of one operation, which has a coordinator end the dead children of dead
    * jobs. The coordinator cannot tell a deleted parent from one that completed or expired, unless it has a waiter.
    */
-  remover(): (jobs: Jobs, by: ActionOrigin) => Promise<ActionOutcome> {
+  remover(): Remover {
     const store = this.#entries;
     if (store === undefined) return (jobs, by) => this.#store.remove(jobs, by);
     let spawns: Map<JobId, Entry[]> | undefined;

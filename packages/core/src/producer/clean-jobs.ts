@@ -33,9 +33,10 @@ export async function cleanJobs(
   // With `asOf`, the store spares a job that is retried or replaced after it was listed.
   const { asOf } = await store.plan({ all: { queue, state } });
   const age = ageMs > 0 && { updatedBeforeMs: Math.max(0, (await storeTime(store)) - ageMs + 1) };
+  const remove = new JobDependencies(store).remover();
   let outcome = NO_OUTCOME;
   for await (const rows of matchingPages(store, { queue, state, ...age })) {
-    outcome = sumOfOutcomes(outcome, await store.remove({ ids: rows.map(({ id }) => id), asOf }, by));
+    outcome = sumOfOutcomes(outcome, await remove({ ids: rows.map(({ id }) => id), asOf }, by));
   }
   if (state === 'dead' && outcome.done > 0) await new JobDependencies(store).afterRemoval();
   return outcome;

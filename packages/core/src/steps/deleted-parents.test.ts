@@ -24,6 +24,7 @@ async function deadParent(retention = {}) {
 
 it.each([
   ['its id', (queue, id) => queue.remove([id])],
+  ['clean', (queue) => queue.clean({ state: 'dead' })],
   ['allDead', (queue) => queue.remove('allDead')],
 ])('deletes the dead children of a dead parent that is deleted by %s', async (_, remove) => {
   const { f, id, ledger } = await deadParent();

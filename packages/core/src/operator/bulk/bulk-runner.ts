@@ -5,11 +5,12 @@ import {
   HoldfastError,
   JobAbortedError,
   type JobStore,
+  type NamedJobs,
   type Selection,
   Snooze,
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { JobDependencies } from '../../flows/job-dependencies.js';
+import { JobDependencies, type Remover } from '../../flows/job-dependencies.js';
 import { pause } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
@@ -123,6 +124,7 @@ export class BulkRunner {
     const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
     const nextBatch = await batchSource(this.#store, record, limit, signal);
     const withoutSkipped = await childFilter(this.#store, record.act);
+    const remove = new JobDependencies(this.#store).remover();
     const { clock } = this.#options;
     let dueAtMs = clock.monotonicMs();
     for (;;) {
@@ -141,7 +143,7 @@ export class BulkRunner {
       }
       const batch = await nextBatch(record);
       if (batch === undefined) return this.#end(record, 'done');
-      const next = await this.#apply(record, { ...batch, ids: await withoutSkipped(batch.ids) });
+      const next = await this.#apply(record, { ...batch, ids: await withoutSkipped(batch.ids) }, remove);
       // Time lost to a slow store is not made up for.
       dueAtMs = Math.max(
         dueAtMs + ((next.done - record.done) * 1000) / record.ratePerSecond,
@@ -169,23 +171,23 @@ export class BulkRunner {
   }
 
   /** @returns the progress after the batch, which is saved with the next one */
-  async #apply(record: OperationRecord, { ids, next }: Batch): Promise<OperationRecord> {
+  async #apply(record: OperationRecord, { ids, next }: Batch, remove: Remover): Promise<OperationRecord> {
     if (ids.length === 0) return { ...record, at: next };
     await this.#operations.save({ ...record, inFlight: ids });
-    const outcome = await this.#applyAction(record, { ids, asOf: record.asOf }).finally(this.#options.onChange);
+    const outcome = await this.#applyAction(record, { ids, asOf: record.asOf }, remove).finally(this.#options.onChange);
     // A filter also finds jobs outside the plan, so what was skipped of the plan is counted at the end.
     const skipped = 'ids' in record.selection ? added(record.skipped, outcome.skipped) : record.skipped;
     return { ...record, at: next, done: record.done + outcome.done, skipped };
   }
 
-  #applyAction(record: OperationRecord, selection: Selection): Promise<ActionOutcome> {
+  #applyAction(record: OperationRecord, selection: NamedJobs, remove: Remover): Promise<ActionOutcome> {
     const by: ActionOrigin = actionOrigin(actingPerson(record, record.reason));
     if (record.act.kind === 'transfer') return this.#transfer(selection, record.act.queue, by);
     if (record.act.kind === 'reprioritise') return this.#store.reprioritise(selection, record.act.priority, by);
     const event = eventOf(record);
     if (event === 'redrive') return this.#store.redrive(selection, by);
     if (event === 'runNow') return this.#store.runNow(selection, by);
-    return event === 'cancel' ? this.#store.cancel(selection, by) : this.#store.remove(selection, by);
+    return event === 'cancel' ? this.#store.cancel(selection, by) : remove(selection, by);
   }
 
   /** A transfer can only be planned on a store that supports it. */

@@ -32,7 +32,7 @@ async function afterOutage(...reactions: string[]) {
     await f.advance(5000);
     return { ...summary, done: (await operator.bulkOperations.get(id)).done };
   }
-  return { f, ids, shipped, selection, retryAll };
+  return { f, ids, shipped, bulk, selection, retryAll };
 }
 
 it('completes whole families in a slow bulk retry, and counts every job', async () => {
@@ -51,6 +51,13 @@ it.each([
   await f.store.remove({ ids: [ids[0]] }, { actor: 'ada' });
   expect(await retryAll(options)).toMatchObject({ unneededChildren: 6, eligible, done: eligible });
   expect(shipped.sort()).toEqual(expected);
+});
+
+it('deletes the descendants of the dead parents in a bulk deletion', async () => {
+  const { f, bulk } = await afterOutage('died', 'refunded', 'completed');
+  const { plan } = await bulk.plan({ act: { kind: 'remove' }, selection: { filter: { name: 'main', state: 'dead' } } });
+  await bulk.start(plan, { ...BY, reason: 'obsolete' }, { ratePerSecond: 1, undoWindowMs: 0 });
+  await expect.poll(() => f.advance(1000).then(() => f.queue.counts())).toMatchObject({ dead: 2 });
 });
 
 it('counts only selected jobs, and can skip them while the caller waits', async () => {

@@ -75,14 +75,14 @@ function isExclusive({ holdsDebounceKey, ends, queue, stored }: ModelJob): boole
   return holdsDebounceKey && (ends === 0 || queue !== 'hold' || stored.group === undefined);
 }
 
-/** A key finds the job that has started before its follower, and only a completed step prevents a replacement. */
+/** A key finds the started job before its follower, and only a completed step or a spawn prevents a replacement. */
 async function checkHalfDone({ model, store }: Cluster): Promise<void> {
   for (const job of model.jobs.filter(({ holdsDebounceKey, mark }) => holdsDebounceKey && mark)) {
     const queue = new Queue(job.queue, { store });
     const found = model.job((await queue.jobByKey(job.stored.dedupe!.key))!.id);
     assert(found.mark, `The key of ${describe(job)} finds ${describe(found)}, which has not started.`);
     if (job.mark !== 'working' || job.ends > 0) continue;
-    const isHalfDone = (await queue.steps(job.id))?.some(({ state }) => state === 'completed');
-    assert(isHalfDone, `${describe(job)} cannot be replaced, although it has completed no step.`);
+    const isHalfDone = (await queue.steps(job.id))?.some(({ state, flowId }) => state === 'completed' || flowId);
+    assert(isHalfDone, `${describe(job)} cannot be replaced, although it has completed no step and spawned no job.`);
   }
 }
