@@ -151,6 +151,7 @@ export default defineConfig({
             { text: 'Steps', link: '/docs/internals/steps' },
             { text: 'Scheduler', link: '/docs/internals/scheduler' },
             { text: 'SQL stores', link: '/docs/internals/sql-stores' },
+            { text: 'How alerts are judged', link: '/docs/internals/alerts' },
             { text: 'Audit trail storage', link: '/docs/internals/operator-records' },
             { text: 'Writing a store', link: '/docs/internals/writing-a-store' },
             { text: 'Test strategy', link: '/docs/internals/testing' },

@@ -44,11 +44,11 @@ export class WorkRecorder {
   /** A run that ends in a wait counts as a success if its steps have advanced without a failure. */
   addAttempt({ job, outcome, runMs }: EndedAttempt): void {
     const { kind } = outcome;
-    const steps = kind === 'released' ? stepRuns.get(job) : undefined;
-    if (kind === 'released' && !(steps?.hasAdvanced && steps.retriedFailures + steps.thrownFailures === 0)) return;
+    // A job that was rate limited or handed over at a shutdown is where it was before.
+    if (kind === 'released' && outcome.delayMs === undefined) return;
     const atMs = this.#options.clock.now();
     const work = this.#advance(job, atMs);
-    if (kind === 'cancelled') return;
+    if (kind === 'cancelled' || (kind === 'released' && !hasAdvancedCleanly(job))) return;
     const failure = kind === 'failed' && failureOf(job, outcome.thrown, atMs);
     const isDead = kind === 'failed' && (outcome.next === 'dead' || job.attempt === job.maxAttempts);
     for (const tally of [tallyOf(work), tallyOf(work, job.name)]) {
@@ -113,6 +113,11 @@ export class WorkRecorder {
   #workOf({ queue }: Job): OpenWork {
     return getOrAdd(this.#open, queue, () => ({ tallies: new Map(), progress: [], runs: [] }));
   }
+}
+
+function hasAdvancedCleanly(job: Job): boolean {
+  const steps = stepRuns.get(job);
+  return steps?.hasAdvanced === true && steps.retriedFailures + steps.thrownFailures === 0;
 }
 
 /** Beyond the limit, returns a tally that is not kept. */

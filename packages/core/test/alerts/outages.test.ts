@@ -346,6 +346,28 @@ const OUTAGES: Record<string, Outage> = {
     alert: { severity: 'critical', withinMinutes: 5, jobName: 'invoice' },
     thresholds: { backlogMs: 5 * MINUTE },
   },
+  'the worker stops while one of its jobs is already reported as hung': {
+    setUp: steadyInvoices,
+    async break(app) {
+      await app.stopWorkers();
+      app.work({ invoice: (job, context) => job.payload === 'hung' && app.hang(job, context) });
+      await app.queue.enqueue('invoice', 'hung');
+      await app.clock.advance(4 * MINUTE);
+      await app.stopWorkers();
+    },
+    repair: (app) => app.work({ invoice: succeed }),
+    staged: ({ ready, leased }) => ready > 50 && leased === 0,
+    alert: { severity: 'critical', withinMinutes: 8, jobName: 'invoice', cause: 'No job is running' },
+    thresholds: { runningMs: 2 * MINUTE },
+  },
+  'the quota runs out while jobs keep arriving': {
+    setUp(app) {
+      app.work({ invoice: () => app.isBroken && Promise.reject(new RateLimited(5 * MINUTE)) });
+      app.every(MINUTE, () => app.add(20, 'invoice'));
+    },
+    staged: ({ ready }) => ready > 500,
+    alert: { severity: 'critical', withinMinutes: 20, jobName: 'invoice', cause: /rate.?limit/i },
+  },
   'a pause is forgotten': {
     setUp: steadyInvoices,
     break: (app) => app.queue.pause(),

@@ -4,10 +4,10 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { Tally } from '../../history/recent-work.js';
 import { DAY_MS } from '../../steps/storage/step-records.js';
 import { allGroups } from '../redaction/error-groups.js';
-import { deadJobsKeptMs, type Facts, findTally, hasSucceededSince } from './facts.js';
-import { talliesOf } from './failures.js';
+import { deadJobsKeptMs, type Facts, findTally, hasSucceededSince, SCAN_MAX } from './facts.js';
 import type { Finding, OpenAlert } from './finding.js';
 import { counted, firstFew, pagePath, queuePath, withError } from './phrases.js';
+import { talliesOf } from './tallies.js';
 import { RECENT_MS } from './thresholds.js';
 
 /** One finding for each error. The deaths of dependants add nothing to that of their cause. */
@@ -50,7 +50,7 @@ async function deathsSince(
 ): Promise<{ jobs: string; names: readonly { name: string }[]; queues: readonly { queue: string }[] }> {
   if (group.firstDeadAtMs >= sinceMs) return { ...group, jobs: counted(group.count, 'job') };
   const filter = { state: 'dead', errorFingerprint: group.fingerprint, updatedFromMs: sinceMs } as const;
-  const { rows, next } = await store.browse(filter, { limit: STORE_LIMITS.pageRowsMax, scanMax: 1000 });
+  const { rows, next } = await store.browse(filter, { limit: STORE_LIMITS.pageRowsMax, scanMax: SCAN_MAX });
   const jobs = `${next === undefined ? '' : 'At least '}${counted(Math.max(1, rows.length), 'job')}`;
   return rows.length === 0 ? { ...group, jobs } : { jobs, names: rows, queues: rows };
 }

@@ -28,6 +28,8 @@ import { ITEMS_PER_KIND_MAX, RECENT_MS } from './thresholds.js';
 const SNAPSHOT_MAX_AGE_MS = 1500;
 /** Workers store their recent work this much later at most. */
 export const RECORDING_LAG_MS = 40_000;
+/** A search for evidence reads only this many of the newest jobs. */
+export const SCAN_MAX = 1000;
 
 export interface Sources extends HistorySource {
   readonly views: {
@@ -81,6 +83,11 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
   };
 }
 
+/** Oldest first. */
+export function leasesOf({ leases }: Facts, queue: string): LeaseRow[] {
+  return leases.filter((lease) => lease.queue === queue).sort((one, other) => one.leasedAtMs - other.leasedAtMs);
+}
+
 /** A queue, one of its job names, or one step of that name. */
 export type Scope = { readonly queue: string } & Pick<Tally, 'name' | 'step'>;
 
@@ -94,7 +101,7 @@ export async function newestJobs(
   filter: JobFilter,
   limit: number = STORE_LIMITS.pageRowsMax,
 ): Promise<readonly JobRow[]> {
-  return (await store.browse({ queue, ...(name !== undefined && { name }), ...filter }, { limit })).rows;
+  return (await store.browse({ queue, ...(name && { name }), ...filter }, { limit, scanMax: SCAN_MAX })).rows;
 }
 
 /** Workers that record no history leave only their retained jobs, or failing that the queue's counters. */

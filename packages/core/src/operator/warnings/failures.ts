@@ -1,9 +1,7 @@
 /** Judges which job names of a queue are failing. See docs/internals/alerts.md. */
 import type { JobDetail, JobRow, QueueSummary } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { addWork, NO_WORK, type Tally } from '../../history/recent-work.js';
+import type { Tally } from '../../history/recent-work.js';
 import { HOUR_MS, MINUTE_MS } from '../../history/slots.js';
-import { CANCELLED_BY } from '../../schedules/storage/schedule-table.js';
 import { DAY_MS, type FailingStep } from '../../steps/storage/step-records.js';
 import { readFailingSteps } from '../steps/step-progress.js';
 import {
@@ -19,12 +17,9 @@ import {
 import type { Finding, JobFinding, OpenAlert } from './finding.js';
 import { counted, duration, jobPath, nameOf, queuePath, withError } from './phrases.js';
 import { FAILED, findRepeating, firstOfEachName, repeatingSinceMs } from './stalled-jobs.js';
+import { DROPPED_MS, dropCauseOf, talliesOf } from './tallies.js';
 import { configured, oldAtMsOf, RECENT_MS, threshold } from './thresholds.js';
 import { RETRY_GRACE_MS, type Verdict, verdictOf } from './verdict.js';
-
-/** Nobody can retry or delete the loss of an expired job, so it counts only for this long. */
-const DROPPED_MS = 2 * HOUR_MS;
-const EXPIRED = { class: 'LeaseExpired', message: 'The worker did not renew the lease.' };
 
 /** At most one finding for each name. The queue as a whole is judged only if none of its names is critical. */
 export async function findFailures(
@@ -40,10 +35,12 @@ export async function findFailures(
     if (finding) byName.set(tally.name, finding);
   }
   const whole = findTally(tallies, { queue: summary.name });
-  const ofQueue =
-    byName.size === 0 &&
-    ((whole && (await failingShare(facts, summary, whole))) ?? (await failingAttempts(facts, summary, whole)));
-  if (ofQueue) return [ofQueue];
+  if (byName.size === 0) {
+    const byJobs = whole && (await failingShare(facts, summary, whole));
+    const finding = byJobs ?? (await failingAttempts(facts, summary, whole));
+    // A name that is about to reach the threshold itself makes the better alert.
+    if (finding) return [{ ...finding, alert: { ...finding.alert, confirmMs: whole ? MINUTE_MS : 0 } }];
+  }
   for (const finding of summary.paused ? [] : await lastingFailures(facts, summary, steps)) {
     if (!byName.has(finding.jobName)) byName.set(finding.jobName, finding);
   }
@@ -62,64 +59,10 @@ export async function hasStoppedFailing(facts: Facts, alert: OpenAlert): Promise
   }
   const scope = { queue: summary.name, name: alert.jobName, step: alert.step };
   const tally = findTally(await talliesOf(facts, summary), scope);
-  const failedAtMs = tally?.failure?.atMs ?? alert.firedAtMs;
+  const failedAtMs = Math.max(sinceMs, tally?.failure?.atMs ?? alert.firedAtMs);
   const isHealthy = judge(facts, summary.name, tally).state === 'healthy';
   if (isHealthy && (await hasSucceededSince(facts, scope, Math.min(failedAtMs, alert.firedAtMs)))) return true;
   return !(await hasFailedWork(facts, scope, job, sinceMs, failedAtMs));
-}
-
-/** Adds the failures that no worker sees to the recorded ones. A job's first lost lease is usually a deployment. */
-export async function talliesOf(facts: Facts, summary: QueueSummary): Promise<Tally[]> {
-  const lostLeases = facts.expiries
-    .filter(({ queue }) => queue === summary.name)
-    .map(
-      ({ id, name, atMs, attempt, then }): Tally => ({
-        name,
-        intervals: [[atMs, 0, Number(attempt === 2 || (attempt === 1 && then === 'dead')), Number(then === 'dead')]],
-        failure: { atMs, jobId: id, error: EXPIRED },
-      }),
-    );
-  const unseen = [...lostLeases, ...(await droppedJobs(facts, summary))];
-  const recorded = facts.work.get(summary.name);
-  if (unseen.length === 0) return recorded?.tallies ?? [];
-  // Without a record of the successes, every name is credited with those of the whole queue.
-  const { fromMs, stepMs, completed } = summary.throughput;
-  const intervals: Tally['intervals'] = completed.map((count, index) => [fromMs + index * stepMs, count, 0, 0]);
-  const all = unseen.flatMap((tally) => [tally, { ...tally, name: undefined }]);
-  const successes = recorded ? [] : [...new Set(all.map(({ name }) => name))].map((name) => ({ name, intervals }));
-  return addWork(recorded ?? NO_WORK, { ...NO_WORK, tallies: [...all, ...successes] }).tallies;
-}
-
-/** Lists lack the cause of a cancellation, so the newest, middle and oldest job of a name stand for the others. */
-async function droppedJobs(facts: Facts, { name: queue, counts, paused }: QueueSummary): Promise<Tally[]> {
-  const { store, nowMs } = facts;
-  if (counts.cancelled === 0 || paused || oldAtMsOf(facts, queue) < 0) return [];
-  const rows = await newestJobs(facts, { queue }, { state: 'cancelled' });
-  const recent = rows.filter(({ updatedAtMs }) => nowMs - updatedAtMs < DROPPED_MS);
-  const tallies: Tally[] = [];
-  for (const { name } of firstOfEachName(recent)) {
-    const own = rows.filter((row) => row.name === name);
-    let count = 0;
-    for (const end of new Set(
-      [1, Math.min(5, own.length), Math.ceil(own.length / 2), own.length].sort((a, b) => a - b),
-    )) {
-      if (!dropCauseOf(await store.job(own[end - 1]!.id))) break;
-      count = end;
-    }
-    // A flood fills the page within the grace period.
-    const latestMs = nowMs - (rows.length === STORE_LIMITS.pageRowsMax ? RETRY_GRACE_MS : 0);
-    const intervals: Tally['intervals'] = own
-      .slice(0, count)
-      .map((row) => [Math.min(latestMs, row.updatedAtMs), 0, 1, 0]);
-    if (count > 0) tallies.push({ name, intervals, failure: { atMs: own[0]!.updatedAtMs, jobId: own[0]!.id } });
-  }
-  return tallies;
-}
-
-function dropCauseOf(job: JobDetail | undefined): string | undefined {
-  if (job?.state !== 'cancelled') return undefined;
-  if (job.cancelCause === 'expired') return 'expiring before they start';
-  return job.acts.at(-1)?.reason === CANCELLED_BY.reason ? "being cancelled by their schedule's next tick" : undefined;
 }
 
 function judge(facts: Facts, queue: string, tally: Tally | undefined): Verdict {
@@ -223,21 +166,14 @@ async function hasFailedWork(
 ): Promise<boolean> {
   const ageMs = facts.nowMs - failedAtMs;
   if (dropCauseOf(job)) return ageMs < DROPPED_MS;
+  const ofName = findTally(facts.work.get(scope.queue)?.tallies, { ...scope, step: undefined });
+  const succeededAtMs = scope.step === undefined ? 0 : (ofName?.succeededAtMs ?? 0);
   // The name succeeds without the step, which a deployment may have removed.
-  if (
-    scope.step !== undefined &&
-    ageMs > HOUR_MS &&
-    (await hasSucceededSince(facts, { ...scope, step: undefined }, failedAtMs + HOUR_MS))
-  )
-    return (await readFailingSteps(facts.store)).some(
-      ({ queue, step }) => queue === scope.queue && step === scope.step,
-    );
+  if (succeededAtMs > failedAtMs + HOUR_MS && job?.state !== 'scheduled') return false;
   if (job?.queue === scope.queue && job.state !== 'completed' && job.state !== 'cancelled') return true;
   if (await findFailedJob(facts, scope, sinceMs - MINUTE_MS)) return true;
   // A job that caught the failure of its step, or that retention has deleted, leaves nothing to retry or delete.
-  const ofName = findTally(facts.work.get(scope.queue)?.tallies, { ...scope, step: undefined });
-  const wasCaught =
-    scope.step !== undefined && job?.state !== 'cancelled' && (ofName?.succeededAtMs ?? 0) >= failedAtMs;
+  const wasCaught = job?.state !== 'cancelled' && succeededAtMs >= failedAtMs;
   return ageMs < DAY_MS && (wasCaught || (job === undefined && ageMs >= deadJobsKeptMs(facts, scope.queue)));
 }
 

@@ -5,8 +5,9 @@ import type { Facts } from './facts.js';
 import { failing, lastErrorOf } from './failures.js';
 import { type Finding, STALL_CONFIRM_MS } from './finding.js';
 import { counted, nameOf, pagePath, withError } from './phrases.js';
+import { isActive, stallAtMsOf } from './progress.js';
 import { hasWaited } from './stalled-jobs.js';
-import { explain, isActive, stallAtMsOf, stalled } from './stalls.js';
+import { explain, stalled } from './stalls.js';
 import { ITEMS_PER_KIND_MAX, oldAtMsOf, threshold } from './thresholds.js';
 
 /** One or two deaths are only a warning if the schedule will soon try again. */
@@ -44,7 +45,7 @@ export async function blockedSchedules(facts: Facts): Promise<Finding[]> {
     if (waiting === undefined || !isUnfinished(waiting.job) || waiting.job.enqueuedAtMs > oldAtMs) continue;
     if (await hasWaited(store, skipping.jobId, oldAtMs)) continue;
     findings.push({
-      ...stalled(queue, [waiting]),
+      ...stalled(queue, [waiting], waiting.job.name),
       ...scheduleFields(queue, key),
       kind: 'blockedSchedule',
       severity: lease ? 'critical' : 'warning',

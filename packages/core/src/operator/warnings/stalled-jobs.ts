@@ -6,7 +6,7 @@ import { hasCallback } from '../../steps/storage/step-records.js';
 import { isInWait, readProgress } from '../steps/step-progress.js';
 import { storedSteps } from '../views/job-steps.js';
 
-/** Tells the waits that a person or a step intends from all others. The Overview and the health check share it. */
+/** Separates the waits that a person or a step intends from all others. Warnings and the health check share it. */
 
 /** If this many pages of old jobs all wait as intended, the rest are assumed to do so too. */
 const PAGES_MAX = 100;
@@ -20,6 +20,7 @@ export async function findStalledJob(
   store: JobStore,
   summary: QueueSummary,
   oldAtMs: number,
+  { skipHeldGroups = false } = {},
 ): Promise<{ jobs: JobRow[] } | undefined> {
   const { name: queue, paused, oldestReadyAtMs = Number.POSITIVE_INFINITY } = summary;
   if (paused !== undefined || oldestReadyAtMs > oldAtMs) return undefined;
@@ -30,7 +31,7 @@ export async function findStalledJob(
     const page = await store.browse(filter, { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) });
     const old = page.rows.filter(({ runAtMs, group }) => runAtMs <= oldAtMs && !intended.has(group)).reverse();
     const groups = [...new Set(old.flatMap(({ group }) => group ?? []))];
-    for await (const group of waitingAsIntended(store, queue, groups, oldAtMs)) intended.add(group);
+    for await (const group of waitingAsIntended(store, queue, groups, oldAtMs, skipHeldGroups)) intended.add(group);
     const first = old.find(({ group }) => !intended.has(group));
     // The groups after that of the first job have not been examined.
     if (first) return { jobs: old.filter(({ group }) => group === undefined || group === first.group) };
@@ -46,6 +47,7 @@ async function* waitingAsIntended(
   queue: string,
   groups: readonly string[],
   oldAtMs: number,
+  skipHeldGroups: boolean,
 ): AsyncGenerator<string> {
   if (groups.length === 0 || !supportsLimits(store) || !supportsEntries(store)) return;
   const scopes = groups.map((group) => ({ kind: 'group', queue, group }) as const);
@@ -62,6 +64,7 @@ async function* waitingAsIntended(
     const head = heads[index];
     const isIntended =
       settings.of(scope).paused ||
+      (skipHeldGroups && head?.state === 'dead') ||
       (head && (isInWait(head, progress.get(head.id)) || (await hasWaited(store, head.id, oldAtMs))));
     if (!isIntended) return;
     yield scope.group;

@@ -1,19 +1,22 @@
 /** Judges whether the due work of a queue is stalled or falling behind. See docs/internals/alerts.md. */
-import type { JobDetail, JobRow, LeaseRow, QueueSummary, WhyReason } from '@holdfast/contract';
-import { supportsEntries } from '@holdfast/contract/rules';
-import { readSlots } from '../../history/history-table.js';
-import type { RecentWork } from '../../history/recent-work.js';
-import { floorTo, HOUR_MS, MINUTE_MS } from '../../history/slots.js';
+import type { JobDetail, JobRow, QueueSummary, WhyReason } from '@holdfast/contract';
+import { MINUTE_MS } from '../../history/slots.js';
 import { whyFacts, whyNotRunning } from '../views/why-not-running.js';
-import { countSince, type Facts, findTally, RECORDING_LAG_MS } from './facts.js';
+import { type Facts, leasesOf } from './facts.js';
 import { type Finding, type JobFinding, type OpenAlert, STALL_CONFIRM_MS } from './finding.js';
 import { counted, duration, jobPath, nameOf, queuePath } from './phrases.js';
+import {
+  advancedAtMs,
+  hasRunAdvanced,
+  isActive,
+  isAdvancing,
+  isPassedOver,
+  isShrinking,
+  stallAtMsOf,
+} from './progress.js';
 import { findRepeating, findStalledJob, firstOfEachName } from './stalled-jobs.js';
 import { configured, oldAtMsOf, threshold } from './thresholds.js';
 
-/** A short `backlogMs` asks for an early warning. It does not make every job of a few minutes a stall. */
-const STALL_MS_MIN = 5 * MINUTE_MS;
-const TREND_MS = 20 * MINUTE_MS;
 /** Lets a queue that has just been resumed or restarted show that its backlog shrinks. */
 const TREND_CONFIRM_MS = 2 * MINUTE_MS;
 
@@ -37,88 +40,87 @@ interface Waiting {
   reason<Kind extends WhyReason['kind']>(kind: Kind): Extract<WhyReason, { kind: Kind }> | undefined;
 }
 
-/** The worst state of the queue's due work, and its runs that may be hung. */
+/** A stall of the whole queue explains everything else. Otherwise each name gets its worst state. */
 export async function findStalls(facts: Facts, summary: QueueSummary): Promise<Finding[]> {
   const isDue = summary.paused === undefined && summary.counts.ready > 0;
-  const findings = isDue ? await judgeBacklog(facts, summary) : [];
-  return findings.some(({ severity }) => severity === 'critical')
-    ? findings
-    : [...findings, ...(await hungRuns(facts, summary))];
+  const idle = isDue ? await idleQueue(facts, summary) : [];
+  const findings = isDue && idle.length === 0 ? await oldBacklog(facts, summary) : idle;
+  const isWholeQueue = findings.some(({ severity, subject }) => severity === 'critical' && subject === undefined);
+  return isWholeQueue ? findings : [...findings, ...(await hungRuns(facts, summary))];
 }
 
 /** A stall is over when its example has left, or work as old has advanced. A pause or a restart proves neither. */
-export async function hasResumed(facts: Facts, { kind, queue, firedAtMs, evidence = {} }: OpenAlert): Promise<boolean> {
+export async function hasResumed(facts: Facts, { kind, queue = '', firedAtMs, evidence }: OpenAlert): Promise<boolean> {
   const summary = facts.queues.find(({ name }) => name === queue);
   if (summary === undefined) return true;
   const { counts, oldestReadyAtMs = Infinity } = summary;
-  if (evidence.ready !== undefined)
-    return counts.ready < 0.9 * evidence.ready || oldestReadyAtMs > oldAtMsOf(facts, queue) + MINUTE_MS;
-  const job = evidence.jobId === undefined ? undefined : await facts.store.job(evidence.jobId);
-  const isLeft =
-    evidence.jobId === undefined
-      ? counts.ready > 0
-      : job?.queue === queue && (job?.state === 'ready' || job?.state === 'leased');
-  if (!isLeft) return true;
-  if (
-    kind === 'nobodyWorks' &&
-    facts.leases.some((lease) => lease.queue === queue && lease.name === (job ?? lease).name)
-  )
-    return true;
-  if (job?.lease === undefined) return kind !== 'longRunning' && servedAtMs(facts, summary, job) > firedAtMs;
-  return new Map(facts.work.get(summary.name)?.runs).has(job.lease.token);
+  const { jobId, ready } = evidence ?? {};
+  // The margins keep a backlog at the threshold from flapping.
+  if (ready !== undefined) return counts.ready < 0.9 * ready || oldestReadyAtMs > oldAtMsOf(facts, queue) + MINUTE_MS;
+  if (jobId === undefined) return counts.ready === 0 || advancedAtMs(facts, summary) > firedAtMs;
+  const job = await facts.store.job(jobId);
+  if (job?.queue !== queue || (job.state !== 'ready' && job.state !== 'leased')) return true;
+  if (kind === 'nobodyWorks' && leasesOf(facts, queue).some(({ name }) => name === job.name)) return true;
+  if (job.lease !== undefined) return hasRunAdvanced(facts, queue, job.lease.token, firedAtMs);
+  if (kind === 'longRunning' || (await explain(facts, jobId))?.reason('noHandler')) return false;
+  return advancedAtMs(facts, summary, job) > firedAtMs && !(await isPassedOver(facts, summary, job));
 }
 
-async function judgeBacklog(facts: Facts, summary: QueueSummary): Promise<Finding[]> {
-  const { store, nowMs } = facts;
-  const { name: queue, counts, oldestReadyAtMs = nowMs } = summary;
-  const idleAtMs = nowMs - threshold(facts, 'idleMs', queue);
-  const oldAtMs = oldAtMsOf(facts, queue);
-  const isIdle = counts.leased === 0 && servedAtMs(facts, summary) <= idleAtMs;
-  const sample = await findStalledJob(store, summary, isIdle ? Math.max(idleAtMs, oldAtMs) : oldAtMs);
-  if (sample === undefined) return rateLimitedAgain(facts, summary);
-  const all = (await Promise.all(firstOfEachName(sample.jobs).map((row) => explain(facts, row.id)))).flatMap(
-    (each) => each ?? [],
-  );
-  // A group that a dead job holds has a rule of its own.
-  const waiting = all.filter(
-    ({ job, reason }) => job.state === 'ready' && reason('behindInGroup')?.jobState !== 'dead',
-  );
-  if (all.length > 0 && waiting.length === 0) return [];
-  const backlog = `${counted(counts.ready, 'ready job')} of ${queue}`;
-  const runnable = isIdle && oldestReadyAtMs <= idleAtMs ? waiting.filter((each) => !isHeld(each)) : [];
-  if (runnable[0] !== undefined) {
-    const text = `No worker is running the ${backlog}. The oldest has waited ${duration(nowMs - oldestReadyAtMs)}. ${runnable[0].cause}`;
-    return [{ ...stalled(queue, runnable), kind: 'nobodyWorks', ready: counts.ready, oldestReadyAtMs, text }];
-  }
-  const old = waiting.filter(({ job }) => job.runAtMs <= oldAtMs);
-  return old.length > 0 || (all.length === 0 && oldestReadyAtMs <= oldAtMs) ? judgeOldJobs(facts, summary, old) : [];
+/** Jobs are ready and none runs, although no limit holds them. */
+async function idleQueue(facts: Facts, summary: QueueSummary): Promise<Finding[]> {
+  const { name: queue, counts, oldestReadyAtMs = 0 } = summary;
+  const idleAtMs = facts.nowMs - threshold(facts, 'idleMs', queue);
+  if (counts.leased > 0 || advancedAtMs(facts, summary) > idleAtMs) return [];
+  const runnable = (await waitingSince(facts, summary, idleAtMs))?.filter((each) => !isHeld(each)) ?? [];
+  const findingOf = (examples: readonly Waiting[], subject?: string): Finding => {
+    const text = `No job is running in ${queue}. ${describeBacklog(facts, summary, examples)}`;
+    return { ...stalled(queue, examples, subject), kind: 'nobodyWorks', ready: counts.ready, oldestReadyAtMs, text };
+  };
+  return runnable.every(lacksHandler)
+    ? runnable.map((each) => findingOf([each], each.job.name))
+    : [findingOf(runnable)];
 }
 
-/** @param old One job of each name. It is empty if the old jobs are behind too many newer ones to be found. */
-async function judgeOldJobs(facts: Facts, summary: QueueSummary, old: readonly Waiting[]): Promise<Finding[]> {
-  const { nowMs } = facts;
-  const { name: queue, counts, oldestReadyAtMs = nowMs } = summary;
+/** Decides between a stall of the queue, jobs that are passed over, a backlog that falls behind and a healthy drain. */
+async function oldBacklog(facts: Facts, summary: QueueSummary): Promise<Finding[]> {
+  const { name: queue, counts } = summary;
   const stallAtMs = stallAtMsOf(facts, queue);
-  const backlog = `The oldest of ${counted(counts.ready, 'ready job')} has waited ${duration(nowMs - oldestReadyAtMs)}. ${old[0]?.cause ?? ''}`;
-  const overdue = old.filter(({ job, reason }) => job.runAtMs <= stallAtMs && !reason('rateLimited')?.rate);
-  if ((overdue.length > 0 || old.length === 0) && !(await isAdvancing(facts, summary))) {
-    const text = `No job in ${queue} has advanced for over ${duration(nowMs - stallAtMs)}. ${backlog}`;
-    return [{ ...stalled(queue, overdue), kind: 'oldBacklog', text }];
+  const overdue = await waitingSince(facts, summary, stallAtMs);
+  const old = overdue ?? (await waitingSince(facts, summary, oldAtMsOf(facts, queue)));
+  if (old === undefined) return rateLimitedAgain(facts, summary);
+  const unlimited = overdue?.filter(({ reason }) => !reason('rateLimited')?.rate) ?? [];
+  if ((unlimited.length > 0 || overdue?.length === 0) && !(await isAdvancing(facts, summary))) {
+    const problem = `No job in ${queue} has advanced for over ${duration(facts.nowMs - stallAtMs)}.`;
+    const text = `${problem} ${describeBacklog(facts, summary, unlimited)}`;
+    return [{ ...stalled(queue, unlimited), kind: 'oldBacklog', text }];
   }
   const isDraining = await isShrinking(facts, summary, old[0]?.reason('rateLimited'));
   const findings: Finding[] = [];
-  for (const each of overdue) {
-    const isUnhandled = each.reason('noHandler') !== undefined;
-    if (!isUnhandled && (isDraining || (await isAdvancing(facts, summary, each.job)))) continue;
-    const text = `Newer jobs in ${queue} have passed a job for ${duration(nowMs - each.job.runAtMs)}. ${each.cause}`;
+  for (const each of overdue ?? []) {
+    const isStarved = !isDraining && unlimited.includes(each) && (await isPassedOver(facts, summary, each.job));
+    if (!isStarved && !lacksHandler(each)) continue;
+    const text = `A job in ${queue} has been passed over for ${duration(facts.nowMs - each.job.runAtMs)}. ${each.cause}`;
     const fields = stalled(queue, [each], each.job.name);
     findings.push({ ...fields, kind: 'oldBacklog', text, alert: { ...fields.alert, confirmMs: TREND_CONFIRM_MS } });
   }
   const isConfigured = configured(facts, 'backlogMs', queue) !== undefined;
   if (findings.length > 0 || (isDraining && !isConfigured)) return findings;
   const alert = { evidence: { ready: counts.ready }, confirmMs: isConfigured ? 0 : TREND_CONFIRM_MS };
-  const text = `${queue} is ${isDraining ? 'catching up, but late' : 'falling behind'}. ${backlog}`;
+  const text = `${queue} is ${isDraining ? 'late, but catching up' : 'falling behind'}. ${describeBacklog(facts, summary, old)}`;
   return [{ ...stalled(queue, old), kind: 'oldBacklog', severity: 'warning', text, alert }];
+}
+
+/** One example of each name. See `findStalledJob`. The groups that dead jobs hold have a rule of their own. */
+async function waitingSince(facts: Facts, summary: QueueSummary, atMs: number): Promise<Waiting[] | undefined> {
+  const found = await findStalledJob(facts.store, summary, atMs, { skipHeldGroups: true });
+  const examples = found && (await Promise.all(firstOfEachName(found.jobs).map(({ id }) => explain(facts, id))));
+  return examples?.filter((each) => each !== undefined);
+}
+
+function describeBacklog({ nowMs }: Facts, summary: QueueSummary, [example]: readonly Waiting[]): string {
+  const { counts, oldestReadyAtMs = nowMs } = summary;
+  const jobs = counts.ready === 1 ? 'Its ready job' : `The oldest of ${counted(counts.ready, 'ready job')}`;
+  return `${jobs} has waited ${duration(nowMs - oldestReadyAtMs)}. ${example?.cause ?? ''}`.trim();
 }
 
 /** A job that throws `RateLimited` on every run is never old, because each run makes it ready again. */
@@ -134,13 +136,11 @@ async function rateLimitedAgain(facts: Facts, summary: QueueSummary): Promise<Fi
 }
 
 async function hungRuns(facts: Facts, { name: queue }: QueueSummary): Promise<Finding[]> {
-  const { leases, nowMs } = facts;
+  const { nowMs } = facts;
+  const sinceMs = nowMs - threshold(facts, 'runningMs', queue);
   const byName = new Map<string, Finding>();
-  for (const lease of leases
-    .filter((each) => each.queue === queue)
-    .sort((one, other) => one.leasedAtMs - other.leasedAtMs)) {
-    if (byName.has(lease.name) || (await isActive(facts, lease, nowMs - threshold(facts, 'runningMs', queue))))
-      continue;
+  for (const lease of leasesOf(facts, queue)) {
+    if (byName.has(lease.name) || (await isActive(facts, lease, sinceMs))) continue;
     const text = `${nameOf(lease)} in ${queue} may be hung. It has been running for ${duration(nowMs - lease.leasedAtMs)} without a timeout or recent progress.`;
     const fields = stalled(queue, [{ job: { ...lease, state: 'leased' } }], lease.name);
     byName.set(lease.name, { ...fields, kind: 'longRunning', text });
@@ -156,17 +156,10 @@ export function stalled(
 ): JobFinding {
   const job = examples[0]?.job;
   const jobName = examples.length === 1 ? job?.name : undefined;
-  const incident = JSON.stringify(['stalled', queue, jobName]);
+  const incident = JSON.stringify(['stalled', queue, subject]);
   const alert = { incident, evidence: { jobId: job?.id }, confirmMs: STALL_CONFIRM_MS };
-  return {
-    queue,
-    jobName,
-    subject,
-    jobId: job?.id,
-    severity: 'critical',
-    path: job ? jobPath(job) : queuePath(queue),
-    alert,
-  };
+  const path = job ? jobPath(job) : queuePath(queue);
+  return { queue, jobName, subject, jobId: job?.id, severity: 'critical', path, alert };
 }
 
 export async function explain({ store, views, nowMs }: Facts, id: string): Promise<Waiting | undefined> {
@@ -180,87 +173,13 @@ export async function explain({ store, views, nowMs }: Facts, id: string): Promi
   };
 }
 
-/** Whether only a limit keeps the job from running. */
-function isHeld({ reason }: Waiting): boolean {
-  if (reason('noHandler')?.queueWorkers) return false;
-  return (
-    Boolean(reason('rateLimited') ?? reason('concurrencyFull')) || reason('behindInGroup')?.jobState === 'scheduled'
-  );
+/** Whether the queue has workers, but none for this name. */
+function lacksHandler({ reason }: Waiting): boolean {
+  return Boolean(reason('noHandler')?.queueWorkers);
 }
 
-export function stallAtMsOf(facts: Facts, queue: string): number {
-  return Math.min(oldAtMsOf(facts, queue), Math.floor(facts.nowMs - STALL_MS_MIN));
-}
-
-/** When a job last advanced in the queue. With `waiting`, only the jobs that were enqueued before it was due count. */
-function servedAtMs({ work, nowMs }: Facts, { name, throughput }: QueueSummary, waiting?: JobRow): number {
-  const { fromMs, stepMs, completed, failed } = throughput;
-  const last = completed.findLastIndex((count, index) => count + failed[index]! > 0);
-  const countedAtMs = last < 0 ? -Infinity : fromMs + last * stepMs;
-  const progress: RecentWork['progress'] = work.get(name)?.progress ?? [];
-  // What only the store has counted may have been a job of any age.
-  const completedSince = (atMs: number): number => countSince(throughput, 'completed', atMs);
-  const isUnrecorded =
-    !progress[0] || completedSince(progress[0][0] + stepMs) > completedSince(nowMs - RECORDING_LAG_MS);
-  const recorded = progress.find(([, enqueuedAtMs]) => enqueuedAtMs <= (waiting?.runAtMs ?? Infinity));
-  return Math.max(recorded?.[0] ?? -Infinity, waiting === undefined || isUnrecorded ? countedAtMs : -Infinity);
-}
-
-/** Whether work has advanced within the time that makes a stall, or may still do so. See `servedAtMs`. */
-async function isAdvancing(facts: Facts, summary: QueueSummary, waiting?: JobRow): Promise<boolean> {
-  const sinceMs = stallAtMsOf(facts, summary.name);
-  if (servedAtMs(facts, summary, waiting) > sinceMs) return true;
-  const leases = facts.leases.filter(({ queue }) => queue === summary.name);
-  for (const lease of leases.sort((one, other) => one.leasedAtMs - other.leasedAtMs).slice(0, waiting && 10)) {
-    const isAsOld = !waiting || ((await facts.store.job(lease.id))?.enqueuedAtMs ?? Infinity) <= waiting.runAtMs;
-    if (isAsOld && (await isActive(facts, lease, sinceMs))) return true;
-  }
-  return false;
-}
-
-/** Whether a run has started or advanced since `sinceMs`, or is within its timeout or its name's usual duration. */
-export async function isActive(facts: Facts, lease: LeaseRow, sinceMs: number): Promise<boolean> {
-  const { store, nowMs } = facts;
-  if (lease.leasedAtMs > sinceMs) return true;
-  const work = facts.work.get(lease.queue);
-  if (work?.runs.some(([token, atMs]) => token === lease.token && atMs + RECORDING_LAG_MS > sinceMs)) return true;
-  const usualMs = Math.min(
-    2 * (findTally(work?.tallies, lease)?.longestRunMs ?? 0),
-    threshold(facts, 'runningMs', lease.queue),
-  );
-  const runMs = nowMs - lease.leasedAtMs;
-  return runMs < usualMs || runMs < ((await store.job(lease.id))?.timeoutMs ?? 0);
-}
-
-/**
- * Compares the lowest sizes of the backlog in two halves of a window, so that batches and bursts do not decide. A
- * backlog that merely stands still behind a long job or a declared rate gets an hour to move.
- */
-async function isShrinking(
-  { store, nowMs, leases }: Facts,
-  { name: queue, counts, throughput, oldestReadyAtMs = 0 }: QueueSummary,
-  limit: Extract<WhyReason, { kind: 'rateLimited' }> | undefined,
-): Promise<boolean> {
-  if (limit?.rate && limit.untilMs - nowMs > HOUR_MS) return false;
-  const windowMs = Math.min(2 * HOUR_MS, Math.max(TREND_MS, 2 * (limit?.rate?.perMs ?? 0)));
-  const range = {
-    widthMs: MINUTE_MS,
-    fromMs: floorTo(MINUTE_MS, Math.max(nowMs - windowMs, oldestReadyAtMs + MINUTE_MS)),
-    toMs: nowMs,
-  };
-  const slots = supportsEntries(store) ? [...(await readSlots(store, queue, range))] : [];
-  const [enqueued, completed] = [countSince(throughput, 'enqueued', 0), countSince(throughput, 'completed', 0)];
-  if (slots.length === 0) return completed > enqueued || (enqueued === 0 && limit?.rate !== undefined);
-  const minutes = slots.sort(([one], [other]) => one - other).map(([, slot]) => slot);
-  // The minutes of a pause, before the queue began to work, say nothing about its pace.
-  const start = minutes.findIndex((slot) => slot.completed || slot.backlog?.leased);
-  const sizes = [...minutes.slice(Math.max(0, start)).flatMap(({ backlog }) => backlog?.ready ?? []), counts.ready];
-  const half = Math.ceil(sizes.length / 2);
-  const [earlier, later] = [Math.min(...sizes.slice(0, half)), Math.min(...sizes.slice(half))];
-  if (later < earlier || (limit?.rate && nowMs - oldestReadyAtMs < 2 * limit.rate.perMs)) return true;
-  return (
-    later === earlier &&
-    enqueued === 0 &&
-    (limit?.rate !== undefined || leases.some((lease) => lease.queue === queue && nowMs - lease.leasedAtMs < HOUR_MS))
-  );
+/** Whether a limit, or the backoff of an earlier job in its group, explains why the job is not running. */
+function isHeld(waiting: Waiting): boolean {
+  const limit = waiting.reason('rateLimited') ?? waiting.reason('concurrencyFull');
+  return !lacksHandler(waiting) && (limit !== undefined || waiting.reason('behindInGroup')?.jobState === 'scheduled');
 }

@@ -34,9 +34,10 @@ export class Warnings {
     const key = `${this.#sources.views.queues.generation} ${this.#sources.store.health().status}`;
     const { warnings, omitted } = await this.#checks.get(key, () => this.check([]));
     const taken = new Map<Warning['kind'], number>();
-    const listed = warnings.filter(
-      ({ kind }) => taken.set(kind, (taken.get(kind) ?? 0) + 1).get(kind)! <= ITEMS_PER_KIND_MAX,
-    );
+    const listed = warnings.filter(({ kind }) => {
+      taken.set(kind, (taken.get(kind) ?? 0) + 1);
+      return taken.get(kind)! <= ITEMS_PER_KIND_MAX;
+    });
     return { items: listed.map(({ alert: _alert, ...item }) => item), total: warnings.length + omitted };
   }
 
@@ -59,11 +60,16 @@ export class Warnings {
   }
 }
 
+/** A name that is failing is not also reported as stalled. */
 async function judgeQueues(facts: Facts): Promise<Finding[]> {
   const steps = await readFailingSteps(facts.store);
   const findings: Finding[] = [];
-  for (const queue of facts.queues)
-    findings.push(...(await findFailures(facts, queue, steps)), ...(await findStalls(facts, queue)));
+  for (const queue of facts.queues) {
+    const failures = await findFailures(facts, queue, steps);
+    const failing = failures.filter(({ severity }) => severity === 'critical').map(({ subject }) => subject);
+    const stalls = await findStalls(facts, queue);
+    findings.push(...failures, ...stalls.filter(({ subject }) => subject === undefined || !failing.includes(subject)));
+  }
   return findings;
 }
 
