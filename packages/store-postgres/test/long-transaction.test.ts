@@ -1,9 +1,16 @@
-import { expect } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
+import { VacuumWatch } from '../src/execution/vacuum-watch.js';
 import { privateServerTests } from './harness/test-database.js';
 
 privateServerTests({ sweepMs: 100 })(
   'a role without privileges learns which backend holds back vacuum',
   async (harness) => {
+    // The watch waits for a minute, so its clock runs faster.
+    const { check } = VacuumWatch.prototype;
+    const faster = vi.spyOn(VacuumWatch.prototype, 'check').mockImplementation(function (horizon, nowMs) {
+      check.call(this, horizon, nowMs * 60);
+    });
+    onTestFinished(() => faster.mockRestore());
     const { schema } = harness;
     await harness.query(`create role ${schema}; create schema ${schema} authorization ${schema}`);
     const url = new URL(harness.url);

@@ -12,10 +12,12 @@ export interface Horizon {
 const HELD_ROWS_MAX = 20_000;
 /** By then, autovacuum has removed the dead rows that are older than the transaction. */
 const VACUUMED_MS = 300_000;
+/** A replica renews its snapshot every ten seconds by default, and a fast queue leaves many dead rows meanwhile. */
+const LONG_MS = 60_000;
 
 /** Reports a long transaction once it does harm, which depends on how many jobs run meanwhile. */
 export class VacuumWatch {
-  #firstSeen: (Horizon & { readonly atMs: number }) | undefined;
+  #firstSeen: (Horizon & { readonly atMs: number; harmfulAtMs?: number }) | undefined;
 
   /** @throws Error that names the transaction */
   check(horizon: Horizon | null, nowMs: number): void {
@@ -24,6 +26,9 @@ export class VacuumWatch {
     const ageMs = horizon.age_ms ?? nowMs - this.#firstSeen.atMs;
     const heldRows = horizon.dead_rows - (ageMs < VACUUMED_MS ? this.#firstSeen.dead_rows : 0);
     if (heldRows < HELD_ROWS_MAX) return;
+    // A replica's horizon also stands still while nothing is written, so an unknown age counts from the harm.
+    this.#firstSeen.harmfulAtMs ??= nowMs;
+    if ((horizon.age_ms ?? nowMs - this.#firstSeen.harmfulAtMs) < LONG_MS) return;
     const age = ageMs < 120_000 ? `${Math.floor(ageMs / 1000)} s` : `${Math.floor(ageMs / 60_000)} min`;
     throw new Error(
       `Claims are slowing down, because ${horizon.holder} has been open for at least ${age} and keeps PostgreSQL ` +
