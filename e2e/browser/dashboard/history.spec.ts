@@ -86,6 +86,15 @@ test('a short range shows new jobs and operator actions as they happen', async (
   await expect(throughput(page).locator('[data-marker=action]')).toBeVisible();
 });
 
+test('the fsync chart of a new store starts with the store', async ({ page, app }) => {
+  await app.enqueue('mail', [{}]);
+  await page.goto(`${app.url}storage`);
+  const chart = region(page, 'fsync latency').getByRole('img');
+  for (const key of ['Home', 'Shift+ArrowRight', 'Enter']) await chart.press(key);
+  const fromMs = Date.parse(new URL(page.url()).searchParams.get('from') ?? '');
+  expect(fromMs).toBeGreaterThan((await app.store.storage()).recovery.atMs - 60_000);
+});
+
 test('an invalid range is reported', async ({ page, app }) => {
   await page.goto(`${app.url}leases?range=1y`);
   await expect(page.getByRole('alert')).toContainText('but received "1y"');

@@ -77,7 +77,7 @@ function LogStorage({ response }: { readonly response: StorageResponse }) {
       {sharing !== undefined && <UnresponsiveBanner report={sharing} />}
       <StorageStats response={response} />
       <Backup health={response.health} />
-      <Timeline>{latency ? <Heatmaps openedAtMs={response.report.recovery.atMs} /> : <SyncChart />}</Timeline>
+      <Timeline>{latency ? <Heatmaps recovery={response.report.recovery} /> : <SyncChart />}</Timeline>
       {sharing !== undefined && <Sharing report={sharing} />}
       <Segments report={response.report} />
       {response.report.compaction !== undefined && <Compaction report={response.report.compaction} />}

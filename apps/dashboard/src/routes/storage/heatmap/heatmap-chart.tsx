@@ -1,11 +1,11 @@
-import type { Histogram, HistogramName, LatencyResponse } from '@holdfast/contract';
+import type { Histogram, HistogramName, LatencyResponse, RecoveryReport } from '@holdfast/contract';
 import { serverClock } from '../../../api/server-clock.js';
 import { gapsOf, largestOf, type Series } from '../../../charts/series.js';
 import { percentile } from '../../../format/histogram.js';
 import { formatCount } from '../../../format/number.js';
 import { formatDuration } from '../../../format/time.js';
 import { type ChartContent, HistoryChart } from '../../../history/history-chart.js';
-import { periodAt } from '../../../history/time-range.js';
+import { DEFAULT_RANGE, periodAt } from '../../../history/time-range.js';
 import { useHistory, useRangeQuery } from '../../../history/use-history.js';
 import { useTimeRange } from '../../../history/use-time-range.js';
 import { ZoomLinks } from '../../../history/zoom-links.js';
@@ -19,27 +19,36 @@ const FINE_STEPS = [
   { stepMs: 10_000, keptMs: 3_600_000 },
 ];
 const COARSE_STEP = { stepMs: 60_000, keptMs: 86_400_000 };
+const PERIOD_MS_MIN = 10_000;
 
 interface HeatmapChartProps {
   readonly title: string;
   readonly note: string;
   readonly measure: HistogramName;
-  readonly openedAtMs: number;
+  readonly recovery: RecoveryReport;
 }
 
 /** A distribution over time. It reveals what percentiles hide, such as two peaks or a long tail. */
-export function HeatmapChart({ title, note, measure, openedAtMs }: HeatmapChartProps) {
+export function HeatmapChart({ title, note, measure, recovery }: HeatmapChartProps) {
+  const openedAtMs = recovery.atMs;
   const { range } = useTimeRange();
   const history = useHistory().data;
   const nowMs = Math.floor(serverClock.now());
-  const { fromMs } = periodAt(range, nowMs);
+  const isStored = measure === 'sync' && history?.recording === true;
+  const dataFromMs = isStored && recovery.kind !== 'new' ? Math.min(history.fromMs, openedAtMs) : openedAtMs;
+  // As in the other charts, the default range shrinks to the time for which there is data.
+  const periodUntil = (atMs: number) => {
+    const period = periodAt(range, atMs);
+    const fromMs = Math.max(period.fromMs, Math.min(dataFromMs, atMs - PERIOD_MS_MIN));
+    return range === DEFAULT_RANGE ? { ...period, fromMs } : period;
+  };
+  const { fromMs } = periodUntil(nowMs);
   const { stepMs, keptMs } = FINE_STEPS.find((step) => nowMs - fromMs <= step.keptMs) ?? COARSE_STEP;
   const query = useRangeQuery<LatencyResponse>(['latency'], { measure, stepMs });
-  const isStored = measure === 'sync' && history?.recording === true;
   const gaps = isStored ? gapsOf(history, history.points) : [{ fromMs: 0, toMs: Math.max(openedAtMs, nowMs - keptMs) }];
 
   const content = (response: LatencyResponse, rangeName: string): ChartContent => {
-    const { histograms, ...grid } = heatmapOf(response.points, response.stepMs, periodAt(range, response.serverTimeMs));
+    const { histograms, ...grid } = heatmapOf(response.points, response.stepMs, periodUntil(response.serverTimeMs));
     const format = response.unit === 'microseconds' ? (value: number) => formatDuration(value / 1_000) : formatCount;
     const values = (read: (histogram: Histogram) => number | undefined) =>
       histograms.map((histogram) => (histogram && read(histogram)) ?? null);

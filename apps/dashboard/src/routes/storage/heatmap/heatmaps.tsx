@@ -1,3 +1,4 @@
+import type { RecoveryReport } from '@holdfast/contract';
 import { useLocation, useSearch } from 'wouter';
 import { paramOf, withParams } from '../../search-params.js';
 import styles from '../storage.module.css';
@@ -8,7 +9,7 @@ import { HeatmapChart } from './heatmap-chart.js';
 const { heatmap: text } = storageText;
 
 /** Heatmaps of one latency metric, which is stored in the URL, and of commit size. */
-export function Heatmaps({ openedAtMs }: { readonly openedAtMs: number }) {
+export function Heatmaps({ recovery }: { readonly recovery: RecoveryReport }) {
   const [path, navigate] = useLocation();
   const search = useSearch();
   const measure = DURATIONS.find((known) => known === paramOf(search, 'measure')) ?? 'sync';
@@ -28,8 +29,8 @@ export function Heatmaps({ openedAtMs }: { readonly openedAtMs: number }) {
         </select>
       </label>
       <div className={styles.charts}>
-        <HeatmapChart key={measure} {...text.durations[measure]} measure={measure} openedAtMs={openedAtMs} />
-        <HeatmapChart {...storageText.commits} measure="commitRecords" openedAtMs={openedAtMs} />
+        <HeatmapChart key={measure} {...text.durations[measure]} measure={measure} recovery={recovery} />
+        <HeatmapChart {...storageText.commits} measure="commitRecords" recovery={recovery} />
       </div>
     </>
   );
