@@ -26,9 +26,9 @@ export interface ShownDeadGroup extends DeadGroup {
   /** The error of one of its latest jobs. Absent if that job changed while the groups were read. */
   readonly example?: {
     readonly id: JobId;
-    /** The summary of the message, redacted, followed by the codes that the error had only as properties. */
+    /** The summary of the message, redacted, followed by the error's codes and steps that it does not name. */
     readonly message: string;
-    /** False if the group may mix errors: it is `Other`, or a database stored it without regard to error codes. */
+    /** False if the group may mix errors: it is `Other`, or a database stored it without regard to codes or steps. */
     readonly representative: boolean;
   };
   /** For jobs that died of a dependency: the fingerprint of the job at which the example's failure began. */

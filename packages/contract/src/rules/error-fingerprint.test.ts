@@ -75,6 +75,36 @@ describe('errorKind', () => {
     expect(refinesFingerprint(errorKind(error('HTTP 503')).fingerprint, '1-3fcf32838b928aa1')).toBe(true);
   });
 
+  const inStep = (name: string) => errorKind(error(`The step "${name}" failed. (caused by HTTP 503)`));
+
+  it.each([
+    ['item-<id>', 'item-17', 'item-18000000'],
+    ['page<id>', 'page1', 'page22'],
+    ['ship_<id>', 'ship_123e4567-e89b-12d3-a456-426614174000', 'ship_507f1f77bcf86cd799439011'],
+    ['charge:cus_<id>', 'charge:cus_NffrFeUfNV2Hib', 'charge:cus_9s6XKzkNRiz8i3'],
+    ['sync <id>', 'sync 01ARZ3NDEKTSV4RRFFQ69G5FAV', 'sync cjld2cjxh0000qzrmn831i7rn'],
+    ['mail-<id>', 'mail-ann@example.org', 'mail-bob.x@mail.example'],
+  ])('has one group for the steps %j', (general, one, other) => {
+    expect(inStep(one)).toEqual(inStep(other));
+    expect(inStep(one).message).toBe(`The step "${general}" failed. (caused by HTTP 503)`);
+  });
+
+  it.each([
+    ['charge', 'notify'],
+    ['item-17-charge', 'item-17-notify'],
+    ['charge-ann@example.org', 'notify-ann@example.org'],
+    ['s3Upload', 's3Delete'],
+    ['sendPDFToCRM', 'sendXMLToERP'],
+    ['copyS3ToEc2', 'moveS3ToEc2'],
+    ['GetUserFromTheStore', 'PutUserIntoTheStore'],
+    ['списать', 'уведомить'],
+  ])('separates the steps %j and %j within the group that releases stored', (...names) => {
+    const [one, other] = names.map((name) => inStep(name).fingerprint);
+    expect(one).not.toBe(other);
+    const stored = errorKind(error('The step <text> failed. (caused by HTTP 503)')).fingerprint;
+    expect(refinesFingerprint(one!, stored)).toBe(true);
+  });
+
   it("uses the application's stack frames, ignoring the install directory and line numbers", () => {
     const one = errorKind(error('', { stack: STACK(3) }));
     expect(one.frame).toBe('send mail/mailer.js');

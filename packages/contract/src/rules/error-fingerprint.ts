@@ -1,17 +1,19 @@
 import { createHash } from 'node:crypto';
 import type { JobError } from '../job.js';
 import { codesOfFields, codesOfStack, codesSuffix, replaceAroundCodes } from './error-codes.js';
+import { generalStep, namedSteps, stepsOfError, stepsSuffix } from './error-steps.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { memoizeRecent } from './memoize.js';
 import { cutText } from './truncate.js';
 
 /**
- * A fingerprint is `<version>-<hash>`, followed by `-<hash of the codes>` if the error has a status or error code. SQL
- * stores and bulk operations persist fingerprints, so a change to the input of the first hash needs a new version.
+ * A fingerprint is `<version>-<hash>`, followed by `-<hash of the codes>` if the error has a status or error code, and
+ * by `-s<hash of the steps>` if it names steps. SQL stores and bulk operations persist fingerprints, so a change to the
+ * input of the first hash needs a new version.
  */
 const VERSION = 1;
 const HASH_HEX = 16;
-const CODES_HASH_HEX = 8;
+const SUFFIX_HASH_HEX = 8;
 /** Only the start of a message is used, because that is where causes differ. */
 const MESSAGE_LENGTH_MAX = 500;
 const MESSAGE_BYTES_MAX = 300;
@@ -60,26 +62,35 @@ const framesBelowTitle = memoizeRecent((lines) => framesAmong(lines.split('\n', 
 const hashOf = memoizeRecent((text) => createHash('sha256').update(text).digest('hex'));
 
 /**
- * Identifies the cause of an error by its class, its status and error codes, its message without the parts that differ
- * from job to job, and the innermost stack frames of the application, without line numbers.
+ * Identifies the cause of an error by its class, its status and error codes, its steps, its message without the parts
+ * that differ from job to job, and the innermost stack frames of the application, without line numbers.
  */
 export function errorKind(error: JobError): ErrorKind {
   const stack = error.stack === undefined ? '' : cutText(error.stack, LIMITS.errorStackBytesMax);
   const frames = ownFrames(stack);
   const errorClass = cutText(error.class, LIMITS.errorClassBytesMax);
-  const { withoutCodes, message } = generalMessages(error.message, stack);
+  const { withoutCodes, withCodes } = generalMessages(error.message, stack);
   const base = `${VERSION}-${hashOf([errorClass, withoutCodes, ...frames].join('\n')).slice(0, HASH_HEX)}`;
-  const fingerprint = message === withoutCodes ? base : `${base}-${hashOf(message).slice(0, CODES_HASH_HEX)}`;
+  let fingerprint = withCodes === withoutCodes ? base : `${base}-${hashOf(withCodes).slice(0, SUFFIX_HASH_HEX)}`;
+  let message = withCodes;
+  const start = error.message.slice(0, MESSAGE_LENGTH_MAX);
+  const steps = [...new Set(stepsOfError({ message: start, stack }).map(generalStep))];
+  if (steps.length > 0) {
+    fingerprint += `-s${hashOf(steps.join('\n')).slice(0, SUFFIX_HASH_HEX)}`;
+    for (const step of namedSteps(start))
+      message = message.replace('The step <text>', () => `The step "${generalStep(step)}"`);
+    message += stepsSuffix(message, steps);
+  }
   const [frame] = frames;
   return frame === undefined ? { fingerprint, errorClass, message } : { fingerprint, errorClass, message, frame };
 }
 
-/** Whether `fingerprint` is `base` plus a hash of codes, that is, a subgroup of `base`. */
+/** Whether `fingerprint` is `base` plus a hash of codes or steps, that is, a subgroup of `base`. */
 export function refinesFingerprint(fingerprint: string, base: string): boolean {
   return fingerprint.startsWith(`${base}-`);
 }
 
-function generalMessages(original: string, stack: string): { withoutCodes: string; message: string } {
+function generalMessages(original: string, stack: string): { withoutCodes: string; withCodes: string } {
   const line = firstLine(original.slice(0, MESSAGE_LENGTH_MAX).trim());
   let general = line;
   for (const [pattern, placeholder, sign = pattern] of PLACEHOLDERS) {
@@ -87,7 +98,7 @@ function generalMessages(original: string, stack: string): { withoutCodes: strin
   }
   const withCodes = tidied(replaceAroundCodes(general, withoutNumbers));
   const suffix = codesSuffix(withCodes, [...codesOfStack(stack), ...codesOfFields(line)]);
-  return { withoutCodes: tidied(withoutNumbers(general)), message: (withCodes + suffix).trimStart() };
+  return { withoutCodes: tidied(withoutNumbers(general)), withCodes: (withCodes + suffix).trimStart() };
 }
 
 function withoutNumbers(text: string): string {

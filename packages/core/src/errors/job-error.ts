@@ -1,4 +1,5 @@
 import { HoldfastError, type JobError } from '@holdfast/contract';
+import { stepLines } from '@holdfast/contract/internal';
 import { codesLine, cutText, type ErrorCode, isErrorCode, STORE_LIMITS } from '@holdfast/contract/rules';
 import {
   aggregatedErrors,
@@ -28,11 +29,17 @@ export type Codes = Partial<Record<'code' | 'status' | 'statusCode', string | nu
 
 /** The results of `fromJobError`, whose stacks already end with their codes. */
 const copies = new WeakSet<Error>();
+const failedSteps = new WeakMap<object, readonly string[]>();
+
+/** Makes `toJobError` name the steps in which an error occurred, without changing the error that a handler catches. */
+export function attributeToSteps(thrown: unknown, steps: readonly string[]): void {
+  if (isError(thrown)) failedSteps.set(thrown, steps);
+}
 
 /**
  * Describes anything that can be thrown, within the limits of a store. The message names the innermost cause, because
  * job lists do not show the stack. The stack includes the stacks of causes and aggregated errors, and ends with
- * the status and code that the error has as properties. Never throws.
+ * its steps and the status and code that the error has as properties. Never throws.
  */
 export function toJobError(thrown: unknown): JobError {
   if (!isError(thrown)) {
@@ -44,8 +51,10 @@ export function toJobError(thrown: unknown): JobError {
     STORE_LIMITS.errorClassBytesMax,
   );
   const message = messageWithCause(thrown);
-  const codes = copies.has(thrown) ? '' : codesLine(propertyCodes([thrown, ...causesOf(thrown, CAUSES_MAX)]));
-  const stack = cutText(stackWithCauses(thrown), STORE_LIMITS.errorStackBytesMax - codes.length) + codes;
+  const chain = [thrown, ...causesOf(thrown, CAUSES_MAX)];
+  const steps = chain.flatMap((link) => failedSteps.get(link as object) ?? []);
+  const end = copies.has(thrown) ? '' : stepLines(steps) + codesLine(propertyCodes(chain));
+  const stack = cutText(stackWithCauses(thrown), STORE_LIMITS.errorStackBytesMax - Buffer.byteLength(end)) + end;
   return stack === '' ? { class: name, message } : { class: name, message, stack };
 }
 

@@ -74,7 +74,7 @@ export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: 
 
 function ErrorText({ group }: Pick<DeadGroupRowProps, 'group'>) {
   const { errorClass, example, frame } = group;
-  const message = example?.message ?? group.message;
+  const message = example?.representative ? example.message : group.message;
   return (
     <span className={styles.text}>
       <span className={styles.message}>

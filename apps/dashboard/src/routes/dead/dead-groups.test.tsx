@@ -46,6 +46,14 @@ it('marks new and removed error groups while another group is expanded', async (
   expect(screen.queryByText('refused')).toBeNull();
 });
 
+it('shows the pattern of a mixed group, because its example would hide the other steps', async () => {
+  const example = { id: 'a-1', message: 'The step "notify" failed.', representative: false };
+  const groups = [{ ...group('The step <text> failed.'), example }];
+  mockApi({ 'GET dead/groups': () => ({ body: { groups, total: { value: 1, relation: 'exact' } } }) });
+  renderInPage(<DeadGroups queue={undefined} />, '/dead');
+  await screen.findByRole('button', { name: /^Error The step <text> failed.*different steps/ });
+});
+
 it('links to a search of full error messages when no group matches', async () => {
   mockApi({
     'GET meta': () => ({ body: { role: 'viewer', features: { search: true } } }),

@@ -33,5 +33,5 @@ export const deadText = {
   names: 'Job names',
   samples: 'Latest jobs',
   pattern: 'Message pattern',
-  mixed: 'Mixed group: other jobs may have different status or error codes.',
+  mixed: 'Mixed group: these jobs may have failed in different steps or with different codes.',
 } as const;

@@ -1,7 +1,7 @@
 import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
-import { refinedFingerprints } from '../redaction/error-groups.js';
+import { allGroups } from '../redaction/error-groups.js';
 import { eligibleStates, eventOf, filterOf } from './bulk-plan.js';
 import { type OperationRecord, RECORD_FORMAT } from './operation-record.js';
 
@@ -45,7 +45,7 @@ async function nextBatch(store: JobStore, record: OperationRecord, limit: number
  * Prepares a stored record for a new runner: counts what an interrupted batch changed, and upgrades an older format.
  */
 export async function resumedRecord(store: JobStore, stored: OperationRecord): Promise<OperationRecord> {
-  const { inFlight = [], ...record } = stored.format === undefined ? await upgraded(store, stored) : stored;
+  const { inFlight = [], ...record } = (stored.format ?? 1) < RECORD_FORMAT ? await upgraded(store, stored) : stored;
   const changed: JobId[] = [];
   // One at a time, because each job comes with its payload.
   for (const id of inFlight) if (wasChangedBy(record, await store.job(id))) changed.push(id);
@@ -63,15 +63,20 @@ function wasChangedBy(record: OperationRecord, job: JobDetail | undefined): bool
 }
 
 /**
- * A record without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes. The
- * log store regroups its dead jobs when it opens, so the jobs of that plan may now be in several groups.
+ * A record without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes.
+ * Format 2 ignores steps. The log store regroups its dead jobs when it opens, which can split the group of such a plan.
  */
 async function upgraded(store: JobStore, record: OperationRecord): Promise<OperationRecord> {
   const filter = filterOf(record);
   if (filter === undefined) return { ...record, format: RECORD_FORMAT };
   const base = filter.errorFingerprint;
-  const groups = base === undefined ? {} : { fingerprints: [base, ...(await refinedFingerprints(store, base))] };
-  return { ...record, ...groups, format: RECORD_FORMAT, at: { step: 0 } };
+  const planned = record.fingerprints ?? (base === undefined ? [] : [base]);
+  const isFirstFormat = record.format === undefined;
+  const subgroups = (base === undefined ? [] : await allGroups(store))
+    .map(({ fingerprint }) => fingerprint)
+    .filter((each) => planned.some((one) => each.startsWith(isFirstFormat ? `${one}-` : `${one}-s`)));
+  const groups = subgroups.length > 0 && { fingerprints: [...planned, ...subgroups] };
+  return { ...record, ...groups, format: RECORD_FORMAT, at: isFirstFormat || groups ? { step: 0 } : record.at };
 }
 
 function batchOfIds(

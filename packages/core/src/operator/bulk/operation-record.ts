@@ -2,7 +2,7 @@ import type { BulkOperation, JobId } from '@holdfast/contract';
 import type { PendingEntry } from '../audit/activity-log.js';
 
 /** Records written by the first release have no `format`. */
-export const RECORD_FORMAT = 2;
+export const RECORD_FORMAT = 3;
 
 export type RequestedState = 'run' | 'pause' | 'abort';
 

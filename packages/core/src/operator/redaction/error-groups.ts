@@ -10,7 +10,7 @@ import {
   type PageRequest,
   type ShownDeadGroup,
 } from '@holdfast/contract';
-import { errorSummary } from '@holdfast/contract/internal';
+import { errorSummary, stepsOfError, stepsSuffix } from '@holdfast/contract/internal';
 import {
   codesOfStack,
   codesSuffix,
@@ -30,7 +30,7 @@ import { searchableText } from './searchable-text.js';
 
 const EXAMPLE_BYTES_MAX = 500;
 /** A stored message is a first line. If that only introduces the problem, the store cannot search the shown summary. */
-const INTRODUCTION = /([:[{]| invocation in)( \([^()]*\))?$/;
+const INTRODUCTION = /([:[{]| invocation in)( \([^()]*\)){0,2}$/;
 const SEARCH_CURSOR = /^(\d{1,10})\.(.+)$/;
 
 type Texts = Omit<ErrorKind, 'fingerprint'> &
@@ -132,7 +132,7 @@ export class ErrorGroups {
     const line = cutText(summary, EXAMPLE_BYTES_MAX);
     const example = {
       id: job.id,
-      message: line + codesSuffix(line, codesOfStack(error.stack ?? '')),
+      message: line + codesSuffix(line, codesOfStack(error.stack ?? '')) + stepsSuffix(line, stepsOfError(error)),
       representative: !isMixed(group, errorKind(lastErrorOf(job))),
     };
     const causedBy = await this.#causeOf(job);
@@ -164,13 +164,6 @@ export class ErrorGroups {
     const page = await this.#store.browse({ ...scope, state: 'dead', errorFingerprint }, { limit: 1 });
     return page.rows[0]?.id;
   }
-}
-
-/** The fingerprints of the groups that differ from `base` only by their status and error codes. */
-export async function refinedFingerprints(store: JobStore, base: string): Promise<string[]> {
-  return (await allGroups(store))
-    .map(({ fingerprint }) => fingerprint)
-    .filter((each) => refinesFingerprint(each, base));
 }
 
 /** Whether the group has a more general message than this error, and so may contain others too. */

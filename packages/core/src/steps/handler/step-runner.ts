@@ -1,6 +1,6 @@
 import type { JobStep } from '@holdfast/contract';
 import { checkText } from '@holdfast/contract/rules';
-import { toJobError } from '../../errors/job-error.js';
+import { attributeToSteps, toJobError } from '../../errors/job-error.js';
 import type { JobDraft } from '../../flows/producer/draft.js';
 import type { PlainDraft, ReceiveOptions, Step, StepOptions, StepRun, StepTransaction } from '../step.js';
 import { afterFailure, checkStepOptions, policyOf } from '../step-policy.js';
@@ -177,7 +177,10 @@ class StepRunner {
   }
 
   async #errorOf({ thrown }: CalledStep, step: StepRecord): Promise<unknown> {
-    if (thrown !== undefined && step.state !== 'failed') return thrown.error;
+    if (thrown !== undefined && step.state !== 'failed') {
+      attributeToSteps(thrown.error, [step.name]);
+      return thrown.error;
+    }
     let properties: unknown = {};
     try {
       if (step.errorProperties) properties = JSON.parse(String(await this.#backend.decode(step.errorProperties)));

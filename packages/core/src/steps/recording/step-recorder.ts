@@ -9,7 +9,7 @@ import {
 } from '@holdfast/contract';
 import { hashOf, STEPS_ACTOR, STEPS_NAMESPACE, stepKeys, storeTime } from '@holdfast/contract/internal';
 import { DEFAULT_BACKOFF, describedValue } from '@holdfast/contract/rules';
-import { codesOf, fromJobError, toJobError } from '../../errors/job-error.js';
+import { attributeToSteps, codesOf, fromJobError, toJobError } from '../../errors/job-error.js';
 import type { SpawnedJob } from '../../flows/spawned-members.js';
 import { readRules } from '../../queue-rules/rule-table.js';
 import { warnOnce } from '../../runtime/warn-once.js';
@@ -193,7 +193,10 @@ export class StepRecorder extends StepValues implements StepBackend {
    * each. A callback that was only killed with the isolate of another keeps its attempts. Never rejects.
    */
   async recordTimeout(jobTimeout: JobTimeoutError): Promise<void> {
-    const writes = this.#callbacks.takeAll().map(({ start: { name, policy }, timeout }) => {
+    const running = this.#callbacks.takeAll();
+    const names = running.map(({ start }) => start.name);
+    attributeToSteps(jobTimeout, names);
+    const writes = running.map(({ start: { name, policy }, timeout }) => {
       const interrupted = { state: 'started', outcomeUnknown: true } as const;
       if (timeout === undefined && this.#callbacks.hasAbortedRun) return this.#record(name, interrupted);
       const thrown = timeout ? new StepTimeoutError(timeout.step, timeout.timeoutMs) : jobTimeout;

@@ -103,17 +103,45 @@ it('finishes an operation that was stored with a fingerprint that ignores codes'
     withoutEntries,
   );
   const { fingerprint } = errorKind(UNAVAILABLE);
-  storeNotesInFirstFormat(store, fingerprint);
+  storeNotesInOlderFormat(store, fingerprint);
   expect(await operate('redrive', { state: 'dead', errorFingerprint: fingerprint })).toMatchObject({ done: 2 });
   expect(await store.queues(['hooks'])).toMatchObject([{ counts: { ready: 2, dead: 1 } }]);
 });
 
-function storeNotesInFirstFormat(store: JobStore, fingerprint: string): void {
+const inStep = (step: string, cause = 'down') => ({ class: 'Error', message: `The step "${step}" failed: ${cause}` });
+
+it('retries the deaths of one step only', async () => {
+  const { get, operate } = await startWithDead([inStep('charge'), inStep('notify')]);
+  const filter = { state: 'dead', errorFingerprint: errorKind(inStep('notify')).fingerprint };
+  expect(await operate('redrive', filter)).toMatchObject({
+    done: 1,
+    errorLabel: 'Error: The step "notify" failed: down',
+  });
+  expect((await get('dead/groups?text=charge')).groups).toMatchObject([{ count: 1 }]);
+});
+
+it('finishes an operation whose fingerprint ignores steps, without adding other codes', async () => {
+  const errors = [inStep('charge', '17'), inStep('notify', '18'), inStep('charge', '503')];
+  const { store, operate } = await startWithDead(errors, withoutEntries);
+  const { fingerprint } = errorKind(errors[0]!);
+  storeNotesInOlderFormat(store, fingerprint, 2);
+  expect(await operate('redrive', { state: 'dead', errorFingerprint: fingerprint })).toMatchObject({ done: 2 });
+});
+
+it('marks a group as mixed if it was stored without regard to steps', async () => {
+  const { store, get } = await startWithDead([inStep('charge')]);
+  const page = await store.deadGroups({}, { limit: 1 });
+  const stored = errorKind({ class: 'Error', message: 'The step <text> failed: down' });
+  vi.spyOn(store, 'deadGroups').mockResolvedValue({ ...page, groups: [{ ...page.groups[0]!, ...stored }] });
+  expect((await get('dead/groups')).groups).toMatchObject([{ ...stored, example: { representative: false } }]);
+});
+
+function storeNotesInOlderFormat(store: JobStore, fingerprint: string, format?: number): void {
   const enqueue = store.enqueue.bind(store);
   const base = fingerprint.slice(0, fingerprint.lastIndexOf('-'));
   vi.spyOn(store, 'enqueue').mockImplementation((jobs, options) => {
     const older = jobs.map((job) => {
-      const { format: _format, ...note } = JSON.parse(String(job.payload).replaceAll(fingerprint, base));
+      const note = { ...JSON.parse(String(job.payload).replaceAll(fingerprint, base)), format };
       return note.status === 'waiting' ? { ...job, payload: JSON.stringify(note) } : job;
     });
     return enqueue(older, options);

@@ -1,0 +1,44 @@
+import { describedValue } from '../described-value.js';
+import type { JobError } from '../job.js';
+
+const STEPS_MAX = 10;
+/** How the errors of steps name them, and how `stepLines` does. */
+const NAMED_STEP = /(?:The|^in the) step "((?:[^"\\\n]|\\.){1,200})"/gm;
+/** A URL, an address or a UUID. An address stops at `-` and `_`, which usually join it to the fixed part of a name. */
+const COMPOUND_ID = /https?:\/\/\S+|[a-z\d.+]+@[a-z\d.-]+\.[a-z]+|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+/** A word that is hexadecimal, has digits in several places, or is long and has too many capitals for camel case. */
+const RANDOM_WORD = /^[\da-f]{8,}$|^(?=.{8}).*\d\D+\d|^(?=.{12})(?=.*[a-z\d])(?:[a-z\d]*[A-Z]){4}/;
+/** Camel case that starts with a word or consists of words, which random text rarely does. */
+const CAMEL_CASE = /^[a-z]{4,}[A-Z]|^[A-Z]?[a-z]{2,}(?:[A-Z][a-z]+)+$/;
+
+/** The steps that an error and its causes name, outermost first. Names are escaped and cut as in messages. */
+export function stepsOfError({ message, stack = '' }: Pick<JobError, 'message' | 'stack'>): string[] {
+  return [...new Set([...namedSteps(message), ...namedSteps(stack)])].slice(0, STEPS_MAX);
+}
+
+export function namedSteps(text: string): string[] {
+  return text.includes(' step "') ? Array.from(text.matchAll(NAMED_STEP), ([, name = '']) => name) : [];
+}
+
+/** Returns the lines to append to a stack so that `stepsOfError` finds steps which the error does not name itself. */
+export function stepLines(steps: readonly string[]): string {
+  return steps
+    .slice(0, STEPS_MAX)
+    .map((step) => `\nin the step ${describedValue(step)}`)
+    .join('');
+}
+
+/** Returns a suffix, such as ` (step "charge")`, with the steps that the message does not already name. */
+export function stepsSuffix(message: string, steps: readonly string[]): string {
+  const missing = steps.map((step) => `step "${step}"`).filter((text) => !message.includes(text));
+  return missing.length === 0 ? '' : ` (${missing.join(', ')})`;
+}
+
+/** Replaces the parts of a step's name that differ from job to job: `item-17` becomes `item-<id>`. */
+export function generalStep(name: string): string {
+  return name
+    .replace(COMPOUND_ID, '<id>')
+    .replace(/[a-z\d]+/gi, (word) =>
+      RANDOM_WORD.test(word) && !CAMEL_CASE.test(word) ? '<id>' : word.replace(/\d+/g, '<id>'),
+    );
+}

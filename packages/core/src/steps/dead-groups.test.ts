@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { fail, stepFixture } from '../../test/steps/step-fixture.js';
+
+const hang = () => new Promise(() => {});
+const wrap = (cause) => Promise.reject(new Error('The order failed.', { cause }));
+
+it.each([
+  ['a timeout', (run, name) => run(name, hang, { timeoutMs: 100 }), { steps: true }],
+  ['the same error', (run, name) => run(name, fail), { steps: true }],
+  ['an error that the handler wraps', (run, name) => run(name, fail).catch(wrap), { steps: true }],
+  ['an error inside another step', (run, name) => run('order', () => run(name, fail)), { steps: true }],
+  ['an error without the steps option', (run, name) => run(name, fail), {}],
+])('groups deaths from %s by step', async (_, handler, options) => {
+  let name = '';
+  const f = stepFixture(({ run }) => handler(run, name), options);
+  for (name of ['item-17', 'item-18', 'charge']) {
+    await f.start({ maxAttempts: 1 });
+    await f.advance(60_000);
+  }
+  expect((await f.store.deadGroups({}, { limit: 10 })).groups).toMatchObject([
+    { count: 2, message: expect.stringContaining('step "item-<id>"') },
+    { count: 1, message: expect.stringContaining('step "charge"') },
+  ]);
+});
