@@ -10,6 +10,7 @@ it.each([
   ['an error that the handler wraps', (run, name) => run(name, fail).catch(wrap), { steps: true }],
   ['an error inside another step', (run, name) => run('order', () => run(name, fail)), { steps: true }],
   ['an error without the steps option', (run, name) => run(name, fail), {}],
+  ["the job's timeout", (run, name) => run(name, hang), { steps: true, timeoutMs: 100 }],
 ])('groups deaths from %s by step', async (_, handler, options) => {
   let name = '';
   const f = stepFixture(({ run }) => handler(run, name), options);

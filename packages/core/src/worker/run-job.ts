@@ -55,8 +55,11 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     run.work = working;
     const isBounded = Number.isFinite(timeout.timeoutMs);
     const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
-    if (run.aborted?.reason === 'timeout')
-      await run.stepRecorder.recordTimeout(new JobTimeoutError(run.leased.id, timeout.timeoutMs));
+    if (run.aborted?.reason === 'timeout') {
+      // The recorder attributes the error to the running steps, so it must get the one that is stored.
+      const stored = ending.kind === 'failed' && ending.thrown instanceof JobTimeoutError && ending.thrown;
+      await run.stepRecorder.recordTimeout(stored || new JobTimeoutError(run.leased.id, timeout.timeoutMs));
+    }
     const cleanups = run.cleanUp();
     if (cleanups !== undefined) await cleanups;
     const requested = withRetryPolicy(run.eventJob, ending, parts);
