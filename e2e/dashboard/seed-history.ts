@@ -122,6 +122,7 @@ function outageAlertEntry(shop: SimulatedShop): EntryWrite {
     key: 'outage',
     kind: 'newError',
     tone: 'danger',
+    severity: 'warning',
     queue: 'webhooks',
     text: 'New error in webhooks: The receiver did not respond',
     firedAtMs: shop.timeOf(AGO.outage - 3),

@@ -33,6 +33,9 @@ test.describe('with a destination', () => {
 
     await page.getByRole('button', { name: 'Send a test' }).click();
     await expect(page.getByText('The test message was delivered')).toBeVisible();
+    await expect(alert).toContainText('Critical');
+    await alert.getByRole('link').click();
+    await expect(page).toHaveURL(/jobs\?queue=mail&state=dead&job=/);
     await page.goto(`${app.url}activity`);
     await expect(page.getByRole('row', { name: 'Silence alert' })).toBeVisible();
   });

@@ -80,7 +80,7 @@ test('a long error takes two lines in the overview, with its count first', async
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'x'.repeat(400), stack: '' }]);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(app.url);
-  const line = page.getByRole('link', { name: /^1 job died, the last \d+ s ago: Error: x/ });
+  const line = page.getByRole('link', { name: /^1 job \(.+\) in .+ died of Error: x/ });
   expect((await boxOf(line)).height).toBeLessThan(3 * LINE_PX);
 });
 

@@ -25,7 +25,7 @@ export {
   lastDeathKey,
   parseDeath,
 } from './rules/death-notices.js';
-export { stepLines, stepsOfError, stepsSuffix } from './rules/error-steps.js';
+export { generalStep, stepLines, stepsOfError, stepsSuffix } from './rules/error-steps.js';
 export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';

@@ -1,5 +1,6 @@
 import { describedValue } from '../described-value.js';
 import type { JobError } from '../job.js';
+import { memoizeRecent } from './memoize.js';
 
 const STEPS_MAX = 10;
 /** How the errors of steps name them, and how `stepLines` does. */
@@ -35,10 +36,10 @@ export function stepsSuffix(message: string, steps: readonly string[]): string {
 }
 
 /** Replaces the parts of a step's name that differ from job to job: `item-17` becomes `item-<id>`. */
-export function generalStep(name: string): string {
-  return name
+export const generalStep: (name: string) => string = memoizeRecent((name) =>
+  name
     .replace(COMPOUND_ID, '<id>')
     .replace(/[a-z\d]+/gi, (word) =>
       RANDOM_WORD.test(word) && !CAMEL_CASE.test(word) ? '<id>' : word.replace(/\d+/g, '<id>'),
-    );
-}
+    ),
+);

@@ -1,6 +1,6 @@
 /** The entry that holds what workers have lately done in a queue. See docs/internals/alerts.md. */
 import type { JobError, JobId, JobStore, LeaseToken } from '@holdfast/contract';
-import { HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
+import { generalStep, HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { MINUTE_MS } from './slots.js';
 
@@ -50,7 +50,7 @@ export async function readRecentWork(store: JobStore, queues: readonly string[])
 
 /** Steps whose names differ only in numbers or ids, such as `page-1` and `page-2`, share a tally. */
 export function tallyKey(name = '', step?: string): string {
-  return step === undefined ? name : `${name}\0${step.replace(/[\da-f-]*\d[\da-f-]*/gi, '*')}`;
+  return step === undefined ? name : `${name}\0${generalStep(step)}`;
 }
 
 /** Returns the sum of both, within the limits of an entry. */

@@ -116,15 +116,7 @@ export class Operator {
     };
     const processName = `${hostname()}:${process.pid}`;
     const { thresholds } = options;
-    this.warnings = new Warnings({
-      ...history,
-      views: this.views,
-      processName,
-      redaction,
-      redacted,
-      thresholds,
-      clock,
-    });
+    this.warnings = new Warnings({ store, views: this.views, processName, redaction, redacted, thresholds, clock });
 
     const onChange = () => queues.invalidate();
     const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });

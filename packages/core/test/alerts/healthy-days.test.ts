@@ -290,6 +290,14 @@ const HEALTHY_DAYS: Record<string, HealthyDay> = {
     minutes: 30,
     staged: ({ completed }) => completed === 15,
   },
+  'a busy worker renews its long lease rarely': {
+    async start(app) {
+      app.work(app.takes(9 * MINUTE), { concurrency: 1, leaseMs: 10 * MINUTE });
+      await app.add(1, 'report');
+    },
+    minutes: 10,
+    staged: ({ completed }) => completed === 1,
+  },
   'bursts arrive after quiet periods': {
     start(app) {
       app.work(app.takes(30 * SECOND));

@@ -1,5 +1,6 @@
 /** The warnings about dead jobs, whatever their share. */
 import type { ShownDeadGroup } from '@holdfast/contract';
+import { stepsOfError } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { Tally } from '../../history/recent-work.js';
 import { DAY_MS } from '../../steps/storage/step-records.js';
@@ -34,6 +35,7 @@ export async function newErrors(facts: Facts): Promise<Finding[]> {
       },
       subject: fingerprint,
       jobName: names.length === 1 ? names[0] : undefined,
+      step: stepsOfError(group).at(-1),
       text: `${jobs} (${firstFew(names)}) in ${firstFew(queues)} died of ${errorClass}${message && `: ${message}`}`,
       path: pagePath('/jobs', { state: 'dead', q: `cause:${fingerprint}` }),
       alert: { isDaily: true, evidence: { fingerprint, sinceMs }, queue: queues.length === 1 ? queues[0] : undefined },

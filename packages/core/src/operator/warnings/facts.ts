@@ -3,6 +3,7 @@ import type {
   Clock,
   JobFilter,
   JobRow,
+  JobStore,
   LeaseExpiry,
   LeaseRow,
   QueueSummary,
@@ -12,7 +13,6 @@ import type {
 } from '@holdfast/contract';
 import { retentionOf, STORE_LIMITS } from '@holdfast/contract/rules';
 import { readLeaseExpiries } from '../../history/incidents/incident-table.js';
-import type { HistorySource } from '../../history/read-intervals.js';
 import { type RecentWork, readRecentWork, type Tally, tallyKey } from '../../history/recent-work.js';
 import { HOUR_MS } from '../../history/slots.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
@@ -31,7 +31,8 @@ export const RECORDING_LAG_MS = 40_000;
 /** A search for evidence reads only this many of the newest jobs. */
 export const SCAN_MAX = 1000;
 
-export interface Sources extends HistorySource {
+export interface Sources {
+  readonly store: JobStore;
   readonly views: {
     readonly queues: QueueSnapshots;
     readonly errors: ErrorGroups;

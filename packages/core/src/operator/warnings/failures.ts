@@ -38,8 +38,9 @@ export async function findFailures(
   if (byName.size === 0) {
     const byJobs = whole && (await failingShare(facts, summary, whole));
     const finding = byJobs ?? (await failingAttempts(facts, summary, whole));
-    // A name that is about to reach the threshold itself makes the better alert.
-    if (finding) return [{ ...finding, alert: { ...finding.alert, confirmMs: whole ? MINUTE_MS : 0 } }];
+    // A name makes the better alert, and may be about to reach the threshold or to be recorded.
+    if (finding)
+      return [{ ...finding, alert: { ...finding.alert, confirmMs: whole ? MINUTE_MS : RECORDING_LAG_MS / 2 } }];
   }
   for (const finding of summary.paused ? [] : await lastingFailures(facts, summary, steps)) {
     if (!byName.has(finding.jobName)) byName.set(finding.jobName, finding);
@@ -95,12 +96,12 @@ async function failingAttempts(
   summary: QueueSummary,
   whole: Tally | undefined,
 ): Promise<Finding | undefined> {
-  const { nowMs, local, work } = facts;
+  const { nowMs, work } = facts;
   const { name: queue, throughput } = summary;
   const isConfigured = configured(facts, 'failureRate', queue) !== undefined;
   const unknownFromMs = isConfigured ? 0 : (whole?.failure?.atMs ?? 0) + RECORDING_LAG_MS;
   // The judgement by name gets the time to come first.
-  const toMs = local.recorder || work.has(queue) ? nowMs - RECORDING_LAG_MS - RETRY_GRACE_MS : Infinity;
+  const toMs = work.has(queue) ? nowMs - RECORDING_LAG_MS - RETRY_GRACE_MS : Infinity;
   if (countSince(throughput, 'failed', unknownFromMs) <= countSince(throughput, 'failed', toMs)) return undefined;
   for (const windowMs of [5 * MINUTE_MS, MINUTE_MS]) {
     const failed = countSince(throughput, 'failed', nowMs - windowMs);

@@ -85,10 +85,11 @@ export const RULES: Readonly<Record<AttentionItem['kind'], Rule>> = {
   },
   silentWorker: {
     severity: 'warning',
-    // A worker that shut down cleanly holds no jobs.
-    detect: async ({ store, nowMs }) =>
+    // A worker that shut down cleanly holds no jobs, and one with long leases has no reason to call often.
+    detect: async ({ store, leases, nowMs }) =>
       visibleWorkers((await store.workers?.()) ?? [])
         .filter((worker) => worker.busy > 0 && isSilent(worker, nowMs))
+        .filter(({ name }) => !leases.some((lease) => lease.worker === name && lease.remainingMs > lease.leaseMs / 2))
         .map(({ name, busy, lastSeenAtMs }) => {
           const text = `The worker ${name} holds ${counted(busy, 'job')}, but has not responded for ${duration(nowMs - lastSeenAtMs)}.`;
           return { kind: 'silentWorker', worker: name, busy, lastSeenAtMs, subject: name, text, path: '/leases' };

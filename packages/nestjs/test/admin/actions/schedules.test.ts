@@ -188,7 +188,15 @@ it('removes a declared schedule only after its process has stopped, and asks for
   await scheduler.close();
   const schedules = { value: 1, relation: 'exact' };
   expect((await get('attention')).body.items).toEqual([
-    { tone: 'caution', kind: 'undeclaredSchedules', schedules, first: NAME },
+    {
+      tone: 'caution',
+      kind: 'undeclaredSchedules',
+      schedules,
+      first: NAME,
+      id: 'undeclaredSchedules',
+      text: expect.stringContaining('is not declared by any running process'),
+      path: expect.stringContaining('/schedule?queue='),
+    },
   ]);
   await post('remove').expect(200);
   expect((await get('attention')).body.items).toEqual([]);

@@ -99,8 +99,10 @@ describe.each(PLATFORMS)('the overview and attention routes on %s', (platform) =
     clock.setWall(HOUR_MS);
     await addDead('NewError');
     const { items, total } = await attention();
-    expect(items).toEqual([
+    expect(items).toMatchObject([
       {
+        text: '1 job (send) in mail died of NewError: gone',
+        severity: 'warning',
         tone: 'danger',
         kind: 'newError',
         error: {
