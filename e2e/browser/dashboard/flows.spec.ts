@@ -83,7 +83,7 @@ test('an operator watches a batch and cancels it', async ({ page, app, media }) 
   const progress = page.getByRole('progressbar');
 
   await page.goto(`${app.url}jobs?state=scheduled`);
-  await page.getByRole('row', { name: 'waiting for other jobs' }).getByRole('link').click();
+  await page.getByRole('row', { name: 'blocked by other jobs' }).getByRole('link').click();
   await expect(panel).toContainText('It is waiting for its batch to be sealed, and for 1 job to end.');
   await expect(panel.getByRole('button', { name: 'Run now' })).toBeHidden();
   await panel.getByRole('link', { name: 'Import' }).click();
@@ -131,7 +131,7 @@ test('a suspended job shows which of its dependencies wait too', async ({ page, 
   await page.goto(`${app.url}jobs?state=scheduled`);
   await page.getByRole('row', { name: 'report' }).getByRole('link').click();
   await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(
-    /first\s*ready\s*second\s*waiting for other jobs\s*later\s*scheduled/,
+    /first\s*ready\s*second\s*blocked by other jobs\s*later\s*scheduled/,
   );
 });
 

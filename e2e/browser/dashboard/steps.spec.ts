@@ -26,7 +26,7 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await page.goto(`${url}queue?name=orders`);
     await page.getByRole('region', { name: 'Jobs by step' }).getByRole('link', { name: 'review' }).click();
     const row = page.getByRole('row').filter({ hasText: id });
-    await expect(row).toContainText(/waiting.*review/i);
+    await expect(row).toContainText(/scheduled.*review: waits for yes or no/i);
     await queue.send(id, 'maybe', null);
     await row.getByRole('link').first().click();
     await expect(panel.getByRole('region', { name: 'Unread messages' })).toContainText('maybe');
@@ -82,5 +82,32 @@ test('a retry warns of a final failure, and an admin retries only that step', as
     await expect(panel).toContainText('ship completed');
   } finally {
     await worker.close({ graceMs: 0 });
+  }
+});
+
+test('an operator finds the jobs whose step is being retried, and cancels them', async ({
+  page,
+  app: { store, url },
+}) => {
+  const backoff = { kind: 'fixed', baseMs: 3_600_000, jitter: 'none' } as const;
+  const handler = (_: unknown, { step }: StepContext) =>
+    step.run('ship', () => Promise.reject(new Error('No carrier')), { backoff });
+  const worker = startWorker({ store, queue: 'orders', handler, steps: true });
+  const queue = new Queue('orders', { store });
+  try {
+    await queue.enqueueMany(Array.from({ length: 60 }, () => ({ name: 'order', payload: null })));
+    await queue.enqueue('order', null, { delayMs: 3_600_000 });
+    await expect.poll(() => store.queues(['orders'])).toMatchObject([{ counts: { scheduled: 61 } }]);
+    await page.goto(`${url}queue?name=orders`);
+    await page.getByRole('link', { name: '60 retrying' }).click();
+    await page.getByRole('button', { name: /^Select all .*matching/ }).click();
+    await page.getByRole('button', { name: /^Cancel/ }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Cancel 60/ })
+      .click();
+    await expect.poll(() => store.queues(['orders'])).toMatchObject([{ counts: { scheduled: 1, cancelled: 60 } }]);
+  } finally {
+    await worker.close();
   }
 });

@@ -19,7 +19,9 @@ Any other text is searched in payloads, errors and names.`;
 
 export const JOB_COMMANDS = [
   defineStats,
+  defineAlerts,
   defineJobs,
+  defineShowJob,
   defineChanges,
   defineLimits,
   definePause,
@@ -43,6 +45,16 @@ function defineStats(program: Command, runner: Runner): void {
     });
 }
 
+function defineAlerts(program: Command, runner: Runner): void {
+  storeCommand(program, 'alerts')
+    .summary('Lists the open alerts')
+    .description(`Your application raises and clears them; this command does not check the queues. ${READS}`)
+    .action(async (store, options) => {
+      const { listAlerts } = await import('../jobs/list-alerts.js');
+      await runner.onStore('read', listAlerts, { name: 'alerts', store, ...options });
+    });
+}
+
 function defineJobs(program: Command, runner: Runner): void {
   filterCommand(program, 'jobs')
     .summary('Lists jobs, newest first')
@@ -55,10 +67,23 @@ function defineJobs(program: Command, runner: Runner): void {
     });
 }
 
+function defineShowJob(program: Command, runner: Runner): void {
+  storeCommand(program, 'show-job')
+    .summary('Shows a job and why it is not running')
+    .description(
+      `Also lists its attempts and steps. Only the built-in redaction rules apply. Times are in UTC. ${READS}`,
+    )
+    .argument('<id>', JOB)
+    .action(async (store, id, options) => {
+      const { showJob } = await import('../jobs/show-job.js');
+      await runner.onStore('read', showJob, { name: 'show-job', store, id, ...options });
+    });
+}
+
 function defineChanges(program: Command, runner: Runner): void {
   const changes = [
     ['retry', 'Makes dead jobs ready again', 'Their attempts are reset to 0.'],
-    ['cancel', 'Cancels waiting and running jobs', 'This cannot be undone.'],
+    ['cancel', 'Cancels scheduled, ready and running jobs', 'This cannot be undone.'],
   ] as const;
   for (const [name, summary, details] of changes) {
     const command = filterCommand(program, name)

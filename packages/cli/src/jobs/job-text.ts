@@ -7,8 +7,13 @@ export function stateText(state: JobState): string {
   return state === 'leased' ? 'running' : state;
 }
 
-export function jobStateText({ state, suspended }: Pick<JobRow, 'state' | 'suspended'>): string {
-  return suspended ? `${state} (waits for jobs)` : stateText(state);
+export function jobStateText({
+  state,
+  suspended,
+  retrying,
+}: Pick<JobRow, 'state' | 'suspended'> & { retrying?: true }): string {
+  if (suspended) return `${state} (waits for jobs)`;
+  return retrying ? 'retrying' : stateText(state);
 }
 
 export function errorText(error: JobRow['lastError']): string {

@@ -1,5 +1,6 @@
-import type { CurrentStep, JobRow, JobStore } from '@holdfast/contract';
-import { readProgress, shownStep, withStepSearch } from '@holdfast/core/internal/operator';
+import type { JobStore, JobsResponse } from '@holdfast/contract';
+import { errorSummary } from '@holdfast/contract/internal';
+import { withStepSearch, withSteps } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -13,7 +14,7 @@ interface JobsCommand extends StoreCommand<'jobs'>, FilterWords {
   readonly limit: number;
 }
 
-type Row = JobRow & { step?: CurrentStep };
+type Row = JobsResponse['rows'][number];
 
 const GROUP: Column<Row> = { title: 'GROUP', text: ({ group = '' }) => group };
 
@@ -31,18 +32,14 @@ const COLUMNS: readonly Column<Row>[] = [
 /** Prints the newest jobs that match. The search runs until it has enough jobs or has read them all. */
 export async function listJobs(command: JobsCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { out, err } = context;
-  const jobs: Row[] = [];
+  const found: Row[] = [];
   let hasMore = false;
   for await (const job of matchingJobs(withStepSearch(store), await jobFilter(command, store, context.now()))) {
-    hasMore = jobs.length === command.limit;
+    hasMore = found.length === command.limit;
     if (hasMore) break;
-    jobs.push(job);
+    found.push(job);
   }
-  const progress = await readProgress(store, jobs);
-  for (const job of jobs) {
-    const step = progress.get(job.id)?.current;
-    if (step !== undefined) job.step = shownStep(step);
-  }
+  const jobs = await withSteps(store, found, async (_, error) => ({ ...error, message: errorSummary(error.message) }));
   const columns = COLUMNS.filter((column) => column !== GROUP || jobs.some(({ group }) => group !== undefined));
   if (command.json) out.jsonLines({ jobs, hasMore });
   else if (jobs.length === 0) err.line('No job matches.');

@@ -43,7 +43,7 @@ const SCOPE_COLUMNS: readonly Column<ScopeRow>[] = [
 
 const GROUP_COLUMNS: readonly Column<GroupStatus>[] = [
   { title: 'GROUP', text: ({ group }) => group },
-  { title: 'WAITING', alignRight: true, text: ({ waiting }) => countText(waiting) },
+  { title: 'QUEUED', alignRight: true, text: ({ waiting }) => countText(waiting) },
   { title: 'RUNNING', alignRight: true, text: ({ leased }) => countText(leased) },
   { title: 'OLDEST', text: ({ head }) => (head === undefined ? '' : timeText(head.enqueuedAtMs)) },
   ...BOUNDS,

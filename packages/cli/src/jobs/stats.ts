@@ -1,5 +1,6 @@
 import { JOB_STATES, type JobState, type JobStore, type QueuePause } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
+import { countStepRetries, withStepRetries } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import type { StoreCommand } from '../source/run-on-store.js';
@@ -28,7 +29,7 @@ const COLUMNS: readonly Column<Row>[] = [
 /** Prints the number of jobs in each queue by state. */
 export async function stats(command: StatsCommand, store: JobStore, { out }: CommandContext): Promise<ExitCode> {
   const shown = (await store.queues()).filter(({ name }) => !isInternalQueue(name));
-  const queues = shown.map(({ throughput: _, ...queue }) => queue);
+  const queues = withStepRetries(shown, await countStepRetries(store)).map(({ throughput: _, ...queue }) => queue);
   const sum = (state: JobState) => queues.reduce((count, { counts }) => count + counts[state], 0);
   const total = Object.fromEntries(JOB_STATES.map((state) => [state, sum(state)])) as Row['counts'];
   if (command.json) out.jsonLines({ queues, total });

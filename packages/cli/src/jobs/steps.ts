@@ -27,7 +27,7 @@ interface RetryFromCommand extends StoreCommand<'retry-from'> {
 
 const VALUE_BYTES_MAX = 80;
 
-const COLUMNS: readonly Column<ShownStep>[] = [
+export const STEP_COLUMNS: readonly Column<ShownStep>[] = [
   { title: 'STEP', text: ({ name }) => name },
   { title: 'KIND', text: ({ kind }) => kind },
   { title: 'STATE', text: ({ state, isFinal }) => (isFinal ? `${state} (final)` : state) },
@@ -46,7 +46,7 @@ export async function listSteps(command: StepsCommand, store: JobStore, context:
   const { steps } = await operatorOn(store, context).views.jobs.steps(command.id, { limit: Number.POSITIVE_INFINITY });
   if (command.json) out.jsonLines({ steps });
   else if (steps.length === 0) err.line('The job has no recorded steps.');
-  else for (const line of tableLines(COLUMNS, steps)) out.line(line);
+  else for (const line of tableLines(STEP_COLUMNS, steps)) out.line(line);
 }
 
 export async function sendMessage(command: SendCommand, store: JobStore, context: CommandContext): Promise<void> {
@@ -91,7 +91,7 @@ function detailsOf(step: ShownStep): (string | false | undefined)[] {
   ];
 }
 
-function shortened(text: string): string {
-  const start = cutText(text, VALUE_BYTES_MAX);
+export function shortened(text: string, bytesMax = VALUE_BYTES_MAX): string {
+  const start = cutText(text, bytesMax);
   return start === text ? text : `${start}…`;
 }

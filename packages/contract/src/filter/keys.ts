@@ -70,7 +70,7 @@ export function unknownKey(typed: string): string {
 }
 
 function readState(value: string): Meaning {
-  if (folded(value) === 'retrying') return { state: 'scheduled', attemptsMin: 1 };
+  if (folded(value) === 'retrying') return { state: 'scheduled', retrying: true };
   const state = stateOf(value);
   return state === undefined ? `Unknown state "${value}". Use one of ${JOB_STATES.join(', ')}, retrying.` : { state };
 }

@@ -97,7 +97,12 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
 
 export interface JobsResponse extends ServerTime {
   /** `payloadPreview` is the start of the redacted payload. Binary payloads and those above 64 KiB have none. */
-  readonly rows: readonly (JobRow & { readonly payloadPreview?: string; readonly step?: CurrentStep })[];
+  readonly rows: readonly (JobRow & {
+    readonly payloadPreview?: string;
+    readonly step?: CurrentStep;
+    /** Present if `state:retrying` selects the job. */
+    readonly retrying?: true;
+  })[];
   /** Suggestions for unknown names that resemble known ones. */
   readonly warnings?: readonly string[];
   /** The parsed query, with absolute times. Can be passed to a bulk plan as `selection.filter`. */
@@ -113,6 +118,8 @@ export interface JobResponse extends ServerTime {
   readonly job: Omit<JobDetail, 'payload' | 'result'> & {
     readonly payload: PayloadText;
     readonly result?: PayloadText;
+    /** Present if `state:retrying` selects the job. */
+    readonly retrying?: true;
     /** Present if a schedule enqueued the job. `queue` is the schedule's, even if the job was moved to another. */
     readonly schedule?: JobSchedule & { readonly queue: string };
   };

@@ -56,6 +56,8 @@ export interface QueueStepsResponse extends ServerTime {
   }[];
   /** False if the queue has too many jobs or step names, so that only some were counted. */
   readonly isComplete: boolean;
+  /** The number of jobs that were read, if the queue has more. */
+  readonly sampled?: number;
 }
 
 /**

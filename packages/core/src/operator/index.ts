@@ -17,7 +17,8 @@ export {
   unsupported,
 } from './operator-error.js';
 export { Operator } from './start-operator.js';
-export { readProgress, shownStep } from './steps/step-progress.js';
+export { countStepRetries, withStepRetries } from './steps/step-counts.js';
+export { withSteps } from './steps/step-progress.js';
 export { withStepSearch } from './steps/step-search.js';
 export { EVENT_KINDS } from './views/history-events.js';
 export { SNAPSHOT_MAX_AGE_MS } from './views/queue-snapshots.js';

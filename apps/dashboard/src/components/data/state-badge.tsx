@@ -1,18 +1,17 @@
-import type { CurrentStep, JobRow, JobState } from '@holdfast/contract';
+import type { JobRow, JobState } from '@holdfast/contract';
 import { stateLabel } from '../../format/state-label.js';
 import { classNames } from '../class-names.js';
 import { Icon } from '../icon.js';
 import styles from './state-badge.module.css';
 
-/** A job state, plus kinds of scheduled job: `retrying`, `waiting` in a step, and `suspended` until other jobs end. */
-export type DisplayState = JobState | 'retrying' | 'waiting' | 'suspended';
+/** A job state, plus kinds of scheduled job: `retrying`, and `suspended` until other jobs end. */
+export type DisplayState = JobState | 'retrying' | 'suspended';
 
 export function displayState(
-  job: Pick<JobRow, 'state' | 'suspended'> & { readonly attempts?: number; readonly step?: CurrentStep },
+  job: Pick<JobRow, 'state' | 'suspended'> & { readonly attempts?: number; readonly retrying?: true },
 ): DisplayState {
   if (job.suspended) return 'suspended';
-  if (job.state === 'scheduled' && job.step?.state === 'waiting') return job.step.failures ? 'retrying' : 'waiting';
-  return job.state === 'scheduled' && (job.attempts ?? 0) > 0 ? 'retrying' : job.state;
+  return job.state === 'scheduled' && (job.retrying || (job.attempts ?? 0) > 0) ? 'retrying' : job.state;
 }
 
 /**
@@ -20,10 +19,9 @@ export function displayState(
  * align.
  */
 export function StateBadge({ state }: { readonly state: DisplayState }) {
-  const look = state === 'waiting' ? 'suspended' : state;
   return (
-    <span className={classNames(styles.badge, styles[look])}>
-      <Icon name={look} size={13} />
+    <span className={classNames(styles.badge, styles[state])}>
+      <Icon name={state} size={13} />
       {stateLabel(state)}
     </span>
   );

@@ -96,7 +96,7 @@ it('warns that "run now" skips jobs that wait for other jobs', async () => {
   await openDialog({ kind: 'runNow' }, plan({ suspendedMax: 2 }));
   await screen.findByRole('button', { name: 'Run up to 37 jobs now' });
   expect(screen.getByText('Up to 37 can run now')).toBeDefined();
-  expect(screen.getByText('Those waiting for other jobs (at most 2) will be skipped.')).toBeDefined();
+  expect(screen.getByText('Those blocked by other jobs (at most 2) will be skipped.')).toBeDefined();
 });
 
 it('shows a viewer the plan and why they cannot confirm it', async () => {

@@ -135,7 +135,7 @@ export function filterSummary(filter: JobFilter, errorLabel: string | undefined)
 /** The conditions of a filter, as labels and values. */
 export function filterConditions(filter: JobFilter): readonly (readonly [name: string, value: string])[] {
   const { payload, enqueuedFromMs, enqueuedBeforeMs, updatedFromMs, updatedBeforeMs, attemptsMin, ...rest } = filter;
-  const texts = rest.state === 'leased' ? { ...rest, state: 'running' } : rest;
+  const texts = { ...rest, ...(rest.state === 'leased' && { state: 'running' }), retrying: rest.retrying && 'yes' };
   const names: Readonly<Record<string, string>> = {
     state: 'state',
     queue: 'queue',

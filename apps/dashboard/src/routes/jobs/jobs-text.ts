@@ -79,6 +79,7 @@ export const jobsText = {
     dueIn: 'in',
     dueNow: 'now',
     waiting: 'waiting',
+    blocked: 'blocked',
     running: 'running',
     ago: 'ago',
   },

@@ -1,4 +1,4 @@
-import type { HistoryResponse, JobState, QueuePause, QueueSummary } from '@holdfast/contract';
+import type { HistoryResponse, JobState, OverviewResponse, QueuePause } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { useSupportsActions } from '../../api/meta.js';
@@ -25,7 +25,7 @@ type QueueHistory = HistoryResponse['queues'][number];
 
 const columns = overviewText.columns;
 
-export function QueueTable({ queues, nowMs }: { readonly queues: readonly QueueSummary[]; readonly nowMs: number }) {
+export function QueueTable({ queues, nowMs }: { readonly queues: OverviewResponse['queues']; readonly nowMs: number }) {
   const supportsActions = useSupportsActions();
   const history = useHistory().data;
   return (
@@ -100,7 +100,7 @@ function RateHead() {
 }
 
 interface QueueRowProps {
-  readonly queue: QueueSummary;
+  readonly queue: OverviewResponse['queues'][number];
   readonly nowMs: number;
   readonly history: HistoryResponse | undefined;
   /** Whether the server supports queue actions. */
@@ -141,7 +141,11 @@ function QueueRow({ queue, nowMs, history, supportsActions }: QueueRowProps) {
         {queue.oldestReadyAtMs === undefined ? '–' : <Age atMs={queue.oldestReadyAtMs} />}
       </td>
       <td className={classNames(table.number, styles.rate)}>
-        {rates === undefined ? '–' : <RateText rates={rates} />}
+        {rates === undefined ? (
+          '–'
+        ) : (
+          <RateText rates={{ ...rates, failed: queue.rates?.failedPerSecond ?? rates.failed }} />
+        )}
       </td>
       <td className={styles.spark}>{recorded !== undefined && <Trend history={recorded} />}</td>
       {supportsActions && (

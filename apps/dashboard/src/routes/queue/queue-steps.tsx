@@ -16,11 +16,15 @@ const text = queueText.steps;
 
 /** Shows nothing for a queue whose jobs have no steps. */
 export function QueueSteps({ queue }: { readonly queue: string }) {
-  const { steps = [], isComplete } = useQuery(queueStepsQuery(queue, useRefresh(SEARCH_REFRESH_MS))).data ?? {};
+  const {
+    steps = [],
+    isComplete,
+    sampled,
+  } = useQuery(queueStepsQuery(queue, useRefresh(SEARCH_REFRESH_MS))).data ?? {};
   const { rows, more } = useFirstRows(steps);
   if (steps.length === 0) return null;
   return (
-    <Panel title={text.title} note={isComplete ? text.note : text.partialNote}>
+    <Panel title={text.title} note={isComplete ? text.note : text.partialNote(sampled)}>
       <table className={classNames(table.table, table.figures)}>
         <thead>
           <tr>

@@ -6,7 +6,10 @@ export const queueText = {
   steps: {
     title: 'Jobs by step',
     note: 'The unfinished jobs that are in a step.',
-    partialNote: 'There are too many jobs or steps, so only some are counted.',
+    partialNote: (sampled: number | undefined) =>
+      sampled === undefined
+        ? 'Only the steps with the most jobs are listed.'
+        : `A sample of ${formatCount(sampled)} unfinished jobs that favours the newest. Select a step to search all jobs.`,
     step: 'Step',
     figures: ['Jobs', 'Failing', 'Oldest'],
   },

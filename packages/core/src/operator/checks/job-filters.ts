@@ -36,8 +36,8 @@ export class JobFilters {
       throw new OperatorError('FILTER_INVALID', problems.map(({ message }) => message).join(' '), field);
     }
     this.check(filter, parameters.payloadPath === undefined ? `payload.${filter.payload?.path}` : 'payloadPath');
-    const { step, ...ofStore } = filter;
-    return { ...checkedFilter(ofStore), ...(step !== undefined && { step }) };
+    const { step, retrying, ...ofStore } = filter;
+    return { ...checkedFilter(ofStore), ...(step !== undefined && { step }), ...(retrying && { retrying }) };
   }
 
   /**

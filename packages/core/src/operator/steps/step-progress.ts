@@ -1,9 +1,10 @@
-import type { CurrentStep, JobId, JobRow, JobStore } from '@holdfast/contract';
+import type { CurrentStep, JobId, JobRow, JobStep, JobStore, JobsResponse } from '@holdfast/contract';
 import { readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { readHeads } from '../../steps/read-heads.js';
 import { type FailingStep, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
+import { mapInBatches } from '../redaction/map-in-batches.js';
 
 /** Reads how far many jobs have come, from the heads of their steps alone. */
 
@@ -17,6 +18,8 @@ export interface StepProgress {
   readonly unfinished: readonly StepRecord[];
   /** Whether a step has had an effect, unlike a mere wait. */
   readonly hasWorked: boolean;
+  /** The job's attempt that last recorded a step. */
+  readonly attempt: number;
 }
 
 /** Leaves out the jobs that are completed or cancelled, or have no readable steps. */
@@ -26,7 +29,8 @@ export async function readProgress(store: JobStore, jobs: readonly ListedJob[]):
   for (const [{ id }, head] of await readHeads(store, open)) {
     const unfinished = head.steps.filter(({ state, isFinal, pin }) => state !== 'completed' && !isFinal && !pin);
     const current = unfinished.find(({ name }) => name === head.latest) ?? unfinished.findLast(hasCallback);
-    found.set(id, { current, unfinished, hasWorked: head.pages > 0 || head.steps.some(hasHadEffect) });
+    const hasWorked = head.pages > 0 || head.steps.some(hasHadEffect);
+    found.set(id, { current, unfinished, hasWorked, attempt: head.run?.[0] ?? 1 });
   }
   return found;
 }
@@ -38,11 +42,42 @@ export function isInWait({ state }: ListedJob, progress: StepProgress | undefine
 
 /** A job is at each of its parallel steps that wait for a retry. */
 export function isAtStep(progress: StepProgress | undefined, name: string): boolean {
-  const isRetrying = (step: StepRecord): boolean => step.name === name && step.state === 'waiting' && hasCallback(step);
-  return progress !== undefined && (progress.current?.name === name || progress.unfinished.some(isRetrying));
+  const isRetried = (step: StepRecord): boolean => step.name === name && step.state === 'waiting' && hasCallback(step);
+  return progress !== undefined && (progress.current?.name === name || progress.unfinished.some(isRetried));
 }
 
-export function shownStep({ name, kind, state, startedAtMs, messages, failures }: StepRecord): CurrentStep {
+/** Defines `state:retrying`. A step's retry uses no attempt of its job, so stores do not know of it. */
+export function isRetrying(
+  { state, attempts }: Pick<JobRow, 'state' | 'attempts'>,
+  steps: readonly JobStep[] = [],
+): boolean {
+  return state === 'scheduled' && (attempts > 0 || steps.some(awaitsRetry));
+}
+
+export function awaitsRetry({ state, failures = 0 }: JobStep): boolean {
+  return state === 'waiting' && failures > 0;
+}
+
+/** Adds to each row what its steps say. The error of a step that is being retried is shown as the job's own. */
+export async function withSteps(
+  store: JobStore,
+  rows: JobsResponse['rows'],
+  shownError: (id: JobId, error: FailingStep['error']) => Promise<FailingStep['error']>,
+): Promise<JobsResponse['rows']> {
+  const progress = await readProgress(store, rows);
+  return mapInBatches(rows, async (row) => {
+    const { current: step, unfinished } = progress.get(row.id) ?? {};
+    const error = step?.state === 'waiting' && row.state !== 'dead' && step.error;
+    return {
+      ...row,
+      ...(isRetrying(row, unfinished) && { retrying: true as const }),
+      ...(step && { step: shownStep(step) }),
+      ...(error && { lastError: await shownError(row.id, error) }),
+    };
+  });
+}
+
+function shownStep({ name, kind, state, startedAtMs, messages, failures }: StepRecord): CurrentStep {
   return { name, kind, state, startedAtMs, ...(messages && { messages }), ...(failures && { failures }) };
 }
 

@@ -1,40 +1,63 @@
 import type { JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { storeView } from '@holdfast/contract/internal';
+import { STEPS_NAMESPACE, stepKeys, storeView } from '@holdfast/contract/internal';
 import { STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { countListed } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
-import { isAtStep, readFailingSteps, readProgress } from './step-progress.js';
+import { isAtStep, isRetrying, readFailingSteps, readProgress, type StepProgress } from './step-progress.js';
 
 const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
 /** Followed by the id of the last job that was listed for the error of its step. */
 const STEP_CURSOR = 'steps:';
+/** Keeps each page quick, although it reads the head of every scheduled job that it passes. */
+const RETRYING_SCAN_MAX = 2000;
 
-/** The store, except that `browse` and `plan` apply `JobFilter.step`, and match `errorText` against failing steps too. */
+/** The store, except that `browse` and `plan` apply `step` and `retrying`, and match `errorText` against steps too. */
 export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore {
-  const withErrors: JobStore['browse'] = (filter, page) => browseWithStepErrors(store, redaction, filter, page);
-  const browse: JobStore['browse'] = ({ step, ...filter }, page) =>
-    step === undefined
-      ? withErrors(filter, page)
-      : browseAtStep(store, (request) => withErrors(filter, request), step, page);
+  const browse: JobStore['browse'] = async (wanted, page) => {
+    const { step, retrying, ...filter } = await simplified(store, wanted);
+    const read = (request: PageRequest) => browseWithStepErrors(store, redaction, filter, request);
+    const isMatch: RowTest = (row, progress) =>
+      (step === undefined || isAtStep(progress, step)) && (!retrying || isRetrying(row, progress?.unfinished));
+    if (step === undefined && !retrying) return read(page);
+    const scanMax = Math.min(page.scanMax ?? pageScanDefault, RETRYING_SCAN_MAX);
+    return browseByProgress(store, read, isMatch, retrying ? { ...page, scanMax } : page);
+  };
   return storeView(store, {
     browse,
     async plan(jobs, options) {
       if ('ids' in jobs) return store.plan!(jobs, options);
-      const { step, ...all } = jobs.all;
+      const { step, retrying, ...all } = await simplified(store, jobs.all);
       const needsSteps =
-        step !== undefined || (mayMatchStepErrors(all) && (await readFailingSteps(store, 1)).length > 0);
-      if (!needsSteps) return store.plan!(jobs, options);
+        step !== undefined || retrying || (mayMatchStepErrors(all) && (await readFailingSteps(store, 1)).length > 0);
+      if (!needsSteps) return store.plan!({ all }, options);
       const { asOf } = await store.plan!({ all }, { scanMax: 1 });
       return { asOf, ...(await countListed(browse, jobs.all, options?.scanMax)) };
     },
   });
 }
 
-async function browseAtStep(
+/**
+ * While no step is being retried, the store finds the retrying jobs on its own, which is much faster. Both forms have
+ * `attemptsMin`, so that the store treats both as searches and a cursor stays valid when the form changes.
+ */
+async function simplified(store: JobStore, filter: JobFilter): Promise<JobFilter> {
+  const { retrying, state = 'scheduled', attemptsMin = 0, ...others } = filter;
+  if (!retrying || state !== 'scheduled') return filter;
+  const failing = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix: stepKeys.failure(''), limit: 1 });
+  return {
+    ...others,
+    state,
+    ...(failing?.entries.length ? { retrying, attemptsMin } : { attemptsMin: attemptsMin || 1 }),
+  };
+}
+
+type RowTest = (row: JobRow, progress: StepProgress | undefined) => boolean;
+
+async function browseByProgress(
   store: JobStore,
   browse: (page: PageRequest) => Promise<Page<JobRow>>,
-  step: string,
+  isMatch: RowTest,
   page: PageRequest,
 ): Promise<Page<JobRow>> {
   const rows: JobRow[] = [];
@@ -43,7 +66,7 @@ async function browseAtStep(
   for (;;) {
     const batch = await browse({ ...page, limit, ...(next && { cursor: next }) });
     const progress = await readProgress(store, batch.rows);
-    const matches = batch.rows.filter(({ id }) => isAtStep(progress.get(id), step));
+    const matches = batch.rows.filter((row) => isMatch(row, progress.get(row.id)));
     const surplus = matches[page.limit - rows.length];
     // A batch that goes past the end of the page is read again, to get the cursor of that place.
     limit = surplus === undefined ? pageRowsMax : batch.rows.indexOf(surplus);

@@ -32,7 +32,7 @@ import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
-import { readProgress, shownStep } from '../steps/step-progress.js';
+import { isRetrying, withSteps } from '../steps/step-progress.js';
 import { storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
 import type { LimitReader } from './limit-reader.js';
 import { payloadText } from './payload-text.js';
@@ -77,7 +77,8 @@ export class JobReader {
     const warnings =
       found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
     const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview);
-    return { ...found, rows: await this.#withSteps(rows), filter, ...(warnings.length > 0 && { warnings }) };
+    const shownRows = await withSteps(store, rows, (id, error) => redacted.errorLine(id, error));
+    return { ...found, rows: shownRows, filter, ...(warnings.length > 0 && { warnings }) };
   }
 
   /** The job with its whole payload and result. @throws OperatorError if it does not exist */
@@ -104,7 +105,7 @@ export class JobReader {
       : {};
     const cancelledRun = cancelledRunOf(store, job, redaction);
     return {
-      job: shown(safe),
+      job: { ...shown(safe), ...(isRetrying(job, steps) && { retrying: true }) },
       why,
       ...(flow && { flow }),
       ...(cancelledRun && { cancelledRun }),
@@ -145,18 +146,6 @@ export class JobReader {
     const redact = (job: JobDetail) => redaction.job(job).job;
     const dependencies = new JobDependencies(searchable);
     return exportJobs(searchable, await filters.fromQuery(query), { format, redact, signal, dependencies });
-  }
-
-  /** The error of a step that is being retried is shown as the job's own. */
-  async #withSteps(rows: JobsResponse['rows']): Promise<JobsResponse['rows']> {
-    const { store, redacted } = this.#parts;
-    const progress = await readProgress(store, rows);
-    return mapInBatches(rows, async (row) => {
-      const step = progress.get(row.id)?.current;
-      if (step === undefined) return row;
-      const error = step.state === 'waiting' && row.state !== 'dead' && step.error;
-      return { ...row, step: shownStep(step), ...(error && { lastError: await redacted.errorLine(row.id, error) }) };
-    });
   }
 
   async #find(id: JobId): Promise<JobDetail> {

@@ -1,10 +1,13 @@
 import type { JobDetail, JobFilter, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { withSteps } from '../steps/step-progress.js';
+import { withStepSearch } from '../steps/step-search.js';
 
 /** A job's attempts can only be read together with its payload and result. Reading stops after this many bytes. */
 const DETAIL_BYTES_MAX = 8 * 1024 * 1024;
 /** Few enough to leave most of a database pool to the workers. */
 const CONCURRENT_READS = 2;
+const STEP_SCAN_MAX = 1000;
 
 /** The successful attempt of a completed job. */
 export interface CompletedRun {
@@ -22,7 +25,7 @@ export interface QueueSample {
   readonly retrying: readonly JobRow[];
 }
 
-/** Uses only `browse` and `job`, so it works on every store, and its cost does not grow with the queue. */
+/** Works on every store, and its cost does not grow with the queue. The errors are not redacted. */
 export async function sampleQueue(store: JobStore, { name, counts, retrying }: QueueSummary): Promise<QueueSample> {
   const newest = async (filter: JobFilter) =>
     (await store.browse({ ...filter, queue: name }, { limit: STORE_LIMITS.pageRowsMax })).rows;
@@ -30,8 +33,21 @@ export async function sampleQueue(store: JobStore, { name, counts, retrying }: Q
     newest: await newest({}),
     completed: counts.completed === 0 ? [] : await readRuns(store, await newest({ state: 'completed' })),
     dead: counts.dead === 0 ? [] : await newest({ state: 'dead' }),
-    retrying: retrying === 0 ? [] : await newest({ state: 'scheduled', attemptsMin: 1 }),
+    retrying: [
+      ...(retrying === 0 ? [] : await newest({ state: 'scheduled', attemptsMin: 1 })),
+      ...(counts.scheduled === retrying ? [] : await withRetryingSteps(store, name)),
+    ],
   };
+}
+
+async function withRetryingSteps(store: JobStore, queue: string): Promise<readonly JobRow[]> {
+  const page = { limit: STORE_LIMITS.pageRowsMax, scanMax: STEP_SCAN_MAX };
+  const { rows } = await withStepSearch(store).browse({ queue, retrying: true }, page);
+  return withSteps(
+    store,
+    rows.filter(({ attempts }) => attempts === 0),
+    async (_, error) => error,
+  );
 }
 
 async function readRuns(store: JobStore, rows: readonly JobRow[]): Promise<CompletedRun[]> {

@@ -9,9 +9,12 @@ import {
 import { isInternalQueue } from '@holdfast/contract/rules';
 
 /** The application's queues with their rates, and the totals. Excludes internal queues. */
-export function visibleQueues(all: readonly QueueSummary[]): Omit<OverviewResponse, 'serverTimeMs' | 'health'> {
+export function visibleQueues(
+  all: readonly QueueSummary[],
+  failureRates?: ReadonlyMap<string, number>,
+): Omit<OverviewResponse, 'serverTimeMs' | 'health'> {
   const shown = all.filter(({ name }) => !isInternalQueue(name));
-  const queues = shown.map((queue) => ({ ...queue, rates: ratesOf(queue) }));
+  const queues = shown.map((queue) => ({ ...queue, rates: ratesOf(queue, failureRates?.get(queue.name)) }));
   return { queues, totals: totalsOf(queues) };
 }
 
@@ -21,7 +24,7 @@ export function visibleWorkers(workers: readonly WorkerSummary[]): WorkerSummary
 }
 
 /** Averages over the last minute of complete intervals, or less if the series is shorter. */
-function ratesOf({ throughput }: QueueSummary): QueueRates {
+function ratesOf({ throughput }: QueueSummary, recordedFailureRate = 0): QueueRates {
   const { stepMs } = throughput;
   const steps = Math.max(1, Math.round(60_000 / stepMs));
   // Avoids copying the series, because this runs three times per queue every second.
@@ -36,7 +39,7 @@ function ratesOf({ throughput }: QueueSummary): QueueRates {
   return {
     enqueuedPerSecond: perSecond(throughput.enqueued),
     completedPerSecond: perSecond(throughput.completed),
-    failedPerSecond: perSecond(throughput.failed),
+    failedPerSecond: Math.max(recordedFailureRate, perSecond(throughput.failed)),
   };
 }
 

@@ -86,6 +86,10 @@ export const FILTER_QUERY = z
     q: text(FILTER_LENGTH_MAX).exactOptional(),
     tz: text(NAME_LENGTH_MAX).exactOptional(),
     ...FILTER_TEXTS,
+    retrying: z
+      .literal('true')
+      .transform(() => true as const)
+      .exactOptional(),
     attemptsMin: digits(0, STORE_LIMITS.maxAttemptsMax).exactOptional(),
     enqueuedFromMs: digits(0, timeMsMax).exactOptional(),
     enqueuedBeforeMs: digits(0, timeMsMax).exactOptional(),
@@ -251,6 +255,7 @@ const FILTER_ERROR = { error: 'must be an object with filter fields' };
 const FILTER = z.strictObject(
   {
     ...FILTER_TEXTS,
+    retrying: z.literal(true).exactOptional(),
     attemptsMin: integer(0, STORE_LIMITS.maxAttemptsMax).exactOptional(),
     enqueuedFromMs: integer(0, timeMsMax).exactOptional(),
     enqueuedBeforeMs: integer(0, timeMsMax).exactOptional(),

@@ -6,6 +6,7 @@ type Phrases = { readonly [Field in keyof JobFilter]-?: (value: NonNullable<JobF
 
 const PHRASES: Phrases = {
   state: (state) => `state is ${jobsText.tab[state]}`,
+  retrying: () => 'the job or one of its steps is being retried',
   queue: (queue) => `queue is “${queue}”`,
   name: (name) => `name is “${name}”`,
   group: (group) => `group is “${group}”`,

@@ -13,7 +13,7 @@ export function JobTime({ row }: { readonly row: JobRow }) {
       if (row.suspended)
         return (
           <>
-            {when.waiting} <Age atMs={row.updatedAtMs} />
+            {when.blocked} <Age atMs={row.updatedAtMs} />
           </>
         );
       return (

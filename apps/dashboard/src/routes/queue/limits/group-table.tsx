@@ -32,7 +32,7 @@ const COLOURS: Readonly<Record<GroupCondition, string | undefined>> = {
   'rate limited': badge.scheduled,
   'at limit': badge.scheduled,
   running: badge.leased,
-  waiting: badge.ready,
+  queued: badge.ready,
   idle: badge.cancelled,
 };
 
@@ -43,7 +43,7 @@ export interface GroupContext extends Pick<SubjectProps, 'onRequest'> {
 
 type RowProps = GroupContext & { readonly status: GroupStatus };
 
-type GroupCondition = 'held by dead job' | 'paused' | 'rate limited' | 'at limit' | 'running' | 'waiting' | 'idle';
+type GroupCondition = 'held by dead job' | 'paused' | 'rate limited' | 'at limit' | 'running' | 'queued' | 'idle';
 
 export function GroupTable({ groups, ...context }: GroupContext & { readonly groups: readonly GroupStatus[] }) {
   return (
@@ -147,5 +147,5 @@ function conditionOf(group: GroupStatus, { ordered }: GroupDefaults, nowMs: numb
   if ((use.heldUntilMs ?? 0) > nowMs || (waiting > 0 && (use.nextStartAtMs ?? 0) > nowMs)) return 'rate limited';
   if (!ordered && waiting > 0 && leased >= (limits.concurrency ?? Number.POSITIVE_INFINITY)) return 'at limit';
   if (leased > 0) return 'running';
-  return waiting > 0 ? 'waiting' : 'idle';
+  return waiting > 0 ? 'queued' : 'idle';
 }

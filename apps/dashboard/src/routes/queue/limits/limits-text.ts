@@ -65,13 +65,13 @@ export const groupsText = {
   held: 'Held by a dead job',
   columns: {
     group: 'Group',
-    waiting: 'Waiting',
+    waiting: 'Queued',
     running: 'Running',
     oldest: 'Oldest',
     state: 'State',
     actions: 'Actions',
   },
-  empty: 'No group has waiting or running jobs.',
+  empty: 'No group has queued or running jobs.',
   noMatch: 'No group matches.',
   deadJob: 'View the dead job',
 } as const;

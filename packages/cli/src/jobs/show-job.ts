@@ -1,0 +1,103 @@
+import type { Attempt, JobId, JobResponse, JobStore, WhyReason } from '@holdfast/contract';
+import { jobIdOf } from '@holdfast/contract/filter';
+import type { CommandContext } from '../command-context.js';
+import { operatorOn } from '../operator-actions.js';
+import type { StoreCommand } from '../source/run-on-store.js';
+import { counted } from '../terminal/format.js';
+import { type Column, tableLines } from '../terminal/table.js';
+import { errorText, jobStateText, pauseText, stateText, timeText } from './job-text.js';
+import { STEP_COLUMNS, shortened } from './steps.js';
+
+interface ShowJobCommand extends StoreCommand<'show-job'> {
+  readonly id: JobId;
+}
+
+const VALUE_BYTES_MAX = 1000;
+const AWAITED = {
+  run: 'its retry',
+  transaction: 'its retry',
+  sleep: 'its time',
+  receive: 'a message',
+  spawn: 'its jobs',
+};
+
+const ATTEMPT_COLUMNS: readonly Column<Attempt>[] = [
+  { title: 'ATTEMPT', text: ({ attempt }) => String(attempt) },
+  { title: 'STARTED', text: ({ startedAtMs }) => timeText(startedAtMs) },
+  { title: 'ENDED', text: ({ endedAtMs }) => (endedAtMs === undefined ? '' : timeText(endedAtMs)) },
+  { title: 'WORKER', text: ({ worker }) => worker },
+  { title: 'OUTCOME', text: ({ outcome }) => outcome },
+  { title: 'ERROR', text: ({ error }) => errorText(error) },
+];
+
+export async function showJob(command: ShowJobCommand, store: JobStore, context: CommandContext): Promise<void> {
+  const { out, err } = context;
+  const { jobs } = operatorOn(store, context).views;
+  const { steps: summary, ...shown } = await jobs.show(jobIdOf(command.id));
+  const { id, attemptLog } = shown.job;
+  const steps = summary?.isUnreadable ? null : (await jobs.steps(id, { limit: Number.POSITIVE_INFINITY })).steps;
+  if (command.json) return out.jsonLines({ ...shown, steps });
+  for (const [label, text] of Object.entries(fieldsOf(shown))) if (text) out.line(`${label.padEnd(12)}${text}`);
+  if (attemptLog.length > 0) for (const line of ['', ...tableLines(ATTEMPT_COLUMNS, attemptLog)]) out.line(line);
+  if (steps === null) err.line("The job's steps could not be read.", 'warning');
+  else if (steps.length > 0) for (const line of ['', ...tableLines(STEP_COLUMNS, steps)]) out.line(line);
+}
+
+function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverTimeMs'>) {
+  return {
+    Job: job.id,
+    Queue: job.queue,
+    Name: job.name,
+    Group: job.group,
+    Flow: flow?.flow.id,
+    State: jobStateText(job),
+    Why: why?.map(reasonText).join(' '),
+    Cause: job.cancelCause,
+    Attempts: `${job.attempts}/${job.maxAttempts ?? '∞'}`,
+    Enqueued: timeText(job.enqueuedAtMs),
+    'Last error': job.lastError && `${job.lastError.class}: ${job.lastError.message}`,
+    Unread: unreadMessages?.map(({ name }) => name).join(', '),
+    Payload: shortened(job.payload.text, VALUE_BYTES_MAX),
+    Result: job.result && shortened(job.result.text, VALUE_BYTES_MAX),
+  };
+}
+
+function reasonText(reason: WhyReason): string {
+  const until = 'untilMs' in reason ? ` until ${timeText(reason.untilMs)}` : '';
+  switch (reason.kind) {
+    case 'storeDown':
+      return `The store is unavailable (${reason.detail ?? reason.status}).`;
+    case 'queuePaused':
+      return `Its queue was ${pauseText(reason)}.`;
+    case 'groupPaused':
+      return `Its group was ${pauseText(reason)}.`;
+    case 'concurrencyFull':
+      return `Its ${reason.scope.kind} is at its limit of ${counted(reason.concurrency, 'running job')}.`;
+    case 'rateLimited':
+      return `Its ${reason.scope.kind} is rate limited${until}.`;
+    case 'behindInGroup':
+      return `It is behind the ${stateText(reason.jobState)} job ${reason.jobId} in its ordered group.`;
+    case 'followsJob':
+      return `It starts after the job ${reason.jobId} has ended.`;
+    case 'waitsForDependencies':
+      return reason.sealByMs === undefined ? 'It depends on unfinished jobs of its flow.' : 'Its batch is not sealed.';
+    case 'waitsInStep':
+      return `The step "${reason.step}" waits for ${AWAITED[reason.stepKind]}${until}.`;
+    case 'notDue':
+      return `It is due at ${timeText(reason.dueAtMs)}.`;
+    case 'retry':
+      return `Its next attempt is due at ${timeText(reason.dueAtMs)}.`;
+    case 'noHandler':
+      return reason.queueWorkers === 0 ? 'No worker processes its queue.' : 'No worker of its queue handles its name.';
+    case 'workersBusy':
+      return `All its workers are busy, with ${counted(reason.busy, 'job')}.`;
+    case 'behind':
+      return `It is behind ${reason.jobs.relation === 'exact' ? '' : 'at least '}${counted(reason.jobs.value, 'job')}.`;
+    case 'awaitsTurn':
+      return 'It waits for its turn among the groups of its queue.';
+    case 'next':
+      return 'It is next in its queue.';
+    case 'leased':
+      return `It has been running on ${reason.worker} since ${timeText(reason.sinceMs)}.`;
+  }
+}
