@@ -6,7 +6,7 @@ export function mountPath(baseUri: string = baseOfPage()): string {
   return new URL('.', baseUri).pathname.replace(/\/$/, '');
 }
 
-export type QueryParameters = Readonly<Record<string, string | number | undefined>>;
+export type QueryParameters = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /** Builds the URL of an API route. Escapes the path segments and omits empty parameters. */
 export function apiUrl(segments: readonly string[], parameters: QueryParameters = {}, baseUri = baseOfPage()): URL {
