@@ -23,7 +23,7 @@ export interface JobFilter {
   readonly key?: string;
   /** The current step of an unfinished or dead job. The admin API and the CLI apply it; a store rejects it. */
   readonly step?: string;
-  /** Scheduled jobs that have used an attempt, or have a step that waits for its retry. Applied like `step`. */
+  /** With `state: 'scheduled'`: jobs that have used an attempt. The admin API and the CLI add retrying steps. */
   readonly retrying?: true;
   /**
    * A job id or id prefix. With `capabilities.fillsPages`, the id of an existing job matches only that job. In plans

@@ -10,7 +10,7 @@ const NO_SENDER =
   'Start the application with alerts.webhook or alerts.notify in HoldfastModule.forRoot().';
 
 const COLUMNS: readonly Column<Alert>[] = [
-  { title: 'SEVERITY', text: ({ tone }) => tone },
+  { title: 'SEVERITY', text: ({ severity }) => severity },
   { title: 'SINCE', text: ({ firedAtMs }) => timeText(firedAtMs) },
   { title: 'KIND', text: ({ kind }) => kind },
   { title: 'QUEUE', text: ({ queue = '' }) => queue },

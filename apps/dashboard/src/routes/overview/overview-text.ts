@@ -20,7 +20,7 @@ export const overviewText = {
     leased: 'Running',
     scheduled: 'Scheduled',
     retrying: 'Retrying',
-    retryingHint: 'Waiting for another attempt. Also counted under Scheduled.',
+    retryingHint: 'Waiting for another attempt. Also counted under Scheduled. Estimated above 1,000 retrying steps.',
     dead: 'Dead',
     completed: 'Completed',
     completedHint: 'Jobs completed in the selected time range',

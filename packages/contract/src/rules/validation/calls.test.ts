@@ -49,6 +49,7 @@ describe('validation of operator requests', () => {
   it('drops unknown and empty fields', () => {
     expect(checkedPage(untyped({ limit: 200, cursor: 'c', more: 1 }))).toEqual({ limit: 200, cursor: 'c' });
     expect(checkedFilter({ state: 'dead', queue: 'mail' })).toEqual({ state: 'dead', queue: 'mail' });
+    expect(checkedFilter({ state: 'scheduled', retrying: true })).toEqual({ state: 'scheduled', attemptsMin: 1 });
     expect(checkedSelection({ ids: ['a'] })).toEqual({ ids: ['a'] });
     expect(checkedSelection({ all: { state: 'dead', queue: 'mail' } })).toEqual({
       all: { state: 'dead', queue: 'mail' },

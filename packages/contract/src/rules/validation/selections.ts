@@ -52,6 +52,10 @@ export function checkedPage(page: PageRequest): PageRequest {
 
 /** @param argument The name of the filter in error messages. */
 export function checkedFilter(filter: JobFilter, argument = 'filter'): JobFilter {
+  const { retrying, ...others } = filter;
+  // A store does not know of steps, so it matches the jobs that have used an attempt.
+  if (retrying === true && filter.state === 'scheduled')
+    return checkedFilter({ ...others, attemptsMin: filter.attemptsMin || 1 }, argument);
   const given = Object.entries(filter).filter(([, value]) => value !== undefined);
   for (const [field, value] of given) checkField(`${argument}.${field}`, field, value);
   const { payload } = filter;

@@ -1,7 +1,7 @@
 import type { Alert, AttentionFact, AttentionItem, JobId } from '@holdfast/contract';
 
 /** What an alert remembers of its finding, in order to check later that the problem is over. This is stored. */
-export interface Evidence {
+interface Evidence {
   readonly jobId?: JobId | undefined;
   readonly fingerprint?: string | undefined;
   /** When the incident began. */

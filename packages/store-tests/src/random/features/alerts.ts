@@ -19,6 +19,7 @@ export function alerts(cluster: Cluster): Feature {
   const monitored = new WeakSet<Process>();
   const received = new Map<string, AlertMessage>();
   const firingIds = new Map<string, string>();
+  const severities = new Map<string, string>();
   const operatorOf = ({ store, clock }: Process | Cluster) => new Operator({ store, clock, warn: assert.fail });
   let isReliable = false;
 
@@ -28,9 +29,11 @@ export function alerts(cluster: Cluster): Feature {
     if (earlier !== undefined) return;
     received.set(message.id, message);
     // Each process reports an unresponsive store on its own.
-    for (const { id, key, clearedAtMs } of message.alerts.filter(({ kind }) => kind !== 'storeNotOpen')) {
+    for (const { id, key, severity, clearedAtMs } of message.alerts.filter(({ kind }) => kind !== 'storeNotOpen')) {
       const isFiring = clearedAtMs === undefined;
-      // An alert that gets worse is sent again under its id.
+      assert.equal(severity, severities.get(id) ?? severity, `The alert ${key} has changed its severity.`);
+      severities.set(id, severity);
+      // A daily alert is sent again under its id.
       assert.equal(firingIds.get(key) ?? (isFiring && id), id, `The alert ${key} is repeated or out of order.`);
       if (isFiring) firingIds.set(key, id);
       else firingIds.delete(key);
@@ -65,6 +68,13 @@ export function alerts(cluster: Cluster): Feature {
       const stored = (await operatorOf(cluster).alerts.list({ limit: 200 })).alerts;
       const expected = stored.filter(({ clearedAtMs }) => clearedAtMs === undefined).map(({ id }) => id);
       assert.deepEqual([...firingIds.values()].sort(), expected.sort(), 'The receiver has missed a change.');
+      for (const { kind, queue = '', text } of stored.filter(({ id }) => expected.includes(id))) {
+        if (!['oldBacklog', 'nobodyWorks', 'longRunning'].includes(kind)) continue;
+        const hasWork = cluster.model.jobs.some(
+          (job) => job.queue === queue && (isUnfinished(job) || job.status === 'dead'),
+        );
+        assert(hasWork, `An alert outlasts its work: ${text}`);
+      }
     },
   };
 }

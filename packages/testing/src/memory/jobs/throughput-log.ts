@@ -7,7 +7,7 @@ type Counter = 'enqueued' | 'completed' | 'failed';
 
 /** A queue's job counts for the last ten minutes, in ten-second steps. */
 export class ThroughputLog {
-  #counts = new Map<string, number>();
+  #counts = new Map<number, Record<Counter, number>>();
   /** The newest step with a count. */
   #last = 0;
 
@@ -16,8 +16,9 @@ export class ThroughputLog {
     const step = Math.floor(atMs / STEP_MS);
     if (step <= this.#last - STEPS) this.#counts = new Map();
     this.#last = this.#endOf(step);
-    const key = keyOf(what, step);
-    this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1);
+    const counts = this.#counts.get(step) ?? { enqueued: 0, completed: 0, failed: 0 };
+    counts[what]++;
+    this.#counts.set(step, counts);
   }
 
   /** Returns the window, oldest step first. It ends at `nowMs`, or at a later step that already has counts. */
@@ -25,8 +26,8 @@ export class ThroughputLog {
     const step = Math.floor(nowMs / STEP_MS);
     const first = this.#endOf(step) - STEPS + 1;
     const isReset = step <= this.#last - STEPS;
-    const series = (what: Counter) =>
-      Array.from({ length: STEPS }, (_, index) => (isReset ? 0 : (this.#counts.get(keyOf(what, first + index)) ?? 0)));
+    const steps = Array.from({ length: STEPS }, (_, index) => (isReset ? undefined : this.#counts.get(first + index)));
+    const series = (what: Counter) => steps.map((counts) => counts?.[what] ?? 0);
     return {
       fromMs: first * STEP_MS,
       stepMs: STEP_MS,
@@ -39,8 +40,4 @@ export class ThroughputLog {
   #endOf(step: number): number {
     return step <= this.#last && step > this.#last - STEPS ? this.#last : step;
   }
-}
-
-function keyOf(what: Counter, step: number): string {
-  return `${what} ${step}`;
 }
