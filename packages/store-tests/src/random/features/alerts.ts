@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { AlertMessage } from '@holdfast/contract';
+import type { Alert, AlertMessage } from '@holdfast/contract';
 import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
@@ -68,15 +68,15 @@ export function alerts(cluster: Cluster): Feature {
       const stored = (await operatorOf(cluster).alerts.list({ limit: 200 })).alerts;
       const expected = stored.filter(({ clearedAtMs }) => clearedAtMs === undefined).map(({ id }) => id);
       assert.deepEqual([...firingIds.values()].sort(), expected.sort(), 'The receiver has missed a change.');
-      for (const { kind, queue = '', text } of stored.filter(({ id }) => expected.includes(id))) {
-        if (!['oldBacklog', 'nobodyWorks', 'longRunning'].includes(kind)) continue;
-        const hasWork = cluster.model.jobs.some(
-          (job) => job.queue === queue && (isUnfinished(job) || job.status === 'dead'),
-        );
-        assert(hasWork, `An alert outlasts its work: ${text}`);
-      }
+      for (const alert of stored) checkHasWork(cluster, alert);
     },
   };
+}
+
+function checkHasWork({ model }: Cluster, { kind, queue, text, clearedAtMs }: Alert): void {
+  if (clearedAtMs !== undefined || !['oldBacklog', 'nobodyWorks', 'longRunning'].includes(kind)) return;
+  const hasWork = model.jobs.some((job) => job.queue === queue && (isUnfinished(job) || job.status === 'dead'));
+  assert(hasWork, `An alert outlasts its work: ${text}`);
 }
 
 /** A ready job that nothing holds on purpose is a warning once it is old. Without old jobs, restarts cause no stall. */
