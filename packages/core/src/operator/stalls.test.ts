@@ -14,10 +14,10 @@ const FOREVER = { maxAttempts: null, backoff: { kind: 'fixed', baseMs: 2 * MINUT
 const down = () => Promise.reject(new Error('The carrier at example.com is down'));
 const hang = () => new Promise(() => {});
 
-function setUp(handler, storeOptions = {}) {
+function setUp(handler, { thresholds, ...storeOptions } = {}) {
   const clock = new VirtualClock();
   const store = new MemoryStore({ clock, random: new SeededRandom(1), ...storeOptions });
-  const operator = new Operator({ store, clock, warn() {} });
+  const operator = new Operator({ store, clock, thresholds, warn() {} });
   const sent = [];
   const deliver = (_message, _signal, { alerts }) => sent.push(...alerts);
   operator.alerts.monitor({ label: 'shop', dashboardUrl: 'https://example.com/admin/', clock, deliver });
@@ -117,6 +117,19 @@ describe('alerts', () => {
     await queue.enqueue('order', true);
     await clock.advance(2 * MINUTE);
     expect(sent[1]).toHaveProperty('clearedAtMs');
+  });
+
+  it('apply a configured failureRate to attempts whose retries succeed', async () => {
+    const { clock, queue, sent } = setUp(({ attempt }) => attempt > 1 || down(), { thresholds: { failureRate: 0.3 } });
+    for (let job = 0; job < 30; job++) await queue.enqueue('order', null).then(() => clock.advance(10_000));
+    expect(sent).toMatchObject([{ key: 'failureRate:q' }]);
+  });
+
+  it('do not report the attempts of a name that has recovered', async () => {
+    const { clock, queue, sent } = setUp(({ payload }) => payload || down(), { thresholds: { failureRate: 0.3 } });
+    for (let job = 0; job < 70; job++)
+      await queue.enqueue('order', job > 30, { maxAttempts: 1 }).then(() => clock.advance(10_000));
+    expect(sent.filter(({ kind }) => kind === 'failureRate').map(({ jobName }) => jobName)).toEqual(['order', 'order']);
   });
 
   it('name the error of a deleted job without the strings of its payload', async () => {

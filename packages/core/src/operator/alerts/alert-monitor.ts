@@ -81,12 +81,8 @@ export class AlertMonitor {
 
   /** Waits briefly for a delivery in progress, which would otherwise be repeated after the restart. */
   async stop(): Promise<void> {
-    const closed = Promise.all([this.#checks.close(), this.#probes.close()]);
-    await endsWithin(
-      this.#options.clock,
-      STOP_WAIT_MS,
-      closed.then(() => this.#storeRecord(true)),
-    );
+    const closed = Promise.all([this.#checks.close(), this.#probes.close()]).then(() => this.#storeRecord(true));
+    await endsWithin(this.#options.clock, STOP_WAIT_MS, closed);
   }
 
   /** Uses the reserve of a full store. If that fails too, a later monitor treats the alert as possibly firing. */
@@ -200,6 +196,7 @@ export class AlertMonitor {
       key: cutText(key, KEY_BYTES_MAX) === key ? key : `${rest.kind}:${createHash('sha256').update(key).digest('hex')}`,
       ...rest,
       text: this.#safeText(text),
+      ...(rest.step && { step: this.#safeText(rest.step) }),
       ...(this.#options.redaction.needsWholeJob && { customRedaction: true }),
     };
   }

@@ -145,7 +145,7 @@ function refresh(firing: Firing, condition: Condition, nowMs: number): void {
 export function announce(state: AlertState, alert: StoredAlert): boolean {
   const keys = ['*', alert.key, alert.queue && `queue:${alert.queue}`];
   if (alert.clearedAtMs === undefined && state.silences.some(({ key }) => keys.includes(key))) return false;
-  state.unsent.push(alert);
+  state.unsent.push(publicAlert(alert));
   trimUnsent(state);
   return true;
 }

@@ -56,6 +56,8 @@ export interface Facts extends Sources {
   readonly leases: readonly LeaseRow[];
   /** Those of the last hour, newest first. */
   readonly expiries: readonly LeaseExpiry[];
+  /** The same for the leases that ended with their process, which only a log can distinguish. */
+  readonly interruptions: readonly LeaseExpiry[];
   readonly errors: Awaited<ReturnType<ErrorGroups['recent']>>;
   readonly metrics: StoreMetrics;
   readonly retention: Retention | undefined;
@@ -68,6 +70,7 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
   const nowMs = clock.now();
   const { queues } = (await views.queues.shared(SNAPSHOT_MAX_AGE_MS)).shown;
   const names = queues.map(({ name }) => name);
+  const lastHour = { fromMs: nowMs - HOUR_MS };
   return {
     ...sources,
     nowMs,
@@ -75,7 +78,9 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
     queues,
     work: await readRecentWork(store, names),
     leases: queues.some(({ counts }) => counts.leased > 0) ? await store.leases(STORE_LIMITS.settleItemsMax) : [],
-    expiries: await readLeaseExpiries(store, { fromMs: nowMs - HOUR_MS }),
+    expiries: await readLeaseExpiries(store, lastHour),
+    interruptions:
+      store.capabilities.kind === 'log' ? await readLeaseExpiries(store, lastHour, 'leaseInterrupted') : [],
     errors: await views.errors.recent(nowMs - RECENT_MS, ITEMS_PER_KIND_MAX),
     metrics: await store.metrics(),
     retention: await store.retentionInForce?.(),

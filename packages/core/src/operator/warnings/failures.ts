@@ -103,11 +103,15 @@ async function failingAttempts(
   // The judgement by name gets the time to come first.
   const toMs = work.has(queue) ? nowMs - RECORDING_LAG_MS - RETRY_GRACE_MS : Infinity;
   if (countSince(throughput, 'failed', unknownFromMs) <= countSince(throughput, 'failed', toMs)) return undefined;
-  for (const windowMs of [5 * MINUTE_MS, MINUTE_MS]) {
+  const windows = [5 * MINUTE_MS, MINUTE_MS].map((windowMs) => {
     const failed = countSince(throughput, 'failed', nowMs - windowMs);
     const total = failed + countSince(throughput, 'completed', nowMs - windowMs);
-    if (failed < threshold(facts, 'minFailures', queue) || failed / total < threshold(facts, 'failureRate', queue))
-      continue;
+    return { windowMs, failed, total, isHigh: failed / total >= threshold(facts, 'failureRate', queue) };
+  });
+  // The long window still holds the failures of a name that has recovered.
+  if (work.has(queue) && !windows[1]!.isHigh) return undefined;
+  for (const { windowMs, failed, total, isHigh } of windows) {
+    if (!isHigh || failed < threshold(facts, 'minFailures', queue)) continue;
     const row = await findFailedJob(facts, { queue }, nowMs - windowMs);
     const job = row && (await facts.store.job(row.id));
     const problem = `${failed.toLocaleString('en')} of ${counted(total, 'attempt')} in ${queue} failed within ${duration(windowMs)}`;

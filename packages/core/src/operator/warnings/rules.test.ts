@@ -150,6 +150,13 @@ it.each([
   ['an outage that ended five minutes ago', attempts(steps(31, 0), [500, ...steps(30, 0)])],
   ['a long pause with an end', groupPause({ forMs: 3 * HOUR_MS })],
   ['a worker between two claims', { prepare: enqueue, ...attempts([5], [0], { oldestReadyAtMs: NOW - 90_000 }) }],
+  [
+    'the jobs that one crash has interrupted',
+    {
+      ...attempts([0], [20]),
+      storage: { interruptedLeases: steps(20, 0).map((_, id) => ({ ...expiry(5000), id: `a-${id}` })) },
+    },
+  ],
   ['one slow sync', syncs(5000)],
   ['request ids that would have expired', droppedIds(600)],
   [

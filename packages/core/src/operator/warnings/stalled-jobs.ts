@@ -14,7 +14,7 @@ const EXAMPLES_MAX = 5;
 
 /**
  * Looks for jobs that have been ready since `oldAtMs`, although nothing intends that.
- * @returns `undefined` if there is none, and no `jobs` if they are behind too many newer ones to be found
+ * @returns `undefined` if no such job exists. The list is empty if too many newer jobs hide them.
  */
 export async function findStalledJob(
   store: JobStore,

@@ -14,7 +14,7 @@ const EXPIRED = { class: 'LeaseExpired', message: 'The worker did not renew the 
 
 /** Adds the failures that no worker sees to the recorded ones. A job's first lost lease is usually a deployment. */
 export async function talliesOf(facts: Facts, summary: QueueSummary): Promise<Tally[]> {
-  const lostLeases = facts.expiries
+  const lostLeases = [...facts.expiries, ...facts.interruptions]
     .filter(({ queue }) => queue === summary.name)
     .map(
       ({ id, name, atMs, attempt, then }): Tally => ({
