@@ -102,7 +102,7 @@ test('every page renders its data', { tag: ['@quick', '@postgres'] }, async ({ p
   };
   await expectPage(
     '',
-    '1 job died',
+    '1 job (send) in mail died',
     'TypeError: no mailbox',
     '1 dead job in mail',
     'quiet was paused by ada: too loud',

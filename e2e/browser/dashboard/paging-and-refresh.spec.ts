@@ -144,8 +144,9 @@ function scrollPositions(page: Page): Promise<number[]> {
 appTest('an alert in the overview keeps focus while its text changes', async ({ page, app }) => {
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
   await page.goto(app.url);
-  const line = page.getByRole('link', { name: /^1 job died/ });
+  const line = page.getByRole('link', { name: /in mail died of/ });
   await line.focus();
-  await expect(line).not.toHaveText(await line.allTextContents());
+  await app.createDeadJobs('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
+  await expect(line).toContainText('2 jobs');
   await expect(line).toBeFocused();
 });

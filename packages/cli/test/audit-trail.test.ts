@@ -6,7 +6,19 @@ import { holdfast, scratchDirectory } from './harness/cli.js';
 import { using } from './harness/using-store.js';
 import { DATABASES } from './move/move-harness.js';
 
-const READING = ['steps', 'stats', 'jobs', 'limits', 'export', 'schedules', 'show-schedule', 'flows', 'show-flow'];
+const READING = [
+  'steps',
+  'stats',
+  'jobs',
+  'limits',
+  'export',
+  'schedules',
+  'show-schedule',
+  'flows',
+  'show-flow',
+  'show-job',
+  'alerts',
+];
 /** These copy, check or serve a store as a whole. */
 const MAINTENANCE = ['verify', 'dump', 'repair', 'snapshot', 'restore', 'move', 'skip-ids', 'dashboard', 'serve'];
 

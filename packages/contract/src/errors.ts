@@ -311,7 +311,8 @@ export class JobTimeoutError extends HoldfastError {
     super(
       'JOB_TIMEOUT',
       'rejected',
-      `Job ${jobId} took longer than ${timeoutMs} ms. If its handler is still running, its result will be discarded. ` +
+      // The id is quoted, so that it does not become part of the error's fingerprint.
+      `Job "${jobId}" took longer than ${timeoutMs} ms. If its handler is still running, its result will be discarded. ` +
         'Make the handler observe its abort signal, or increase timeoutMs.',
     );
     this.timeoutMs = timeoutMs;
@@ -336,7 +337,7 @@ export class JobNotCompletedError extends HoldfastError {
       state === 'missing'
         ? 'was not found in this queue. It never existed, was transferred or removed, or is no longer retained.'
         : `is ${state} and will not complete${remedy}`;
-    super('JOB_NOT_COMPLETED', 'rejected', `Job ${jobId} ${what}${why}`);
+    super('JOB_NOT_COMPLETED', 'rejected', `Job "${jobId}" ${what}${why}`);
     this.jobId = jobId;
     this.state = state;
     this.lastError = lastError;
@@ -374,7 +375,7 @@ export class JobAbortedError extends HoldfastError {
   readonly reason: AbortReason;
 
   constructor(jobId: string, reason: AbortReason) {
-    super('JOB_ABORTED', 'rejected', `Job ${jobId} should stop: ${ABORTS[reason]}`);
+    super('JOB_ABORTED', 'rejected', `Job "${jobId}" should stop: ${ABORTS[reason]}`);
     this.reason = reason;
   }
 }

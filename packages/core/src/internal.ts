@@ -2,7 +2,7 @@
 
 export { flowMethods } from './flows/flow-context.js';
 export { JobDependencies } from './flows/job-dependencies.js';
-export { checkHistoryAge } from './history/start-history.js';
+export { checkHistoryAge, startRecentWork } from './history/start-history.js';
 export { LimitTable } from './limits/limit-table.js';
 export { jobWith } from './options/job-options.js';
 export { type DeclaredRules, QueueRules } from './queue-rules/queue-rules.js';

@@ -105,6 +105,8 @@ export interface AlertOptions {
   readonly thresholds?: AlertThresholds;
   /** Like the dashboard's `redact`, which also applies if the application has one. */
   readonly redact?: (job: JobDetail) => JobDetail;
+  /** Like the dashboard's `redactPaths`. Set it in a process that has no dashboard. */
+  readonly redactPaths?: readonly string[];
 }
 
 /** Selects a store in an application that has several. */

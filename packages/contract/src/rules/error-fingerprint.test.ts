@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { JobTimeoutError } from '../errors.js';
 import type { JobError } from '../job.js';
 import { errorKind, refinesFingerprint } from './error-fingerprint.js';
 
@@ -124,4 +125,9 @@ describe('errorKind', () => {
       expect(errorKind({ class: text, message: text, stack }).fingerprint).toMatch(/^1-/);
     }
   });
+});
+
+it('gives the timeouts of different jobs one fingerprint', () => {
+  const kindOf = (id) => errorKind({ class: 'JobTimeoutError', message: new JobTimeoutError(id, 2000).message });
+  expect(kindOf('qeyag-2h')).toEqual(kindOf('qeyag-4q'));
 });

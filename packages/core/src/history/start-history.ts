@@ -1,12 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { type Clock, type JobStore, StoreFullError } from '@holdfast/contract';
-import { HEARTBEATS, optionsOf, perStore } from '@holdfast/contract/internal';
+import { expireEntries, HEARTBEATS, HISTORY_NAMESPACE, optionsOf, perStore } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, supportsEntries } from '@holdfast/contract/rules';
 import { endsWithin } from '../runtime/delays.js';
 import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
 import { systemClock } from '../runtime/system-clock.js';
-import { endedStepsOf } from '../steps/step-runs.js';
 import { endedAttemptsOf } from '../worker/ended-attempts.js';
 import { publishMaxAge, readMaxAge } from './history-table.js';
 import { IncidentRecorder } from './incidents/incident-recorder.js';
@@ -71,26 +70,45 @@ export function startHistory(options: HistoryOptions): HistoryRecording {
         () => maxAgeMs,
       );
   };
+  const unsubscribe = endedAttemptsOf(store).add(({ job, outcome, runMs }) => series.addAttempt(job, outcome, runMs));
+  local.recorder = series;
+  return startRecording(store, clock, record, () => {
+    unsubscribe();
+    work.stop();
+    local.recorder = undefined;
+  });
+}
+
+/** Records only the part of the history that alerts need. */
+export function startRecentWork(store: JobStore): HistoryRecording {
+  if (!supportsEntries(store) || store.capabilities.readOnly) return { close: async () => {} };
+  const work = new WorkRecorder({ store, clock: systemClock, maxAgeMs: MAX_AGE_MS });
+  const record = async (): Promise<void> => {
+    await work.flush().catch(ignoreFullStore);
+    await expireEntries(store, HISTORY_NAMESPACE);
+  };
+  return startRecording(store, systemClock, record, () => work.stop());
+}
+
+function startRecording(
+  store: JobStore,
+  clock: Clock,
+  record: (isFinal: boolean) => Promise<void>,
+  onClosed: () => void,
+): HistoryRecording {
   const pass = periodicPass('history', HEARTBEATS.history.renewalMs, () => record(false));
   const loop = new PassLoop(pass, { store, clock, onStoreClosed: () => void close() });
-  const subscriptions = [
-    endedAttemptsOf(store).add(({ job, outcome, runMs }) => series.addAttempt(job, outcome, runMs)),
-    endedAttemptsOf(store).add((attempt) => work.addAttempt(attempt)),
-    endedStepsOf(store).add((step) => work.addStep(step)),
-  ];
   let closed: Promise<void> | undefined;
 
   async function close(): Promise<void> {
     closed ??= loop.close(async () => {
       // Nothing is left to retry a failure.
       if (store.health().status !== 'closed') await record(true).catch(() => {});
-      for (const unsubscribe of subscriptions) unsubscribe();
-      local.recorder = undefined;
+      onClosed();
     });
     if (store.health().status !== 'failed') await endsWithin(clock, CLOSE_MS, closed);
   }
 
-  local.recorder = series;
   void loop.start();
   return { close };
 }

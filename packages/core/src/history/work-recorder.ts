@@ -3,8 +3,8 @@ import { errorSummary, HISTORY_NAMESPACE as namespace, readKeys } from '@holdfas
 import { cutText, isInternalQueue } from '@holdfast/contract/rules';
 import { readOr } from '../errors/error-cause.js';
 import { toJobError } from '../errors/job-error.js';
-import { type EndedStep, stepRuns } from '../steps/step-runs.js';
-import { type EndedAttempt, runListsOf } from '../worker/ended-attempts.js';
+import { type EndedStep, endedStepsOf, stepRuns } from '../steps/step-runs.js';
+import { type EndedAttempt, endedAttemptsOf, runListsOf } from '../worker/ended-attempts.js';
 import type { RunningJob } from '../worker/running-job.js';
 import { addWork, NO_WORK, RECENT_WORK_PREFIX, type RecentWork, type Tally, tallyKey } from './recent-work.js';
 import { getOrAdd, HOUR_MS } from './slots.js';
@@ -35,14 +35,23 @@ export class WorkRecorder {
   readonly #options: RecorderOptions;
   readonly #open = new Map<string, OpenWork>();
   readonly #unstored = new Map<string, RecentWork>();
+  readonly #subscriptions: readonly (() => void)[];
   #longRuns = new Set<RunningJob>();
 
   constructor(options: RecorderOptions) {
     this.#options = options;
+    this.#subscriptions = [
+      endedAttemptsOf(options.store).add((attempt) => this.#addAttempt(attempt)),
+      endedStepsOf(options.store).add((step) => this.#addStep(step)),
+    ];
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
 
   /** A run that ends in a wait counts as a success if its steps have advanced without a failure. */
-  addAttempt({ job, outcome, runMs }: EndedAttempt): void {
+  #addAttempt({ job, outcome, runMs }: EndedAttempt): void {
     const { kind } = outcome;
     // A job that was rate limited or handed over at a shutdown is where it was before.
     if (kind === 'released' && outcome.delayMs === undefined) return;
@@ -57,7 +66,7 @@ export class WorkRecorder {
     }
   }
 
-  addStep({ job, step, failures, error }: EndedStep): void {
+  #addStep({ job, step, failures, error }: EndedStep): void {
     const atMs = this.#options.clock.now();
     const tally = tallyOf(this.#advance(job, atMs), job.name, step);
     if (error === undefined) addSuccess(tally, atMs, failures > 0, 0);

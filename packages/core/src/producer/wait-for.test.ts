@@ -73,7 +73,7 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     await queue.cancel([id], BY);
     expect(await queue.redrive([id], BY)).toMatchObject({ done: 0 });
     await expect(queue.waitFor(id)).rejects.toThrow(
-      `Job ${id} is cancelled and will not complete. Clone it to run it again.`,
+      `Job "${id}" is cancelled and will not complete. Clone it to run it again.`,
     );
   });
 

@@ -49,7 +49,7 @@ it('counts a job that died outside a handler, until it is retried successfully',
   work(() => {});
   running[0].on('dead', () => {});
   await clock.advance(5000);
-  expect(await schedules.failing()).toEqual([{ ...NAME, failedInRow: 1, jobId: id }]);
+  expect(await schedules.failing()).toEqual([{ ...NAME, failedInRow: 1, nextAtMs: expect.any(Number), jobId: id }]);
   await store.redrive({ ids: [id] }, { actor: 'test' });
   await clock.advance(5000);
   expect(await schedules.failing()).toEqual([]);

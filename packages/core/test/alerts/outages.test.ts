@@ -132,6 +132,26 @@ const OUTAGES: Record<string, Outage> = {
     staged: ({ dead, completed, failedCalls }) => dead === 0 && completed > 60 && failedCalls > 60,
     alert: { severity: 'critical', withinMinutes: 6, jobName: 'order', step: 'ship', cause: ERROR },
   },
+  'orders are refunded, and one is always between two attempts of its step': {
+    async setUp(app) {
+      const order = (_job, { step }) => step.run('ship', app.call).catch(() => step.run('refund', succeed));
+      app.work({ order }, { steps: { ...retryEvery(4 * SECOND), maxAttempts: 2 } });
+      await app.clock.advance(13 * SECOND);
+      app.addEvery(15 * SECOND, 'order');
+      await app.restartAlertsAfter(9 * SECOND);
+    },
+    staged: ({ dead, failedCalls }) => dead === 0 && failedCalls > 100,
+    alert: { severity: 'critical', withinMinutes: 5, jobName: 'order', step: 'ship', cause: ERROR },
+  },
+  'the first job of every ordered group keeps failing': {
+    async setUp(app) {
+      await app.limit({ groups: { ordered: true } });
+      app.work({ invoice: app.call });
+      for (const group of ['acme', 'globex']) app.addEvery(MINUTE, 'invoice', { group, ...retryEvery(15 * SECOND) });
+    },
+    staged: ({ scheduled, ready }) => scheduled === 2 && ready > 30,
+    alert: { severity: 'critical', withinMinutes: 8, cause: ERROR },
+  },
   'the steps of many jobs wait for their retry': {
     setUp: (app) => app.work({ order: (_job, { step }) => step.run('ship', app.call) }, { steps: true }),
     break: (app) => app.add(20, 'order', retryEvery(10 * MINUTE)),

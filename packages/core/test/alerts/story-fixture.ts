@@ -46,6 +46,7 @@ export class App {
   readonly #startMs = this.clock.now();
   readonly #thresholds: AlertThresholds | undefined;
   readonly #workers = new Map<object, Worker>();
+  #alerts: { stop(): Promise<void> };
   #workersStarted = 0;
   #stopMonitoring: () => Promise<unknown>;
 
@@ -144,14 +145,25 @@ export class App {
 
   /** Starts the history and the alerts. */
   monitor(): void {
+    const history = startHistory({ store: this.store, clock: this.clock });
+    this.#startAlerts();
+    this.#stopMonitoring = () => Promise.all([this.#alerts.stop(), history.close()]);
+  }
+
+  /** Moves the checks away from the writes of the history, as they are in another process. */
+  async restartAlertsAfter(ms: number): Promise<void> {
+    await this.#finish(this.#alerts.stop());
+    await this.clock.advance(ms);
+    this.#startAlerts();
+  }
+
+  #startAlerts(): void {
     const { store, clock } = this;
-    const history = startHistory({ store, clock });
     const deliver = (_message, _signal, { alerts }: AlertNotification) => {
       this.delivered.push(...alerts.map((alert) => ({ ...alert, deliveredAtMs: clock.now() })));
     };
     const operator = new Operator({ store, clock, thresholds: this.#thresholds, warn() {} });
-    const monitor = operator.alerts.monitor({ label: 'production', clock, deliver });
-    this.#stopMonitoring = () => Promise.all([monitor.stop(), history.close()]);
+    this.#alerts = operator.alerts.monitor({ label: 'production', clock, deliver });
   }
 
   #startWorker(options: object): void {

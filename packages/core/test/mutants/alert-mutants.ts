@@ -42,7 +42,7 @@ export const ALERT_MUTANTS: readonly Mutant[] = [
     file: `${OPERATOR}/alerts/alert-state.ts`,
     text: ' || unrecovered?.includes(key)',
     replacement: '',
-    caughtBy: { file: `${OPERATOR}/stalls.test.ts`, title: 'do not clear a death that larger groups' },
+    caughtBy: { file: 'packages/core/test/alerts/stalls.test.ts', title: 'do not clear a death that larger groups' },
   },
   {
     name: 'frozen-store-not-reported',

@@ -11,6 +11,10 @@ const OPTIONS: Record<keyof AlertOptions, OptionRule> = {
   heartbeatUrl: CHECKED_ELSEWHERE,
   thresholds: CHECKED_ELSEWHERE,
   redact: FUNCTION,
+  redactPaths: {
+    allowed: 'an array of strings',
+    accepts: (value) => Array.isArray(value) && value.every(TEXT.accepts),
+  },
 };
 
 const atLeast = (min: number): OptionRule => ({

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { inspect } from 'node:util';
 import type { JobDetail } from '@holdfast/contract';
-import { openLogStore } from '@holdfast/core';
+import { openLogStore, Queue, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startRealApp } from '../../test/admin/real-app.js';
 import { startApp } from '../../test/start-app.js';
@@ -21,10 +21,10 @@ const HOOK = 'http://127.0.0.1/swordfish';
 const authorize = () => ({ role: 'operator', actor: 'test' }) as const;
 const hiding = (word: string) => (job: JobDetail) => JSON.parse(JSON.stringify(job).replaceAll(word, 'hidden'));
 
-async function logWithDeadJob(message: string): Promise<string> {
+async function logWithDeadJob(message: string, payload = '{}'): Promise<string> {
   const directory = temporaryDirectory();
   const store = await openLogStore({ directory });
-  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}', maxAttempts: 1 }]);
+  await store.enqueue([{ queue: 'mail', name: 'send', payload, maxAttempts: 1 }]);
   const [{ id, token }] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
   // biome-ignore lint/suspicious/noThenProperty: `then` is a field of FailItem.
   await store.fail([{ id, token, then: 'dead', error: { class: 'Error', message } }]);
@@ -67,6 +67,31 @@ it("applies the default rules, the dashboard's redact and its own, on a named co
   expect(notify.mock.calls[0][0].text).toMatch(/^\[Holdfast billing\] Firing: .*&lt;!channel&gt; hidden and hidden/);
   expect(JSON.stringify(notify.mock.calls)).not.toMatch(/tuna|marlin|swordfish/);
   expect(notify.mock.calls[0][0].plainText).toContain('<!channel> hidden');
+});
+
+it.each([
+  [{ redactPaths: ['fish'] }, 'No [redacted]'],
+  [{}, 'no alerts.redactPaths'],
+])("hides the dashboard's redactPaths in the alerts of a process with %j", async (options, text) => {
+  const directory = await logWithDeadJob('No marlin', '{"fish":"marlin"}');
+  const { get } = await startRealApp('fastify', { authorize, redactPaths: ['fish'] }, [], directory);
+  await startApp({}, { directory, alerts: { notify() {}, ...options } });
+  await expect.poll(async () => (await get('alerts')).body.alerts[0]?.text, WITHIN).toContain(text);
+});
+
+it('records recent work, and nothing else, if history is off', async () => {
+  const directory = temporaryDirectory();
+  const app = await startApp({}, { directory, history: false, alerts: { notify() {} } });
+  const { store } = app.get(connectionToken('default'));
+  const { id } = await new Queue('mail', { store }).enqueue('send', null);
+  const worker = startWorker({ store, queue: 'mail', handler() {} });
+  await expect.poll(() => store.job(id)).toMatchObject({ state: 'completed' });
+  await worker.close();
+  await app.close();
+  const reopened = await openLogStore({ directory });
+  onTestFinished(() => reopened.close());
+  const { entries } = await reopened.entries({ namespace: 'holdfast.history', prefix: '', limit: 10 });
+  expect(entries).toMatchObject([{ key: 'recent/mail' }]);
 });
 
 it('lists and silences alerts from a dashboard that sends none and hides more', async () => {

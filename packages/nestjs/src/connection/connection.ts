@@ -1,6 +1,7 @@
 import type { Clock, JobStore } from '@holdfast/contract';
 import { backgroundTasksOf, realTime, storeView } from '@holdfast/contract/internal';
 import { type Flows, type HistoryRecording, type SchedulerOptions, startHistory } from '@holdfast/core';
+import { startRecentWork } from '@holdfast/core/internal';
 import { Logger } from '@nestjs/common';
 import { commitThrough } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
@@ -141,6 +142,7 @@ export class Connection {
     const { history = true, historyMaxAgeMs: maxAgeMs } = this.options;
     if (history && !this.overrides)
       this.#history ??= startHistory({ store: this.store, ...(maxAgeMs && { maxAgeMs }) });
+    else if (this.alerts && !this.overrides) this.#history ??= startRecentWork(this.store);
   }
 
   /** From now on, no other application in this process can take the store over. @throws StoreTakenOverError */

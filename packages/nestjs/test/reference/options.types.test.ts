@@ -40,7 +40,9 @@ const SECTIONS = {
   forRoot: exactly<KeysOf<nestjs.HoldfastOptions | nestjs.OnConnection>>()(
     'store connection defaults steps limiters workers scheduler graceMs openTimeoutMs lockWaitMs globalEnhancers around onFailure tracing alerts history historyMaxAgeMs',
   ),
-  Alerts: exactly<keyof nestjs.AlertOptions>()('webhook notify label dashboardUrl heartbeatUrl thresholds redact'),
+  Alerts: exactly<keyof nestjs.AlertOptions>()(
+    'webhook notify label dashboardUrl heartbeatUrl thresholds redact redactPaths',
+  ),
   registerQueue: exactly<Exclude<keyof nestjs.RegisterQueueOptions, keyof core.QueueOptions>>()(
     'name queueName connection isGlobal limits groups retention',
   ),

@@ -55,7 +55,7 @@ function summaryOf(label: string, alerts: readonly Alert[], omitted: number): st
   const latest = new Map(alerts.map((alert) => [alert.key, alert]));
   const groups = new Map<string, Alert[]>();
   for (const alert of latest.values()) {
-    const group = `${statusOf(alert)} ${alert.kind} ${alert.severity}`;
+    const group = `${statusOf(alert)} ${alert.kind}`;
     groups.set(group, [...(groups.get(group) ?? []), alert]);
   }
   const lines = [...groups.values()].flatMap(linesOf);
@@ -70,10 +70,10 @@ export function testMessage(label: string, id: string): AlertMessage {
 function linesOf(group: readonly Alert[]): string[] {
   const lines = group
     .slice(0, LINES_PER_KIND_MAX)
-    .map((alert) => `${statusOf(alert)}: ${alert.text}${alert.url ? ` ${alert.url}` : ''}`);
+    .map((alert) => `${statusOf(alert)} ${alert.text}${alert.url ? ` ${alert.url}` : ''}`);
   return lines.length === group.length ? lines : [...lines, `… and ${group.length - lines.length} more of this kind.`];
 }
 
-function statusOf({ clearedAtMs }: Alert): string {
-  return clearedAtMs === undefined ? 'Firing' : 'Cleared';
+function statusOf({ clearedAtMs, severity }: Alert): string {
+  return clearedAtMs === undefined ? `Firing: [${severity}]` : 'Cleared:';
 }

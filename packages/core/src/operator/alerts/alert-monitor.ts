@@ -198,6 +198,7 @@ export class AlertMonitor {
       text: this.#safeText(text),
       ...(rest.step && { step: this.#safeText(rest.step) }),
       ...(this.#options.redaction.needsWholeJob && { customRedaction: true }),
+      ...(!this.#options.redaction.hasPaths && (rest.queue ?? rest.evidence) && { lacksPaths: true }),
     };
   }
 

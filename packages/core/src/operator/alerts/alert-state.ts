@@ -11,12 +11,16 @@ export const ALERTS_MAX = 150;
 const UNSENT_MAX = 200;
 /** Leaves the rest of the state to critical alerts. */
 const WARNINGS_MAX = 100;
+/** Errors that quote an id of an unknown form each count as a new error. */
+const ERRORS_PER_NAME_MAX = 10;
 const DAY_MS = 86_400_000;
 const TEXT_REFRESH_MS = 60_000;
 
 export interface StoredAlert extends Alert, Pick<AlertPolicy, 'incident' | 'evidence' | 'isDaily'> {
   /** The application's `redact` function was applied. */
   readonly customRedaction?: true;
+  /** The text may quote the error of a job, and no `redactPaths` were applied to it. */
+  readonly lacksPaths?: true;
 }
 
 /** Earlier releases stored no plain texts. */
@@ -127,6 +131,11 @@ function fire(state: AlertState, condition: Condition, nowMs: number): void {
     return;
   }
   if (firing.some(({ alert }) => covers(alert, condition))) return;
+  const { kind, queue, jobName } = condition;
+  const similar = firing.filter(
+    ({ alert }) => alert.kind === kind && alert.queue === queue && alert.jobName === jobName,
+  );
+  if (condition.isDaily && similar.length >= ERRORS_PER_NAME_MAX) return;
   // A flood of some kinds must not hide the first alert of another.
   const isFull = firing.length >= (condition.severity === 'critical' ? ALERTS_MAX : WARNINGS_MAX);
   if (isFull && firing.some(({ alert }) => alert.kind === condition.kind)) return;
@@ -165,6 +174,7 @@ export function trimUnsent(state: AlertState): void {
 /** Removes the fields that only the monitor uses. */
 export function publicAlert({
   customRedaction: _custom,
+  lacksPaths: _lacksPaths,
   incident: _incident,
   evidence: _evidence,
   isDaily: _isDaily,

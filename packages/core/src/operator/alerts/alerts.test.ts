@@ -211,7 +211,9 @@ it('reports a frozen store, and stops without it', async () => {
   await idle([]);
   vi.spyOn(store, 'entries').mockImplementation(never);
   await idle([]);
-  expect(messages()).toMatchObject([{ text: '[shop] Firing: The job store of process web:1 is not responding.' }]);
+  expect(messages()).toMatchObject([
+    { text: '[shop] Firing: [critical] The job store of process web:1 is not responding.' },
+  ]);
   await Promise.all([monitors[0].stop(), clock.advance(2000)]);
 });
 

@@ -16,7 +16,7 @@ import { STORE_ALERT } from './store-alert.js';
 const TEST_WAIT_MS = 25_000;
 const TEST_POLL_MS = 200;
 const NO_SENDER = 'No running process sends alerts. Set alerts.webhook or alerts.notify in HoldfastModule.forRoot().';
-const HIDDEN_TEXT = 'The details are hidden because the process that raised this alert has no alerts.redact function.';
+const HIDDEN_TEXT = 'The details are hidden because the process that raised this alert has no';
 
 interface AlertsQuery {
   readonly fromMs?: number | undefined;
@@ -137,8 +137,10 @@ function matches(alert: Alert, { fromMs = 0, toMs = Number.POSITIVE_INFINITY, qu
   return alert.firedAtMs <= toMs && (alert.clearedAtMs === undefined || alert.clearedAtMs >= fromMs);
 }
 
-/** `redact` needs the job that a text came from, so it cannot be applied afterwards. */
+/** These options need the job that a text came from, so they cannot be applied afterwards. */
 function shown(stored: StoredAlert, redaction: Redaction): Alert {
   const alert = publicAlert(stored);
-  return redaction.needsWholeJob && !stored.customRedaction ? { ...alert, text: HIDDEN_TEXT } : alert;
+  if (redaction.needsWholeJob && !stored.customRedaction)
+    return { ...alert, text: `${HIDDEN_TEXT} alerts.redact function.` };
+  return redaction.hasPaths && stored.lacksPaths ? { ...alert, text: `${HIDDEN_TEXT} alerts.redactPaths.` } : alert;
 }

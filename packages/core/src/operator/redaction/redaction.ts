@@ -61,8 +61,12 @@ export class Redaction {
     return this.#options.redact !== undefined;
   }
 
+  get hasPaths(): boolean {
+    return this.#paths.length > 0;
+  }
+
   get hidesAnything(): boolean {
-    return this.needsWholeJob || this.#options.redactByDefault !== false || this.#paths.length > 0;
+    return this.needsWholeJob || this.#options.redactByDefault !== false || this.hasPaths;
   }
 
   /**
@@ -118,7 +122,7 @@ export class Redaction {
     const shown = this.#asLastError(job, lastError);
     if (job !== undefined) return this.error(shown, this.#hiddenStrings(job.payload, this.#payload(job.payload).value));
     // Without the payload, the values at the configured paths cannot be recognized in the message.
-    return this.#paths.length > 0 ? { class: shown.class, message: REDACTED } : this.error(shown);
+    return this.hasPaths ? { class: shown.class, message: REDACTED } : this.error(shown);
   }
 
   /** What `redact` hides in `lastError` is also hidden in the attempts whose errors it has left alone. */

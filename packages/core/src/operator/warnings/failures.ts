@@ -84,12 +84,16 @@ async function failingShare(facts: Facts, { name: queue }: QueueSummary, tally: 
   const cause = dropCauseOf(job);
   if (cause !== undefined) return { ...fields, kind: 'oldBacklog', text: `${problem}: they keep ${cause}.` };
   const error = (!step && lastErrorOf(facts, job)) || (failure.error && facts.redaction.stepError(job, failure.error));
-  return { ...fields, kind: step ? 'failingSteps' : 'failureRate', text: withError(problem, error) };
+  return {
+    ...fields,
+    kind: step ? 'failingSteps' : 'failureRate',
+    text: withError(error ? `${problem}, most recently` : problem, error),
+  };
 }
 
 /**
- * Judges the store's count of attempts, which has no names. It covers the workers that record no history, and a
- * `failureRate` that the application has set, which also applies to attempts whose retries succeed.
+ * Judges the store's count of attempts, which has no names. It covers workers that record nothing, a few failing jobs
+ * that block all others, and a `failureRate` that the application has set, which applies even if retries succeed.
  */
 async function failingAttempts(
   facts: Facts,
@@ -97,9 +101,10 @@ async function failingAttempts(
   whole: Tally | undefined,
 ): Promise<Finding | undefined> {
   const { nowMs, work } = facts;
-  const { name: queue, throughput } = summary;
+  const { name: queue, counts, throughput } = summary;
   const isConfigured = configured(facts, 'failureRate', queue) !== undefined;
-  const unknownFromMs = isConfigured ? 0 : (whole?.failure?.atMs ?? 0) + RECORDING_LAG_MS;
+  const isBlocked = counts.ready > 0 && countSince(throughput, 'completed', nowMs - 5 * MINUTE_MS) === 0;
+  const unknownFromMs = isConfigured || isBlocked ? 0 : (whole?.failure?.atMs ?? 0) + RECORDING_LAG_MS;
   // The judgement by name gets the time to come first.
   const toMs = work.has(queue) ? nowMs - RECORDING_LAG_MS - RETRY_GRACE_MS : Infinity;
   if (countSince(throughput, 'failed', unknownFromMs) <= countSince(throughput, 'failed', toMs)) return undefined;
@@ -178,7 +183,7 @@ async function hasFailedWork(
   if (job?.queue === scope.queue && job.state !== 'completed' && job.state !== 'cancelled') return true;
   if (await findFailedJob(facts, scope, sinceMs - MINUTE_MS)) return true;
   // A job that caught the failure of its step, or that retention has deleted, leaves nothing to retry or delete.
-  const wasCaught = job?.state !== 'cancelled' && succeededAtMs >= failedAtMs;
+  const wasCaught = scope.step !== undefined && (job ? job.state === 'completed' : succeededAtMs >= sinceMs);
   return ageMs < DAY_MS && (wasCaught || (job === undefined && ageMs >= deadJobsKeptMs(facts, scope.queue)));
 }
 

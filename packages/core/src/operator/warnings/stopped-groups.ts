@@ -14,11 +14,11 @@ import type { Facts } from './facts.js';
 import { lastErrorOf } from './failures.js';
 import type { Finding } from './finding.js';
 import { counted, duration, nameOf, pagePath, queuePath, withError } from './phrases.js';
-import { isForgotten } from './thresholds.js';
+import { isForgotten, RECENT_MS } from './thresholds.js';
 
 type GroupPauses = Map<string, QueuePause[]>;
 
-/** Critical once a job waits behind a dead one. */
+/** Critical once a job waits behind a dead one. Until then, the alert about the death suffices for a while. */
 export async function heldGroups(facts: Facts): Promise<Finding[]> {
   const { store, queues, views, redacted } = facts;
   const withDeadJobs = queues.filter(({ counts }) => counts.dead > 0).map(({ name }) => name);
@@ -39,7 +39,10 @@ export async function heldGroups(facts: Facts): Promise<Finding[]> {
       severity: first.waiting > 0 ? 'critical' : 'warning',
       text: total.value === 1 ? ofOne : ofAll,
       path: total.value === 1 ? pagePath('/jobs', { job: job.id }) : `${queuePath(queue)}&groups=held`,
-      alert: { text: withError(`${ofAll} ${nameOf(job)} died`, lastErrorOf(facts, job)) },
+      alert: {
+        confirmMs: first.waiting > 0 ? 0 : RECENT_MS,
+        text: withError(`${ofAll} ${nameOf(job)} died`, lastErrorOf(facts, job)),
+      },
     });
   }
   return findings;

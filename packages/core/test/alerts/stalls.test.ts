@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { RateLimited, UnrecoverableError } from '@holdfast/contract';
 import { MemoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { startHistory } from '../history/start-history.js';
-import { Limits } from '../limits/limits.js';
-import { Queue } from '../producer/queue.js';
-import { startWorker } from '../start-worker.js';
-import { Operator } from './start-operator.js';
+import { startHistory } from '../../src/history/start-history.js';
+import { Limits } from '../../src/limits/limits.js';
+import { Operator } from '../../src/operator/start-operator.js';
+import { Queue } from '../../src/producer/queue.js';
+import { startWorker } from '../../src/start-worker.js';
 
 const MINUTE = 60_000;
 const ADMIN = { actor: 'ada', role: 'admin' };
@@ -140,13 +140,13 @@ describe('alerts', () => {
     expect(sent).toMatchObject([{ text: expect.stringContaining('The login … was rejected') }]);
   });
 
-  it('do not clear a death that larger groups push off the list', async () => {
+  it('do not clear a death that larger groups push off the list, and send ten errors of a name', async () => {
     const { clock, queue, sent } = setUp(({ payload: name }) => Promise.reject(Object.assign(new Error(), { name })));
     await queue.enqueue('order', 'First', { maxAttempts: 1 });
     await clock.advance(MINUTE);
     for (let job = 0; job < 120; job++) await queue.enqueue('order', `Error${job % 60}`, { maxAttempts: 1 });
     await clock.advance(3 * MINUTE);
-    expect(sent.length).toBeGreaterThan(50);
+    expect(sent.filter(({ kind }) => kind === 'newError')).toHaveLength(10);
     expect(sent.filter(({ clearedAtMs }) => clearedAtMs)).toEqual([]);
   });
 });
