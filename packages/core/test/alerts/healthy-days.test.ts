@@ -12,6 +12,7 @@ import {
   QUEUE,
   retryEvery,
   SECOND,
+  STORY_OPTIONS,
   succeed,
 } from './story-fixture.js';
 
@@ -392,7 +393,7 @@ const HEALTHY_DAYS: Record<string, HealthyDay> = {
 };
 
 describe('nobody is paged', () => {
-  it.each(Object.entries(HEALTHY_DAYS))('%s', async (_title, day) => {
+  it.each(Object.entries(HEALTHY_DAYS))('%s', STORY_OPTIONS, async (_title, day) => {
     const app = new App(day);
     app.monitor();
     await day.start(app);

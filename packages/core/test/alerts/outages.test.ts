@@ -12,6 +12,7 @@ import {
   QUEUE,
   retryEvery,
   SECOND,
+  STORY_OPTIONS,
   succeed,
 } from './story-fixture.js';
 
@@ -435,7 +436,7 @@ describe.each([
   ['alone', false],
   ['beside a warning and across a restart', true],
 ])('an outage is reported and cleared %s', (_, isEventful) => {
-  it.each(Object.entries(OUTAGES))('%s', async (_title, outage) => {
+  it.each(Object.entries(OUTAGES))('%s', STORY_OPTIONS, async (_title, outage) => {
     const { severity, withinMinutes, cause, omits, ...names } = outage.alert;
     const { app, brokenAtMs, openBefore } = await stage(outage, isEventful);
     expect(openBefore.some(isCritical), app.explain('Nothing is critical before the outage')).toBe(false);

@@ -15,6 +15,8 @@ import { startWorker, type Worker } from '../../src/start-worker.js';
 export const SECOND = 1000;
 export const MINUTE = 60 * SECOND;
 export const HOUR = 60 * MINUTE;
+/** A story simulates up to eight hours, which takes long on a busy machine. */
+export const STORY_OPTIONS = { timeout: 4 * MINUTE };
 export const QUEUE = 'shop';
 export const ERROR = 'The provider is down';
 

@@ -81,7 +81,7 @@ it.each([
 
 it('records recent work, and nothing else, if history is off', async () => {
   const directory = temporaryDirectory();
-  const app = await startApp({}, { directory, history: false, alerts: { notify() {} } });
+  const { app } = await startApp({}, { directory, history: false, alerts: { notify() {} } });
   const { store } = app.get(connectionToken('default'));
   const { id } = await new Queue('mail', { store }).enqueue('send', null);
   const worker = startWorker({ store, queue: 'mail', handler() {} });
