@@ -104,7 +104,8 @@ async function failingAttempts(
   const { name: queue, counts, throughput } = summary;
   const isConfigured = configured(facts, 'failureRate', queue) !== undefined;
   const isBlocked = counts.ready > 0 && countSince(throughput, 'completed', nowMs - 5 * MINUTE_MS) === 0;
-  const unknownFromMs = isConfigured || isBlocked ? 0 : (whole?.failure?.atMs ?? 0) + RECORDING_LAG_MS;
+  const unknownFromMs =
+    isConfigured || (isBlocked && work.has(queue)) ? 0 : (whole?.failure?.atMs ?? 0) + RECORDING_LAG_MS;
   // The judgement by name gets the time to come first.
   const toMs = work.has(queue) ? nowMs - RECORDING_LAG_MS - RETRY_GRACE_MS : Infinity;
   if (countSince(throughput, 'failed', unknownFromMs) <= countSince(throughput, 'failed', toMs)) return undefined;
