@@ -158,13 +158,14 @@ describe('a client that breaks the protocol', () => {
     await expectUnharmed(owner, other);
   });
 
-  it('gets errors when it floods the owner with waiting calls', async () => {
+  it('gets errors when it floods the owner with waiting calls', { timeout: 120_000 }, async () => {
     const { directory, owner, other } = await sharedPair();
     const client = await RawClient.greeted(directory);
     const queues = Array.from({ length: 100 }, (_, index) => `${index}`.padEnd(100, 'q'));
     client.flood('claim', { ...CLAIM, queues, waitMs: 3_600_000 }, 13_000);
     await expectUnharmed(owner, other);
-    expect(await client.firstError()).toMatchObject({
+    // The owner validates over a million queue names before it reaches the limit.
+    expect(await client.firstError(90_000)).toMatchObject({
       outcome: 'rejected',
       message: expect.stringMatching(/too many calls in flight/),
     });

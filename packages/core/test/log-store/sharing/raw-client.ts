@@ -65,8 +65,11 @@ export class RawClient {
     return new Promise((resolve) => this.#onResult.set(call, resolve));
   }
 
-  firstError(): Promise<NonNullable<CallResult['error']>> {
-    return vi.waitUntil(() => [...this.results.values()].find(({ error }) => error !== undefined)?.error, EVENTUALLY);
+  firstError(timeout = EVENTUALLY.timeout): Promise<NonNullable<CallResult['error']>> {
+    return vi.waitUntil(() => [...this.results.values()].find(({ error }) => error !== undefined)?.error, {
+      ...EVENTUALLY,
+      timeout,
+    });
   }
 
   #take(message: HostMessage): void {
