@@ -274,6 +274,16 @@ const HEALTHY_DAYS: Record<string, HealthyDay> = {
     minutes: 8,
     staged: ({ completed, ready }) => completed > 70 && ready > 0,
   },
+  'a deploy restarts a long job just before its end': {
+    async start(app) {
+      app.work(app.takes(12 * MINUTE), { concurrency: 1 });
+      await app.add(5, 'report');
+      await app.clock.advance(23 * MINUTE);
+      await app.restart();
+    },
+    minutes: 15,
+    staged: ({ completed, ready }) => completed === 2 && ready === 2,
+  },
   'the application starts after a night in which jobs became due': {
     async start(app) {
       app.work(app.takes(30 * SECOND), { concurrency: 1 });

@@ -244,6 +244,20 @@ const OUTAGES: Record<string, Outage> = {
     staged: ({ leased, ready }) => leased === 2 && ready > 30,
     alert: { severity: 'critical', withinMinutes: 20, jobName: 'invoice' },
   },
+  'every slot hangs again after each restart': {
+    setUp(app) {
+      app.work({ invoice: app.hang }, { concurrency: 2 });
+      app.addEvery(MINUTE, 'invoice');
+    },
+    async break(app) {
+      for (let restart = 0; restart < 3; restart++) {
+        await app.clock.advance(6 * MINUTE);
+        await app.restart();
+      }
+    },
+    staged: ({ leased, ready }) => leased === 2 && ready > 30,
+    alert: { severity: 'critical', withinMinutes: 20, jobName: 'invoice' },
+  },
   'a job without a timeout hangs': {
     setUp: (app) => app.work({ invoice: app.hang }),
     break: (app) => app.add(1, 'invoice'),

@@ -177,6 +177,17 @@ it.each(['full', 'failed'])('clears the alert about a %s store after its process
   expect(messages()[1].alerts[0].id).toBe(messages()[0].alerts[0].id);
 });
 
+it('lists the alert about a full store while it is open', async () => {
+  const { store, clock, alerts, messages } = setUp(1);
+  const health = vi.spyOn(store, 'health').mockReturnValue({ status: 'full', reopened: 0 });
+  await clock.advance(MINUTE_MS);
+  const { id } = messages()[0].alerts[0];
+  expect((await alerts.list(ALL)).alerts).toEqual([expect.not.objectContaining({ clearedAtMs: expect.anything() })]);
+  health.mockRestore();
+  await clock.advance(2 * MINUTE_MS);
+  expect((await alerts.list(ALL)).alerts).toMatchObject([{ id, clearedAtMs: expect.any(Number) }]);
+});
+
 it('gives the open alert of release 0.1.0 a severity, and clears it', async () => {
   const { store, start, idle, messages } = setUp(0);
   const alert = { id: 'old', key: 'newError:1-a', kind: 'newError', tone: 'danger', text: 'text', firedAtMs: 0 };

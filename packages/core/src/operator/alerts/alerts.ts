@@ -113,11 +113,11 @@ export class Alerts {
     return undefined;
   }
 
-  async #all({ firing }: AlertState): Promise<StoredAlert[]> {
+  async #all({ firing, monitors = [] }: AlertState): Promise<StoredAlert[]> {
     const history = (await this.#storage.history()).sort((one, other) => other.firedAtMs - one.firedAtMs);
     // An alert may have cleared since the state was read.
     const cleared = new Set(history.map(({ id }) => id));
-    const current = firing.map(({ alert }) => alert).filter(({ id }) => !cleared.has(id));
+    const current = [...firing, ...monitors].flatMap(({ alert }) => alert ?? []).filter(({ id }) => !cleared.has(id));
     current.sort((one, other) => Number(one.severity === 'critical') - Number(other.severity === 'critical'));
     return [...current.reverse(), ...history];
   }

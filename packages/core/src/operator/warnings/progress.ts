@@ -2,7 +2,7 @@
 import type { JobRow, LeaseRow, QueueSummary, Rate } from '@holdfast/contract';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readSlots } from '../../history/history-table.js';
-import { floorTo, HOUR_MS, MINUTE_MS } from '../../history/slots.js';
+import { floorTo, HOUR_MS, MINUTE_MS, type Slot } from '../../history/slots.js';
 import { countSince, type Facts, findTally, leasesOf, RECORDING_LAG_MS } from './facts.js';
 import { oldAtMsOf, threshold } from './thresholds.js';
 
@@ -31,10 +31,21 @@ export function advancedAtMs({ work, nowMs }: Facts, { name, throughput }: Queue
 export async function isAdvancing(facts: Facts, summary: QueueSummary): Promise<boolean> {
   const sinceMs = stallAtMsOf(facts, summary.name);
   if (advancedAtMs(facts, summary) > sinceMs) return true;
-  for (const lease of leasesOf(facts, summary.name).slice(-LEASES_READ_MAX)) {
-    if (await isActive(facts, lease, sinceMs)) return true;
+  const leases = leasesOf(facts, summary.name);
+  const areRestarts = (leases[0]?.leasedAtMs ?? 0) > sinceMs && (await hasRunInVain(facts, summary, sinceMs));
+  for (const lease of leases.slice(-LEASES_READ_MAX)) {
+    if (await (areRestarts ? isOnTrack : isActive)(facts, lease, sinceMs)) return true;
   }
   return false;
+}
+
+/** Whether jobs have been running, without advancing, for as long as makes a stall. Restarts do not reset this. */
+async function hasRunInVain(facts: Facts, summary: QueueSummary, sinceMs: number): Promise<boolean> {
+  const stallMs = facts.nowMs - sinceMs;
+  if (!Number.isFinite(stallMs)) return false;
+  const minutes = await minutesSince(facts, summary.name, Math.max(advancedAtMs(facts, summary), sinceMs - stallMs));
+  // The first and the last minute are incomplete.
+  return (minutes.filter(({ backlog }) => backlog?.leased).length - 1) * MINUTE_MS > stallMs;
 }
 
 /** Whether only newer jobs have run for half the time that makes a stall. Otherwise the job merely awaits its turn. */
@@ -48,10 +59,14 @@ export async function isPassedOver(facts: Facts, summary: QueueSummary, job: Job
   return true;
 }
 
-/** Whether a run has started or advanced since `sinceMs`, or is within its timeout or its name's usual duration. */
 export async function isActive(facts: Facts, lease: LeaseRow, sinceMs: number): Promise<boolean> {
+  return lease.leasedAtMs > sinceMs || isOnTrack(facts, lease, sinceMs);
+}
+
+/** Whether a run has advanced since `sinceMs`, or is within its timeout or its name's usual duration. */
+async function isOnTrack(facts: Facts, lease: LeaseRow, sinceMs: number): Promise<boolean> {
   const { id, queue, token, leasedAtMs } = lease;
-  if (leasedAtMs > sinceMs || hasRunAdvanced(facts, queue, token, sinceMs - RECORDING_LAG_MS)) return true;
+  if (hasRunAdvanced(facts, queue, token, sinceMs - RECORDING_LAG_MS)) return true;
   const { longestRunMs = 0 } = findTally(facts.work.get(queue)?.tallies, lease) ?? {};
   const usualMs = Math.min(2 * longestRunMs, threshold(facts, 'runningMs', queue));
   const runMs = facts.nowMs - leasedAtMs;
@@ -88,14 +103,15 @@ export async function isShrinking(
 }
 
 /** The ready jobs in each recorded minute, and now. The minutes before the queue began to work are left out. */
-async function backlogSizes(
-  { store, nowMs }: Facts,
-  { name, counts }: QueueSummary,
-  fromMs: number,
-): Promise<number[]> {
-  const range = { widthMs: MINUTE_MS, fromMs: floorTo(MINUTE_MS, fromMs), toMs: nowMs };
-  const slots = supportsEntries(store) ? [...(await readSlots(store, name, range))] : [];
-  const minutes = slots.sort(([one], [other]) => one - other).map(([, slot]) => slot);
+async function backlogSizes(facts: Facts, { name, counts }: QueueSummary, fromMs: number): Promise<number[]> {
+  const minutes = await minutesSince(facts, name, fromMs);
   const start = minutes.findIndex(({ completed, backlog }) => completed || backlog?.leased);
   return [...minutes.slice(Math.max(0, start)).flatMap(({ backlog }) => backlog?.ready ?? []), counts.ready];
+}
+
+/** The recorded history of a queue, oldest first. */
+async function minutesSince({ store, nowMs }: Facts, queue: string, fromMs: number): Promise<Slot[]> {
+  const range = { widthMs: MINUTE_MS, fromMs: floorTo(MINUTE_MS, Math.max(0, fromMs)), toMs: nowMs };
+  const slots = supportsEntries(store) ? [...(await readSlots(store, queue, range))] : [];
+  return slots.sort(([one], [other]) => one - other).map(([, slot]) => slot);
 }
