@@ -159,6 +159,11 @@ export interface SelectionPlan {
   readonly queues: readonly { readonly queue: string; readonly count: number }[];
   /** The ids of up to five of the newest matching jobs. */
   readonly samples: readonly JobId[];
+  /**
+   * In a plan of ids: the dead jobs that a `redrive` of several jobs would skip because of another job with their
+   * debounce key. Absent if there are none.
+   */
+  readonly superseded?: readonly JobId[];
 }
 
 export interface ActionOrigin {

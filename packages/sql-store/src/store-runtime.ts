@@ -146,7 +146,7 @@ export class StoreRuntime<Transaction> {
     const heldKeys = new HeldKeys(retention, rules);
     this.reader = new StoreReader({ ...common, rows }, rules, heldKeys);
     const { browser } = this.reader;
-    this.planner = new SelectionPlanner({ ...common, browser, prefix: asOfPrefix(meta) });
+    this.planner = new SelectionPlanner({ ...common, browser, rules, prefix: asOfPrefix(meta) });
     const noticed = (namespace = NOTICES_NAMESPACE) => this.#entriesChanged([namespace]);
     this.actions = new ActionRunner(
       { ...common, browser, planner: this.planner, rules },

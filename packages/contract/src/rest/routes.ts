@@ -284,7 +284,7 @@ export type BulkPlanBody = BulkTarget & Pick<TransferBody, 'allowNewQueue'>;
 export interface BulkPlanResponse extends ServerTime {
   /** Pass this to POST bulk/operations. It is opaque and self-contained: the server stores nothing for a plan. */
   readonly planId: string;
-  readonly plan: Omit<SelectionPlan, 'asOf'> & {
+  readonly plan: Omit<SelectionPlan, 'asOf' | 'superseded'> & {
     /** The number of jobs whose state allows the action. */
     readonly eligible: number;
     /** For `runNow`: at most this many eligible jobs are suspended, and will be skipped. Absent if none is. */

@@ -10,11 +10,13 @@ import {
 } from '@holdfast/contract';
 import { isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
+import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
 import { decodeAsOf, encodeAsOf } from './as-of.js';
+import { blockedByKey } from './redrive.js';
 
 const SAMPLES_MAX = 5;
 /** A batch that has searched this long returns its cursor, even if it has found no jobs. */
@@ -34,6 +36,7 @@ export interface SelectionPlannerParts {
   readonly queues: QueueRegistry;
   readonly jobIds: JobIds;
   readonly browser: JobBrowser;
+  readonly rules: RulesCache;
   /** The prefix of this store's `asOf` tokens. */
   readonly prefix: string;
 }
@@ -118,7 +121,16 @@ export class SelectionPlanner {
       return { state: job.state, queue: job.queue, count: 1 };
     });
     const samples = numbers.filter((number) => number !== NO_MATCH && located.has(number)).slice(0, SAMPLES_MAX);
-    return this.#toPlan(snapshot, counts, samples, true);
+    const superseded = await this.#superseded(numbers.filter((number) => located.get(number)?.state === 'dead'));
+    return { ...this.#toPlan(snapshot, counts, samples, true), ...(superseded.length > 0 && { superseded }) };
+  }
+
+  async #superseded(dead: readonly number[]): Promise<JobId[]> {
+    const { database, jobIds, rules } = this.#parts;
+    const debounced = dead.length === 0 ? [] : await database.run('deadDebounced', [dead]);
+    if (debounced.length === 0) return [];
+    const blocked = await blockedByKey(database, debounced, await rules.current());
+    return dead.filter((number) => blocked.has(number)).map((number) => jobIds.id(number));
   }
 
   async #planSearch(filter: JobFilter, scanMax: number): Promise<SelectionPlan> {

@@ -19,7 +19,8 @@ export const bulkText = {
     `${relation === 'atLeast' ? 'At least ' : ''}${formatNoun(value, 'job')} ${value === 1 ? 'is' : 'are'} half done`,
   halfDoneNote: 'Completed steps are not undone, and the remaining steps will never run.',
   unneeded: (count: number) => `${formatNoun(count, 'spawned job')} whose parent has moved on`,
-  unneededNote: 'The parent has finished or started a later step, such as a refund, and will not use the result.',
+  unneededNote:
+    'The parent will not use the result. It has finished, started a later step such as a refund, or been superseded.',
   includeUnneeded: (count: number) => `Retry ${count === 1 ? 'this job' : 'these jobs'} too`,
   title: ({ kind }: Pick<BulkOperation['act'], 'kind'>) => titles[kind] ?? `${actionLabels[kind].verb} jobs`,
   counting: 'Counting the affected jobs…',

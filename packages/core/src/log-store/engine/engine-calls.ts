@@ -244,7 +244,7 @@ export interface EnginePlan {
   readonly jobsMax: number;
 }
 
-export interface PlanPart extends Pick<SelectionPlan, 'asOf' | 'states' | 'queues' | 'samples'> {
+export interface PlanPart extends Pick<SelectionPlan, 'asOf' | 'states' | 'queues' | 'samples' | 'superseded'> {
   readonly scanned: number;
   /** Absent on the last slice. */
   readonly next?: string | undefined;

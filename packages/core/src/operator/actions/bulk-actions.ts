@@ -58,7 +58,7 @@ export class BulkActions {
     const nowMs = this.#clock.now();
     const { plan, selection, ...eligibility } = await makePlan(this.#store, target, nowMs);
     const failures = target.act.kind === 'redrive' ? await findFinalFailures(this.#store, planRequest(target)) : {};
-    const { asOf: _asOf, ...counts } = selection;
+    const { asOf: _asOf, superseded: _superseded, ...counts } = selection;
     return { plan, summary: { ...counts, ...eligibility, ...failures, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
   }
 

@@ -3,6 +3,7 @@ import { fail, stepFixture } from '../../../test/steps/step-fixture.js';
 import { Operator } from '../start-operator.js';
 
 const BY = { actor: 'ada', role: 'admin' } as const;
+const DEBOUNCED = { dedupe: { key: 'k', onConflict: 'debounce' } } as const;
 const ALL = { filter: { queue: 'work' } };
 
 /** Each parent has a dead child and a dead grandchild, and its payload says what it did about that. */
@@ -17,8 +18,10 @@ async function afterOutage(...reactions: string[]) {
     fail();
   });
   const ids = [];
-  for (const reaction of reactions) ids.push(await f.start({}, reaction));
-  await f.advance(5000);
+  for (const reaction of reactions) {
+    ids.push(await f.start(reaction.startsWith('debounced') ? DEBOUNCED : {}, reaction));
+    await f.advance(5000);
+  }
   isDown = false;
   const operator = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
   onTestFinished(() => operator.bulkRunner.stop());
@@ -51,6 +54,12 @@ it.each([
   await f.store.remove({ ids: [ids[0]] }, { actor: 'ada' });
   expect(await retryAll(options)).toMatchObject({ unneededChildren: 6, eligible, done: eligible });
   expect(shipped.sort()).toEqual(expected);
+});
+
+it('skips the descendants of a debounced parent that a newer job has superseded', async () => {
+  const { shipped, retryAll } = await afterOutage('debounced, old', 'debounced, new');
+  expect(await retryAll({ skipUnneededChildren: true })).toMatchObject({ unneededChildren: 2, done: 3 });
+  expect(shipped).toEqual(['debounced, new']);
 });
 
 it('deletes the descendants of the dead parents in a bulk deletion', async () => {

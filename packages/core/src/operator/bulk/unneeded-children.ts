@@ -1,5 +1,6 @@
 import type { BulkTarget, JobId, JobStore } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies, type Spawn } from '../../flows/job-dependencies.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { getOrAdd } from '../../history/slots.js';
@@ -48,19 +49,33 @@ export async function childFilter(
 }
 
 async function unneededAmong(store: StepStore, spawns: Spawns, ids: readonly JobId[]): Promise<Set<JobId>> {
+  const children = ids.filter((id) => spawns.has(id));
+  const states = await statesOf(store, children);
+  const dead = children.filter((_, index) => states[index] === 'dead');
+  const superseded = await supersededAncestors(store, spawns, dead);
   const bySpawn = new Map<Spawn, Promise<boolean>>();
   // A dead parent that is not needed itself does not need its children.
   const isUnneeded = (spawn: Spawn | undefined): Promise<boolean> | boolean =>
     spawn !== undefined &&
-    getOrAdd(bySpawn, spawn, async () => (await hasMovedOn(store, spawn)) || isUnneeded(spawns.get(spawn.parentId)));
-  const children = ids.filter((id) => spawns.has(id));
-  const states = await statesOf(store, children);
-  const dead = children.filter((_, index) => states[index] === 'dead');
+    (superseded.has(spawn.parentId) ||
+      getOrAdd(bySpawn, spawn, async () => (await hasMovedOn(store, spawn)) || isUnneeded(spawns.get(spawn.parentId))));
   const unneeded = new Set<JobId>();
   for (const chunk of chunksOf(dead, CONCURRENT_READS)) {
     await Promise.all(chunk.map(async (id) => (await isUnneeded(spawns.get(id))) && unneeded.add(id)));
   }
   return unneeded;
+}
+
+/** A bulk retry skips these jobs, and their children would overwrite the work of a newer one. */
+async function supersededAncestors(store: StepStore, spawns: Spawns, ids: readonly JobId[]): Promise<Set<JobId>> {
+  const ancestors = new Set(ids.map((id) => spawns.get(id)!.parentId));
+  // The loop also visits the ids that it adds.
+  for (const id of ancestors) ancestors.add(spawns.get(id)?.parentId ?? id);
+  const superseded = new Set<JobId>();
+  for (const chunk of chunksOf([...ancestors], STORE_LIMITS.pieceJobsMax)) {
+    for (const id of (await store.plan?.({ ids: chunk }))?.superseded ?? []) superseded.add(id);
+  }
+  return superseded;
 }
 
 async function hasMovedOn(store: StepStore, { flowId, parentId }: Spawn): Promise<boolean> {

@@ -10,6 +10,7 @@ import { oldAtMsOf, threshold } from './thresholds.js';
 const STALL_MS_MIN = 5 * MINUTE_MS;
 const TREND_MS = 20 * MINUTE_MS;
 const LEASES_READ_MAX = 10;
+const HISTORY_READ_MS_MAX = 24 * HOUR_MS;
 
 /** Work that has not advanced since this time is stalled. */
 export function stallAtMsOf(facts: Facts, queue: string): number {
@@ -41,9 +42,11 @@ export async function isAdvancing(facts: Facts, summary: QueueSummary): Promise<
 
 /** Whether jobs have been running, without advancing, for as long as makes a stall. Restarts do not reset this. */
 async function hasRunInVain(facts: Facts, summary: QueueSummary, sinceMs: number): Promise<boolean> {
+  const { name, oldestReadyAtMs = Infinity } = summary;
+  if (oldestReadyAtMs > sinceMs) return false;
   const stallMs = facts.nowMs - sinceMs;
-  if (!Number.isFinite(stallMs)) return false;
-  const minutes = await minutesSince(facts, summary.name, Math.max(advancedAtMs(facts, summary), sinceMs - stallMs));
+  const fromMs = Math.max(advancedAtMs(facts, summary), facts.nowMs - Math.min(2 * stallMs, HISTORY_READ_MS_MAX));
+  const minutes = await minutesSince(facts, name, fromMs);
   // The first and the last minute are incomplete.
   return (minutes.filter(({ backlog }) => backlog?.leased).length - 1) * MINUTE_MS > stallMs;
 }
@@ -111,7 +114,7 @@ async function backlogSizes(facts: Facts, { name, counts }: QueueSummary, fromMs
 
 /** The recorded history of a queue, oldest first. */
 async function minutesSince({ store, nowMs }: Facts, queue: string, fromMs: number): Promise<Slot[]> {
-  const range = { widthMs: MINUTE_MS, fromMs: floorTo(MINUTE_MS, Math.max(0, fromMs)), toMs: nowMs };
+  const range = { widthMs: MINUTE_MS, fromMs: floorTo(MINUTE_MS, fromMs), toMs: nowMs };
   const slots = supportsEntries(store) ? [...(await readSlots(store, queue, range))] : [];
   return slots.sort(([one], [other]) => one - other).map(([, slot]) => slot);
 }

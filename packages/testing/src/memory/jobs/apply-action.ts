@@ -1,7 +1,6 @@
 import { type ActionOutcome, type JobState, LIFECYCLE } from '@holdfast/contract';
-import { deadJobsHold } from '@holdfast/contract/rules';
 import type { SelectedJobs } from '../queries/selected-jobs.js';
-import { isBlockedByKey } from './dedupe-keys.js';
+import { isBlockedByKey } from './blocked-by-key.js';
 import type { JobAction } from './job-action.js';
 import type { JobTable } from './job-table.js';
 import type { MemoryJob } from './memory-job.js';
@@ -34,10 +33,7 @@ function appliesTo(action: JobAction, job: MemoryJob, table: JobTable, isSingleJ
   if (action.kind === 'end')
     return ['scheduled', 'ready', 'dead'].includes(job.state) && !job.suspended && !job.failure;
   if (LIFECYCLE[job.state][action.kind] === 'refused') return false;
-  if (action.kind === 'redrive') {
-    const holdsGroup = job.group !== undefined && deadJobsHold(table.settings.groupDefaults(job.shape.queue));
-    return job.failure === undefined && (holdsGroup || !isBlockedByKey(table.jobs, job, isSingleJob));
-  }
+  if (action.kind === 'redrive') return job.failure === undefined && !isBlockedByKey(table, job, isSingleJob);
   if (action.kind === 'runNow') return !job.suspended;
   return action.kind !== 'transfer' || job.shape.queue !== action.queue;
 }

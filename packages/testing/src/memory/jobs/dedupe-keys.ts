@@ -105,17 +105,7 @@ export function followersToResume(jobs: readonly MemoryJob[]): MemoryJob[] {
   return jobs.filter((job) => job.suspended && job.dedupe !== undefined && followedJob(jobs, job) === undefined);
 }
 
-/** Whether another job with its debounce key keeps a dead job from being retried. See `JobStore.redrive`. */
-export function isBlockedByKey(jobs: readonly MemoryJob[], dead: MemoryJob, isSingleJob: boolean): boolean {
-  const { isDebounced, number, shape, dedupe, mark } = dead;
-  if (!isDebounced || dedupe === undefined) return false;
-  if (holdersOf(jobs, shape.queue, dedupe.key).length > 0) return true;
-  if (isSingleJob && mark !== undefined) return false;
-  const newer = jobs.filter((job) => job.isDebounced && job.number > number && job.state !== 'cancelled');
-  return newer.some((job) => job.shape.queue === shape.queue && job.dedupe?.key === dedupe.key);
-}
-
-function holdersOf(jobs: readonly MemoryJob[], queue: string, key: string): MemoryJob[] {
+export function holdersOf(jobs: readonly MemoryJob[], queue: string, key: string): MemoryJob[] {
   return jobs.filter((job) => job.holdsKey && job.shape.queue === queue && job.dedupe?.key === key);
 }
 

@@ -9,6 +9,7 @@ import {
 } from '@holdfast/contract';
 import { isSingleJob } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { isBlockedByKey } from '../jobs/blocked-by-key.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 import { findJobs } from './browse-page.js';
@@ -51,6 +52,7 @@ export function planOf(table: JobTable, planned: PlanRequest, scanMax = Number.P
   const known = jobs.filter((job) => job !== undefined);
   const queues = [...tally(known.map(({ shape }) => shape.queue))].map(([queue, count]) => ({ queue, count }));
   const isComplete = 'ids' in planned || scanned.length === newest.length;
+  const blocked = 'ids' in planned ? known.filter((job) => job.state === 'dead' && isBlockedByKey(table, job)) : [];
   return {
     asOf: `change-${table.changes}`,
     matched: { value: jobs.length, relation: isComplete ? 'exact' : 'atLeast' },
@@ -59,6 +61,7 @@ export function planOf(table: JobTable, planned: PlanRequest, scanMax = Number.P
       .sort((one, other) => other.count - one.count || (one.queue < other.queue ? -1 : 1))
       .slice(0, STORE_LIMITS.planQueuesMax),
     samples: known.slice(0, SAMPLES_MAX).map(({ id }) => id),
+    ...(blocked.length > 0 && { superseded: blocked.map(({ id }) => id) }),
   };
 }
 

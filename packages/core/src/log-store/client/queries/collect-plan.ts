@@ -40,5 +40,6 @@ export async function collectPlan(
       .sort((one, other) => other.count - one.count || (one.queue < other.queue ? -1 : 1))
       .slice(0, STORE_LIMITS.planQueuesMax),
     samples,
+    ...(part.superseded && { superseded: part.superseded }),
   };
 }

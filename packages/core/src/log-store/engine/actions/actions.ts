@@ -10,7 +10,6 @@ import {
 } from '@holdfast/contract';
 import { isSingleJob } from '@holdfast/contract/internal';
 import { parseId } from '../../identity.js';
-import { NO_GROUP } from '../../state/groups/group-table.js';
 import { unchangedSince } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { countJobs } from '../../state/jobs/job-scan.js';
@@ -20,6 +19,7 @@ import { type ActionBytes, actionBytes } from '../../state/records/action-record
 import type { Call, Commits, DurableCall } from '../commit/commits.js';
 import { type DiskBudget, truncateForSpace } from '../disk-space/disk-budget.js';
 import type { Applied, Done, JobAction } from '../engine-calls.js';
+import { blockedByKeyTest } from '../queries/blocked-by-key.js';
 import type { JobSearch } from '../queries/job-search.js';
 import { ACTION_SLICE_JOBS, type ActionWriter } from './action-writer.js';
 import type { EndWriter } from './end-writer.js';
@@ -221,8 +221,8 @@ export class Actions {
   }
 
   #slice(call: ActionCall): void {
-    const { table } = this.#parts;
-    const isSuperseded = table.debounces.supersededTest((slot) => table.shapeOf(slot).queue);
+    const { table, clock } = this.#parts;
+    const isBlocked = blockedByKeyTest(table, clock.now(), call.isSingleJob);
     const end = Math.min(call.ids.length, call.next + this.#left);
     this.#left -= end - call.next;
     let count = 0;
@@ -232,7 +232,7 @@ export class Actions {
       if (state === undefined) call.skip('missing', 1);
       else if (!isAllowed(call.action, state) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
       else if (call.isUnchanged?.(slot) === false) call.skip(stateName(state), 1);
-      else if (this.#isExempt(slot, call, isSuperseded)) call.skip(stateName(state), 1);
+      else if (this.#isExempt(slot, call.action, isBlocked)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;
     }
     if (count === 0) return;
@@ -278,18 +278,13 @@ export class Actions {
   }
 
   /** Whether the action skips this job although its state allows it. */
-  #isExempt(slot: number, call: ActionCall, isSuperseded: (slot: number) => boolean): boolean {
-    const { table, clock } = this.#parts;
-    const { action } = call;
+  #isExempt(slot: number, action: JobAction, isBlocked: (slot: number) => boolean): boolean {
+    const { table } = this.#parts;
     if (action.kind === 'transfer') return table.shapeOf(slot).queue === action.queue;
     if (action.kind !== 'redrive' && action.kind !== 'runNow' && action.kind !== 'end') return false;
     if (table.columns.state[slot] !== STATE.dead) return table.columns.suspensions.has(slot);
-    const key = table.debounces.keyOf(slot);
-    if (action.kind !== 'redrive' || key === undefined) return table.hasFailed(slot);
-    const { queue } = table.shapeOf(slot).lane;
-    if (queue.sparesGroups && table.groups.of(slot) !== NO_GROUP) return false;
-    if (table.keys.holders(queue.name, key).some((holder) => !table.isOver(holder, clock.now()))) return true;
-    return !(call.isSingleJob && table.columns.marks.has(slot)) && isSuperseded(slot);
+    const takesKey = action.kind === 'redrive' && table.debounces.keyOf(slot) !== undefined;
+    return takesKey ? isBlocked(slot) : table.hasFailed(slot);
   }
 }
 

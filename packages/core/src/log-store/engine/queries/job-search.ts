@@ -25,9 +25,10 @@ import {
   type ScanPage,
   scanJobs,
 } from '../../state/jobs/job-scan.js';
-import { STATES, stateName } from '../../state/jobs/job-state.js';
+import { STATE, STATES, stateName } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { EnginePlan, PlanPart } from '../engine-calls.js';
+import { blockedByKeyTest } from './blocked-by-key.js';
 import { JobMatcher } from './job-matcher.js';
 import type { JobReader } from './job-reader.js';
 
@@ -182,9 +183,16 @@ export class JobSearch {
       else slots.push(slot);
     }
     const { states, queues } = this.#tally(slots);
-    const samples = slots.slice(0, PLAN_SAMPLES).map((slot) => formatId(storeTag, table.columns.id[slot]!));
-    const all = missing === 0 ? states : { ...states, missing };
-    return { asOf: asOfText(asOf), states: all, queues, samples, scanned: slots.length };
+    const isBlocked = blockedByKeyTest(table, asOf.atMs);
+    const blocked = slots.filter((slot) => table.columns.state[slot] === STATE.dead && isBlocked(slot));
+    return {
+      asOf: asOfText(asOf),
+      states: missing === 0 ? states : { ...states, missing },
+      queues,
+      samples: this.#ids({ slots: slots.slice(0, PLAN_SAMPLES) }),
+      ...(blocked.length > 0 && { superseded: this.#ids({ slots: blocked }) }),
+      scanned: slots.length,
+    };
   }
 
   /** Reads exact totals from the counters, without a scan. */
@@ -218,7 +226,7 @@ export class JobSearch {
     return { states, queues: [...queues].map(([queue, count]) => ({ queue, count })) };
   }
 
-  #ids({ slots }: ScanPage): JobId[] {
+  #ids({ slots }: Pick<ScanPage, 'slots'>): JobId[] {
     return slots.map((slot) => formatId(this.#parts.storeTag, this.#parts.table.columns.id[slot]!));
   }
 }

@@ -341,6 +341,20 @@ export const markedRetryRules = markTests({
     expect(await limits.drain()).toBe('first');
   },
 
+  async 'is listed as superseded in a plan, until the newer job is cancelled'(limits, fixture) {
+    const { store } = fixture;
+    if (store.plan === undefined) return fixture.skip('does not support plan');
+    const first = await dieMarked(limits, fixture);
+    const ids = [...first.ids, await fixture.dead({ dedupe: { key: 'other' } })];
+    expect(await store.plan({ ids })).not.toHaveProperty('superseded');
+    const newer = await fixture.add(DEBOUNCED);
+    expect((await store.plan({ ids })).superseded).toEqual(first.ids);
+    await store.cancel({ ids: [newer] }, BY);
+    expect(await store.plan({ ids })).not.toHaveProperty('superseded');
+    await fixture.ack(await fixture.leased(DEBOUNCED));
+    expect((await store.plan({ ids })).superseded).toEqual(first.ids);
+  },
+
   async 'is skipped while another job holds its key, so that the two never overlap'(limits, fixture) {
     const retry = async (ids: string[]) => (await limits.store.redrive({ ids }, BY)).done;
     const { ids } = await dieMarked(limits, fixture);
