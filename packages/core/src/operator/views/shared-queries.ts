@@ -16,11 +16,13 @@ interface SharedQuery<Result> {
 export class SharedQueries<Result> {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #reuseMsMin: number;
+  readonly #reuseMsMax: number;
   readonly #queries = new Map<string, SharedQuery<Result>>();
 
-  constructor(clock: Pick<Clock, 'monotonicMs'>, reuseMsMin: number) {
+  constructor(clock: Pick<Clock, 'monotonicMs'>, reuseMsMin: number, reuseMsMax: number = REUSE_MS_MAX) {
     this.#clock = clock;
     this.#reuseMsMin = reuseMsMin;
+    this.#reuseMsMax = reuseMsMax;
   }
 
   async get(key: string, run: () => Promise<Result>): Promise<Result> {
@@ -33,7 +35,8 @@ export class SharedQueries<Result> {
     try {
       const result = await query.result;
       const endMs = this.#clock.monotonicMs();
-      query.expiresAtMs = endMs + Math.max(this.#reuseMsMin, Math.min(REUSE_MS_MAX, (endMs - startMs) * REUSE_FACTOR));
+      const reuseMs = Math.min(this.#reuseMsMax, (endMs - startMs) * REUSE_FACTOR);
+      query.expiresAtMs = endMs + Math.max(this.#reuseMsMin, reuseMs);
       return result;
     } catch (error) {
       this.#queries.delete(key);

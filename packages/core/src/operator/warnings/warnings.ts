@@ -8,6 +8,9 @@ import { RULES, type Rule } from './rules.js';
 import { findStalls } from './stalls.js';
 import { ITEMS_PER_KIND_MAX } from './thresholds.js';
 
+/** A slow store is often part of an outage, during which the Overview must stay current. */
+const CHECK_REUSE_MS_MAX = 5000;
+
 export type Warning = AttentionItem & { readonly alert?: AlertPolicy };
 
 export interface Check {
@@ -26,7 +29,7 @@ export class Warnings {
 
   constructor(sources: Sources) {
     this.#sources = sources;
-    this.#checks = new SharedQueries(sources.clock, 0);
+    this.#checks = new SharedQueries(sources.clock, 0, CHECK_REUSE_MS_MAX);
   }
 
   /** For the Overview. All dashboards share one check. */
