@@ -119,12 +119,12 @@ async function installPrisma() {
 
 /**
  * Integration tests often wait for timers, processes and databases, so it takes more workers than cores to keep the
- * machine busy. Many more would exhaust the connections of a default PostgreSQL server.
+ * machine busy. The crash tests and a low-priority step run beside them, so a fourth would only slow down every test.
  *
  * @param {TestRun} run
  */
 function workerOptions({ suite }) {
-  return suite === 'long' || suite === 'release' ? ['--maxWorkers=4'] : [];
+  return suite === 'long' || suite === 'release' ? ['--maxWorkers=3'] : [];
 }
 
 /**

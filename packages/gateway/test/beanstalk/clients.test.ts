@@ -8,7 +8,7 @@ const MOCHA = [join(MODULES, 'mocha/bin/mocha.js'), '--no-config', '--exit', '--
 
 it.concurrent.for(STORE_KINDS)("fivebeans' own client tests pass on %s", { timeout: 60_000 }, async (kind, context) => {
   const { beanstalkPort, errors } = await serve(context, { store: await openStore(context, kind) });
-  const args = [...MOCHA, '--require', join(import.meta.dirname, 'redirect-port.cjs'), 'test/test-client.js'];
+  const args = [...MOCHA, '--require', join(import.meta.dirname, 'fivebeans-setup.cjs'), 'test/test-client.js'];
   const env = { NODE_PATH: MODULES, GATEWAY_PORT: String(beanstalkPort) };
   const options = { cwd: join(MODULES, 'fivebeans'), env, signal: context.signal };
   const output = await new Promise((resolve) => {

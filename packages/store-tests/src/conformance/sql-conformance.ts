@@ -34,6 +34,8 @@ export function exerciseSqlStore(name: string, createSchema: () => Promise<Virtu
   exerciseJobStore({
     name,
     open: ({ retention }) => stores!.open(retention),
+    // As for all other tests. The database is shared with test files that run at the same time.
+    timeoutMs: 60_000,
     skip: [
       {
         reason: "the database's wall clock is the only clock that the processes share",

@@ -1,6 +1,7 @@
 import 'reflect-metadata';
 import { hostname } from 'node:os';
 import type { AttentionResponse } from '@holdfast/contract';
+import { publishedFailures } from '@holdfast/contract/internal';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import { startServer } from './dashboard.js';
@@ -17,6 +18,12 @@ interface BackgroundSuite<Harness> {
   blockDeletes(harness: Harness, table: string): Promise<() => Promise<unknown>>;
 }
 
+/** Starts a server each time, because a server reuses the result of a slow check. */
+async function overviewItems(harness: SqlStoreHarness<unknown>): Promise<AttentionResponse['items']> {
+  const server = await startServer(harness);
+  return (await server.get<AttentionResponse>('attention').finally(server.close)).items;
+}
+
 export function exerciseBackgroundFailures<Harness extends SqlStoreHarness<unknown>>(
   databaseTest: (name: string, test: (harness: Harness) => Promise<void>) => void,
   { port, blockDeletes }: BackgroundSuite<Harness>,
@@ -26,14 +33,13 @@ export function exerciseBackgroundFailures<Harness extends SqlStoreHarness<unkno
     const logger = { log: vi.fn(), error: vi.fn() };
     store.backgroundTasks.logger = logger;
     await expect.poll(() => harness.leaders(), WITHIN).toBe(1);
-    const server = await startServer(harness);
-    const shown = async () => (await server.get<AttentionResponse>('attention')).items;
     const unblock = await blockDeletes(harness, 'scheduled');
     try {
       await store.enqueue([{ ...JOB, delayMs: 100 }, JOB]);
       const failure = { task: 'release of delayed jobs', message: expect.stringContaining('no deletes') };
       const processes = [`${hostname()}:${process.pid}`];
-      await expect.poll(shown, WITHIN).toMatchObject([{ kind: 'failingTask', failure, processes }]);
+      await expect.poll(() => publishedFailures(store), WITHIN).toHaveLength(1);
+      expect(await overviewItems(harness)).toMatchObject([{ kind: 'failingTask', failure, processes }]);
       expect(store.health()).toMatchObject({ status: 'open', failingTasks: [failure] });
 
       const { id, token } = (await store.claim(CLAIM))[0]!;
@@ -41,13 +47,13 @@ export function exerciseBackgroundFailures<Harness extends SqlStoreHarness<unkno
       await expect.poll(() => store.job(id), WITHIN).toBeUndefined();
 
       await unblock();
-      await expect.poll(shown, WITHIN).toEqual([]);
+      await expect.poll(() => publishedFailures(store), WITHIN).toEqual([]);
+      expect(await overviewItems(harness)).toEqual([]);
       expect(store.health()).toEqual({ status: 'open', reopened: 0 });
       expect(logger.error.mock.calls).toEqual([[expect.stringContaining('no deletes')]]);
       expect(logger.log.mock.calls).toEqual([[expect.stringContaining('has recovered')]]);
     } finally {
       await unblock();
-      await server.close();
     }
   });
 
