@@ -29,8 +29,10 @@ beforeEach((context) => {
   return () => vi.unstubAllEnvs();
 });
 
+const urlAt = (endpoint: string) => `s3://backups/R&D ü+/${randomUUID()}?endpoint=${endpoint}`;
+
 async function onBucket(faultFor = (_request) => undefined) {
-  return backupFixture(`s3://backups/R&D ü+/${randomUUID()}?endpoint=${await faultyProxy(server.port, faultFor)}`);
+  return backupFixture(urlAt(await faultyProxy(server.port, faultFor)));
 }
 
 it(`restores a prefix of the log after kills and lost responses (HOLDFAST_SEED=${seed})`, async () => {
@@ -41,8 +43,9 @@ it(`restores a prefix of the log after kills and lost responses (HOLDFAST_SEED=$
   await checkKills(fixture, new SeededRandom(seed));
 }, 180_000);
 
+// A page has 1,000 objects. Writing them takes 5 s on an idle machine, and can take a minute beside the other tests.
 it('writes conditionally, and lists more than a page', async () => {
-  const { path, to } = await onBucket();
+  const { path, to } = await backupFixture(urlAt(`http://127.0.0.1:${server.port}`));
   const { target } = openBackup(path('log'), backupAddress('to', to)).archive;
   const put = (text, ifVersion) => target.put('head', Buffer.from(text), ifVersion);
   const version = await put('one', null);
@@ -55,7 +58,7 @@ it('writes conditionally, and lists more than a page', async () => {
   await inParallel(names, (name) => target.put(name, Buffer.alloc(0)));
   for (const _ of [1, 2]) await target.delete(names[0]);
   expect(await target.list('data')).toEqual(names.slice(1));
-}, 60_000);
+}, 300_000);
 
 it('works without conditional writes, and with the credentials of a profile', async () => {
   const { open, backedUp, path } = await onBucket(({ headers }) =>

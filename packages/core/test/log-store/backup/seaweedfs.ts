@@ -32,7 +32,11 @@ export async function startSeaweedfs(program: string) {
   }
   const client = new AwsClient({ ...KEYS, service: 's3', retries: 0 });
   const put = (path: string, body = '') => client.fetch(`http://127.0.0.1:${port}/${path}`, { method: 'PUT', body });
-  const isWritable = async () => expect((await put('backups').then(() => put('backups/probe', 'x'))).ok).toBe(true);
+  async function isWritable() {
+    await put('backups');
+    // The first object makes the server add volumes, and the second one waits for them, for up to 15 s.
+    for (const name of ['first', 'second']) expect((await put(`backups/${name}`, 'x')).ok).toBe(true);
+  }
   await vi
     .waitFor(isWritable, { timeout: 90_000, interval: 250 })
     .catch((error) => stop().then(() => Promise.reject(error)));
