@@ -164,7 +164,7 @@ export default {
     parser: 'tsc',
     moduleSystems: ['es6'],
     skipAnalysisNotInRules: true,
-    doNotFollow: { path: '(^|/)(node_modules|dist)/|^site/(reference|\\.vitepress/cache)/' },
+    doNotFollow: { path: '(^|/)(node_modules|dist)/|^site/(reference|\\.vitepress/(cache|\\.temp))/' },
     webpackConfig: { fileName: join(import.meta.dirname, 'tools/tidy/import-resolution.mjs') },
     // An unresolved import does not record whether it is type-only, which the dashboard's rule needs to know.
     builtInModules: { add: ['@holdfast/contract'] },
