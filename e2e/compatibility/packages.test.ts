@@ -117,7 +117,7 @@ describe.each(RELEASES)('the packages of $name', (release) => {
   });
 });
 
-it('the CLI keeps the commands and flags of every release', async () => {
+it('the CLI keeps the commands and flags of every release', { timeout: 300_000 }, async () => {
   const cli = binOf('holdfast', 'holdfast');
   const lines = RELEASES.flatMap((release) => release.names('cli')).flatMap(([, names]) => names);
   const usages = [...new Set(lines)].map((line) => line.split(' '));

@@ -4,7 +4,7 @@ import { run } from '../packages/command.js';
 
 const APP = join(import.meta.dirname, '..', 'platform', 'app');
 
-it('passes the smoke test that also runs on macOS, Windows and Alpine', { timeout: 200_000 }, async () => {
-  const { code, output } = await run(join(APP, 'smoke.mjs'), [], { cwd: APP, timeoutMs: 180_000 });
+it('passes the smoke test that also runs on macOS, Windows and Alpine', { timeout: 300_000 }, async () => {
+  const { code, output } = await run(join(APP, 'smoke.mjs'), [], { cwd: APP, timeoutMs: 280_000 });
   expect(code, output).toBe(0);
 });

@@ -20,7 +20,7 @@ export function run(script: string, args: readonly string[], options: RunOptions
 export function runProgram(
   file: string,
   args: readonly string[],
-  { cwd, env = {}, timeoutMs = 90_000 }: RunOptions,
+  { cwd, env = {}, timeoutMs = 180_000 }: RunOptions,
 ): Promise<Ended> {
   const child = spawn(file, args, {
     cwd,

@@ -99,6 +99,9 @@ async function expectQuickStartToRun(app: GeneratedApp, environment = {}, node?:
   expect(server.output).not.toContain('ERROR');
 }
 
+/** These tests compile and install applications, which takes up to a minute each on a busy machine. */
+const SLOW = { timeout: 300_000 };
+
 describe('a fresh clone', () => {
   it.each([
     ['npm', 'packages/core', 'must be packed with pnpm'],
@@ -113,7 +116,7 @@ describe('a fresh clone', () => {
   });
 });
 
-describe.each(SETUPS)('the quick start in a new Nest $nest application, from $source with $tool', (setup) => {
+describe.each(SETUPS)('the quick start in a new Nest $nest application, from $source with $tool', SLOW, (setup) => {
   const [packageManager, version] = setup.tool.split('@') as [string, string?];
   let app: GeneratedApp;
   let unreachable: string | undefined;

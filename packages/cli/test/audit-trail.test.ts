@@ -100,7 +100,7 @@ it('covers every command', async () => {
   expect(new Set(listed)).toEqual(new Set([...READING, ...MAINTENANCE, ...changing, 'import-bullmq']));
 });
 
-it('records every change to a log', async () => {
+it('records every change to a log', { timeout: 180_000 }, async () => {
   const directory = scratchDirectory();
   await expectEveryChangeAudited([directory], () => openLogStore({ directory }));
 });

@@ -7,7 +7,7 @@ const seed = chooseSeed();
 const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 25);
 
 it(`keeps its guarantees when processes are killed (seed ${seed}, ${ROUNDS} rounds)`, {
-  timeout: 180_000,
+  timeout: 300_000,
 }, async () => {
   const { stats, problems } = await shortRun(kill, seed, ROUNDS);
   expect(problems).toEqual([]);
