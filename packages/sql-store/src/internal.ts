@@ -2,8 +2,10 @@
 
 export { isRetried, LockTimeoutError } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
+export { ConnectionGate } from './connection/connection-gate.js';
 export { knexResponse, withoutPlugins } from './connection/driver-results.js';
 export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
+export { withoutNewTraces } from './connection/tracing.js';
 export type { EntrySwap } from './entries/entry-statements.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
 export { isOptional, pendingMigrations, recordedVersion, type SchemaMigration } from './opening/schema-versions.js';
@@ -16,6 +18,6 @@ export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';
 export { DEBOUNCED } from './rows/debounced.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
-export type { ConcurrencyLimits } from './rows/limit-rows.js';
+export type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';
 export { SQL_OPTION_KINDS } from './store-options.js';

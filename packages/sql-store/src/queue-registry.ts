@@ -149,6 +149,13 @@ export class QueueRegistry {
     return this.#names.get(id);
   }
 
+  /** Looks up queues by id, after which `nameIfKnown` returns their names too. */
+  async readNames(ids: readonly number[]): Promise<string[]> {
+    const rows = await this.#database.run('queueNames', [ids]);
+    for (const { id, name } of rows) this.#names.set(id, name);
+    return rows.map(({ name }) => name);
+  }
+
   async #read(ids: Map<string, number>, names: readonly string[], queries: Queries): Promise<readonly string[]> {
     const missing = missingIn(ids, names);
     if (missing.length === 0) return missing;

@@ -25,7 +25,7 @@ import type {
   ReleasedLease,
   SettledRow,
 } from './rows/lease-rows.js';
-import type { ConcurrencyLimits } from './rows/limit-rows.js';
+import type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 import type { MarkedLease } from './rows/marks.js';
 import type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 import type { PauseRow, QueueHeadRow } from './rows/queue-rows.js';
@@ -179,6 +179,7 @@ export interface Statements
   busyWorkers: StatementSignature<[], BusyWorkerRow>;
 
   queueIds: StatementSignature<[names: readonly string[]], { readonly id: number; readonly name: string }>;
+  queueNames: StatementSignature<[ids: readonly number[]], { readonly id: number; readonly name: string }>;
   addQueues: StatementSignature<[names: readonly string[]], object>;
   pause: StatementSignature<[queueId: number, forMs: number | null, actor: string, reason: string | null], PauseRow>;
   /** Returns a row if the queue was paused. */
@@ -235,6 +236,11 @@ export interface SqlDatabase extends Queries {
   transaction<Result>(work: (queries: Queries) => Promise<Result>, options?: TransactionOptions): Promise<Result>;
   /** An optional shortcut. Stores nothing and returns no rows if a request id or dedupe key is locked or in use. */
   enqueueIfNew?(group: NewGroup): Promise<readonly EnqueuedRow[]>;
+  /** An optional shortcut: `enqueueIfNew` and then `claim`, in one commit. Returns `undefined` if it does not apply. */
+  enqueueAndClaim?(
+    group: NewGroup,
+    values: Statements['claim']['values'],
+  ): Promise<readonly [enqueued: readonly EnqueuedRow[], claimed: readonly Statements['claim']['row'][]]> | undefined;
   /** An optional shortcut: a whole commit. Resolves to false on a conflict, and returns `undefined` if unavailable. */
   swapEntry?(swap: EntrySwap): Promise<boolean> | undefined;
   /** Rejects with the cause if the database is kept from removing so many old row versions that claims slow down. */
@@ -247,6 +253,14 @@ export interface SqlDatabase extends Queries {
     limits: ConcurrencyLimits,
     values: Statements['claim']['values'],
   ): Promise<readonly Statements['claim']['row'][]>;
+  /**
+   * An optional shortcut: a limited claim on a backlog of groups, which holds no lock while it waits for this process.
+   * It either leases `limit` jobs or changes nothing.
+   */
+  claimInTurns?(
+    limits: TurnLimits,
+    values: [names: readonly string[] | null, limit: number, leaseMs: number, worker: string],
+  ): Promise<readonly ClaimRow[]>;
 }
 
 export interface TransactionOptions {

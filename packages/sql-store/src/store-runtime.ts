@@ -33,6 +33,7 @@ import type { SessionLink } from './connection/session-link.js';
 import { within } from './connection/timeouts.js';
 import type { EnqueueRequest } from './enqueue/enqueue-call.js';
 import { Enqueuer } from './enqueue/enqueuer.js';
+import { handOver } from './enqueue/hand-over.js';
 import { HeldKeys } from './enqueue/held-keys.js';
 import type { CheckedJob } from './enqueue/new-jobs.js';
 import { EntryWatch } from './entries/entry-watch.js';
@@ -117,6 +118,7 @@ export class StoreRuntime<Transaction> {
       run.#claimer.changes.add(undefined);
     };
     parts.condition.failures.add(forget);
+    parts.condition.failures.add(() => incarnation.expire());
     incarnation.changes.add(forget);
     incarnation.changes.add(() => run.events.restart());
     await run.retention.open();
@@ -167,6 +169,8 @@ export class StoreRuntime<Transaction> {
       ...common,
       retention,
       heldKeys,
+      handOver: (group) =>
+        handOver(group, this.#queues.name(group.jobs[0]!.queue_id), this, this.#claimer, parts.errors),
       committed: (starts) => this.#waker.starting(starts),
     });
     this.#claimer = new Claimer(database, this.#queues, this.limits.claimer);
@@ -181,7 +185,7 @@ export class StoreRuntime<Transaction> {
     this.sweep = new Sweep({ ...common, retention, rules, noticed, ready, stages: this.#stages });
     this.#session = link && this.#sessionOn(link, processId);
     this.callers = this.#newCallers();
-    const leads = () => watch.check().then(() => this.#session?.leads() ?? true);
+    const leads = () => watch.check(this.#session !== undefined).then(() => this.#session?.leads() ?? true);
     this.#scheduler = new SweepScheduler({ sweepMs, sweep: this.sweep, retention, stages: this.#stages, leads });
   }
 
@@ -190,9 +194,10 @@ export class StoreRuntime<Transaction> {
   }
 
   /** Claims jobs once, without waiting. */
-  async take(request: CheckedClaim): Promise<LeasedJob[]> {
+  async take(request: CheckedClaim, claiming = this.#claimer.claim(request)): Promise<LeasedJob[]> {
     const startedAtMs = realTime.monotonicMs();
-    const rows = await this.#claimer.claim(request);
+    const rows = await claiming;
+    this.#waker.claimed(rows);
     const jobs = rows.map((row) => leasedJobOf(row, this.#queues.name(row.queue_id), request.leaseMs, this.#jobIds));
     const isLate = realTime.monotonicMs() - startedAtMs > Math.max(LATE_CLAIM_MS_MIN, request.leaseMs / 2);
     if (!isLate || jobs.length === 0) return jobs;
@@ -256,6 +261,7 @@ export class StoreRuntime<Transaction> {
     const id = (await this.#queues.verified(queue)) ?? (await this.#queues.idsOf([queue])).get(queue) ?? NO_MATCH;
     const [row] = await this.#parts.database.run('pause', [id, forMs ?? null, by.actor, by.reason ?? null]);
     if (row === undefined) throw new Error(`Queue ${queue} is missing from the queue table.`);
+    if (forMs !== undefined) this.#waker.readyIn(forMs, id);
     return pauseOf(row);
   }
 
@@ -286,6 +292,7 @@ export class StoreRuntime<Transaction> {
     this.limits.claimer.stop();
     await within(CLOSE_MS_MAX, Promise.all([calls().then(() => this.#ends.close()), waits, this.#scheduler.stop()]));
     this.#ends.abandon();
+    this.#waker.announceOffered();
     await within(LEAVE_MS_MAX, this.#session?.close());
     this.#session?.abandon();
     this.condition.closed();
@@ -336,7 +343,7 @@ export class StoreRuntime<Transaction> {
       waiting: this.waiting,
       changes: this.#claimer.changes,
       withPeers: (queues) => this.limits.rules.cached.withPeers(queues),
-      announce: (queueIds) => this.#session?.announce(queueIds),
+      announce: (queueIds) => this.#session?.announcer.queues(queueIds),
       requestSweep: (inMs) => this.#scheduler.request(inMs),
     });
   }
@@ -353,7 +360,7 @@ export class StoreRuntime<Transaction> {
       },
       notifying: tasks.create('notifications'),
       heard: (ids) => this.#waker.heard(ids),
-      entriesChanged: () => this.entryWatch.check(),
+      entriesChanged: (namespaces) => this.entryWatch.check(namespaces),
       cancelled: (leases) => this.#emitCancelled(leases),
     };
     return new Session(options, processId);
@@ -372,13 +379,13 @@ export class StoreRuntime<Transaction> {
   }
 
   #entriesChanged(namespaces: Iterable<string>): void {
-    this.#session?.announceEntries();
+    this.#session?.announcer.entries(namespaces);
     this.entryWatch.changed(namespaces);
   }
 
   #leasesCancelled(leases: readonly LeaseKey[]): void {
     this.#emitCancelled(leases);
-    this.#session?.announceCancelled(leases);
+    this.#session?.announcer.cancelled(leases);
   }
 
   #emitCancelled(leases: readonly LeaseKey[]): void {

@@ -1,7 +1,13 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { withSavedRetention } from '@holdfast/contract/internal';
 import { ConnectionHealth, SqlStore } from '@holdfast/sql-store';
-import { type SqlStoreSource, sqlStoreSource, upgradeOnOpen, waitForDatabase } from '@holdfast/sql-store/internal';
+import {
+  type SqlStoreSource,
+  sqlStoreSource,
+  upgradeOnOpen,
+  waitForDatabase,
+  withoutNewTraces,
+} from '@holdfast/sql-store/internal';
 import { checkConnections } from './connection/connection-checks.js';
 import { Database } from './connection/database.js';
 import { postgresErrors } from './connection/database-errors.js';
@@ -21,11 +27,8 @@ import {
   type PostgresStoreOptions,
   readMigrateOptions,
 } from './options.js';
+import { readFeatures } from './schema/features.js';
 import { buildIndexes, migrate, neededUpgrade, transactional, upgradeText } from './schema/migrator.js';
-import { HAS_NAME_INDEXES } from './sql/name-indexes.js';
-import { inSchema } from './sql/schema.js';
-import { HAS_ID_PROTECTION } from './statements/id-protection.js';
-import { HAS_SHORTCUTS } from './statements/shortcuts.js';
 import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';
 
@@ -114,7 +117,7 @@ async function migrateChecked(connection: CheckedConnection, dryRun: boolean): P
 
 async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   const { location, logger } = options;
-  await withOpenErrors(options, () => checkConnections(options));
+  await withOpenErrors(options, () => withoutNewTraces(() => checkConnections(options)));
   const condition = new ConnectionHealth((error) => postgresErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax, options.session);
   const session = options.session ? options.pool(1, true) : undefined;
@@ -157,9 +160,8 @@ async function begin(
   { database, systemId, condition, sessionPool, ends }: Opened,
 ): Promise<PostgresStore> {
   const { schema, location, callTimeoutMs, retention, pollMs, sweepMs } = options;
-  const has = async (text: string): Promise<boolean> =>
-    (await database.run({ text: inSchema(text, schema) })).length > 0;
-  const calls = new Calls(schema, await has(HAS_ID_PROTECTION), await has(HAS_NAME_INDEXES), await has(HAS_SHORTCUTS));
+  const features = await readFeatures(database, schema, options.logger);
+  const calls = new Calls(schema, features.own);
   await database.run(calls.statements.adopt, [systemId]);
   return SqlStore.begin({
     kind: 'postgres',
@@ -175,7 +177,7 @@ async function begin(
     pollMsMin: pollMs,
     sweepMs,
     link: sessionPool && new PostgresLink({ pool: sessionPool, schema, location, callTimeoutMs, calls }),
-    transactions: new PostgresTransactions(database, calls),
+    transactions: new PostgresTransactions(database, new Calls(schema, features.inTransactions)),
     ends,
   });
 }

@@ -19,8 +19,8 @@ databaseTest('enqueues and claims take few round trips', async (harness) => {
     claim: 1,
     // With a single round trip, a process whose handlers block its event loop cannot keep the queue locked.
     concurrency: 1,
+    groups: 1,
     rate: 3,
-    groups: 3,
     ordered: 3,
   });
 });

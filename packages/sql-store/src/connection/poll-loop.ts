@@ -1,10 +1,13 @@
 import { realTime } from '@holdfast/contract/internal';
+import { outsideTrace } from './tracing.js';
 
 interface PollLoopOptions {
   /** Never rejects. Returns the milliseconds until the next round, or `undefined` to wait for a wake-up. */
   readonly round: () => Promise<number | undefined>;
   /** The shortest delay of the timer. Default 0. */
   readonly waitMsMin?: number;
+  /** The time after a round in which wake-ups only accumulate. Default: none. */
+  readonly pauseMs?: () => number;
   readonly keepsProcessAlive?: boolean;
 }
 
@@ -14,6 +17,7 @@ export class PollLoop {
   #timer: NodeJS.Timeout | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
   #running: Promise<void> | undefined;
+  #endPause: (() => void) | undefined;
   #isWoken = false;
   #isStopped = false;
 
@@ -26,7 +30,7 @@ export class PollLoop {
     if (this.#isStopped) return;
     this.#clearTimer();
     this.#isWoken = true;
-    this.#running ??= this.#run();
+    this.#running ??= outsideTrace(() => this.#run());
   }
 
   /** Starts a round in `ms`, unless one is due sooner. */
@@ -53,6 +57,7 @@ export class PollLoop {
   stop(): void {
     this.#isStopped = true;
     this.#clearTimer();
+    this.#endPause?.();
   }
 
   async #run(): Promise<void> {
@@ -60,9 +65,19 @@ export class PollLoop {
     while (this.#isWoken && !this.#isStopped) {
       this.#isWoken = false;
       nextInMs = await this.#options.round();
+      if (this.#options.pauseMs !== undefined && !this.#isStopped) await this.#pause(this.#options.pauseMs());
     }
     this.#running = undefined;
     if (nextInMs !== undefined) this.wakeIn(nextInMs);
+  }
+
+  async #pause(ms: number): Promise<void> {
+    let timer: NodeJS.Timeout | undefined;
+    await new Promise<void>((resolve) => {
+      this.#endPause = resolve;
+      timer = realTime.setTimeout(resolve, ms).unref();
+    });
+    realTime.clearTimeout(timer);
   }
 
   #clearTimer(): void {

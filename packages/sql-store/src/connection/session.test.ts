@@ -74,7 +74,7 @@ it.each([
     return new Session({ notifying, link, heard: hear, cancelled: () => {}, reached: () => {} }, process);
   });
   for (const session of sessions) await session.connect();
-  sessions[0]?.announce(Array.from({ length: count }, (_, index) => 2_000_000_000 + index));
+  sessions[0]?.announcer.queues(Array.from({ length: count }, (_, index) => 2_000_000_000 + index));
   for (const session of sessions) await session.close();
   expect(heardBy).toEqual([heard]);
 });
@@ -87,10 +87,25 @@ it('announces changed entries without waking the claims of other processes', asy
       new Session({ notifying, link, heard, entriesChanged, cancelled: () => {}, reached: () => {} }, process),
   );
   for (const session of sessions) await session.connect();
-  sessions[0]?.announceEntries();
+  sessions[0]?.announcer.entries(['a:b', 'c']);
   for (const session of sessions) await session.close();
-  expect(entriesChanged).toHaveBeenCalledOnce();
+  expect(entriesChanged.mock.calls).toEqual([[['a:b', 'c']]]);
+  // Earlier releases read up to the second colon.
+  expect(link.messages[0]).toMatch(/^1:0:/);
   expect(heard).not.toHaveBeenCalled();
+});
+
+it('sends the first announcement at once, and those that follow it together after 5 ms', async () => {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
+  const link = new BroadcastLink();
+  const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached: () => {} }, 1);
+  await session.connect();
+  for (const id of [7, 8, 9]) session.announcer.queues([id]);
+  expect(link.messages).toEqual(['1:7']);
+  await vi.advanceTimersByTimeAsync(5);
+  expect(link.messages).toEqual(['1:7', '1:8,9']);
+  await session.close();
 });
 
 /** The first connection stops responding when `isSilent` is set. */

@@ -1,10 +1,11 @@
 import { StoreFailedError } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
 import { realTime } from '@holdfast/contract/internal';
-import type { LeaseKey } from '../rows/lease-rows.js';
 import type { Queries } from '../statements.js';
+import { Announcer, type AnnouncerListeners } from './announcer.js';
 import type { SessionConnection, SessionLink } from './session-link.js';
 import { withTimeout } from './timeouts.js';
+import { outsideTrace, withoutNewTraces } from './tracing.js';
 
 const RECONNECT_MS_MIN = 100;
 const RECONNECT_MS_MAX = 3000;
@@ -12,23 +13,9 @@ const RECONNECT_MS_MAX = 3000;
 const LEADER_RETRY_MS = 3000;
 /** Pings per session timeout. They detect a connection that was dropped silently. */
 const PINGS = 3;
-/** The prefix of a cancellation message, and the leases per message. PostgreSQL limits a message to 8,000 bytes. */
-const CANCELLED = 'cancelled ';
-const CANCELLED_MAX = 200;
-/** The minimum interval between announcements, and the queue ids (up to ten digits each) in one of them. */
-const ANNOUNCE_MS = 100;
-const ANNOUNCED_MAX = 500;
-/** Announced like a queue id when entries have changed. No queue has it, so older versions only wake their claims. */
-const ENTRIES = 0;
 
-export interface SessionOptions {
+export interface SessionOptions extends AnnouncerListeners {
   readonly link: SessionLink;
-  /** Called when another process made jobs ready. `undefined` means any queue, as messages may have been missed. */
-  readonly heard: (queueIds: readonly number[] | undefined) => void;
-  /** Called when another process may have committed entries. */
-  readonly entriesChanged?: () => void;
-  /** Called when an operator action in another process ended leases. */
-  readonly cancelled: (leases: readonly LeaseKey[]) => void;
   readonly reached: (error: unknown) => void;
   /** Receives the outcome of each message to other processes. */
   readonly notifying: BackgroundTask;
@@ -41,6 +28,7 @@ export interface SessionOptions {
 export class Session {
   /** The number of crashed processes found on connecting. */
   lost = 0;
+  readonly announcer: Announcer;
   readonly #options: SessionOptions;
   readonly #processId: number;
   #connection: SessionConnection | undefined;
@@ -49,12 +37,11 @@ export class Session {
   #closed = false;
   #retry: NodeJS.Timeout | undefined;
   #ping: NodeJS.Timeout | undefined;
-  #announced = new Set<number>();
-  #announcing: NodeJS.Timeout | undefined;
 
   constructor(options: SessionOptions, processId: number) {
     this.#options = options;
     this.#processId = processId;
+    this.announcer = new Announcer(processId, options, (message) => this.#broadcast(message));
   }
 
   /** @throws the driver's error */
@@ -65,10 +52,8 @@ export class Session {
       isLost = true;
       if (connection !== undefined) this.#lose(connection, error);
     };
-    connection = await this.#options.link.connect(this.#processId, {
-      lost,
-      heard: (message) => this.#receive(message),
-    });
+    const heard = (message: string) => outsideTrace(() => this.announcer.receive(message));
+    connection = await untraced(() => this.#options.link.connect(this.#processId, { lost, heard }));
     if (isLost) {
       connection.end();
       throw lostConnection();
@@ -95,44 +80,17 @@ export class Session {
     if (connection === undefined) return false;
     if (this.#leads || realTime.monotonicMs() - this.#triedAtMs < LEADER_RETRY_MS) return this.#leads;
     this.#triedAtMs = realTime.monotonicMs();
-    const leads = await connection.leads();
+    const leads = await untraced(() => connection.leads());
     this.#leads = this.#connection === connection && leads;
     return this.#leads;
-  }
-
-  /** Notifies other processes that these queues may have ready jobs. Announcements are throttled. */
-  announce(queueIds: Iterable<number>): void {
-    for (const id of queueIds) this.#announced.add(id);
-    if (this.#announced.size === 0 || this.#closed || this.#announcing !== undefined) return;
-    this.#send();
-    this.#announcing = realTime
-      .setTimeout(() => {
-        this.#announcing = undefined;
-        this.announce([]);
-      }, ANNOUNCE_MS)
-      .unref();
-  }
-
-  /** Notifies other processes that entries have changed. */
-  announceEntries(): void {
-    this.announce([ENTRIES]);
-  }
-
-  /** Notifies other processes of cancelled leases, so that their workers can abort the jobs. */
-  announceCancelled(leases: readonly LeaseKey[]): void {
-    for (let from = 0; from < leases.length && !this.#closed; from += CANCELLED_MAX) {
-      const names = leases.slice(from, from + CANCELLED_MAX).map(({ number, token }) => `${number}.${token}`);
-      void this.#broadcast(`${CANCELLED}${names.join(',')}`);
-    }
   }
 
   async close(): Promise<void> {
     this.#closed = true;
     realTime.clearTimeout(this.#retry);
-    realTime.clearTimeout(this.#announcing);
     realTime.clearInterval(this.#ping);
-    if (this.#connection !== undefined && this.#announced.size > 0) await this.#broadcast(this.#takeAnnounced());
-    await this.#connection?.leave().catch(() => {});
+    await this.announcer.close();
+    await untraced(() => this.#connection?.leave().catch(() => {}));
     this.abandon();
   }
 
@@ -140,8 +98,8 @@ export class Session {
   abandon(): void {
     this.#closed = true;
     realTime.clearTimeout(this.#retry);
-    realTime.clearTimeout(this.#announcing);
     realTime.clearInterval(this.#ping);
+    this.announcer.stop();
     this.#connection?.end();
     this.#connection = undefined;
   }
@@ -150,41 +108,13 @@ export class Session {
   #pinging(connection: SessionConnection, lost: (error: unknown) => void): NodeJS.Timeout {
     const everyMs = this.#options.link.silenceMs / PINGS;
     const ping = () => void withTimeout((PINGS - 1) * everyMs, connection.ping()).catch(lost);
-    return realTime.setInterval(ping, everyMs).unref();
+    return realTime.setInterval(() => untraced(ping), everyMs).unref();
   }
 
-  #send(): void {
-    if (this.#connection !== undefined) void this.#broadcast(this.#takeAnnounced());
-  }
-
-  /** An empty list stands for all queues, and is sent when there are too many for one message. */
-  #takeAnnounced(): string {
-    const payload = this.#announced.size > ANNOUNCED_MAX ? '' : [...this.#announced].join(',');
-    this.#announced = new Set();
-    return payload;
-  }
-
-  /** Ignores the messages of this process, which has already handled them. */
-  #receive(message: string): void {
-    const [sender, payload = ''] = message.split(':', 2);
-    if (Number(sender) === this.#processId) return;
-    if (payload.startsWith(CANCELLED)) {
-      const leases = payload.slice(CANCELLED.length).split(',');
-      this.#options.cancelled(
-        leases.map((name) => ({ number: Number(name.split('.')[0]), token: Number(name.split('.')[1]) })),
-      );
-    } else this.#hear(payload === '' ? undefined : payload.split(',').map(Number));
-  }
-
-  #hear(ids: readonly number[] | undefined): void {
-    const queueIds = ids?.filter((id) => id !== ENTRIES);
-    if (queueIds?.length !== 0) this.#options.heard(queueIds);
-    if (ids?.includes(ENTRIES) ?? true) this.#options.entriesChanged?.();
-  }
-
-  async #broadcast(message: string): Promise<void> {
-    const sent = this.#connection?.tell?.(`${this.#processId}:${message}`);
-    if (sent !== undefined) await this.#options.notifying.watch(sent);
+  #broadcast(message: string): Promise<unknown> | undefined {
+    const connection = this.#connection;
+    if (connection?.tell === undefined) return connection && Promise.resolve();
+    return this.#options.notifying.watch(untraced(() => connection.tell!(message)));
   }
 
   #lose(connection: SessionConnection, error: unknown): void {
@@ -204,7 +134,7 @@ export class Session {
         () => {
           if (this.#closed) return this.abandon();
           this.#options.reached(undefined);
-          this.#hear(undefined);
+          this.announcer.resume();
         },
         (error: unknown) => {
           this.#options.reached(error);
@@ -213,6 +143,10 @@ export class Session {
       );
     }, afterMs);
   }
+}
+
+function untraced<Result>(call: () => Result): Result {
+  return outsideTrace(() => withoutNewTraces(call));
 }
 
 function lostConnection(): StoreFailedError {

@@ -2,7 +2,7 @@ import { type Enqueued, RequestMismatchError, type Retention } from '@holdfast/c
 import { requestIdBoundsOf } from '@holdfast/contract/rules';
 import { type DriverErrors, failBeforeWrite, isStatementError } from '../connection/call-failure.js';
 import type { QueueRegistry } from '../queue-registry.js';
-import type { EnqueuedRow } from '../rows/enqueue-rows.js';
+import type { EnqueuedRow, NewGroup } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries, SqlDatabase } from '../statements.js';
 import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall, sizeOf } from './enqueue-call.js';
@@ -21,6 +21,8 @@ export interface EnqueuerOptions {
   readonly connectionsMax: number;
   readonly callTimeoutMs: number;
   readonly retention: { readonly cached: Retention };
+  /** Like `SqlDatabase.enqueueIfNew`, and serves a waiting claim in the same commit. `undefined` if it cannot. */
+  readonly handOver?: (group: NewGroup) => Promise<readonly EnqueuedRow[]> | undefined;
   /** Called after each of the store's own commits. */
   readonly committed: (starts: readonly EnqueuedRow[]) => void;
 }
@@ -104,11 +106,12 @@ export class Enqueuer {
 
   /** Calls without request ids and dedupe keys need one statement, and therefore no transaction. */
   async #commit(calls: readonly EnqueueCall[], onLocked: OnLocked): Promise<CallOutcome[]> {
-    const { database, committed } = this.#options;
+    const { database, jobIds, handOver, committed } = this.#options;
     const write = (queries: Queries) => this.#writer(queries, 'store', onLocked).write(calls);
     const isPlain = calls.every(({ request, keys }) => request === undefined && keys.size === 0);
-    const written = await (isPlain ? write(database) : writeIfNew(this.#options, calls, this.#requestKeptMs));
-    const { outcomes, starts } = written ?? (await database.transaction(write));
+    const store = (group: NewGroup) => handOver?.(group) ?? (isPlain ? undefined : database.enqueueIfNew?.(group));
+    const written = await writeIfNew(store, jobIds, calls, this.#requestKeptMs);
+    const { outcomes, starts } = written ?? (await (isPlain ? write(database) : database.transaction(write)));
     committed(starts);
     return outcomes;
   }
@@ -124,12 +127,13 @@ export class Enqueuer {
  * @returns `undefined` if it stored nothing, and `GroupWriter` has to decide
  */
 async function writeIfNew(
-  { database, jobIds }: { readonly database: SqlDatabase; readonly jobIds: JobIds },
+  store: (group: NewGroup) => Promise<readonly EnqueuedRow[]> | undefined,
+  jobIds: JobIds,
   calls: readonly EnqueueCall[],
   requestKeptMs: number,
 ): Promise<WrittenGroup | undefined> {
+  if (calls.reduce((sum, { jobs }) => sum + jobs.length, 0) > NEW_GROUP_JOBS_MAX) return undefined;
   const jobs = calls.flatMap((call) => call.jobs.map(({ row }) => row));
-  if (database.enqueueIfNew === undefined || jobs.length > NEW_GROUP_JOBS_MAX) return undefined;
   let end = 0;
   const requests = calls.flatMap(({ request, jobs: { length } }) => {
     end += length;
@@ -138,8 +142,8 @@ async function writeIfNew(
   const keyNames = [...new Set(calls.flatMap(({ keys }) => [...keys.keys()]))];
   const repeatsKey = keyNames.length < jobs.filter(({ dedupe_key }) => dedupe_key !== null).length;
   if (repeatsKey || new Set(requests.map(({ id }) => id)).size < requests.length) return undefined;
-  const starts = await database.enqueueIfNew({ jobs, keyNames, requests, requestKeptMs, idPrefix: jobIds.prefix });
-  if (starts.length === 0) return undefined;
+  const starts = await store({ jobs, keyNames, requests, requestKeptMs, idPrefix: jobIds.prefix });
+  if (starts === undefined || starts.length === 0) return undefined;
   const results = starts.map((row) => createdJob(row, jobIds));
   return { outcomes: calls.map((call) => results.splice(0, call.jobs.length)), starts };
 }

@@ -26,6 +26,18 @@ function watchOf(isNotified = false) {
   return { watch, counts, run };
 }
 
+it('checks after the commit of another process only if its namespace has a listener', async () => {
+  const { watch, run } = watchOf(true);
+  watch.listen('one', () => {});
+  await vi.advanceTimersByTimeAsync(0);
+  run.mockClear();
+  watch.check(['two']);
+  expect(run).not.toHaveBeenCalled();
+  watch.check(['two', 'one']);
+  expect(run).toHaveBeenCalledOnce();
+  watch.stop();
+});
+
 it.each([
   ['without', false, 60],
   ['with', true, 12],

@@ -57,9 +57,12 @@ export class EntryWatch {
     for (const watched of this.#watched.values()) watched.commits = UNKNOWN;
   }
 
-  /** Checks now, and then at the polling interval for as long as there are listeners. */
-  check(): void {
-    this.#loop.wake();
+  /**
+   * Checks now, and then at the polling interval for as long as there are listeners.
+   * @param changed skips the check unless one of these namespaces has a listener
+   */
+  check(changed?: readonly string[]): void {
+    if (changed?.some((namespace) => this.#watched.has(namespace)) ?? true) this.#loop.wake();
   }
 
   stop(): void {

@@ -301,7 +301,7 @@ async function moveToBack(queries: Queries, numbers: readonly number[]): Promise
     const missed = numbers.filter((number) => !found.has(number)).map((number) => ({ number }));
     const located = [...(await locate(queries, missed)).values()];
     if (located.every(({ state }) => state === 'completed' || state === 'cancelled')) {
-      return rows.map(({ queue_id }) => ({ queue_id, waits_ms: 0 }));
+      return rows.map(({ number, queue_id }) => ({ number, queue_id, waits_ms: 0 }));
     }
   }
 }

@@ -1,18 +1,25 @@
+import { realTime } from '@holdfast/contract/internal';
+import { within } from '../connection/timeouts.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { QueueChanges } from './queue-changes.js';
 import type { WaitingClaims } from './waiting-claims.js';
 
-/** No queue has this id. A process that does not know an id wakes all of its claims. */
+/** No queue has this id. It wakes all claims. */
 const ANY_QUEUE = -1;
+/** How long the claims of this process have to take a job before other processes are notified of it. */
+const OFFER_MS = 50;
+/** Later times are left to polling. */
+const TIMER_MS_MAX = 60_000;
 
 export interface Start {
+  readonly number: number;
   readonly queue_id: number;
   readonly waits_ms: number | null;
 }
 
 export interface ClaimWakerParts {
-  readonly queues: QueueRegistry;
-  readonly waiting: WaitingClaims;
+  readonly queues: Pick<QueueRegistry, 'nameIfKnown' | 'readNames'>;
+  readonly waiting: Pick<WaitingClaims, 'isEmpty' | 'wake' | 'wakeSoon'>;
   readonly changes: QueueChanges;
   /** Adds the queues that share a limiter with the given ones. */
   readonly withPeers: (queues: readonly string[]) => readonly string[];
@@ -21,9 +28,11 @@ export interface ClaimWakerParts {
   readonly requestSweep: (inMs: number) => void;
 }
 
-/** Wakes the waiting claims of this process and of others. */
+/** Wakes the waiting claims of this process, and notifies other processes of the jobs that those do not take. */
 export class ClaimWaker {
   readonly #parts: ClaimWakerParts;
+  /** The queue of each job that has been neither claimed here nor announced, by job number. */
+  readonly #offered = new Map<number, number>();
 
   constructor(parts: ClaimWakerParts) {
     this.#parts = parts;
@@ -33,23 +42,65 @@ export class ClaimWaker {
   starting(starts: readonly Start[]): void {
     const later = starts.map(({ waits_ms }) => waits_ms ?? 0).filter((waitsMs) => waitsMs > 0);
     if (later.length > 0) this.#parts.requestSweep(later.reduce((one, other) => Math.min(one, other)));
-    this.ready(starts.filter(({ waits_ms }) => (waits_ms ?? 0) <= 0).map(({ queue_id }) => queue_id));
+    const jobs = starts.filter(({ waits_ms }) => (waits_ms ?? 0) <= 0);
+    if (jobs.length === 0) return;
+    const queueIds = [...new Set(jobs.map(({ queue_id }) => queue_id))];
+    const polls = this.wakeHere(queueIds);
+    if (polls.length === 0) {
+      this.#parts.announce(queueIds);
+      return;
+    }
+    for (const { number, queue_id } of jobs) this.#offered.set(number, queue_id);
+    void within(OFFER_MS, Promise.all(polls)).then(() => this.announceOffered());
+  }
+
+  /** Call this with the result of every claim of this process. */
+  claimed(jobs: readonly { readonly number: number }[]): void {
+    for (const { number } of jobs) this.#offered.delete(number);
+  }
+
+  announceOffered(): void {
+    this.#parts.announce(this.#offered.values());
+    this.#offered.clear();
   }
 
   /** Wakes claims in all processes. Without an argument, on all queues. */
   ready(queueIds: readonly number[] = [ANY_QUEUE]): void {
     if (queueIds.length === 0) return;
-    const ids = new Set(queueIds);
-    this.heard([...ids]);
+    const ids = [...new Set(queueIds)];
+    this.wakeHere(ids);
     this.#parts.announce(ids);
   }
 
-  /** Wakes claims in this process only. `undefined` means all queues. */
-  heard(queueIds: readonly number[] | undefined): void {
+  /** Calls `ready` after a delay. The extra millisecond covers the rounding of the timer and of the database's clock. */
+  readyIn(ms: number, queueId: number): void {
+    if (ms <= TIMER_MS_MAX) realTime.setTimeout(() => this.ready([queueId]), ms + 1).unref();
+  }
+
+  /** Wakes claims in this process only. @returns the polls that it has started */
+  wakeHere(queueIds: readonly number[]): Promise<void>[] {
+    return this.#parts.waiting.wake(this.#affectedBy(queueIds));
+  }
+
+  /** Handles the notification of another process. `undefined` means all queues. */
+  heard(queueIds: readonly number[] = [ANY_QUEUE]): void {
+    this.#parts.waiting.wakeSoon(this.#affectedBy(queueIds));
+  }
+
+  /** Returns the queues to wake, or `undefined` for all. Those with unknown ids are woken once their names are read. */
+  #affectedBy(queueIds: readonly number[]): readonly string[] | undefined {
     const { queues, waiting, changes, withPeers } = this.#parts;
-    changes.add(queueIds);
-    const names = queueIds?.map((id) => queues.nameIfKnown(id));
-    // An unknown id may be a queue that another process has just created, so all claims are woken.
-    waiting.wake(names?.every((name) => name !== undefined) ? withPeers(names) : undefined);
+    const isAny = queueIds.includes(ANY_QUEUE);
+    changes.add(isAny ? undefined : queueIds);
+    if (isAny || waiting.isEmpty) return undefined;
+    const unknown = queueIds.filter((id) => queues.nameIfKnown(id) === undefined);
+    if (unknown.length > 0) {
+      queues.readNames(unknown).then(
+        (names) => waiting.wakeSoon(withPeers(names)),
+        // The next poll finds the jobs, or reports the failure.
+        () => {},
+      );
+    }
+    return withPeers(queueIds.flatMap((id) => queues.nameIfKnown(id) ?? []));
   }
 }

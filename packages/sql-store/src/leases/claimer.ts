@@ -2,8 +2,9 @@ import { realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import type { LimitedClaimer } from '../limits/claims/limited-claimer.js';
 import type { QueueRegistry } from '../queue-registry.js';
+import type { NewGroup } from '../rows/enqueue-rows.js';
 import type { QueueHeadRow } from '../rows/queue-rows.js';
-import type { ClaimRow, Queries } from '../statements.js';
+import type { ClaimRow, SqlDatabase } from '../statements.js';
 import { claimKey, setOf } from './claim-lists.js';
 import { QueueChanges } from './queue-changes.js';
 import { QueueHeads } from './queue-heads.js';
@@ -16,7 +17,7 @@ const CACHES_MAX = 64;
 const STATEMENT_COST = 500;
 const ROW_COST = 4;
 
-type Limited = Pick<LimitedClaimer, 'claim' | 'claimWithin' | 'isBusy' | 'isInLine'>;
+type Limited = Pick<LimitedClaimer, 'claim' | 'claimWithin' | 'hasClaimed' | 'isBusy' | 'isInLine'>;
 
 /**
  * Runs claims, and narrows long lists of queues and job names to those that the next jobs have. The database decides
@@ -24,13 +25,13 @@ type Limited = Pick<LimitedClaimer, 'claim' | 'claimWithin' | 'isBusy' | 'isInLi
  */
 export class Claimer {
   readonly changes = new QueueChanges();
-  readonly #database: Queries;
+  readonly #database: Pick<SqlDatabase, 'run' | 'enqueueAndClaim'>;
   readonly #queues: QueueRegistry;
   readonly #limited: Limited;
   /** By `claimKey`, from least to most recently used. */
   readonly #heads = new Map<string, QueueHeads>();
 
-  constructor(database: Queries, queues: QueueRegistry, limited: Limited) {
+  constructor(database: Pick<SqlDatabase, 'run' | 'enqueueAndClaim'>, queues: QueueRegistry, limited: Limited) {
     this.#database = database;
     this.#queues = queues;
     this.#limited = limited;
@@ -52,6 +53,14 @@ export class Claimer {
     }
     const ids = await this.#queues.known(request.queues);
     return ids.length === 0 ? [] : this.#take(ids, request);
+  }
+
+  /** Uses `SqlDatabase.enqueueAndClaim`, if a plain claim on the queue of the group's first job can take that job. */
+  enqueueAndClaim(group: NewGroup, { names, limit, leaseMs, worker }: CheckedClaim) {
+    const { queue_id, name, group_key } = group.jobs[0]!;
+    if (group_key !== null || this.#limited.hasClaimed(queue_id)) return undefined;
+    if (names !== undefined && (names.length > STATEMENT_COST || !setOf(names).has(name))) return undefined;
+    return this.#database.enqueueAndClaim?.(group, [[queue_id], names ?? null, limit, leaseMs, worker]);
   }
 
   async #take(queueIds: readonly number[], request: CheckedClaim, before?: QueueHeadRow): Promise<readonly ClaimRow[]> {

@@ -31,12 +31,13 @@ import {
   type SettledRow,
 } from '../rows/lease-rows.js';
 import type { LocatedRow, Queries } from '../statements.js';
+import type { Start } from './claim-waker.js';
 import { skippingLocks, WAIT_MS_MAX } from './locked-leases.js';
 
 export interface Settled {
   readonly results: SettleResult[];
   /** The jobs that are waiting again, with their queue and delay. */
-  readonly starts: readonly { readonly queue_id: number; readonly waits_ms: number | null }[];
+  readonly starts: readonly Start[];
   /** The queues in which leases ended. */
   readonly queueIds: readonly number[];
   /** The workers whose leases were extended. */
@@ -220,7 +221,7 @@ async function resultsOf(
   );
 }
 
-function isStart<Row extends Partial<SettledRow>>(row: Row): row is Row & Settled['starts'][number] {
+function isStart<Row extends Partial<SettledRow>>(row: Row): row is Row & Start {
   return row.queue_id !== undefined && typeof row.waits_ms === 'number';
 }
 

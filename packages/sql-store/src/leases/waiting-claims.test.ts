@@ -71,9 +71,8 @@ it('polls quickly after finding jobs, and backs off when idle', async () => {
 
 it('keeps its backoff from one claim to the next', async () => {
   const { claims, pauses } = waitingClaims(50);
-  void claims.wait(CLAIM, undefined);
+  void claims.wait({ ...CLAIM, waitMs: 20_000 }, undefined);
   await pauses(20_000);
-  void claims.endAll();
   void claims.wait(CLAIM, undefined);
   expect(new Set(await pauses(5000))).toEqual(new Set([1000]));
   void claims.endAll();
@@ -100,7 +99,7 @@ it('polls on joining only if a wake-up may have been missed', async () => {
   await claims.endAll();
 });
 
-it('shares one query among idle claims, which poll separately if it fails or hangs', async () => {
+it('shares one query among idle claims, which do not poll separately if it fails or hangs', async () => {
   const { claims, pauses, pollsAtMs, activeQueues } = waitingClaims(1000);
   const pollsIn = (ms: number) => pauses(ms).then(() => pollsAtMs.length);
   for (const queue of ['a', 'b', 'c']) {
@@ -112,11 +111,35 @@ it('shares one query among idle claims, which poll separately if it fails or han
   activeQueues.mockResolvedValueOnce(['b']);
   expect(await pollsIn(1000)).toBe(1);
   activeQueues.mockRejectedValueOnce(new Error('unreachable'));
-  expect(await pollsIn(1000)).toBe(3);
-  activeQueues.mockReturnValueOnce(new Promise(() => {}));
-  expect(await pollsIn(2000)).toBe(3);
+  expect(await pollsIn(1000)).toBe(0);
+  activeQueues.mockClear().mockReturnValueOnce(new Promise(() => {}));
+  activeQueues.mockResolvedValueOnce(['c']);
+  expect(await pollsIn(5000)).toBe(0);
+  expect(activeQueues).toHaveBeenCalledOnce();
+  expect(await pollsIn(1000)).toBe(1);
   await claims.endAll();
   expect(vi.getTimerCount()).toBe(0);
+});
+
+it('follows notifications less often while they yield no jobs, but the first after a quiet time at once', async () => {
+  const { claims, jobs, pollsAtMs } = waitingClaims(1000);
+  const waiting = claims.wait(CLAIM, undefined);
+  const pollsInSecond = async () => {
+    pollsAtMs.length = 0;
+    for (let sent = 0; sent < 200; sent++) {
+      claims.wakeSoon(['mail']);
+      await vi.advanceTimersByTimeAsync(5);
+    }
+    return pollsAtMs.length;
+  };
+  expect(await pollsInSecond()).toBeGreaterThan(40);
+  for (let second = 0; second < 5; second++) await pollsInSecond();
+  expect(await pollsInSecond()).toBeLessThanOrEqual(11);
+  await vi.advanceTimersByTimeAsync(200);
+  jobs.push(JOB);
+  claims.wakeSoon(['mail']);
+  expect(await waiting).toEqual([JOB]);
+  await claims.endAll();
 });
 
 it('resolves endAll() only after late jobs have been released', async () => {

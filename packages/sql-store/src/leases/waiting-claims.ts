@@ -2,7 +2,9 @@ import type { LeasedJob, WorkerName } from '@holdfast/contract';
 import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
 import { realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
+import { PollLoop } from '../connection/poll-loop.js';
 import { within } from '../connection/timeouts.js';
+import { outsideTrace } from '../connection/tracing.js';
 import { claimKey, setOf } from './claim-lists.js';
 
 interface WaitingClaim {
@@ -12,19 +14,28 @@ interface WaitingClaim {
   isFinished: boolean;
 }
 
+const TASK = 'polling for jobs';
+
 /** Claims for the same queues and names, which share one polling loop. */
 class WaitingGroup {
   readonly name: string;
   readonly queues: ReadonlySet<string>;
   readonly task: BackgroundTask;
   claims: WaitingClaim[] = [];
-  /** A poll is in flight. A wake-up during it sets `again`. */
-  isPolling = false;
+  /** The poll in flight. A wake-up during it sets `again`. */
+  polling: Promise<void> | undefined;
   again = false;
   poll: NodeJS.Timeout | undefined;
+  /** The notifications of other processes that the group has followed since it last found jobs. */
+  misses = 0;
+  readonly notifications: PollLoop;
 
-  constructor(name: string, queues: readonly string[], tasks: BackgroundTasks) {
-    this.task = tasks.create('polling for jobs', { critical: true });
+  constructor(name: string, queues: readonly string[], tasks: BackgroundTasks, poll: () => Promise<void>) {
+    this.notifications = new PollLoop({
+      round: () => poll().then(() => undefined),
+      pauseMs: () => Math.min(++this.misses, MISS_PAUSE_MS_MAX),
+    });
+    this.task = tasks.create(TASK, { critical: true });
     this.name = name;
     this.queues = setOf(queues);
   }
@@ -36,6 +47,9 @@ const POLLS = 8;
 const FOUND_MAX = 1000;
 /** A claim on more queues avoids reading all of them on each poll, so it does not join the shared poll. */
 const SHARED_QUEUES_MAX = 64;
+/** After this many intervals, a shared poll no longer delays the next one. Its connection may be dead. */
+const SHARED_POLL_INTERVALS = 4;
+const MISS_PAUSE_MS_MAX = 100;
 
 export interface WaitingClaimsOptions {
   /** The polling interval after a long idle time. */
@@ -60,14 +74,19 @@ export class WaitingClaims {
   readonly #foundAtMs = new Map<string, number>();
   /** The groups that wait for the next shared poll, because they have reached the longest interval. */
   readonly #idle = new Set<WaitingGroup>();
-  #sharedPoll: NodeJS.Timeout | undefined;
+  readonly #sharedPoll: PollLoop;
+  readonly #sharedTask: BackgroundTask;
+  readonly #pollsInFlight = new Set<Promise<void>>();
   #wakeUps = 0;
-  #pollsInFlight = 0;
-  /** Called when no poll is in flight any more. */
-  readonly #ended: (() => void)[] = [];
 
   constructor(options: WaitingClaimsOptions) {
     this.#options = options;
+    this.#sharedPoll = new PollLoop({ round: () => this.#pollIdle(), waitMsMin: options.pollMs });
+    this.#sharedTask = options.tasks.create(TASK, { critical: true });
+  }
+
+  get isEmpty(): boolean {
+    return this.#groups.size === 0;
   }
 
   /** The workers that have a waiting claim. */
@@ -77,7 +96,7 @@ export class WaitingClaims {
     return workers;
   }
 
-  /** The number of calls of `wake` so far. */
+  /** The number of wake-ups so far. */
   get wakeUps(): number {
     return this.#wakeUps;
   }
@@ -107,10 +126,26 @@ export class WaitingClaims {
   }
 
   /** Polls for the claims on these queues, or for all claims if `queues` is undefined. */
-  wake(queues?: readonly string[]): void {
-    this.#wakeUps++;
+  wake(queues?: readonly string[]): Promise<void>[] {
+    return this.#woken(queues).map((group) => this.#poll(group));
+  }
+
+  /**
+   * Like `wake`, for a notification that all processes receive. Each one that yields no job lengthens the pause before
+   * the next poll by a millisecond, so the processes that keep losing the race for a job stop entering it.
+   */
+  wakeSoon(queues?: readonly string[]): void {
+    for (const group of this.#woken(queues)) group.notifications.wake();
+  }
+
+  /** Offers `take` the next poll of a claim that waits on this queue alone. It declines by returning `undefined`. */
+  pollWith(queue: string, take: (request: CheckedClaim) => Promise<LeasedJob[]> | undefined): void {
     for (const group of this.#groups.values()) {
-      if (queues === undefined || queues.some((queue) => group.queues.has(queue))) void this.#poll(group);
+      if (group.queues.size > 1 || !group.queues.has(queue) || group.polling || group.task.hasFailed) continue;
+      const taking = take(group.claims[0]!.request);
+      if (taking === undefined) continue;
+      void this.#poll(group, taking);
+      return;
     }
   }
 
@@ -123,13 +158,20 @@ export class WaitingClaims {
   /** Ends all claims. Resolves when the polls in flight have finished and their jobs have been released. */
   async endAll(): Promise<void> {
     for (const group of [...this.#groups.values()]) for (const claim of [...group.claims]) claim.finish([]);
-    if (this.#pollsInFlight > 0) await new Promise<void>((resolve) => this.#ended.push(resolve));
+    this.#sharedPoll.stop();
+    await Promise.all(this.#pollsInFlight);
+  }
+
+  #woken(queues: readonly string[] | undefined): WaitingGroup[] {
+    this.#wakeUps++;
+    return [...this.#groups.values()].filter((group) => queues?.some((queue) => group.queues.has(queue)) ?? true);
   }
 
   #join(claim: WaitingClaim): WaitingGroup {
     const { queues } = claim.request;
     const name = claimKey(claim.request);
-    const group = this.#groups.get(name) ?? new WaitingGroup(name, queues, this.#options.tasks);
+    const group: WaitingGroup =
+      this.#groups.get(name) ?? new WaitingGroup(name, queues, this.#options.tasks, () => this.#poll(group));
     this.#groups.set(name, group);
     group.claims.push(claim);
     if (!this.#foundAtMs.has(name)) this.found(claim.request);
@@ -146,28 +188,32 @@ export class WaitingClaims {
       group.poll = realTime.setTimeout(() => this.#pollAndRepeat(group), inMs);
       return;
     }
-    if (this.#idle.size === 0) this.#sharedPoll = realTime.setTimeout(() => void this.#pollIdle(), pollMs);
     this.#idle.add(group);
+    this.#sharedPoll.wakeIn(pollMs);
   }
 
   #pollAndRepeat(group: WaitingGroup): void {
     void this.#poll(group).then(() => this.#pollLater(group));
   }
 
-  /** One query finds the idle groups that need to poll. If it fails or hangs, all do, and report their own errors. */
-  async #pollIdle(): Promise<void> {
+  /**
+   * One query finds the idle groups that need to poll. If it fails or hangs, none does: their queries would keep an
+   * overloaded database slow after the cause has gone.
+   */
+  async #pollIdle(): Promise<number | undefined> {
     const { activeQueues, pollMs } = this.#options;
     const groups = [...this.#idle];
-    this.#idle.clear();
-    let active = new Set(groups.flatMap(({ queues }) => [...queues]));
-    const narrow = async () => {
-      active = new Set(await activeQueues([...active]));
+    const pollActive = async () => {
+      const queues = [...new Set(groups.flatMap((group) => [...group.queues]))];
+      const active = new Set(groups.length > 1 ? await activeQueues(queues) : queues);
+      for (const group of groups) {
+        const mustPoll = group.task.hasFailed || [...group.queues].some((queue) => active.has(queue));
+        if (mustPoll && this.#idle.delete(group)) this.#pollAndRepeat(group);
+      }
     };
-    if (groups.length > 1) await within(pollMs, narrow()).catch(() => {});
-    for (const group of groups) {
-      if (group.task.hasFailed || [...group.queues].some((queue) => active.has(queue))) this.#pollAndRepeat(group);
-      else this.#pollLater(group);
-    }
+    await within(SHARED_POLL_INTERVALS * pollMs, this.#sharedTask.watch(pollActive()));
+    if (this.isEmpty) this.#sharedTask.reset();
+    return this.#idle.size > 0 ? pollMs : undefined;
   }
 
   #leave(claim: WaitingClaim): void {
@@ -177,39 +223,48 @@ export class WaitingClaims {
     group.claims = group.claims.filter((other) => other !== claim);
     if (group.claims.length > 0) return;
     realTime.clearTimeout(group.poll);
+    group.notifications.stop();
     this.#idle.delete(group);
-    if (this.#idle.size === 0) realTime.clearTimeout(this.#sharedPoll);
     this.#groups.delete(name);
-    if (!group.isPolling) group.task.reset();
+    if (group.polling === undefined) group.task.reset();
+    if (this.isEmpty) this.#sharedTask.reset();
   }
 
-  async #poll(group: WaitingGroup): Promise<void> {
+  /** Resolves after a poll that began after the call. Never rejects. */
+  #poll(group: WaitingGroup, taking?: Promise<LeasedJob[]>): Promise<void> {
     group.again = true;
-    if (group.isPolling) return;
-    group.isPolling = true;
-    this.#pollsInFlight++;
+    group.polling ??= outsideTrace(() => this.#pollWhileWoken(group, taking));
+    this.#pollsInFlight.add(group.polling);
+    return group.polling;
+  }
+
+  /** @param taking stands for the first query */
+  async #pollWhileWoken(group: WaitingGroup, taking: Promise<LeasedJob[]> | undefined): Promise<void> {
     try {
-      while (group.again) {
+      for (let first = taking; group.again; first = undefined) {
         group.again = false;
-        await this.#serve(group);
+        if (await this.#serveFirst(group, first)) group.again = true;
       }
       group.task.succeeded();
     } catch (error) {
       group.task.failed(error);
     } finally {
       if (group.claims.length === 0) group.task.reset();
-      group.isPolling = false;
-      if (--this.#pollsInFlight === 0) for (const ended of this.#ended.splice(0)) ended();
+      this.#pollsInFlight.delete(group.polling!);
+      group.polling = undefined;
     }
   }
 
-  async #serve(group: WaitingGroup): Promise<void> {
-    for (let claim = group.claims[0]; claim !== undefined; claim = group.claims[0]) {
-      const jobs = await this.#options.take(claim.request);
-      if (jobs.length === 0) return;
-      this.found(claim.request);
-      if (claim.isFinished) await this.#options.handBack(jobs);
-      else claim.finish(jobs);
-    }
+  /** @returns whether there were jobs for the group's first claim */
+  async #serveFirst(group: WaitingGroup, taking: Promise<LeasedJob[]> | undefined): Promise<boolean> {
+    const [claim] = group.claims;
+    if (claim === undefined) return false;
+    const jobs = await (taking ?? this.#options.take(claim.request));
+    if (jobs.length === 0) return false;
+    this.found(claim.request);
+    group.misses = 0;
+    if (claim.isFinished) await this.#options.handBack(jobs);
+    else claim.finish(jobs);
+    return true;
   }
 }

@@ -32,7 +32,7 @@ export class StoreLimits {
     this.claimer = new LimitedClaimer({
       database,
       rules,
-      retry: (queueId) => waker().heard([queueId]),
+      retry: (queueId) => waker().wakeHere([queueId]),
       ready: (queueIds) => waker().ready(queueIds),
     });
     this.#database = database;

@@ -96,6 +96,19 @@ export interface ConcurrencyLimits {
   readonly revision: string | null;
 }
 
+/** The limits of a queue whose groups take turns of one job. */
+export interface TurnLimits {
+  readonly queue: string;
+  /** The name of the queue's scope lock. */
+  readonly lock: string;
+  /** These are null if there is no limit. */
+  readonly concurrency: number | null;
+  readonly groupConcurrency: number | null;
+  /** The revision of the settings from which these come, and its `laneVersion` for the queue. */
+  readonly revision: string | null;
+  readonly laneVersion: string;
+}
+
 export interface LaneJobsRequest {
   readonly queue_id: number;
   readonly group_key: string | null;

@@ -12,11 +12,13 @@ import {
 } from '@holdfast/sql-store';
 import {
   CallProgress,
+  ConnectionGate,
   idleTimeoutMs,
   isRetried,
   LockTimeoutError,
   Pipeline,
   type PipelineDriver,
+  withoutNewTraces,
 } from '@holdfast/sql-store/internal';
 import type { Schema } from '../sql/schema.js';
 import { bytesOf, joined, SqlText, sql } from '../sql/sql-text.js';
@@ -75,6 +77,7 @@ export class Database implements SqlDatabase {
   readonly #options: DatabaseOptions;
   readonly #idleMs: number;
   readonly #connections: IdleConnections<MysqlPoolConnection>;
+  readonly #gate = new ConnectionGate();
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
@@ -283,7 +286,7 @@ export class Database implements SqlDatabase {
   }
 
   #withRetries<Result>(call: () => Promise<Result>): Promise<Result> {
-    return withRetries(call, this.location, mysqlErrors);
+    return withRetries(() => this.#gate.run(() => withoutNewTraces(call)), this.location, mysqlErrors);
   }
 }
 

@@ -95,6 +95,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   catchUp: plans.catchUp,
   forgetThroughput: queues.forgetThroughput,
   queueIds: queues.queueIds,
+  queueNames: queues.queueNames,
   addQueues: queues.addQueues,
   pause: queues.pause,
   resume: queues.resume,

@@ -181,6 +181,11 @@ export const queueIds: Statement<'queueIds'> = {
     db.rows<{ id: number; name: string }>(sql`select id, name from hf.queue where name in (${names})`),
 };
 
+export const queueNames: Statement<'queueNames'> = {
+  scope: 'autocommit',
+  run: (db, [ids]) => db.rows<{ id: number; name: string }>(sql`select id, name from hf.queue where id in (${ids})`),
+};
+
 export const addQueues: Statement<'addQueues'> = {
   // Queue ids are cached, so this commits explicitly instead of trusting a shared connection's autocommit setting.
   scope: 'transaction',

@@ -1,6 +1,14 @@
 import { HoldfastError } from '@holdfast/contract';
 import { callFailure, IdleConnections, type Phase, type TransactionOptions, withRetries } from '@holdfast/sql-store';
-import { CallProgress, idleTimeoutMs, isRetried, Pipeline, type PipelineDriver } from '@holdfast/sql-store/internal';
+import {
+  CallProgress,
+  ConnectionGate,
+  idleTimeoutMs,
+  isRetried,
+  Pipeline,
+  type PipelineDriver,
+  withoutNewTraces,
+} from '@holdfast/sql-store/internal';
 import { boundValues } from '../sql/bound-values.js';
 import type { Statement } from '../sql/schema.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
@@ -43,6 +51,7 @@ export class Database implements Queries {
   readonly location: string;
   readonly #options: DatabaseOptions;
   readonly #connections: IdleConnections<PostgresPoolClient>;
+  readonly #gate = new ConnectionGate();
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
@@ -65,6 +74,19 @@ export class Database implements Queries {
     return this.#withRetries(() =>
       this.#connected('sent', 0, (client) => this.#send<Row>(client, this.#queryOf(statement, values))),
     );
+  }
+
+  /**
+   * Runs statements in one round trip and one commit, and returns the rows of each. A connection that cannot send
+   * batches runs only the first.
+   */
+  runTogether(...calls: readonly { statement: Statement | { readonly text: string }; values: readonly unknown[] }[]) {
+    const queries = calls.map(({ statement, values }) => this.#queryOf(statement, values));
+    const send = async (client: PostgresPoolClient) =>
+      canBatch(client)
+        ? sendBatch(client, queries, this.#options.callTimeoutMs)
+        : [await this.#send(client, queries[0]!)];
+    return this.#withRetries(() => this.#connected('sent', 0, send)) as Promise<object[][]>;
   }
 
   /** Runs `work` in a transaction, which is rolled back if it throws. An `idleMsMax` of 0 means no limit. */
@@ -153,7 +175,7 @@ export class Database implements Queries {
   }
 
   #withRetries<Result>(call: () => Promise<Result>): Promise<Result> {
-    return withRetries(call, this.location, postgresErrors);
+    return withRetries(() => this.#gate.run(() => withoutNewTraces(call)), this.location, postgresErrors);
   }
 }
 

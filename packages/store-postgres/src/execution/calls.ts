@@ -110,7 +110,7 @@ export class Calls {
   readonly hasNameIndexes: boolean;
   readonly hasShortcuts: boolean;
 
-  constructor(schema: string, hasIdProtection = true, hasNameIndexes = true, hasShortcuts = true) {
+  constructor(schema: string, { hasIdProtection = true, hasNameIndexes = true, hasShortcuts = true } = {}) {
     this.hasShortcuts = hasShortcuts;
     this.hasNameIndexes = hasNameIndexes;
     this.schema = schema;
@@ -158,10 +158,13 @@ export class Calls {
 
   enqueueOneIfNew({ jobs, requests: [request], idPrefix }: NewGroup): Call | undefined {
     const single = this.hasShortcuts && singleValues(jobs);
-    if (!single || request === undefined) return undefined;
+    if (!single) return undefined;
+    const recorded = request
+      ? [request.id, lockName(request.id, this.schema), request.fingerprint]
+      : [null, null, null];
     return {
       statement: this.statements.enqueueOneIfNew,
-      values: [...single, request.id, lockName(request.id, this.schema), request.fingerprint, idPrefix],
+      values: [...single, ...recorded, idPrefix],
       read: (rows) => (rows as { readonly number: number | null }[]).filter(({ number }) => number !== null),
     };
   }

@@ -45,6 +45,11 @@ export class ClaimCursors {
     this.#options = options;
   }
 
+  /** If not, `take` runs exactly one query. */
+  get isBloated(): boolean {
+    return this.#isBloated;
+  }
+
   /**
    * @param key identifies the claim's queues and names
    * @param take claims jobs from a position onwards

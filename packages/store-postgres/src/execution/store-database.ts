@@ -1,5 +1,7 @@
 import { realTime } from '@holdfast/contract/internal';
+import { limitKey } from '@holdfast/contract/rules';
 import type {
+  ClaimRow,
   EnqueuedRow,
   Queries,
   SqlDatabase,
@@ -7,7 +9,13 @@ import type {
   Statements,
   TransactionOptions,
 } from '@holdfast/sql-store';
-import { type ConcurrencyLimits, type EntrySwap, LockTimeoutError, type NewGroup } from '@holdfast/sql-store/internal';
+import {
+  type ConcurrencyLimits,
+  type EntrySwap,
+  LockTimeoutError,
+  type NewGroup,
+  type TurnLimits,
+} from '@holdfast/sql-store/internal';
 import type { Queries as Connection, Database, TransactionQueries } from '../connection/database.js';
 import { isLockTimeout } from '../connection/database-errors.js';
 import { Diagnostics } from '../connection/diagnostics.js';
@@ -60,6 +68,19 @@ export class StoreDatabase implements SqlDatabase {
     return single ? runCall(this.#database, single) : this.#runLocked(...this.#calls.enqueueIfNew(group));
   }
 
+  enqueueAndClaim(group: NewGroup, values: ClaimValues): Promise<[EnqueuedRow[], ClaimedRow[]]> | undefined {
+    const enqueue = this.#calls.enqueueOneIfNew(group);
+    // A slow claim must not delay the enqueue.
+    if (enqueue === undefined || this.#cursors.isBloated) return undefined;
+    let enqueued: object[] = [];
+    return this.#fromCursor(values, async (all) => {
+      const claim = { statement: this.#calls.forNames('claim', values[1]), values: all };
+      const [first, second = []] = await this.#database.runTogether(enqueue, claim);
+      enqueued = first!;
+      return second as ClaimedRow[];
+    }).then((claimed) => [enqueue.read!(enqueued) as EnqueuedRow[], claimed]);
+  }
+
   swapEntry({ entry, ifVersion, stripe, lockWaitMs, mark }: EntrySwap): Promise<boolean> | undefined {
     if (!this.#calls.hasShortcuts) return undefined;
     const lease = mark ? [mark.number, mark.token, mark.is_waiting] : [null, null, null];
@@ -82,6 +103,15 @@ export class StoreDatabase implements SqlDatabase {
     return this.#fromCursor(values, (all) =>
       this.#runLocked(lock, { statement, values: [...all, concurrencies, revision] }),
     );
+  }
+
+  claimInTurns(limits: TurnLimits, values: readonly unknown[]): Promise<ClaimRow[]> {
+    const { queue, lock, revision, laneVersion, concurrency, groupConcurrency } = limits;
+    const groupPrefix = limitKey({ kind: 'group', queue, group: '' });
+    return this.#runLocked(this.#calls.of('lockNames', ['scope', [lock]]), {
+      statement: this.#calls.statements.claimInTurns,
+      values: [queue, ...values, revision, laneVersion, groupPrefix, concurrency, groupConcurrency],
+    });
   }
 
   /** Sends a whole transaction as one message, so that its locks never wait for this process. */

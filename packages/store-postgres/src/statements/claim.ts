@@ -59,7 +59,7 @@ const CLAIMED = [
 ];
 
 /** Leases the jobs in `gone`, with tokens in the given order, and selects them. */
-function lease(order: string, leaseMs: string, worker: string): string {
+export function lease(order: string, leaseMs: string, worker: string): string {
   return `leased as (
   insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
   select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, ${nextNumber('token')}, ${worker}, m.at_ms, ${leaseMs}, m.at_ms + ${leaseMs}

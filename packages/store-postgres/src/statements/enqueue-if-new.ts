@@ -1,4 +1,4 @@
-import { STILL_OPEN } from '../sql/fragments.js';
+import { NOW, STILL_OPEN } from '../sql/fragments.js';
 import { ENQUEUE_COLUMNS, enqueueText } from './enqueue.js';
 import { OVERWRITE_REQUEST } from './keys-and-requests.js';
 
@@ -42,12 +42,13 @@ const DIGITS = Array.from(
 const RESULT = `format('{"id":"%s%s","state":"%s","outcome":"created"}', ${ID_PREFIX}, ltrim(concat(${DIGITS}), '0'),
   case when n.run_at_ms > n.at_ms then 'scheduled' else 'ready' end)`;
 
+/** Each request takes a slice of one array, because a join would compare every request with every job. */
 const KEEP_REQUESTS = `
 kept as (
   insert into hf.request (id, fingerprint, at_ms, jobs, answer)
-  select r.id, r.fingerprint, min(n.at_ms), count(*), '[' || string_agg(${RESULT}, ',' order by n.ord) || ']'
-  from unnest(${IDS}, ${FINGERPRINTS}, ${FIRSTS}, ${COUNTS}) as r(id, fingerprint, first, jobs)
-  join numbered n on n.ord > r.first and n.ord <= r.first + r.jobs group by r.id, r.fingerprint
+  select r.id, r.fingerprint, ${NOW}, r.jobs, '[' || array_to_string(a.results[r.first + 1 : r.first + r.jobs], ',') || ']'
+  from (select array_agg(${RESULT} order by n.ord) as results from numbered n having count(*) > 0) a
+  cross join unnest(${IDS}, ${FINGERPRINTS}, ${FIRSTS}, ${COUNTS}) as r(id, fingerprint, first, jobs)
   ${OVERWRITE_REQUEST}),`;
 
 /** Stores jobs and records their requests, unless a lock was taken or a request id or dedupe key is in use. */

@@ -14,6 +14,7 @@ import {
   QUEUE_HEADS,
   QUEUE_HEADS_BY_NAME,
 } from './claim.js';
+import { CLAIM_IN_TURNS } from './claim-in-turns.js';
 import * as deaths from './dead-groups.js';
 import { DECIDE } from './decisions.js';
 import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from './enqueue.js';
@@ -85,6 +86,7 @@ const TEXTS = {
   claimByName: CLAIM_BY_NAME,
   claimWithin: CLAIM_WITHIN,
   claimWithinByName: CLAIM_WITHIN_BY_NAME,
+  claimInTurns: CLAIM_IN_TURNS,
   queueHeadsByName: QUEUE_HEADS_BY_NAME,
   isCommonName: IS_COMMON_NAME,
   queueHeads: QUEUE_HEADS,
@@ -140,6 +142,7 @@ const TEXTS = {
   catchUp: CATCH_UP,
   forgetThroughput: queues.FORGET_THROUGHPUT,
   queueIds: queues.QUEUE_IDS,
+  queueNames: queues.QUEUE_NAMES,
   addQueues: queues.ADD_QUEUES,
   pause: queues.PAUSE,
   resume: queues.RESUME,

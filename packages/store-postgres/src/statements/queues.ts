@@ -100,6 +100,7 @@ export const FORGET_THROUGHPUT = deleteBatch(
 );
 
 export const QUEUE_IDS = 'select id, name from hf.queue where name = any($1::text[])';
+export const QUEUE_NAMES = 'select id, name from hf.queue where id = any($1::int4[])';
 export const ADD_QUEUES = `
 insert into hf.queue (name) select distinct n from unnest($1::text[]) n where ${IDS_ARE_PROTECTED}
 order by n on conflict (name) do nothing`;

@@ -3,9 +3,7 @@ import { STILL_OPEN } from '../sql/fragments.js';
 import { UNIFORM } from './enqueue.js';
 import { markText, NEEDS_MARK } from './group-positions.js';
 
-/** Calls of the functions of migration 11, which a schema may lack. */
-
-export const HAS_SHORTCUTS = "select 1 where to_regproc('hf.enqueue_one') is not null";
+/** Calls of the functions of migration 11, which a schema may lack. See `readFeatures`. */
 
 /** The parameters are text, because not every library of an application passes numbers and booleans correctly. */
 const JOB = ['text', ...UNIFORM.map(([, type]) => type), 'int4'].map((type, index) => `$${index + 1}::text::${type}`);

@@ -1,4 +1,4 @@
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { PostgresStoreOptions } from '../../src/index.js';
 import { migratePostgresStore } from '../../src/index.js';
 import { databaseTests, type PostgresHarness } from '../harness/test-database.js';
@@ -75,5 +75,46 @@ databaseTest('names the missing privileges and the GRANT that adds them', async 
       await harness.query(privilege);
     }
     await expectWorking(harness, options);
+  });
+});
+
+for (const [functions, effect] of [
+  [['enqueue_one', 'swap_entry'], 'slower'],
+  [['protect_ids', 'require_queues'], 'reused'],
+]) {
+  databaseTest(
+    `works without the right to execute ${functions.join(' and ')}, and names the GRANT`,
+    async (harness) => {
+      await asRole(harness, async (role, options) => {
+        const { schema } = harness;
+        const owner = await harness.open();
+        const list = functions.map((name) => `"${schema}".${name}`).join(', ');
+        await harness.query(`${granted(schema, role)}; revoke execute on function ${list} from public`);
+        const logger = { log() {}, warn: vi.fn() };
+        const store = await harness.open({ ...options, logger });
+        await store.enqueue([JOB]);
+        await store.enqueue([JOB], { requestId: 'lone' });
+        await store.commit({ writes: [{ namespace: 'things', key: 'one', value: '', ifVersion: null }] });
+        expect((await owner.queues())[0].counts.ready).toBe(2);
+        const grant = `GRANT EXECUTE ON FUNCTION ${list} TO ${role}`;
+        expect(logger.warn.mock.calls).toEqual([[expect.stringMatching(`${effect}.*${grant}`)]]);
+        await harness.query(grant);
+        await harness.open({ ...options, logger });
+        expect(logger.warn).toHaveBeenCalledOnce();
+      });
+    },
+  );
+}
+
+databaseTest("the role of an application's transaction needs no right to execute the shortcuts", async (harness) => {
+  await asRole(harness, async (role) => {
+    const { schema } = harness;
+    await (await harness.open()).close();
+    await harness.query(`${granted(schema, role)}; revoke execute on function ${schema}.enqueue_one from public`);
+    const store = await harness.open();
+    const { transaction, commit } = await harness.begin();
+    await transaction.run(`set role ${role}`, []);
+    expect(await store.enqueue([JOB], { transaction })).toMatchObject([{ outcome: 'created' }]);
+    await commit();
   });
 });

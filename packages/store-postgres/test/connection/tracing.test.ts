@@ -1,9 +1,12 @@
+import { exerciseTracing } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect, onTestFinished } from 'vitest';
 import { Database } from '../../src/connection/database.js';
 import { databaseTests } from '../harness/test-database.js';
 
 const databaseTest = databaseTests();
+
+exerciseTracing(databaseTest, pg.Client.prototype);
 
 databaseTest("batches work when queries are copied, as by OpenTelemetry's SQL commenter", async ({ url }) => {
   const pool = new pg.Pool({ connectionString: url }).on('connect', (client) => {

@@ -71,7 +71,7 @@ export async function makeEveryCall<Transaction>(
   const stop = new AbortController();
   const events = store.events({ signal: stop.signal })[Symbol.asyncIterator]();
   const event = events.next();
-  for (const calls of [runJobs, useKeys, useLimits, useEntries, act]) {
+  for (const calls of [wakeUnknownQueue, runJobs, useKeys, useLimits, useEntries, act]) {
     await calls(store);
     await store.sweepNow();
     await store.ack(await claim(store, 'mail', 20));
@@ -101,6 +101,17 @@ export async function makeEveryCall<Transaction>(
   await event;
   stop.abort();
   await read(store);
+}
+
+/** While a claim waits, a job becomes ready in a queue that this store has not used. */
+async function wakeUnknownQueue(store: Store): Promise<void> {
+  const stop = new AbortController();
+  const waiting = claim(store, 'empty', 1, { waitMs: 600_000, signal: stop.signal });
+  while (!(await store.workers()).some((worker) => worker.waiting && worker.queues.includes('empty'))) await sleep(5);
+  const [unrelated] = await store.leases(1);
+  await store.remove({ ids: [(await store.clone(unrelated!.id, BY))!.id] }, BY);
+  stop.abort();
+  await waiting;
 }
 
 async function runJobs(store: Store): Promise<void> {

@@ -31,5 +31,6 @@ export { countRoundTrips, exerciseOtherNames } from './round-trips.js';
 export { checkSeededJitter } from './seeded-jitter.js';
 export { exerciseServerClock } from './server-clock.js';
 export { exerciseStoredSettings } from './stored-settings.js';
+export { exerciseTracing } from './tracing.js';
 export { exerciseTransactions, type InTransaction, type Library, type TransactionSuite } from './transactions.js';
 export { exerciseWaits } from './wait-for.js';

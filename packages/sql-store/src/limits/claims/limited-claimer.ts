@@ -1,5 +1,6 @@
 import type { LimitScope } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
+import { DEFAULT_WEIGHT } from '@holdfast/contract/rules';
 import type { ClaimRow, SqlDatabase, Statements } from '../../statements.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { RulesCache } from '../rules-cache.js';
@@ -9,6 +10,9 @@ import { LaneTable } from './lane-table.js';
 
 /** A claim first handles this many full batches of wake-ups, any of which may announce a job of better priority. */
 const CATCH_UP_ROUNDS = 20;
+/** After this many claims in a row for which `claimInTurns` did nothing, only one in `SHORTCUT_EVERY` tries it. */
+const SHORTCUT_MISSES_MAX = 3;
+const SHORTCUT_EVERY = 16;
 
 export interface LimitedClaimerParts {
   readonly database: SqlDatabase;
@@ -59,8 +63,8 @@ export class LimitedClaimer {
   readonly #timers: RetryTimers;
   readonly #claimed = new Set<number>();
   readonly #inLine = new Set<number>();
-  /** See `isBusy`. */
-  readonly #busy = new Set<string>();
+  /** The queues for which `isBusy` holds, each with the number of its latest claims that all needed a round. */
+  readonly #busy = new Map<string, number>();
 
   constructor(parts: LimitedClaimerParts) {
     this.#parts = parts;
@@ -102,6 +106,8 @@ export class LimitedClaimer {
 
   async claim(claim: LimitedClaim): Promise<readonly ClaimRow[]> {
     let rules = this.#parts.rules.cached;
+    const rows = await this.#claimInTurns(claim, rules);
+    if (rows.length > 0) return rows;
     for (let round = 0, mayRepeat = true; ; round++) {
       const outcome = await this.#round(claim, rules, round < CATCH_UP_ROUNDS);
       if (outcome === 'outdated') rules = await this.#parts.rules.current();
@@ -118,6 +124,31 @@ export class LimitedClaimer {
     this.#timers.stop();
   }
 
+  /** Uses `SqlDatabase.claimInTurns` where it is likely to succeed. */
+  async #claimInTurns(claim: LimitedClaim, rules: LimitRules): Promise<readonly ClaimRow[]> {
+    const { database } = this.#parts;
+    const { queues, names = null, limit, leaseMs, worker, before } = claim;
+    const queue = queues[0]!;
+    const misses = this.#busy.get(queue);
+    if (database.claimInTurns === undefined || queues.length > 1 || before || misses === undefined) return [];
+    if (misses > SHORTCUT_MISSES_MAX && misses % SHORTCUT_EVERY > 0) return [];
+    const { concurrency: groupConcurrency = null, rate, ordered, weight = DEFAULT_WEIGHT } = rules.groups(queue);
+    if (rate || ordered || weight !== DEFAULT_WEIGHT || this.#needsRound(queue, rules)) return [];
+    const lock = lockOf({ kind: 'queue', queue });
+    const { concurrency = null } = rules.queue(queue);
+    const version = { revision: rules.revision, laneVersion: rules.laneVersion(queue) };
+    const rows = await this.#transactions.inTurn([lock], () =>
+      database.claimInTurns!({ queue, lock, concurrency, groupConcurrency, ...version }, [
+        names,
+        limit,
+        leaseMs,
+        worker,
+      ]),
+    );
+    if (rows.length > 0) this.#busy.set(queue, 0);
+    return rows;
+  }
+
   #needsRound(queue: string, rules: LimitRules): boolean {
     const { concurrency, rate, limiters } = rules.queue(queue);
     return Boolean(rate || limiters?.length || (concurrency && !this.#parts.database.claimWithin));
@@ -127,7 +158,7 @@ export class LimitedClaimer {
     const hasGroups = rows.some(({ group_key }) => group_key);
     const isBusy = rows.length === limit && (hasGroups || queues.some((queue) => this.#needsRound(queue, rules)));
     for (const queue of queues) {
-      if (isBusy) this.#busy.add(queue);
+      if (isBusy) this.#busy.set(queue, (this.#busy.get(queue) ?? 0) + 1);
       else this.#busy.delete(queue);
     }
   }

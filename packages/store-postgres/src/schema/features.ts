@@ -1,0 +1,56 @@
+import type { StoreLogger } from '@holdfast/sql-store/internal';
+import type { Database } from '../connection/database.js';
+import { HAS_NAME_INDEXES } from '../sql/name-indexes.js';
+import { inSchema } from '../sql/schema.js';
+
+/** The optional migrations that statements can use. */
+interface Features {
+  readonly hasIdProtection: boolean;
+  readonly hasNameIndexes: boolean;
+  readonly hasShortcuts: boolean;
+}
+
+/** A privilege is null if the schema lacks the functions. */
+interface FeatureRow {
+  readonly role: string;
+  readonly has_name_indexes: boolean;
+  readonly may_protect_ids: boolean | null;
+  readonly may_use_shortcuts: boolean | null;
+  readonly all_may_use_shortcuts: boolean | null;
+}
+
+const ID_PROTECTION = ['hf.protect_ids', 'hf.require_queues'];
+const SHORTCUTS = ['hf.enqueue_one', 'hf.swap_entry'];
+
+function mayExecute(role: string, functions: readonly string[]): string {
+  return functions.map((name) => `has_function_privilege(${role}, to_regproc('${name}'), 'execute')`).join(' and ');
+}
+
+const FEATURES = `
+select quote_ident(current_user) as role, exists (${HAS_NAME_INDEXES}) as has_name_indexes,
+  ${mayExecute('current_user', ID_PROTECTION)} as may_protect_ids,
+  ${mayExecute('current_user', SHORTCUTS)} as may_use_shortcuts,
+  ${mayExecute("'public'", SHORTCUTS)} as all_may_use_shortcuts`;
+
+/**
+ * A function that the role cannot execute counts as missing, so that an optional migration needs no new privilege. The
+ * application's transactions may run as any role, so they use the shortcuts only if all roles can.
+ */
+export async function readFeatures(
+  database: Database,
+  schema: string,
+  logger: Pick<StoreLogger, 'warn'>,
+): Promise<{ readonly own: Features; readonly inTransactions: Features }> {
+  const [row] = await database.run<FeatureRow>({ text: inSchema(FEATURES, schema) });
+  const { role, has_name_indexes, may_protect_ids, may_use_shortcuts, all_may_use_shortcuts } = row!;
+  const warn = (functions: readonly string[], effect: string): void => {
+    const grant = inSchema(`GRANT EXECUTE ON FUNCTION ${functions.join(', ')}`, schema);
+    logger.warn(`Role ${role} lacks an optional privilege, so ${effect}. To fix this, run: ${grant} TO ${role}.`);
+  };
+  if (may_protect_ids === false) warn(ID_PROTECTION, 'job ids and tokens can be reused after a failover or a restore');
+  if (may_use_shortcuts === false) warn(SHORTCUTS, 'single enqueues and steps will be slower');
+  const hasIdProtection = may_protect_ids === true;
+  const hasShortcuts = hasIdProtection && may_use_shortcuts === true;
+  const own = { hasIdProtection, hasNameIndexes: has_name_indexes, hasShortcuts };
+  return { own, inTransactions: { ...own, hasShortcuts: hasShortcuts && all_may_use_shortcuts === true } };
+}

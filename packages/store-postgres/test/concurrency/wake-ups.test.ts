@@ -1,0 +1,105 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import pg from 'pg';
+import { expect, onTestFinished, vi } from 'vitest';
+import { storeStatements } from '../../src/statements/index.js';
+import { databaseTests } from '../harness/test-database.js';
+
+/** Nothing polls, so a lost wake-up fails the test. */
+const databaseTest = databaseTests({ pollMs: 60_000, sweepMs: 60_000 });
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+let workers = 0;
+
+/** Starts a claim, and resolves when it has found nothing and waits. */
+async function waitOn(store, more = {}) {
+  const worker = `worker ${workers++}`;
+  const jobs = store.claim({ queues: ['mail'], limit: 5, leaseMs: 60_000, waitMs: 45_000, worker, ...more });
+  const isWaiting = async () => (await store.workers()).find(({ name }) => name === worker)?.waiting;
+  await expect.poll(isWaiting, { timeout: 30_000 }).toBe(true);
+  return { jobs };
+}
+
+/** Returns a function that lists the messages from now on which contain a statement, or else a text. */
+function recordMessages({ schema }) {
+  const query = vi.spyOn(pg.Client.prototype, 'query');
+  onTestFinished(() => query.mockRestore());
+  return (name) => {
+    const text = storeStatements(schema)[name]?.text ?? name;
+    return query.mock.calls.map(([message]) => message).filter((message) => message.text?.includes(text));
+  };
+}
+
+databaseTest('a job that its own process takes costs one message, and wakes no other process', async (harness) => {
+  const store = await harness.open();
+  await store.enqueue([{ ...JOB, delayMs: 3_600_000 }]);
+  const { jobs } = await waitOn(store);
+  const sent = recordMessages(harness);
+  const order = [];
+  const [[{ id }], claimed] = await Promise.all([
+    store.enqueue([JOB], { requestId: 'one' }).finally(() => order.push('enqueued')),
+    jobs.finally(() => order.push('claimed')),
+  ]);
+  expect(claimed).toMatchObject([{ id, attempt: 1 }]);
+  expect(order).toEqual(['enqueued', 'claimed']);
+  expect(sent('claim')).toHaveLength(1);
+  expect(sent('claim')).toEqual(sent('enqueueOneIfNew'));
+  await store.close();
+  expect(sent('pg_notify')).toEqual([]);
+});
+
+databaseTest('a repeated request and a failing claim leave the result of an enqueue unchanged', async (harness) => {
+  const store = await harness.open();
+  const first = await store.enqueue([JOB], { requestId: 'one' });
+  await store.ack(await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' }));
+  await waitOn(store);
+  expect(await store.enqueue([JOB], { requestId: 'one' })).toEqual(first);
+  await harness.query(`alter table ${harness.schema}.lease add constraint broken check (false) not valid`);
+  await pause(100);
+  expect(await store.enqueue([JOB])).toMatchObject([{ outcome: 'created' }]);
+  expect((await store.queues())[0].counts).toMatchObject({ ready: 1, leased: 0 });
+});
+
+for (const [reason, own, jobs] of [
+  ['have too few slots', { limit: 1 }, [JOB, JOB]],
+  ['lack its name', { names: ['other'] }, [JOB]],
+  ['take another job but lack its name', { names: ['other'] }, [{ ...JOB, name: 'other' }, JOB]],
+]) {
+  databaseTest(`another process gets a job if the claims of its producer ${reason}`, async (harness) => {
+    const [producer, worker] = [await harness.open(), await harness.open()];
+    await waitOn(producer, own);
+    const waiting = await waitOn(worker, { names: ['send'] });
+    await producer.enqueue(jobs);
+    expect((await waiting.jobs)[0]).toMatchObject({ name: 'send' });
+  });
+}
+
+databaseTest('another process gets a job that its producer enqueued just before closing', async (harness) => {
+  const [producer, worker] = [await harness.open(), await harness.open()];
+  await waitOn(producer, { names: ['other'] });
+  const { jobs } = await waitOn(worker);
+  await producer.enqueue([JOB]);
+  await producer.close();
+  expect(await jobs).toHaveLength(1);
+});
+
+databaseTest('the end of a timed pause wakes the claims of another process', async (harness) => {
+  const [operator, worker] = [await harness.open(), await harness.open()];
+  const { jobs } = await waitOn(worker);
+  await operator.pause('mail', { actor: 'ada' }, { forMs: 1000 });
+  await operator.enqueue([JOB]);
+  expect(await jobs).toHaveLength(1);
+});
+
+databaseTest('the jobs of an unrelated queue cause one lookup and no claims', async (harness) => {
+  const [producer, worker] = [await harness.open(), await harness.open()];
+  await waitOn(worker, { queues: ['idle'] });
+  const { jobs } = await waitOn(worker, { queues: ['last'] });
+  const sent = recordMessages(harness);
+  for (let count = 0; count < 5; count++) {
+    await producer.enqueue([JOB]);
+    await expect.poll(() => sent('queueNames').length, { timeout: 30_000 }).toBeGreaterThan(0);
+  }
+  await producer.enqueue([{ ...JOB, queue: 'last' }]);
+  expect(await jobs).toHaveLength(1);
+  expect(sent('claim')).toHaveLength(1);
+  expect(sent('queueIds').filter(({ values }) => String(values[0]).includes('idle'))).toEqual([]);
+});
