@@ -25,6 +25,7 @@ export { PassLoop, periodicPass } from './runtime/pass-loop.js';
 export { systemClock } from './runtime/system-clock.js';
 export { warnOnce } from './runtime/warn-once.js';
 export { REGISTER } from './settings/declared-settings.js';
+export { SettingTable, settingsOfQueue } from './settings/setting-table.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
 export { stepRuns } from './steps/step-runs.js';
 export { GATEWAY_BACKOFF } from './worker/named-backoff.js';

@@ -15,6 +15,12 @@ export function retentionSetting(queue?: string): string {
   return RETENTION + retentionKey(queue);
 }
 
+/** The names of a queue's settings, by their option. */
+export function settingsOfQueue(queue: string): Record<'limits' | 'groups' | 'retention', string> {
+  const [limits, groups] = [limitKey({ kind: 'queue', queue }), limitKey({ kind: 'groups', queue })];
+  return { limits, groups, retention: retentionSetting(queue) };
+}
+
 export function isRetention(setting: string): boolean {
   return setting.startsWith(RETENTION);
 }

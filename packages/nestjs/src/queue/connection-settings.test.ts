@@ -108,6 +108,39 @@ it('warns once about jobs in a queue that no process handles', async () => {
   expect(warn.mock.calls).toEqual([[expect.stringContaining('no running process handles: "renamed" (1 ready). ')]]);
 });
 
+it('idle queues cost no store calls of their own, and a backlog is checked for unhandled names', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(followFakeTimers());
+  const warn = vi.spyOn(Logger.prototype, 'warn').mockReturnValue();
+  onTestFinished(() => {
+    warn.mockRestore();
+    vi.useRealTimers();
+  });
+  const callsInMinute = async (count: number) => {
+    const names = Array.from({ length: count }, (_, index) => `queue-${index}`);
+    const providers = names.map((name) => {
+      @Processor(name)
+      class Idle {
+        @Process('push')
+        push() {}
+      }
+      return Idle;
+    });
+    const { store, calls } = lastingStore();
+    const imports = names.map((name) => HoldfastModule.registerQueue({ name }));
+    await startApp({ imports, providers }, { store: { open: async () => store }, history: false });
+    await vi.advanceTimersByTimeAsync(1000);
+    const before = calls.length;
+    await vi.advanceTimersByTimeAsync(60_000);
+    return { store, count: calls.length - before };
+  };
+  const [one, many] = [await callsInMinute(1), await callsInMinute(20)];
+  expect(many.count).toBe(one.count);
+  await many.store.enqueue([{ queue: 'queue-7', name: 'fax', payload: '' }]);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('"fax" are waiting in the queue "queue-7"')]]);
+});
+
 it('each connection has limiters of its own', async () => {
   const [main, other] = [lastingStore(), lastingStore()];
   const imports = (limiters: string[]) => [

@@ -1,21 +1,8 @@
 import { InvalidArgumentError, type JobStore, type RetentionOptions } from '@holdfast/contract';
-import {
-  checkQueueRetention,
-  invalidValue,
-  oneOf,
-  optionOf,
-  RETENTION_NAMESPACE,
-  retentionKey,
-} from '@holdfast/contract/internal';
+import { checkQueueRetention, invalidValue, oneOf, optionOf } from '@holdfast/contract/internal';
 import { checkedLimits, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
-import {
-  createDeclaredSettings,
-  type DeclaredQueue,
-  type DeclaredSettings,
-  defaultCodec,
-  Limits,
-} from '@holdfast/core';
-import { declaredRules, declareRules, REGISTER } from '@holdfast/core/internal';
+import { createDeclaredSettings, type DeclaredQueue, type DeclaredSettings, defaultCodec } from '@holdfast/core';
+import { declaredRules, declareRules, REGISTER, SettingTable, settingsOfQueue } from '@holdfast/core/internal';
 import { type Logger } from '@nestjs/common';
 import { type HoldfastOptions, type QueueSettings } from '../holdfast-options.js';
 import { queueOptions } from '../option-rules.js';
@@ -135,19 +122,18 @@ export class ConnectionSettings {
    * Deleting a setting from the code leaves it in force, because a process that only enqueues need not repeat it. Each
    * value is reported once.
    */
-  async warnOfUndeclared(queueName: string): Promise<void> {
+  async warnOfUndeclared(queueNames: readonly string[]): Promise<void> {
     const store = this.#store;
     if (!supportsLimits(store) || !supportsEntries(store)) return;
-    const [retention] = (await store.entries({ namespace: RETENTION_NAMESPACE, keys: [retentionKey(queueName)] }))
-      .entries;
-    const stored = {
-      ...(await new Limits(store).declared(queueName)),
-      retention: retention && JSON.parse(retention.value),
-    };
-    for (const part of [...PARTS, 'retention'] as const) {
-      if (stored[part] === undefined || this.#storedQueues.get(queueName)?.[part] !== undefined) continue;
+    const undeclared = queueNames.flatMap((queue) =>
+      Object.entries(settingsOfQueue(queue))
+        .filter(([part]) => this.#storedQueues.get(queue)?.[part as keyof QueueDeclaration] === undefined)
+        .map(([part, setting]) => ({ queue, part, setting })),
+    );
+    const stored = await new SettingTable(store).read(undeclared.map(({ setting }) => setting));
+    for (const { queue, part, setting } of undeclared.filter(({ setting }) => setting in stored)) {
       const warning =
-        `The store has ${part}: ${JSON.stringify(stored[part])} for the queue "${queueName}", which this application ` +
+        `The store has ${part}: ${stored[setting]} for the queue "${queue}", which this application ` +
         `does not declare. The setting still applies. Declare it in registerQueue, or pass ${part}: {} to clear it.`;
       if (!this.#warnings.has(warning)) this.#logger.warn(warning);
       this.#warnings.add(warning);

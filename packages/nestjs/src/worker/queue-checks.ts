@@ -19,6 +19,7 @@ export class QueueChecks {
   readonly #connection: CheckedConnection;
   readonly #loop: PassLoop;
   readonly #processed = new Set<string>();
+  readonly #backlogChecks = new Map<() => Promise<void>, string>();
   #reported: ReadonlySet<string> = new Set();
 
   constructor(connection: CheckedConnection) {
@@ -32,7 +33,16 @@ export class QueueChecks {
     this.#processed.add(queueName);
     void this.#connection.settings.publishProcessed(queueName);
     // The next check repeats this, and reports a failure.
-    this.#connection.settings.warnOfUndeclared(queueName).catch(() => {});
+    this.#connection.settings.warnOfUndeclared([queueName]).catch(() => {});
+  }
+
+  /**
+   * Adds a check that runs only while the queue has ready jobs, so that idle queues cost no queries of their own.
+   * @returns a function that removes it
+   */
+  onBacklog(queueName: string, check: () => Promise<void>): () => void {
+    this.#backlogChecks.set(check, queueName);
+    return () => void this.#backlogChecks.delete(check);
   }
 
   /** A read-only view is not checked, because it does not know the workers. */
@@ -46,18 +56,21 @@ export class QueueChecks {
   }
 
   async #check(): Promise<void> {
-    const { logger } = this.#connection;
-    const unhandled = await this.#findUnhandled(realTime.now());
+    const { store, logger, settings } = this.#connection;
+    const queues = await store.queues();
+    const unhandled = await this.#findUnhandled(queues, realTime.now());
     const added = unhandled.filter(({ name }) => !this.#reported.has(name));
     this.#reported = new Set(unhandled.map(({ name }) => name));
     if (added.length > 0) logger.warn(describeUnhandled(added));
-    for (const queueName of this.#processed) await this.#connection.settings.warnOfUndeclared(queueName);
+    await settings.warnOfUndeclared([...this.#processed]);
+    const backlogs = new Set(queues.filter(({ counts }) => counts.ready > 0).map(({ name }) => name));
+    for (const [check, queueName] of this.#backlogChecks) if (backlogs.has(queueName)) await check();
   }
 
-  async #findUnhandled(nowMs: number): Promise<QueueSummary[]> {
+  async #findUnhandled(queues: readonly QueueSummary[], nowMs: number): Promise<QueueSummary[]> {
     const { store } = this.#connection;
     if (store.workers === undefined) return [];
-    const idle = (await store.queues()).filter(
+    const idle = queues.filter(
       (queue) => isIdle(queue, nowMs) && !isInternalQueue(queue.name) && !this.#processed.has(queue.name),
     );
     const workers = idle.length === 0 ? [] : await store.workers();

@@ -122,7 +122,7 @@ export class QueueWorker {
     if (this.#state === 'closed' && this.plan.dynamic) return;
     if (this.#state === 'closed') throw new WorkerClosedError(this.#instances.name);
     this.#instances.start();
-    this.#unhandled?.start();
+    this.#unhandled?.start(this.connection.checks);
     this.#state = 'working';
   }
 

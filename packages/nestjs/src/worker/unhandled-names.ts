@@ -1,16 +1,14 @@
 import { type JobStore } from '@holdfast/contract';
-import { PassLoop, periodicPass, systemClock } from '@holdfast/core/internal';
 import { type UnhandledName } from '../processor/processor-metadata.js';
+import type { QueueChecks } from './queue-checks.js';
 
-/** Polling finds the jobs that other processes enqueued. */
-const POLL_INTERVAL_MS = 60_000;
 const POLL_JOBS_MAX = 200;
 /** Bounds memory and log output if job names are generated dynamically. */
 const NAMES_MAX = 100;
 
 /**
  * Detects waiting jobs that this process has no handler for. It checks each job that this application enqueues, and the
- * newest ready jobs at startup and once a minute.
+ * newest ready jobs at startup and with the connection's `QueueChecks`.
  */
 export class UnhandledNames {
   readonly #queue: string;
@@ -19,7 +17,7 @@ export class UnhandledNames {
   readonly #report: (found: UnhandledName) => void;
   readonly #isRemote: (name: string) => boolean;
   readonly #seen = new Set<string>();
-  readonly #loop: PassLoop;
+  #stopPolling: (() => void) | undefined;
 
   constructor(
     queue: string,
@@ -31,8 +29,6 @@ export class UnhandledNames {
     this.#queue = queue;
     this.#handled = new Set(handled);
     this.#store = store;
-    const pass = periodicPass(`check for unhandled jobs in ${queue}`, POLL_INTERVAL_MS, () => this.poll());
-    this.#loop = new PassLoop(pass, { store, clock: systemClock });
     this.#report = report;
     this.#isRemote = isRemote;
   }
@@ -41,12 +37,16 @@ export class UnhandledNames {
     return [...this.#seen];
   }
 
-  start(): void {
-    void this.#loop.start();
+  /** Idempotent. */
+  start(checks: Pick<QueueChecks, 'onBacklog'>): void {
+    if (this.#stopPolling !== undefined) return;
+    this.#stopPolling = checks.onBacklog(this.#queue, () => this.poll());
+    // The next check repeats this, and reports a failure.
+    this.poll().catch(() => {});
   }
 
   stop(): void {
-    this.#loop.stop();
+    this.#stopPolling?.();
   }
 
   /** Reports a job name, unless it has a handler, belongs to a gateway's clients, or was already reported. */
