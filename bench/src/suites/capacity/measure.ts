@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import pg from 'pg';
-import { enqueueInBulk } from '../../load/measure.js';
+import { enqueueInBulk, enqueuePaced, IDLE_PER_SECOND } from '../../load/measure.js';
 import { Child } from '../../runner/child.js';
 import { queryPostgres } from '../../runner/databases.js';
 import { serverMicroseconds } from '../../runner/process-usage.js';
@@ -20,6 +20,9 @@ const LATENCY_MS = 1;
 const POLL_MS = 100;
 /** Of a queue's `drainJobs`. */
 const BACKLOG_SHARE = 0.4;
+const PACED_SECONDS = 3;
+/** The jobs of the first second are not measured, because the workers are still starting. */
+const PACED_WARM_UP_JOBS = IDLE_PER_SECOND;
 
 export interface Round {
   readonly jobsPerSecond: number;
@@ -35,7 +38,7 @@ export interface Measured {
   readonly title: string;
   readonly version: string;
   readonly idleRoundTripMs: number;
-  readonly steps: { readonly processes: number; readonly rounds: readonly Round[] }[];
+  readonly steps: { readonly processes: number; readonly rounds: readonly Round[]; readonly p50Ms: number }[];
 }
 
 interface Setup {
@@ -70,7 +73,8 @@ export async function measure(entrant: Entrant, shared: Prepared['shared'], roun
       while (workers.length < processes) workers.push(new Child(PROGRAM, argument));
       await Promise.all(workers.slice(running).map((worker) => worker.request(undefined, secondsMax)));
       await drainOnce(setup, Math.ceil(jobs / 2));
-      steps.push({ processes, rounds: await repeat(rounds, () => drainOnce(setup, jobs)) });
+      const drains = await repeat(rounds, () => drainOnce(setup, jobs));
+      steps.push({ processes, rounds: drains, p50Ms: await medianLatencyMs(setup, scale) });
     }
     return { title: entrant.title, version: producer.version, idleRoundTripMs, steps };
   } finally {
@@ -80,35 +84,23 @@ export async function measure(entrant: Entrant, shared: Prepared['shared'], roun
   }
 }
 
-async function drainOnce(
-  { server, proxy, producer, workers, secondsMax, pingMs }: Setup,
-  jobs: number,
-): Promise<Round> {
+async function drainOnce(setup: Setup, jobs: number): Promise<Round> {
+  const { server, proxy, producer, workers, pingMs } = setup;
   await enqueueInBulk(producer, jobs);
   await vacuum(server.url!);
-  let handled: Handled = [];
-  const askAll = async (request: WorkerRequest) => {
-    handled = handled.concat(...(await Promise.all(workers.map((worker) => worker.request(request, secondsMax)))));
-  };
   const serverTime = () => (server.pid === undefined ? undefined : serverMicroseconds(server.pid));
-  const [before, deadlineMs] = [serverTime(), performance.now() + secondsMax * 1000];
+  const before = serverTime();
   const pingsMs: number[] = [];
   let connections = 0;
-  await askAll('start');
-  do {
+  await askAll(setup, 'start');
+  const handled = await collectHandled(setup, jobs, async () => {
     pingsMs.push(await pingMs());
     await pause(POLL_MS);
     // The probe and each adapter's connection for counting jobs belong to the benchmark.
     connections = Math.max(connections, proxy.connections() - 1 - workers.length);
-    await askAll('report');
-  } while (handled.length < jobs && performance.now() < deadlineMs);
+  });
   const after = serverTime();
-  await askAll('stop');
-  const distinct = new Set(handled.map(([order]) => order)).size;
-  if (distinct !== jobs || handled.length !== jobs) {
-    throw new Error(`The workers handled ${distinct} of ${jobs} jobs, in ${handled.length} attempts.`);
-  }
-  await expectCounts(producer, 0);
+  await stopAndVerify(setup, jobs, handled);
   const timesMs = handled.map(([, atMs]) => atMs).sort((a, b) => a - b);
   const ms = Math.max(1, timesMs.at(-1)! - timesMs[0]!);
   return {
@@ -117,6 +109,42 @@ async function drainOnce(
     serverMicroseconds: before === undefined || after === undefined ? undefined : (after - before) / jobs,
     roundTripMs: median(pingsMs),
   };
+}
+
+/** Measures the time from the producer's enqueue to the handler, while the workers are otherwise idle. */
+async function medianLatencyMs(setup: Setup, scale: number): Promise<number> {
+  const jobs = PACED_WARM_UP_JOBS + Math.ceil(IDLE_PER_SECOND * PACED_SECONDS * scale);
+  await askAll(setup, 'start');
+  const enqueuedAtMs = await enqueuePaced(setup.producer, { first: 0, jobs, perSecond: IDLE_PER_SECOND });
+  const handled = await collectHandled(setup, jobs, () => pause(POLL_MS));
+  await stopAndVerify(setup, jobs, handled);
+  const measured = handled.filter(([order]) => order >= PACED_WARM_UP_JOBS);
+  return median(measured.map(([order, atMs]) => atMs - enqueuedAtMs[order]!));
+}
+
+async function askAll({ workers, secondsMax }: Setup, request: WorkerRequest): Promise<Handled> {
+  return (await Promise.all(workers.map((worker) => worker.request(request, secondsMax)))).flat();
+}
+
+/** Polls the workers until they have handled `jobs` jobs, or the time limit has passed. */
+async function collectHandled(setup: Setup, jobs: number, beforePoll: () => Promise<void>): Promise<Handled> {
+  const deadlineMs = performance.now() + setup.secondsMax * 1000;
+  let handled: Handled = [];
+  do {
+    await beforePoll();
+    handled = handled.concat(await askAll(setup, 'report'));
+  } while (handled.length < jobs && performance.now() < deadlineMs);
+  return handled;
+}
+
+/** @throws Error if a job was lost or duplicated */
+async function stopAndVerify(setup: Setup, jobs: number, reported: Handled): Promise<void> {
+  const handled = reported.concat(await askAll(setup, 'stop'));
+  const distinct = new Set(handled.map(([order]) => order)).size;
+  if (distinct !== jobs || handled.length !== jobs) {
+    throw new Error(`The workers handled ${distinct} of ${jobs} jobs, in ${handled.length} attempts.`);
+  }
+  await expectCounts(setup.producer, 0);
 }
 
 /** Keeps the result from depending on when autovacuum last ran. */

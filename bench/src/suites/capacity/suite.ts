@@ -10,7 +10,15 @@ import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
 import { type Measured, measure, type Round } from './measure.js';
 
 const ON_POSTGRES = ENTRANTS.filter(({ server }) => server?.kind === 'postgres');
-const HEAD = ['Queue', 'Processes', 'Jobs/s (range)', 'Connections', 'Database CPU, µs/job', 'Round trip, ms'];
+const HEAD = [
+  'Queue',
+  'Processes',
+  'Jobs/s (range)',
+  'Connections',
+  'Database CPU, µs/job',
+  'Round trip, ms',
+  'Enqueue to handler, p50 ms',
+];
 
 export const suite = defineSuite({
   summary: 'PostgreSQL behind 1 ms of latency, with 1, 4 and 16 worker processes, beside pg-boss and graphile-worker.',
@@ -34,7 +42,7 @@ export const suite = defineSuite({
       }
     });
     const rows = measured.flatMap(({ title, steps }) =>
-      steps.map((step) => [title, String(step.processes), ...cells(step.rounds)]),
+      steps.map((step) => [title, String(step.processes), ...cells(step.rounds), step.p50Ms.toFixed(1)]),
     );
     const idleMs = median(measured.map(({ idleRoundTripMs }) => idleRoundTripMs)).toFixed(1);
     const versions = [...new Set(measured.flatMap(({ version }) => version.split(', ')))].join(', ');

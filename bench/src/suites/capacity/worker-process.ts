@@ -1,3 +1,4 @@
+import { monotonicMs } from '../../load/measure.js';
 import type { PeerWorker } from '../../load/peer.js';
 import type { QueueStorage } from '../peers/compared-queue.js';
 import { numberOf } from '../peers/tally.js';
@@ -22,7 +23,7 @@ let worker: PeerWorker | undefined;
 process.on('disconnect', () => process.exit(1));
 process.on('message', async (request: WorkerRequest) => {
   if (request === 'start') {
-    worker = queue.work(CONCURRENCY, async (order) => void handled.push([numberOf(order), Date.now()]));
+    worker = queue.work(CONCURRENCY, async (order) => void handled.push([numberOf(order), monotonicMs()]));
   }
   if (request === 'stop') await worker?.close();
   process.send?.(handled.splice(0));

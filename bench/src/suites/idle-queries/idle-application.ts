@@ -1,42 +1,46 @@
+import 'reflect-metadata';
 import process from 'node:process';
-import { Queue, startWorker } from '@holdfast/core';
-import { type Database, database } from '../../runner/databases.js';
-import { StatementCount, type Statements } from './count-statements.js';
+import { getQueueToken, HoldfastModule, Processor, type Queue, WorkerHost } from '@holdfast/nestjs';
+import { mysqlStore } from '@holdfast/store-mysql';
+import { postgresStore } from '@holdfast/store-postgres';
+import { Module, type Type } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
+import type { Database } from '../../runner/databases.js';
+import { countStatements } from './count-statements.js';
 
 /*
- * An application process with a store and an idle worker. It replies to each `count` message with the statements sent
- * since the previous one.
+ * A Nest application with an idle processor for each queue. It replies to each `count` message with the number of
+ * statements sent so far.
  */
 
 export type Command = 'count' | 'close';
-export type Reply = Statements;
 
-const [, , kind, connectionString, schema] = process.argv;
-if (connectionString === undefined || schema === undefined || process.send === undefined)
-  throw new Error(
-    'This script is started by the idle-queries suite, with a database kind, a URL and a schema as its arguments.',
-  );
-const statements = new StatementCount();
-statements.begin();
-const store = await database(kind as Database['kind'], connectionString).open(schema);
-const queue = new Queue<Record<'noop', null>>('idle', { store });
-let done = () => {};
-const isDone = new Promise<void>((resolve) => {
-  done = resolve;
-});
-const worker = startWorker({ store, queue: 'idle', concurrency: 1, handler: async () => done() });
-await queue.enqueue('noop', null);
-// Another process may have claimed the job.
-await Promise.race([isDone, new Promise((resolve) => setTimeout(resolve, 1000))]);
-process.on('message', (order: Command) => {
-  if (order === 'count') process.send?.(statements.take());
-  else void close();
-});
-process.send({});
+const [kind, connectionString, schema, queues] = process.argv.slice(2) as [Database['kind'], string, string, string];
+const names = Array.from({ length: Number(queues) }, (_, index) => `idle-${index}`);
+const store = (kind === 'postgres' ? postgresStore : mysqlStore)({ connectionString, schema });
 
-async function close(): Promise<void> {
-  await worker.close();
-  await store.close();
-  process.send?.({});
-  process.disconnect();
+@Module({
+  imports: [HoldfastModule.forRoot({ store }), ...names.map((name) => HoldfastModule.registerQueue({ name }))],
+  providers: names.map(processorOf),
+})
+class AppModule {}
+
+const statements = countStatements();
+const app = await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] });
+// A queue that has never had a job could be cheaper than one that has become idle.
+for (const name of names) await app.get<Queue>(getQueueToken(name)).enqueue('noop', null);
+
+process.on('disconnect', () => process.exit(1));
+process.on('message', async (command: Command) => {
+  if (command === 'close') await app.close();
+  process.send?.(statements());
+});
+process.send?.(statements());
+
+function processorOf(queue: string): Type {
+  @Processor(queue)
+  class IdleProcessor extends WorkerHost {
+    async process(): Promise<void> {}
+  }
+  return IdleProcessor;
 }

@@ -13,7 +13,7 @@ export interface ApplicationReply {
 
 const [entrant, storage, plan] = JSON.parse(process.argv[2]!) as [string, QueueStorage, Plan];
 const queue = await NEST_ENTRANTS.find(({ name }) => name === entrant)!.open(storage);
-const workloads = new Workloads(queue, plan);
+const workloads = new Workloads(queue, plan, JSON.stringify([entrant, storage]));
 const reply = (figures: Figures = {}) => process.send?.({ version: queue.version, figures } satisfies ApplicationReply);
 
 process.on('disconnect', () => process.exit(1));

@@ -1,4 +1,7 @@
-/** In the order in which they must run: the enqueues build the backlog, before the worker has started. */
+/**
+ * In the order in which they must run: the enqueues build the backlog, before the worker has started, and the second
+ * process starts last, so that the other workloads have the store to themselves.
+ */
 export const WORKLOADS = [
   { name: 'enqueue' },
   { name: 'enqueue-in-flight' },
@@ -6,6 +9,7 @@ export const WORKLOADS = [
   { name: 'end-to-end' },
   { name: 'http-only' },
   { name: 'latency' },
+  { name: 'two-process-latency' },
 ] as const;
 
 export type WorkloadName = (typeof WORKLOADS)[number]['name'];

@@ -5,7 +5,11 @@ import { headline, nestTable } from './report.js';
 const unpadded = (lines: readonly string[]) => lines.map((line) => line.replaceAll(/ +/g, ' '));
 
 function measured(rates: number[], p50Ms: number): Measured {
-  const workloads = { enqueue: rates.map((jobsPerSecond) => ({ jobsPerSecond })), latency: [{ p50Ms }] };
+  const workloads = {
+    enqueue: rates.map((jobsPerSecond) => ({ jobsPerSecond })),
+    latency: [{ p50Ms }],
+    'two-process-latency': [{ p50Ms: p50Ms + 1, p99Ms: 9 }],
+  };
   return { name: 'queue', title: 'Queue', afterPowerCut: 'every job', version: '1.0', workloads };
 }
 
@@ -16,6 +20,12 @@ it('gives the median and the range of each figure', () => {
   expect(unpadded(nestTable([own]))).toContain('| Enqueue, one at a time, jobs/s | 2,000 (1,000 – 3,000) |');
 });
 
+it('gives both percentiles of a latency', () => {
+  const lines = unpadded(nestTable([own]));
+  expect(lines).toContain('| Enqueue to handler, two processes, p50 ms | 2.00 (2.00 – 2.00) |');
+  expect(lines).toContain('| Enqueue to handler, two processes, p99 ms | 9.00 (9.00 – 9.00) |');
+});
+
 it('takes ratios within each round, also where Holdfast is slower', () => {
   const lines = unpadded(headline([own], [baseline]));
   expect(lines).toContain('| Enqueue, one at a time | 0.80× (0.50 – 3.0) |');
@@ -23,5 +33,7 @@ it('takes ratios within each round, also where Holdfast is slower', () => {
 });
 
 it('counts half the latency as twice the speed', () => {
-  expect(unpadded(headline([own], [baseline]))).toContain('| Enqueue to handler | 2.0× (2.0 – 2.0) |');
+  const lines = unpadded(headline([own], [baseline]));
+  expect(lines).toContain('| Enqueue to handler, one process | 2.0× (2.0 – 2.0) |');
+  expect(lines).toContain('| Enqueue to handler, two processes | 1.5× (1.5 – 1.5) |');
 });

@@ -11,13 +11,13 @@ const HEADLINE_ROWS: readonly Row[] = [
   ['Enqueue, 1,000 in flight', 'enqueue-in-flight', 'jobsPerSecond'],
   ['Enqueue, one at a time', 'enqueue', 'jobsPerSecond'],
   ['Process a backlog', 'drain', 'jobsPerSecond'],
-  ['Enqueue to handler', 'latency', 'p50Ms'],
+  ['Enqueue to handler, one process', 'latency', 'p50Ms'],
+  ['Enqueue to handler, two processes', 'two-process-latency', 'p50Ms'],
 ];
 
 const ROWS: readonly Row[] = [
   ['HTTP without a queue', 'http-only', 'jobsPerSecond'],
-  ...HEADLINE_ROWS,
-  ['Enqueue to handler', 'latency', 'p99Ms'],
+  ...HEADLINE_ROWS.flatMap((row): Row[] => (row[2] === 'p50Ms' ? [row, [row[0], row[1], 'p99Ms']] : [row])),
 ];
 
 export function nestTable(measured: readonly Measured[]): string[] {

@@ -1,6 +1,5 @@
 import { deepStrictEqual } from 'node:assert';
-import { setTimeout as pause } from 'node:timers/promises';
-import { latencyPercentiles } from '../../load/measure.js';
+import { enqueuePaced, IDLE_PER_SECOND, latencyPercentiles, monotonicMs, type Pace } from '../../load/measure.js';
 import { makeOrder } from '../../load/order.js';
 import { Child } from '../../runner/child.js';
 import { timed } from '../../runner/rounds.js';
@@ -10,12 +9,15 @@ import { numberOf } from '../peers/tally.js';
 import { GatedWorker } from './gated-worker.js';
 import type { LoadReply, LoadRequest } from './http-client.js';
 import { type Plan, WARM_UP_ROUND, type WorkloadName } from './plan.js';
+import type { EnqueueTimesMs } from './web-process.js';
 
 const IN_FLIGHT = 1000;
 const DRAIN_JOBS_MIN = 5000;
 /** The JIT compiler needs about this many requests for the HTTP stack, however long they take. */
 const WARM_UP_REQUESTS = 8000;
 const PACED_PER_SECOND = 200;
+/** Fast enough for the JIT compiler to see thousands of jobs, and slow enough that most arrive alone. */
+const WARM_UP_PER_SECOND = 1000;
 
 /** Runs the rounds of all workloads on one application. */
 export class Workloads {
@@ -23,12 +25,15 @@ export class Workloads {
   readonly #plan: Plan;
   readonly #worker: GatedWorker;
   readonly #client = new Child<LoadRequest, LoadReply>(new URL('./http-client.js', import.meta.url));
+  readonly #webArgument: string;
+  #web: Child<Pace, EnqueueTimesMs> | undefined;
   /** The number of orders enqueued so far, which is also the number of the next one. */
   #orders = 0;
 
-  constructor(queue: ComparedQueue, plan: Plan) {
+  constructor(queue: ComparedQueue, plan: Plan, webArgument: string) {
     this.#queue = queue;
     this.#plan = plan;
+    this.#webArgument = webArgument;
     this.#worker = new GatedWorker(queue);
   }
 
@@ -47,13 +52,18 @@ export class Workloads {
       case 'http-only':
         return this.#httpOnly(500 * scale);
       case 'latency':
-        return this.#latency((isWarmUp ? 1 : 2) * PACED_PER_SECOND * scale);
+        return this.#latency((pace) => enqueuePaced(this.#queue, pace), PACED_PER_SECOND, (isWarmUp ? 1 : 2) * scale);
+      case 'two-process-latency':
+        return isWarmUp
+          ? this.#latency((pace) => this.#enqueueFromWeb(pace), WARM_UP_PER_SECOND, 3 * scale)
+          : this.#latency((pace) => this.#enqueueFromWeb(pace), IDLE_PER_SECOND, 2 * scale);
     }
   }
 
   /** @throws Error if a job was lost or duplicated */
   async close(): Promise<void> {
     await this.#client.end();
+    await this.#web?.end();
     await this.#worker.verify(this.#orders);
     await this.#queue.close();
   }
@@ -108,21 +118,30 @@ export class Workloads {
     return rate(orders, performance.now() - startMs);
   }
 
-  /** Like user requests, jobs arrive on schedule whether or not earlier calls have returned. */
-  async #latency(jobs: number): Promise<Figures> {
+  async #latency(
+    enqueue: (pace: Pace) => Promise<EnqueueTimesMs>,
+    perSecond: number,
+    seconds: number,
+  ): Promise<Figures> {
     await this.#handleAll();
-    const [first, startMs] = [this.#orders, performance.now()];
-    const enqueuedAtMs: number[] = [];
-    const latenciesMs: number[] = [];
-    const replies: Promise<unknown>[] = [];
-    this.#worker.onOrder = (order) => latenciesMs.push(performance.now() - enqueuedAtMs[numberOf(order) - first]!);
-    while (replies.length < jobs) {
-      await pause(Math.max(0, startMs + (replies.length * 1000) / PACED_PER_SECOND - performance.now()));
-      enqueuedAtMs.push(performance.now());
-      replies.push(this.#queue.enqueue(makeOrder(this.#orders++)));
+    const [first, jobs] = [this.#orders, Math.ceil(perSecond * seconds)];
+    const handledAtMs = new Float64Array(jobs);
+    this.#worker.onOrder = (order) => {
+      handledAtMs[numberOf(order) - first] = monotonicMs();
+    };
+    const enqueuedAtMs = await enqueue({ first, jobs, perSecond });
+    this.#orders += jobs;
+    await this.#handleAll();
+    return latencyPercentiles(enqueuedAtMs.map((atMs, index) => handledAtMs[index]! - atMs));
+  }
+
+  /** The first call starts the web process. */
+  async #enqueueFromWeb(pace: Pace): Promise<EnqueueTimesMs> {
+    if (this.#web === undefined) {
+      this.#web = new Child(new URL('./web-process.js', import.meta.url), this.#webArgument);
+      await this.#web.request();
     }
-    await Promise.all([...replies, this.#handleAll()]);
-    return latencyPercentiles(latenciesMs);
+    return this.#web.request(pace);
   }
 
   #handleAll(): Promise<void> {
