@@ -72,7 +72,7 @@ export class ClaimWaker {
     this.#parts.announce(ids);
   }
 
-  /** Calls `ready` after a delay. The extra millisecond covers the rounding of the timer and of the database's clock. */
+  /** Calls `ready` after a delay. The extra millisecond allows for a timer that fires early. */
   readyIn(ms: number, queueId: number): void {
     if (ms <= TIMER_MS_MAX) realTime.setTimeout(() => this.ready([queueId]), ms + 1).unref();
   }
