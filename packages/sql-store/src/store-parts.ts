@@ -23,5 +23,7 @@ export interface SqlStoreParts<Transaction> {
   /** `undefined` with `session: false`. */
   readonly link: SessionLink | undefined;
   readonly transactions: CallerTransactions<Transaction>;
+  /** Resolves when no query is in flight on the pool. */
+  readonly idle: () => Promise<void>;
   readonly ends: () => Promise<void>;
 }

@@ -64,6 +64,7 @@ class UnresponsiveDatabase implements SqlDatabase {
         inTurn: (_transaction, _locksNames, call) => call(),
         look: async () => async () => 'ended',
       },
+      idle: () => new Promise(() => {}),
       ends: () => {
         this.done.push('pool ended');
         return new Promise(() => {});

@@ -66,7 +66,7 @@ import type { SqlStoreParts } from './store-parts.js';
 
 /** How long `close()` waits for calls in flight. */
 const CLOSE_MS_MAX = 10_000;
-/** How long `close()` then waits for the session to end, and again for the pool. */
+/** How long `close()` then waits for the session and background queries to end, and again for the pool. */
 const LEAVE_MS_MAX = 5000;
 const LATE_CLAIM_MS_MIN = 1000;
 
@@ -293,7 +293,7 @@ export class StoreRuntime<Transaction> {
     await within(CLOSE_MS_MAX, Promise.all([calls().then(() => this.#ends.close()), waits, this.#scheduler.stop()]));
     this.#ends.abandon();
     this.#waker.announceOffered();
-    await within(LEAVE_MS_MAX, this.#session?.close());
+    await within(LEAVE_MS_MAX, Promise.resolve(this.#session?.close()).then(this.#parts.idle));
     this.#session?.abandon();
     this.condition.closed();
     await within(LEAVE_MS_MAX, this.#parts.ends());

@@ -7,6 +7,7 @@ const GROW_AFTER_MS = 200;
 const BURST_CALLS = 20;
 /** The limit falls back to the most connections that were in use during this time. */
 const SHRINK_AFTER_MS = 10_000;
+const IDLE_CHECK_MS = 2;
 
 /**
  * Limits the calls that hold a pool connection, and raises the limit only when calls keep waiting. A pool would open a
@@ -35,6 +36,11 @@ export class ConnectionGate {
       this.#inUse--;
       this.#admit();
     }
+  }
+
+  /** Resolves when no call is in flight. It checks from a timer, so it also waits for a call that follows another. */
+  async idle(): Promise<void> {
+    while (this.#inUse > 0) await new Promise((resolve) => realTime.setTimeout(resolve, IDLE_CHECK_MS).unref());
   }
 
   /** Admits all waiting calls if none gets a connection in the meantime, or if they are more than a burst. */

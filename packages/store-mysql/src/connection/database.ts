@@ -172,6 +172,10 @@ export class Database implements SqlDatabase {
     return { now, random, rows: (query) => this.runSql(query) };
   }
 
+  idle(): Promise<void> {
+    return this.#gate.idle();
+  }
+
   /** Runs one ad hoc statement. */
   runSql<Row>(query: SqlText): Promise<readonly Row[]> {
     return this.connected((rows) => rows<Row>(query));

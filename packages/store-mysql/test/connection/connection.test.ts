@@ -129,3 +129,18 @@ databaseTest('times out on an exhausted pool, and releases a connection that arr
   await store.close();
   await pool.end();
 });
+
+databaseTest('close() waits for a background query', async (harness) => {
+  await (await harness.open()).close();
+  const pool = mysql.createPool({ uri: harness.url, connectionLimit: 1 });
+  const store = await harness.open({ pool, session: false });
+  await store.sweepNow();
+  await store.claim(CLAIM);
+  const taken = await pool.getConnection();
+  // The worker's heartbeat asks for the connection.
+  await new Promise((resolve) => pool.once('enqueue', resolve));
+  setTimeout(() => taken.release(), 100);
+  await store.close();
+  await pool.end();
+  expect(await (await harness.open()).workers()).toMatchObject([{ name: CLAIM.worker }]);
+});

@@ -114,6 +114,10 @@ export class Database implements Queries {
     );
   }
 
+  idle(): Promise<void> {
+    return this.#gate.idle();
+  }
+
   #driverOn(client: PostgresPoolClient, idleMs: number): PipelineDriver<PipelinedQuery> {
     const isBatching = canBatch(client);
     const begin = beginWith(idleMs);

@@ -95,3 +95,18 @@ databaseTests()('times out on an exhausted pool, and releases a connection that 
   await store.close();
   await pool.end();
 });
+
+databaseTests()('close() waits for a background query', async (harness) => {
+  await (await harness.open()).close();
+  const pool = new pg.Pool({ connectionString: harness.url, max: 1 });
+  const store = await openPostgresStore({ pool, schema: harness.schema, session: false });
+  await store.sweepNow();
+  await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  const taken = await pool.connect();
+  // The worker's heartbeat asks for the connection.
+  await expect.poll(() => pool.waitingCount, { timeout: 30_000 }).toBe(1);
+  setTimeout(() => taken.release(), 100);
+  await store.close();
+  await pool.end();
+  expect(await (await harness.open()).workers()).toMatchObject([{ name: 'one' }]);
+});
