@@ -143,7 +143,8 @@ export class StoreRuntime<Transaction> {
     this.retention = retention;
     const rows = new RowReader(this.#jobIds, () => retention.cached);
     const common = { database, queues: this.#queues, jobIds: this.#jobIds };
-    this.limits = new StoreLimits(common, () => this.#waker);
+    const isContested = (queue: string) => this.workers.isContested(queue);
+    this.limits = new StoreLimits({ ...common, isContested }, () => this.#waker);
     const { rules } = this.limits;
     const heldKeys = new HeldKeys(retention, rules);
     this.reader = new StoreReader({ ...common, rows }, rules, heldKeys);
@@ -178,8 +179,7 @@ export class StoreRuntime<Transaction> {
     this.events = new EventFeed(database, this.#jobIds, processId, tasks.create('event feed'));
     this.waiting = this.#newWaitingClaims();
     this.#waker = this.#newWaker();
-    const waiting = () => this.waiting.workers;
-    this.workers = new WorkerRegistry({ database, processId, waiting, task: tasks.create('worker heartbeat') });
+    this.workers = this.#newWorkers(processId);
     this.#stages = new SweepStages(tasks);
     const ready = (queueIds: readonly number[]) => this.#waker.ready(queueIds);
     this.sweep = new Sweep({ ...common, retention, rules, noticed, ready, stages: this.#stages });
@@ -334,6 +334,16 @@ export class StoreRuntime<Transaction> {
       take: (request) => this.take(request),
       activeQueues: (queues) => this.#claimer.activeQueues(queues),
       handBack: (jobs) => this.handBack(jobs),
+    });
+  }
+
+  #newWorkers(processId: number): WorkerRegistry {
+    return new WorkerRegistry({
+      database: this.#parts.database,
+      processId,
+      waiting: () => this.waiting.workers,
+      isLimited: (queue) => this.limits.rules.cached.isLimited(queue),
+      task: this.condition.tasks.create('worker heartbeat'),
     });
   }
 

@@ -1,10 +1,12 @@
 import type { WorkerName, WorkerSummary } from '@holdfast/contract';
 import { type BackgroundTask, HEARTBEATS, isAlive, realTime } from '@holdfast/contract/internal';
 import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import type { BusyWorkerRow, SqlDatabase } from '../statements.js';
+import type { BusyWorkerRow, SqlDatabase, Statements } from '../statements.js';
 
-/** The heartbeat interval, and the delay of the extra heartbeat for a new worker. */
+/** The delay of the extra heartbeat for a new worker. */
 const NEW_WORKER_HEARTBEAT_MS = 500;
+/** No process has this id, so `crews` leaves none out. */
+const NO_PROCESS = 0;
 
 interface SeenWorker {
   readonly queues: readonly string[];
@@ -35,6 +37,7 @@ export interface WorkerRegistryOptions {
   readonly task: BackgroundTask;
   /** The workers of this process that have a waiting claim. */
   readonly waiting: () => ReadonlySet<WorkerName>;
+  readonly isLimited: (queue: string) => boolean;
 }
 
 /** Tracks workers: local ones from their claims, and those of other processes from heartbeats. */
@@ -42,6 +45,7 @@ export class WorkerRegistry {
   readonly #options: WorkerRegistryOptions;
   /** Ordered from least to most recently seen. */
   readonly #seen = new Map<WorkerName, SeenWorker>();
+  #contested: ReadonlySet<string> = new Set();
   #timer: NodeJS.Timeout | undefined;
   #isNew = false;
   #stopped = false;
@@ -68,6 +72,11 @@ export class WorkerRegistry {
   seen(worker: WorkerName): void {
     const known = this.#seen.get(worker);
     if (known !== undefined) this.#keep(worker, { ...known, seenAtMs: realTime.monotonicMs() });
+  }
+
+  /** Whether the queue has limits, and processes that handle different job names, as of the latest heartbeat. */
+  isContested(queue: string): boolean {
+    return this.#contested.has(queue);
   }
 
   stop(): void {
@@ -110,14 +119,18 @@ export class WorkerRegistry {
       .setTimeout(() => {
         this.#isNew = false;
         this.#scheduleHeartbeat(HEARTBEATS.process.renewalMs);
-        void this.#sendHeartbeat();
+        void this.#options.task.watch(this.#sendHeartbeat());
       }, ms)
       .unref();
   }
 
   async #sendHeartbeat(): Promise<void> {
-    const { database, processId, task } = this.#options;
-    await task.watch(database.run('tellWorkers', [processId, JSON.stringify(this.#own()), LIMITS.workerSeenMs]));
+    const { database, processId, isLimited } = this.#options;
+    const own = this.#own();
+    await database.run('tellWorkers', [processId, JSON.stringify(own), LIMITS.workerSeenMs]);
+    const limited = [...new Set(own.flatMap(({ queues }) => queues))].filter(isLimited);
+    const heartbeats = limited.length === 0 || this.#stopped ? [] : await database.run('crews', [NO_PROCESS]);
+    this.#contested = contestedQueues(new Set(limited), heartbeats);
   }
 
   #own(): ReportedWorker[] {
@@ -144,6 +157,30 @@ export class WorkerRegistry {
       return;
     }
   }
+}
+
+/** Returns those of the queues for which the live processes differ in the job names that they handle. */
+function contestedQueues(queues: ReadonlySet<string>, heartbeats: readonly Statements['crews']['row'][]): Set<string> {
+  const nowMs = Math.max(...heartbeats.map(({ told_at_ms }) => told_at_ms));
+  const processes = heartbeats
+    .filter(({ told_at_ms }) => isAlive(HEARTBEATS.process, told_at_ms, nowMs))
+    .map(({ workers }) => namesByQueue(queues, JSON.parse(workers) as ReportedWorker[]));
+  const differs = (queue: string) =>
+    new Set(processes.flatMap((names) => (names.has(queue) ? [JSON.stringify(names.get(queue))] : []))).size > 1;
+  return new Set([...queues].filter(differs));
+}
+
+/** The names that the live workers of one process handle in each of the queues. `null` means all names. */
+function namesByQueue(queues: ReadonlySet<string>, workers: readonly ReportedWorker[]): Map<string, string[] | null> {
+  const handled = new Map<string, string[] | null>();
+  for (const worker of workers) {
+    if (!worker.waiting && worker.seenAgoMs > HEARTBEATS.busyWorker.timeoutMs) continue;
+    for (const queue of worker.queues.filter((name) => queues.has(name))) {
+      const known = handled.get(queue);
+      handled.set(queue, known === null || worker.names === undefined ? null : joined(known, worker.names));
+    }
+  }
+  return handled;
 }
 
 function summary({ seenAgoMs, free: slots, ...worker }: ReportedWorker, atMs: number, waiting: boolean): Shown {

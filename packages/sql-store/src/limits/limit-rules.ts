@@ -43,6 +43,12 @@ export class LimitRules {
     return this.#entries.get(limitKey({ kind: 'queue', queue }))?.limits ?? {};
   }
 
+  /** Whether any limit counts the jobs of the queue as a whole. */
+  isLimited(queue: string): boolean {
+    const { concurrency, rate } = this.queue(queue);
+    return Boolean(concurrency || rate) || this.scopesOf(queue).length > 1;
+  }
+
   groups(queue: string): GroupDefaults {
     return this.#entries.get(limitKey({ kind: 'groups', queue }))?.limits ?? {};
   }

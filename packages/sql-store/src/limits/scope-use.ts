@@ -68,6 +68,10 @@ export class ScopeUse {
     return this.#line.map(({ queue }) => queue);
   }
 
+  get firstPlace(): LinePlace | undefined {
+    return this.#line[0];
+  }
+
   /** No more than this many further jobs can start now. */
   get capacity(): number {
     const { concurrency, rate } = this.limits;

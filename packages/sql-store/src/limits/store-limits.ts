@@ -13,6 +13,7 @@ export interface StoreLimitsParts {
   readonly database: SqlDatabase;
   readonly queues: QueueRegistry;
   readonly jobIds: JobIds;
+  readonly isContested: (queue: string) => boolean;
 }
 
 /** Connects the components that enforce limits. */
@@ -25,13 +26,14 @@ export class StoreLimits {
   readonly #holds: Holds;
 
   constructor(parts: StoreLimitsParts, waker: () => ClaimWaker) {
-    const { database, jobIds } = parts;
+    const { database, jobIds, isContested } = parts;
     const rules = new RulesCache(database, jobIds);
     this.rules = rules;
     this.reader = new LimitReader({ ...parts, rules });
     this.claimer = new LimitedClaimer({
       database,
       rules,
+      isContested,
       retry: (queueId) => waker().wakeHere([queueId]),
       ready: (queueIds) => waker().ready(queueIds),
     });

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ClaimRequest, GroupDefaults, LeasedJob, LimitSettings, LimitTarget, NewJob } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, LINE_PATIENCE_MS, limitKey } from '@holdfast/contract/rules';
 import type { SqlStore } from '@holdfast/sql-store';
 import { expect, onTestFinished } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
@@ -233,6 +233,47 @@ const startsAfterFreedSlot: Test = async (harness, { port }) => {
   expect((await attemptOf(second!)).startedAtMs).toBeGreaterThanOrEqual((await attemptOf(first!)).endedAtMs!);
 };
 
+const sharesAmongNames: Test = async (harness) => {
+  const [busy, other] = [await harness.open(MANUAL), await harness.open(MANUAL)];
+  await declare(busy, CRM, { concurrency: 1 });
+  const share = async (queue: string, limits: LimitSettings['declared'], more: Partial<NewJob> = {}) => {
+    await declare(busy, { kind: 'queue', queue }, limits);
+    const take = (store: Store, name: string) =>
+      claim(store, { queues: [queue], names: [name], limit: 1, worker: `${queue} ${name}` });
+    const sendNext = async () => {
+      await busy.enqueue(jobsOf('sent', { queue, ...more }));
+      return take(busy, 'send');
+    };
+    await other.enqueue(jobsOf('p1 p2', { queue, name: 'print' }));
+    let sending = await sendNext();
+    /** The other process claims only after the busy one has had the chance to take the slot that it freed. */
+    const overtakeUntil = async (isOver: (printing: LeasedJob[]) => boolean) => {
+      for (;;) {
+        const printing = await take(other, 'print');
+        if (isOver(printing)) return printing;
+        await pause(50);
+        await busy.ack(sending);
+        sending = await sendNext();
+      }
+    };
+    const printing = await overtakeUntil((jobs) => jobs.length > 0);
+    expect([labelsOf(printing), labelsOf(sending)]).toEqual(['p1', '']);
+    await other.ack(printing);
+    sending = await sendNext();
+    expect(labelsOf(sending)).toBe('sent');
+    // The other process stops claiming while it is in line.
+    await overtakeUntil(() => true);
+    await busy.ack(sending);
+    await pause(LINE_PATIENCE_MS);
+    expect(labelsOf(await sendNext())).toBe('sent');
+  };
+  await Promise.all([
+    share('plain', { concurrency: 1 }),
+    share('grouped', { concurrency: 1 }, { group: 'A' }),
+    share('shared', { limiters: ['crm'] }),
+  ]);
+};
+
 /** Tests limits against concurrent processes and transactions. The conformance suite covers their rules. */
 export function exerciseLimitedClaims<Transaction>(
   databaseTest: (
@@ -253,7 +294,8 @@ export function exerciseLimitedClaims<Transaction>(
     'a claim finds the best priority behind a backlog of wake-ups': catchesUpFirst,
     'a claim on many queues keeps its order if one of them is limited': narrowsManyQueues,
     'a job that gets a slot freed during its claim starts after the job that held it': startsAfterFreedSlot,
+    'a process with a backlog does not starve one that handles other job names': sharesAmongNames,
     'a process that freezes during a claim or a commit loses its locks, and repeats the call': outlastsFrozenProcess,
   };
-  for (const [name, test] of Object.entries(tests)) databaseTest(name, (harness) => test(harness, suite), 25_000);
+  for (const [name, test] of Object.entries(tests)) databaseTest(name, (harness) => test(harness, suite), 45_000);
 }

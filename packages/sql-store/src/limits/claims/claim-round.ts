@@ -65,10 +65,11 @@ export class ClaimRound {
   }
 
   /** Must be the last use of the transaction. */
-  async run(expectsJobs: boolean): Promise<RoundOutcome> {
+  async run(expectsJobs: boolean, isContested: (queue: string) => boolean): Promise<RoundOutcome> {
     const { leaseMs, worker } = this.#claim;
     const readAtMs = realTime.monotonicMs();
     await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules), expectsJobs);
+    for (const queue of this.#queues) if (isContested(queue.name)) queue.takeTurns();
     const numbers = await this.#choose();
     const { nowMs, startsAtMs } = this.#scopes;
     for (const queue of this.#queues) queue.places.endClaim(nowMs);

@@ -17,6 +17,8 @@ const SHORTCUT_EVERY = 16;
 export interface LimitedClaimerParts {
   readonly database: SqlDatabase;
   readonly rules: RulesCache;
+  /** Whether the queue has limits, and processes that handle different job names. */
+  readonly isContested: (queue: string) => boolean;
   /** Called when the waiting claims of this process should try a queue again. */
   readonly retry: (queueId: number) => void;
   /** Called when the waiting claims of all processes should try these queues and their peers again. */
@@ -151,7 +153,8 @@ export class LimitedClaimer {
 
   #needsRound(queue: string, rules: LimitRules): boolean {
     const { concurrency, rate, limiters } = rules.queue(queue);
-    return Boolean(rate || limiters?.length || (concurrency && !this.#parts.database.claimWithin));
+    const { database, isContested } = this.#parts;
+    return Boolean(rate || limiters?.length || (concurrency && !database.claimWithin)) || isContested(queue);
   }
 
   #noteBusy({ queues, limit }: LimitedClaim, rules: LimitRules, rows: readonly ClaimRow[]): void {
@@ -178,7 +181,7 @@ export class LimitedClaimer {
         return 'behind';
       }
       const expectsJobs = claim.queues.every((queue) => this.isBusy(queue));
-      const outcome = await new ClaimRound(queries, rules, lanes, claim).run(expectsJobs);
+      const outcome = await new ClaimRound(queries, rules, lanes, claim).run(expectsJobs, this.#parts.isContested);
       return lanes.isBehind && outcome.rows.length === 0 ? 'behind' : outcome;
     });
   }

@@ -2,6 +2,7 @@ import { DEFAULT_COST, DEFAULT_WEIGHT, LINE_RENEWAL_MS } from '@holdfast/contrac
 import type { GroupFactsRow, LaneJobRow, LaneJobsRequest } from '../../rows/limit-rows.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { ScopeTable } from '../scope-table.js';
+import { NameTurn } from './name-turn.js';
 import type { Lane, QueueLanes } from './queue-lanes.js';
 import { QueuePlaces, type Scopes } from './queue-places.js';
 
@@ -27,6 +28,9 @@ export class QueueOffers {
   hasPassedLane = false;
   readonly #rules: LimitRules;
   readonly #table: ScopeTable;
+  readonly #namesKey: string | undefined;
+  /** Only if the queue is contested. */
+  #turn: NameTurn | undefined;
   /** The queue's own scope, then those of the limiters that count it as a whole. */
   #scopes: Scopes = [];
   readonly #views = new Map<Lane, LaneView>();
@@ -38,12 +42,13 @@ export class QueueOffers {
     this.isOrdered = rules.groups(this.name).ordered === true;
     this.#rules = rules;
     this.#table = table;
+    this.#namesKey = namesKey;
     this.places = new QueuePlaces(this.name, namesKey);
   }
 
-  /** Whether the queue is in the line of a limiter that counts it as a whole. */
+  /** Whether the queue waits for the turn of the claim's names, or for a limiter that counts it as a whole. */
   get isInLine(): boolean {
-    return this.places.isInLine(this.#scopes);
+    return this.#turn?.isWaiting || this.places.isInLine(this.#scopes);
   }
 
   /** When a waiting claim should try again, or Infinity. */
@@ -62,9 +67,15 @@ export class QueueOffers {
     this.#scopes = this.#rules.scopesOf(this.name).map((scope) => this.#table.get(scope));
   }
 
+  /** Makes the claim take turns with those that have other names. Call it after `begin`. */
+  takeTurns(): void {
+    this.#turn = new NameTurn(this.#scopes[0]!, this.#namesKey, this.#table.nowMs);
+  }
+
   next(): LaneJobRow | 'unread' | undefined {
     if (this.lanes.queue.is_paused) return this.#stop(this.#scopes);
-    if (this.#isStopped(undefined)) return undefined;
+    // A claim that takes turns must know whether it has a job to wait for.
+    if (this.#turn === undefined && this.#isStopped(undefined)) return undefined;
     for (;;) {
       const lane = this.lanes.first();
       if (lane === undefined) return this.#stop(this.#scopes);
@@ -94,6 +105,7 @@ export class QueueOffers {
       for (const use of scopes) use.start(job.cost ?? DEFAULT_COST);
       this.places.serve(scopes);
     }
+    this.#turn?.leave();
     this.lanes.countStart(lane, weightOf(view));
   }
 
@@ -181,7 +193,8 @@ export class QueueOffers {
   }
 
   #isStopped(job: LaneJobRow | undefined): boolean {
-    const untilMs = this.#askScopes(this.#scopes, job);
+    const untilMs = this.#turn?.mustYield ? Number.POSITIVE_INFINITY : this.#askScopes(this.#scopes, job);
+    if (untilMs !== undefined) this.#turn?.wait();
     this.#blockedUntilMs = untilMs ?? Number.POSITIVE_INFINITY;
     return untilMs !== undefined;
   }
@@ -200,6 +213,7 @@ export class QueueOffers {
   }
 
   #stop(scopes: Scopes): undefined {
+    if (scopes === this.#scopes) this.#turn?.leave();
     this.places.giveUp(scopes);
     return undefined;
   }
