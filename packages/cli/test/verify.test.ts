@@ -153,17 +153,17 @@ describe('a log in use', () => {
     const directory = join(scratchDirectory(), 'log');
     const writer = start('keep-writing', [directory]);
     await linesOf(writer, 3);
-    const segments = new Set<number>();
-    for (let round = 0; round < 25; round++) {
+    const newestSegments = new Set<string>();
+    // The writer's speed depends on the disk, so the test continues until it has seen two rotations.
+    for (let round = 0; round < 25 || newestSegments.size < 3; round++) {
       const { code, out } = await holdfast(['verify', directory, '--json']);
-      const report = JSON.parse(out) as { verdict: unknown; segments: unknown[]; owner: unknown };
+      const report = JSON.parse(out) as { verdict: unknown; segments: { file: string }[]; owner: unknown };
       expect({ code, verdict: report.verdict }).toMatchObject({ code: 0 });
       expect(report.owner).toEqual({ certainty: 'sure', pid: writer.pid });
-      segments.add(report.segments.length);
+      newestSegments.add(report.segments.at(-1)!.file);
       await new Promise(setImmediate);
     }
     expect(writer.exitCode).toBe(null);
-    expect(segments.size).toBeGreaterThan(1);
   });
 });
 

@@ -157,14 +157,17 @@ describe('a log in use', () => {
     const writer = start('keep-writing', [directory]);
     await linesOf(writer, 3);
     let lastSeq = 0;
-    for (let round = 0; round < 15; round++) {
+    // Only dumps that find new frames count, because the writer's speed depends on the disk.
+    for (let advances = 0; advances < 15; ) {
       const { code, out } = await holdfast(['dump', directory, '--no-payload']);
       expect(code).toBe(0);
       const seqs = jsonLines(out).flatMap(({ type, seq }) => (type === 'frame' ? [Number(seq)] : []));
       // Compaction may already have deleted the first segments.
       expect(seqs).toEqual(seqs.map((_, index) => seqs[0]! + index));
       expect(seqs.at(-1)).toBeGreaterThanOrEqual(lastSeq);
+      if (seqs.at(-1)! > lastSeq) advances++;
       lastSeq = seqs.at(-1)!;
+      await new Promise(setImmediate);
     }
     expect(writer.exitCode).toBe(null);
   });
