@@ -342,7 +342,7 @@ export class StoreRuntime<Transaction> {
       database: this.#parts.database,
       processId,
       waiting: () => this.waiting.workers,
-      isLimited: (queue) => this.limits.rules.cached.isLimited(queue),
+      isLimited: (queue) => this.limits.claimer.isLimited(queue),
       task: this.condition.tasks.create('worker heartbeat'),
     });
   }

@@ -274,6 +274,47 @@ const sharesAmongNames: Test = async (harness) => {
   ]);
 };
 
+const sharesGroupAmongNames: Test = async (harness) => {
+  const [busy, other] = [await harness.open(MANUAL), await harness.open(MANUAL)];
+  await declare(busy, CRM, { concurrency: 1, perGroup: true });
+  const share = async (queue: string, target: LimitTarget, limits: LimitSettings['declared']) => {
+    await declare(busy, target, limits);
+    const add = (labels: string, name: string) => busy.enqueue(jobsOf(labels, { queue, name, group: queue }));
+    const take = (store: Store, name: string, waitMs = 0) =>
+      claim(store, { queues: [queue], names: [name], worker: `${queue} ${name}`, waitMs });
+    await add('sent', 'send');
+    let sending = await take(busy, 'send');
+    await add('printed', 'print');
+    await add('ignored', 'unhandled');
+    let printing = await take(other, 'print');
+    // The other process claims only after the busy one has had the chance to take the slot that it freed.
+    while (printing.length === 0) {
+      await add('sent', 'send');
+      await pause(50);
+      await busy.ack(sending);
+      sending = await take(busy, 'send');
+      printing = await take(other, 'print');
+    }
+    expect([labelsOf(printing), labelsOf(sending)]).toEqual(['printed', '']);
+    await other.ack(printing);
+    // A job that nobody claims does not block the group, whether the busy process waits or returns much later.
+    await add('sent', 'send');
+    sending = await take(busy, 'send', 20_000);
+    expect(labelsOf(sending)).toBe('sent');
+    await pause(LINE_PATIENCE_MS);
+    await busy.ack(sending);
+    expect(await take(busy, 'send')).toEqual([]);
+    await pause(1.5 * LINE_PATIENCE_MS);
+    await busy.sweepNow();
+    expect(labelsOf(await take(busy, 'send'))).toBe('sent');
+  };
+  await Promise.all([
+    share('all', { kind: 'groups', queue: 'all' }, { concurrency: 1 }),
+    share('one', { kind: 'group', queue: 'one', group: 'one' }, { concurrency: 1 }),
+    share('shared', { kind: 'queue', queue: 'shared' }, { limiters: ['crm'] }),
+  ]);
+};
+
 /** Tests limits against concurrent processes and transactions. The conformance suite covers their rules. */
 export function exerciseLimitedClaims<Transaction>(
   databaseTest: (
@@ -295,6 +336,7 @@ export function exerciseLimitedClaims<Transaction>(
     'a claim on many queues keeps its order if one of them is limited': narrowsManyQueues,
     'a job that gets a slot freed during its claim starts after the job that held it': startsAfterFreedSlot,
     'a process with a backlog does not starve one that handles other job names': sharesAmongNames,
+    'a process with a backlog in a full group does not starve one with other job names': sharesGroupAmongNames,
     'a process that freezes during a claim or a commit loses its locks, and repeats the call': outlastsFrozenProcess,
   };
   for (const [name, test] of Object.entries(tests)) databaseTest(name, (harness) => test(harness, suite), 45_000);

@@ -20,7 +20,9 @@ export interface LimitedClaim extends Pick<CheckedClaim, 'queues' | 'names' | 'l
 
 interface QueueOutcome {
   readonly id: number;
+  readonly name: string;
   readonly isInLine: boolean;
+  readonly hasLimitedGroup: boolean;
   /** When a waiting claim should retry, on the clock of `realTime.monotonicMs()`. Infinity if only a change helps. */
   readonly retryAtMs: number;
 }
@@ -48,7 +50,13 @@ export class ClaimRound {
   readonly #reader: ReadAhead;
   readonly #queues: readonly QueueOffers[];
 
-  constructor(queries: Queries, rules: LimitRules, lanes: LaneTable, claim: LimitedClaim) {
+  constructor(
+    queries: Queries,
+    rules: LimitRules,
+    lanes: LaneTable,
+    claim: LimitedClaim,
+    isContested: (queue: string) => boolean,
+  ) {
     this.#queries = queries;
     this.#claim = claim;
     this.#rules = rules;
@@ -58,18 +66,17 @@ export class ClaimRound {
     const claimed = new Set(claim.queues);
     // Hashed, because lines store it and a claim can have many names.
     const names = namesKeyOf(claim.names);
-    const namesKey = names && hash('sha256', names, 'base64');
+    const key = names && hash('sha256', names, 'base64');
     this.#queues = lanes.queues
       .filter(({ queue }) => claimed.has(queue.name))
-      .map((queue) => new QueueOffers(queue, rules, this.#scopes, namesKey));
+      .map((queue) => new QueueOffers(queue, rules, this.#scopes, { key, isContested: isContested(queue.queue.name) }));
   }
 
   /** Must be the last use of the transaction. */
-  async run(expectsJobs: boolean, isContested: (queue: string) => boolean): Promise<RoundOutcome> {
+  async run(expectsJobs: boolean): Promise<RoundOutcome> {
     const { leaseMs, worker } = this.#claim;
     const readAtMs = realTime.monotonicMs();
     await this.#reader.begin(this.#queues, expectedLanes(this.#claim, this.#rules), expectsJobs);
-    for (const queue of this.#queues) if (isContested(queue.name)) queue.takeTurns();
     const numbers = await this.#choose();
     const { nowMs, startsAtMs } = this.#scopes;
     for (const queue of this.#queues) queue.places.endClaim(nowMs);
@@ -77,8 +84,8 @@ export class ClaimRound {
     await this.#lanes.save(this.#queries, { scopes: this.#scopes.changedRows(), wakeups: moved.flatMap(groupsInLine) });
     const rows =
       numbers.length === 0 ? [] : await runLast(this.#queries, 'leaseJobs', [numbers, startsAtMs, leaseMs, worker]);
-    const queues = this.#queues.map(({ lanes, isInLine, retryAtMs }) => {
-      return { id: lanes.queue.id, isInLine, retryAtMs: readAtMs + retryAtMs - nowMs };
+    const queues = this.#queues.map(({ lanes, name, isInLine, hasLimitedGroup, retryAtMs }) => {
+      return { id: lanes.queue.id, name, isInLine, hasLimitedGroup, retryAtMs: readAtMs + retryAtMs - nowMs };
     });
     return { rows, queues, hasMovedLines: moved.length > 0 };
   }

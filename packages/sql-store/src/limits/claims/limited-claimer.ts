@@ -65,6 +65,7 @@ export class LimitedClaimer {
   readonly #timers: RetryTimers;
   readonly #claimed = new Set<number>();
   readonly #inLine = new Set<number>();
+  readonly #withLimitedGroups = new Set<string>();
   /** The queues for which `isBusy` holds, each with the number of its latest claims that all needed a round. */
   readonly #busy = new Map<string, number>();
 
@@ -77,6 +78,11 @@ export class LimitedClaimer {
   /** Whether this process has claimed from the queue here. The end of one of its leases may then free a slot. */
   hasClaimed(queueId: number): boolean {
     return this.#claimed.has(queueId);
+  }
+
+  /** Whether the queue has limits as a whole, or a claim of this process has found a group with limits in it. */
+  isLimited(queue: string): boolean {
+    return this.#parts.rules.cached.isLimited(queue) || this.#withLimitedGroups.has(queue);
   }
 
   /** Whether the latest claim left the queue in a line, which it must leave even if its jobs are gone by now. */
@@ -181,14 +187,15 @@ export class LimitedClaimer {
         return 'behind';
       }
       const expectsJobs = claim.queues.every((queue) => this.isBusy(queue));
-      const outcome = await new ClaimRound(queries, rules, lanes, claim).run(expectsJobs, this.#parts.isContested);
+      const outcome = await new ClaimRound(queries, rules, lanes, claim, this.#parts.isContested).run(expectsJobs);
       return lanes.isBehind && outcome.rows.length === 0 ? 'behind' : outcome;
     });
   }
 
   #report({ queues, hasMovedLines }: RoundOutcome): void {
-    for (const { id, isInLine, retryAtMs } of queues) {
+    for (const { id, name, isInLine, hasLimitedGroup, retryAtMs } of queues) {
       this.#claimed.add(id);
+      if (hasLimitedGroup) this.#withLimitedGroups.add(name);
       if (isInLine) this.#inLine.add(id);
       else this.#inLine.delete(id);
       this.#timers.request(id, retryAtMs);

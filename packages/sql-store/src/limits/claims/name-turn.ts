@@ -1,8 +1,12 @@
-import { dropLapsedPlaces, LINE_PATIENCE_MS } from '@holdfast/contract/rules';
+import { dropLapsedPlaces, LINE_PATIENCE_MS, LINE_RENEWAL_MS } from '@holdfast/contract/rules';
 import type { ScopeUse } from '../scope-use.js';
 
 /** How long a claim can be overtaken. A change of turn may leave capacity unused, so turns are not shorter. */
 const TURN_MS = LINE_PATIENCE_MS;
+/** How long a group's last slot is left to claims with other names. */
+const OFFER_MS = LINE_RENEWAL_MS;
+/** How long the turn that follows an offer is kept, for claims that are busy elsewhere when the offer ends. */
+const UNUSED_TURN_MS = 86_400_000;
 
 /**
  * The place of one claim among those that ask a limited queue for other job names. A process takes the slot that it
@@ -45,4 +49,23 @@ export class NameTurn {
     this.#use.leave(this.#key);
     this.isWaiting = false;
   }
+}
+
+/**
+ * Call before a claim takes a group's last slot ahead of a job with another name. Claims do not visit a full group, so
+ * they cannot wait in its line. Instead, each turn of overtaking starts with an offer of the slot to other claims. The
+ * line holds one place, which is reserved from the end of the offer, and was last seen at the start of the turn.
+ * @returns the end of the offer, or `undefined` if the claim may take the slot
+ */
+export function offerSlot(group: ScopeUse, nowMs: number): number | undefined {
+  const place = group.firstPlace;
+  const offerEndMs = nowMs + OFFER_MS;
+  // An offer ends later than a new one only if the clock was set back.
+  if (place === undefined || place.seenAtMs + TURN_MS <= nowMs || place.reservedFromMs! > offerEndMs) {
+    group.editLine()[0] = { queue: '', seenAtMs: nowMs + UNUSED_TURN_MS, reservedFromMs: offerEndMs };
+    return offerEndMs;
+  }
+  if (place.reservedFromMs! > nowMs) return place.reservedFromMs;
+  if (place.seenAtMs > nowMs) group.editLine()[0] = { ...place, seenAtMs: nowMs };
+  return undefined;
 }

@@ -1,8 +1,9 @@
 import { DEFAULT_COST, DEFAULT_WEIGHT, LINE_RENEWAL_MS } from '@holdfast/contract/rules';
+import { inClaimOrder } from '../../leases/queue-heads.js';
 import type { GroupFactsRow, LaneJobRow, LaneJobsRequest } from '../../rows/limit-rows.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { ScopeTable } from '../scope-table.js';
-import { NameTurn } from './name-turn.js';
+import { NameTurn, offerSlot } from './name-turn.js';
 import type { Lane, QueueLanes } from './queue-lanes.js';
 import { QueuePlaces, type Scopes } from './queue-places.js';
 
@@ -16,6 +17,15 @@ interface LaneView {
   /** Locked jobs that the claim has not taken, in order. */
   jobs: LaneJobRow[];
   hasMore: boolean;
+  /** The first ready job that has none of the claim's names. Only read if the queue is contested. */
+  rival?: LaneJobRow | undefined;
+}
+
+/** The job names of a claim, as one queue sees them. */
+interface ClaimNames {
+  readonly key: string | undefined;
+  /** Whether the queue has limits, and processes that handle different job names. */
+  readonly isContested: boolean;
 }
 
 /** Decides which job a queue offers to a claim next. `next` returns `unread` when it needs more rows to decide. */
@@ -26,24 +36,33 @@ export class QueueOffers {
   readonly places: QueuePlaces;
   /** A lane had no job for this claim. */
   hasPassedLane = false;
+  /** The claim has read a group with limits under which one job can overtake another. */
+  hasLimitedGroup = false;
   readonly #rules: LimitRules;
   readonly #table: ScopeTable;
-  readonly #namesKey: string | undefined;
-  /** Only if the queue is contested. */
+  readonly #names: ClaimNames;
+  /** Only if the queue is contested, and limited as a whole. */
   #turn: NameTurn | undefined;
   /** The queue's own scope, then those of the limiters that count it as a whole. */
   #scopes: Scopes = [];
   readonly #views = new Map<Lane, LaneView>();
   #blockedUntilMs = Number.POSITIVE_INFINITY;
+  /** The earliest end of an offer that has kept a job from this claim. */
+  #offerEndMs = Number.POSITIVE_INFINITY;
 
-  constructor(lanes: QueueLanes, rules: LimitRules, table: ScopeTable, namesKey: string | undefined) {
+  constructor(lanes: QueueLanes, rules: LimitRules, table: ScopeTable, names: ClaimNames) {
     this.lanes = lanes;
     this.name = lanes.queue.name;
     this.isOrdered = rules.groups(this.name).ordered === true;
     this.#rules = rules;
     this.#table = table;
-    this.#namesKey = namesKey;
-    this.places = new QueuePlaces(this.name, namesKey);
+    this.#names = names;
+    this.places = new QueuePlaces(this.name, names.key);
+  }
+
+  /** Whether `addJobs` needs the first jobs of each group, whatever their names. */
+  get needsRivals(): boolean {
+    return this.#names.isContested && this.#names.key !== undefined && !this.isOrdered;
   }
 
   /** Whether the queue waits for the turn of the claim's names, or for a limiter that counts it as a whole. */
@@ -54,7 +73,7 @@ export class QueueOffers {
   /** When a waiting claim should try again, or Infinity. */
   get retryAtMs(): number {
     const renewAtMs = this.isInLine ? this.#table.nowMs + LINE_RENEWAL_MS : Number.POSITIVE_INFINITY;
-    return Math.min(this.#blockedUntilMs, this.lanes.nextDueAtMs, renewAtMs);
+    return Math.min(this.#blockedUntilMs, this.#offerEndMs, this.lanes.nextDueAtMs, renewAtMs);
   }
 
   /** An upper bound on the jobs that the queue can start. At least 1, because even a rejection needs a job. */
@@ -65,11 +84,8 @@ export class QueueOffers {
   /** Call once the scopes of the queue have been read. */
   begin(): void {
     this.#scopes = this.#rules.scopesOf(this.name).map((scope) => this.#table.get(scope));
-  }
-
-  /** Makes the claim take turns with those that have other names. Call it after `begin`. */
-  takeTurns(): void {
-    this.#turn = new NameTurn(this.#scopes[0]!, this.#namesKey, this.#table.nowMs);
+    if (!this.#names.isContested || !this.#rules.isLimited(this.name)) return;
+    this.#turn = new NameTurn(this.#scopes[0]!, this.#names.key, this.#table.nowMs);
   }
 
   next(): LaneJobRow | 'unread' | undefined {
@@ -78,7 +94,8 @@ export class QueueOffers {
     if (this.#turn === undefined && this.#isStopped(undefined)) return undefined;
     for (;;) {
       const lane = this.lanes.first();
-      if (lane === undefined) return this.#stop(this.#scopes);
+      // A claim keeps its places during an offer, because it may still need them.
+      if (lane === undefined) return Number.isFinite(this.#offerEndMs) ? undefined : this.#stop(this.#scopes);
       const view = lane === 'unread' ? undefined : this.#views.get(lane);
       if (lane === 'unread' || view === undefined) return 'unread';
       const [job] = view.jobs;
@@ -90,7 +107,8 @@ export class QueueOffers {
         this.hasPassedLane ||= view.taken.size === 0;
       } else if (job.priority !== lane.claimPriority) this.lanes.setClaimPriority(lane, job.priority);
       else if (!this.#closeIfBlocked(lane, view, job)) {
-        return this.#isStopped(job) ? this.#stop(view.scopes) : job;
+        if (this.#isStopped(job)) return this.#stop(view.scopes);
+        if (!this.#skipIfOffered(lane, view, job)) return job;
       }
     }
   }
@@ -127,6 +145,7 @@ export class QueueOffers {
     const view: LaneView = { scopes, head: facts?.head?.number ?? null, taken: new Set(), jobs: [], hasMore: true };
     this.#views.set(lane, view);
     if (facts === undefined) return;
+    this.hasLimitedGroup ||= !this.isOrdered && Number.isFinite(capacityOf(scopes));
     const priority = this.isOrdered ? (facts.head?.state === 'ready' ? facts.head.priority : null) : facts.priority;
     if (priority !== null) {
       this.lanes.setPriority(lane, priority);
@@ -174,13 +193,27 @@ export class QueueOffers {
     return new Map(lanes.map((lane) => [lane, requestOf(lane)]));
   }
 
-  /** @param jobs the result of the request, in claim order */
-  addJobs(lane: Lane, request: LaneJobsRequest, jobs: readonly LaneJobRow[]): void {
+  /**
+   * @param jobs the result of the request, in claim order
+   * @param ofAnyName its result without the claim's names, if the queue `needsRivals`
+   */
+  addJobs(lane: Lane, request: LaneJobsRequest, jobs: readonly LaneJobRow[], ofAnyName: readonly LaneJobRow[]): void {
     const view = this.#views.get(lane)!;
     // A request from before the head was known may have found another job.
     if (request.number !== view.head && jobs[0]?.number !== view.head) return;
     view.jobs = jobs.slice(0, request.count).filter(({ number }) => !view.taken.has(number));
     view.hasMore = jobs.length >= request.count;
+    view.rival = ofAnyName.find(({ number }) => !jobs.some((job) => job.number === number));
+  }
+
+  #skipIfOffered(lane: Lane, { scopes, rival }: LaneView, job: LaneJobRow): boolean {
+    if (rival === undefined || inClaimOrder(job, rival) < 0) return false;
+    const isLastSlot = capacityOf(scopes) < 2 * (job.cost ?? DEFAULT_COST);
+    const endMs = isLastSlot ? offerSlot(scopes[0]!, this.#table.nowMs) : undefined;
+    if (endMs === undefined) return false;
+    this.#offerEndMs = Math.min(this.#offerEndMs, endMs);
+    this.lanes.skip(lane);
+    return true;
   }
 
   #closeIfBlocked(lane: Lane, { scopes }: LaneView, job: LaneJobRow | undefined): boolean {

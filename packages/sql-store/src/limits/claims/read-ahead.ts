@@ -100,13 +100,28 @@ export class ReadAhead {
     const reads = wanted.flatMap(([queue, lanes]) =>
       [...requestsOf(queue, lanes)].map(([lane, request]) => ({ queue, lane, request })),
     );
-    if (reads.length === 0) return () => {};
-    const rows = await this.#queries.run('lockLaneJobs', [reads.map(({ request }) => request), this.#names]);
-    const jobs = new Map(reads.map(({ request }): [string, LaneJobRow[]] => [laneName(request), []]));
-    for (const row of rows.toSorted(inClaimOrder)) jobs.get(laneName(row))!.push(row);
+    const requests = reads.map(({ request }) => request);
+    const contested = reads.flatMap(({ queue, request }) => (queue.needsRivals && request.group_key ? [request] : []));
+    const [named, ofAnyName] = await together(
+      this.#queries,
+      () => this.#jobsByLane(requests, this.#names),
+      () => this.#jobsByLane(contested, null),
+    );
     return () => {
-      for (const { queue, lane, request } of reads) queue.addJobs(lane, request, jobs.get(laneName(request))!);
+      for (const { queue, lane, request } of reads) {
+        queue.addJobs(lane, request, named.get(laneName(request))!, ofAnyName.get(laneName(request)) ?? []);
+      }
     };
+  }
+
+  async #jobsByLane(
+    requests: readonly LaneJobsRequest[],
+    names: readonly string[] | null,
+  ): Promise<Map<string, LaneJobRow[]>> {
+    const rows = requests.length === 0 ? [] : await this.#queries.run('lockLaneJobs', [requests, names]);
+    const jobs = new Map(requests.map((request): [string, LaneJobRow[]] => [laneName(request), []]));
+    for (const row of rows.toSorted(inClaimOrder)) jobs.get(laneName(row))!.push(row);
+    return jobs;
   }
 }
 
