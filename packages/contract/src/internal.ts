@@ -54,7 +54,14 @@ export {
   type WakeRequest,
   wakeWrite,
 } from './rules/step-keys.js';
-export { heldCallsOf, perStore, releaseHeldCalls, storeView, underlyingStore } from './rules/store-views.js';
+export {
+  heldCallsOf,
+  perStore,
+  releaseHeldCalls,
+  storeView,
+  underlyingStore,
+  waitingChunksOf,
+} from './rules/store-views.js';
 export {
   RETENTION_NAMESPACE,
   RetentionSettings,

@@ -306,6 +306,8 @@ export interface ClaimRequest {
   readonly queues: readonly string[];
   /** Claims only jobs with these names. Default: all names. */
   readonly names?: readonly string[];
+  /** Claims all names except these. It cannot be combined with `names`. See `capabilities.excludesNames`. */
+  readonly exceptNames?: readonly string[];
   readonly limit: number;
   readonly leaseMs: number;
   /** How long to wait if no job is ready. Default 0. */

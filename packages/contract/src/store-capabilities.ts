@@ -16,6 +16,8 @@ export interface StoreCapabilities {
   readonly filtersRelations?: boolean;
   /** The store supports `PageRequest.withPayload`. */
   readonly listsPayloads?: boolean;
+  /** The store supports `ClaimRequest.exceptNames`. Otherwise, a worker postpones the jobs that it did not ask for. */
+  readonly excludesNames?: boolean;
   /** The store supports suspended jobs, decisions and end notices in commits, which flows need. */
   readonly endNotices?: boolean;
   /** The store writes a `deathEntry` when a job dies other than by `fail`, so that a worker can report it. */

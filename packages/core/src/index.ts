@@ -63,6 +63,10 @@ export { createWorker, type StartWorkerOptions, startWorker, Worker } from './st
 export type { Step, StepOptions, StepRun, StepTransaction } from './steps/step.js';
 export { cancelledRunsOf } from './worker/cancelled-runs.js';
 export type {
+  ChunkContext,
+  ChunkHandler,
+  ChunkOptions,
+  ChunkResults,
   FlowContext,
   FlowHandler,
   FlowHandlers,

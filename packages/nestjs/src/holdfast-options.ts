@@ -62,9 +62,14 @@ export interface HoldfastOptions {
   /**
    * Wraps every attempt, and must call `work` to run the handler. Context entered before that call, such as an
    * `AsyncLocalStorage` store or a span, is visible in the handler, in the job's event hooks and in Holdfast's log
-   * lines about it. The return value becomes the job's result.
+   * lines about it. The return value becomes the job's result. It wraps a `chunk` once, and `job` is then the first.
    */
-  readonly around?: (job: Job, context: JobContext, work: () => Promise<unknown>) => Promise<unknown>;
+  readonly around?: (
+    job: Job,
+    context: JobContext,
+    work: () => Promise<unknown>,
+    chunk?: readonly Job[],
+  ) => Promise<unknown>;
   /**
    * Receives the failures of all queues that this process runs on this connection, in the context of `around`. A sleep,
    * a snooze, a cancellation and a shutdown are not failures. Jobs do not wait for it, and its errors become warnings.

@@ -81,6 +81,9 @@ export {
   type Batch,
   type BatchAddOptions,
   type BatchOptions,
+  type ChunkContext,
+  type ChunkOptions,
+  type ChunkResults,
   type CleanOptions,
   type DraftOptions,
   defaultCodec,
@@ -191,6 +194,7 @@ export { HOLDFAST_CONTEXT, type JobArguments, jobArguments } from './processor/j
 export { JobRequest } from './processor/job-scope.js';
 export type {
   JobEvents,
+  ProcessOptions,
   ProcessorFactory,
   ProcessorOptions,
   ProcessorSettings,

@@ -10,6 +10,10 @@ export interface OptionRule {
 export const FLAG: OptionRule = { allowed: 'a boolean', accepts: (value) => typeof value === 'boolean' };
 export const FUNCTION: OptionRule = { allowed: 'a function', accepts: (value) => typeof value === 'function' };
 export const LIST: OptionRule = { allowed: 'an array', accepts: Array.isArray };
+export const OBJECT: OptionRule = {
+  allowed: 'an object',
+  accepts: (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
+};
 export const TEXT: OptionRule = {
   allowed: 'a non-empty string',
   accepts: (value) => typeof value === 'string' && value !== '',

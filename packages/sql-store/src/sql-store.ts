@@ -109,6 +109,7 @@ const SQL_CAPABILITIES: Omit<StoreCapabilities, 'kind'> = {
   claimJobsMax: STORE_LIMITS.claimJobsMax,
   endNotices: true,
   deathNotices: true,
+  excludesNames: true,
   jobMarks: true,
   storedRetention: true,
   fillsPages: true,

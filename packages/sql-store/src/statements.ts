@@ -109,6 +109,8 @@ export interface Statements
   queueHeads: StatementSignature<[queueIds: readonly number[], names: readonly string[] | null], QueueHeadRow>;
   /** The names of a queue's next ready jobs that have not expired. Takes no locks. */
   nextNames: StatementSignature<[queueId: number, limit: number], { readonly name: string }>;
+  /** Up to `limit` different names that ready jobs of the queue have, in any order. Takes no locks. */
+  readyNames: StatementSignature<[queueId: number, limit: number], { readonly name: string }>;
   /** `ack`, `fail` and `release` receive each lease once, and return those that were live. */
   ack: StatementSignature<[leases: readonly CompletedLease[]], SettledRow>;
   fail: StatementSignature<[leases: readonly FailedLease[], outcome: 'failed' | 'leaseExpired'], SettledRow>;

@@ -37,17 +37,24 @@ export class ClaimGate {
     this.#attempts = 0;
   }
 
-  /** Like `store.claim`, but waits indefinitely. A claim without `waitMs` bypasses the gate. */
+  /** Like `store.claim`, but waits indefinitely. A claim with neither `waitMs` nor a signal bypasses the gate. */
   async claim(store: JobStore, request: ClaimRequest): Promise<LeasedJob[]> {
-    if ((request.waitMs ?? 0) === 0) return store.claim(request);
+    if ((request.waitMs ?? 0) === 0) {
+      if (request.signal === undefined) return store.claim(request);
+      return this.#isOpen ? this.#counted(await store.claim(request)) : [];
+    }
     while (!request.signal?.aborted) {
-      if (this.#openers === 0 || this.#endless !== undefined) await this.#opened(request.signal);
+      if (!this.#isOpen) await this.#opened(request.signal);
       else {
         const jobs = await this.#claimUntilClosed(store, request);
         if (jobs.length > 0) return this.#counted(jobs);
       }
     }
     return [];
+  }
+
+  get #isOpen(): boolean {
+    return this.#openers > 0 && this.#endless === undefined;
   }
 
   #counted(jobs: LeasedJob[]): LeasedJob[] {

@@ -1,5 +1,5 @@
 import type { JobStore, LeaseRow } from '@holdfast/contract';
-import { readOptions, realTime, storeView } from '@holdfast/contract/internal';
+import { readOptions, realTime, storeView, waitingChunksOf } from '@holdfast/contract/internal';
 import { ClaimGate } from './claim-gate.js';
 import { realTurn } from './real-time.js';
 import { StillWorkingError } from './still-working-error.js';
@@ -81,14 +81,14 @@ export class HeldWorkers {
 
   /**
    * Runs workers until no job is ready and no handler or hook is running. Does not advance the clock, so scheduled jobs
-   * stay scheduled: see `advance`.
+   * stay scheduled: see `advance`. A chunk starts with the jobs that are ready, without waiting for `waitMs`.
    * @throws StillWorkingError, EndlessWorkError
    */
   drain(options: DrainOptions = {}): Promise<void> {
     const read = readOptions('drain()', options, { timeoutMs: 'number', attemptsMax: 'number' });
     const { timeoutMs = 4000, attemptsMax = ATTEMPTS_MAX } = read;
     return this.#gate.during(attemptsMax, async () => {
-      const stuck = await this.#untilQuiet(timeoutMs, new Set());
+      const stuck = await this.#untilQuiet(timeoutMs, new Set(), () => this.#startChunks());
       if (stuck.length === 0) return;
       for (const { key } of stuck) this.#slow.add(key);
       const jobs = stuck.flatMap(({ lease }) => lease ?? []);
@@ -143,11 +143,16 @@ export class HeldWorkers {
     for (const { key } of await this.#untilQuiet(patienceMs, this.#slow)) this.#slow.add(key);
   }
 
+  #startChunks(): void {
+    for (const store of this.#views.keys()) for (const chunk of waitingChunksOf(store)) chunk.start();
+  }
+
   /** Waits until nothing is running. Returns what is still running after `timeoutMs` of real time, if anything. */
-  async #untilQuiet(timeoutMs: number, ignored: ReadonlySet<string>): Promise<Work[]> {
+  async #untilQuiet(timeoutMs: number, ignored: ReadonlySet<string>, onTurn?: () => void): Promise<Work[]> {
     const startedAtMs = realTime.monotonicMs();
     for (let turn = 0, quiet = 0; ; turn++) {
       await realTurn(turn);
+      onTurn?.();
       const busy = await this.#busy(ignored);
       quiet = busy.length === 0 ? quiet + 1 : 0;
       if (quiet >= QUIET_TURNS) return [];
@@ -163,5 +168,7 @@ export class HeldWorkers {
 
 async function workIn(store: JobStore, storeNumber: number): Promise<Work[]> {
   if (store.health().status !== 'open') return [];
-  return (await store.leases(LEASES_MAX)).map((lease) => ({ key: `${storeNumber} ${lease.token}`, lease }));
+  const waiting = new Set([...waitingChunksOf(store)].flatMap(({ tokens }) => tokens));
+  const leases = (await store.leases(LEASES_MAX)).filter(({ token }) => !waiting.has(token));
+  return leases.map((lease) => ({ key: `${storeNumber} ${lease.token}`, lease }));
 }

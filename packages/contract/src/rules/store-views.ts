@@ -32,6 +32,9 @@ export function perStore<State extends object>(create: (store: object) => State)
 /** Each function passes on calls that the application has made, but that have not reached the store yet. */
 export const heldCallsOf = perStore(() => new Set<() => void>());
 
+/** The chunks that wait for more jobs. A test with a virtual clock starts them without moving it. */
+export const waitingChunksOf = perStore(() => new Set<{ readonly tokens: readonly string[]; start(): void }>());
+
 /** Call this first in `close`, which promises to finish every call that was made before it. */
 export function releaseHeldCalls(store: object): void {
   for (const release of heldCallsOf(store)) release();

@@ -1,43 +1,53 @@
 import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
 import type { BackgroundTask } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../runtime/delays.js';
+import type { Demand, Lanes } from './lanes.js';
 import type { Slots } from './slots.js';
-import type { WorkerPlan } from './worker-options.js';
+import { usesParallelClaims, type WorkerPlan } from './worker-options.js';
 
 /** The long-poll timeout of a claim. An idle worker makes one call every five minutes. */
 const CLAIM_WAIT_MS = 300_000;
+/** Delays a job that was not asked for. A store that ignores `exceptNames` would otherwise return it again at once. */
+const UNWANTED_DELAY_MS = 1000;
 
 export interface ClaimLoopParts {
   readonly plan: WorkerPlan;
   readonly slots: Slots;
-  readonly begin: (job: LeasedJob) => void;
+  readonly lanes: Lanes;
   /** Releases jobs that arrive after the loop was stopped. */
   readonly release: (jobs: readonly LeasedJob[]) => Promise<void>;
+  /** Releases a job that has no slot, without an event. */
+  readonly handBack: (job: LeasedJob, delayMs?: number) => Promise<unknown>;
   readonly onError: (error: unknown) => void;
   readonly task: BackgroundTask;
   readonly stopped: AbortSignal;
 }
 
 /**
- * Claims jobs for free slots until it is stopped. Normally one long-polling claim is pending. With `parallelClaims` and
- * a backlog, a second claim runs alongside it, each for half of the slots, so that one half's handlers run while the
- * store serves the other half. Store errors are retried with backoff indefinitely; only a closed store ends the loop.
- * Never rejects.
+ * Claims jobs for free slots until it is stopped. One long-polling claim asks for all lanes that can take a job, so the
+ * store decides the order. Claims that do not wait supplement it in three situations:
+ *
+ * - A claim for several lanes is only as large as the smallest allows. If it comes back full, each lane that received
+ *   a job claims as many more as it can take.
+ * - A lane that gains space while the claim waits claims for itself. Only if it finds no backlog is the waiting claim
+ *   replaced, because aborting a claim returns any jobs that the store has just leased to it.
+ * - With `usesParallelClaims` and a backlog, a second claim runs alongside, each for half of the slots, so that one
+ *   half's handlers run while the store serves the other half.
  */
-export function claimUntilStopped(parts: ClaimLoopParts): Promise<void> {
-  return new ClaimLoop(parts).run();
-}
-
-class ClaimLoop {
+export class ClaimLoop {
   readonly #parts: ClaimLoopParts;
-  /** The sum of the limits of the pending claims. */
-  #requested = 0;
+  /** The slots that the pending claims may fill. */
+  #reserved = 0;
   #secondClaim: Promise<void> | undefined;
+  /** Aborts the long-polling claim. */
+  #waiting = new AbortController();
 
   constructor(parts: ClaimLoopParts) {
     this.#parts = parts;
+    parts.stopped.addEventListener('abort', () => this.#waiting.abort());
   }
 
+  /** Store errors are retried with backoff indefinitely; only a closed store ends the loop. Never rejects. */
   async run(): Promise<void> {
     try {
       await this.#claimUntilStopped();
@@ -47,29 +57,37 @@ class ClaimLoop {
     }
   }
 
+  /** Replaces the long-polling claim with one for the slots that are free now. */
+  restart(): void {
+    this.#waiting.abort();
+    this.#waiting = new AbortController();
+    this.#parts.slots.wake();
+  }
+
   async #claimUntilStopped(): Promise<void> {
     const { plan, slots, stopped, onError, task } = this.#parts;
     let failures = 0;
     while (!stopped.aborted) {
-      const limit = this.#claimLimit();
-      if (limit <= 0) {
+      const demand = this.#demand();
+      if (demand.limit <= 0) {
         await slots.changed();
         continue;
       }
       try {
         if (task.hasFailed) {
           // A claim that waits for jobs would take minutes to show that the store has recovered.
-          if ((await this.#claim(limit, 0)) > 0) failures = 0;
+          if ((await this.#serve(demand, this.#claim(demand))) > 0) failures = 0;
           task.succeeded();
           continue;
         }
         const requestedAtMs = plan.clock.monotonicMs();
-        const count = await this.#claim(limit, CLAIM_WAIT_MS);
+        const { signal } = this.#waiting;
+        const count = await this.#serve(demand, this.#longPoll(demand, signal));
         // An empty result that came early counts as a failure, so that a store that does not long-poll cannot cause a
         // busy loop.
-        const isNormal = count > 0 || plan.clock.monotonicMs() - requestedAtMs > CLAIM_WAIT_MS / 2;
+        const isNormal = count > 0 || signal.aborted || plan.clock.monotonicMs() - requestedAtMs > CLAIM_WAIT_MS / 2;
         failures = isNormal ? 0 : failures + 1;
-        if (count === limit && this.#half <= limit) this.#startSecondClaim();
+        if (count === demand.limit && this.#half <= count) this.#startSecondClaim();
       } catch (error) {
         onError(error);
         if (error instanceof StoreClosedError) return;
@@ -80,9 +98,53 @@ class ClaimLoop {
     }
   }
 
+  /** Awaits a claim, fills the lanes that have a backlog, and starts chunks. @returns the size of that first claim */
+  async #serve(demand: Demand, claim: Promise<readonly LeasedJob[]>): Promise<number> {
+    const { lanes, stopped } = this.#parts;
+    try {
+      const jobs = await claim;
+      if (jobs.length < demand.limit || demand.lanes.length === 1) return jobs.length;
+      for (const lane of new Set(jobs.map((job) => lanes.of(job)))) {
+        const own = lanes.demand(this.#unreserved, [lane]);
+        if (own.limit > 0 && !stopped.aborted) await this.#claim(own);
+      }
+      return jobs.length;
+    } finally {
+      lanes.scheduleChunks();
+    }
+  }
+
+  #longPoll(demand: Demand, signal: AbortSignal): Promise<readonly LeasedJob[]> {
+    const claim = this.#claim(demand, CLAIM_WAIT_MS, signal);
+    return this.#parts.lanes.isUniform ? claim : this.#followLanes(demand, claim, signal);
+  }
+
+  /** Serves the other lanes while the claim waits, and replaces it when it no longer fits. */
+  async #followLanes<Jobs>(demand: Demand, claim: Promise<Jobs>, signal: AbortSignal): Promise<Jobs> {
+    const { lanes, slots, onError } = this.#parts;
+    const others = lanes.all.filter((lane) => !demand.lanes.includes(lane));
+    let isPending = true;
+    const end = (): void => {
+      isPending = false;
+      slots.wake();
+    };
+    claim.then(end, end);
+    while (isPending && !signal.aborted) {
+      const current = lanes.demand(slots.free, demand.lanes);
+      if (current.limit < demand.limit || current.lanes.length < demand.lanes.length) this.restart();
+      else if (lanes.demand(slots.free, others).limit <= 0) await slots.changed();
+      else {
+        const own = lanes.demand(this.#unreserved, others);
+        const hasBacklog = own.limit > 0 && (await this.#serve(own, this.#claim(own)).catch(onError)) === own.limit;
+        if (!hasBacklog) this.restart();
+      }
+    }
+    return claim;
+  }
+
   #startSecondClaim(): void {
-    const { plan, slots, stopped } = this.#parts;
-    if (!plan.parallelClaims || stopped.aborted) return;
+    const { plan, slots, lanes, stopped } = this.#parts;
+    if (!lanes.isUniform || !usesParallelClaims(plan.store, slots.concurrency) || stopped.aborted) return;
     this.#secondClaim ??= this.#claimWhileJobsWait().finally(() => {
       this.#secondClaim = undefined;
       // The slots that the second claim reserved but did not fill are free again.
@@ -94,9 +156,9 @@ class ClaimLoop {
     const { slots, stopped, onError } = this.#parts;
     try {
       while (!stopped.aborted) {
-        const limit = this.#claimLimit();
-        if (limit <= 0) await slots.changed();
-        else if ((await this.#claim(limit, 0)) < limit) return;
+        const demand = this.#demand();
+        if (demand.limit <= 0) await slots.changed();
+        else if ((await this.#claim(demand)).length < demand.limit) return;
       }
     } catch (error) {
       onError(error);
@@ -104,38 +166,47 @@ class ClaimLoop {
   }
 
   get #half(): number {
-    return Math.ceil(this.#parts.plan.concurrency / 2);
+    return Math.ceil(this.#parts.slots.concurrency / 2);
   }
 
-  #claimLimit(): number {
-    const { plan, slots } = this.#parts;
-    const free = slots.free - this.#requested;
-    const wanted = this.#secondClaim === undefined ? free : Math.min(free, this.#half);
-    return Math.min(wanted, plan.store.capabilities.claimJobsMax);
+  get #unreserved(): number {
+    return this.#parts.slots.free - this.#reserved;
   }
 
-  /** @returns the number of jobs claimed */
-  async #claim(limit: number, waitMs: number): Promise<number> {
-    const { plan, begin, release, stopped } = this.#parts;
-    const { store, queues, names, leaseMs, name, concurrency } = plan;
-    this.#requested += limit;
+  #demand(): Demand {
+    const free = this.#unreserved;
+    return this.#parts.lanes.demand(this.#secondClaim === undefined ? free : Math.min(free, this.#half));
+  }
+
+  async #claim(demand: Demand, waitMs = 0, signal = this.#parts.stopped): Promise<readonly LeasedJob[]> {
+    const { plan, lanes, release, handBack, stopped } = this.#parts;
+    const { store, queues, leaseMs, name: worker } = plan;
+    const { limit } = demand;
+    const reserved = Math.max(0, Math.min(limit, this.#unreserved));
+    this.#reserved += reserved;
     let jobs: readonly LeasedJob[];
     try {
+      const concurrency = lanes.capacity;
       jobs = await store.claim({
         queues,
         limit,
         leaseMs,
         waitMs,
-        worker: name,
+        worker,
         concurrency,
-        signal: stopped,
-        ...(names === undefined ? {} : { names }),
+        signal,
+        ...lanes.namesOf(demand),
       });
     } finally {
-      this.#requested -= limit;
+      this.#reserved -= reserved;
     }
     if (stopped.aborted) await release(jobs);
-    else for (const job of jobs) begin(job);
-    return jobs.length;
+    else {
+      const excess = lanes.admit(jobs);
+      const delayOf = (job: LeasedJob) => (demand.lanes.includes(lanes.of(job)) ? undefined : UNWANTED_DELAY_MS);
+      // Chunks start afterwards, so that a job that crashes the process cannot use up the attempts of these jobs.
+      if (excess.length > 0) await Promise.all(excess.map((job) => handBack(job, delayOf(job))));
+    }
+    return jobs;
   }
 }

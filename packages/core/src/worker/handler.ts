@@ -121,3 +121,37 @@ export type FlowHandlers<Jobs extends object> = { readonly [Name in JobName<Jobs
 export type StepHandler<T = unknown> = (job: Job<T>, context: StepContext) => unknown;
 
 export type StepHandlers<Jobs extends object> = { readonly [Name in JobName<Jobs>]?: StepHandler<Jobs[Name]> };
+
+/** When a handler of chunks is called. */
+export interface ChunkOptions {
+  /** The maximum number of jobs in one call, up to 1,000. A full chunk starts immediately. */
+  readonly size: number;
+  /** How long the first job of a chunk waits for more, in milliseconds. Default: 50. */
+  readonly waitMs?: number;
+}
+
+/** The second argument of a handler of chunks. `extend`, `progress` and `log` apply to each of its jobs. */
+export interface ChunkContext extends Pick<JobContext, 'worker' | 'extend' | 'progress' | 'log'> {
+  /** Aborted when the signals of all jobs in the chunk are. */
+  readonly signal: AbortSignal;
+  /**
+   * Returns the context of one job, with its own signal, token, log and flow.
+   * @throws InvalidArgumentError if the job is not in this chunk
+   */
+  of(job: Pick<Job, 'id'>): FlowContext;
+}
+
+/**
+ * Returning nothing completes all jobs of a chunk. An array has a result or an `Error` for each job, in order. It can
+ * also contain promises of them, or come from `Promise.allSettled`.
+ */
+export type ChunkResults<Result = unknown> =
+  // biome-ignore lint/suspicious/noConfusingVoidType: a method without a return statement returns void
+  void | readonly (Result | Error | Promise<Result | Error> | PromiseSettledResult<Result>)[];
+
+/** Processes many jobs of one name. Throwing fails the attempts of all of them. */
+export type ChunkHandler<T = unknown> = (jobs: Job<T>[], context: ChunkContext) => ChunkResults | Promise<ChunkResults>;
+
+export type ChunkHandlers<Jobs extends object> = {
+  readonly [Name in JobName<Jobs>]?: ChunkOptions & { readonly handler: ChunkHandler<Jobs[Name]> };
+};

@@ -49,10 +49,8 @@ export class LeaseRenewer {
     if (!this.#timerSet && !this.#stopped) this.#setTimer();
   }
 
-  /**
-   * Extends one lease now, and never shortens it. Store errors are thrown; a lost lease is reported through `onLost`.
-   */
-  async extend(run: RunningJob, leaseMs = this.#options.leaseMs): Promise<void> {
+  /** Extends leases now, and never shortens one. Store errors are thrown; a lost lease is reported through `onLost`. */
+  async extend(runs: readonly RunningJob[], leaseMs = this.#options.leaseMs): Promise<void> {
     if (!(typeof leaseMs === 'number' && leaseMs >= STORE_LIMITS.leaseMsMin && leaseMs <= STORE_LIMITS.leaseMsMax)) {
       throw new InvalidArgumentError(
         'leaseMs',
@@ -61,11 +59,12 @@ export class LeaseRenewer {
       );
     }
     if (leaseMs > this.#options.leaseMs) {
-      run.keepUntil(this.#options.clock.monotonicMs() + leaseMs);
+      for (const run of runs) run.keepUntil(this.#options.clock.monotonicMs() + leaseMs);
       // The last write wins, so a periodic renewal that is already pending could overwrite the longer lease.
       await this.#renewal;
     }
-    if (run.working) await this.#extendNow([run]);
+    const working = runs.filter((run) => run.working);
+    if (working.length > 0) await this.#extendNow(working);
   }
 
   /**

@@ -55,6 +55,7 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     run.work = working;
     const isBounded = Number.isFinite(timeout.timeoutMs);
     const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
+    run.chunk?.stopExpecting(run);
     if (run.aborted?.reason === 'timeout') {
       // The recorder attributes the error to the running steps, so it must get the one that is stored.
       const stored = ending.kind === 'failed' && ending.thrown instanceof JobTimeoutError && ending.thrown;
@@ -68,7 +69,7 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     parts.onHandled(run, outcome);
     if (!ours) return parts.onEnded(run);
     // Notes go first, because the store discards them once the lease has ended.
-    if (run.hasNotes) await parts.notes.flush([run]);
+    if (run.hasNotes) await parts.notes.flush(run.chunk?.runs ?? [run]);
     parts.settlement.settle(run.eventJob, outcome, new RunEnd(run, outcome, parts));
   } catch (error) {
     parts.reportError(error, 'settle', run.eventJob);
@@ -128,7 +129,7 @@ function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunPart
       // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
       if (run.aborted !== undefined) throw run.aborted;
       parts.events.emit('started', { job: run.eventJob });
-      return parts.runInContext(() => parts.handlerOf(job.name)(job, run));
+      return run.chunk?.join(job, run) ?? parts.runInContext(() => parts.handlerOf(job.name)(job, run));
     },
     (hasThrown, value): Outcome => {
       if (hasThrown && value !== undefined && value === run.handover) return { kind: 'released' };

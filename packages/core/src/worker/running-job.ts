@@ -1,4 +1,4 @@
-import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
+import { type AbortReason, InvalidArgumentError, JobAbortedError, type LeasedJob } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/rules';
 import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
@@ -10,13 +10,21 @@ import { createStep } from '../steps/handler/step-runner.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
 import { StepRecorder } from '../steps/recording/step-recorder.js';
 import { Cleanups } from './cleanups.js';
-import type { StepContext } from './handler.js';
+import type { Job, StepContext } from './handler.js';
 import type { Outcome } from './outcome.js';
+import type { Slot } from './slot.js';
 import { type EventJob, toEventJob } from './worker-events.js';
 
 /** Implemented by LeaseRenewer. */
 interface Leases {
-  extend(run: RunningJob, leaseMs?: number): Promise<void>;
+  extend(runs: readonly RunningJob[], leaseMs?: number): Promise<void>;
+}
+
+/** Implemented by ChunkCall. */
+interface Chunk {
+  readonly runs: readonly RunningJob[];
+  join(job: Job, run: RunningJob): Promise<unknown>;
+  stopExpecting(run: RunningJob): void;
 }
 
 /** Implemented by JobNotes. */
@@ -36,14 +44,20 @@ export class RunningJob implements StepContext {
   readonly leased: LeasedJob;
   readonly eventJob: Writable<EventJob>;
   readonly worker: string;
-  /** Monotonic time. */
-  readonly startedAtMs: number;
+  /** Monotonic time. It excludes the wait for a chunk to fill. */
+  startedAtMs: number;
   /** The last known end of the lease, in monotonic time. */
   leaseEndsAtMs: number;
   /** The monotonic time until which the handler asked to keep the lease. */
   keptUntilMs = Number.NEGATIVE_INFINITY;
   /** The position in the RunList, which maintains it. */
   index = -1;
+  /** Maintained by Slots, like `slotUse`. */
+  slot!: Slot;
+  /** Why the run keeps its slot. */
+  slotUse: 'handler' | 'hold' | 'none' = 'handler';
+  /** Present once the job's chunk has started. */
+  chunk: Chunk | undefined;
   #state: 'working' | 'ending' | 'gone' = 'working';
   #aborted: JobAbortedError | undefined;
   #hasWarned = false;
@@ -121,7 +135,7 @@ export class RunningJob implements StepContext {
   // The methods of the context are getters that return bound functions, so that handlers can destructure them.
   get extend(): StepContext['extend'] {
     return async (leaseMs) => {
-      await this.#leases.extend(this, leaseMs);
+      await this.#leases.extend([this], leaseMs);
       if (!this.working && this.#aborted !== undefined) throw this.#aborted;
     };
   }
@@ -161,6 +175,10 @@ export class RunningJob implements StepContext {
   }
 
   get step(): StepContext['step'] {
+    if (this.chunk !== undefined) {
+      const problem = `Jobs named ${describedValue(this.leased.name)} run in chunks, so their handler cannot use steps.`;
+      throw new InvalidArgumentError('step', `${problem} Remove the steps, or handle one job at a time.`);
+    }
     this.#step ??= createStep({
       backend: this.stepRecorder,
       call: this.call,

@@ -1,42 +1,44 @@
 import type { Outcome } from './outcome.js';
 import { RunList } from './run-list.js';
 import type { RunningJob } from './running-job.js';
+import type { Slot } from './slot.js';
 
 /** Tracks a worker's runs and its free capacity. */
 export class Slots {
   /** Each run stays here from its claim until the handler has finished and the outcome is stored. */
   readonly runs = new RunList();
-  readonly #concurrency: number;
-  /** The runs that threw `RateLimited`, until the store has their holds. */
-  readonly #holding = new Set<RunningJob>();
+  concurrency: number;
   /** The slots of retired workers, whose handlers count toward this worker's concurrency. */
   readonly #predecessors = new Set<Slots>();
   #successor: Slots | undefined;
-  #handling = 0;
+  #taken = 0;
+  readonly #takenByName = new Map<string, number>();
+  /** The number of slots that have unsettled runs. */
+  #unsettled = 0;
   #waiting: (() => void)[] = [];
 
   constructor(concurrency: number) {
-    this.#concurrency = concurrency;
+    this.concurrency = concurrency;
   }
 
   /** The number of running handlers. One that has lost its lease cannot be stopped, so it keeps its slot. */
   get handling(): number {
-    return this.#handling;
+    const runs = [...this.runs].filter(({ slotUse, slot }) => slotUse === 'handler' && !slot.isWaiting);
+    return new Set(runs.map(({ slot }) => slot)).size;
   }
 
   /**
    * A slot is free as soon as its handler finishes, so that settling does not delay the next claim. For backpressure,
-   * running and unsettled jobs together are limited to twice the concurrency. A run with a hold keeps its slot, or
-   * the next claim could start a job that the hold is meant for.
+   * running and unsettled calls together are limited to twice the concurrency.
    */
   get free(): number {
     let taken = this.#taken;
     for (const predecessor of this.#predecessors) taken += predecessor.#taken;
-    return Math.min(this.#concurrency - taken, 2 * this.#concurrency - this.runs.size);
+    return Math.min(this.concurrency - taken, 2 * this.concurrency - this.#unsettled);
   }
 
-  get #taken(): number {
-    return this.#handling + this.#holding.size;
+  takenBy(name: string): number {
+    return [this, ...this.#predecessors].reduce((sum, slots) => sum + (slots.#takenByName.get(name) ?? 0), 0);
   }
 
   /** Makes these runs also take up the slots of `successor`, and no longer those of an earlier one. */
@@ -47,20 +49,24 @@ export class Slots {
     this.#successor = successor;
   }
 
-  begin(run: RunningJob): void {
+  begin(run: RunningJob, slot: Slot): void {
     this.runs.add(run);
-    this.#handling++;
+    run.slot = slot;
+    if (slot.holders++ === 0) this.#count(slot, 1);
+    if (slot.unsettled++ === 0) this.#unsettled++;
   }
 
+  /** A run with a hold keeps its slot until it ends, or the next claim could start a job that the hold is meant for. */
   handled(run: RunningJob, outcome: Outcome): void {
-    if (outcome.kind === 'released' && outcome.hold !== undefined) this.#holding.add(run);
-    this.#handling--;
+    if (outcome.kind === 'released' && outcome.hold !== undefined) run.slotUse = 'hold';
+    else this.#vacate(run);
     this.wake();
   }
 
   end(run: RunningJob): void {
     this.runs.delete(run);
-    if (this.#holding.size > 0) this.#holding.delete(run);
+    this.#vacate(run);
+    if (--run.slot.unsettled === 0) this.#unsettled--;
     this.wake();
   }
 
@@ -77,7 +83,7 @@ export class Slots {
 
   /** Resolves when the outcomes of all finished handlers are stored. */
   async settled(): Promise<void> {
-    while (this.runs.size > this.#handling) await this.changed();
+    while ([...this.runs].some(({ slotUse }) => slotUse !== 'handler')) await this.changed();
   }
 
   /** Resolves all pending `changed` promises. */
@@ -87,5 +93,16 @@ export class Slots {
     if (waiting.length === 0) return;
     this.#waiting = [];
     for (const resolve of waiting) resolve();
+  }
+
+  #vacate(run: RunningJob): void {
+    if (run.slotUse === 'none') return;
+    run.slotUse = 'none';
+    if (--run.slot.holders === 0) this.#count(run.slot, -1);
+  }
+
+  #count({ name }: Slot, change: number): void {
+    this.#taken += change;
+    if (name !== undefined) this.#takenByName.set(name, (this.#takenByName.get(name) ?? 0) + change);
   }
 }

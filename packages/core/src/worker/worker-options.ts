@@ -16,7 +16,7 @@ import type { JobDefaults, JobMap } from '../options/job-options.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import type { StepOptions } from '../steps/step.js';
 import { checkedRetries, checkedStepDefaults, type StepSettings } from '../steps/step-policy.js';
-import type { StepHandler, StepHandlers } from './handler.js';
+import { checkedConcurrency, type HandlerOptions, type HandlerPlan, planHandlers } from './handler-plan.js';
 import type { Backoffs } from './named-backoff.js';
 
 /** The store methods that a worker uses. */
@@ -26,16 +26,12 @@ export type WorkerStore = Pick<
 > &
   Partial<Pick<JobStore, 'health' | 'job' | 'waitForEnd' | keyof EntryStore | keyof LimitStore>>;
 
-export interface WorkerOptions<Jobs extends object = JobMap> {
+export interface WorkerOptions<Jobs extends object = JobMap> extends HandlerOptions<Jobs> {
   /** An open store. Closing the worker does not close it. */
   readonly store: WorkerStore;
   /** The name of the queue to process, or several names. */
   readonly queue: string | readonly string[];
-  /** Handlers by job name. Unless `handler` is also set, jobs with other names are left for other workers. */
-  readonly handlers?: StepHandlers<Jobs>;
-  /** The handler for all job names that are not in `handlers`. */
-  readonly handler?: StepHandler<never>;
-  /** Maximum number of jobs that this worker runs at the same time. Default: 10. */
+  /** Maximum number of handler calls that this worker runs at the same time. Default: 10. */
   readonly concurrency?: number;
   /**
    * Lease duration in milliseconds, from 100 to 86,400,000. The worker renews leases automatically, so this is how long
@@ -103,16 +99,12 @@ export interface RootDefaults {
 }
 
 /** Validated worker options, with defaults applied. */
-export interface WorkerPlan {
+export interface WorkerPlan extends HandlerPlan {
   readonly store: WorkerStore;
   /** Frozen, like `names`, so that a store need not read the list again for each claim. */
   readonly queues: readonly string[];
-  /** `undefined` means all names. */
-  readonly names: readonly string[] | undefined;
-  readonly handlerOf: (name: string) => StepHandler;
+  /** The initial value. */
   readonly concurrency: number;
-  /** Whether two claims and two settle calls of each kind may be pending at once. See `usesParallelClaims`. */
-  readonly parallelClaims: boolean;
   readonly leaseMs: number;
   /** Infinity means no limit. */
   readonly timeoutMs: number;
@@ -172,7 +164,6 @@ export function planWorker<Jobs extends object>(
     retryOnError,
     timeoutMsOf: ({ timeoutMs }) => (timeoutMs === undefined || timeoutMs === overriddenMs ? run.timeoutMs : timeoutMs),
     steps: planSteps(options.steps, retryOnError, root),
-    parallelClaims: usesParallelClaims(store, run.concurrency),
     graceMs: checkedGrace(graceMs),
   };
 }
@@ -202,7 +193,7 @@ export function checkedRun(
   const { concurrency = 10, leaseMs = 30_000, timeoutMs, backoffs = {}, steps } = options;
   checkedStepDefaults(steps);
   return {
-    concurrency: checkedInteger('concurrency', concurrency, 1, STORE_LIMITS.claimJobsMax),
+    concurrency: checkedConcurrency(concurrency),
     leaseMs: checkedInteger('leaseMs', leaseMs, STORE_LIMITS.leaseMsMin, STORE_LIMITS.leaseMsMax),
     timeoutMs:
       timeoutMs === undefined
@@ -213,10 +204,12 @@ export function checkedRun(
 }
 
 /**
+ * Whether two claims and two settle calls of each kind may be pending at once.
+ *
  * The log store runs on its own thread. With one call at a time, the two threads would take turns sleeping; with two
  * they work in parallel. In a database each call is a transaction, and two small ones cost more than one large one.
  */
-function usesParallelClaims(store: WorkerStore, concurrency: number): boolean {
+export function usesParallelClaims(store: WorkerStore, concurrency: number): boolean {
   return store.capabilities.kind === 'log' && concurrency >= PARALLEL_CLAIMS_FROM;
 }
 
@@ -240,35 +233,6 @@ function checkedQueues(given: string | readonly string[]): readonly string[] {
   if (queues.length === 0) throw new InvalidArgumentError('queue', given, 'a name or a non-empty array of names');
   for (const queue of queues) checkText('queue', queue, STORE_LIMITS.queueNameBytesMax);
   return Object.freeze(queues);
-}
-
-function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<WorkerPlan, 'names' | 'handlerOf'> {
-  const byName = new Map(Object.entries(options.handlers ?? {}) as [string, StepHandler][]);
-  for (const [name, handler] of byName) {
-    checkText('a key of handlers', name, STORE_LIMITS.jobNameBytesMax);
-    checkHandler(`handlers.${name}`, handler);
-  }
-  const fallback = options.handler as StepHandler | undefined;
-  if (fallback !== undefined) checkHandler('handler', fallback);
-  if (byName.size === 0 && fallback === undefined) {
-    throw new InvalidArgumentError('handlers', 'handlers is empty. Add a handler, or set the handler option.');
-  }
-  return {
-    names: fallback === undefined ? Object.freeze([...byName.keys()]) : undefined,
-    handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName,
-  };
-}
-
-/** Fails early, because the worker would otherwise claim the handler's jobs and fail them until they are dead. */
-function checkHandler(option: string, handler: unknown): void {
-  if (typeof handler === 'function') return;
-  const hint = 'Check that it is exported, and that there is no circular import.';
-  throw new InvalidArgumentError(option, handler, 'a function', hint);
-}
-
-/** Fails the attempt if a store returns a job name that the worker did not ask for. */
-function unknownJobName(job: { readonly name: string }): never {
-  throw new InvalidArgumentError('job name', job.name, 'one that this worker handles');
 }
 
 function checkedInteger(option: string, given: number, min: number, max: number): number {

@@ -16,20 +16,23 @@ import { Emitter, warn } from '../runtime/emitter.js';
 import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
-import { claimUntilStopped } from './claim-loop.js';
+import { ClaimLoop } from './claim-loop.js';
 import { DeathReporter } from './death-reporter.js';
 import { endedAttemptsOf, runListsOf } from './ended-attempts.js';
+import { checkedConcurrency } from './handler-plan.js';
 import { JobNotes } from './job-notes.js';
+import { Lanes } from './lanes.js';
 import { LeaseRenewer } from './lease-renewer.js';
 import { namedDelayMs } from './named-backoff.js';
 import { RerunThrottle } from './rerun-throttle.js';
-import { type RunParts, runJob } from './run-job.js';
+import type { RunParts } from './run-job.js';
 import { type Runaway, Runaways } from './runaways.js';
 import { RunningJob } from './running-job.js';
 import { Settlement } from './settlement.js';
 import { Slots } from './slots.js';
 import {
   type EventJob,
+  type JobFacts,
   toEventJob,
   type WorkerActivity,
   type WorkerEmitter,
@@ -37,7 +40,7 @@ import {
   type WorkerEvents,
 } from './worker-events.js';
 import { WorkerFlows } from './worker-flows.js';
-import { checkedGrace, planWorker, type WorkerOptions, type WorkerPlan } from './worker-options.js';
+import { checkedGrace, planWorker, usesParallelClaims, type WorkerOptions, type WorkerPlan } from './worker-options.js';
 
 /** How long `close` waits for the final store calls, in case the store is unavailable. */
 const LAST_CALLS_MS = 2000;
@@ -62,6 +65,8 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #cancelledRuns: CancelledRuns;
   readonly #flows: WorkerFlows;
   readonly #runParts: RunParts;
+  readonly #lanes: Lanes;
+  readonly #claimLoop: ClaimLoop;
   readonly #claims: BackgroundTask;
   readonly #noMoreClaims = new AbortController();
   readonly #noMoreRetries = new AbortController();
@@ -109,12 +114,23 @@ export class Worker<Jobs extends object = JobMap> {
       store,
       clock,
       workerName: name,
-      callsMax: this.#plan.parallelClaims ? 2 : 1,
+      callsMax: usesParallelClaims(store, this.#plan.concurrency) ? 2 : 1,
       stopped: this.#noMoreRetries.signal,
       onRetry: (error) => this.#reportError(error, 'settle'),
     });
     this.#flows = new WorkerFlows(this.#plan, (error) => this.#reportError(error, 'flow'));
     this.#runParts = this.#createRunParts();
+    this.#lanes = new Lanes(this.#plan, this.#slots, this.#runParts, (job) => this.#createRun(job));
+    this.#claimLoop = new ClaimLoop({
+      plan: this.#plan,
+      slots: this.#slots,
+      lanes: this.#lanes,
+      release: (jobs) => this.#releaseUnstarted(jobs),
+      handBack: (job, delayMs) => this.#handBack(job, delayMs).catch((error) => this.#reportError(error, 'settle')),
+      onError: (error) => this.#reportError(error, 'claim'),
+      task: this.#claims,
+      stopped: this.#noMoreClaims.signal,
+    });
   }
 
   get name(): string {
@@ -124,6 +140,21 @@ export class Worker<Jobs extends object = JobMap> {
   /** Whether the latest claim failed. The worker keeps trying, at least every 5 seconds. */
   get isFailing(): boolean {
     return this.#claims.hasFailed;
+  }
+
+  /**
+   * The maximum number of handler calls at the same time. It can be changed while the worker runs. A lower value does
+   * not interrupt running handlers.
+   * @throws InvalidArgumentError if the new value is not an integer from 1 to 1,000
+   */
+  get concurrency(): number {
+    return this.#slots.concurrency;
+  }
+
+  set concurrency(concurrency: number) {
+    if (concurrency === this.#slots.concurrency) return;
+    this.#slots.concurrency = checkedConcurrency(concurrency);
+    this.#claimLoop.restart();
   }
 
   /** The number of handlers that are running now. */
@@ -154,17 +185,7 @@ export class Worker<Jobs extends object = JobMap> {
     this.#unregister ??= this.#cancelledRuns.register(this.name, this.#plan.clock);
     runListsOf(this.#plan.store).add(this.#slots.runs);
     // Codecs, schemas and backoff functions run in the context of this loop.
-    this.#claiming ??= this.#runInContext(() =>
-      claimUntilStopped({
-        plan: this.#plan,
-        slots: this.#slots,
-        begin: (job) => this.#begin(job),
-        release: (jobs) => this.#releaseUnstarted(jobs),
-        onError: (error) => this.#reportError(error, 'claim'),
-        task: this.#claims,
-        stopped: this.#noMoreClaims.signal,
-      }),
-    );
+    this.#claiming ??= this.#runInContext(() => this.#claimLoop.run());
     if (this.#plan.runsScheduler) {
       const onError = (error: unknown) => this.#reportError(error, 'schedule');
       this.#leaveScheduler ??= joinSharedScheduler(this.#plan.store, this.#plan.clock, onError);
@@ -211,6 +232,8 @@ export class Worker<Jobs extends object = JobMap> {
     // The claim loop may be waiting for a slot that a retired worker holds.
     this.#slots.wake();
     this.#leaveScheduler?.();
+    // Deferred, because a handler may call `close` while the other jobs of its claim are being added to chunks.
+    void Promise.resolve().then(() => this.#releaseWaiting());
     const reported = this.#slots.emptied().then(() => Promise.all(this.#deadListeners));
     const allDone = Promise.all([this.#claiming, reported, this.#deaths?.close()]);
     const handover = clock.setTimer(graceMs / 2, () => {
@@ -242,7 +265,15 @@ export class Worker<Jobs extends object = JobMap> {
     this.#slots.countToward(undefined);
   }
 
+  #releaseWaiting(): void {
+    for (const run of [...this.#slots.runs].filter(({ slot }) => slot.isWaiting)) {
+      run.abort('shutdown');
+      this.#lanes.withdraw(run);
+    }
+  }
+
   #lost(run: RunningJob, why: 'leaseLost' | 'cancelled'): void {
+    this.#lanes.withdraw(run);
     if (why === 'leaseLost') this.#events.emit('leaseLost', { job: run.eventJob });
     else {
       this.#runParts.scheduleResults?.add(run.eventJob, 'cancelled');
@@ -266,7 +297,7 @@ export class Worker<Jobs extends object = JobMap> {
     await Promise.all(runs.map((run) => this.#release(run.eventJob)));
   }
 
-  #begin(job: LeasedJob): void {
+  #createRun(job: LeasedJob): RunningJob {
     const run = new RunningJob(
       job,
       this.name,
@@ -277,8 +308,7 @@ export class Worker<Jobs extends object = JobMap> {
     );
     if (job.noticeTag !== undefined) run.flowReads = this.#flows.begin(job.noticeTag);
     run.stepParts = this.#runParts;
-    this.#slots.begin(run);
-    void runJob(run, this.#runParts);
+    return run;
   }
 
   #createRunParts(): RunParts {
@@ -325,14 +355,17 @@ export class Worker<Jobs extends object = JobMap> {
 
   async #release(job: EventJob): Promise<void> {
     try {
-      const result = await new Promise<SettleResult>((onResult, onError) =>
-        this.#settlement.settle(job, { kind: 'released' }, { onResult, onError }),
-      );
+      const result = await this.#handBack(job);
       if (result === 'ok') this.#events.emit('released', { job });
       else this.#events.emit('stale', { job, outcome: 'released', answer: result });
     } catch (error) {
       this.#reportError(error, 'settle', job);
     }
+  }
+
+  #handBack(job: JobFacts, delayMs?: number): Promise<SettleResult> {
+    const outcome = { kind: 'released', ...(delayMs !== undefined && { delayMs }) } as const;
+    return new Promise((onResult, onError) => this.#settlement.settle(job, outcome, { onResult, onError }));
   }
 
   #reportError(error: unknown, during: WorkerActivity, job?: EventJob): void {

@@ -202,7 +202,7 @@ export class Connection {
 }
 
 function inside(outer: Around, inner: Around): Around {
-  return (job, context, work) => outer(job, context, () => inner(job, context, work));
+  return (job, context, work, chunk) => outer(job, context, () => inner(job, context, work, chunk), chunk);
 }
 
 /** A view of the store that passes new jobs through `intercept`. */

@@ -1,9 +1,11 @@
+import { type ChunkContext, type ChunkOptions, type ChunkResults } from '@holdfast/core';
 import { addMethodMetadata } from '../processor/decorated-methods.js';
 import {
   ANY_JOB,
   DEFINITION_METADATA,
   PROCESS_METADATA,
   PROCESS_OPTIONS_METADATA,
+  type ProcessOptions,
 } from '../processor/processor-metadata.js';
 import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.js';
 import { type JobOf, type NameOf, type ProgressContext, type TypeOf } from '../queue/defined-types.js';
@@ -17,6 +19,39 @@ type TakesJob<Method> = Method extends (first: infer First, ...rest: never[]) =>
       : "A handler's first parameter is the job, not its payload"
   : never;
 
+type ForChunks = ProcessOptions & { readonly chunk: ChunkOptions };
+type ForSingleJobs = Omit<ProcessOptions, 'chunk'> & { readonly chunk?: undefined };
+
+type ChunkDecorator<Job, Result> = <
+  Method extends (jobs: Job[], context: ChunkContext) => ChunkResults<Result> | Promise<ChunkResults<Result>>,
+>(
+  target: object,
+  key: string | symbol,
+  descriptor: { value?: Method },
+) => void;
+
+/**
+ * Marks a method as the handler of chunks of a defined job. The compiler checks the name, the jobs and the results.
+ * @example
+ * ```ts
+ * @Process(Search, 'index', { chunk: { size: 100 } })
+ * index(jobs: JobOf<typeof Search, 'index'>[]) {}
+ * ```
+ */
+export function Process<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
+  queue: Definition,
+  name: Name,
+  options: ForChunks,
+): ChunkDecorator<JobOf<Definition, Name>, TypeOf<Definition, Name, 'result'>>;
+/**
+ * Marks a method as the handler of chunks of jobs with this name. It receives `(jobs, context)`.
+ * @example
+ * ```ts
+ * @Process('index', { chunk: { size: 100, waitMs: 50 } })
+ * index(jobs: Job<Page>[]) {}
+ * ```
+ */
+export function Process(name: string, options: ForChunks): ChunkDecorator<never, unknown>;
 /**
  * Marks a method as the handler of a defined job. The compiler checks the name, `(job, context)` and the result.
  * @example
@@ -28,6 +63,7 @@ type TakesJob<Method> = Method extends (first: infer First, ...rest: never[]) =>
 export function Process<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
   queue: Definition,
   name: Name,
+  options?: ForSingleJobs,
 ): <
   Method extends (
     job: JobOf<Definition, Name>,
@@ -46,6 +82,7 @@ export function Process<Definition extends QueueDefinition, Name extends NameOf<
  */
 export function Process(
   name?: string,
+  options?: ForSingleJobs,
 ): <Method extends (...args: never[]) => unknown>(
   target: object,
   key: string | symbol,
@@ -56,8 +93,8 @@ export function Process(first?: string | QueueDefinition, ...rest: unknown[]) {
     const isDefined = isQueueDefinition(first);
     const [name, options] = isDefined ? rest : [first, ...rest];
     if (isDefined) addMethodMetadata(DEFINITION_METADATA, first, target, key, value);
-    addMethodMetadata(PROCESS_METADATA, name ?? ANY_JOB, target, key, value);
-    // Recorded only so that the boot can warn about them.
-    if (options !== undefined) addMethodMetadata(PROCESS_OPTIONS_METADATA, options, target, key, value);
+    const job = name ?? ANY_JOB;
+    addMethodMetadata(PROCESS_METADATA, job, target, key, value);
+    if (options !== undefined) addMethodMetadata(PROCESS_OPTIONS_METADATA, { job, options }, target, key, value);
   };
 }

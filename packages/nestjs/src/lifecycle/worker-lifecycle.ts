@@ -39,8 +39,8 @@ export class WorkerLifecycle {
   readonly #bootModules: Set<NestModule>;
   /** Kept, because they also apply to workers that are created later. */
   readonly #startRequests: StartRequest[] = [];
-  /** Dynamic workers that were requested before the connections and queues were known. */
-  readonly #earlyWorkers: (() => unknown)[] = [];
+  /** The calls that were made before the connections and queues were known. */
+  readonly #earlyCalls: (() => unknown)[] = [];
   readonly #services: BackgroundService[] = [];
   readonly #shutdownHooks = new ShutdownHookContext();
   #phase: 'constructed' | 'booting' | 'running' | 'stopping' = 'constructed';
@@ -68,7 +68,7 @@ export class WorkerLifecycle {
     this.#phase = 'booting';
     try {
       await this.#factory.add(this.#bootModules);
-      for (const register of this.#earlyWorkers.splice(0)) register();
+      for (const call of this.#earlyCalls.splice(0)) call();
     } catch (error) {
       await Promise.allSettled(this.#registry.connections.map((connection) => connection.fail(error)));
       throw error;
@@ -79,7 +79,7 @@ export class WorkerLifecycle {
   /** Calls `register` as soon as the queues are known. Its worker then starts and stops with the others. */
   addWorker(queue: string, register: () => QueueWorker | undefined): void {
     if (this.#phase === 'stopping') throw new WorkerClosedError(queue);
-    if (this.#phase === 'constructed') this.#earlyWorkers.push(register);
+    if (this.#phase === 'constructed') this.#earlyCalls.push(register);
     else if (this.#phase === 'booting') register();
     else register()?.start();
   }
@@ -96,6 +96,18 @@ export class WorkerLifecycle {
       this.#startRequests.push(request);
     }
     if (isBooted) for (const worker of this.#registry.workers) if (isPlanOf(worker.plan, ...request)) worker.start();
+  }
+
+  /** See `HoldfastWorkers.setConcurrency`. */
+  setConcurrency(queue: string, concurrency: number, connection: string | undefined): void {
+    const apply = (): void => {
+      this.#check([String(queue), connection], 'setConcurrency()');
+      for (const worker of this.#registry.workers) {
+        if (!worker.plan.dynamic && isPlanOf(worker.plan, queue, connection)) worker.setConcurrency(concurrency);
+      }
+    };
+    if (this.#phase === 'constructed') this.#earlyCalls.push(apply);
+    else apply();
   }
 
   beforeBootstrapHooks(): void {
@@ -201,13 +213,13 @@ export class WorkerLifecycle {
     return (plan.options.autoStart ?? true) || this.#startRequests.some((request) => isPlanOf(plan, ...request));
   }
 
-  #check([queue, connection]: StartRequest): void {
+  #check([queue, connection]: StartRequest, owner = 'start()'): void {
     const { plans } = this.#factory;
     if (queue === undefined || plans.some((plan) => isPlanOf(plan, queue, connection))) return;
     const where = connection === undefined || connection === DEFAULT_CONNECTION ? '' : ` of "${connection}"`;
     const known = plans.map((plan) => `"${plan.queue}"`).join(', ') || 'none';
     throw invalidValue(
-      { argument: `The queue to start${where}`, owner: 'start()', path: `the queue${where}` },
+      { argument: `The queue to start${where}`, owner, path: `the queue${where}` },
       queue,
       `one that has a processor in this application (${known})`,
     );

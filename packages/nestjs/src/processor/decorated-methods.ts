@@ -1,6 +1,11 @@
 import { type Type } from '@nestjs/common';
 import { ENHANCER_KEYS } from '../nest-metadata.js';
-import { JOB_EVENT_METADATA, PROCESS_METADATA, SCHEDULED_METADATA } from './processor-metadata.js';
+import {
+  JOB_EVENT_METADATA,
+  PROCESS_METADATA,
+  PROCESS_OPTIONS_METADATA,
+  SCHEDULED_METADATA,
+} from './processor-metadata.js';
 
 /*
  * Nest keeps method metadata on the function. A decorator that wraps a method (a transaction, a span) replaces the
@@ -10,7 +15,13 @@ import { JOB_EVENT_METADATA, PROCESS_METADATA, SCHEDULED_METADATA } from './proc
 const DECORATED_METHODS = 'holdfast:decorated-methods';
 
 /** Lists that every decorator adds to. For all other keys the outermost decorator wins. */
-const ADDITIVE_KEYS: readonly unknown[] = [PROCESS_METADATA, JOB_EVENT_METADATA, SCHEDULED_METADATA, ...ENHANCER_KEYS];
+const ADDITIVE_KEYS: readonly unknown[] = [
+  PROCESS_METADATA,
+  PROCESS_OPTIONS_METADATA,
+  JOB_EVENT_METADATA,
+  SCHEDULED_METADATA,
+  ...ENHANCER_KEYS,
+];
 
 type DecoratedMethod = readonly [name: string | symbol, original: object];
 

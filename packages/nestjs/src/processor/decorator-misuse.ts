@@ -6,7 +6,6 @@ import { type Methods } from './processor-class.js';
 import {
   JOB_EVENT_METADATA,
   PROCESS_METADATA,
-  PROCESS_OPTIONS_METADATA,
   PROCESSOR_METADATA,
   type ProcessorMetadata,
 } from './processor-metadata.js';
@@ -46,11 +45,8 @@ function* ofHandler({ prototype }: Type<Methods>, name: string): Iterable<string
     if (job === '*') yield `has @Process('*'), which handles only jobs named "*". To handle all names, use @Process().`;
     if (typeof job === 'object' || typeof job === 'function') {
       yield `has @Process(${shown(job)}), but a job name must be a string. ` +
-        "Use @Process('name') for each name, and set concurrency in @Processor.";
+        "Use @Process('name') for each name, or @Process('name', { concurrency }).";
     }
-  }
-  for (const options of Reflect.getMetadata(PROCESS_OPTIONS_METADATA, prototype[name]) ?? []) {
-    yield `passes ${shown(options)} to @Process after the job name, where it is ignored. Set options in @Processor.`;
   }
   if (jobs.length > 0 && TAKES_DONE.test(String(prototype[name]))) {
     yield 'takes a callback, but a handler receives (job, context). Return the result or throw an error instead.';

@@ -10,7 +10,7 @@ import {
 } from '@nestjs/core';
 import { BODY, type Enhancers, PARAMETERS } from '../nest-metadata.js';
 import { awaitedFilters, type FiltersCreator } from './awaited-filters.js';
-import { HOLDFAST_CONTEXT } from './job-arguments.js';
+import { attemptsOfCall, type Call, HOLDFAST_CONTEXT } from './job-arguments.js';
 import { lastValueOf } from './last-value.js';
 import { type Method, type Methods } from './processor-class.js';
 
@@ -35,6 +35,9 @@ export function creatorOfOwnEnhancers(modules: ModulesContainer): ExternalContex
 /** Private fields of `ExternalContextCreator` in Nest 11 and 12. */
 interface CreatorParts {
   readonly filtersContextCreator: FiltersCreator;
+  readonly guardsConsumer: {
+    tryActivate(guards: unknown[], args: Call, instance: object, method: Method, type: string): Promise<boolean>;
+  };
   readonly interceptorsConsumer: {
     intercept(
       interceptors: unknown[],
@@ -60,7 +63,15 @@ export function creatorInModule(creator: ExternalContextCreator, moduleKey: stri
   const parts = creator as unknown as CreatorParts; // the fields are private only at compile time
   const intercept: CreatorParts['interceptorsConsumer']['intercept'] = (all, args, instance, method, next, type) =>
     parts.interceptorsConsumer.intercept(all, args, instance, method, () => interruptible(args[1], next), type);
+  // A guard that saw only the first job of a chunk would let the others pass unchecked.
+  const tryActivate: CreatorParts['guardsConsumer']['tryActivate'] = async (guards, args, ...rest) => {
+    for (const attempt of attemptsOfCall(...args)) {
+      if (!(await parts.guardsConsumer.tryActivate(guards, attempt, ...rest))) return false;
+    }
+    return true;
+  };
   return Object.assign(own, {
+    guardsConsumer: { tryActivate },
     interceptorsConsumer: { intercept },
     filtersContextCreator: awaitedFilters(parts.filtersContextCreator),
     // Nest 11 caches parameter metadata by class name, which is not unique.

@@ -7,29 +7,32 @@ import { type ContextId, ContextIdFactory, type ModuleRef } from '@nestjs/core';
 /** The value of `@Inject(REQUEST)` during a job, and the request that a `ContextIdStrategy` receives. */
 export class JobRequest {
   readonly type = 'holdfast';
-  /** Absent for events without a job. */
+  /** Absent for a chunk, whose jobs may belong to different tenants, and for events without a job. */
   readonly job?: Job | JobFacts;
+  /** The jobs of a call to a handler of chunks. */
+  readonly chunk?: readonly Job[];
   /** Absent in a hook for a job whose handler never ran. */
   readonly context?: JobContext;
   /** The job's headers. Always present, so that strategies that read request headers also work for jobs. */
   readonly headers: JobHeaders;
 
-  constructor(job: Job | JobFacts | undefined, context: JobContext | undefined) {
-    if (job !== undefined) this.job = job;
+  constructor(job: Job | Job[] | JobFacts | undefined, context: JobContext | undefined) {
+    if (Array.isArray(job)) this.chunk = job;
+    else if (job !== undefined) this.job = job;
     if (context !== undefined) this.context = context;
-    this.headers = job?.headers ?? {};
+    this.headers = this.job?.headers ?? {};
   }
 }
 
-/** The injection scope and async context of one attempt, shared by its handler and its hooks. */
+/** The injection scope and async context of one handler call, shared by the hooks of its jobs. */
 export class JobScope {
-  readonly #job: Job | JobFacts | undefined;
+  readonly #job: Job | Job[] | JobFacts | undefined;
   readonly #context: JobContext | undefined;
   #plain: ContextId | undefined;
   #durable: ContextId | undefined;
   #entered: AsyncResource | undefined;
 
-  constructor(job?: Job | JobFacts, context?: JobContext) {
+  constructor(job?: Job | Job[] | JobFacts, context?: JobContext) {
     this.#job = job;
     this.#context = context;
   }

@@ -9,6 +9,7 @@ import { hasPipes } from '../nest-metadata.js';
 import { type QueueDefinition } from '../queue/define-queue.js';
 import { restoreMethodMetadata, unreachableMethodOf } from './decorated-methods.js';
 import { misusesOf } from './decorator-misuse.js';
+import { processOptionsOf } from './process-options.js';
 import { type Methods, ProcessorClass, type Provider } from './processor-class.js';
 import {
   ANY_JOB,
@@ -110,7 +111,7 @@ export class ProcessorExplorer {
     restoreMethodMetadata(processor.type);
     const methods = this.#scanner.getAllMethodNames(processor.type.prototype);
     for (const misuse of misusesOf(processor.type, methods)) this.#warnings.add(misuse);
-    const handlers = methods.flatMap((name) => this.#handlersOf(processor, name));
+    const handlers = methods.flatMap((name) => this.#handlersOf(processor, name, queue));
     const listeners = methods.flatMap((name) => this.#listenersOf(processor, name));
     const schedules = (await Promise.all(methods.map((name) => this.#schedulesOf(processor, name, handlers)))).flat();
     for (const handler of handlers) checkDefined(handler, metadata, queue, connection);
@@ -122,12 +123,14 @@ export class ProcessorExplorer {
     throw new NoHandlerError(place, queue, problem);
   }
 
-  #handlersOf(processor: ProcessorClass, name: string): HandlerMethod[] {
+  #handlersOf(processor: ProcessorClass, name: string, queue: string): HandlerMethod[] {
     const method = processor.type.prototype[name];
     const jobs = this.#reflector.get<HandlerMethod['job'][] | undefined>(PROCESS_METADATA, method) ?? [];
     const isHost = name === 'process' && processor.type.prototype instanceof WorkerHost;
     const all: HandlerMethod['job'][] = isHost && !jobs.includes(ANY_JOB) ? [...jobs, ANY_JOB] : jobs;
-    return all.map((job) => ({ job, processor, name }));
+    return all
+      .map((job): HandlerMethod => ({ job, processor, name }))
+      .map((handler) => ({ ...handler, ...processOptionsOf(handler, queue, (text) => this.#warnings.add(text)) }));
   }
 
   #listenersOf(processor: ProcessorClass, name: string): ListenerMethod[] {

@@ -1,4 +1,10 @@
-import { type IsolationOptions, type ScheduleSettings, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
+import {
+  type ChunkOptions,
+  type IsolationOptions,
+  type ScheduleSettings,
+  type WorkerEvents,
+  type WorkerOptions,
+} from '@holdfast/core';
 import { type FactoryProvider, type InjectableOptions } from '@nestjs/common';
 import { type OnConnection } from '../holdfast-options.js';
 import { type QueueDefinition } from '../queue/define-queue.js';
@@ -17,7 +23,10 @@ export const ANY_JOB: unique symbol = Symbol.for('holdfast:any-job');
 
 /** Options for the queue's worker in this process. See `WorkerOptions` for the inherited ones. */
 export interface ProcessorOptions
-  extends Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'retryOnError' | 'backoffs' | 'steps'>,
+  extends Pick<
+      WorkerOptions,
+      'concurrency' | 'concurrencyByName' | 'leaseMs' | 'timeoutMs' | 'retryOnError' | 'backoffs' | 'steps'
+    >,
     IsolationOptions {
   /** Set to `false` to keep the worker idle until `HoldfastWorkers.start` is called. Default: true. */
   readonly autoStart?: boolean;
@@ -26,6 +35,7 @@ export interface ProcessorOptions
 /** The options on which all processors of a queue must agree. The type keeps the list exhaustive. */
 const OPTION_NAMES: Record<keyof ProcessorOptions, true> = {
   concurrency: true,
+  concurrencyByName: true,
   leaseMs: true,
   timeoutMs: true,
   retryOnError: true,
@@ -38,6 +48,20 @@ const OPTION_NAMES: Record<keyof ProcessorOptions, true> = {
 };
 
 export const PROCESSOR_OPTION_NAMES = Object.keys(OPTION_NAMES) as readonly (keyof ProcessorOptions)[];
+
+/** The options of `@Process`. */
+export interface ProcessOptions {
+  /** Calls the method with an array of jobs. */
+  readonly chunk?: ChunkOptions;
+  /** How much of the worker's `concurrency` this job name can use. Default: all of it. */
+  readonly concurrency?: number;
+}
+
+/** The options of one `@Process`, before they are validated. */
+export interface ProcessOptionsMetadata {
+  readonly job: unknown;
+  readonly options: ProcessOptions | null;
+}
 
 /** The options of `@Scheduled`. Set exactly one of `cron` and `everyMs`. */
 export interface ScheduledOptions extends ScheduleSettings {
@@ -102,7 +126,7 @@ export interface ProcessorMethod {
   readonly standIn?: Method;
 }
 
-export interface HandlerMethod extends ProcessorMethod {
+export interface HandlerMethod extends ProcessorMethod, ProcessOptions {
   readonly job: string | typeof ANY_JOB;
 }
 

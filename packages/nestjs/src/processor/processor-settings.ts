@@ -5,7 +5,16 @@ import { checkedRun } from '@holdfast/core';
 import { type FactoryProvider, Inject, Optional, type Type } from '@nestjs/common';
 import { type ModuleRef } from '@nestjs/core';
 import { ProcessorOptionError } from '../holdfast.errors.js';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule, TEXT } from '../option-rules.js';
+import {
+  CHECKED_ELSEWHERE,
+  checkOptions,
+  FLAG,
+  FUNCTION,
+  LIST,
+  OBJECT,
+  type OptionRule,
+  TEXT,
+} from '../option-rules.js';
 import {
   PROCESSOR_METADATA,
   type ProcessorFactory,
@@ -19,6 +28,7 @@ export const PROCESSOR_OPTION_RULES: Record<keyof ProcessorSettings, OptionRule>
   queue: CHECKED_ELSEWHERE,
   connection: TEXT,
   concurrency: CHECKED_ELSEWHERE,
+  concurrencyByName: OBJECT,
   leaseMs: CHECKED_ELSEWHERE,
   timeoutMs: CHECKED_ELSEWHERE,
   retryOnError: FLAG,

@@ -4,6 +4,7 @@ import { expect, expectTypeOf, it } from 'vitest';
 import { z } from 'zod';
 import { startApp } from '../../test/start-app.js';
 import {
+  type ChunkContext,
   type ContextOf,
   defineQueue,
   getQueueToken,
@@ -62,6 +63,28 @@ class MailProcessor {
 
 /** Only the compiler reads this class. */
 class Mistakes {
+  @Process(Mail, 'send', { chunk: { size: 10 }, concurrency: 2 })
+  async chunk(jobs: JobOf<typeof Mail, 'send'>[], { of }: ChunkContext) {
+    return jobs.map((job) => (of(job).attempt > 1 ? new Error('Too late.') : job.payload.copies));
+  }
+
+  @Process('purge', { chunk: { size: 10 } })
+  async chunkWithoutResults(_jobs: readonly Job<{ id: string }>[]) {}
+
+  // @ts-expect-error: a handler of chunks receives an array.
+  @Process('purge', { chunk: { size: 10 } })
+  chunkOfOne(_job: Job) {}
+
+  // @ts-expect-error: the results have another type.
+  @Process(Mail, 'send', { chunk: { size: 10 } })
+  chunkResults() {
+    return ['sent'];
+  }
+
+  // @ts-expect-error: a chunk has no steps.
+  @Process('purge', { chunk: { size: 10 } })
+  chunkWithSteps(_jobs: Job[], _context: ContextOf<typeof Mail, 'purge'>) {}
+
   // @ts-expect-error: the name is misspelt.
   @Process(Mail, 'sned')
   name() {}

@@ -52,6 +52,9 @@ class Mailer {
     return headers ?? null;
   }
 
+  @Process('digest', { chunk: { size: 2, waitMs: 60_000 } })
+  digest() {}
+
   @Process('fail')
   fail() {
     throw new RangeError('no such street');
@@ -345,4 +348,14 @@ it('the span of an isolated step ends with its isolate', { timeout: 60_000 }, as
     name: 'step exit',
     attributes: { 'error.type': 'IsolateEndedError' },
   });
+});
+
+it('gives a chunk one span, which links to the trace of each job', async () => {
+  const { mail } = await startMail();
+  const enqueue = () => inRequest((traceId) => mail.enqueue('digest', null).then(() => traceId));
+  const traceIds = [await enqueue(), await enqueue()];
+  const spans = () => exporter.getFinishedSpans().filter(({ name }) => name === 'process mail');
+  await expect.poll(spans).toMatchObject([{ attributes: { 'messaging.batch.message_count': 2 } }]);
+  expect(spans()[0].links.map((link) => link.context.traceId)).toEqual(traceIds);
+  expect(traceIds).not.toContain(spans()[0].spanContext().traceId);
 });

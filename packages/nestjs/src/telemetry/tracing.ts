@@ -71,19 +71,23 @@ function traceEnqueues(api: typeof OpenTelemetry, tracer: OpenTelemetry.Tracer):
 }
 
 function traceAttempts(api: typeof OpenTelemetry, tracer: OpenTelemetry.Tracer): Tracing['around'] {
-  return (job, context, work) => {
-    const parent = api.propagation.extract(api.ROOT_CONTEXT, job.headers ?? {});
-    const attributes = {
-      ...messaging(job.queue, 'process', 'process'),
+  return (job, context, work, chunk) => {
+    // The jobs of a chunk come from different traces, so its span has links but no parent.
+    const parent = api.propagation.extract(api.ROOT_CONTEXT, (chunk ? undefined : job.headers) ?? {});
+    const ofOneJob = {
       'messaging.message.id': job.id,
-      'messaging.client.id': context.worker,
-      'messaging.holdfast.job.name': job.name,
       'messaging.holdfast.job.attempt': context.attempt,
       // Deprecated: the conventions put a system's own attributes under `messaging.<system>`.
       'holdfast.job.name': job.name,
       'holdfast.job.attempt': context.attempt,
     };
-    const options = { kind: api.SpanKind.CONSUMER, links: linksTo(api, [job]), attributes };
+    const attributes = {
+      ...messaging(job.queue, 'process', 'process'),
+      'messaging.client.id': context.worker,
+      'messaging.holdfast.job.name': job.name,
+      ...(chunk ? { 'messaging.batch.message_count': chunk.length } : ofOneJob),
+    };
+    const options = { kind: api.SpanKind.CONSUMER, links: linksTo(api, chunk ?? [job]), attributes };
     return tracer.startActiveSpan(`process ${job.queue}`, options, parent, (span) => {
       const call = handlerCallOf(context);
       if (call !== undefined) call.aroundStep = traceSteps(api, tracer, span, context);

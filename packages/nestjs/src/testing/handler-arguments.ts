@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type DependencyOutcome, type FlowCounts } from '@holdfast/contract';
 import { DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from '@holdfast/contract/rules';
-import { type Job, type JobContext, type Step, type StepContext } from '@holdfast/core';
+import { type ChunkContext, type Job, type JobContext, type Step, type StepContext } from '@holdfast/core';
 import { flowMethods } from '@holdfast/core/internal';
 import { lastValueOf } from '../processor/last-value.js';
 import { type QueueDefinition } from '../queue/define-queue.js';
@@ -41,7 +41,7 @@ interface ContextFields extends Partial<JobContext> {
 }
 
 /**
- * Builds a context for calling a handler directly. `reported` collects the handler's progress and log lines.
+ * Builds a context for calling a handler directly, also one of chunks. `reported` collects its progress and log lines.
  * @example
  * const context = createJobContext();
  * await processor.render(job, context);
@@ -53,15 +53,17 @@ export function createJobContext({
   steps = {},
   signal = new AbortController().signal,
   ...fields
-}: ContextFields = {}): StepContext & {
-  readonly reported: { readonly progress: readonly unknown[]; readonly lines: readonly string[] };
-  /** Calls the functions that the handler has passed to `defer`, the latest first. */
-  runDeferred(): Promise<void>;
-} {
+}: ContextFields = {}): StepContext &
+  ChunkContext & {
+    readonly reported: { readonly progress: readonly unknown[]; readonly lines: readonly string[] };
+    /** Calls the functions that the handler has passed to `defer`, the latest first. */
+    runDeferred(): Promise<void>;
+  } {
   const cleanups: (() => unknown)[] = [];
   const reported = { progress: [] as unknown[], lines: [] as string[] };
-  return {
+  const context: ReturnType<typeof createJobContext> = {
     reported,
+    of: () => context,
     signal,
     token: '1',
     attempt: 1,
@@ -80,6 +82,7 @@ export function createJobContext({
     }),
     ...fields,
   };
+  return context;
 }
 
 function directSteps(results: Readonly<Record<string, unknown>>, signal: AbortSignal): Step {

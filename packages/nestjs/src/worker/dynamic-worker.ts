@@ -1,6 +1,14 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type Handler, type JobMap, type WorkerEvent, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
+import {
+  type ChunkOptions,
+  type Handler,
+  type JobMap,
+  type WorkerEvent,
+  type WorkerEvents,
+  type WorkerOptions,
+} from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
+import { DuplicateHandlerError } from '../holdfast.errors.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type OnConnection } from '../holdfast-options.js';
 import { CHECKED_ELSEWHERE, checkOptions, FUNCTION, TEXT } from '../option-rules.js';
@@ -11,7 +19,7 @@ import { findConnection, type QueueWorkerPlan } from './worker-plans.js';
 /** The options of `HoldfastWorkers.create`. `codec` and `schemas` default to those in `registerQueue`. */
 export interface DynamicWorkerOptions<Jobs extends object = JobMap>
   extends Omit<ProcessorOptions, 'autoStart'>,
-    Pick<WorkerOptions<Jobs>, 'handler' | 'handlers' | 'codec' | 'schemas'>,
+    Pick<WorkerOptions<Jobs>, 'handler' | 'handlers' | 'chunks' | 'codec' | 'schemas'>,
     OnConnection {
   /** The `name` given to `registerQueue`, or the name of any queue in the store. */
   readonly queue: string;
@@ -19,6 +27,11 @@ export interface DynamicWorkerOptions<Jobs extends object = JobMap>
 
 /** A worker from `HoldfastWorkers.create`. */
 export interface DynamicWorker<Jobs extends object = JobMap> {
+  /**
+   * The maximum number of handler calls at the same time. It can be changed while the worker runs.
+   * @throws InvalidArgumentError if the new value is not an integer from 1 to 1,000
+   */
+  concurrency: number;
   /** Adds an event listener, which runs like an `@OnJobEvent` method. Returns a function that removes it. */
   on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvent<Name, Jobs>) => unknown): () => void;
   /**
@@ -38,6 +51,11 @@ const RULES = {
     allowed: 'an object of functions',
     accepts: (value: unknown) => typeof value === 'object' && Object.values(value ?? [null]).every(FUNCTION.accepts),
   },
+  chunks: {
+    allowed: 'an object whose values have a size and a handler',
+    accepts: (value: unknown) =>
+      typeof value === 'object' && Object.values(value ?? [null]).every((chunk) => FUNCTION.accepts(chunk?.handler)),
+  },
   codec: CHECKED_ELSEWHERE,
   schemas: CHECKED_ELSEWHERE,
 };
@@ -48,19 +66,27 @@ export function isCalledByHandlerOf({ dynamic }: QueueWorkerPlan): boolean {
   return handlingFor.getStore() === dynamic;
 }
 
-/** @throws InvalidArgumentError, ConnectionNotFoundError */
+/** @throws InvalidArgumentError, ConnectionNotFoundError, DuplicateHandlerError */
 export function planDynamicWorker(
   given: DynamicWorkerOptions,
   connections: readonly Connection[],
   dynamic: NonNullable<QueueWorkerPlan['dynamic']>,
 ): QueueWorkerPlan {
   checkOptions(PLACE, given, RULES);
-  const { queue: named, connection: name = DEFAULT_CONNECTION, handler, handlers: byName = {}, ...options } = given;
+  const { queue: named, connection: name = DEFAULT_CONNECTION, ...rest } = given;
+  const { handler, handlers: byName = {}, chunks: inChunks = {}, ...options } = rest;
   const connection = findConnection(name, PLACE, connections);
   const { queues } = connection;
   const queue = queues.settings(named) ? named : (queues.registeredName(named) ?? named);
   const handlers = new Map<HandlerMethod['job'], Handler>(Object.entries(byName as Record<string, Handler>));
   if (handler !== undefined) handlers.set(ANY_JOB, handler as Handler);
+  const chunks = new Map<string, ChunkOptions>();
+  for (const [job, entry] of Object.entries(inChunks)) {
+    if (handlers.has(job)) throw new DuplicateHandlerError(queue, job, ['handlers', 'chunks']);
+    const { handler: call, ...chunk } = entry!;
+    handlers.set(job, call as unknown as Handler);
+    chunks.set(job, chunk);
+  }
   for (const [job, call] of handlers) handlers.set(job, (...args) => handlingFor.run(dynamic, call, ...args));
   const queueName = queues.queueName(queue);
   return {
@@ -69,6 +95,7 @@ export function planDynamicWorker(
     connection,
     places: [PLACE],
     handlers,
+    chunks,
     fileOwner: undefined,
     listeners: [],
     options,

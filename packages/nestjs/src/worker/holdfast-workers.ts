@@ -1,6 +1,6 @@
 import { checkOneOf } from '@holdfast/contract/internal';
-import { type JobMap } from '@holdfast/core';
-import { runInFreshContext } from '@holdfast/core/internal';
+import { checkedRun, type JobMap } from '@holdfast/core';
+import { checkedConcurrency, runInFreshContext } from '@holdfast/core/internal';
 import {
   type BeforeApplicationShutdown,
   Injectable,
@@ -50,16 +50,25 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
     const listeners = new Set<DynamicListener>();
     let worker: QueueWorker | undefined;
     let isClosed = false;
+    let changedConcurrency: number | undefined;
     const register = (): QueueWorker | undefined => {
       const plan = planDynamicWorker(options as DynamicWorkerOptions, this.#registry.connections, { listeners });
       if (isClosed || plan.connection.options.workers === false) return undefined;
       worker = new QueueWorker(plan, this.#calls);
+      if (changedConcurrency !== undefined) worker.setConcurrency(changedConcurrency);
       this.#registry.add(worker);
       return worker;
     };
     // The worker outlives the request that creates it.
     runInFreshContext(() => this.#lifecycle.addWorker(options?.queue, register));
     return {
+      get concurrency() {
+        return changedConcurrency ?? checkedRun(options).concurrency;
+      },
+      set concurrency(concurrency) {
+        changedConcurrency = checkedConcurrency(concurrency);
+        worker?.setConcurrency(concurrency);
+      },
       on(event, call) {
         checkOneOf('event', event, WORKER_EVENTS);
         const listener = { event, call };
@@ -85,6 +94,15 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
    */
   start(queue?: string, connection?: string): void {
     this.#lifecycle.start(queue, connection);
+  }
+
+  /**
+   * Changes the `concurrency` of a queue's processors in this process, until it exits. A lower value does not interrupt
+   * running handlers.
+   * @throws InvalidArgumentError if the value is invalid, or the queue has no processor in this application
+   */
+  setConcurrency(queue: string, concurrency: number, connection?: string): void {
+    this.#lifecycle.setConcurrency(queue, checkedConcurrency(concurrency), connection);
   }
 
   /** Reports each worker in this process: its job names, its state and its running handlers. */

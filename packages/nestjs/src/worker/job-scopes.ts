@@ -1,4 +1,5 @@
-import { type Job, type JobContext, type JobFacts, type Worker, type WorkerEvents } from '@holdfast/core';
+import { type JobFacts, type Worker, type WorkerEvents } from '@holdfast/core';
+import { attemptsOfCall, type Call } from '../processor/job-arguments.js';
 import { JobScope } from '../processor/job-scope.js';
 
 /**
@@ -37,9 +38,9 @@ export class JobScopes {
     return new Set([...this.#open.keys(), ...this.#runaways.keys()]).size;
   }
 
-  begin(job: Job, context: JobContext): JobScope {
-    const scope = new JobScope(job, context);
-    this.#open.set(context.token, scope);
+  begin(...call: Call): JobScope {
+    const scope = new JobScope(...call);
+    for (const [, { token }] of attemptsOfCall(...call)) this.#open.set(token, scope);
     return scope;
   }
 
@@ -48,9 +49,11 @@ export class JobScopes {
     this.#starting.set(token, [...(this.#starting.get(token) ?? []), hook]);
   }
 
-  entered({ token }: JobContext): void {
-    for (const hook of this.#starting.get(token) ?? []) hook();
-    this.#starting.delete(token);
+  entered(...call: Call): void {
+    for (const [, { token }] of attemptsOfCall(...call)) {
+      for (const hook of this.#starting.get(token) ?? []) hook();
+      this.#starting.delete(token);
+    }
   }
 
   /** Creates a scope if there is none: a job with an unreadable payload skips its handler but still triggers hooks. */

@@ -1,5 +1,6 @@
 import { HoldfastError } from '@holdfast/contract';
 import {
+  type ChunkHandler,
   createWorker,
   type Handler,
   type JobFacts,
@@ -14,6 +15,7 @@ import { type Connection } from '../connection/connection.js';
 import { ProcessorOptionError } from '../holdfast.errors.js';
 import { type FailureEvent } from '../holdfast-options.js';
 import { interruptible } from '../processor/enhanced-call.js';
+import { argumentsOfCall } from '../processor/job-arguments.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type JobScopeMaker, type ProcessorCalls, type ScopedHook } from '../processor/processor-calls.js';
 import { type Method } from '../processor/processor-class.js';
@@ -93,8 +95,13 @@ function handlersOf(plan: QueueWorkerPlan, calls: ProcessorCalls, scopes: JobSco
   const byName = all.filter(([job]) => job !== ANY_JOB).map(([job, call]): [string, Handler] => [String(job), call]);
   const wrapIsolated = (handler: Handler) =>
     wrap(plan.fileOwner ? { processor: plan.fileOwner, name: '(file)', standIn: handler as Method } : handler);
+  // The wrappers pass the array of a chunk through in the place of a job.
+  const chunks = byName.flatMap(([job, handler]) =>
+    plan.chunks.has(job) ? [[job, { ...plan.chunks.get(job), handler: handler as unknown as ChunkHandler }]] : [],
+  );
   return {
-    handlers: Object.fromEntries(byName),
+    handlers: Object.fromEntries(byName.filter(([job]) => !plan.chunks.has(job))),
+    chunks: Object.fromEntries(chunks),
     wrapIsolated,
     ...(forTheRest === undefined ? {} : { handler: forTheRest }),
   };
@@ -106,14 +113,16 @@ function scopeMaker({ around }: Connection, scopes: JobScopes | undefined): JobS
   return (job, context, work) => {
     const scope = scopes.begin(job, context);
     const run = (): unknown => {
-      scopes.entered(context);
+      scopes.entered(job, context);
       return work(scope);
     };
     if (around === undefined) return run();
-    return around(job, context, async () => {
+    const enter = async (): Promise<unknown> => {
       scope.enter();
       return interruptible(context, run);
-    });
+    };
+    const { job: first, chunk } = argumentsOfCall(job, context);
+    return around(first, context, enter, chunk);
   };
 }
 

@@ -40,6 +40,8 @@ export interface QueueWorkerReport {
   readonly unhandled: readonly string[];
   /** `idle` means created but not started. */
   readonly state: 'idle' | 'working' | 'closed';
+  /** The maximum number of running handlers. */
+  readonly concurrency: number;
   /** The number of running handlers. */
   readonly running: number;
   /** Handlers that are still running after `timeoutMs`. They do not count toward `concurrency`. */
@@ -112,6 +114,11 @@ export class QueueWorker {
     this.#instances.observe((worker) => worker.on(name, listener));
   }
 
+  /** @throws InvalidArgumentError */
+  setConcurrency(concurrency: number): void {
+    this.#instances.concurrency = concurrency;
+  }
+
   handles(name: string): boolean {
     return planOfName(this.plan, name) !== undefined;
   }
@@ -156,6 +163,7 @@ export class QueueWorker {
       names: namesOf(this.plan),
       unhandled: this.#unhandled?.seen ?? [],
       state: this.#state,
+      concurrency: this.#instances.concurrency,
       running: all.reduce((sum, { running }) => sum + running, 0),
       runaways: runaways.map(({ job: { id, name, attempt }, ...rest }) => ({ id, name, attempt, ...rest })),
     };

@@ -18,6 +18,8 @@ export class WorkerInstances {
   readonly #observers: ((worker: Worker) => void)[] = [];
   #plan: QueueWorkerPlan;
   #main: Worker;
+  /** Set at run time. It overrides the option, also for later workers. */
+  #concurrency: number | undefined;
 
   /** @throws ProcessorOptionError */
   constructor(plan: QueueWorkerPlan, calls: ProcessorCalls) {
@@ -32,6 +34,16 @@ export class WorkerInstances {
 
   get name(): string {
     return this.#main.name;
+  }
+
+  get concurrency(): number {
+    return this.#main.concurrency;
+  }
+
+  /** @throws InvalidArgumentError */
+  set concurrency(concurrency: number) {
+    for (const worker of this.all) worker.concurrency = concurrency;
+    this.#concurrency = concurrency;
   }
 
   /**
@@ -84,6 +96,7 @@ export class WorkerInstances {
 
   #create(plan: QueueWorkerPlan, role: 'main' | 'temporary' = 'main'): Worker {
     const worker = makeWorker(plan, this.#calls, role);
+    if (this.#concurrency !== undefined) worker.concurrency = this.#concurrency;
     this.#open.add(worker);
     for (const observe of this.#observers) observe(worker);
     return worker;

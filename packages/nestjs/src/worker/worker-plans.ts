@@ -1,6 +1,6 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { invalidValue, inWords, optionOf } from '@holdfast/contract/internal';
-import { type Handler, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
+import { type ChunkOptions, type Handler, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
 import {
   ConnectionNotFoundError,
@@ -31,6 +31,8 @@ export interface QueueWorkerPlan {
   /** Class names, for messages. */
   readonly places: readonly string[];
   readonly handlers: ReadonlyMap<HandlerMethod['job'], HandlerMethod | Handler>;
+  /** The job names whose entries in `handlers` receive chunks. */
+  readonly chunks: ReadonlyMap<string, ChunkOptions>;
   /** The processor that sets the `file` option, if any. */
   readonly fileOwner: ProcessorClass | undefined;
   readonly listeners: readonly ListenerMethod[];
@@ -71,9 +73,11 @@ export function isPlanOf(plan: QueueWorkerPlan, queue: string | undefined, conne
 /** The plan reduced to one job name, if a name is given. `undefined` if that name has no handler. */
 export function planOfName(plan: QueueWorkerPlan, name: string | undefined): QueueWorkerPlan | undefined {
   if (name === undefined) return plan;
-  const { isolation, file: _, names, ...inProcess } = plan.options;
+  const limits = Object.entries(plan.options.concurrencyByName ?? {}).filter(([job]) => job === name);
+  const options = { ...plan.options, concurrencyByName: Object.fromEntries(limits) };
+  const { isolation, file: _, names, ...inProcess } = options;
   const isInFile = isolation !== undefined && (names?.includes(name) ?? !plan.handlers.has(name));
-  if (isInFile) return { ...plan, handlers: new Map(), options: { ...plan.options, names: [name] } };
+  if (isInFile) return { ...plan, handlers: new Map(), options: { ...options, names: [name] } };
   const method = plan.handlers.get(name) ?? plan.handlers.get(ANY_JOB);
   return method === undefined ? undefined : { ...plan, handlers: new Map([[name, method]]), options: inProcess };
 }
@@ -107,18 +111,22 @@ function planWorker(queue: string, connection: Connection, processors: readonly 
   if (handlers.size === 0 && processors.every(({ options }) => options.isolation === undefined)) {
     throw new NoHandlerError(processors[0]!.place, queue, 'no processor of that queue has a handler.');
   }
+  const options: ProcessorOptions = Object.assign(
+    {},
+    ...PROCESSOR_OPTION_NAMES.map((option) => oneValueOf(option, processors.map(withRetries))),
+  );
+  const methods = [...handlers.values()];
+  const limits = methods.flatMap(({ job, concurrency }) => (concurrency === undefined ? [] : [[job, concurrency]]));
   return {
     queue,
     queueName: connection.queues.queueName(queue),
     connection,
     places: processors.map(({ place }) => place),
     handlers,
+    chunks: new Map(methods.flatMap(({ job, chunk }) => (chunk === undefined ? [] : [[String(job), chunk]]))),
     fileOwner: fileOwnerOf(queue, processors),
     listeners: processors.flatMap((processor) => processor.listeners),
-    options: Object.assign(
-      {},
-      ...PROCESSOR_OPTION_NAMES.map((option) => oneValueOf(option, processors.map(withRetries))),
-    ),
+    options: { ...options, concurrencyByName: { ...options.concurrencyByName, ...Object.fromEntries(limits) } },
   };
 }
 

@@ -18,6 +18,7 @@ export const setOf = cached((list): ReadonlySet<string> => new Set(list));
 const digestOf = cached((list) => hash('sha256', JSON.stringify(list.toSorted()), 'base64'));
 
 /** Equal for claims that have the same queues and names, in any order. */
-export function claimKey({ queues, names }: CheckedClaim): string {
+export function claimKey({ queues, names, exceptNames }: CheckedClaim): string {
+  if (exceptNames !== undefined) return `${digestOf(queues)} except ${digestOf(exceptNames)}`;
   return names === undefined ? digestOf(queues) : digestOf(queues) + digestOf(names);
 }

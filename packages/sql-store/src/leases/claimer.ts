@@ -16,6 +16,8 @@ const CACHES_MAX = 64;
 /** What reading ahead costs, in names sent to the database: for each statement, and for each row. */
 const STATEMENT_COST = 500;
 const ROW_COST = 4;
+/** The number of names that are listed for each queue of a claim with `exceptNames`. */
+const READY_NAMES_MAX = 1000;
 
 type Limited = Pick<LimitedClaimer, 'claim' | 'claimWithin' | 'hasClaimed' | 'isBusy' | 'isInLine'>;
 
@@ -46,6 +48,10 @@ export class Claimer {
   }
 
   async claim(request: CheckedClaim): Promise<readonly ClaimRow[]> {
+    if (request.exceptNames !== undefined) {
+      const names = await this.#readyNamesExcept(request.exceptNames, request);
+      return names.length === 0 ? [] : this.claim({ ...request, names, exceptNames: undefined });
+    }
     if (request.queues.length > DIRECT_QUEUES_MAX) {
       return this.#headsFor(request).claim(request.limit, request.waitMs > 0, (ids, next) =>
         this.#take(ids, request, next),
@@ -56,9 +62,9 @@ export class Claimer {
   }
 
   /** Uses `SqlDatabase.enqueueAndClaim`, if a plain claim on the queue of the group's first job can take that job. */
-  enqueueAndClaim(group: NewGroup, { names, limit, leaseMs, worker }: CheckedClaim) {
+  enqueueAndClaim(group: NewGroup, { names, exceptNames, limit, leaseMs, worker }: CheckedClaim) {
     const { queue_id, name, group_key } = group.jobs[0]!;
-    if (group_key !== null || this.#limited.hasClaimed(queue_id)) return undefined;
+    if (group_key !== null || exceptNames !== undefined || this.#limited.hasClaimed(queue_id)) return undefined;
     if (names !== undefined && (names.length > STATEMENT_COST || !setOf(names).has(name))) return undefined;
     return this.#database.enqueueAndClaim?.(group, [[queue_id], names ?? null, limit, leaseMs, worker]);
   }
@@ -86,6 +92,20 @@ export class Claimer {
     const rows = await take(upcoming);
     // Concurrent claims may have taken every job that was read.
     return rows.length > 0 ? rows : take(names ?? null);
+  }
+
+  /** A claim by name uses an index. One that skipped names would read past their whole backlog. */
+  async #readyNamesExcept(exceptNames: readonly string[], { queues, limit }: CheckedClaim): Promise<string[]> {
+    const names = new Set<string>();
+    const known = await this.#queues.known(queues);
+    const heads = known.length > 1 ? await this.#database.run('queueHeads', [known, null]) : undefined;
+    for (const id of heads?.map(({ queue_id }) => queue_id) ?? known) {
+      const listed = await this.#database.run('readyNames', [id, READY_NAMES_MAX]);
+      // An incomplete list must not leave out the jobs that are next.
+      const next = listed.length < READY_NAMES_MAX ? [] : await this.#database.run('nextNames', [id, 4 * limit]);
+      for (const { name } of [...listed, ...next]) names.add(name);
+    }
+    return [...names].filter((name) => !setOf(exceptNames).has(name));
   }
 
   /** @returns the names of the claim's next jobs, or `undefined` if sending all of its names is cheaper or necessary */

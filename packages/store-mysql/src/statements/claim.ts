@@ -73,6 +73,14 @@ export const nextNames: Statement<'nextNames'> = {
   run: (db, [queueId, limit]) => db.rows<{ name: string }>(nextJobs(db, sql`r.name`, queueId, null, limit)),
 };
 
+export const readyNames: Statement<'readyNames'> = {
+  scope: 'autocommit',
+  run: (db, [queueId, limit]) =>
+    db.rows<{ name: string }>(sql`
+      select r.name ${db.hasNameIndexes ? READY_BY_NAME : sql`from hf.ready r`} where r.queue_id = ${queueId}
+      group by r.queue_id, r.name ${atMost(limit)}`),
+};
+
 /** A condition on `hf.ready r`. */
 export function isWanted(names: Values[1], now: SqlText): SqlText {
   const isNamed = names === null ? sql`true` : sql`r.name in (${names})`;

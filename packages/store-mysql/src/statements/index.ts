@@ -2,7 +2,7 @@ import type { StatementName } from '@holdfast/sql-store';
 import type { Statement } from '../sql/statement.js';
 import * as actions from './actions.js';
 import * as awaited from './awaited-jobs.js';
-import { claim, leaseJobs, nextNames, queueHeads } from './claim.js';
+import { claim, leaseJobs, nextNames, queueHeads, readyNames } from './claim.js';
 import * as deadGroups from './dead-groups.js';
 import { decide } from './decisions.js';
 import * as enqueue from './enqueue.js';
@@ -45,6 +45,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   claim,
   queueHeads,
   nextNames,
+  readyNames,
   ack: settle.ack,
   fail: settle.fail,
   release: settle.release,

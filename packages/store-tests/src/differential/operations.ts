@@ -283,8 +283,8 @@ function waitingClaim(random: SeededRandom): Operation {
   return { type: 'waitingClaim', request: { queues, ...names(random), ...size, worker: 'waiting' } };
 }
 
-function names(random: SeededRandom): Pick<ClaimRequest, 'names'> {
-  return random.pick([{}, {}, { names: ['x'] }, { names: ['y', 'x', 'y'] }]);
+function names(random: SeededRandom): Pick<ClaimRequest, 'names' | 'exceptNames'> {
+  return random.pick([{}, {}, { names: ['x'] }, { names: ['y', 'x', 'y'] }, { exceptNames: ['x'] }]);
 }
 
 function fail(random: SeededRandom): Operation {

@@ -89,6 +89,10 @@ export class Cluster {
       connection: this.#stores[index] ?? this.store,
       nowMs: this.clock.now(),
       options: this.scenario.worker,
+      chunk: this.scenario.chunk,
+      onHandlerCall: (jobs) => {
+        for (const feature of this.features) feature.onHandlerCall?.(jobs, process);
+      },
       onHandler: async ({ id }, context) => {
         await Promise.all(this.features.map(async (feature) => feature.onHandler?.(this.model.job(id), context)));
       },

@@ -1,4 +1,4 @@
-import type { FlowContext, StepContext, Worker } from '@holdfast/core';
+import type { FlowContext, Job, StepContext, Worker } from '@holdfast/core';
 import type { ModelJob, Status } from './model.js';
 import type { Process } from './process.js';
 import type { Call } from './store-calls.js';
@@ -24,6 +24,8 @@ export interface Feature {
   onStatus?(job: ModelJob, previous: Status): void;
   /** Retention has deleted a finished job. */
   onEvicted?(job: ModelJob): void;
+  /** A handler is called with one job or a chunk. */
+  onHandlerCall?(jobs: readonly Job[], process: Process): void;
   /** Runs at the start of the job's handler. */
   onHandler?(job: ModelJob, context: FlowContext): unknown;
   /** May replace the rest of the handler. Its errors fail the attempt, and only a failed assertion fails the run. */

@@ -1,10 +1,19 @@
 import { AssertionError } from 'node:assert';
 import { type ClaimRequest, type JobStore, type LeasedJob, StoreFullError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { createWorker, type FlowContext, Flows, type Job, Queue, type StepContext, type Worker } from '@holdfast/core';
+import {
+  type ChunkContext,
+  createWorker,
+  type FlowContext,
+  Flows,
+  type Job,
+  Queue,
+  type StepContext,
+  type Worker,
+} from '@holdfast/core';
 import { followerTimeOf } from '@holdfast/core/internal';
 import { VirtualClock } from '@holdfast/testing';
-import { LEASE_MS, QUEUES, type Scenario } from './scenario.js';
+import { CHUNKED_NAME, LEASE_MS, QUEUES, type Scenario } from './scenario.js';
 import { deferredStore, type PendingCall } from './store-calls.js';
 
 /** At least the longest randomized pause of a coordinator, so that its length has no effect on a run. */
@@ -15,6 +24,8 @@ export interface ProcessParts {
   readonly connection: JobStore;
   readonly nowMs: number;
   readonly options: Scenario['worker'];
+  readonly chunk: Scenario['chunk'];
+  onHandlerCall(jobs: readonly Job[]): void;
   onHandler(job: Job, context: FlowContext): Promise<void>;
   handle(context: StepContext): Promise<unknown>;
   onError(error: unknown): void;
@@ -35,18 +46,33 @@ export class Process {
   readonly calls = new Set<PendingCall>();
   /** Each function ends a running handler, with an error or successfully. */
   readonly handlers: ((error?: Error) => void)[] = [];
+  /** The job name of each running handler call, by the token of its first job. */
+  readonly handlerCalls = new Map<string, string>();
   isFrozen = false;
   readonly #claims: PendingCall[] = [];
   readonly #listeners = new Set<() => void>();
   readonly #onError: (error: unknown) => void;
 
-  constructor({ name, connection, nowMs, options, onHandler, handle, onError }: ProcessParts) {
-    const onCall = (call: PendingCall) => (isLongPoll(call) ? this.#claims.push(call) : this.calls.add(call));
+  constructor({ name, connection, nowMs, options, chunk, onHandlerCall, onHandler, handle, onError }: ProcessParts) {
+    const onCall = (call: PendingCall) => (isLongPoll(call) ? this.#addLongPoll(call) : this.calls.add(call));
     const store = deferredStore(connection, onCall, this.#listeners);
     const clock = new VirtualClock({ wallMs: nowMs });
     followerTimeOf(store).clock = clock;
+    const begin = async (jobs: readonly Job[], contextOf: (job: Job) => FlowContext) => {
+      const { token, defer } = contextOf(jobs[0]!) as StepContext;
+      this.handlerCalls.set(token, jobs[0]!.name);
+      defer(() => this.handlerCalls.delete(token));
+      onHandlerCall(jobs);
+      await Promise.all(jobs.map((job) => onHandler(job, contextOf(job))));
+    };
+    // The first job's error is thrown for the whole chunk. The others end separately.
+    const handleChunk = async (jobs: Job[], { of }: ChunkContext) => {
+      await begin(jobs, of).catch(onError);
+      await this.work();
+      return jobs.map((job, index) => (index === 0 ? resultOf(job) : this.work().then(() => resultOf(job))));
+    };
     const handler = async (job: Job, context: StepContext) => {
-      await onHandler(job, context).catch(onError);
+      await begin([job], () => context).catch(onError);
       await handle(context).catch((error) => {
         if (error instanceof AssertionError) onError(error);
         throw error;
@@ -64,6 +90,7 @@ export class Process {
       name,
       queue: QUEUES,
       handler,
+      ...(chunk && { chunks: { [CHUNKED_NAME]: { ...chunk, handler: handleChunk } } }),
       concurrency: 100,
       leaseMs: LEASE_MS,
       ...options,
@@ -94,9 +121,19 @@ export class Process {
     if (claim === undefined) return;
     this.calls.add({
       method: 'claim',
-      args: [{ ...(claim.args[0] as ClaimRequest), ...narrowing, waitMs: 0 }],
-      respond: (jobs: LeasedJob[]) => (jobs.length > 0 ? claim.respond(jobs) : this.#claims.push(claim)),
+      args: [narrowed(claim.args[0] as ClaimRequest, narrowing)],
+      respond: (jobs: LeasedJob[]) => (jobs.length > 0 ? claim.respond(jobs) : this.#addLongPoll(claim)),
     });
+  }
+
+  #addLongPoll(claim: PendingCall): void {
+    const { signal } = claim.args[0] as ClaimRequest;
+    const end = (): void => {
+      if (this.#claims.includes(claim)) this.#claims.splice(this.#claims.indexOf(claim), 1)[0]!.respond([]);
+    };
+    this.#claims.push(claim);
+    if (signal?.aborted) end();
+    else signal?.addEventListener('abort', end, { once: true });
   }
 
   /** Makes the timers up to `nowMs` due, and notifies the background loops that entries may have changed. */
@@ -105,6 +142,13 @@ export class Process {
     this.clock.setWall(nowMs - this.clock.now());
     for (const listener of this.#listeners) listener();
   }
+}
+
+/** The signal is left out, because the model does not see a store release the jobs of an aborted claim. */
+function narrowed({ signal: _, ...request }: ClaimRequest, narrowing: Partial<ClaimRequest>): ClaimRequest {
+  const { queues = request.queues, limit = request.limit, names } = narrowing;
+  const isUnnamed = request.names === undefined && request.exceptNames === undefined;
+  return { ...request, queues, limit: Math.min(limit, request.limit), ...(isUnnamed && names && { names }), waitMs: 0 };
 }
 
 function isLongPoll({ method, args }: PendingCall): boolean {

@@ -13,6 +13,7 @@ import { flows } from './features/flows.js';
 import { history } from './features/history.js';
 import { jobFiles } from './features/job-files.js';
 import { jobs } from './features/jobs.js';
+import { lanes } from './features/lanes.js';
 import { lastingKeys } from './features/lasting-keys.js';
 import { limits } from './features/limits.js';
 import { operatorActions } from './features/operator-actions.js';
@@ -50,6 +51,7 @@ const FEATURES = [
   codecs,
   faults,
   deployments,
+  lanes,
   alerts,
 ];
 const STEPS = 100;

@@ -1,5 +1,5 @@
 import { deserialize, serialize } from 'node:v8';
-import type { JobOptions, PayloadCodec, StepOptions, WorkerOptions } from '@holdfast/core';
+import type { ChunkOptions, JobOptions, PayloadCodec, StepOptions, WorkerOptions } from '@holdfast/core';
 import type { SeededRandom } from '@holdfast/testing';
 import { COST_MAX } from '../limits/workload.js';
 
@@ -7,7 +7,8 @@ export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
 export const LEASE_MS = 30_000;
 export const BY = { actor: 'operator' };
-export const JOB_NAMES = ['x', 'y'];
+export const CHUNKED_NAME = 'z';
+export const JOB_NAMES = ['x', 'y', CHUNKED_NAME];
 /** The queues with ordered groups are named after their `onDead`. */
 export const ORDERED_QUEUES = ['hold', 'continue'];
 export const QUEUES = [...ORDERED_QUEUES, 'sync', 'export'];
@@ -24,7 +25,9 @@ type BoundsOf<State extends string> = Readonly<Record<State, { readonly count: n
 /** What stays the same during a run. Some runs crowd their jobs into a few groups, where features meet most often. */
 export class Scenario {
   readonly retention: BoundsOf<'completed' | 'cancelled' | 'dead'> & { readonly flows: BoundsOf<'completed' | 'dead'> };
-  readonly worker: Pick<WorkerOptions, 'steps' | 'codec' | 'timeoutMs' | 'retryOnError'>;
+  readonly worker: Pick<WorkerOptions, 'steps' | 'codec' | 'timeoutMs' | 'retryOnError' | 'concurrencyByName'>;
+  /** Absent if jobs of all names run one at a time. */
+  readonly chunk: ChunkOptions | undefined;
   readonly #random: SeededRandom;
   readonly #queues: readonly string[];
   readonly #groups: readonly string[];
@@ -39,7 +42,9 @@ export class Scenario {
       dead: bounds(),
       flows: { completed: bounds(), dead: bounds() },
     };
+    this.chunk = random.chance(0.5) ? { size: random.pick([2, 5]), waitMs: random.pick([0, 200, 2000]) } : undefined;
     this.worker = {
+      ...(this.chunk && { concurrencyByName: random.pick([{}, { y: 2 }, { y: 1, [CHUNKED_NAME]: 1 }]) }),
       ...(random.chance(0.7) && {
         steps: random.pick([true, { timeoutMs: 5000 }, { ...STEP_RETRIES, timeoutMs: 5000 }]),
       }),

@@ -106,6 +106,7 @@ export class Fixture {
       | 'listsPayloads'
       | 'endNotices'
       | 'deathNotices'
+      | 'excludesNames'
       | 'jobMarks'
       | 'storedRetention',
   ): void {

@@ -112,6 +112,7 @@ export class MemoryStore implements JobStore {
     listsPayloads: true,
     endNotices: true,
     deathNotices: true,
+    excludesNames: true,
     jobMarks: true,
     storedRetention: true,
   };

@@ -51,7 +51,8 @@ export interface LimiterWait {
 type Obstacle = Pick<LimiterWait, 'retryAtMs' | 'behind'>;
 
 /** Equal for claims that ask for the same job names. */
-export function namesKeyOf(names: Iterable<string> | undefined): string | undefined {
+export function namesKeyOf(names: Iterable<string> | undefined, exceptNames?: Iterable<string>): string | undefined {
+  if (exceptNames !== undefined) return `except ${namesKeyOf(exceptNames)}`;
   return names && JSON.stringify([...new Set(names)].sort());
 }
 

@@ -14,6 +14,7 @@ import { nameProblem, textProblem } from './text.js';
 export interface CheckedClaim {
   readonly queues: readonly string[];
   readonly names: readonly string[] | undefined;
+  readonly exceptNames?: readonly string[] | undefined;
   readonly limit: number;
   readonly leaseMs: number;
   readonly waitMs: number;
@@ -46,10 +47,18 @@ class NameLists {
 
 const QUEUE_LISTS = new NameLists('claim.queues', LIMITS.queueNameBytesMax);
 const NAME_LISTS = new NameLists('claim.names', LIMITS.jobNameBytesMax);
+const EXCEPTION_LISTS = new NameLists('claim.exceptNames', LIMITS.jobNameBytesMax);
 
 export function checkedClaim(request: ClaimRequest): CheckedClaim {
   const queues = QUEUE_LISTS.checked(request.queues);
   const names = request.names === undefined ? undefined : NAME_LISTS.checked(request.names);
+  const exceptNames = request.exceptNames === undefined ? undefined : EXCEPTION_LISTS.checked(request.exceptNames);
+  if (names !== undefined && exceptNames !== undefined) {
+    throw new InvalidArgumentError(
+      'claim.exceptNames',
+      'The claim has both names and exceptNames. Remove one of them.',
+    );
+  }
   checkInteger('claim.limit', request.limit, 1, LIMITS.claimJobsMax);
   const { concurrency } = request;
   if (concurrency !== undefined) checkInteger('claim.concurrency', concurrency, 1, Number.MAX_SAFE_INTEGER);
@@ -64,6 +73,7 @@ export function checkedClaim(request: ClaimRequest): CheckedClaim {
     leaseMs: checkedMs('claim.leaseMs', request.leaseMs, LIMITS.leaseMsMin, LIMITS.leaseMsMax),
     waitMs: checkedMs('claim.waitMs', request.waitMs ?? 0, 0, LIMITS.waitMsMax),
     worker: request.worker,
+    ...(exceptNames === undefined ? {} : { exceptNames }),
     ...(concurrency === undefined ? {} : { concurrency }),
   };
 }

@@ -78,12 +78,12 @@ export class ClaimCalls {
     const claim = checkedClaim(request);
     const { signal } = request;
     if (signal?.aborted) return [];
-    const { limit, leaseMs, worker, concurrency = limit } = claim;
+    const { exceptNames, limit, leaseMs, worker, concurrency = limit } = claim;
     const deadlineMs = this.#clock.monotonicMs() + claim.waitMs;
     let { waitMs } = claim;
     let { queues, names } = this.#digests.shorten(claim);
     do {
-      const message = { queues, names, limit, leaseMs, waitMs, worker, concurrency, isRecallable: true };
+      const message = { queues, names, exceptNames, limit, leaseMs, waitMs, worker, concurrency, isRecallable: true };
       try {
         const jobs = await this.#sendClaim(message, signal);
         if (jobs !== 'recalled') return jobs;

@@ -114,6 +114,7 @@ const LOG_CAPABILITIES: StoreCapabilities = {
   listsPayloads: true,
   endNotices: true,
   deathNotices: true,
+  excludesNames: true,
   jobMarks: true,
   storedRetention: true,
 };

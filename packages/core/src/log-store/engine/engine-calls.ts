@@ -120,7 +120,8 @@ export interface RejectedJobs {
 export interface EngineClaim {
   readonly queues: readonly string[];
   readonly names?: readonly string[] | undefined;
-  /** Identifies the contents of `queues` and `names`. With it, the engine reads them only if the key is new. */
+  readonly exceptNames?: readonly string[] | undefined;
+  /** Identifies the contents of the three lists. With it, the engine reads them only if the key is new. */
   readonly listsKey?: string;
   readonly limit: number;
   readonly leaseMs: number;

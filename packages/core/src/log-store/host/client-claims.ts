@@ -38,9 +38,9 @@ class ClaimLists {
   resolve(message: ClaimMessage): EngineClaim {
     const queues = this.#list('claim.queues', message.queues);
     const names = message.names === undefined ? undefined : this.#list('claim.names', message.names);
-    const listsKey = JSON.stringify([this.#remember(message.queues), this.#remember(message.names)]);
-    const { limit, leaseMs, waitMs, worker, concurrency = limit } = message;
-    return { queues, names, listsKey, limit, leaseMs, waitMs, worker, concurrency };
+    const { exceptNames, limit, leaseMs, waitMs, worker, concurrency = limit } = message;
+    const listsKey = JSON.stringify([this.#remember(message.queues), this.#remember(message.names), exceptNames]);
+    return { queues, names, exceptNames, listsKey, limit, leaseMs, waitMs, worker, concurrency };
   }
 
   #list(argument: string, sent: ListOrDigest): readonly string[] {

@@ -42,11 +42,11 @@ export class Claim {
     this.#turns = turns;
     this.#lines = lines;
     this.#request = request;
-    this.#namesKey = namesKeyOf(request.names);
+    this.#namesKey = namesKeyOf(request.names, request.exceptNames);
     this.#instant = instant;
     this.#admission = new Admission(table, instant.wallMs);
     const backlogOf = (queue: string): JobsByGroup =>
-      table.pauses.of(queue) === undefined ? startableJobs(table, queue, request.names) : new Map();
+      table.pauses.of(queue) === undefined ? startableJobs(table, queue, request) : new Map();
     this.#backlogs = new Map(request.queues.map((queue) => [queue, backlogOf(queue)]));
   }
 

@@ -1,3 +1,4 @@
+import type { CheckedClaim } from '@holdfast/contract/rules';
 import { groupBy, inOrder } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
@@ -18,11 +19,15 @@ export function groupMembers({ jobs, settings }: JobTable, queue: string): Map<s
 }
 
 /** Returns the jobs of a queue that only limits can keep from starting, in claim order within each group. */
-export function startableJobs(table: JobTable, queue: string, names?: readonly string[]): JobsByGroup {
+export function startableJobs(
+  table: JobTable,
+  queue: string,
+  { names, exceptNames }: Partial<Pick<CheckedClaim, 'names' | 'exceptNames'>> = {},
+): JobsByGroup {
   const ordered = table.settings.groupDefaults(queue).ordered ? groupMembers(table, queue) : undefined;
   const jobs = table.jobs
     .filter(({ state, shape }) => state === 'ready' && shape.queue === queue)
-    .filter(({ shape }) => names === undefined || names.includes(shape.name))
+    .filter(({ shape }) => names?.includes(shape.name) ?? !exceptNames?.includes(shape.name))
     .filter((job) => ordered === undefined || job.group === undefined || ordered.get(job.group)?.[0] === job)
     .sort(inOrder);
   return groupBy(jobs, ({ group }) => group);

@@ -45,8 +45,8 @@ export class LimiterLines {
   /** Renews the places that the claims hold, as if each had just been made. */
   renew(claims: readonly CheckedClaim[], wallMs: number): void {
     for (const place of [...this.#lines.values()].flat()) {
-      const isHolder = ({ queues, names }: CheckedClaim) =>
-        queues.includes(place.queue) && namesKeyOf(names) === place.namesKey;
+      const isHolder = ({ queues, names, exceptNames }: CheckedClaim) =>
+        queues.includes(place.queue) && namesKeyOf(names, exceptNames) === place.namesKey;
       if (claims.some(isHolder)) place.seenAtMs = wallMs;
     }
   }

@@ -1,6 +1,7 @@
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Lane, QueueLanes } from '../../state/scheduling/lane.js';
 import { type LaneSource, MergedLanes } from '../../state/scheduling/merged-lanes.js';
+import { type NameFilter, nameFilter } from '../../state/scheduling/name-filter.js';
 import type { EngineClaim } from '../engine-calls.js';
 import type { Claimant } from '../limits/limiter-lines.js';
 
@@ -32,7 +33,7 @@ export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
   readonly key: string;
   readonly queues: ReadonlySet<string>;
   /** `undefined` means all names. */
-  readonly names: ReadonlySet<string> | undefined;
+  readonly names: NameFilter | undefined;
   /** Proportional to its memory, and to the cost of creating it. */
   readonly weight: number;
   /** The claims that are waiting for jobs, in call order. */
@@ -49,11 +50,15 @@ export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
   /** Only used with `names`. Without, a queue's own heap of lanes serves. */
   readonly #named = new Map<QueueLanes, QueueSource<MergedLanes>>();
 
-  constructor(key: string, { queues, names }: Pick<EngineClaim, 'queues' | 'names'>, table: JobTable) {
+  constructor(
+    key: string,
+    { queues, names, exceptNames }: Pick<EngineClaim, 'queues' | 'names' | 'exceptNames'>,
+    table: JobTable,
+  ) {
     this.key = key;
     this.queues = new Set(queues);
-    this.names = names && new Set(names);
-    this.weight = OWN_WEIGHT + this.queues.size + (this.names?.size ?? 0);
+    this.names = nameFilter(names, exceptNames);
+    this.weight = OWN_WEIGHT + this.queues.size + ((names ?? exceptNames)?.length ?? 0);
     this.#table = table;
     this.#ready = new MergedLanes(table.columns);
     for (const name of this.queues) {
@@ -103,7 +108,8 @@ export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
     this.offerQueue(queue);
     if (names === undefined) return;
     const { readyLanes } = queue;
-    const lanes = readyLanes.size <= names.size ? readyLanes.all() : [...names].map((name) => queue.lane(name));
+    const hasFewerNames = names instanceof Set && names.size < readyLanes.size;
+    const lanes = hasFewerNames ? [...names].map((name) => queue.lane(name)) : readyLanes.all();
     for (const lane of lanes) if (lane !== undefined) this.offerLane(lane);
   }
 

@@ -28,7 +28,7 @@ export class Subscriptions<Waiter> implements ReadyListener {
 
   /** Returns the subscription for the claim's lists. It stays up to date until `release`. */
   acquire(claim: EngineClaim): Subscription<Waiter> {
-    const key = claim.listsKey ?? JSON.stringify([claim.queues, claim.names]);
+    const key = claim.listsKey ?? JSON.stringify([claim.queues, claim.names, claim.exceptNames]);
     const subscription = this.#byKey.get(key) ?? this.#add(new Subscription(key, claim, this.#table));
     if (subscription.users++ === 0) this.#idle.delete(key);
     return subscription;

@@ -90,8 +90,8 @@ function newWorker(): SeenWorker {
 function merge(seen: SeenWorker, subscription: Subscription): void {
   const { queues, names } = subscription;
   for (const queue of queues) seen.queues.add(queue);
-  if (names === undefined) seen.names = undefined;
-  else for (const name of names) seen.names?.add(name);
+  if (names instanceof Set) for (const name of names) seen.names?.add(name);
+  else seen.names = undefined;
   seen.merged.add(subscription);
 }
 

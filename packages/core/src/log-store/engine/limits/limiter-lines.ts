@@ -2,11 +2,12 @@ import { askLimiters, dropLapsedPlaces, type LinePlace, leaveLine, takePlaces } 
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type LimiterRules, type QueueRules, WHOLE } from '../../state/limits/scope-rules.js';
+import { areSameNames, type NameFilter } from '../../state/scheduling/name-filter.js';
 
 /** The claims that have the same queues and names. */
 export interface Claimant {
   /** `undefined` means all names. */
-  readonly names: ReadonlySet<string> | undefined;
+  readonly names: NameFilter | undefined;
   /** The wall-clock time at which one of the claims was last made or waiting. */
   seenAtMs(nowMs: number): number;
 }
@@ -71,7 +72,7 @@ export class LimiterLines {
 
   /** Call when a claim finds no job that only a limiter stops. */
   leave(rules: QueueRules, key: string, claimant: Claimant): void {
-    this.#leaveIf(rules, key, (place) => place.isServed || haveSameNames(place.claimant, claimant));
+    this.#leaveIf(rules, key, (place) => place.isServed || areSameNames(place.claimant.names, claimant.names));
   }
 
   /** Call when the queue takes a job. It leaves its lines with `endClaim`, or when it is turned down before that. */
@@ -164,9 +165,4 @@ export class LimiterLines {
 /** The limiters of a queue that count by this kind of key. */
 export function limitersOf(rules: QueueRules, key: string): readonly LimiterRules[] {
   return key === WHOLE ? rules.sharedLimiters : rules.perGroupLimiters;
-}
-
-function haveSameNames({ names: one }: Claimant, { names: other }: Claimant): boolean {
-  if (one === other || one === undefined || other === undefined) return one === other;
-  return one.size === other.size && [...one].every((name) => other.has(name));
 }

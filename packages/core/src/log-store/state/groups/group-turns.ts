@@ -3,6 +3,7 @@ import { type JobColumns, NONE } from '../jobs/job-columns.js';
 import { STATE } from '../jobs/job-state.js';
 import { ranksBefore } from '../scheduling/job-heaps.js';
 import type { Lane, QueueLanes } from '../scheduling/lane.js';
+import type { NameFilter } from '../scheduling/name-filter.js';
 import { GroupLanes, NO_ROW } from './group-lanes.js';
 import type { GroupMembers } from './group-members.js';
 import { TurnOrder } from './turn-order.js';
@@ -92,7 +93,7 @@ export class GroupTurns {
   }
 
   /** The next grouped job with one of these names, or NONE. */
-  first(queue: QueueLanes, names: ReadonlySet<string> | undefined): number {
+  first(queue: QueueLanes, names: NameFilter | undefined): number {
     const { lanes } = this;
     const firstRow = this.#order.first(queue, names);
     if (firstRow === NO_ROW) return NONE;

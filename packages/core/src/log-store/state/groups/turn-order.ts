@@ -1,6 +1,7 @@
 import { grownCapacity, grownDoubles, grownWords } from '../collections/column-growth.js';
 import { IndexedHeap } from '../collections/indexed-heap.js';
 import type { Lane, QueueLanes } from '../scheduling/lane.js';
+import type { NameFilter } from '../scheduling/name-filter.js';
 import { NO_ROW } from './group-lanes.js';
 
 const FIRST_CAPACITY = 16;
@@ -60,13 +61,13 @@ export class TurnOrder {
   }
 
   /** The first row with one of these names, or NO_ROW. */
-  first(queue: QueueLanes, names: ReadonlySet<string> | undefined): number {
+  first(queue: QueueLanes, names: NameFilter | undefined): number {
     const lanes = queue.groupTurns;
     if (lanes === undefined || lanes.size === 0) return NO_ROW;
     if (names === undefined || names.has(this.#laneOf(lanes.top).name)) return lanes.top;
     // Walks the shorter of two lists: the names, or the lanes.
     let first = NO_ROW;
-    if (names.size < lanes.size) {
+    if (names instanceof Set && names.size < lanes.size) {
       for (const name of names) {
         const rows = queue.lane(name)?.groupTurns;
         if (rows !== undefined && rows.size > 0) first = this.#earlier(first, rows.top);

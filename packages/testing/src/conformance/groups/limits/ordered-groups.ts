@@ -58,6 +58,16 @@ export const orderedGroupRules = limitTests({
     expect(await limits.claim({ names: ['send'] })).toBe('A2');
   },
 
+  async 'waits if a claim excludes the name of its head'(limits, fixture) {
+    fixture.needs('excludesNames');
+    await limits.limitGroups(ORDERED);
+    await limits.add('A1', { name: 'bounce' });
+    await limits.add('A2 B1');
+    expect(await limits.claim({ exceptNames: ['bounce'] })).toBe('B1');
+    expect(await limits.drain({ exceptNames: ['send'] })).toBe('A1');
+    expect(await limits.claim({ exceptNames: ['bounce'] })).toBe('A2');
+  },
+
   async 'continues when its head is cancelled, removed, transferred or expires'(limits) {
     await limits.limitGroups(ORDERED);
     await limits.add('A1 B1 C1', { delayMs: HOUR_MS });

@@ -88,4 +88,14 @@ export const claimRules: TestGroup = {
     ]);
     expect(await fixture.claimedIds()).toEqual([present(bounce).id]);
   },
+
+  async 'leaves out the excluded names, however many of their jobs are ahead'(fixture) {
+    fixture.needs('excludesNames');
+    await fixture.enqueue(...Array.from({ length: 50 }, () => ({ name: 'bounce' })));
+    const others = await fixture.enqueue({ name: 'send' }, { name: 'Bounce' }, { name: 'prune' });
+    const exceptNames = ['bounce', 'nothing'];
+    expect(await fixture.claimedIds({ exceptNames })).toEqual(others.map(({ id }) => id));
+    expect(await fixture.claim({ exceptNames })).toEqual([]);
+    await expect(fixture.claim({ exceptNames, names: ['send'] })).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
+  },
 };

@@ -83,6 +83,16 @@ export const waitingRules: TestGroup = {
     expect(await waiting.result).toMatchObject([{ id }]);
   },
 
+  async 'ignores the excluded names, and receives a name that is new'(fixture) {
+    fixture.needs('excludesNames');
+    const waiting = await waitingClaim(fixture, { exceptNames: ['bounce'] });
+    await fixture.add({ name: 'bounce' });
+    await fixture.time.settle();
+    expect(waiting.resolved).toBe(false);
+    const id = await fixture.add({ name: 'new' });
+    expect(await waiting.result).toMatchObject([{ id }]);
+  },
+
   async 'never receives the same job as another waiting claim'(fixture) {
     const waiting = await Promise.all(Array.from({ length: 5 }, () => waitingClaim(fixture, { limit: 1 })));
     await fixture.enqueue({}, {}, {}, {}, {});

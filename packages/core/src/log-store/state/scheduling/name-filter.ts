@@ -1,0 +1,29 @@
+import { namesKeyOf } from '@holdfast/contract/rules';
+
+/** The job names that a claim asks for. Only a `Set` can list them. */
+export type NameFilter = Set<string> | AllNamesExcept;
+
+class AllNamesExcept {
+  readonly exceptions: ReadonlySet<string>;
+
+  constructor(names: readonly string[]) {
+    this.exceptions = new Set(names);
+  }
+
+  has(name: string): boolean {
+    return !this.exceptions.has(name);
+  }
+}
+
+/** `undefined` means all names. */
+export function nameFilter(names?: readonly string[], exceptNames?: readonly string[]): NameFilter | undefined {
+  return exceptNames === undefined ? names && new Set(names) : new AllNamesExcept(exceptNames);
+}
+
+export function areSameNames(one: NameFilter | undefined, other: NameFilter | undefined): boolean {
+  return one === other || keyOf(one) === keyOf(other);
+}
+
+function keyOf(names: NameFilter | undefined): string | undefined {
+  return names instanceof AllNamesExcept ? namesKeyOf(undefined, names.exceptions) : namesKeyOf(names);
+}

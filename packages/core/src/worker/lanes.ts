@@ -1,0 +1,152 @@
+import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
+import { DEFAULT_MAX_ATTEMPTS, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { ChunkPlan } from './handler-plan.js';
+import { type RunParts, runJob } from './run-job.js';
+import type { RunningJob } from './running-job.js';
+import { Slot } from './slot.js';
+import type { Slots } from './slots.js';
+import { WaitingChunk } from './waiting-chunk.js';
+import type { WorkerPlan } from './worker-options.js';
+
+/** One call renews all leases. The margin is for a second claim that is pending. */
+const RUNS_MAX = STORE_LIMITS.settleItemsMax - STORE_LIMITS.claimJobsMax;
+
+/** Jobs that a worker counts together: those of a name with chunks or a concurrency, or those of all other names. */
+export interface Lane {
+  readonly name: string | undefined;
+  readonly concurrency: number;
+  readonly chunk: ChunkPlan | undefined;
+  /** The chunk that its next job joins, if that has space. */
+  filling?: WaitingChunk;
+  /** Its latest claim had a job that runs alone. More may follow, so the next one asks for one job per slot. */
+  claimsSingly?: boolean;
+}
+
+/** What one claim asks for. Any mix of `limit` jobs from these lanes can start. */
+export interface Demand {
+  readonly lanes: readonly Lane[];
+  readonly limit: number;
+}
+
+type ClaimNames = Pick<ClaimRequest, 'names' | 'exceptNames'>;
+
+/** Decides how many jobs of which names a worker can take, and gives each claimed job a slot. */
+export class Lanes {
+  readonly all: readonly Lane[];
+  readonly #plan: WorkerPlan;
+  readonly #slots: Slots;
+  readonly #parts: RunParts;
+  readonly #createRun: (job: LeasedJob) => RunningJob;
+  readonly #named = new Map<string, Lane>();
+  readonly #others: Lane = { name: undefined, concurrency: Number.POSITIVE_INFINITY, chunk: undefined };
+  readonly #waiting = new Set<WaitingChunk>();
+
+  constructor(plan: WorkerPlan, slots: Slots, parts: RunParts, createRun: (job: LeasedJob) => RunningJob) {
+    this.#plan = plan;
+    this.#slots = slots;
+    this.#parts = parts;
+    this.#createRun = createRun;
+    for (const name of [...plan.chunks.keys(), ...plan.concurrencyByName.keys()]) {
+      const concurrency = plan.concurrencyByName.get(name) ?? Number.POSITIVE_INFINITY;
+      this.#named.set(name, { name, concurrency, chunk: plan.chunks.get(name) });
+    }
+    this.all = [...this.#named.values(), ...(plan.names?.length === this.#named.size ? [] : [this.#others])];
+  }
+
+  /** Whether every job takes one slot, whatever its name. */
+  get isUniform(): boolean {
+    return this.#named.size === 0;
+  }
+
+  /** The number of jobs that the worker can run at once. */
+  get capacity(): number {
+    const { concurrency } = this.#slots;
+    const inChunks = this.all.map((lane) => Math.min(lane.concurrency, concurrency) * ((lane.chunk?.size ?? 1) - 1));
+    return concurrency + Math.max(...inChunks);
+  }
+
+  of({ name }: LeasedJob): Lane {
+    return this.#named.get(name) ?? this.#others;
+  }
+
+  /** The largest claim for those of the lanes that can take a job, given `free` slots. Its limit is 0 if none can. */
+  demand(free: number, from = this.all): Demand {
+    const lanes = from.filter((lane) => this.#space(lane, free) > 0);
+    if (lanes.length === 0) return { lanes, limit: 0 };
+    // Each job of a mixed claim may need its own slot.
+    const mixed = lanes.length > 1 && free > 0 ? [free] : [];
+    const renewable = RUNS_MAX - this.#slots.runs.size;
+    const spaces = lanes.map((lane) => this.#space(lane, free));
+    return { lanes, limit: Math.min(this.#plan.store.capabilities.claimJobsMax, renewable, ...mixed, ...spaces) };
+  }
+
+  namesOf({ lanes }: Demand): ClaimNames {
+    const { names } = this.#plan;
+    if (lanes.length === this.all.length) return names === undefined ? {} : { names };
+    if (!lanes.includes(this.#others)) return { names: lanes.map(({ name }) => name!) };
+    const exceptNames = this.all.filter((lane) => !lanes.includes(lane)).map(({ name }) => name!);
+    return names === undefined ? { exceptNames } : { names: names.filter((name) => !exceptNames.includes(name)) };
+  }
+
+  /**
+   * Starts the jobs, or adds them to chunks. Call `scheduleChunks` afterwards.
+   * @returns the jobs for which there is no slot
+   */
+  admit(jobs: readonly LeasedJob[]): LeasedJob[] {
+    const excess: LeasedJob[] = [];
+    let { free } = this.#slots;
+    if (!this.isUniform) for (const job of jobs) this.of(job).claimsSingly = false;
+    for (const job of jobs) {
+      const lane = this.of(job);
+      const isAlone = lane.chunk === undefined || runsAlone(job);
+      lane.claimsSingly ||= isAlone;
+      if (!isAlone && lane.filling?.space) lane.filling.add(this.#createRun(job));
+      else if (this.#freeSlots(lane, free) <= 0) excess.push(job);
+      else {
+        free--;
+        this.#takeSlot(lane, this.#createRun(job), isAlone);
+      }
+    }
+    return excess;
+  }
+
+  /** Starts the chunks that are full or due, and sets the timers of the others. */
+  scheduleChunks(): void {
+    for (const chunk of this.#waiting) chunk.schedule();
+  }
+
+  /** Ends a run that was aborted while it waited in a chunk. Ignores other runs. */
+  withdraw(run: RunningJob): void {
+    for (const chunk of this.#waiting) if (chunk.slot === run.slot) chunk.withdraw(run);
+  }
+
+  #takeSlot(lane: Lane, run: RunningJob, isAlone: boolean): void {
+    const slot = new Slot(lane.name);
+    if (lane.chunk === undefined) {
+      this.#slots.begin(run, slot);
+      void runJob(run, this.#parts);
+      return;
+    }
+    const plan = isAlone ? { ...lane.chunk, size: 1 } : lane.chunk;
+    const chunk = new WaitingChunk(plan, slot, this.#slots, this.#parts, () => this.#waiting.delete(chunk));
+    this.#waiting.add(chunk);
+    if (!isAlone) lane.filling = chunk;
+    chunk.add(run);
+  }
+
+  #freeSlots({ name, concurrency }: Lane, free: number): number {
+    return name === undefined ? free : Math.min(free, concurrency - this.#slots.takenBy(name));
+  }
+
+  /** The larger of the two kinds of space, not their sum, so that a pending claim still fits when a chunk starts. */
+  #space(lane: Lane, free: number): number {
+    const slots = this.#freeSlots(lane, free);
+    if (lane.chunk === undefined || lane.claimsSingly) return slots;
+    return Math.max(slots * lane.chunk.size, lane.filling?.space ?? 0);
+  }
+}
+
+/** Another job may have caused the earlier failures. Without a last attempt, the job would never escape from that one. */
+function runsAlone({ attempt, maxAttempts }: LeasedJob): boolean {
+  return attempt > 1 && attempt >= (maxAttempts ?? DEFAULT_MAX_ATTEMPTS);
+}

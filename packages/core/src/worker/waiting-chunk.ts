@@ -1,0 +1,104 @@
+import type { Clock, LeaseToken } from '@holdfast/contract';
+import { waitingChunksOf } from '@holdfast/contract/internal';
+import { ChunkCall } from './chunk-call.js';
+import type { ChunkPlan } from './handler-plan.js';
+import { type RunParts, runJob } from './run-job.js';
+import type { RunningJob } from './running-job.js';
+import type { Slot } from './slot.js';
+import type { Slots } from './slots.js';
+
+/** After a longer wait, a chunk renews its leases first. Not every store reports a cancellation by another process. */
+const UNCHECKED_WAIT_MS = 100;
+
+/** Collects leased jobs for one handler call. It has its slot from the first job on, so it can always start on time. */
+export class WaitingChunk {
+  readonly slot: Slot;
+  readonly #plan: ChunkPlan;
+  readonly #slots: Slots;
+  readonly #parts: RunParts;
+  readonly #onEnded: () => void;
+  readonly #runs = new Set<RunningJob>();
+  readonly #createdAtMs: number;
+  #timer: ReturnType<Clock['setTimer']> | undefined;
+  #isClosed = false;
+
+  /** @param onEnded called when no job waits any more */
+  constructor(plan: ChunkPlan, slot: Slot, slots: Slots, parts: RunParts, onEnded: () => void) {
+    this.slot = slot;
+    this.#plan = plan;
+    this.#slots = slots;
+    this.#parts = parts;
+    this.#onEnded = onEnded;
+    this.#createdAtMs = parts.clock.monotonicMs();
+    slot.isWaiting = true;
+  }
+
+  /** How many more jobs can join. */
+  get space(): number {
+    return this.#isClosed ? 0 : this.#plan.size - this.#runs.size;
+  }
+
+  get tokens(): LeaseToken[] {
+    return [...this.#runs].map(({ token }) => token);
+  }
+
+  add(run: RunningJob): void {
+    this.#runs.add(run);
+    this.#slots.begin(run, this.slot);
+    this.#parts.leases.watch();
+  }
+
+  /** Starts the chunk if it is full or due, and otherwise when it becomes due. */
+  schedule(): void {
+    const restMs = this.#plan.waitMs - this.#waitedMs;
+    if (this.space === 0 || restMs <= 0) this.start();
+    else if (this.#timer === undefined) {
+      this.#timer = this.#parts.clock.setTimer(restMs, () => this.start());
+      waitingChunksOf(this.#parts.store).add(this);
+    }
+  }
+
+  start(): void {
+    if (this.#isClosed) return;
+    this.#close();
+    const call = (): void => this.#call();
+    if (this.#waitedMs <= UNCHECKED_WAIT_MS) call();
+    // The periodic renewal reports a failure of the store.
+    else void this.#parts.leases.extend([...this.#runs]).then(call, call);
+  }
+
+  /** Ends the attempt of an aborted run, which never reaches the handler. */
+  withdraw(run: RunningJob): void {
+    if (!this.#runs.delete(run)) return;
+    void runJob(run, this.#parts);
+    if (this.#runs.size > 0) return;
+    this.#close();
+    this.#onEnded();
+  }
+
+  get #waitedMs(): number {
+    return this.#parts.clock.monotonicMs() - this.#createdAtMs;
+  }
+
+  #close(): void {
+    this.#isClosed = true;
+    if (this.#timer !== undefined) this.#parts.clock.clearTimer(this.#timer);
+    waitingChunksOf(this.#parts.store).delete(this);
+    // A pending claim may count on the space that was left.
+    this.#slots.wake();
+  }
+
+  #call(): void {
+    const runs = [...this.#runs];
+    this.#runs.clear();
+    this.#onEnded();
+    this.slot.isWaiting = false;
+    const chunk = new ChunkCall(runs, this.#plan.handler, this.#parts);
+    const nowMs = this.#parts.clock.monotonicMs();
+    for (const run of runs) {
+      run.chunk = chunk;
+      run.startedAtMs = nowMs;
+      void runJob(run, this.#parts);
+    }
+  }
+}
