@@ -14,6 +14,7 @@ const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>
   flows: () => import('./suites/flows/suite.js'),
   steps: () => import('./suites/steps/suite.js'),
   gateway: () => import('./suites/gateway/suite.js'),
+  chunks: () => import('./suites/chunks/suite.js'),
   backup: () => import('./suites/backup/suite.js'),
   drain: () => import('./suites/drain/suite.js'),
   capacity: () => import('./suites/capacity/suite.js'),

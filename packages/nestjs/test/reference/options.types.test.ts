@@ -11,6 +11,7 @@ import {
 } from '@holdfast/contract/rules';
 import type * as core from '@holdfast/core';
 import { checkedRun } from '@holdfast/core';
+import { checkedChunk } from '@holdfast/core/internal';
 import type * as testing from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import { undoWindowMs } from '../../src/admin/admin-options.js';
@@ -74,10 +75,12 @@ const SECTIONS = {
     'states name onUndecodable state olderThanMs',
   ),
   Processor: exactly<keyof nestjs.ProcessorSettings>()(
-    'queue connection autoStart concurrency leaseMs timeoutMs retryOnError backoffs steps isolation file names',
+    'queue connection autoStart concurrency concurrencyByName leaseMs timeoutMs retryOnError backoffs steps isolation file names',
   ),
+  Process: exactly<keyof nestjs.ProcessOptions>()('concurrency chunk'),
+  Chunk: exactly<keyof core.ChunkOptions>()('size waitMs'),
   Worker: exactly<Exclude<keyof core.StartWorkerOptions, keyof nestjs.ProcessorOptions>>()(
-    'store queue handlers handler graceMs name codec schemas wrapIsolated scheduler coordinator reportDeaths clock',
+    'store queue handlers chunks handler graceMs name codec schemas wrapIsolated scheduler coordinator reportDeaths clock',
   ),
   Step: exactly<KeysOf<core.StepOptions | Parameters<core.Step['receive']>[1]>>()(
     'maxAttempts backoff messages timeoutMs key',
@@ -142,6 +145,8 @@ const NUMBERS: readonly (readonly [heading: keyof typeof SECTIONS, option: strin
   ['Processor', 'concurrency', checkedRun({}).concurrency, 1, LIMITS.claimJobsMax],
   ['Processor', 'leaseMs', checkedRun({}).leaseMs, LIMITS.leaseMsMin, LIMITS.leaseMsMax],
   ['Processor', 'timeoutMs', 1, LIMITS.timeoutMsMax],
+  ['Chunk', 'size', 1, LIMITS.claimJobsMax],
+  ['Chunk', 'waitMs', checkedChunk('chunk', { size: 1 }).waitMs, 0, LIMITS.leaseMsMax],
   ['Worker', 'graceMs', GRACE_MS, 0, LIMITS.leaseMsMax],
   ['Worker', 'name', LIMITS.workerNameBytesMax],
   ['Retention', 'completed', completed.count, completed.ageMs],

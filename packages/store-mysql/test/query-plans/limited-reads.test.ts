@@ -81,6 +81,7 @@ for (const [layout, fields] of Object.entries({
         async () => (await store.browse({ name: 'rare', queue: 'mail', state: 'ready' }, { limit: 10 })).rows,
         () => store.claim({ ...CLAIM, names: ['send'] }),
         () => store.claim({ ...CLAIM, names: ['send', 'rare'] }),
+        () => store.claim({ ...CLAIM, exceptNames: ['other'] }),
       ]) {
         const before = await reads();
         expect(await call()).toHaveLength(1);

@@ -146,7 +146,6 @@ export class Calls {
     if (name === 'entriesByKey' || name === 'dueEntries') return { ...call, read: entryPageOf };
     if (name === 'queueHeads' || name === 'lockLaneJobs')
       return { ...call, statement: this.forNames(name, (values as Values<'queueHeads'>)[1]) };
-    if (name === 'readyNames' && this.hasNameIndexes) return { ...call, statement: this.statements.readyNamesByName };
     if (name === 'openLanes') return this.#openLanes(call, values as Values<'openLanes'>);
     if (isBeyond(name)) return { ...call, read: (rows) => beyondOf(rows as { readonly numbers: string }[]) };
     return name === 'ack' ? this.#ack(call, values as Values<'ack'>) : call;

@@ -135,8 +135,5 @@ export const NEXT_NAMES = `
 select name from hf.ready where queue_id = $1 and (expires_at_ms is null or expires_at_ms > (select hf.now_ms()))
 order by priority, rank_ms, number limit $2`;
 
-/** $1 queue, $2 limit. */
-export const READY_NAMES = 'select distinct name from hf.ready where queue_id = $1 limit $2';
-
 /** The number of dead tuples in the `ready` table. */
 export const DEAD_READY_TUPLES = `select pg_stat_get_dead_tuples('hf.ready'::regclass) as value`;

@@ -1,4 +1,4 @@
-import { IS_COMMON_NAME, READY_NAMES_BY_NAME } from '../sql/name-indexes.js';
+import { IS_COMMON_NAME, READY_NAMES } from '../sql/name-indexes.js';
 import { statementsIn } from '../sql/schema.js';
 import * as actions from './actions.js';
 import * as awaited from './awaited-jobs.js';
@@ -13,7 +13,6 @@ import {
   NEXT_NAMES,
   QUEUE_HEADS,
   QUEUE_HEADS_BY_NAME,
-  READY_NAMES,
 } from './claim.js';
 import { CLAIM_IN_TURNS } from './claim-in-turns.js';
 import * as deaths from './dead-groups.js';
@@ -93,7 +92,6 @@ const TEXTS = {
   queueHeads: QUEUE_HEADS,
   nextNames: NEXT_NAMES,
   readyNames: READY_NAMES,
-  readyNamesByName: READY_NAMES_BY_NAME,
   goneReady: DEAD_READY_TUPLES,
   ack: ACK,
   ackWithResults: ACK_WITH_RESULTS,

@@ -17,6 +17,7 @@ function callsIn(schema: string): Call[] {
     { statement: calls.forNames('claim', NAMES), values: claim },
     { statement: calls.forNames('claimWithin', NAMES), values: [...claim, [100], null] },
     calls.of('queueHeads', [[PLAIN], NAMES]),
+    calls.of('readyNames', [PLAIN, 1000]),
     calls.of('lockLaneJobs', [lanes, NAMES]),
     calls.of('openLanes', [
       [{ queue_id: GROUPED, priority: 0, turn: 0, count: BACKLOG }],

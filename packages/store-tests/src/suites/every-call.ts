@@ -173,7 +173,7 @@ async function useLimits(store: Store): Promise<void> {
       name: index < 55 ? 'send' : 'rare',
       ...(kind === 'groups' && { group: `${index}` }),
     }));
-    for (const more of [{}, { names: ['rare'] }]) {
+    for (const more of [{}, { names: ['rare'] }, { exceptNames: ['rare'] }]) {
       await store.commit({ writes: [{ namespace: LIMITS_NAMESPACE, key, value: JSON.stringify({ declared }) }] });
       for (let round = 0; round < 3; round++) await store.ack(await claim(store, queue, 1, more));
     }

@@ -1,0 +1,95 @@
+import { Queue, startWorker } from '@holdfast/core';
+import PgBoss10 from 'pg-boss';
+import { database } from '../../runner/databases.js';
+import { serveStep } from '../../runner/steps.js';
+import { uniqueName, withTemporaryStore } from '../../runner/temporary-store.js';
+import { isNodeAtLeast } from '../peers/queues/node-version.js';
+import { PostgresDatabase } from '../peers/queues/postgres-database.js';
+import { CHUNK_SIZE, CONNECTIONS, insertRate, type Row, type RowQueue } from './inserts.js';
+
+const QUEUE = 'pages';
+
+function holdfastRate(url: string, jobs: number, concurrency: number, inChunks: boolean): Promise<number> {
+  return withTemporaryStore({ kind: 'postgres', url }, (store) => {
+    const queue = new Queue<{ index: Row }>(QUEUE, { store });
+    const rows: RowQueue = {
+      enqueue: (payloads) => queue.enqueueMany(payloads.map((payload) => ({ name: 'index', payload }))),
+      async work(insert) {
+        const worker = startWorker<{ index: Row }>({
+          store,
+          queue: QUEUE,
+          concurrency,
+          ...(inChunks
+            ? { chunks: { index: { size: CHUNK_SIZE, handler: (all) => insert(all.map(({ payload }) => payload)) } } }
+            : { handlers: { index: ({ payload }) => insert([payload]) } }),
+        });
+        return () => worker.close();
+      },
+      isDone: async () => (await store.leases(1)).length === 0,
+    };
+    return insertRate(url, rows, jobs);
+  });
+}
+
+/** Each of its workers fetches again as soon as it has finished a full batch. */
+async function pgBossRate(url: string, jobs: number, concurrency: number): Promise<number> {
+  const schema = uniqueName();
+  const options = { connectionString: url, max: CONNECTIONS, schema };
+  const inspector = await PostgresDatabase.connect(url);
+  const active = `select count(*) as unfinished, 0 as failed from ${schema}.job where state = 'active'`;
+  const isDone = async (): Promise<boolean> => (await inspector.counts(active)).unfinished === 0;
+  const { stop, ...queue } = await (isNodeAtLeast(22, 12) ? version12 : version10)(options, concurrency);
+  try {
+    return await insertRate(url, { ...queue, isDone }, jobs);
+  } finally {
+    await Promise.all([stop(), inspector.close()]);
+    await database('postgres', url).drop(schema);
+  }
+}
+
+type BossOptions = { readonly connectionString: string; readonly max: number; readonly schema: string };
+type Boss = Omit<RowQueue, 'isDone'> & { stop(): Promise<void> };
+
+async function version12(options: BossOptions, localConcurrency: number): Promise<Boss> {
+  const boss = new (await import('pg-boss-12')).PgBoss(options);
+  await boss.start();
+  await boss.createQueue(QUEUE);
+  return {
+    enqueue: (rows) => boss.insert(QUEUE, jobsOf(rows)),
+    async work(insert) {
+      const settings = { batchSize: CHUNK_SIZE, burstWhenBatchFull: true, localConcurrency };
+      await boss.work<Row>(QUEUE, settings, (all) => insert(all.map(({ data }) => data)));
+      return () => boss.offWork(QUEUE, { wait: true });
+    },
+    stop: () => boss.stop({ graceful: false }),
+  };
+}
+
+async function version10(options: BossOptions, workers: number): Promise<Boss> {
+  const boss = new PgBoss10(options);
+  await boss.start();
+  await boss.createQueue(QUEUE);
+  return {
+    enqueue: (rows) => boss.insert(jobsOf(rows).map((job) => ({ ...job, name: QUEUE }))),
+    async work(insert) {
+      for (let index = 0; index < workers; index++) {
+        const id: string = await boss.work<Row>(QUEUE, { batchSize: CHUNK_SIZE }, async (all) => {
+          await insert(all.map(({ data }) => data));
+          boss.notifyWorker(id);
+        });
+      }
+      return () => boss.offWork(QUEUE);
+    },
+    stop: () => boss.stop({ graceful: false, wait: true }),
+  };
+}
+
+function jobsOf(rows: readonly Row[]): { data: Row }[] {
+  return rows.map((data) => ({ data }));
+}
+
+const MEASUREMENTS = { holdfastRate, pgBossRate };
+
+export type Measurements = typeof MEASUREMENTS;
+
+await serveStep(MEASUREMENTS);
