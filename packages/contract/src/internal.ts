@@ -69,7 +69,7 @@ export {
   retentionText,
   withSavedRetention,
 } from './rules/stored-retention.js';
-export { checkBoolean, checkOneOf } from './rules/validation/calls.js';
+export { CLAIM_REPLACED, checkBoolean, checkOneOf, isClaimAbandoned } from './rules/validation/calls.js';
 export { checkedEnding } from './rules/validation/endings.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';
 export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';

@@ -315,7 +315,10 @@ export interface ClaimRequest {
   readonly worker: WorkerName;
   /** How many jobs the worker can run at once. Only used for `WorkerSummary.free`. Default: `limit`. */
   readonly concurrency?: number;
-  /** Aborting ends the wait. Jobs already leased to this call are released without counting an attempt. */
+  /**
+   * Aborting ends the wait. Jobs already leased to this call are released without counting an attempt. If the reason is
+   * `'replaced'`, the caller still wants them, and the store may return them instead.
+   */
   readonly signal?: AbortSignal;
 }
 

@@ -28,6 +28,7 @@ export { REGISTER } from './settings/declared-settings.js';
 export { SettingTable, settingsOfQueue } from './settings/setting-table.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
 export { stepRuns } from './steps/step-runs.js';
+export type { CallContext } from './worker/chunk-context.js';
 export { checkedChunk, checkedConcurrency } from './worker/handler-plan.js';
 export { GATEWAY_BACKOFF } from './worker/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';

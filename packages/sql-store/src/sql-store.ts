@@ -63,6 +63,7 @@ import {
   type BackgroundTasks,
   checkedEnding,
   checkedKeyLookup,
+  isClaimAbandoned,
   publishFailures,
   releaseHeldCalls,
 } from '@holdfast/contract/internal';
@@ -161,12 +162,12 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     this.#runtime.workers.claimed(checked);
     const { wakeUps } = this.#runtime.waiting;
     const jobs = await this.#call(() => this.#runtime.take(checked));
-    if (signal?.aborted) {
+    if (isClaimAbandoned(signal)) {
       await this.#call(() => this.#runtime.handBack(jobs));
       return [];
     }
     if (jobs.length > 0) this.#runtime.waiting.found(checked);
-    if (jobs.length > 0 || checked.waitMs === 0 || this.#closing !== undefined) return jobs;
+    if (jobs.length > 0 || checked.waitMs === 0 || signal?.aborted || this.#closing !== undefined) return jobs;
     const found = await this.#runtime.waiting.wait(checked, signal, wakeUps);
     if (found.length > 0) this.#runtime.workers.seen(checked.worker);
     return found;

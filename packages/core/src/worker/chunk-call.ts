@@ -1,4 +1,4 @@
-import { CancelJob, InvalidArgumentError } from '@holdfast/contract';
+import { CancelJob, UnrecoverableError } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/rules';
 import { isError } from '../errors/error-cause.js';
 import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
@@ -35,7 +35,7 @@ export class ChunkCall {
     this.#jobs.set(run, job);
     this.stopExpecting(run);
     try {
-      const results = await this.#results;
+      const results = await this.#results.finally(() => this.#context?.throwIfRejected(job));
       if (!results.has(job)) throw run.aborted;
       const result = await results.get(job);
       if (isError(result)) throw result;
@@ -53,32 +53,35 @@ export class ChunkCall {
   async #call(handler: ChunkHandler, { leases, runInContext }: RunParts): Promise<Results> {
     const runs = this.runs.filter((run) => this.#jobs.has(run) && run.aborted === undefined);
     if (runs.length === 0) return new Map();
-    const jobs = runs.map((run) => this.#jobs.get(run)!);
-    const passed = [...jobs];
-    const context = new CallContext(runs, leases);
+    const context = new CallContext(
+      runs,
+      leases,
+      runs.map((run) => this.#jobs.get(run)!),
+    );
     this.#context = context;
+    let returned: unknown;
     try {
-      const results = resultsOf(await runInContext(() => handler(passed, context)), jobs.length);
-      // The results follow the handler's array, which it may have sorted in place.
-      const remaining = new Set(passed);
-      const isSorted = passed.length === jobs.length && jobs.every((job) => remaining.has(job));
-      return new Map((isSorted ? passed : jobs).map((job, index) => [job, results[index]]));
+      returned = await runInContext(() => handler(context.jobs, context));
+      if (isError(returned)) throw returned;
     } catch (thrown) {
-      throw jobs.length > 1 ? sharedError(thrown, jobs.length) : thrown;
+      throw sharedError(thrown, context.jobsInOrder().length);
     }
+    const jobs = context.jobsInOrder();
+    const results = resultsOf(returned, jobs.length);
+    return new Map(jobs.map((job, index) => [job, results[index]]));
   }
 }
 
 function resultsOf(returned: unknown, count: number): readonly unknown[] {
   if (returned === undefined || returned === null) return [];
-  if (isError(returned)) throw returned;
   if (Array.isArray(returned) && returned.length === count) {
     return returned.every(isSettled) ? returned.map(settledValue) : returned;
   }
   const given = Array.isArray(returned) ? `an array of length ${returned.length}` : describedValue(returned);
-  throw new InvalidArgumentError(
-    'result',
-    `The handler of a chunk of size ${count} returned ${given}. Return nothing, or a result or an Error for each job.`,
+  // A retry would only repeat the work.
+  throw new UnrecoverableError(
+    `The handler of a chunk of size ${count}, or an interceptor or filter around it, returned ${given}. ` +
+      'Return nothing, or an array with a result or an Error for each job. The work may have been done.',
   );
 }
 
@@ -95,7 +98,7 @@ function settledValue(item: PromiseSettledResult<unknown>): unknown {
 
 /** Any one job may have caused the error, so it must not end the jobs that have attempts left. */
 function sharedError(thrown: unknown, count: number): unknown {
-  if (!isUnrecoverable(thrown) && !(thrown instanceof CancelJob)) return thrown;
+  if (count === 1 || !(isUnrecoverable(thrown) || thrown instanceof CancelJob)) return thrown;
   const { class: name, message } = toJobError(thrown);
   return new Error(`A chunk of ${count} jobs failed with ${name}: ${message}`, { cause: thrown });
 }

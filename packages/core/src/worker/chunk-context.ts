@@ -1,24 +1,51 @@
 import { InvalidArgumentError, type JobAbortedError, type JobId } from '@holdfast/contract';
-import type { ChunkContext, FlowContext, JobContext } from './handler.js';
+import type { ChunkContext, FlowContext, Job, JobContext } from './handler.js';
 import type { LeaseRenewer } from './lease-renewer.js';
 import type { RunningJob } from './running-job.js';
 
-/** The context of a handler of chunks. For wrappers of handlers it is also a `JobContext`, with the first job's token. */
+/** The context of a handler of chunks. For wrappers it is also a `JobContext`, with the token of the first job. */
 export class CallContext implements ChunkContext, JobContext {
   readonly worker: string;
   readonly token: string;
   readonly attempt: number;
   readonly #runs: readonly RunningJob[];
   readonly #leases: LeaseRenewer;
+  readonly #jobs: readonly Job[];
+  readonly #passed: Job[];
+  readonly #rejections = new Map<Job, unknown>();
   #byId: ReadonlyMap<JobId, RunningJob> | undefined;
   /** Created lazily, because it needs the signal of every job. */
   #controller: AbortController | undefined;
 
   /** @param runs must not be empty */
-  constructor(runs: readonly RunningJob[], leases: LeaseRenewer) {
+  constructor(runs: readonly RunningJob[], leases: LeaseRenewer, jobs: readonly Job[]) {
     ({ worker: this.worker, token: this.token, attempt: this.attempt } = runs[0]!);
     this.#runs = runs;
     this.#leases = leases;
+    this.#jobs = jobs;
+    this.#passed = [...jobs];
+  }
+
+  /** The handler's first argument, which it may change. */
+  get jobs(): Job[] {
+    return this.#passed;
+  }
+
+  /** The jobs that were not rejected, in the order of the handler's results. It may have sorted them in place. */
+  jobsInOrder(): readonly Job[] {
+    const jobs = this.#jobs.filter((job) => !this.#rejections.has(job));
+    const passed = new Set(this.#passed);
+    return this.#passed.length === jobs.length && jobs.every((job) => passed.has(job)) ? this.#passed : jobs;
+  }
+
+  /** For a wrapper of the handler: takes a job out of `jobs`, and fails its attempt with `error`. */
+  reject(job: Job, error: unknown): void {
+    this.#rejections.set(job, error);
+    this.#passed.splice(this.#passed.indexOf(job), 1);
+  }
+
+  throwIfRejected(job: Job): void {
+    if (this.#rejections.has(job)) throw this.#rejections.get(job);
   }
 
   /** The reason of the signal. */

@@ -1,4 +1,4 @@
-import { CancelJob, RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { CancelJob, type ClaimRequest, RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { storeView } from '@holdfast/contract/internal';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -91,6 +91,16 @@ describe('a chunk', () => {
     expect(calls).toEqual([[1, 2, 3], [4], [5, 6, 7]]);
   });
 
+  it('includes the jobs that are on their way when it becomes due', async () => {
+    const claim = (request: ClaimRequest) => store.claim(request).then((jobs) => sleep(10).then(() => jobs));
+    await start(undefined, { concurrency: 1, store: storeView(store, { claim }) });
+    await add([1]);
+    await clock.advance(55);
+    await add([2]);
+    await clock.advance(10);
+    expect(calls).toEqual([[1, 2]]);
+  });
+
   it('keeps its leases while it waits, and its time limit begins with the call', async () => {
     const worker = await start(() => sleep(900), { waitMs: 60_000, leaseMs: 1000, timeoutMs: 1000 });
     const events: unknown[] = [];
@@ -168,11 +178,23 @@ describe('the outcomes', () => {
     expect(await stored(ids)).toMatchObject(Array(6).fill({ state: 'completed', attempts: 1 }));
   });
 
-  it.each([[['a']], [{ rowCount: 3 }]])('are failures if the handler returns %j', async (returned) => {
-    await start(() => returned as never);
-    const [job] = await stored(await add([1, 2, 3]));
-    expect(job).toMatchObject({ state: 'scheduled', lastError: { message: expect.stringContaining('for each job') } });
+  it('of RateLimited also hold the jobs that wait for the next chunk', async () => {
+    await start(() => (calls.length === 1 ? Promise.reject(new RateLimited(5000)) : undefined));
+    const ids = await add([1, 2, 3, 4]);
+    await clock.advance(4999);
+    expect(calls).toHaveLength(1);
+    await clock.advance(51);
+    expect(await stored(ids)).toMatchObject(Array(4).fill({ state: 'completed', attempts: 1 }));
   });
+
+  it.each([[['a']], [{ rowCount: 3 }]])(
+    'are deaths, which repeat nothing, if the handler returns %j',
+    async (returned) => {
+      await start(() => returned as never);
+      const [job] = await stored(await add([1, 2, 3]));
+      expect(job).toMatchObject({ state: 'dead', lastError: { message: expect.stringContaining('for each job') } });
+    },
+  );
 
   it('are timeouts for all jobs if the handler follows its signal', async () => {
     await start(untilAborted, { timeoutMs: 1000 });
@@ -285,7 +307,7 @@ it.each<[Partial<WorkerOptions> & { size?: unknown; waitMs?: unknown }, string]>
   [{ size: 1001 }, 'chunks.index.size'],
   [{ waitMs: -1 }, 'chunks.index.waitMs'],
   [{ steps: true }, 'cannot use steps'],
-  [{ handlers: { index() {} } }, 'chunks.index is also in handlers'],
+  [{ handlers: { index() {} } }, 'also handles that name'],
   [{ chunks: { index: { size: 1 } as never } }, 'chunks.index.handler'],
 ])('rejects the options %j', (options, message) => {
   expect(() => create(undefined, options as never)).toThrow(message);

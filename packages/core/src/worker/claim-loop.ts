@@ -1,5 +1,5 @@
 import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
-import type { BackgroundTask } from '@holdfast/contract/internal';
+import { type BackgroundTask, CLAIM_REPLACED } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../runtime/delays.js';
 import type { Demand, Lanes } from './lanes.js';
 import type { Slots } from './slots.js';
@@ -25,19 +25,14 @@ export interface ClaimLoopParts {
 
 /**
  * Claims jobs for free slots until it is stopped. One long-polling claim asks for all lanes that can take a job, so the
- * store decides the order. Claims that do not wait supplement it in three situations:
- *
- * - A claim for several lanes is only as large as the smallest allows. If it comes back full, each lane that received
- *   a job claims as many more as it can take.
- * - A lane that gains space while the claim waits claims for itself. Only if it finds no backlog is the waiting claim
- *   replaced, because aborting a claim returns any jobs that the store has just leased to it.
- * - With `usesParallelClaims` and a backlog, a second claim runs alongside, each for half of the slots, so that one
- *   half's handlers run while the store serves the other half.
+ * store decides the order. It is replaced when those lanes change. With `usesParallelClaims` and a backlog, a second
+ * claim runs alongside it, each for half of the slots, so that the store serves one half while the other runs.
  */
 export class ClaimLoop {
   readonly #parts: ClaimLoopParts;
-  /** The slots that the pending claims may fill. */
-  #reserved = 0;
+  /** The sum of the limits of the pending claims. */
+  #requested = 0;
+  #isServing = false;
   #secondClaim: Promise<void> | undefined;
   /** Aborts the long-polling claim. */
   #waiting = new AbortController();
@@ -59,9 +54,15 @@ export class ClaimLoop {
 
   /** Replaces the long-polling claim with one for the slots that are free now. */
   restart(): void {
-    this.#waiting.abort();
+    this.#waiting.abort(CLAIM_REPLACED);
     this.#waiting = new AbortController();
     this.#parts.slots.wake();
+  }
+
+  /** A pending claim ends first, so that its jobs can still join. They might have no slot afterwards. */
+  startDueChunks(): void {
+    if (this.#isServing) this.restart();
+    else this.#parts.lanes.scheduleChunks();
   }
 
   async #claimUntilStopped(): Promise<void> {
@@ -76,13 +77,13 @@ export class ClaimLoop {
       try {
         if (task.hasFailed) {
           // A claim that waits for jobs would take minutes to show that the store has recovered.
-          if ((await this.#serve(demand, this.#claim(demand))) > 0) failures = 0;
+          if ((await this.#serve(demand, 0)) > 0) failures = 0;
           task.succeeded();
           continue;
         }
         const requestedAtMs = plan.clock.monotonicMs();
         const { signal } = this.#waiting;
-        const count = await this.#serve(demand, this.#longPoll(demand, signal));
+        const count = await this.#serve(demand, CLAIM_WAIT_MS);
         // An empty result that came early counts as a failure, so that a store that does not long-poll cannot cause a
         // busy loop.
         const isNormal = count > 0 || signal.aborted || plan.clock.monotonicMs() - requestedAtMs > CLAIM_WAIT_MS / 2;
@@ -98,48 +99,35 @@ export class ClaimLoop {
     }
   }
 
-  /** Awaits a claim, fills the lanes that have a backlog, and starts chunks. @returns the size of that first claim */
-  async #serve(demand: Demand, claim: Promise<readonly LeasedJob[]>): Promise<number> {
+  /** Makes a claim and those that follow from it, and then starts chunks. @returns the size of the first claim */
+  async #serve(demand: Demand, waitMs: number): Promise<number> {
     const { lanes, stopped } = this.#parts;
+    this.#isServing = true;
     try {
+      const claim = this.#claim(demand, waitMs, this.#waiting.signal);
+      if (!lanes.isUniform) void this.#restartWhenOutdated(demand, claim);
       const jobs = await claim;
-      if (jobs.length < demand.limit || demand.lanes.length === 1) return jobs.length;
-      for (const lane of new Set(jobs.map((job) => lanes.of(job)))) {
-        const own = lanes.demand(this.#unreserved, [lane]);
-        if (own.limit > 0 && !stopped.aborted) await this.#claim(own);
+      for (const from of lanes.followUps(demand, jobs)) {
+        const next = lanes.demand(this.#unreserved, from);
+        if (next.limit > 0 && !stopped.aborted) await this.#claim(next);
       }
       return jobs.length;
     } finally {
+      this.#isServing = false;
       lanes.scheduleChunks();
     }
   }
 
-  #longPoll(demand: Demand, signal: AbortSignal): Promise<readonly LeasedJob[]> {
-    const claim = this.#claim(demand, CLAIM_WAIT_MS, signal);
-    return this.#parts.lanes.isUniform ? claim : this.#followLanes(demand, claim, signal);
-  }
-
-  /** Serves the other lanes while the claim waits, and replaces it when it no longer fits. */
-  async #followLanes<Jobs>(demand: Demand, claim: Promise<Jobs>, signal: AbortSignal): Promise<Jobs> {
-    const { lanes, slots, onError } = this.#parts;
-    const others = lanes.all.filter((lane) => !demand.lanes.includes(lane));
+  async #restartWhenOutdated(demand: Demand, claim: Promise<unknown>): Promise<void> {
+    const { lanes, slots } = this.#parts;
     let isPending = true;
     const end = (): void => {
       isPending = false;
       slots.wake();
     };
     claim.then(end, end);
-    while (isPending && !signal.aborted) {
-      const current = lanes.demand(slots.free, demand.lanes);
-      if (current.limit < demand.limit || current.lanes.length < demand.lanes.length) this.restart();
-      else if (lanes.demand(slots.free, others).limit <= 0) await slots.changed();
-      else {
-        const own = lanes.demand(this.#unreserved, others);
-        const hasBacklog = own.limit > 0 && (await this.#serve(own, this.#claim(own)).catch(onError)) === own.limit;
-        if (!hasBacklog) this.restart();
-      }
-    }
-    return claim;
+    while (isPending && lanes.isCurrent(demand)) await slots.changed();
+    if (isPending) this.restart();
   }
 
   #startSecondClaim(): void {
@@ -170,7 +158,7 @@ export class ClaimLoop {
   }
 
   get #unreserved(): number {
-    return this.#parts.slots.free - this.#reserved;
+    return this.#parts.slots.free - this.#requested;
   }
 
   #demand(): Demand {
@@ -182,8 +170,7 @@ export class ClaimLoop {
     const { plan, lanes, release, handBack, stopped } = this.#parts;
     const { store, queues, leaseMs, name: worker } = plan;
     const { limit } = demand;
-    const reserved = Math.max(0, Math.min(limit, this.#unreserved));
-    this.#reserved += reserved;
+    this.#requested += limit;
     let jobs: readonly LeasedJob[];
     try {
       const concurrency = lanes.capacity;
@@ -198,7 +185,7 @@ export class ClaimLoop {
         ...lanes.namesOf(demand),
       });
     } finally {
-      this.#reserved -= reserved;
+      this.#requested -= limit;
     }
     if (stopped.aborted) await release(jobs);
     else {

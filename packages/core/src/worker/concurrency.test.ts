@@ -121,6 +121,13 @@ it('claims the backlog of another name in large steps', async () => {
   expect(limits).toEqual([1, 49]);
 });
 
+it('does not make other names wait for a backlog whose handler never yields', async () => {
+  const started: string[] = [];
+  await add(`${'t'.repeat(20)}m`);
+  await start({ handler: ({ name }) => void started.push(name), concurrencyByName: { t: 1 } });
+  expect(started.indexOf('m')).toBeLessThan(3);
+});
+
 it('postpones the jobs of a full name if the store ignores exceptNames', async () => {
   const claim = ({ exceptNames: _, ...request }: ClaimRequest) => store.claim(request);
   await add('tttm');

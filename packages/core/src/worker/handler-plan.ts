@@ -40,7 +40,12 @@ export function planHandlers<Jobs extends object>(
   const fallback = options.handler as StepHandler | undefined;
   if (fallback !== undefined) checkHandler('handler', fallback);
   const chunks = mapByName('chunks', options.chunks, (option, chunk: ChunkPlan, name) => {
-    if (byName.has(name)) throw new InvalidArgumentError(option, `${option} is also in handlers. Remove one of them.`);
+    if (byName.has(name)) {
+      throw new InvalidArgumentError(
+        option,
+        `${option} is set, but handlers or file also handles that name. Remove one.`,
+      );
+    }
     checkKeys(option, chunk);
     const { handler, ...settings } = chunk;
     checkHandler(`${option}.handler`, handler);

@@ -1,11 +1,11 @@
 import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
 import { DEFAULT_MAX_ATTEMPTS, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { ChunkPlan } from './handler-plan.js';
-import { type RunParts, runJob } from './run-job.js';
+import { runJob } from './run-job.js';
 import type { RunningJob } from './running-job.js';
 import { Slot } from './slot.js';
 import type { Slots } from './slots.js';
-import { WaitingChunk } from './waiting-chunk.js';
+import { type ChunkParts, WaitingChunk } from './waiting-chunk.js';
 import type { WorkerPlan } from './worker-options.js';
 
 /** One call renews all leases. The margin is for a second claim that is pending. */
@@ -28,6 +28,10 @@ export interface Demand {
   readonly limit: number;
 }
 
+interface LaneParts extends ChunkParts {
+  readonly createRun: (job: LeasedJob) => RunningJob;
+}
+
 type ClaimNames = Pick<ClaimRequest, 'names' | 'exceptNames'>;
 
 /** Decides how many jobs of which names a worker can take, and gives each claimed job a slot. */
@@ -35,17 +39,15 @@ export class Lanes {
   readonly all: readonly Lane[];
   readonly #plan: WorkerPlan;
   readonly #slots: Slots;
-  readonly #parts: RunParts;
-  readonly #createRun: (job: LeasedJob) => RunningJob;
+  readonly #parts: LaneParts;
   readonly #named = new Map<string, Lane>();
   readonly #others: Lane = { name: undefined, concurrency: Number.POSITIVE_INFINITY, chunk: undefined };
   readonly #waiting = new Set<WaitingChunk>();
 
-  constructor(plan: WorkerPlan, slots: Slots, parts: RunParts, createRun: (job: LeasedJob) => RunningJob) {
+  constructor(plan: WorkerPlan, parts: LaneParts) {
     this.#plan = plan;
-    this.#slots = slots;
+    this.#slots = parts.slots;
     this.#parts = parts;
-    this.#createRun = createRun;
     for (const name of [...plan.chunks.keys(), ...plan.concurrencyByName.keys()]) {
       const concurrency = plan.concurrencyByName.get(name) ?? Number.POSITIVE_INFINITY;
       this.#named.set(name, { name, concurrency, chunk: plan.chunks.get(name) });
@@ -80,6 +82,24 @@ export class Lanes {
     return { lanes, limit: Math.min(this.#plan.store.capabilities.claimJobsMax, renewable, ...mixed, ...spaces) };
   }
 
+  /** Whether a pending claim still asks for the right lanes, and for no more jobs than can start. */
+  isCurrent({ lanes, limit }: Demand): boolean {
+    const now = this.demand(this.#slots.free);
+    return now.limit >= limit && now.lanes.length === lanes.length && now.lanes.every((lane) => lanes.includes(lane));
+  }
+
+  /**
+   * A claim for several lanes is only as large as the smallest allows. If it comes back full, each lane that received a
+   * job takes more. The remaining lanes follow if the backlog of a limited name may be hiding their jobs.
+   * @returns the lanes of each further claim
+   */
+  followUps({ lanes, limit }: Demand, jobs: readonly LeasedJob[]): (readonly Lane[])[] {
+    if (lanes.length === 1 || jobs.length < limit) return [];
+    const served = [...new Set(jobs.map((job) => this.of(job)))];
+    const hidden = served.some(({ concurrency }) => Number.isFinite(concurrency)) ? lanes : [];
+    return [...served.map((lane) => [lane]), hidden.filter((lane) => !served.includes(lane))];
+  }
+
   namesOf({ lanes }: Demand): ClaimNames {
     const { names } = this.#plan;
     if (lanes.length === this.all.length) return names === undefined ? {} : { names };
@@ -100,11 +120,11 @@ export class Lanes {
       const lane = this.of(job);
       const isAlone = lane.chunk === undefined || runsAlone(job);
       lane.claimsSingly ||= isAlone;
-      if (!isAlone && lane.filling?.space) lane.filling.add(this.#createRun(job));
+      if (!isAlone && lane.filling?.space) lane.filling.add(this.#parts.createRun(job));
       else if (this.#freeSlots(lane, free) <= 0) excess.push(job);
       else {
         free--;
-        this.#takeSlot(lane, this.#createRun(job), isAlone);
+        this.#takeSlot(lane, this.#parts.createRun(job), isAlone);
       }
     }
     return excess;
@@ -115,20 +135,20 @@ export class Lanes {
     for (const chunk of this.#waiting) chunk.schedule();
   }
 
-  /** Ends a run that was aborted while it waited in a chunk. Ignores other runs. */
-  withdraw(run: RunningJob): void {
-    for (const chunk of this.#waiting) if (chunk.slot === run.slot) chunk.withdraw(run);
+  /** Takes the matching runs out of the chunks that have not started. The caller must end them. */
+  withdraw(matches: (run: RunningJob) => boolean): RunningJob[] {
+    return [...this.#waiting].flatMap((chunk) => chunk.withdraw(matches));
   }
 
   #takeSlot(lane: Lane, run: RunningJob, isAlone: boolean): void {
     const slot = new Slot(lane.name);
     if (lane.chunk === undefined) {
       this.#slots.begin(run, slot);
-      void runJob(run, this.#parts);
+      void runJob(run, this.#parts.runParts);
       return;
     }
     const plan = isAlone ? { ...lane.chunk, size: 1 } : lane.chunk;
-    const chunk = new WaitingChunk(plan, slot, this.#slots, this.#parts, () => this.#waiting.delete(chunk));
+    const chunk = new WaitingChunk(plan, slot, this.#parts, () => this.#waiting.delete(chunk));
     this.#waiting.add(chunk);
     if (!isAlone) lane.filling = chunk;
     chunk.add(run);
@@ -146,7 +166,7 @@ export class Lanes {
   }
 }
 
-/** Another job may have caused the earlier failures. Without a last attempt, the job would never escape from that one. */
+/** Another job in the chunk may have caused the earlier failures. Unlimited attempts count as the default number. */
 function runsAlone({ attempt, maxAttempts }: LeasedJob): boolean {
   return attempt > 1 && attempt >= (maxAttempts ?? DEFAULT_MAX_ATTEMPTS);
 }

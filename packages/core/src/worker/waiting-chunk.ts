@@ -10,26 +10,36 @@ import type { Slots } from './slots.js';
 /** After a longer wait, a chunk renews its leases first. Not every store reports a cancellation by another process. */
 const UNCHECKED_WAIT_MS = 100;
 
+export interface ChunkParts {
+  readonly slots: Slots;
+  readonly runParts: RunParts;
+  /** Called when a chunk has waited long enough. It must lead to a call of `schedule`. */
+  readonly onDue: () => void;
+}
+
 /** Collects leased jobs for one handler call. It has its slot from the first job on, so it can always start on time. */
 export class WaitingChunk {
   readonly slot: Slot;
   readonly #plan: ChunkPlan;
   readonly #slots: Slots;
   readonly #parts: RunParts;
+  readonly #onDue: () => void;
   readonly #onEnded: () => void;
   readonly #runs = new Set<RunningJob>();
   readonly #createdAtMs: number;
   #timer: ReturnType<Clock['setTimer']> | undefined;
+  #isDue = false;
   #isClosed = false;
 
   /** @param onEnded called when no job waits any more */
-  constructor(plan: ChunkPlan, slot: Slot, slots: Slots, parts: RunParts, onEnded: () => void) {
+  constructor(plan: ChunkPlan, slot: Slot, { slots, runParts, onDue }: ChunkParts, onEnded: () => void) {
     this.slot = slot;
     this.#plan = plan;
     this.#slots = slots;
-    this.#parts = parts;
+    this.#parts = runParts;
+    this.#onDue = onDue;
     this.#onEnded = onEnded;
-    this.#createdAtMs = parts.clock.monotonicMs();
+    this.#createdAtMs = runParts.clock.monotonicMs();
     slot.isWaiting = true;
   }
 
@@ -51,9 +61,12 @@ export class WaitingChunk {
   /** Starts the chunk if it is full or due, and otherwise when it becomes due. */
   schedule(): void {
     const restMs = this.#plan.waitMs - this.#waitedMs;
-    if (this.space === 0 || restMs <= 0) this.start();
+    if (this.space === 0 || this.#isDue || restMs <= 0) this.start();
     else if (this.#timer === undefined) {
-      this.#timer = this.#parts.clock.setTimer(restMs, () => this.start());
+      this.#timer = this.#parts.clock.setTimer(restMs, () => {
+        this.#isDue = true;
+        this.#onDue();
+      });
       waitingChunksOf(this.#parts.store).add(this);
     }
   }
@@ -67,13 +80,14 @@ export class WaitingChunk {
     else void this.#parts.leases.extend([...this.#runs]).then(call, call);
   }
 
-  /** Ends the attempt of an aborted run, which never reaches the handler. */
-  withdraw(run: RunningJob): void {
-    if (!this.#runs.delete(run)) return;
-    void runJob(run, this.#parts);
-    if (this.#runs.size > 0) return;
-    this.#close();
-    this.#onEnded();
+  withdraw(matches: (run: RunningJob) => boolean): RunningJob[] {
+    const withdrawn = [...this.#runs].filter(matches);
+    for (const run of withdrawn) this.#runs.delete(run);
+    if (this.#runs.size === 0) {
+      this.#close();
+      this.#onEnded();
+    }
+    return withdrawn;
   }
 
   get #waitedMs(): number {

@@ -1,4 +1,5 @@
 import {
+  type Hold,
   JobAbortedError,
   type LeasedJob,
   type LeaseRef,
@@ -25,7 +26,7 @@ import { Lanes } from './lanes.js';
 import { LeaseRenewer } from './lease-renewer.js';
 import { namedDelayMs } from './named-backoff.js';
 import { RerunThrottle } from './rerun-throttle.js';
-import type { RunParts } from './run-job.js';
+import { type RunParts, runJob } from './run-job.js';
 import { type Runaway, Runaways } from './runaways.js';
 import { RunningJob } from './running-job.js';
 import { Settlement } from './settlement.js';
@@ -120,13 +121,18 @@ export class Worker<Jobs extends object = JobMap> {
     });
     this.#flows = new WorkerFlows(this.#plan, (error) => this.#reportError(error, 'flow'));
     this.#runParts = this.#createRunParts();
-    this.#lanes = new Lanes(this.#plan, this.#slots, this.#runParts, (job) => this.#createRun(job));
+    this.#lanes = new Lanes(this.#plan, {
+      slots: this.#slots,
+      runParts: this.#runParts,
+      createRun: (job) => this.#createRun(job),
+      onDue: () => this.#claimLoop.startDueChunks(),
+    });
     this.#claimLoop = new ClaimLoop({
       plan: this.#plan,
       slots: this.#slots,
       lanes: this.#lanes,
       release: (jobs) => this.#releaseUnstarted(jobs),
-      handBack: (job, delayMs) => this.#handBack(job, delayMs).catch((error) => this.#reportError(error, 'settle')),
+      handBack: (job, delayMs) => this.#handBack(job, delayMs),
       onError: (error) => this.#reportError(error, 'claim'),
       task: this.#claims,
       stopped: this.#noMoreClaims.signal,
@@ -265,15 +271,26 @@ export class Worker<Jobs extends object = JobMap> {
     this.#slots.countToward(undefined);
   }
 
+  /** An aborted run ends without reaching its handler. */
   #releaseWaiting(): void {
-    for (const run of [...this.#slots.runs].filter(({ slot }) => slot.isWaiting)) {
+    for (const run of this.#lanes.withdraw(() => true)) {
       run.abort('shutdown');
-      this.#lanes.withdraw(run);
+      void runJob(run, this.#runParts);
+    }
+  }
+
+  /** Returns the jobs that wait in a chunk to the store, if a new hold may cover them. */
+  #applyHold({ queue, group }: JobFacts, { limiter }: Hold): void {
+    const isHeld = ({ leased }: RunningJob): boolean =>
+      limiter !== undefined || (leased.queue === queue && (group === undefined || leased.group === group));
+    for (const run of this.#lanes.withdraw(isHeld)) {
+      run.abandon();
+      void this.#handBack(run.eventJob).then(() => this.#slots.end(run));
     }
   }
 
   #lost(run: RunningJob, why: 'leaseLost' | 'cancelled'): void {
-    this.#lanes.withdraw(run);
+    if (this.#lanes.withdraw((other) => other === run).length > 0) void runJob(run, this.#runParts);
     if (why === 'leaseLost') this.#events.emit('leaseLost', { job: run.eventJob });
     else {
       this.#runParts.scheduleResults?.add(run.eventJob, 'cancelled');
@@ -334,7 +351,10 @@ export class Worker<Jobs extends object = JobMap> {
       scheduleResults: supportsEntries(store) ? new ResultRecorder(store, clock) : undefined,
       reportError: (error, during, job) => this.#reportError(error, during, job),
       onHandled: (run, outcome) => this.#slots.handled(run, outcome),
-      onAccepted: (job, outcome, runMs) => endedAttempts.emit({ job, outcome, runMs }),
+      onAccepted: (job, outcome, runMs) => {
+        if (outcome.kind === 'released' && outcome.hold !== undefined) this.#applyHold(job, outcome.hold);
+        endedAttempts.emit({ job, outcome, runMs });
+      },
       namedDelayMs: (name, attempt, thrown, job) => {
         try {
           return namedDelayMs(backoffs, name, attempt, thrown, job);
@@ -355,7 +375,7 @@ export class Worker<Jobs extends object = JobMap> {
 
   async #release(job: EventJob): Promise<void> {
     try {
-      const result = await this.#handBack(job);
+      const result = await this.#settleReleased(job);
       if (result === 'ok') this.#events.emit('released', { job });
       else this.#events.emit('stale', { job, outcome: 'released', answer: result });
     } catch (error) {
@@ -363,7 +383,12 @@ export class Worker<Jobs extends object = JobMap> {
     }
   }
 
-  #handBack(job: JobFacts, delayMs?: number): Promise<SettleResult> {
+  /** Releases a job that has not started, without an event. Never rejects. */
+  #handBack(job: JobFacts, delayMs?: number): Promise<unknown> {
+    return this.#settleReleased(job, delayMs).catch((error: unknown) => this.#reportError(error, 'settle'));
+  }
+
+  #settleReleased(job: JobFacts, delayMs?: number): Promise<SettleResult> {
     const outcome = { kind: 'released', ...(delayMs !== undefined && { delayMs }) } as const;
     return new Promise((onResult, onError) => this.#settlement.settle(job, outcome, { onResult, onError }));
   }

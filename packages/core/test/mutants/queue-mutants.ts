@@ -28,8 +28,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'concurrency-exceeded',
     mistake: 'A worker claims its full concurrency regardless of the jobs already running.',
     file: 'packages/core/src/worker/slots.ts',
-    text: 'this.#concurrency - taken,',
-    replacement: 'this.#concurrency,',
+    text: 'this.concurrency - taken,',
+    replacement: 'this.concurrency,',
     caughtBy: {
       file: 'packages/core/src/worker/worker.test.ts',
       title: 'fills all free slots in one call, and refills a slot as soon as it is free',
@@ -39,8 +39,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'pending-acks-unbounded',
     mistake: 'A worker keeps claiming while the store accepts no acks.',
     file: 'packages/core/src/worker/slots.ts',
-    text: '2 * this.#concurrency - this.runs.size',
-    replacement: '2 * this.#concurrency',
+    text: '2 * this.concurrency - this.#unsettled',
+    replacement: '2 * this.concurrency',
     caughtBy: {
       file: 'packages/core/src/worker/worker.test.ts',
       title: 'stops when unconfirmed acks reach twice the concurrency',
@@ -105,8 +105,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'claimed-after-close',
     mistake: 'Jobs claimed during close are run.',
     file: 'packages/core/src/worker/claim-loop.ts',
-    text: 'if (stopped.aborted) await release(jobs);\n    else for',
-    replacement: 'void release;\n    for',
+    text: 'if (stopped.aborted) await release(jobs);\n    else {',
+    replacement: 'void release;\n    {',
     caughtBy: {
       file: 'packages/core/src/worker/worker-close.test.ts',
       title: 'releases jobs that a claim returns after close',

@@ -81,8 +81,7 @@ export function Process<Definition extends QueueDefinition, Name extends NameOf<
  * The method receives `(job, context)`, unless it uses `@Payload()`, `@CurrentJob()` or `@JobContext()`.
  */
 export function Process(
-  name?: string,
-  options?: ForSingleJobs,
+  ...args: [name?: string] | [name: string, options?: ForSingleJobs]
 ): <Method extends (...args: never[]) => unknown>(
   target: object,
   key: string | symbol,

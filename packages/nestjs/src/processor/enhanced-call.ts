@@ -1,6 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { type Job } from '@holdfast/core';
-import { handlerCallOf } from '@holdfast/core/internal';
+import { type CallContext, handlerCallOf } from '@holdfast/core/internal';
+import { ForbiddenException } from '@nestjs/common';
 import {
   ApplicationConfig,
   type ContextId,
@@ -63,13 +64,8 @@ export function creatorInModule(creator: ExternalContextCreator, moduleKey: stri
   const parts = creator as unknown as CreatorParts; // the fields are private only at compile time
   const intercept: CreatorParts['interceptorsConsumer']['intercept'] = (all, args, instance, method, next, type) =>
     parts.interceptorsConsumer.intercept(all, args, instance, method, () => interruptible(args[1], next), type);
-  // A guard that saw only the first job of a chunk would let the others pass unchecked.
-  const tryActivate: CreatorParts['guardsConsumer']['tryActivate'] = async (guards, args, ...rest) => {
-    for (const attempt of attemptsOfCall(...args)) {
-      if (!(await parts.guardsConsumer.tryActivate(guards, attempt, ...rest))) return false;
-    }
-    return true;
-  };
+  const tryActivate: CreatorParts['guardsConsumer']['tryActivate'] = (guards, args, ...rest) =>
+    guardEachJob(args, (attempt) => parts.guardsConsumer.tryActivate(guards, attempt, ...rest));
   return Object.assign(own, {
     guardsConsumer: { tryActivate },
     interceptorsConsumer: { intercept },
@@ -77,6 +73,22 @@ export function creatorInModule(creator: ExternalContextCreator, moduleKey: stri
     // Nest 11 caches parameter metadata by class name, which is not unique.
     handlerMetadataStorage: new parts.handlerMetadataStorage.constructor(),
   });
+}
+
+/** Takes the jobs that a guard rejects out of a chunk. The call goes ahead if any remain. */
+async function guardEachJob(call: Call, canActivate: (attempt: Call) => Promise<boolean>): Promise<boolean> {
+  const [jobs, context] = call;
+  if (!Array.isArray(jobs)) return canActivate(call);
+  for (const [job, own] of attemptsOfCall(...call)) {
+    try {
+      if (!(await canActivate([job, own]))) throw new ForbiddenException('Forbidden resource');
+    } catch (error) {
+      // Filters expect a job, so the last one fails the call.
+      if (jobs.length === 1) throw error;
+      (context as CallContext).reject(job, error);
+    }
+  }
+  return true;
 }
 
 /** Rejects with a `Snooze` if a step suspends the job, so that the wrappers around `work` do not wait forever. */

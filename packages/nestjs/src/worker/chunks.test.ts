@@ -103,12 +103,13 @@ describe('a handler of chunks', () => {
     expect(seen.toSorted()).toEqual(['request undefined ab', 'guard a', 'guard b', 'ab', ...hooks, ...hooks].sort());
   });
 
-  it('does not run if a guard rejects any of its jobs', async () => {
+  it('does not receive the jobs that a guard rejects', async () => {
     @UseGuards({ canActivate: (host) => jobArguments(host).job.payload !== 'b' })
     class Guarded extends Indexer {}
-    const { add, jobs, log } = await start([Guarded]);
-    await add('index', 'abc');
-    expect([(await jobs.drain()).dead, log.entries]).toEqual([3, []]);
+    const { add, jobs, log, search } = await start([Guarded]);
+    const [, , last] = await add('index', 'abcbb');
+    expect(await jobs.drain()).toMatchObject({ completed: 2, dead: 3 });
+    expect([log.entries, (await search.job(last.id)).result]).toEqual([['ac'], 'c']);
   });
 
   it('can belong to a dynamic worker', async () => {

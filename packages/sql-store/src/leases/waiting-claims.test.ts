@@ -170,3 +170,19 @@ it('resolves endAll() only after late jobs have been released', async () => {
   expect(isOver).toBe(true);
   expect(given).toEqual([JOB]);
 });
+
+it.each([
+  ['replaced', [JOB], 0],
+  ['closing', [], 1],
+])('a claim that is aborted as %s during a poll returns %j', async (reason, jobs, releases) => {
+  const handBack = vi.fn(async () => {});
+  const take = () => later(10).then(() => [JOB]);
+  const options = { pollMs: 1000, pollMsMin: 1000, activeQueues: async () => [], take, handBack };
+  const claims = new WaitingClaims({ ...options, tasks: new BackgroundTasks() });
+  const controller = new AbortController();
+  const result = claims.wait(CLAIM, controller.signal);
+  controller.abort(reason);
+  await vi.advanceTimersByTimeAsync(10);
+  expect(await result).toEqual(jobs);
+  expect(handBack).toHaveBeenCalledTimes(releases);
+});

@@ -1,6 +1,6 @@
 import type { LeasedJob, WorkerName } from '@holdfast/contract';
 import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
-import { realTime } from '@holdfast/contract/internal';
+import { isClaimAbandoned, realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import { PollLoop } from '../connection/poll-loop.js';
 import { within } from '../connection/timeouts.js';
@@ -12,6 +12,8 @@ interface WaitingClaim {
   readonly finish: (jobs: LeasedJob[]) => void;
   /** The claim has resolved, so jobs that arrive for it are released. */
   isFinished: boolean;
+  /** Present while a query takes jobs for the claim. Resolves after they were delivered. */
+  serving?: Promise<unknown> | undefined;
 }
 
 const TASK = 'polling for jobs';
@@ -104,8 +106,9 @@ export class WaitingClaims {
   /** @param wakeUps the value of `wakeUps` before the query in which the claim found nothing */
   wait(request: CheckedClaim, signal: AbortSignal | undefined, wakeUps?: number): Promise<LeasedJob[]> {
     return new Promise((resolve) => {
-      const end = () => claim.finish([]);
-      const timer = realTime.setTimeout(end, request.waitMs);
+      const expire = () => claim.finish([]);
+      const end = () => (claim.serving && !isClaimAbandoned(signal) ? claim.serving.then(expire, expire) : expire());
+      const timer = realTime.setTimeout(expire, request.waitMs);
       const claim: WaitingClaim = {
         request,
         isFinished: false,
@@ -259,7 +262,17 @@ export class WaitingClaims {
   async #serveFirst(group: WaitingGroup, taking: Promise<LeasedJob[]> | undefined): Promise<boolean> {
     const [claim] = group.claims;
     if (claim === undefined) return false;
-    const jobs = await (taking ?? this.#options.take(claim.request));
+    const serving = this.#serve(group, claim, taking ?? this.#options.take(claim.request));
+    claim.serving = serving;
+    try {
+      return await serving;
+    } finally {
+      claim.serving = undefined;
+    }
+  }
+
+  async #serve(group: WaitingGroup, claim: WaitingClaim, taking: Promise<LeasedJob[]>): Promise<boolean> {
+    const jobs = await taking;
     if (jobs.length === 0) return false;
     this.found(claim.request);
     group.misses = 0;

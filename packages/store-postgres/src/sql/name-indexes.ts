@@ -20,7 +20,9 @@ function readyOfName(queueId: string): string {
 /** Up to $2 names that ready jobs of queue $1 have. With the index, it reads one job for each. */
 export const READY_NAMES = `with recursive found(name) as (
   select ''::text collate "C" union all
-  select (select r.name from hf.ready r where r.queue_id - 0 = $1::int4 and r.name > found.name and r.name <> '' order by 1 limit 1)
+  select (
+    select r.name from hf.ready r where r.queue_id - 0 = $1::int4 and r.name > found.name and r.name <> ''
+    order by 1 limit 1)
   from found where name is not null)
 select name from found where name > '' and exists (${HAS_NAME_INDEXES})
 union all select distinct name from hf.ready where queue_id = $1 and not exists (${HAS_NAME_INDEXES})

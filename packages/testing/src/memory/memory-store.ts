@@ -59,7 +59,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedEnding, checkedKeyLookup, releaseHeldCalls } from '@holdfast/contract/internal';
+import { checkedEnding, checkedKeyLookup, isClaimAbandoned, releaseHeldCalls } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedClaim,
@@ -162,7 +162,7 @@ export class MemoryStore implements JobStore {
     const { signal } = request;
     if (signal?.aborted) return [];
     const jobs = await this.#run.claim(checked, signal);
-    if (!signal?.aborted) return jobs;
+    if (!isClaimAbandoned(signal)) return jobs;
     if (!this.#closed) this.#run.change((instant) => jobs.map((job) => release(this.#table, job, instant)));
     return [];
   }

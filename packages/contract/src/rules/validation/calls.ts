@@ -49,6 +49,14 @@ const QUEUE_LISTS = new NameLists('claim.queues', LIMITS.queueNameBytesMax);
 const NAME_LISTS = new NameLists('claim.names', LIMITS.jobNameBytesMax);
 const EXCEPTION_LISTS = new NameLists('claim.exceptNames', LIMITS.jobNameBytesMax);
 
+/** The reason with which a worker aborts a claim that it will follow with another. See `ClaimRequest.signal`. */
+export const CLAIM_REPLACED = 'replaced';
+
+/** Whether the jobs that were leased to a claim must be released. */
+export function isClaimAbandoned(signal: AbortSignal | undefined): boolean {
+  return signal?.aborted === true && signal.reason !== CLAIM_REPLACED;
+}
+
 export function checkedClaim(request: ClaimRequest): CheckedClaim {
   const queues = QUEUE_LISTS.checked(request.queues);
   const names = request.names === undefined ? undefined : NAME_LISTS.checked(request.names);

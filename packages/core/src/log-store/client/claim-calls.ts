@@ -8,6 +8,7 @@ import {
   type SettleResult,
   StoreClosedError,
 } from '@holdfast/contract';
+import { isClaimAbandoned } from '@holdfast/contract/internal';
 import { type CheckedClaim, checkedClaim } from '@holdfast/contract/rules';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { LruMap } from '../../runtime/lru-map.js';
@@ -115,7 +116,7 @@ export class ClaimCalls {
     });
     try {
       const jobs = await result;
-      return signal?.aborted && jobs !== 'recalled' ? await this.#releaseAborted(jobs) : jobs;
+      return isClaimAbandoned(signal) && jobs !== 'recalled' ? await this.#releaseAborted(jobs) : jobs;
     } finally {
       stopListening?.();
     }
