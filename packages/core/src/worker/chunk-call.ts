@@ -53,11 +53,8 @@ export class ChunkCall {
   async #call(handler: ChunkHandler, { leases, runInContext }: RunParts): Promise<Results> {
     const runs = this.runs.filter((run) => this.#jobs.has(run) && run.aborted === undefined);
     if (runs.length === 0) return new Map();
-    const context = new CallContext(
-      runs,
-      leases,
-      runs.map((run) => this.#jobs.get(run)!),
-    );
+    const joined = runs.map((run) => this.#jobs.get(run)!);
+    const context = new CallContext(runs, leases, joined);
     this.#context = context;
     let returned: unknown;
     try {
