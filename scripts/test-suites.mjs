@@ -83,6 +83,7 @@ export const EXTENDED_TESTS = [
 export const MYSQL8_TESTS = [
   'packages/store-mysql/test/conformance.test.ts',
   'packages/store-mysql/test/schema/reserved-words.test.ts',
+  'packages/store-mysql/test/thread-renewal.test.ts',
 ];
 
 /**

@@ -146,6 +146,7 @@ export default defineConfig({
             { text: 'Durability and recovery', link: '/docs/internals/recovery' },
             { text: 'Backup', link: '/docs/internals/backup' },
             { text: 'Sharing', link: '/docs/internals/sharing' },
+            { text: 'Blocks and crashes', link: '/docs/internals/leases' },
             { text: 'Limits', link: '/docs/internals/limits' },
             { text: 'Flows', link: '/docs/internals/flows' },
             { text: 'Steps', link: '/docs/internals/steps' },

@@ -69,6 +69,13 @@ export {
   retentionText,
   withSavedRetention,
 } from './rules/stored-retention.js';
+export {
+  type HeldLeases,
+  type RenewalModule,
+  type RenewLeases,
+  type ThreadRenewal,
+  threadRenewalOf,
+} from './rules/thread-renewal.js';
 export { CLAIM_REPLACED, checkBoolean, checkOneOf, isClaimAbandoned } from './rules/validation/calls.js';
 export { checkedEnding } from './rules/validation/endings.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';

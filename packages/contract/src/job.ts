@@ -151,6 +151,11 @@ export interface LeasedJob {
   readonly priority: number;
   /** The attempt number, starting at 1. */
   readonly attempt: number;
+  /**
+   * How many attempts in a row before this one ended with `processEnded` or `leaseExpired`. Releases are ignored, and a
+   * redrive resets the count. Absent if it is 0, or if the store does not report it.
+   */
+  readonly crashes?: number;
   readonly maxAttempts: number | null;
   readonly enqueuedAtMs: number;
   /** The lease expires this many milliseconds after the claim, unless it is extended. */

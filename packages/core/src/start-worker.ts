@@ -9,6 +9,7 @@ import { declareRules, publishRules } from './queue-rules/rule-table.js';
 import { runInFreshContext } from './runtime/async-context.js';
 import { callAwaited, stopWaitingForCaller } from './runtime/awaited-listeners.js';
 import { applicationClock, systemClock } from './runtime/system-clock.js';
+import { renewalThreadOf } from './runtime/system-renewal-thread.js';
 import type { Handler, StepHandlers } from './worker/handler.js';
 import { Worker as BaseWorker } from './worker/worker.js';
 import type { WorkerEvent, WorkerEvents } from './worker/worker-events.js';
@@ -21,7 +22,9 @@ export class Worker<Jobs extends object = JobMap> extends BaseWorker<Jobs> {
 
   /** @throws InvalidArgumentError if an option is invalid */
   constructor(options: WorkerOptions<Jobs>) {
-    super(options, runInFreshContext, options.clock === systemClock ? applicationClock : options.clock);
+    // A thread cannot follow another clock.
+    const isReal = options.clock === systemClock;
+    super(options, runInFreshContext, isReal ? applicationClock : options.clock, isReal ? renewalThreadOf : undefined);
     this.#options = options;
   }
 

@@ -62,7 +62,10 @@ export interface HoldfastOptions {
   /**
    * Wraps every attempt, and must call `work` to run the handler. Context entered before that call, such as an
    * `AsyncLocalStorage` store or a span, is visible in the handler, in the job's event hooks and in Holdfast's log
-   * lines about it. The return value becomes the job's result. It wraps a `chunk` once, and `job` is then the first.
+   * lines about it. The return value becomes the job's result.
+   *
+   * It wraps a `chunk` once, and `job` is then the first. Afterwards it is called without `chunk` for each job that
+   * ended with an error. `work` then only throws that error, and the return value is ignored.
    */
   readonly around?: (
     job: Job,

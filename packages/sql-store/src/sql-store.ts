@@ -66,6 +66,7 @@ import {
   isClaimAbandoned,
   publishFailures,
   releaseHeldCalls,
+  type ThreadRenewal,
 } from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
@@ -98,6 +99,7 @@ import {
 } from '@holdfast/contract/rules';
 import type { Action } from './actions/action-runner.js';
 import type { JobIdentity } from './caller-calls.js';
+import { reasonOf } from './connection/call-failure.js';
 import { checkedCommitJobs, checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
 import type { SqlStoreParts } from './store-parts.js';
@@ -119,24 +121,28 @@ const SQL_CAPABILITIES: Omit<StoreCapabilities, 'kind'> = {
   listsPayloads: true,
 };
 
+const PROVIDED_POOL = 'A thread would renew the leases if the store had a connectionString instead of your pool.';
+
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
 export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<Transaction>, LimitStore {
   readonly capabilities: StoreCapabilities;
   /** @internal */
   readonly backgroundTasks: BackgroundTasks;
   readonly #runtime: StoreRuntime<Transaction>;
+  readonly #threadRenewal: SqlStoreParts<Transaction>['threadRenewal'];
   /** Calls in flight. */
   readonly #calls = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
   /** Called by the dialect packages. Applications use `openPostgresStore` or `openMysqlStore`. */
   static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<SqlStore<Transaction>> {
-    return new SqlStore(parts.kind, await StoreRuntime.begin(parts));
+    return new SqlStore(parts, await StoreRuntime.begin(parts));
   }
 
-  private constructor(kind: string, runtime: StoreRuntime<Transaction>) {
+  private constructor({ kind, threadRenewal }: SqlStoreParts<Transaction>, runtime: StoreRuntime<Transaction>) {
     this.capabilities = { kind, ...SQL_CAPABILITIES };
     this.#runtime = runtime;
+    this.#threadRenewal = threadRenewal;
     this.backgroundTasks = runtime.condition.tasks;
     publishFailures(this, `${hostname()}:${process.pid}`);
   }
@@ -367,6 +373,17 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
 
   health(): StoreHealth {
     return this.backgroundTasks.addTo(this.#runtime.condition.health());
+  }
+
+  /** Never throws. @internal */
+  threadRenewal(): ThreadRenewal | undefined {
+    if (this.#closing !== undefined) return undefined;
+    try {
+      return this.#threadRenewal?.() ?? { problem: PROVIDED_POOL };
+    } catch (error) {
+      // For example, a certificate file is missing.
+      return { problem: `No thread can connect to renew the leases (${reasonOf(error)}).` };
+    }
   }
 
   async close(): Promise<void> {

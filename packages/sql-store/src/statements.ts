@@ -288,6 +288,8 @@ export interface ClaimRow {
   readonly queue_id: number;
   readonly priority: number;
   readonly attempts: number;
+  /** The crashes since the last ordinary failure, including those before a redrive. Not read for a first attempt. */
+  readonly crashes?: number | null;
   readonly token: number;
   readonly name: string;
   readonly max_attempts: number | null;

@@ -1,4 +1,5 @@
 import type { Retention } from '@holdfast/contract';
+import type { RenewalModule } from '@holdfast/contract/internal';
 import type { DriverErrors } from './connection/call-failure.js';
 import type { ConnectionHealth } from './connection/connection-health.js';
 import type { SessionLink } from './connection/session-link.js';
@@ -23,6 +24,8 @@ export interface SqlStoreParts<Transaction> {
   /** `undefined` with `session: false`. */
   readonly link: SessionLink | undefined;
   readonly transactions: CallerTransactions<Transaction>;
+  /** How a thread renews leases. Returns `undefined` if the store uses the application's pool. */
+  readonly threadRenewal?: () => RenewalModule | undefined;
   /** Resolves when no query is in flight on the pool. */
   readonly idle: () => Promise<void>;
   readonly ends: () => Promise<void>;

@@ -199,7 +199,8 @@ export class StoreRuntime<Transaction> {
     const rows = await claiming;
     this.#waker.claimed(rows);
     const jobs = rows.map((row) => leasedJobOf(row, this.#queues.name(row.queue_id), request.leaseMs, this.#jobIds));
-    const isLate = realTime.monotonicMs() - startedAtMs > Math.max(LATE_CLAIM_MS_MIN, request.leaseMs / 2);
+    // The next renewal can be half a lease away, if it is left to a thread.
+    const isLate = realTime.monotonicMs() - startedAtMs > Math.max(LATE_CLAIM_MS_MIN, request.leaseMs / 6);
     if (!isLate || jobs.length === 0) return jobs;
     // If this process was stuck, the leases may have expired, and the jobs may have run elsewhere.
     const results = await this.settle(this.checks.extend(jobs));
@@ -405,6 +406,7 @@ export class StoreRuntime<Transaction> {
 }
 
 function leasedJobOf(row: ClaimRow, queue: string, leaseMs: number, jobIds: JobIds): LeasedJob {
+  const crashes = Math.min(row.crashes ?? 0, row.attempts - 1);
   return {
     id: jobIds.id(row.number),
     token: tokenText(row.token),
@@ -416,6 +418,7 @@ function leasedJobOf(row: ClaimRow, queue: string, leaseMs: number, jobIds: JobI
     maxAttempts: row.max_attempts,
     enqueuedAtMs: row.enqueued_at_ms,
     leaseMs,
+    ...(crashes === 0 ? {} : { crashes }),
     ...(row.timeout_ms === null ? {} : { timeoutMs: row.timeout_ms }),
     ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
     ...(row.backoff_name === null ? {} : { backoffName: row.backoff_name }),

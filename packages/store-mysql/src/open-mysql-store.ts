@@ -144,6 +144,7 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
         sweepMs: options.sweepMs,
         link,
         transactions: new MysqlTransactions(database, schema, environment, link),
+        threadRenewal: () => options.threadRenewal(schema.qualify('hf.lease'), schema.qualify(environment.now.text)),
         idle: () => database.idle(),
         ends,
       });

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { InvalidArgumentError } from '@holdfast/contract';
-import { type OptionKinds, readOptions } from '@holdfast/contract/internal';
+import { type OptionKinds, type RenewalModule, readOptions } from '@holdfast/contract/internal';
 import { checkedMs } from '@holdfast/contract/rules';
 import {
   acquireWithTimeout,
@@ -18,7 +18,7 @@ import mysql from 'mysql2/promise';
 import { isTlsUnsupported } from './connection/database-errors.js';
 import { sessionTimeouts } from './connection/idle-timeouts.js';
 import type { MysqlPool } from './connection/pool.js';
-import { type PoolConfig, poolConfig } from './connection/pool-config.js';
+import { type PoolConfig, poolConfig, renewalModule } from './connection/pool-config.js';
 
 /** How to reach the server: a URL, `mysql2` options or a `mysql2/promise` pool. `schema` names a database on it. */
 export type MysqlConnection = SqlConnectionOptions<MysqlPool>;
@@ -39,6 +39,7 @@ export interface CheckedConnection {
   readonly waitForDatabaseMs: number;
   readonly logger: StoreLogger;
   readonly isOwnPool: boolean;
+  threadRenewal(table: string, now: string): RenewalModule | undefined;
   /** Creates a pool, or wraps the provided one, which `end` leaves open. */
   pool(connectionsMax: number): { readonly pool: MysqlPool; end(): Promise<void> };
 }
@@ -93,6 +94,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
     location: pool === undefined ? config.location : '(provided pool)',
     logger: loggerOf(options),
     isOwnPool: pool === undefined,
+    threadRenewal: (table, now) => (pool === undefined ? renewalModule({ ...config, table, now }) : undefined),
     pool: (connectionsMax) =>
       withFakeTicksRunning<MysqlPool>(
         pool === undefined ? ownPool(config, connectionsMax, checked) : providedPool(pool, checked.callTimeoutMs),

@@ -178,6 +178,7 @@ async function begin(
     sweepMs,
     link: sessionPool && new PostgresLink({ pool: sessionPool, schema, location, callTimeoutMs, calls }),
     transactions: new PostgresTransactions(database, new Calls(schema, features.inTransactions)),
+    threadRenewal: options.threadRenewal,
     idle: () => database.idle(),
     ends,
   });

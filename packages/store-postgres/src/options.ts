@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { inWords, type OptionKinds, readOptions, typeOnly } from '@holdfast/contract/internal';
+import { inWords, type OptionKinds, type RenewalModule, readOptions, typeOnly } from '@holdfast/contract/internal';
 import {
   acquireWithTimeout,
   type CheckedSqlOptions,
@@ -15,7 +15,7 @@ import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-stor
 import pg from 'pg';
 import { ignoreErrorEvents } from './connection/error-events.js';
 import type { PostgresPool } from './connection/pool.js';
-import { poolConfig } from './connection/pool-config.js';
+import { poolConfig, renewalModule } from './connection/pool-config.js';
 
 /** How to reach the database: a URL, `pg` options or an existing pool. */
 export type PostgresConnection = SqlConnectionOptions<PostgresPool>;
@@ -35,6 +35,7 @@ export interface CheckedConnection {
   readonly waitForDatabaseMs: number;
   readonly logger: StoreLogger;
   readonly isOwnPool: boolean;
+  threadRenewal(): RenewalModule | undefined;
   /** Creates a pool, or wraps the provided one, which `end` leaves open. */
   pool(connectionsMax: number, isSession: boolean): { readonly pool: PostgresPool; end(): Promise<void> };
 }
@@ -73,6 +74,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
     waitForDatabaseMs,
     logger: loggerOf(options),
     isOwnPool: pool === undefined,
+    threadRenewal: () => (pool === undefined ? renewalModule(config(), schema) : undefined),
     pool: (connectionsMax, isSession) =>
       withFakeTicksRunning<PostgresPool>(
         pool === undefined

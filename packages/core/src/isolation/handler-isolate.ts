@@ -170,6 +170,8 @@ export class HandlerIsolate {
 
   #ended({ exitCode, signal, uncaught }: IsolateEnd): void {
     this.#isUsable = false;
+    // The programs of the failed attempt must not run beside the next one.
+    if (this.#run !== undefined) this.#isolate.kill();
     const cause = uncaught === undefined ? {} : { cause: fromThrown(uncaught, undefined) };
     this.#run?.reject(new IsolateEndedError(this.#options.isolation, { exitCode, signal, ...cause }));
   }

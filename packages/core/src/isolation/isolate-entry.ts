@@ -3,6 +3,7 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { systemClock } from '../runtime/system-clock.js';
 import { serveHandlers } from './handler-server.js';
 import type { FromIsolate, IsolateStart, ToIsolate } from './isolate-messages.js';
+import { killGroup } from './process-group.js';
 import { toThrown } from './thrown-errors.js';
 
 /** Entry point of a thread or child process that runs handlers for a worker. */
@@ -37,7 +38,7 @@ function startInThread(): void {
 
 function startInProcess(): void {
   const [, , module = '', parent] = process.argv;
-  // Terminals and systemd send these signals to all processes of a service. The worker decides how long a job may
+  // systemd sends these signals to all processes of a service by default. The worker decides how long a job may
   // continue.
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
   const server = serveHandlers(module, systemClock, (message) => {
@@ -68,6 +69,8 @@ function startInProcess(): void {
 }
 
 function end(): void {
+  // Added last, so that the handlers' own listeners run first.
+  process.on('exit', () => killGroup(process.pid));
   process.exit();
 }
 

@@ -1,4 +1,5 @@
 import { workerData } from 'node:worker_threads';
+import { killGroup } from './process-group.js';
 
 /** Entry point of a watchdog thread that kills its process once the parent process has exited. */
 const EVERY_MS = 1000;
@@ -6,5 +7,5 @@ const EVERY_MS = 1000;
 const parent: number = workerData;
 
 setInterval(() => {
-  if (process.ppid !== parent) process.kill(process.pid, 'SIGKILL');
+  if (process.ppid !== parent) killGroup(process.pid);
 }, EVERY_MS);

@@ -3,6 +3,7 @@ import { deserialize } from 'node:v8';
 import { toJobError } from '../errors/job-error.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { type FromIsolate, isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
+import { HAS_PROCESS_GROUPS, killGroup } from './process-group.js';
 import { toThrown } from './thrown-errors.js';
 
 /** Starts isolates as child processes that share this process's stdout and stderr. */
@@ -10,6 +11,8 @@ export function processIsolates(entry: string, module: string): StartIsolate {
   return (receive) => {
     const child = fork(entry, [module, String(process.pid)], {
       execArgv: inheritedArguments(process.execArgv),
+      // The child leads a process group, which the programs that it starts join.
+      detached: HAS_PROCESS_GROUPS,
       serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
@@ -27,7 +30,10 @@ export function processIsolates(entry: string, module: string): StartIsolate {
       post: (message: ToIsolate) => {
         if (child.connected) child.send(message, () => {});
       },
-      kill: () => void child.kill('SIGKILL'),
+      kill: () => {
+        if (HAS_PROCESS_GROUPS && child.pid !== undefined) killGroup(child.pid);
+        else child.kill('SIGKILL');
+      },
     };
     return isolate;
   };

@@ -73,6 +73,7 @@ void new EngineHost<LogEngine>({
       prefersOwnRetention: data.prefersOwnRetention === true && data.previousStoreTag === undefined,
       previousStoreTag: data.previousStoreTag,
       liveSessions,
+      renewedAgoMs: (session) => processes.touchedAgoMs(session, () => systemClock.now()),
       ...hooks,
     }),
   onEnd: () => process.exit(),

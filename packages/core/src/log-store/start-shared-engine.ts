@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { join } from 'node:path';
 import process from 'node:process';
 import { StoreOpenError } from '@holdfast/contract';
 import { invariant } from '../runtime/invariant.js';
@@ -56,6 +57,7 @@ export function startSharedEngine(start: SharedStart): EngineProcess {
     },
     clock: systemClock,
     openTimeoutMs: start.openTimeoutMs,
+    renewal: { path: './system-file-touch.js', data: { file: join(processes.path, session.name) } },
     endSession: () => session.release(),
     onUnshared: (reason) => warnUnshared(directory, reason),
   });

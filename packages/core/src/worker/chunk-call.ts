@@ -1,9 +1,9 @@
-import { CancelJob, UnrecoverableError } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/rules';
+import { CancelJob } from '@holdfast/contract';
 import { isError } from '../errors/error-cause.js';
 import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
 import { toJobError } from '../errors/job-error.js';
 import { CallContext } from './chunk-context.js';
+import { finalItems } from './chunk-results.js';
 import type { ChunkHandler, Job } from './handler.js';
 import type { RunParts } from './run-job.js';
 import type { RunningJob } from './running-job.js';
@@ -37,12 +37,12 @@ export class ChunkCall {
     try {
       const results = await this.#results.finally(() => this.#context?.throwIfRejected(job));
       if (!results.has(job)) throw run.aborted;
-      const result = await results.get(job);
-      if (isError(result)) throw result;
-      return result;
+      return await results.get(job);
     } catch (thrown) {
       // The shared signal has the reason of only one job.
-      throw run.aborted !== undefined && isCausedByAbort(thrown, this.#context?.aborted) ? run.aborted : thrown;
+      const error = run.aborted !== undefined && isCausedByAbort(thrown, this.#context?.aborted) ? run.aborted : thrown;
+      await this.#context?.onJobError?.(job, run, error);
+      throw error;
     }
   }
 
@@ -64,33 +64,9 @@ export class ChunkCall {
       throw sharedError(thrown, context.jobsInOrder().length);
     }
     const jobs = context.jobsInOrder();
-    const results = resultsOf(returned, jobs.length);
+    const results = finalItems(returned, context.ownItems, jobs.length);
     return new Map(jobs.map((job, index) => [job, results[index]]));
   }
-}
-
-function resultsOf(returned: unknown, count: number): readonly unknown[] {
-  if (returned === undefined || returned === null) return [];
-  if (Array.isArray(returned) && returned.length === count) {
-    return returned.every(isSettled) ? returned.map(settledValue) : returned;
-  }
-  const given = Array.isArray(returned) ? `an array of length ${returned.length}` : describedValue(returned);
-  // A retry would only repeat the work.
-  throw new UnrecoverableError(
-    `The handler of a chunk of size ${count}, or an interceptor or filter around it, returned ${given}. ` +
-      'Return nothing, or an array with a result or an Error for each job. The work may have been done.',
-  );
-}
-
-/** Whether the item comes from `Promise.allSettled`. A failure would otherwise be stored as the result of its job. */
-function isSettled(item: unknown): item is PromiseSettledResult<unknown> {
-  const { status } = Object(item);
-  const field = status === 'fulfilled' ? 'value' : status === 'rejected' && 'reason';
-  return field !== false && Object.keys(item as object).join() === `status,${field}`;
-}
-
-function settledValue(item: PromiseSettledResult<unknown>): unknown {
-  return item.status === 'fulfilled' ? item.value : Promise.reject(item.reason);
 }
 
 /** Any one job may have caused the error, so it must not end the jobs that have attempts left. */

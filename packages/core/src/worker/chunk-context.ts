@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type JobAbortedError, type JobId } from '@holdfast/contract';
+import { type ChunkItems, itemsOf } from './chunk-results.js';
 import type { ChunkContext, FlowContext, Job, JobContext } from './handler.js';
 import type { LeaseRenewer } from './lease-renewer.js';
 import type { RunningJob } from './running-job.js';
@@ -8,6 +9,10 @@ export class CallContext implements ChunkContext, JobContext {
   readonly worker: string;
   readonly token: string;
   readonly attempt: number;
+  /** Set by a wrapper of the handler. It is awaited after the call for each job that has an error. Never rejects. */
+  onJobError: ((job: Job, context: JobContext, error: unknown) => Promise<void>) | undefined;
+  /** See `recordItems`. */
+  ownItems: ChunkItems | undefined;
   readonly #runs: readonly RunningJob[];
   readonly #leases: LeaseRenewer;
   readonly #jobs: readonly Job[];
@@ -42,6 +47,15 @@ export class CallContext implements ChunkContext, JobContext {
   reject(job: Job, error: unknown): void {
     this.#rejections.set(job, error);
     this.#passed.splice(this.#passed.indexOf(job), 1);
+  }
+
+  /** For a wrapper that may change the result: runs the handler and records its outcomes. The innermost call wins. */
+  async recordItems(handle: () => unknown): Promise<unknown> {
+    // A wrapper may call the handler again.
+    this.ownItems = undefined;
+    const returned = await handle();
+    this.ownItems ??= itemsOf(returned, this.jobsInOrder().length);
+    return returned;
   }
 
   throwIfRejected(job: Job): void {

@@ -1,6 +1,7 @@
 import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
 import { type BackgroundTask, CLAIM_REPLACED } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../runtime/delays.js';
+import type { CrashSuspects } from './crash-suspects.js';
 import type { Demand, Lanes } from './lanes.js';
 import type { Slots } from './slots.js';
 import { usesParallelClaims, type WorkerPlan } from './worker-options.js';
@@ -9,11 +10,14 @@ import { usesParallelClaims, type WorkerPlan } from './worker-options.js';
 const CLAIM_WAIT_MS = 300_000;
 /** Delays a job that was not asked for. A store that ignores `exceptNames` would otherwise return it again at once. */
 const UNWANTED_DELAY_MS = 1000;
+/** How often a worker claims while it must not leave a claim waiting. */
+const POLL_MS = 50;
 
 export interface ClaimLoopParts {
   readonly plan: WorkerPlan;
   readonly slots: Slots;
   readonly lanes: Lanes;
+  readonly suspects: CrashSuspects;
   /** Releases jobs that arrive after the loop was stopped. */
   readonly release: (jobs: readonly LeasedJob[]) => Promise<void>;
   /** Releases a job that has no slot, without an event. */
@@ -32,7 +36,7 @@ export class ClaimLoop {
   readonly #parts: ClaimLoopParts;
   /** The sum of the limits of the pending claims. */
   #requested = 0;
-  #isServing = false;
+  #servingSinceMs: number | undefined;
   #secondClaim: Promise<void> | undefined;
   /** Aborts the long-polling claim. */
   #waiting = new AbortController();
@@ -42,11 +46,20 @@ export class ClaimLoop {
     parts.stopped.addEventListener('abort', () => this.#waiting.abort());
   }
 
+  /** When the long-polling claim began, until its jobs have started. */
+  get servingSinceMs(): number | undefined {
+    return this.#servingSinceMs;
+  }
+
   /** Store errors are retried with backoff indefinitely; only a closed store ends the loop. Never rejects. */
   async run(): Promise<void> {
+    const unsubscribe = this.#parts.suspects.onStart(() => {
+      if (this.#mustPoll) this.restart();
+    });
     try {
       await this.#claimUntilStopped();
     } finally {
+      unsubscribe();
       await this.#secondClaim;
       this.#parts.task.reset();
     }
@@ -61,7 +74,7 @@ export class ClaimLoop {
 
   /** A pending claim ends first, so that its jobs can still join. They might have no slot afterwards. */
   startDueChunks(): void {
-    if (this.#isServing) this.restart();
+    if (this.#servingSinceMs !== undefined) this.restart();
     else this.#parts.lanes.scheduleChunks();
   }
 
@@ -79,6 +92,10 @@ export class ClaimLoop {
           // A claim that waits for jobs would take minutes to show that the store has recovered.
           if ((await this.#serve(demand, 0)) > 0) failures = 0;
           task.succeeded();
+          continue;
+        }
+        if (this.#mustPoll) {
+          if ((await this.#serve(demand, 0)) === 0) await pause(plan.clock, POLL_MS, stopped);
           continue;
         }
         const requestedAtMs = plan.clock.monotonicMs();
@@ -101,8 +118,8 @@ export class ClaimLoop {
 
   /** Makes a claim and those that follow from it, and then starts chunks. @returns the size of the first claim */
   async #serve(demand: Demand, waitMs: number): Promise<number> {
-    const { lanes, stopped } = this.#parts;
-    this.#isServing = true;
+    const { plan, lanes, stopped } = this.#parts;
+    this.#servingSinceMs = plan.clock.monotonicMs();
     try {
       const claim = this.#claim(demand, waitMs, this.#waiting.signal);
       if (!lanes.isUniform) void this.#restartWhenOutdated(demand, claim);
@@ -113,7 +130,7 @@ export class ClaimLoop {
       }
       return jobs.length;
     } finally {
-      this.#isServing = false;
+      this.#servingSinceMs = undefined;
       lanes.scheduleChunks();
     }
   }
@@ -153,6 +170,14 @@ export class ClaimLoop {
     }
   }
 
+  /**
+   * The log's engine serves a waiting claim even while this thread is blocked. It would lease the other suspects to a
+   * process that is about to run out of memory.
+   */
+  get #mustPoll(): boolean {
+    return this.#parts.suspects.isOneRunning && this.#parts.plan.store.capabilities.kind === 'log';
+  }
+
   get #half(): number {
     return Math.ceil(this.#parts.slots.concurrency / 2);
   }
@@ -167,11 +192,12 @@ export class ClaimLoop {
   }
 
   async #claim(demand: Demand, waitMs = 0, signal = this.#parts.stopped): Promise<readonly LeasedJob[]> {
-    const { plan, lanes, release, handBack, stopped } = this.#parts;
+    const { plan, lanes, suspects, release, handBack, stopped } = this.#parts;
     const { store, queues, leaseMs, name: worker } = plan;
     const { limit } = demand;
     this.#requested += limit;
     let jobs: readonly LeasedJob[];
+    let startable: readonly LeasedJob[];
     try {
       const concurrency = lanes.capacity;
       jobs = await store.claim({
@@ -184,12 +210,13 @@ export class ClaimLoop {
         signal,
         ...lanes.namesOf(demand),
       });
+      startable = jobs.some(suspects.isSuspect) && !stopped.aborted ? await suspects.screen(jobs, handBack) : jobs;
     } finally {
       this.#requested -= limit;
     }
-    if (stopped.aborted) await release(jobs);
+    if (stopped.aborted) await release(startable);
     else {
-      const excess = lanes.admit(jobs);
+      const excess = lanes.admit(startable);
       const delayOf = (job: LeasedJob) => (demand.lanes.includes(lanes.of(job)) ? undefined : UNWANTED_DELAY_MS);
       // Chunks start afterwards, so that a job that crashes the process cannot use up the attempts of these jobs.
       if (excess.length > 0) await Promise.all(excess.map((job) => handBack(job, delayOf(job))));

@@ -67,6 +67,34 @@ export function planHandlers<Jobs extends object>(
   return { names, handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName, chunks, concurrencyByName };
 }
 
+/**
+ * Lists the settings that are valid but probably mistakes.
+ * @param maxAttempts the queue's default
+ */
+export function planWarnings(
+  plan: HandlerPlan & { readonly concurrency: number; readonly retryOnError: boolean },
+  queue: string,
+  maxAttempts: number | null | undefined,
+): string[] {
+  const noRetries = plan.retryOnError ? maxAttempts === 1 && 'maxAttempts: 1' : 'retryOnError: false';
+  const warnings: string[] = [];
+  for (const [name, { size }] of plan.chunks) {
+    if (!noRetries || size === 1) continue;
+    warnings.push(
+      `Jobs of ${queue}/${name} run in chunks with ${noRetries}, so one bad job that makes the handler throw makes ` +
+        `up to ${size} jobs dead. Allow retries, or return an Error in the position of the bad job.`,
+    );
+  }
+  for (const [name, limit] of plan.concurrencyByName) {
+    if (limit <= plan.concurrency) continue;
+    warnings.push(
+      `The concurrency of ${queue}/${name} is ${limit}, but its worker runs at most ${plan.concurrency} calls at ` +
+        `once. Raise the concurrency of the processor or worker to ${limit} or more.`,
+    );
+  }
+  return warnings;
+}
+
 /** @throws InvalidArgumentError */
 export function checkedConcurrency(concurrency: number, option = 'concurrency'): number {
   checkInteger(option, concurrency, 1, STORE_LIMITS.claimJobsMax);

@@ -54,8 +54,8 @@ export interface JobContext {
   readonly flow?: JobFlowRef | undefined;
   /**
    * Extends the lease to at least `leaseMs` milliseconds from now (default: the worker's `leaseMs`), and never shortens
-   * it. The worker renews leases automatically, so you only need to await this before blocking the event loop for
-   * longer than a lease.
+   * it. The worker renews leases automatically, also while the event loop is blocked. Await this only before a block
+   * of more than ten leases, or of more than one if the store uses your own pool.
    * @throws JobAbortedError if the attempt is over, for example because the lease was lost or the closing worker
    *   released the job
    */

@@ -8,6 +8,7 @@ import {
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { LeaseGuard } from './lease-guard.js';
 import type { RunList } from './run-list.js';
 import type { RunningJob } from './running-job.js';
 
@@ -17,6 +18,7 @@ export interface LeaseRenewerOptions {
   readonly leaseMs: number;
   /** The renewer extends those runs that still hold a lease. */
   readonly runs: RunList;
+  readonly guard?: Pick<LeaseGuard, 'renewed' | 'keptUntilMs'> | undefined;
   readonly onLost: (run: RunningJob, why: 'leaseLost' | 'cancelled') => void;
   readonly onError: (error: unknown) => void;
   /** Called when the event loop was blocked for at least `blockedMs`, with the runs that are still working. */
@@ -46,7 +48,9 @@ export class LeaseRenewer {
 
   /** Starts the timer if necessary. Called whenever a run begins. */
   watch(): void {
-    if (!this.#timerSet && !this.#stopped) this.#setTimer();
+    if (this.#timerSet || this.#stopped) return;
+    this.#setTimer();
+    this.#options.guard?.renewed(this.#options.clock.monotonicMs());
   }
 
   /** Extends leases now, and never shortens one. Store errors are thrown; a lost lease is reported through `onLost`. */
@@ -116,9 +120,13 @@ export class LeaseRenewer {
   #extendAll(): void {
     const holders = this.#holders();
     if (holders.length === 0) return;
+    const sentAtMs = this.#options.clock.monotonicMs();
     this.#renewal = this.#extendNow(holders)
       .then(
-        () => this.#task.succeeded(),
+        () => {
+          this.#task.succeeded();
+          this.#options.guard?.renewed(sentAtMs);
+        },
         (error: unknown) => {
           if (this.#timerSet && !this.#stopped) this.#task.failed(error);
           this.#options.onError(error);
@@ -162,7 +170,9 @@ export class LeaseRenewer {
 
   /** Gives up expired leases: other workers may still reach the store and claim those jobs. */
   #loseOverdue(runs: readonly RunningJob[]): void {
-    const nowMs = this.#options.clock.monotonicMs();
+    const { clock, guard } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (guard !== undefined && guard.keptUntilMs > nowMs) return;
     for (const run of runs) if (run.leaseEndsAtMs <= nowMs) this.lost(run, undefined);
   }
 

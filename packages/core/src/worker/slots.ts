@@ -8,6 +8,9 @@ export class Slots {
   /** Each run stays here from its claim until the handler has finished and the outcome is stored. */
   readonly runs = new RunList();
   concurrency: number;
+  /** Takes the place of `concurrency` while it is lower. See `LeaseGuard`. */
+  limit = Number.POSITIVE_INFINITY;
+  #peak = 0;
   /** The slots of retired workers, whose handlers count toward this worker's concurrency. */
   readonly #predecessors = new Set<Slots>();
   #successor: Slots | undefined;
@@ -34,7 +37,14 @@ export class Slots {
   get free(): number {
     let taken = this.#taken;
     for (const predecessor of this.#predecessors) taken += predecessor.#taken;
-    return Math.min(this.concurrency - taken, 2 * this.concurrency - this.#unsettled);
+    return Math.min(Math.min(this.concurrency, this.limit) - taken, 2 * this.concurrency - this.#unsettled);
+  }
+
+  /** The largest number of slots that were taken at once since the previous call. */
+  takePeak(): number {
+    const peak = this.#peak;
+    this.#peak = this.#taken;
+    return peak;
   }
 
   takenBy(name: string): number {
@@ -103,6 +113,7 @@ export class Slots {
 
   #count({ name }: Slot, change: number): void {
     this.#taken += change;
+    if (this.#taken > this.#peak) this.#peak = this.#taken;
     if (name !== undefined) this.#takenByName.set(name, (this.#takenByName.get(name) ?? 0) + change);
   }
 }

@@ -5,7 +5,7 @@ import type { Writable } from '../runtime/writable.js';
 import type { Outcome } from './outcome.js';
 
 /** A leased job without its payload. */
-export type JobFacts = Omit<LeasedJob, 'payload'>;
+export type JobFacts = Omit<LeasedJob, 'payload' | 'crashes'>;
 
 /** The job of an event. Its payload is `undefined` until it has been decoded and validated, or if that fails. */
 export type EventJob = JobFacts & { readonly payload: unknown };
@@ -118,8 +118,7 @@ export interface WorkerEvents {
   leaseLost: { readonly job: JobFacts };
   /**
    * The event loop was blocked, or the process was suspended, for at least `blockedMs`. Emitted afterwards, if that is
-   * a third of `leaseMs` or more. The log store does not expire leases during such a pause. `job` is present if exactly
-   * one job is still running.
+   * a third of `leaseMs` or more. `job` is present if exactly one job is still running.
    */
   blocked: { readonly blockedMs: number; readonly job?: JobFacts };
   /**

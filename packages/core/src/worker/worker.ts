@@ -11,18 +11,23 @@ import { supportsEntries } from '@holdfast/contract/rules';
 import { readPayload } from '../codecs/read-payload.js';
 import { asError } from '../errors/error-cause.js';
 import type { JobMap } from '../options/job-options.js';
+import { declaredRules } from '../queue-rules/rule-table.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
 import { ABORT_MS, endsWithin } from '../runtime/delays.js';
 import { Emitter, warn } from '../runtime/emitter.js';
+import type { RenewalThread } from '../runtime/renewal-thread.js';
+import { warnOnce } from '../runtime/warn-once.js';
 import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
 import { ClaimLoop } from './claim-loop.js';
+import { CrashSuspects } from './crash-suspects.js';
 import { DeathReporter } from './death-reporter.js';
 import { endedAttemptsOf, runListsOf } from './ended-attempts.js';
-import { checkedConcurrency } from './handler-plan.js';
+import { checkedConcurrency, planWarnings } from './handler-plan.js';
 import { JobNotes } from './job-notes.js';
 import { Lanes } from './lanes.js';
+import { LeaseGuard } from './lease-guard.js';
 import { LeaseRenewer } from './lease-renewer.js';
 import { namedDelayMs } from './named-backoff.js';
 import { RerunThrottle } from './rerun-throttle.js';
@@ -61,6 +66,8 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #events: WorkerEmitter;
   readonly #runaways: Runaways;
   readonly #leases: LeaseRenewer;
+  readonly #guard: LeaseGuard | undefined;
+  readonly #suspects: CrashSuspects;
   readonly #notes: JobNotes;
   readonly #settlement: Settlement;
   readonly #cancelledRuns: CancelledRuns;
@@ -81,29 +88,26 @@ export class Worker<Jobs extends object = JobMap> {
 
   /**
    * @param timeoutClock measures the `timeoutMs` of handlers
+   * @param threadOf returns the thread that renews a store's leases while the event loop is blocked
    * @throws InvalidArgumentError if an option is invalid
    */
-  constructor(options: WorkerOptions<Jobs>, runInContext = runInCurrentContext, timeoutClock = options.clock) {
+  constructor(
+    options: WorkerOptions<Jobs>,
+    runInContext = runInCurrentContext,
+    timeoutClock = options.clock,
+    threadOf?: (store: object) => RenewalThread,
+  ) {
     this.#plan = planWorker(options);
     this.#runInContext = runInContext;
     this.#slots = new Slots(this.#plan.concurrency);
-    const { store, clock, leaseMs, name } = this.#plan;
+    const { store, clock, name } = this.#plan;
     this.#events = new Emitter(runInContext);
     this.#claims = backgroundTasksOf(store).create(`claims on ${this.#plan.queues.join(', ')}`, { critical: true });
     this.#runaways = new Runaways(timeoutClock, this.#events);
     this.#cancelledRuns = cancelledRunsOf(store);
-    this.#leases = new LeaseRenewer({
-      store,
-      clock,
-      leaseMs,
-      runs: this.#slots.runs,
-      onLost: (run, why) => this.#lost(run, why),
-      onError: (error) => this.#reportError(error, 'extend'),
-      onBlocked: (blockedMs, [first, second]) => {
-        const only = first !== undefined && second === undefined ? { job: first.eventJob } : {};
-        this.#events.emit('blocked', { blockedMs, ...only });
-      },
-    });
+    this.#suspects = new CrashSuspects(this.#plan);
+    this.#guard = threadOf && this.#createGuard(threadOf(store));
+    this.#leases = this.#createRenewer();
     this.#notes = new JobNotes({
       store,
       clock,
@@ -131,6 +135,7 @@ export class Worker<Jobs extends object = JobMap> {
       plan: this.#plan,
       slots: this.#slots,
       lanes: this.#lanes,
+      suspects: this.#suspects,
       release: (jobs) => this.#releaseUnstarted(jobs),
       handBack: (job, delayMs) => this.#handBack(job, delayMs),
       onError: (error) => this.#reportError(error, 'claim'),
@@ -190,6 +195,10 @@ export class Worker<Jobs extends object = JobMap> {
     this.#unsubscribeCancels ??= this.#plan.store.onLeasesCancelled?.((leases) => this.#cancelled(leases));
     this.#unregister ??= this.#cancelledRuns.register(this.name, this.#plan.clock);
     runListsOf(this.#plan.store).add(this.#slots.runs);
+    if (this.#claiming === undefined) {
+      this.#warnAboutSettings();
+      this.#runInContext(() => this.#guard?.renewed(this.#plan.clock.monotonicMs()));
+    }
     // Codecs, schemas and backoff functions run in the context of this loop.
     this.#claiming ??= this.#runInContext(() => this.#claimLoop.run());
     if (this.#plan.runsScheduler) {
@@ -232,6 +241,15 @@ export class Worker<Jobs extends object = JobMap> {
     await Promise.all([this.#slots.emptied(), this.#deaths?.close()]);
   }
 
+  #warnAboutSettings(): void {
+    const { store, queues } = this.#plan;
+    const plan = { ...this.#plan, concurrency: this.concurrency };
+    for (const queue of queues) {
+      const maxAttempts = declaredRules(store, queue)?.defaults?.maxAttempts;
+      for (const warning of planWarnings(plan, queue, maxAttempts)) warnOnce(store, 'worker settings', warning);
+    }
+  }
+
   async #shutDown(graceMs: number): Promise<void> {
     const { clock } = this.#plan;
     this.#noMoreClaims.abort();
@@ -263,6 +281,8 @@ export class Worker<Jobs extends object = JobMap> {
     this.#flows.stop();
     this.#deaths?.stop();
     this.#leases.stop();
+    this.#guard?.stop();
+    for (const { token } of this.#slots.runs) this.#suspects.ended(token);
     this.#notes.stop();
     this.#runaways.stop();
     this.#noMoreRetries.abort();
@@ -312,6 +332,33 @@ export class Worker<Jobs extends object = JobMap> {
     if (cleanups.length > 0) await endsWithin(this.#plan.clock, LAST_CALLS_MS / 2, Promise.all(cleanups));
     await this.#notes.flush(runs);
     await Promise.all(runs.map((run) => this.#release(run.eventJob)));
+  }
+
+  #createGuard(thread: RenewalThread): LeaseGuard {
+    return new LeaseGuard({
+      plan: this.#plan,
+      slots: this.#slots,
+      thread,
+      claimingSinceMs: () => this.#claimLoop.servingSinceMs,
+      onLimitChanged: () => this.#claimLoop.restart(),
+    });
+  }
+
+  #createRenewer(): LeaseRenewer {
+    const { store, clock, leaseMs } = this.#plan;
+    return new LeaseRenewer({
+      store,
+      clock,
+      leaseMs,
+      runs: this.#slots.runs,
+      guard: this.#guard,
+      onLost: (run, why) => this.#lost(run, why),
+      onError: (error) => this.#reportError(error, 'extend'),
+      onBlocked: (blockedMs, [first, second]) => {
+        const only = first !== undefined && second === undefined ? { job: first.eventJob } : {};
+        this.#events.emit('blocked', { blockedMs, ...only });
+      },
+    });
   }
 
   #createRun(job: LeasedJob): RunningJob {
@@ -364,7 +411,10 @@ export class Worker<Jobs extends object = JobMap> {
         }
       },
       onStepFailed: (event) => this.#events.emit('stepFailed', { ...event, failure: event.error }),
-      onEnded: (run) => this.#slots.end(run),
+      onEnded: (run) => {
+        this.#suspects.ended(run.token);
+        this.#slots.end(run);
+      },
       deadListeners: this.#deadListeners,
     };
   }
@@ -389,6 +439,7 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   #settleReleased(job: JobFacts, delayMs?: number): Promise<SettleResult> {
+    this.#suspects.ended(job.token);
     const outcome = { kind: 'released', ...(delayMs !== undefined && { delayMs }) } as const;
     return new Promise((onResult, onError) => this.#settlement.settle(job, outcome, { onResult, onError }));
   }

@@ -1,5 +1,8 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
+import { openLogStore, Queue, startWorker } from '@holdfast/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Child } from '../log-store/thread/child-process.js';
 import { scratchDirectory } from '../log-store/thread/scratch-directory.js';
@@ -37,6 +40,43 @@ it('a handler process exits with its parent, even while it is blocked', {
   child.kill();
   await child.ended;
   while (isAlive(pid)) await new Promise((resolve) => setTimeout(resolve, 50));
+});
+
+describe.each(['blocking', 'awaiting'])('a program that a handler process is %s', { timeout: 60_000 }, (how) => {
+  /** The program's connection closes when it ends, which a process id does not show while nobody has reaped it. */
+  async function listen() {
+    const server = createServer().listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const started = once(server, 'connection').then(async ([socket]) => {
+      onTestFinished(() => void socket.destroy());
+      const [parent] = await once(socket, 'data');
+      return { handlerPid: Number(parent), hasEnded: () => socket.destroyed };
+    });
+    return { payload: { port: server.address().port, how }, started };
+  }
+
+  it.each(['is killed after an abort', 'crashes'])('ends when that process %s', async (what) => {
+    const { payload, started } = await listen();
+    const store = await openLogStore({ directory: scratchDirectory() });
+    const queue = new Queue('work', { store });
+    const file = new URL('handlers/all.mjs', import.meta.url);
+    const worker = startWorker({ store, queue: 'work', isolation: 'process', file });
+    onTestFinished(() => worker.close().then(() => store.close()));
+    const { id } = await queue.enqueue('convert', payload, { maxAttempts: 1 });
+    const { handlerPid, hasEnded } = await started;
+    if (what === 'crashes') process.kill(handlerPid, 'SIGKILL');
+    else await queue.cancel([id]);
+    await expect.poll(hasEnded).toBe(true);
+  });
+
+  it('ends when the application is killed', async () => {
+    const { payload, started } = await listen();
+    const child = new Child('isolated-work.mjs', scratchDirectory(), 'process', 'convert', JSON.stringify(payload));
+    const { hasEnded } = await started;
+    child.kill();
+    await expect.poll(hasEnded).toBe(true);
+  });
 });
 
 const PROGRAM = `

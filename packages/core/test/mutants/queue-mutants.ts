@@ -28,8 +28,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'concurrency-exceeded',
     mistake: 'A worker claims its full concurrency regardless of the jobs already running.',
     file: 'packages/core/src/worker/slots.ts',
-    text: 'this.concurrency - taken,',
-    replacement: 'this.concurrency,',
+    text: 'this.limit) - taken,',
+    replacement: 'this.limit),',
     caughtBy: {
       file: 'packages/core/src/worker/worker.test.ts',
       title: 'fills all free slots in one call, and refills a slot as soon as it is free',
@@ -50,8 +50,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'lease-not-extended',
     mistake: 'A lease is never extended.',
     file: 'packages/core/src/worker/lease-renewer.ts',
-    text: 'if (!this.#timerSet && !this.#stopped) this.#setTimer();',
-    replacement: '',
+    text: 'if (this.#timerSet || this.#stopped) return;',
+    replacement: 'if (this.#options) return;',
     caughtBy: {
       file: 'packages/core/src/worker/worker-leases.test.ts',
       title: 'are renewed in one call every third of leaseMs, however long the handler runs',
@@ -105,7 +105,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'claimed-after-close',
     mistake: 'Jobs claimed during close are run.',
     file: 'packages/core/src/worker/claim-loop.ts',
-    text: 'if (stopped.aborted) await release(jobs);\n    else {',
+    text: 'if (stopped.aborted) await release(startable);\n    else {',
     replacement: 'void release;\n    {',
     caughtBy: {
       file: 'packages/core/src/worker/worker-close.test.ts',

@@ -63,7 +63,7 @@ export function creatorInModule(creator: ExternalContextCreator, moduleKey: stri
   own.transformToResult = lastValueOf;
   const parts = creator as unknown as CreatorParts; // the fields are private only at compile time
   const intercept: CreatorParts['interceptorsConsumer']['intercept'] = (all, args, instance, method, next, type) =>
-    parts.interceptorsConsumer.intercept(all, args, instance, method, () => interruptible(args[1], next), type);
+    parts.interceptorsConsumer.intercept(all, args, instance, method, () => innerCall(args as Call, next), type);
   const tryActivate: CreatorParts['guardsConsumer']['tryActivate'] = (guards, args, ...rest) =>
     guardEachJob(args, (attempt) => parts.guardsConsumer.tryActivate(guards, attempt, ...rest));
   return Object.assign(own, {
@@ -91,8 +91,12 @@ async function guardEachJob(call: Call, canActivate: (attempt: Call) => Promise<
   return true;
 }
 
-/** Rejects with a `Snooze` if a step suspends the job, so that the wrappers around `work` do not wait forever. */
-export function interruptible(context: unknown, work: () => unknown): unknown {
+/**
+ * Runs `work` inside interceptors or `around`. It rejects with a `Snooze` if a step suspends the job, so that they do
+ * not wait forever. For a chunk, it records which jobs have failed before they can change the result.
+ */
+export function innerCall([jobs, context]: Call, work: () => unknown): unknown {
+  if (Array.isArray(jobs)) return (context as CallContext).recordItems(async () => lastValueOf(await work()));
   return handlerCallOf(context)?.run(work) ?? work();
 }
 

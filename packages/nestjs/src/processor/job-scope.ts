@@ -28,8 +28,7 @@ export class JobRequest {
 export class JobScope {
   readonly #job: Job | Job[] | JobFacts | undefined;
   readonly #context: JobContext | undefined;
-  #plain: ContextId | undefined;
-  #durable: ContextId | undefined;
+  #ids: { plain?: ContextId; durable?: ContextId } = {};
   #entered: AsyncResource | undefined;
 
   constructor(job?: Job | Job[] | JobFacts, context?: JobContext) {
@@ -40,11 +39,18 @@ export class JobScope {
   /** The context id for this attempt's request-scoped providers. Created on first use. */
   contextId(isDurable: boolean, moduleRef: ModuleRef): ContextId {
     if (isDurable) {
-      this.#durable ??= this.#makeContextId(true, moduleRef);
-      return this.#durable;
+      this.#ids.durable ??= this.#makeContextId(true, moduleRef);
+      return this.#ids.durable;
     }
-    this.#plain ??= this.#makeContextId(false, moduleRef);
-    return this.#plain;
+    this.#ids.plain ??= this.#makeContextId(false, moduleRef);
+    return this.#ids.plain;
+  }
+
+  /** Returns a scope with the same request-scoped providers, and no async context yet. */
+  fork(): JobScope {
+    const scope = new JobScope(this.#job, this.#context);
+    scope.#ids = this.#ids;
+    return scope;
   }
 
   /** Captures the current async context, with which each hook later starts. */

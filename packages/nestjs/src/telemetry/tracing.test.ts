@@ -53,7 +53,9 @@ class Mailer {
   }
 
   @Process('digest', { chunk: { size: 2, waitMs: 60_000 } })
-  digest() {}
+  digest(jobs) {
+    return jobs.map(({ payload }) => (payload === 'bad' ? new BouncedError() : undefined));
+  }
 
   @Process('fail')
   fail() {
@@ -358,4 +360,18 @@ it('gives a chunk one span, which links to the trace of each job', async () => {
   await expect.poll(spans).toMatchObject([{ attributes: { 'messaging.batch.message_count': 2 } }]);
   expect(spans()[0].links.map((link) => link.context.traceId)).toEqual(traceIds);
   expect(traceIds).not.toContain(spans()[0].spanContext().traceId);
+});
+
+it("records the failure of a job in a chunk in that job's own trace", async () => {
+  const { mail } = await startMail();
+  await mail.enqueue('digest', null);
+  const traceId = await inRequest((id) => mail.enqueue('digest', 'bad', { maxAttempts: 1 }).then(() => id));
+  const spans = () => exporter.getFinishedSpans().filter(({ name }) => name === 'process mail');
+  await expect
+    .poll(spans)
+    .toMatchObject([
+      { status: { code: SpanStatusCode.UNSET } },
+      { status: { code: SpanStatusCode.ERROR }, attributes: { 'error.type': 'BouncedError' } },
+    ]);
+  expect(spans()[1].spanContext().traceId).toBe(traceId);
 });

@@ -1,7 +1,8 @@
 import 'reflect-metadata';
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { Inject, Scope, UseGuards, UseInterceptors } from '@nestjs/common';
+import { Inject, Logger, Scope, UseGuards, UseInterceptors } from '@nestjs/common';
 import { LazyModuleLoader, REQUEST } from '@nestjs/core';
+import { map } from 'rxjs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { EventLog } from '../../test/event-log.js';
 import { startApp } from '../../test/start-app.js';
@@ -101,6 +102,58 @@ describe('a handler of chunks', () => {
     await jobs.drain();
     const hooks = ['a in a of ab', 'b in a of ab'];
     expect(seen.toSorted()).toEqual(['request undefined ab', 'guard a', 'guard b', 'ab', ...hooks, ...hooks].sort());
+  });
+
+  it.each([
+    ['returns its error', (jobs) => jobs.map(({ payload }) => (payload === 'b' ? new Error('bad') : 1)), 'b'],
+    ['throws', () => Promise.reject(new Error('bad')), 'abc'],
+  ])("reports a failure in that job's own context if the handler %s", async (_, handler, failed) => {
+    const storage = new AsyncLocalStorage();
+    const around = (job, _, work, jobs) => storage.run(jobs ? 'the chunk' : job.payload, work);
+    const seen = [];
+    const onFailure = ({ job }) => seen.push([job.payload, storage.getStore()]);
+    const { add, jobs, workers } = await start([], { around, onFailure });
+    workers.create({ queue: 'search', chunks: { index: { ...chunk, handler } } });
+    await add('index', 'abc');
+    await jobs.drain();
+    expect(seen).toEqual([...failed].map((payload) => [payload, payload]));
+  });
+
+  describe.each(['an interceptor', 'around'])('whose result %s changes', (wrapper) => {
+    it.each([
+      ['serializes it', (results) => JSON.parse(JSON.stringify(results)), { result: 'a' }],
+      ['changes it in place', (results) => results.fill('x'), { result: 'x' }],
+      ['drops it', () => undefined, {}],
+      ['wraps it', (data) => ({ data }), { resultLost: true }],
+    ])('keeps the failures if that %s', async (_, change, completed) => {
+      @UseInterceptors({ intercept: (_, next) => next.handle().pipe(map(change)) })
+      class Intercepted extends Indexer {}
+      const around = async (_job, _context, work) => change(await work());
+      const { add, jobs, search } = await (wrapper === 'around' ? start([Indexer], { around }) : start([Intercepted]));
+      const ids = (await add('index', 'a!')).map(({ id }) => id);
+      await jobs.drain();
+      expect(await Promise.all(ids.map((id) => search.job(id)))).toMatchObject([
+        { state: 'completed', ...completed },
+        { state: 'dead', lastError: { message: 'bad' } },
+      ]);
+    });
+  });
+
+  it.each([
+    [{}, { maxAttempts: 1 }, /search\/index run in chunks with maxAttempts: 1.*up to 3 jobs dead/],
+    [{ retryOnError: false }, {}, /in chunks with retryOnError: false/],
+    [{ concurrency: 2, concurrencyByName: { index: 3 } }, {}, /search\/index is 3, but its worker runs at most 2/],
+    [{ concurrency: 3, concurrencyByName: { index: 3 } }, {}, undefined],
+  ])('warns at boot about %j with the defaults %j: %s', async (options, defaults, warning) => {
+    const warn = vi.spyOn(Logger.prototype, 'warn');
+    onTestFinished(() => warn.mockRestore());
+    @Processor('search', options)
+    class Configured {
+      @Process('index', { chunk })
+      index() {}
+    }
+    await start([Configured], { isVirtual: false, settings: { defaults } });
+    expect(warn.mock.calls).toEqual(warning === undefined ? [] : [[expect.stringMatching(warning)]]);
   });
 
   it('does not receive the jobs that a guard rejects', async () => {

@@ -1,4 +1,4 @@
-import { type JobFacts, type Worker, type WorkerEvents } from '@holdfast/core';
+import { type JobContext, type JobFacts, type Worker, type WorkerEvents } from '@holdfast/core';
 import { attemptsOfCall, type Call } from '../processor/job-arguments.js';
 import { JobScope } from '../processor/job-scope.js';
 
@@ -42,6 +42,13 @@ export class JobScopes {
     const scope = new JobScope(...call);
     for (const [, { token }] of attemptsOfCall(...call)) this.#open.set(token, scope);
     return scope;
+  }
+
+  /** Gives one job of a chunk a scope of its own, unless its attempt has ended. */
+  fork({ token }: JobContext): JobScope {
+    const scope = this.#open.get(token)?.fork();
+    if (scope !== undefined) this.#open.set(token, scope);
+    return scope ?? new JobScope();
   }
 
   /** Defers a `started` hook, because the worker emits that event before the attempt's scope exists. */

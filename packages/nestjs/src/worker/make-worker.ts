@@ -9,12 +9,12 @@ import {
   type WorkerEvent,
   type WorkerEvents,
 } from '@holdfast/core';
-import { ROOT_DEFAULTS } from '@holdfast/core/internal';
+import { type CallContext, ROOT_DEFAULTS } from '@holdfast/core/internal';
 import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { ProcessorOptionError } from '../holdfast.errors.js';
 import { type FailureEvent } from '../holdfast-options.js';
-import { interruptible } from '../processor/enhanced-call.js';
+import { innerCall } from '../processor/enhanced-call.js';
 import { argumentsOfCall } from '../processor/job-arguments.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type JobScopeMaker, type ProcessorCalls, type ScopedHook } from '../processor/processor-calls.js';
@@ -119,10 +119,26 @@ function scopeMaker({ around }: Connection, scopes: JobScopes | undefined): JobS
     if (around === undefined) return run();
     const enter = async (): Promise<unknown> => {
       scope.enter();
-      return interruptible(context, run);
+      return innerCall([job, context], run);
     };
     const { job: first, chunk } = argumentsOfCall(job, context);
+    if (chunk !== undefined) (context as CallContext).onJobError = aroundJobError(around, scopes);
     return around(first, context, enter, chunk);
+  };
+}
+
+/** Passes a job that failed in a chunk through `around` alone, so that its log lines and its span are its own. */
+function aroundJobError(around: NonNullable<Connection['around']>, scopes: JobScopes): CallContext['onJobError'] {
+  return async (job, context, error) => {
+    const scope = scopes.fork(context);
+    try {
+      await around(job, context, async () => {
+        scope.enter();
+        throw error;
+      });
+    } catch {
+      // The job's outcome is already decided.
+    }
   };
 }
 

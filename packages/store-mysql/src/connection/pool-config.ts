@@ -1,9 +1,10 @@
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { InvalidArgumentError } from '@holdfast/contract';
-import { inWords } from '@holdfast/contract/internal';
+import { inWords, type RenewalModule } from '@holdfast/contract/internal';
 import { type SqlConnectionOptions, TlsRequest, URL_HINT } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
+import type { RenewalData } from './renew-leases.js';
 
 export interface PoolConfig {
   readonly options: mysql.PoolOptions;
@@ -37,6 +38,11 @@ export function poolConfig(given: SqlConnectionOptions<unknown>): PoolConfig {
     isTlsOptional: tls.encryption === 'preferred',
     location: locationOf(plain),
   };
+}
+
+export function renewalModule(data: RenewalData): RenewalModule {
+  // The path is the same from the source, the build and the CommonJS bundle.
+  return { base: import.meta.url, path: '../../dist/connection/renew-leases.js', data };
 }
 
 function sslOf(tls: TlsRequest, { uri, host }: mysql.PoolOptions): mysql.SslOptions {

@@ -21,6 +21,11 @@ type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_ke
 const STORED = sql`j.max_attempts, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name,
   ${IS_NEW_INCARNATION}`;
 
+/** See `ClaimRow.crashes`. */
+const CRASHES = sql`(
+  select count(*) from hf.attempt a where a.number = j.number and a.outcome <> 'released' and a.token > coalesce((
+    select max(f.token) from hf.attempt f where f.number = j.number and f.outcome = 'failed'), 0))`;
+
 /**
  * Queue `q` has settings, a hold or a ready job with a group. The key is that of `limitKey`. Nulls sort first, so only
  * the queue's last group key is read.
@@ -142,7 +147,7 @@ export const leaseJobs: Statement<'leaseJobs'> = {
   async run(db, [numbers, atMs, leaseMs, worker]) {
     await beginChange(db);
     const rows = await db.rows<WaitingRow & StoredRow & { readonly change_id: number }>(sql`
-      select r.*, ${STORED}, ${LAST_INSERTED} as change_id
+      select r.*, ${STORED}, if(r.attempts > 0, ${CRASHES}, 0) as crashes, ${LAST_INSERTED} as change_id
       from hf.ready r force index (ready_number) left join hf.job j force index (primary) on j.number = r.number
       where r.number in (${numbers})`);
     const change = { atMs, changedIn: rows[0]?.change_id ?? 0 };
@@ -221,7 +226,8 @@ async function lease(
 }
 
 async function storedJobs(db: StatementContext, jobs: readonly WaitingRow[], isAnyLimited: SqlText) {
+  const crashes = jobs.some(({ attempts }) => attempts > 0) ? CRASHES : sql`0`;
   return db.rows<StoredRow & { readonly is_limited: number }>(sql`
-    select j.number, j.name, ${STORED}, ${isAnyLimited} as is_limited
+    select j.number, j.name, ${STORED}, ${crashes} as crashes, ${isAnyLimited} as is_limited
     from hf.job j force index (primary) where j.number in (${jobs.map(({ number }) => number)})`);
 }

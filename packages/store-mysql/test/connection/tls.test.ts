@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests';
+import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases } from '@holdfast/store-tests/leases';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type MysqlConnection, migrateMysqlStore, openMysqlStore } from '../../src/index.js';
 import { movableMysqlStore } from '../../src/moving.js';
 import { NO_SERVER, PrivateServer } from '../harness/private-server.js';
+import { workerOpening } from '../harness/worker-opening.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const UNTRUSTED = /self-signed certificate.*sslrootcert/;
@@ -25,6 +27,12 @@ async function startWithCertificateFor(host: string): Promise<void> {
   const { cert, key } = writeCertificate(server.directory, 'server', host);
   const client = writeCertificate(server.directory, 'client', 'client');
   await server.start(`--ssl-cert=${cert}`, `--ssl-key=${key}`, `--ssl-ca=${client.cert}`, '--require-secure-transport');
+}
+
+async function checkThreadRenewal(query: string): Promise<void> {
+  const options = { connectionString: url(query), schema: 'computing', sweepMs: 100 };
+  const store = await openMysqlStore(options);
+  await checkComputingKeepsLeases(store, workerOpening(options)).finally(() => store.close());
 }
 
 describe('a server with a certificate for its host name', () => {
@@ -73,6 +81,10 @@ describe('a server with a certificate for its host name', () => {
     await expect(connect({ connection: { uri, ssl: { rejectUnauthorized: false } } })).rejects.toThrow(UNTRUSTED);
   });
 
+  it('renews leases from a thread', { timeout: COMPUTING_TIMEOUT_MS }, () =>
+    checkThreadRenewal('ssl-mode=VERIFY_IDENTITY&ssl-ca=DIR/server.crt'),
+  );
+
   it('sends a client certificate', async () => {
     await server?.query('create user client@localhost require x509; grant all on *.* to client@localhost');
     const connectionString = url('ssl-mode=REQUIRED', 'client');
@@ -98,6 +110,10 @@ describe('a server with a certificate for another host', () => {
 
 describe('a server without TLS', () => {
   beforeAll(() => server?.start('--skip-ssl'));
+
+  it('renews leases from a thread with PREFERRED', { timeout: COMPUTING_TIMEOUT_MS }, () =>
+    checkThreadRenewal('ssl-mode=PREFERRED'),
+  );
 
   it('is used with PREFERRED and rejected with REQUIRED', async () => {
     await expect(connect({ connectionString: url('ssl-mode=PREFERRED') })).resolves.toBeTruthy();

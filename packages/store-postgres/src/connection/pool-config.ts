@@ -1,5 +1,7 @@
+import type { RenewalModule } from '@holdfast/contract/internal';
 import { type SqlConnectionOptions, type TlsParameters, TlsRequest } from '@holdfast/sql-store';
 import type pg from 'pg';
+import { type RenewalData, skipHostCheck } from './renew-leases.js';
 
 const PARAMETERS: TlsParameters = {
   uselibpqcompat: { true: {}, false: {} },
@@ -22,6 +24,14 @@ export function poolConfig(options: SqlConnectionOptions<unknown>): () => pg.Cli
   return () => ({ ...config, ...tlsConfig(tls) });
 }
 
+export function renewalModule(config: pg.ClientConfig, schema: string): RenewalModule {
+  const { checkServerIdentity, ...ssl } = typeof config.ssl === 'object' ? config.ssl : {};
+  const skipsHostCheck = checkServerIdentity === skipHostCheck;
+  const data: RenewalData = { schema, config: skipsHostCheck ? { ...config, ssl } : config, skipsHostCheck };
+  // The path is the same from the source, the build and the CommonJS bundle.
+  return { base: import.meta.url, path: '../../dist/connection/renew-leases.js', data };
+}
+
 function tlsConfig(tls: TlsRequest): pg.ClientConfig {
   // Leaves PGSSLMODE in effect.
   if (tls.encryption === undefined) return {};
@@ -29,7 +39,7 @@ function tlsConfig(tls: TlsRequest): pg.ClientConfig {
   const { parameters } = tls;
   const { ssl, verification } = tls.options(parameters.get('uselibpqcompat') !== 'true');
   return {
-    ssl: verification === 'ca' ? { checkServerIdentity: () => undefined, ...ssl } : ssl,
+    ssl: verification === 'ca' ? { checkServerIdentity: skipHostCheck, ...ssl } : ssl,
     ...(parameters.get('sslnegotiation') === 'direct' ? { sslnegotiation: 'direct' } : {}),
     ...((parameters.get('channelbinding') ?? 'disable') === 'disable' ? {} : { enableChannelBinding: true }),
   };

@@ -43,6 +43,11 @@ function firstWanted(isByName: boolean, condition: string, count: string, lock =
   return firstOfNames({ firstJobs, queueId: 'q.id', group: "''", names: '$2::text[]', count, columns, lock });
 }
 
+/** After an ordinary failure, this reads one row of the history. */
+const CRASHES = `case when l.attempts > 1 then (
+  select count(*) from hf.attempt where number = l.number and outcome <> 'released' and token > coalesce((
+    select token from hf.attempt where number = l.number and outcome = 'failed' order by token desc limit 1), 0)) end`;
+
 /** The columns of a claimed job that follow its position. */
 const CLAIMED = [
   ...['attempts', 'token', 'group_key', 'notice_tag'].map((column) => `l.${column}`),
@@ -56,6 +61,7 @@ const CLAIMED = [
     'enqueued_at_ms',
     'backoff_name',
   ].map((column) => `j.${column}`),
+  `${CRASHES} as crashes`,
 ];
 
 /** Leases the jobs in `gone`, with tokens in the given order, and selects them. */

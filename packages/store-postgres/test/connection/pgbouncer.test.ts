@@ -6,11 +6,13 @@ import process from 'node:process';
 import type { LeasedJob } from '@holdfast/contract';
 import { Limits, startWorker } from '@holdfast/core';
 import { freePort } from '@holdfast/store-tests';
+import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases } from '@holdfast/store-tests/leases';
 import pg from 'pg';
 import { expect, it, vi } from 'vitest';
 import { pgTransaction } from '../../src/index.js';
 import { serverDirectory, serverIdentity } from '../harness/private-cluster.js';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
+import { workerOpening } from '../harness/worker-opening.js';
 
 const NO_BOUNCER = 'no pgbouncer in PATH, or no user to run it as';
 const WITHIN = { timeout: 15_000, interval: 20 };
@@ -198,6 +200,20 @@ it('rejects a transaction-mode pooler with session: true, before changing anythi
     expect(rows).toEqual([{ seqscan: 'on' }]);
   } finally {
     await pool.end();
+    await harness.close();
+    await bouncer.end();
+  }
+});
+
+it('renews leases from a thread through PgBouncer', { timeout: COMPUTING_TIMEOUT_MS }, async (context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const bouncer = await startBouncer(new URL(database.url));
+  if (bouncer === undefined) return context.skip(NO_BOUNCER);
+  const options = { connectionString: bouncer.url, session: false, sweepMs: 100 };
+  const harness = new PostgresHarness(database.url, options);
+  try {
+    await checkComputingKeepsLeases(await harness.open(), workerOpening({ ...options, schema: harness.schema }));
+  } finally {
     await harness.close();
     await bouncer.end();
   }

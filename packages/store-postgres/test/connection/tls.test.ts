@@ -3,10 +3,12 @@ import { chown, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StoreOpenError } from '@holdfast/contract';
 import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests';
+import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases } from '@holdfast/store-tests/leases';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { migratePostgresStore, openPostgresStore, type PostgresConnection } from '../../src/index.js';
 import { movablePostgresStore } from '../../src/moving.js';
 import { type Identity, NO_CLUSTER, PrivateCluster } from '../harness/private-cluster.js';
+import { workerOpening } from '../harness/worker-opening.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const UNTRUSTED = /self-signed certificate.*sslrootcert/;
@@ -93,6 +95,15 @@ it('combines a client certificate from the options with a CA from the URL', asyn
   await expect(connect({ connectionString })).rejects.toThrow(/client certificate/);
   const ssl = { cert: pem('client.crt'), key: pem('client.key') };
   await expect(connect({ connectionString, ssl })).resolves.toBeTruthy();
+});
+
+it('renews leases from a thread with verify-ca and a client certificate', {
+  timeout: COMPUTING_TIMEOUT_MS,
+}, async () => {
+  const connectionString = url('sslmode=verify-ca&sslrootcert=CA_FILE', '127.0.0.1', 'template1');
+  const options = { connectionString, ssl: { cert: pem('client.crt'), key: pem('client.key') }, sweepMs: 100 };
+  const store = await openPostgresStore(options);
+  await checkComputingKeepsLeases(store, workerOpening(options)).finally(() => store.close());
 });
 
 it.for(['', 'sslmode=disable', 'ssl=false'])('connects in plain text with ?%s', async (query) => {

@@ -40,8 +40,8 @@ export class WorkerProcess {
     this.#child.stdin?.write('\n');
   }
 
-  kill(): void {
-    this.#child.kill('SIGKILL');
+  kill(signal: 'SIGKILL' | 'SIGSTOP' = 'SIGKILL'): void {
+    this.#child.kill(signal);
   }
 
   /** Asks the worker to exit after its current batch. */

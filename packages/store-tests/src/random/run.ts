@@ -4,6 +4,7 @@ import { chooseSeed, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Cluster } from './cluster.js';
 import { alerts } from './features/alerts.js';
 import { codecs } from './features/codecs.js';
+import { crashes } from './features/crashes.js';
 import { deaths } from './features/deaths.js';
 import { deployments } from './features/deployments.js';
 import { errorGroups } from './features/error-groups.js';
@@ -52,6 +53,7 @@ const FEATURES = [
   faults,
   deployments,
   lanes,
+  crashes,
   alerts,
 ];
 const STEPS = 100;

@@ -1,5 +1,5 @@
 import type { Clock, HoldfastError, LeaseRef } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
+import { realTime, type ThreadRenewal } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import { readLeases } from '../protocol/settle-batch.js';
 import { type CallName, checkedArgs, type MethodKind, STORE_CALLS, type StoreCalls } from '../protocol/store-calls.js';
@@ -39,12 +39,16 @@ export class EngineConnection {
   /** False while an earlier release owns the log. */
   hasLastingKeys = true;
   #storeTag = '';
+  #process: EngineProcess | undefined;
 
   constructor(options: EngineConnectionOptions) {
     this.calls = new PortClient(options.afterOverdueWork, (busy) => this.supervisor.setBusy(busy));
     this.supervisor = new EngineSupervisor<StoreCalls>({
       ...options,
-      startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),
+      startEngine: () => {
+        this.#process = options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag);
+        return this.#process;
+      },
       calls: this.calls,
       onOpened: (greeting) => {
         const isReopen = this.#storeTag !== '';
@@ -61,6 +65,10 @@ export class EngineConnection {
   /** The prefix of the store's job ids. Empty until the engine has opened. */
   get storeTag(): string {
     return this.#storeTag;
+  }
+
+  get threadRenewal(): ThreadRenewal | undefined {
+    return this.#process?.threadRenewal;
   }
 
   /** @throws StoreClosedError, StoreFailedError if calls cannot be accepted now */

@@ -58,7 +58,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { BackgroundTasks, releaseHeldCalls } from '@holdfast/contract/internal';
+import { BackgroundTasks, releaseHeldCalls, type ThreadRenewal } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedEvents,
@@ -378,6 +378,10 @@ export class LogStoreClient implements LogStore, PublicCalls {
 
   onWarning(listener: (message: string) => void): () => void {
     return this.#warnings.add(listener);
+  }
+
+  threadRenewal(): ThreadRenewal | undefined {
+    return this.#engine.threadRenewal;
   }
 
   close(): Promise<void> {

@@ -136,6 +136,7 @@ export interface ClaimedJob {
   readonly shape: JobShape;
   readonly payload: Payload;
   readonly attempt: number;
+  readonly crashes: number;
   readonly enqueuedAtMs: number;
   readonly extras: JobExtras | undefined;
   readonly group?: string | undefined;

@@ -29,6 +29,8 @@ export interface EngineOptions {
   readonly previousStoreTag?: string | undefined;
   /** The sessions of the processes that share the directory and are still running. Their leases survive the open. */
   readonly liveSessions?: readonly string[] | undefined;
+  /** How long ago a thread of that session's process renewed its leases. See docs/internals/sharing.md. */
+  readonly renewedAgoMs?: (session: string) => number;
   /** Maximum number of jobs moved per compaction step, for tests. 0 disables compaction, for benchmarks. */
   readonly compactionStepJobs?: number;
   /** Called when the engine's `full` changes, possibly in the middle of a call. */

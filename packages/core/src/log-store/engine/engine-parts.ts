@@ -92,7 +92,7 @@ export function makeEngineParts(
     search,
     actions: new Actions({ ...writing, search, endWriter: new EndWriter({ ...writing, ...leasing, settling }) }),
     claims: new Claims({ table, commits, payloads, shapes, settling, metrics, clock, diskBudget, ...leasing }),
-    expiries: new LeaseExpirer({ ...ending, settling, onLeasesDue }),
+    expiries: new LeaseExpirer({ ...ending, settling, onLeasesDue, renewedAgoMs: options.renewedAgoMs }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
     compaction: new Compaction({ table, log, commits, receipts, usageWriter, postponed, clock, stepJobs }),

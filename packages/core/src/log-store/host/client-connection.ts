@@ -70,7 +70,11 @@ export class ClientConnection {
   /** Sends the greeting and starts to serve calls. */
   greet(sharing?: EngineGreeting['sharing']): void {
     const { storeTag, full } = this.#host.engine;
-    const greeting: EngineGreeting = { storeTag, hasLastingKeys: true, ...(sharing && { sharing }) };
+    const greeting: EngineGreeting = {
+      storeTag,
+      hasLastingKeys: true,
+      ...(sharing && { sharing, readsSessionTimes: true }),
+    };
     this.post({ kind: 'opened', greeting });
     if (full !== undefined) this.notify({ full });
     this.#server.listen();

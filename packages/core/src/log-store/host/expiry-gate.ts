@@ -7,7 +7,7 @@ import type { HostedEngine } from './store-call-handlers.js';
  * fault of theirs, because the engine itself was stalled.
  *
  * The application in the engine's own process gets unlimited time, since a blocked event loop cannot extend leases.
- * Other processes could be stopped for good, so their leases expire whether or not they respond.
+ * Other processes could be stopped for good, so their leases expire unless a thread of theirs renews them.
  */
 export class ExpiryGate {
   readonly #engine: HostedEngine;

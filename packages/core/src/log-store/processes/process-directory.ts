@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { closeSync, constants, existsSync, mkdirSync, openSync, readdirSync, unlinkSync } from 'node:fs';
+import { closeSync, constants, existsSync, mkdirSync, openSync, readdirSync, statSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { codeOf } from '../log/disk/system-error.js';
@@ -71,6 +71,17 @@ export class ProcessDirectory {
   /** A session that cannot be tested counts as alive. At worst its leases expire instead of failing at once. */
   isAlive(session: string): boolean {
     return !this.#ifDead(session, () => {});
+  }
+
+  /** The age of a session file's modification time. Infinite if it is unknown, or the clock was set back since. */
+  touchedAgoMs(session: string, now: () => number): number {
+    try {
+      const atMs = Math.floor(statSync(join(this.path, session)).mtimeMs);
+      const agoMs = now() - atMs;
+      return agoMs >= 0 ? agoMs : Number.POSITIVE_INFINITY;
+    } catch {
+      return Number.POSITIVE_INFINITY;
+    }
   }
 
   /** Removes the files of dead processes, and returns the remaining sessions. */

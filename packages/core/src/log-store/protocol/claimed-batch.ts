@@ -26,6 +26,7 @@ export class ClaimedBatchWriter {
     const numbers = new Float64Array(jobs.length * NUMBERS);
     let hasExtras = false;
     let hasGroups = false;
+    let hasCrashes = false;
     for (let index = 0; index < jobs.length; index++) {
       const job = jobs[index]!;
       const row = index * NUMBERS;
@@ -37,6 +38,7 @@ export class ClaimedBatchWriter {
       this.#payloads.add(job.payload);
       hasExtras ||= job.extras !== undefined;
       hasGroups ||= job.group !== undefined;
+      hasCrashes ||= job.crashes > 0;
     }
     const batch: Writable<ClaimedBatch> = {
       respondedAtMs,
@@ -46,6 +48,7 @@ export class ClaimedBatchWriter {
     };
     if (hasExtras) batch.extras = jobs.map(({ extras }) => extras);
     if (hasGroups) batch.groups = jobs.map(({ group }) => group);
+    if (hasCrashes) batch.crashes = jobs.map(({ crashes }) => crashes);
     return batch;
   }
 }
@@ -71,6 +74,7 @@ export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, l
     };
     const extras = batch.extras?.[index];
     const group = batch.groups?.[index];
+    const crashes = batch.crashes?.[index] ?? 0;
     const { name: backoffName } = shape.backoff;
     // No object spread: on Node 20 it would cost more than the rest of this loop.
     if (backoffName !== undefined) job.backoffName = backoffName;
@@ -78,6 +82,7 @@ export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, l
     if (extras?.headers !== undefined) job.headers = extras.headers;
     if (extras?.noticeTag !== undefined) job.noticeTag = extras.noticeTag;
     if (group !== undefined) job.group = group;
+    if (crashes > 0) job.crashes = crashes;
     jobs.push(job);
   }
   return jobs;

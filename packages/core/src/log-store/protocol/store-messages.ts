@@ -34,6 +34,8 @@ export interface EngineGreeting {
   readonly storeTag: string;
   /** Absent in earlier releases, which would ignore `CheckedDedupe.until`. */
   readonly hasLastingKeys?: true;
+  /** Absent in earlier releases, which ignore that a thread renews leases through its session's file. */
+  readonly readsSessionTimes?: true;
   /** Present if the log is shared. */
   readonly sharing?: Welcome;
 }
@@ -63,6 +65,8 @@ export interface ClaimedBatch {
   readonly extras?: readonly (JobExtras | undefined)[];
   /** Indexed by job. Absent if no job has a group. */
   readonly groups?: readonly (string | undefined)[];
+  /** Indexed by job. Absent if all are 0, and in earlier releases. */
+  readonly crashes?: readonly number[];
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;
 }

@@ -1,3 +1,4 @@
+import { execFileSync, spawn } from 'node:child_process';
 import { parentPort } from 'node:worker_threads';
 import { CancelJob, RateLimited, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 
@@ -80,6 +81,14 @@ export default {
   },
 
   spin,
+
+  /** Runs a program that connects to a port, and lives until it is killed or the test closes the connection. */
+  convert({ payload: { port, how } }) {
+    const words = ['--eval', `require('node:net').connect(${port}, '127.0.0.1').resume().write(String(process.ppid))`];
+    if (how === 'blocking') return execFileSync(process.execPath, words, { stdio: 'ignore' });
+    spawn(process.execPath, words, { stdio: 'ignore' });
+    return new Promise(() => {});
+  },
 
   logAndSpin(_, { log }) {
     log(`about to spin in ${process.pid}`);

@@ -35,6 +35,7 @@ export function lease(
   const { id, payload, enqueuedAtMs, extras, group, noticeTag } = job;
   const { queue, name, priority, maxAttempts, backoff } = job.shape;
   const token = table.nextToken();
+  const crashes = crashesOf(job);
   const attempt = ++job.attempts;
   job.state = 'leased';
   delete job.expiresAtMs;
@@ -54,11 +55,18 @@ export function lease(
     maxAttempts,
     enqueuedAtMs,
     leaseMs,
+    ...(crashes === 0 ? {} : { crashes }),
     ...(backoff.name === undefined ? {} : { backoffName: backoff.name }),
     ...(group === undefined ? {} : { group }),
     ...(noticeTag === undefined ? {} : { noticeTag }),
     ...structuredClone(extras),
   };
+}
+
+/** See `LeasedJob.crashes`. */
+function crashesOf({ attemptLog, attempts }: MemoryJob): number {
+  const counted = attemptLog.filter(({ outcome }) => outcome !== 'released');
+  return Math.min(attempts, counted.length - 1 - counted.findLastIndex(({ outcome }) => outcome === 'failed'));
 }
 
 /** Results reflect the state before the call, so an item that appears twice is `ok` both times. */

@@ -1,5 +1,5 @@
 import { type Clock, type HoldfastError, StoreClosedError, StoreFailedError, StoreOpenError } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
+import { realTime, type ThreadRenewal } from '@holdfast/contract/internal';
 import { toErrorData } from '../../protocol/error-data.js';
 import type { CallResult, CallsMessage, HostMessage } from '../../protocol/messages.js';
 import type { Port } from '../../protocol/port.js';
@@ -18,11 +18,15 @@ export interface SharedEngineOptions {
   readonly clock: Clock;
   /** The time limit for each takeover. */
   readonly openTimeoutMs: number;
+  /** How a thread renews this session's leases. */
+  readonly renewal: ThreadRenewal;
   /** Ends the session. May be called more than once. */
   endSession(): void;
   /** Called if this process owns the log but cannot accept connections. */
   onUnshared(reason: string): void;
 }
+
+const OLDER_OWNER = 'A thread will renew the leases once the owner of the log runs this release of Holdfast too.';
 
 /**
  * Presents the successive owners of a shared log as one engine. When an owner in another process ends, the calls that
@@ -41,6 +45,7 @@ export class SharedEngine implements EngineProcess, Port {
   #link: Link | undefined;
   /** The latest greeting. */
   #greeted: { readonly storeTag: string; readonly welcome: Welcome } | undefined;
+  #readsSessionTimes = false;
   #isFull = false;
   #isEnded = false;
 
@@ -50,6 +55,11 @@ export class SharedEngine implements EngineProcess, Port {
     this.#journal = new CallJournal(options.clock);
     this.#watchdog = new OwnerWatchdog(options.clock, (isSilent) => this.#reportSilence(isSilent));
     this.gone = this.#followOwners();
+  }
+
+  get threadRenewal(): ThreadRenewal | undefined {
+    if (this.#link?.kind === 'thread' || this.#isEnded) return undefined;
+    return this.#readsSessionTimes ? this.#options.renewal : { problem: OLDER_OWNER };
   }
 
   get hasUnsent(): boolean {
@@ -152,6 +162,7 @@ export class SharedEngine implements EngineProcess, Port {
     const { storeTag, sharing: welcome } = greeting;
     const isFirst = this.#greeted === undefined;
     this.#greeted = { storeTag, welcome };
+    this.#readsSessionTimes = greeting.readsSessionTimes === true;
     this.#link = link;
 
     const results = this.#journal.restart(welcome.results);

@@ -370,6 +370,7 @@ export class Claims {
       shape: shapes.give(table.shapeOf(slot), columns.priority[slot]!),
       payload: payloadIn(kept),
       attempt: columns.attemptsOf(slot),
+      crashes: columns.crashesOf(slot),
       enqueuedAtMs: columns.enqueuedAtMs[slot]!,
       extras: extrasIn(kept),
       group: table.groups.keyOfJob(slot),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-harness.js';
+import { retireSegments } from '../../../../test/log-store/model/segments.js';
 import { parseToken } from '../../identity.js';
 import { EXPIRE_SLICE_LEASES } from './lease-expiry.js';
 
@@ -109,4 +110,27 @@ describe('leases', () => {
     harness.reopen('crashed');
     expect(harness.state(id!)).toBe('dead');
   });
+});
+
+it.each([
+  ['in memory', () => {}],
+  ['after a replay', (harness) => harness.reopen()],
+  ['after a compaction and a replay', (harness) => [retireSegments(harness), harness.reopen()]],
+])('a claim reports the crashes since the last failure or redrive %s', (_, between) => {
+  const harness = new EngineHarness({ segmentBytes: 2000 });
+  const backoff = { kind: 'fixed', baseMs: 0, maxMs: 0, jitter: 'none' };
+  harness.enqueue({ shape: { ...SHAPE, maxAttempts: 6, backoff } });
+  const endings = {
+    crash: () => harness.advance(1000),
+    failure: (job) => harness.fail(job, 'backoff'),
+    release: ({ id, token }) => harness.release({ id, token, delayMs: 0 }),
+    redrive: (job) => [harness.fail(job, 'dead'), harness.act('redrive', harness.ids(job.id))],
+  };
+  const crashes = ['crash', 'failure', 'crash', 'release', 'crash', 'redrive', 'crash', 'release'].map((ending) => {
+    const [job] = harness.claim({ leaseMs: 1000 });
+    endings[ending](job);
+    between(harness);
+    return job.crashes;
+  });
+  expect(crashes).toEqual([0, 1, 0, 1, 1, 2, 0, 1]);
 });

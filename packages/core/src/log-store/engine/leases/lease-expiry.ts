@@ -3,7 +3,7 @@ import { leaseExpiredError } from '@holdfast/contract/rules';
 import { formatId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import { OWNER } from '../../state/jobs/lease-table.js';
+import { DETACHED, OWNER } from '../../state/jobs/lease-table.js';
 import { CAUSE } from '../../state/records/record-kinds.js';
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
@@ -16,6 +16,7 @@ export interface ExpiryParts {
   readonly events: Events;
   readonly clock: Clock;
   readonly storeTag: string;
+  readonly renewedAgoMs?: ((session: string) => number) | undefined;
   onLeasesDue(): void;
 }
 
@@ -77,8 +78,9 @@ export class LeaseExpirer {
     const nowMs = clock.monotonicMs();
     for (let left = EXPIRE_SLICE_LEASES; left > 0 && leases.nextDeadlineMs <= pingedMs; left--) {
       const lease = leases.top;
-      if (this.#sparesOwner && leases.holder[lease] === OWNER) {
-        leases.endAt(lease, nowMs + PING_INTERVAL_MS);
+      const postponeMs = this.#postponeMs(leases.holder[lease]!, leases.leaseMs[lease]!);
+      if (postponeMs > 0) {
+        leases.endAt(lease, nowMs + postponeMs);
         continue;
       }
       const slot = leases.job[lease]!;
@@ -94,6 +96,12 @@ export class LeaseExpirer {
       this.#keep({ id, queue, name, worker, attempt, atMs: clock.now(), lateMs, then });
     }
     this.#expiringUpToMs = leases.nextDeadlineMs <= pingedMs ? pingedMs : undefined;
+  }
+
+  /** Positive if the lease is overdue only because the event loop of its process is blocked. */
+  #postponeMs(holder: string, leaseMs: number): number {
+    if (holder === OWNER) return this.#sparesOwner ? PING_INTERVAL_MS : 0;
+    return holder === DETACHED ? 0 : leaseMs - (this.#parts.renewedAgoMs?.(holder) ?? leaseMs);
   }
 
   /** Returns the recent expiries, newest first. */

@@ -234,7 +234,7 @@ export class Settling {
     const record = commits.reserve(RECORD.retry, bodyBytes);
     encodeRetry(record, { atMs, id, token, previous, runAtMs, cause }, texts);
     table.kept.addError(slot, record.recordBytes, columns);
-    table.retry(slot, token, runAtMs, atMs, record.location);
+    table.retry(slot, token, runAtMs, atMs, record.location, cause !== CAUSE.failed);
     return 'scheduled';
   }
 

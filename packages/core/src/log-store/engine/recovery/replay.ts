@@ -30,6 +30,7 @@ import {
   type DecodedMove,
   decodeMove,
   lastActionAtMs,
+  lastCrashes,
   type MovedHistoryFacts,
   moveHistory,
 } from '../../state/records/move-record.js';
@@ -38,7 +39,7 @@ import { decodePause, decodeResume } from '../../state/records/pause-records.js'
 import { decodePosition } from '../../state/records/position-record.js';
 import { decodeReceipt, receiptSession } from '../../state/records/receipt-record.js';
 import { BodyReader, type RecordBody, RecordError } from '../../state/records/record-body.js';
-import { RECORD, type RecordKind, type RecordName } from '../../state/records/record-kinds.js';
+import { CAUSE, RECORD, type RecordKind, type RecordName } from '../../state/records/record-kinds.js';
 import { decodeRemembered, holdsRequests, visitRequests } from '../../state/records/remembered-record.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
 import { decodeUsage } from '../../state/records/usage-record.js';
@@ -154,10 +155,10 @@ export class Replay implements LogReplay {
 
   readonly #appliers: Record<InfrequentKind, (record: LogRecord) => void> = {
     [RECORD.retry]: (record) => {
-      const { id, token, runAtMs, atMs } = decodeRetry(record, false);
+      const { id, token, runAtMs, atMs, cause } = decodeRetry(record, false);
       const slot = this.#failedSlot(id, record);
       if (slot === NONE) this.#table.tokens.raise(token);
-      else this.#table.retry(slot, token, runAtMs, atMs, record.location);
+      else this.#table.retry(slot, token, runAtMs, atMs, record.location, cause !== CAUSE.failed);
     },
     [RECORD.dead]: (record) => {
       const { id, token, atMs, error } = decodeDead(record, true);
@@ -396,7 +397,9 @@ function unknownJob(id: number): RecordError {
  * @throws RecordError
  */
 function movedFacts(record: RecordBody, move: DecodedMove): MovedHistoryFacts {
-  if (move.state !== STATE.completed && move.state !== STATE.dead) return { actedAtMs: lastActionAtMs(record, move) };
+  if (move.state !== STATE.completed && move.state !== STATE.dead) {
+    return { actedAtMs: lastActionAtMs(record, move), crashes: lastCrashes(record, move) };
+  }
   const [last] = moveHistory(record, move);
   if (last?.kind === RECORD.dead) return { error: decodeDead(last, true).error };
   if (last?.kind === RECORD.decide) {

@@ -10,7 +10,7 @@ const PEER_SOCKET_LIMITS = {
   turnMs: 5,
   /** While more than this is unsent, no further calls are read. */
   congestedBytes: 1024 * 1024,
-  /** A connection that stays congested for this long is closed. */
+  /** A connection that stays congested for this long is closed, unless its process holds leases. */
   congestedMsMax: 30_000,
   /** Calls that were already waiting can still produce results. A connection is closed when they add up to this. */
   unsentBytesMax: 128 * 1024 * 1024,
@@ -28,6 +28,8 @@ export interface Received {
 export class PeerSocket {
   /** The limit for the next message. */
   messageBytesMax: number = SOCKET_LIMITS.helloBytesMax;
+  /** A process that computes reads nothing, but keeps its leases. Those of a frozen process expire. */
+  holdsLeases: () => boolean = () => false;
   readonly #socket: Socket;
   readonly #clock: Clock;
   readonly #frames = new FrameSplitter();
@@ -137,7 +139,12 @@ export class PeerSocket {
   }
 
   #congested(): void {
-    this.#congestionTimer ??= this.#clock.setTimer(PEER_SOCKET_LIMITS.congestedMsMax, () => this.disconnect(), true);
+    const check = (): void => {
+      this.#congestionTimer = undefined;
+      if (this.holdsLeases()) this.#congested();
+      else this.disconnect();
+    };
+    this.#congestionTimer ??= this.#clock.setTimer(PEER_SOCKET_LIMITS.congestedMsMax, check, true);
   }
 
   #drained(): void {

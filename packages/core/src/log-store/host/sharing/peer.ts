@@ -19,6 +19,7 @@ export class Peer {
     const { session } = hello;
     this.hello = hello;
     this.#engine = engine;
+    socket.holdsLeases = () => sessions.leaseCount(session) > 0;
     this.#port = new PeerPort(socket, {
       bytes: () => sessions.receiptBytes(session),
       confirm: (calls) => sessions.confirm(session, calls),

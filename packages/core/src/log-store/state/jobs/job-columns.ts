@@ -75,6 +75,8 @@ export class JobColumns {
   readonly actedAtMs = new SparseColumn('doubles');
   /** The job's position in its group, or 0 if that is its id. See `RedriveFields`. */
   readonly groupPosition = new SparseColumn('doubles');
+  /** How many of the job's latest attempts in a row ended in a crash. It is never reset: read it with `crashesOf`. */
+  readonly crashes = new SparseColumn('words');
   readonly suspensions = new Suspensions();
   readonly marks = new Marks();
   /** The jobs that have a notice tag. The tag stays on disk. */
@@ -139,6 +141,11 @@ export class JobColumns {
 
   attemptsOf(slot: number): number {
     return this.updatedAtMs[slot]! < 0 ? 0 : this.#attempts[slot]!;
+  }
+
+  /** See `LeasedJob.crashes`. The job must be leased. Its attempts limit what a redrive or an earlier job has left. */
+  crashesOf(slot: number): number {
+    return Math.min(this.crashes.at(slot), this.#attempts[slot]! - 1);
   }
 
   /** The job must not have an expiry. */

@@ -109,7 +109,7 @@ export class JobTable extends JobIndexes {
     moved: MoveFields,
     location: number,
     recordBytes: number,
-    { actedAtMs = 0, resultBytes = 0, error }: MovedHistoryFacts = {},
+    { actedAtMs = 0, crashes = 0, resultBytes = 0, error }: MovedHistoryFacts = {},
   ): void {
     const ring = shape.lane.queue.ringOf(moved.state, enqueued.group !== undefined);
     // A dead job without a stored end order is ordered by the location of this record.
@@ -125,6 +125,7 @@ export class JobTable extends JobIndexes {
     this.nextId = Math.max(this.nextId, (moved.groupPosition ?? id) + 1);
     const slot = this.add(enqueued, shape, location, recordBytes);
     columns.restore(slot, moved, location, actedAtMs);
+    columns.crashes.set(slot, crashes);
     if (moved.takesKey) {
       if (moved.state === STATE.completed || isUntilDeleted) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
       else this.keys.hold(slot, enqueued, shape.queue);
@@ -215,8 +216,9 @@ export class JobTable extends JobIndexes {
     return this.ended.keep(queue.completed, slot, token, this.ends.next(location), resultBytes);
   }
 
-  retry(slot: number, token: number, runAtMs: number, atMs: number, location: number): void {
+  retry(slot: number, token: number, runAtMs: number, atMs: number, location: number, isCrash = false): void {
     this.#leaseEnds(slot, token, EVENT.retry, false, runAtMs);
+    this.columns.crashes.set(slot, isCrash ? this.columns.crashesOf(slot) + 1 : 0);
     this.shapeOf(slot).lane.queue.throughput.countFailed(atMs);
     this.#note(slot, atMs, location);
   }

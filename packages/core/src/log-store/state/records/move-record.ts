@@ -1,7 +1,8 @@
 import type { JobError } from '@holdfast/contract';
 import { MARKS, type Mark } from './mark-record.js';
 import { BodyReader, BodyWriter, type RecordBody, RecordError, writeU64 } from './record-body.js';
-import { RECORD } from './record-kinds.js';
+import { CAUSE, RECORD } from './record-kinds.js';
+import { decodeRetry } from './settle-records.js';
 
 /*
  * MOVE
@@ -81,9 +82,10 @@ export interface DecodedMove extends MoveFields {
   readonly historyAt: number;
 }
 
-/** Values taken from the newest history entry of a MOVE. */
+/** Values taken from the newest history entries of a MOVE. */
 export interface MovedHistoryFacts {
   readonly actedAtMs?: number | undefined;
+  readonly crashes?: number | undefined;
   readonly resultBytes?: number | undefined;
   /** The last error of a dead job. */
   readonly error?: JobError | undefined;
@@ -213,6 +215,17 @@ export function lastActionAtMs(body: RecordBody, move: DecodedMove): number {
   // A truncated history may have lost a transfer, which cannot be later than the oldest entry.
   if (newest === undefined && move.historyCut) return new BodyReader(history.at(-1)!).u64();
   return newest?.kind === RECORD.transfer ? new BodyReader(newest).u64() : 0;
+}
+
+/**
+ * How many of the newest failed attempts in a row ended in a crash.
+ * @throws RecordError
+ */
+export function lastCrashes(body: RecordBody, move: DecodedMove): number {
+  if (move.attempts === 0) return 0;
+  const retries = moveHistory(body, move).filter(({ kind }) => kind === RECORD.retry);
+  const failure = retries.findIndex((entry) => decodeRetry(entry, false).cause === CAUSE.failed);
+  return failure === -1 ? retries.length : failure;
 }
 
 /** Overwrites `endedOrder` in place. */

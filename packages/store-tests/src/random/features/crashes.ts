@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import type { Cluster } from '../cluster.js';
+import type { Feature } from '../feature.js';
+import { describe, type ModelJob } from '../model.js';
+import type { Process } from '../process.js';
+import { CHUNKED_NAME } from '../scenario.js';
+
+/** A worker stops waiting for such a job after ten minutes. The margin is for the time between its claim and start. */
+const TURN_MS = 300_000;
+
+/** A claim reports the crashes since a job's last failure, and a process runs one job with two of them at a time. */
+export function crashes({ model }: Cluster): Feature {
+  const lastFailure = new Map<ModelJob, number>();
+  const suspectClaimedAtMs = new Map<string, number>();
+  const running = new Map<Process, { readonly job: ModelJob; readonly token: string }>();
+  const isInTurn = (token: string, { clock }: Process): boolean =>
+    clock.now() - (suspectClaimedAtMs.get(token) ?? Number.NEGATIVE_INFINITY) < TURN_MS;
+
+  return {
+    onCall({ method, args, result }) {
+      if (method === 'fail') {
+        const failed = args[0].filter((_, index) => result[index] === 'ok').map(({ id }) => model.job(id));
+        for (const job of failed) lastFailure.set(job, job.attempts);
+      }
+      if (method !== 'claim') return;
+      for (const { id, token, name, attempt, crashes = 0 } of result) {
+        const job = model.job(id);
+        if (attempt === 1) lastFailure.delete(job);
+        const expected = attempt - 1 - (lastFailure.get(job) ?? 0);
+        assert(crashes === expected, `${job.label} was claimed with ${crashes} crashes instead of ${expected}.`);
+        if (crashes >= 2 && name !== CHUNKED_NAME) suspectClaimedAtMs.set(token, job.changedAtMs);
+      }
+    },
+    onHandlerCall([first], process) {
+      const job = model.job(first!.id);
+      const token = [...process.handlerCalls.keys()].at(-1)!;
+      if (!isInTurn(token, process)) return;
+      const other = running.get(process);
+      const overlaps = other !== undefined && process.handlerCalls.has(other.token) && isInTurn(other.token, process);
+      assert(!overlaps, `${describe(job, other?.job ?? job)} run together after two crashes each.`);
+      running.set(process, { job, token });
+    },
+  };
+}
