@@ -42,7 +42,9 @@ it('a job that kills its process is dead after its attempts, and other jobs comp
   const admin = new AdminClient(await shop.url());
   const { job } = await admin.job(poison.jobId);
   expect(job).toMatchObject({ state: 'dead', attempts: POISON_ATTEMPTS_MAX, maxAttempts: POISON_ATTEMPTS_MAX });
-  expect(job.attemptLog.map(({ outcome }) => outcome)).toEqual(Array(POISON_ATTEMPTS_MAX).fill('processEnded'));
+  // The job is released while it waits for another job that the crashes have interrupted.
+  const counted = job.attemptLog.filter(({ outcome }) => outcome !== 'released');
+  expect(counted.map(({ outcome }) => outcome)).toEqual(Array(POISON_ATTEMPTS_MAX).fill('processEnded'));
   expect((await admin.deadJobs('receipts')).rows.map(({ id }) => id)).toEqual([poison.jobId]);
 
   const starts = shop.output.match(/attempt \d+ kills process/g)?.length ?? 0;

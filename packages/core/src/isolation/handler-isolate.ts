@@ -44,6 +44,8 @@ export class HandlerIsolate {
   #run: Run | undefined;
   #runs = 0;
   #isUsable = true;
+  /** The programs of an attempt that was cut short must not run beside the next one. */
+  #mayHaveLeftPrograms = false;
   #idleTimer: TimerHandle | undefined;
 
   constructor(options: HandlerIsolateOptions) {
@@ -60,7 +62,7 @@ export class HandlerIsolate {
 
   /** Runs one attempt and settles as the handler does. Rejects with IsolateEndedError if the isolate exits first. */
   async run(job: Job, context: FlowContext): Promise<unknown> {
-    const { clock, hasDefaultCodec = false } = this.#options;
+    const { clock, isolation, hasDefaultCodec = false } = this.#options;
     const { signal, token, attempt, worker, flow } = context;
     const cloneable = { token, attempt, worker, ...(flow && { flow }) };
     let killTimer: TimerHandle | undefined;
@@ -84,6 +86,11 @@ export class HandlerIsolate {
       throw error;
     } finally {
       if (this.#run?.steps?.endAll()) this.kill();
+      // Even if the handler obeyed: `exec` passes a signal on to its shell, but not to the programs below that.
+      if (signal.aborted && isolation === 'process') {
+        this.#mayHaveLeftPrograms = true;
+        this.end();
+      }
       this.#run = undefined;
       signal.removeEventListener('abort', abort);
       if (killTimer !== undefined) clock.clearTimer(killTimer);
@@ -170,8 +177,7 @@ export class HandlerIsolate {
 
   #ended({ exitCode, signal, uncaught }: IsolateEnd): void {
     this.#isUsable = false;
-    // The programs of the failed attempt must not run beside the next one.
-    if (this.#run !== undefined) this.#isolate.kill();
+    if (this.#run !== undefined || this.#mayHaveLeftPrograms) this.#isolate.kill();
     const cause = uncaught === undefined ? {} : { cause: fromThrown(uncaught, undefined) };
     this.#run?.reject(new IsolateEndedError(this.#options.isolation, { exitCode, signal, ...cause }));
   }

@@ -8,7 +8,8 @@ import type { FromRenewalThread, LeaseReport, RenewalStatus, ToRenewalThread } f
 const BLOCKED_LEASES_MAX = 10;
 /** The first renewal starts when half of a lease is left, so a lease survives two that fail. */
 const RENEWALS_PER_LEASE = 6;
-const TIMEOUT_MS_MIN = 1000;
+/** With a short lease, a slow connection is still worth more than a new one. */
+const TIMEOUT_MS_MIN = 5000;
 
 const port: MessagePort = workerData;
 const reports = new Map<number, LeaseReport>();
@@ -49,7 +50,7 @@ async function renewAll(): Promise<void> {
     if (renewing.length > 0) await renew([...reports.values()]);
     for (const [id, { leaseMs }] of renewing) send(id, { keptUntilMs: startedAtMs + leaseMs, problem: undefined });
   } catch (error) {
-    const problem = `The thread that renews leases failed (${error instanceof Error ? error.message : error}).`;
+    const problem = `A thread tried to renew the leases, but could not reach the store (${error instanceof Error ? error.message : error}).`;
     for (const [id] of renewing) send(id, { problem });
   }
   isRenewing = false;

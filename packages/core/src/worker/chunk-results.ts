@@ -1,12 +1,12 @@
 import { UnrecoverableError } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/rules';
 import { isError } from '../errors/error-cause.js';
-import { LostResult } from './outcome.js';
 
 /** The result of each job of a chunk, in order. A job that has failed has a rejected promise. Empty without results. */
 export type ChunkItems = readonly Promise<unknown>[];
 
-const WRAPPED = new LostResult('an interceptor or around replaced the array that has a result for each job');
+/** Stands in for the result of a job when a wrapper has changed the shape of the chunk's results. */
+export const WRAPPED = Symbol('wrapped result');
 
 /** Returns `undefined` if the value is not a valid result for that many jobs. */
 export function itemsOf(returned: unknown, count: number): ChunkItems | undefined {

@@ -1,6 +1,6 @@
 import {
   HoldfastError,
-  type InvalidArgumentError,
+  InvalidArgumentError,
   InvalidPayloadError,
   JobTimeoutError,
   type LeasedJob,
@@ -17,6 +17,7 @@ import type { ContextRunner } from '../runtime/context-runner.js';
 import type { Writable } from '../runtime/writable.js';
 import { SCHEDULE_ID_HEADER } from '../schedules/ticks.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
+import { WRAPPED } from './chunk-results.js';
 import type { Job, StepHandler } from './handler.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseRenewer } from './lease-renewer.js';
@@ -144,6 +145,7 @@ function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunPart
 function complete(job: EventJob, returned: unknown, parts: RunParts): Outcome {
   try {
     if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
+    if (returned === WRAPPED) throw wrappedResult();
     const bytesMax = STORE_LIMITS.resultBytesMax;
     // An isolated handler's result may already have been found too large.
     const result = returned === OVERSIZED ? OVERSIZED : encodeWithin(parts.codec, returned, 'result', bytesMax);
@@ -164,6 +166,14 @@ function checkResult(job: EventJob, result: Payload): void {
   if (result.length * 3 > STORE_LIMITS.resultBytesMax && Buffer.byteLength(result) > STORE_LIMITS.resultBytesMax) {
     throw resultTooLarge(job, Buffer.byteLength(result));
   }
+}
+
+function wrappedResult(): InvalidArgumentError {
+  return new InvalidArgumentError(
+    'result',
+    'An interceptor or around changed the results of a chunk into another kind of value. Return an array with an item ' +
+      'for each job, or leave the results of chunks unchanged.',
+  );
 }
 
 function resultTooLarge({ id, queue, name }: EventJob, bytes: number | string): InvalidArgumentError {

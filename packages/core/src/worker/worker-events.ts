@@ -117,8 +117,8 @@ export interface WorkerEvents {
   /** The lease ended while the handler was running. The signal is aborted and the result will be discarded. */
   leaseLost: { readonly job: JobFacts };
   /**
-   * The event loop was blocked, or the process was suspended, for at least `blockedMs`. Emitted afterwards, if that is
-   * a third of `leaseMs` or more. `job` is present if exactly one job is still running.
+   * The event loop was blocked, or the process was suspended, for at least `blockedMs`. Emitted afterwards, if that
+   * delayed a renewal by a third of `leaseMs` or more. `job` is present if exactly one job is still running.
    */
   blocked: { readonly blockedMs: number; readonly job?: JobFacts };
   /**

@@ -42,9 +42,9 @@ it('a handler process exits with its parent, even while it is blocked', {
   while (isAlive(pid)) await new Promise((resolve) => setTimeout(resolve, 50));
 });
 
-describe.each(['blocking', 'awaiting'])('a program that a handler process is %s', { timeout: 60_000 }, (how) => {
+describe('a program that a handler process has started', { timeout: 60_000 }, () => {
   /** The program's connection closes when it ends, which a process id does not show while nobody has reaped it. */
-  async function listen() {
+  async function listen(how) {
     const server = createServer().listen(0, '127.0.0.1');
     onTestFinished(() => void server.close());
     await once(server, 'listening');
@@ -56,8 +56,12 @@ describe.each(['blocking', 'awaiting'])('a program that a handler process is %s'
     return { payload: { port: server.address().port, how }, started };
   }
 
-  it.each(['is killed after an abort', 'crashes'])('ends when that process %s', async (what) => {
-    const { payload, started } = await listen();
+  it.each([
+    ['blocking', 'is cancelled'],
+    ['obeying', 'is cancelled'],
+    ['awaiting', 'crashes'],
+  ])('ends when the %s handler %s', async (how, what) => {
+    const { payload, started } = await listen(how);
     const store = await openLogStore({ directory: scratchDirectory() });
     const queue = new Queue('work', { store });
     const file = new URL('handlers/all.mjs', import.meta.url);
@@ -70,8 +74,8 @@ describe.each(['blocking', 'awaiting'])('a program that a handler process is %s'
     await expect.poll(hasEnded).toBe(true);
   });
 
-  it('ends when the application is killed', async () => {
-    const { payload, started } = await listen();
+  it.each(['blocking', 'awaiting'])('ends when the application of the %s handler is killed', async (how) => {
+    const { payload, started } = await listen(how);
     const child = new Child('isolated-work.mjs', scratchDirectory(), 'process', 'convert', JSON.stringify(payload));
     const { hasEnded } = await started;
     child.kill();

@@ -83,11 +83,13 @@ export default {
   spin,
 
   /** Runs a program that connects to a port, and lives until it is killed or the test closes the connection. */
-  convert({ payload: { port, how } }) {
+  convert({ payload: { port, how } }, { signal }) {
     const words = ['--eval', `require('node:net').connect(${port}, '127.0.0.1').resume().write(String(process.ppid))`];
     if (how === 'blocking') return execFileSync(process.execPath, words, { stdio: 'ignore' });
     spawn(process.execPath, words, { stdio: 'ignore' });
-    return new Promise(() => {});
+    return new Promise(
+      (_, reject) => how === 'obeying' && signal.addEventListener('abort', () => reject(signal.reason)),
+    );
   },
 
   logAndSpin(_, { log }) {
