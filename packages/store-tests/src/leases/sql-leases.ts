@@ -9,7 +9,7 @@ import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases, checkStoppedLosesLease
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const MINUTE_MS = 60_000;
 
-export interface LeasesSuite<Transaction, Harness extends SqlStoreHarness<Transaction>> {
+interface LeasesSuite<Transaction, Harness extends SqlStoreHarness<Transaction>> {
   readonly databaseTest: (name: string, test: (harness: Harness) => Promise<void>, timeoutMs?: number) => void;
   /** How another process opens the harness's store through this URL. */
   readonly opening: (harness: Harness, url: string) => WorkerOpening;
