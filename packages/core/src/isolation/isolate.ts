@@ -13,7 +13,7 @@ export interface Isolate {
   readonly gone: Promise<IsolateEnd>;
   /** @throws if the message cannot be cloned */
   post(message: ToIsolate): void;
-  /** Ends the isolate immediately, even if it is blocked. For a process, this also ends the programs that it started. */
+  /** Ends the isolate immediately, even if it is blocked. A process ends together with the programs that it started. */
   kill(): void;
 }
 
