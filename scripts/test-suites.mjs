@@ -82,6 +82,7 @@ export const EXTENDED_TESTS = [
 /** The long suite repeats these tests on MySQL 8. The release suite repeats all tests of the store. */
 export const MYSQL8_TESTS = [
   'packages/store-mysql/test/conformance.test.ts',
+  'packages/store-mysql/test/reads.test.ts',
   'packages/store-mysql/test/schema/reserved-words.test.ts',
   'packages/store-mysql/test/thread-renewal.test.ts',
 ];

@@ -112,6 +112,7 @@ export default defineConfig({
             { text: 'Several processes', link: '/docs/operations/several-processes' },
             { text: 'PostgreSQL', link: '/docs/operations/postgres' },
             { text: 'MySQL and MariaDB', link: '/docs/operations/mysql' },
+            { text: 'Schema tools', link: '/docs/operations/schema-tools' },
             { text: 'The dashboard', link: '/docs/operations/dashboard' },
             { text: 'Monitoring', link: '/docs/operations/monitoring' },
             { text: 'Alerts', link: '/docs/operations/alerts' },

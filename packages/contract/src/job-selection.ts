@@ -76,6 +76,8 @@ export interface PageRequest {
    * cannot be read has none.
    */
   readonly withPayload?: boolean;
+  /** With `withPayload`: leaves out larger payloads, which bounds the size of a page. A store may ignore it. */
+  readonly payloadBytesMax?: number;
 }
 
 export interface Page<Row> {

@@ -104,6 +104,12 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
   job(id: JobId): Promise<JobDetail | undefined>;
 
   /**
+   * Like `job` for up to 1,000 ids, in input order. To bound its size, the result may end early, but never before the
+   * first id. Without this method, `job` is called for each id.
+   */
+  jobDetails?(ids: readonly JobId[]): Promise<(JobDetail | undefined)[]>;
+
+  /**
    * Returns the id of the job that holds a dedupe key, by direct lookup: the oldest with a `JobMark`, or else the one
    * that an enqueue would report as its duplicate. That job may have been deleted. A store with this method supports
    * `Dedupe.until` and `Dedupe.windowMs`.

@@ -193,6 +193,8 @@ export interface StoreHealth {
   readonly asOfMs?: number;
   /** This process's background work on the store that keeps failing. Absent if there is none. */
   readonly failingTasks?: readonly FailingTask[];
+  /** Likely mistakes in the store's setup, which were logged when it opened. Absent if there are none. */
+  readonly warnings?: readonly string[];
   /** Present if this process opened a log with the `backup` option. */
   readonly backup?: BackupHealth;
 }

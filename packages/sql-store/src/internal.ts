@@ -1,19 +1,29 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
-export { isRetried, LockTimeoutError } from './connection/call-failure.js';
+export { isRetried, isServerFull, LockTimeoutError } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
-export { ConnectionGate } from './connection/connection-gate.js';
+export { ConnectionGate, type GateOptions } from './connection/connection-gate.js';
 export { knexResponse, withoutPlugins } from './connection/driver-results.js';
 export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
 export { withoutNewTraces } from './connection/tracing.js';
 export type { EntrySwap } from './entries/entry-statements.js';
+export { damagedStoreError } from './opening/damaged-store.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
-export { isOptional, pendingMigrations, recordedVersion, type SchemaMigration } from './opening/schema-versions.js';
+export {
+  isOptional,
+  pendingMigrations,
+  recordedVersion,
+  type SchemaLocation,
+  type SchemaMigration,
+} from './opening/schema-versions.js';
 export { loggerOf, type StoreLogger } from './opening/store-logger.js';
 export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
 export { waitForDatabase } from './opening/wait-for-database.js';
+export { type BatchReads, type SizedRow, SMALL_PAYLOAD_BYTES_MAX } from './queries/batch-reads.js';
 export { RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
+export type { Sieve } from './queries/sieve.js';
 export { LOST_QUEUE } from './queue-registry.js';
+export { byNumber } from './rows/by-number.js';
 export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';
 export { DEBOUNCED } from './rows/debounced.js';

@@ -130,6 +130,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   readonly backgroundTasks: BackgroundTasks;
   readonly #runtime: StoreRuntime<Transaction>;
   readonly #threadRenewal: SqlStoreParts<Transaction>['threadRenewal'];
+  readonly #warnings: readonly string[];
   /** Calls in flight. */
   readonly #calls = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
@@ -139,10 +140,14 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return new SqlStore(parts, await StoreRuntime.begin(parts));
   }
 
-  private constructor({ kind, threadRenewal }: SqlStoreParts<Transaction>, runtime: StoreRuntime<Transaction>) {
+  private constructor(
+    { kind, threadRenewal, warnings = [] }: SqlStoreParts<Transaction>,
+    runtime: StoreRuntime<Transaction>,
+  ) {
     this.capabilities = { kind, ...SQL_CAPABILITIES };
     this.#runtime = runtime;
     this.#threadRenewal = threadRenewal;
+    this.#warnings = warnings;
     this.backgroundTasks = runtime.condition.tasks;
     publishFailures(this, `${hostname()}:${process.pid}`);
   }
@@ -265,6 +270,11 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#call(() => this.#runtime.reader.job(id));
   }
 
+  async jobDetails(ids: readonly JobId[]): Promise<(JobDetail | undefined)[]> {
+    const checked = checkedJobIds('ids', ids);
+    return this.#read(() => this.#runtime.reader.jobDetails(checked));
+  }
+
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
     this.#requireOpen();
     checkEndWait(queue, id, signal);
@@ -372,7 +382,8 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   health(): StoreHealth {
-    return this.backgroundTasks.addTo(this.#runtime.condition.health());
+    const health = this.backgroundTasks.addTo(this.#runtime.condition.health());
+    return this.#warnings.length === 0 ? health : { ...health, warnings: this.#warnings };
   }
 
   /** Never throws. @internal */

@@ -4,6 +4,7 @@ import type { EntryStatements, EntrySwap } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
 import type { MaintenanceStatements } from './maintenance/maintenance-statements.js';
+import type { BatchReads } from './queries/batch-reads.js';
 import type { QueryStatements } from './queries/query-statements.js';
 import type {
   EnqueuedRow,
@@ -232,6 +233,8 @@ export interface Queries {
 }
 
 export interface SqlDatabase extends Queries {
+  /** Without it, jobs are read one by one, and a search is slower and not bounded in bytes. */
+  readonly batchReads?: BatchReads;
   /** Sends the statements of `work`, which must start all of them synchronously, in one round trip. */
   batch?<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result>;
   /** Runs `work` in a transaction, which is rolled back if it throws. After a rollback by the server, it runs again. */

@@ -15,8 +15,8 @@ export interface SqlConnectionOptions<Pool> {
   /** An existing pool to use instead of creating one. `close()` leaves it open. */
   readonly pool?: Pool;
   /**
-   * The schema of the store's tables. Default: `holdfast`, or the URL's database for a MySQL user who has no privileges
-   * on `holdfast`.
+   * The schema of the store's tables. On MySQL it is a database, so give each environment on a server its own.
+   * Default: `holdfast`, or the URL's database for a MySQL user who cannot write to `holdfast`.
    */
   readonly schema?: string;
   /** The time limit for opening a connection. Default: 5000. */

@@ -26,6 +26,10 @@ export interface SqlStoreParts<Transaction> {
   readonly transactions: CallerTransactions<Transaction>;
   /** How a thread renews leases. Returns `undefined` if the store uses the application's pool. */
   readonly threadRenewal?: () => RenewalModule | undefined;
+  /** The error for a store without its id, which only truncating the tables removes. */
+  readonly truncatedError?: () => Error;
+  /** Mistakes in the setup, which `health()` reports. */
+  readonly warnings?: readonly string[];
   /** Resolves when no query is in flight on the pool. */
   readonly idle: () => Promise<void>;
   readonly ends: () => Promise<void>;

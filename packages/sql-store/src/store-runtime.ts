@@ -110,7 +110,8 @@ export class StoreRuntime<Transaction> {
     const incarnation = new IncarnationWatch(database);
     await incarnation.check();
     const [process] = await database.run('nextProcess', []);
-    if (meta === undefined || process === undefined) throw new StoreOpenError(parts.location, MISSING_STORE_ID);
+    if (meta === undefined || process === undefined)
+      throw parts.truncatedError?.() ?? new StoreOpenError(parts.location, MISSING_STORE_ID);
     const run = new StoreRuntime(parts, meta, process.id, incarnation);
     const forget = () => {
       run.#queues.forget();

@@ -18,7 +18,9 @@ import {
   type MysqlStoreOptions,
   readMigrateOptions,
 } from './options.js';
+import { checkApplicationDatabase } from './schema/application-database.js';
 import { claimDefaultSchema, findSchema } from './schema/discovery.js';
+import { damageError } from './schema/inspection.js';
 import { type MigrationPlan, migrate, migrationText, missingMigrations, slowMigrations } from './schema/migrator.js';
 import { Schema } from './sql/schema.js';
 import type { Environment } from './sql/statement-context.js';
@@ -39,7 +41,7 @@ export const REAL_ENVIRONMENT: Environment = {
  * @throws InvalidArgumentError if an option is invalid
  * @throws StoreOpenError if the database is unreachable or unsuitable
  * @example
- * const store = await openMysqlStore({ connectionString: process.env.DATABASE_URL });
+ * const store = await openMysqlStore({ connectionString: process.env.DATABASE_URL, schema: process.env.JOBS_DATABASE });
  */
 export async function openMysqlStore(options: MysqlStoreOptions): Promise<MysqlStore> {
   return openMysqlStoreIn(options, REAL_ENVIRONMENT);
@@ -65,7 +67,9 @@ export type MysqlStoreSource = SqlStoreSource<MysqlStore>;
  * Describes a store without connecting. It never throws, so tests that replace the store need no database. Errors are
  * thrown when the application starts.
  * @example
- * HoldfastModule.forRoot({ store: mysqlStore({ connectionString: process.env.DATABASE_URL }) });
+ * HoldfastModule.forRoot({
+ *   store: mysqlStore({ connectionString: process.env.DATABASE_URL, schema: process.env.JOBS_DATABASE }),
+ * });
  */
 export function mysqlStore(options: MysqlStoreOptions): MysqlStoreSource {
   return sqlStoreSource(describeLocation(options), options, openMysqlStore);
@@ -89,7 +93,7 @@ export interface MigrateOptions extends MysqlConnection {
  * Creates or upgrades the store's tables.
  * @returns the SQL that ran (or would run, with `dryRun`); empty if the schema is up to date
  * @example
- * await migrateMysqlStore({ connectionString: process.env.DATABASE_URL });
+ * await migrateMysqlStore({ connectionString: process.env.DATABASE_URL, schema: process.env.JOBS_DATABASE });
  */
 export async function migrateMysqlStore(given: MigrateOptions): Promise<string> {
   const options = readMigrateOptions(given);
@@ -125,6 +129,8 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
     return await withOpenErrors(options, server, { acceptDataLoss, mayCreate }, async (plan) => {
       await migrateOnOpen(plan, options);
       const { schema } = plan;
+      const warning = await checkApplicationDatabase(plan, options.requestedSchema);
+      if (warning !== undefined) options.logger.warn(warning);
       const lacksNames = (await missingMigrations(plan)).some(({ statements }) => statements === NAMES);
       const database = lacksNames ? plan.database : plan.database.withNameIndexes();
       const { callTimeoutMs } = options;
@@ -145,6 +151,8 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
         link,
         transactions: new MysqlTransactions(database, schema, environment, link),
         threadRenewal: () => options.threadRenewal(schema.qualify('hf.lease'), schema.qualify(environment.now.text)),
+        truncatedError: () => damageError(plan, 'truncated'),
+        warnings: warning === undefined ? [] : [warning],
         idle: () => database.idle(),
         ends,
       });
@@ -175,7 +183,7 @@ async function withOpenErrors<Result>(
     const server = await checkServer(database, acceptDataLoss, logger);
     // Runs even if `claimDefaultSchema` follows, so that advice on privileges names the chosen database.
     schema = await findSchema(database, requested);
-    if (mayCreate && requested === undefined) schema = await claimDefaultSchema(database, server);
+    if (mayCreate && requested === undefined) schema = await claimDefaultSchema(database, server, logger);
     return await open({ database: database.withSchema(schema, server.kind === 'MariaDB'), server, schema });
   } catch (error) {
     if (error instanceof HoldfastError && error.code !== 'STORE_FAILED') throw error;

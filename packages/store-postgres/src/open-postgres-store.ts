@@ -28,6 +28,7 @@ import {
   readMigrateOptions,
 } from './options.js';
 import { readFeatures } from './schema/features.js';
+import { damageError } from './schema/inspection.js';
 import { buildIndexes, migrate, neededUpgrade, transactional, upgradeText } from './schema/migrator.js';
 import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';
@@ -179,6 +180,7 @@ async function begin(
     link: sessionPool && new PostgresLink({ pool: sessionPool, schema, location, callTimeoutMs, calls }),
     transactions: new PostgresTransactions(database, new Calls(schema, features.inTransactions)),
     threadRenewal: options.threadRenewal,
+    truncatedError: () => damageError(options, 'truncated'),
     idle: () => database.idle(),
     ends,
   });

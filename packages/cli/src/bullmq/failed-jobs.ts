@@ -4,6 +4,7 @@
 
 import type { ActionOrigin, JobDetail, JobError, JobId, JobStore } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { jobDetails } from '@holdfast/core/internal/operator';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import { digestOf } from './convert-job.js';
@@ -38,10 +39,10 @@ export async function recoverFailedJobs(
   let cursor: string | undefined;
   do {
     const page = await store.browse({ queue }, { limit: 200, ...(cursor && { cursor }) });
-    const candidates = page.rows.filter(({ maxAttempts }) => maxAttempts === 1);
-    for (const job of await Promise.all(candidates.map(({ id }) => store.job(id)))) {
-      const digest = digestOf(job?.headers);
-      if (job === undefined || job.clonedFrom !== undefined || !unseen.delete(digest)) continue;
+    const candidates = page.rows.filter(({ maxAttempts }) => maxAttempts === 1).map(({ id }) => id);
+    for await (const job of jobDetails(store, candidates)) {
+      const digest = digestOf(job.headers);
+      if (job.clonedFrom !== undefined || !unseen.delete(digest)) continue;
       if (isIncomplete(job)) incomplete.push(job.id);
       else imported.push(digest);
     }

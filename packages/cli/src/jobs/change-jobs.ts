@@ -1,6 +1,6 @@
 import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore } from '@holdfast/contract';
 import { jobIdOf } from '@holdfast/contract/filter';
-import { withStepSearch } from '@holdfast/core/internal/operator';
+import { jobDetails, withStepSearch } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -76,9 +76,10 @@ function unneededText(count: number, { skipUnneededChildren, dryRun }: ChangeCom
 
 async function selectionOf(command: ChangeCommand, store: JobStore, nowMs: number): Promise<BulkTarget['selection']> {
   const ids = command.filter.map(jobIdOf);
-  const named = await Promise.all(ids.map((id) => store.job(id)));
-  if (named.length > 0 && !named.includes(undefined)) return { ids };
-  if (named.filter((job) => job !== undefined).length > 1) throw noSuchJob(command.filter[named.indexOf(undefined)]);
+  const found: string[] = [];
+  for await (const { id } of jobDetails(store, ids)) found.push(id);
+  if (found.length > 0 && found.length === ids.length) return { ids };
+  if (found.length > 1) throw noSuchJob(command.filter[ids.findIndex((id) => !found.includes(id))]);
 
   const filter = await jobFilter(command, store, nowMs);
   requireDeliberate(filter, command);

@@ -22,6 +22,8 @@ describe('filter rules', () => {
     ['{"a":null}', 'a', 'null', true],
     ['{"a":"\\u0078"}', 'a', 'x', true],
     ['{"a":""}', 'a', '', true],
+    ['{"a":1e3}', 'a', '1000', false],
+    ['{"a":1e3,"b":"\\n"}', 'a', '1000', false],
     ['{"a":{}}', 'a.constructor', 'x', false],
     ['{"__proto__":"x"}', '__proto__', 'x', true],
     ['{"a":{"b":1}}', 'a', '1', false],

@@ -21,7 +21,10 @@ export function containsText(message: string, text: string): boolean {
   return new TextSearch(text).inText(message);
 }
 
-/** Whether a JSON payload has a string, number, boolean or null at `path` whose string form equals `value`. */
+/**
+ * Whether a JSON payload has a string, number, boolean or null at `path` whose string form equals `value`. The payload
+ * must spell a number in the same way, so `1e3` does not match `1000`.
+ */
 export function payloadHas(payload: Payload, { path, value }: PayloadField): boolean {
   if (typeof payload !== 'string') return false;
   const wanted = composed(value);
@@ -38,5 +41,5 @@ export function payloadHas(payload: Payload, { path, value }: PayloadField): boo
     place = Reflect.get(place, name);
   }
   if (typeof place === 'string') return composed(place) === wanted;
-  return (typeof place === 'number' || typeof place === 'boolean' || place === null) && String(place) === value;
+  return (typeof place !== 'object' || place === null) && String(place) === value && payload.includes(value);
 }

@@ -27,10 +27,15 @@ export async function* matchingPages(
   } while (cursor !== undefined);
 }
 
-/** The jobs with these ids, in order, without those that the store has deleted. */
-export async function* jobDetails(store: Pick<JobStore, 'job'>, ids: readonly JobId[]): AsyncGenerator<JobDetail> {
-  for (let start = 0; start < ids.length; start += CONCURRENT_READS) {
-    const jobs = await Promise.all(ids.slice(start, start + CONCURRENT_READS).map((id) => store.job(id)));
+/** The jobs with these ids, in order, without those that the store has deleted. Few bytes are read ahead. */
+export async function* jobDetails(
+  store: Pick<JobStore, 'job' | 'jobDetails'>,
+  ids: readonly JobId[],
+): AsyncGenerator<JobDetail> {
+  for (let start = 0; start < ids.length; ) {
+    const jobs = await (store.jobDetails?.(ids.slice(start, start + STORE_LIMITS.pageRowsMax)) ??
+      Promise.all(ids.slice(start, start + CONCURRENT_READS).map((id) => store.job(id))));
+    start += jobs.length;
     yield* jobs.filter((job) => job !== undefined);
   }
 }

@@ -18,6 +18,7 @@ export type QueueStore<Transaction = never> = Pick<
   | 'enqueue'
   | 'queues'
   | 'job'
+  | 'jobDetails'
   | 'keyHolder'
   | 'redrive'
   | 'cancel'

@@ -39,6 +39,13 @@ async function faultyStore() {
   return { faults, root: HoldfastModule.forRoot({ store: { open: async () => faulty } }) };
 }
 
+it('lists the warnings of a store, and stays up', async () => {
+  const { faults, root } = await faultyStore();
+  const { app } = await startAppWith(root, metadata);
+  faults.health = { status: 'open', reopened: 0, warnings: ['Another application uses this store.'] };
+  expect(await app.get(HoldfastHealth).check()).toMatchObject({ status: 'up', warnings: faults.health.warnings });
+});
+
 it('is up while stores are open and workers claim', async () => {
   const { app } = await startApp(metadata);
   expect(await app.get(HoldfastHealth).check({ oldestReadyMsMax: 60_000 })).toEqual({

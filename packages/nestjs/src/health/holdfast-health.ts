@@ -62,7 +62,7 @@ export class HoldfastHealth {
     );
     const claims = workers.map(({ problem }) => problem).filter((problem) => problem !== undefined);
     const problems = [...waits.flat(), ...claims, ...stores.flatMap(([name, health]) => criticalTasks(name, health))];
-    const warnings = this.#warnings.list();
+    const warnings = [...this.#warnings.list(), ...stores.flatMap(([, health]) => health.warnings ?? [])];
     return {
       status: problems.length === 0 ? 'up' : 'down',
       problems,

@@ -32,6 +32,15 @@ export class LockTimeoutError extends StoreFailedError {
   }
 }
 
+const SERVER_FULL_CODES: readonly unknown[] = ['53300', 'ER_CON_COUNT_ERROR'];
+/** The limits of a MySQL user and of PgBouncer have no specific code. */
+const SERVER_FULL_MESSAGE = /'max_user_connections'|^no more connections allowed|^client connections exceeded/;
+
+/** Whether a driver failed to connect because of a limit on connections. */
+export function isServerFull(error: unknown): boolean {
+  return SERVER_FULL_CODES.includes(Object(error).code) || SERVER_FULL_MESSAGE.test(reasonOf(error));
+}
+
 /** Whether the database rejected a statement and stored nothing. */
 export function isStatementError(error: unknown, errors: Pick<DriverErrors, 'isRefusal'>): boolean {
   return error instanceof StoreFailedError && error.outcome === 'rejected' && errors.isRefusal(error.cause);
@@ -64,7 +73,7 @@ export function reasonOf(error: unknown): string {
 
 /** Describes an error that came from the connection and not from the server. */
 export function connectionFailure(error: unknown, location: string): string {
-  const reason = reasonOf(error);
+  const reason = reasonOf(error).replace(/\.$/, '');
   const isUntrusted = /self.signed certificate|unable to (verify|get local issuer)/.test(reason);
   const hint = isUntrusted ? " Pass the server's CA as sslrootcert in the URL, or as the option ssl: { ca }." : '';
   return `The database ${location} cannot be reached: ${reason}.${hint}`;

@@ -1,3 +1,4 @@
+import { StoreFailedError } from '@holdfast/contract';
 import { followFakeTimers } from '@holdfast/contract/internal';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ConnectionGate } from './connection-gate.js';
@@ -7,6 +8,8 @@ beforeEach(() => {
   onTestFinished(followFakeTimers());
   onTestFinished(() => void vi.useRealTimers());
 });
+
+const newGate = (options = {}) => new ConnectionGate({ callTimeoutMs: 30_000, reached() {}, ...options });
 
 /** Runs the calls to their end, and returns the most that were in flight. */
 async function peakOf(gate: ConnectionGate, calls: number, callMs: number): Promise<number> {
@@ -24,15 +27,61 @@ async function peakOf(gate: ConnectionGate, calls: number, callMs: number): Prom
 }
 
 it('serves a burst with three connections, unless it is both large and slow', async () => {
-  expect(await peakOf(new ConnectionGate(), 20, 10)).toBe(3);
-  expect(await peakOf(new ConnectionGate(), 12, 150)).toBe(3);
-  expect(await peakOf(new ConnectionGate(), 60, 150)).toBeGreaterThan(10);
+  expect(await peakOf(newGate(), 20, 10)).toBe(3);
+  expect(await peakOf(newGate(), 12, 150)).toBe(3);
+  expect(await peakOf(newGate(), 60, 150)).toBeGreaterThan(10);
 });
 
 it('admits all calls when they keep waiting, and falls back when the load has gone', async () => {
-  const gate = new ConnectionGate();
+  const gate = newGate();
   expect(await peakOf(gate, 8, 1000)).toBe(8);
   expect(await peakOf(gate, 8, 10)).toBe(8);
   for (let quiet = 0; quiet < 3; quiet++) await peakOf(gate, 1, 10_000);
   expect(await peakOf(gate, 8, 10)).toBe(3);
+});
+
+/** A server that rejects a call while `free` connections are in use. */
+function fullServer(free: number) {
+  const server = { free, rejected: 0, served: [] };
+  const call = (index: number) => async () => {
+    if (server.free === 0) {
+      server.rejected++;
+      throw new StoreFailedError('rejected', 'Too many connections.', { cause: { code: '53300' } });
+    }
+    server.free--;
+    server.served.push(index);
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    server.free++;
+  };
+  return { server, call };
+}
+
+it('serves calls in order with the connections that a full server allows, and warns once', async () => {
+  const [warn, reached] = [vi.fn(), vi.fn()];
+  const [gate, { server, call }] = [newGate({ logger: { warn }, reached }), fullServer(2)];
+  const indexes = Array.from({ length: 40 }, (_, index) => index);
+  const all = Promise.all(indexes.map((index) => gate.run(call(index))));
+  await vi.advanceTimersByTimeAsync(2200);
+  expect(server.served).toEqual(indexes);
+  await all;
+  expect(server.rejected).toBeLessThan(12);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/^Too many connections.*connectionsMax/)]]);
+  expect(reached).not.toHaveBeenCalled();
+});
+
+it('waits for a first connection until callTimeoutMs, and then fails all calls together', async () => {
+  const reached = vi.fn();
+  const [gate, { server, call }] = [newGate({ callTimeoutMs: 8000, reached }), fullServer(0)];
+  const failing = Promise.allSettled(Array.from({ length: 500 }, (_, index) => gate.run(call(index))));
+  await vi.advanceTimersByTimeAsync(4000);
+  const later = gate.run(call(500));
+  await vi.advanceTimersByTimeAsync(4200);
+  expect(await failing).toEqual(Array(500).fill({ status: 'rejected', reason: expect.any(StoreFailedError) }));
+  expect(reached).toHaveBeenCalledWith({ code: '53300' });
+  expect(server.rejected).toBeLessThan(50);
+
+  server.free = 100;
+  await vi.advanceTimersByTimeAsync(6000);
+  await later;
+  expect(await peakOf(gate, 8, 1000)).toBe(8);
 });

@@ -139,3 +139,22 @@ it('reports and replaces a connection that is unresponsive for 30 seconds', asyn
   expect(link.made).toBe(2);
   await session.close();
 });
+
+it('does its own maintenance, and reports no outage, while a full server rejects its connection', async () => {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
+  const connect = vi.fn().mockResolvedValue({ ...QUIET, leads: async () => false });
+  const reached = vi.fn();
+  const link = { silenceMs: 30_000, connect };
+  const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached }, 1);
+  await session.connect();
+  connect.mockRejectedValueOnce({ code: '53300' });
+  connect.mock.calls[0][1].lost(new Error('terminated'));
+  expect(await session.leads()).toBe(false);
+  reached.mockClear();
+  await vi.advanceTimersByTimeAsync(100);
+  expect([await session.leads(), reached.mock.calls]).toEqual([true, []]);
+  await vi.advanceTimersByTimeAsync(200);
+  expect([await session.leads(), reached.mock.calls]).toEqual([false, [[undefined]]]);
+  await session.close();
+});

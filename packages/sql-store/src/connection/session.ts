@@ -3,6 +3,7 @@ import type { BackgroundTask } from '@holdfast/contract/internal';
 import { realTime } from '@holdfast/contract/internal';
 import type { Queries } from '../statements.js';
 import { Announcer, type AnnouncerListeners } from './announcer.js';
+import { isServerFull } from './call-failure.js';
 import type { SessionConnection, SessionLink } from './session-link.js';
 import { withTimeout } from './timeouts.js';
 import { outsideTrace, withoutNewTraces } from './tracing.js';
@@ -33,6 +34,8 @@ export class Session {
   readonly #processId: number;
   #connection: SessionConnection | undefined;
   #leads = false;
+  /** Whether the latest attempt to reconnect found the server full. */
+  #isLockedOut = false;
   #triedAtMs = Number.NEGATIVE_INFINITY;
   #closed = false;
   #retry: NodeJS.Timeout | undefined;
@@ -74,10 +77,13 @@ export class Session {
     return this.#connection?.tell !== undefined;
   }
 
-  /** Whether this process is the leader, which runs maintenance. The lock lasts as long as the connection. */
+  /**
+   * Whether this process runs maintenance. The leader's lock lasts as long as its connection. A process that a full
+   * server keeps out cannot rely on a leader, because pools may hold all connections indefinitely.
+   */
   async leads(): Promise<boolean> {
     const connection = this.#connection;
-    if (connection === undefined) return false;
+    if (connection === undefined) return this.#isLockedOut;
     if (this.#leads || realTime.monotonicMs() - this.#triedAtMs < LEADER_RETRY_MS) return this.#leads;
     this.#triedAtMs = realTime.monotonicMs();
     const leads = await untraced(() => connection.leads());
@@ -121,7 +127,7 @@ export class Session {
     if (this.#connection !== connection || this.#closed) return;
     this.#connection = undefined;
     realTime.clearInterval(this.#ping);
-    this.#leads = false;
+    this.#leads = this.#isLockedOut = false;
     connection.end();
     this.#options.reached(error ?? lostConnection());
     this.#reconnect(RECONNECT_MS_MIN);
@@ -137,7 +143,8 @@ export class Session {
           this.announcer.resume();
         },
         (error: unknown) => {
-          this.#options.reached(error);
+          this.#isLockedOut = isServerFull(error);
+          if (!this.#isLockedOut) this.#options.reached(error);
           this.#reconnect(Math.min(afterMs * 2, RECONNECT_MS_MAX));
         },
       );

@@ -12,6 +12,7 @@ import type {
   StoreIdentity,
 } from '@holdfast/contract/moving';
 import { pauseOf } from '../queries/store-reader.js';
+import { byNumber } from '../rows/by-number.js';
 import { JobIds } from '../rows/job-ids.js';
 import type { PauseRow } from '../rows/queue-rows.js';
 import { exportEntries } from './entry-transfer.js';
@@ -134,14 +135,4 @@ function rangeOf(sizes: readonly (NumberedRow & { readonly payload_size: number 
     last = number;
   }
   return [sizes[0]?.number, last] as const;
-}
-
-function byNumber<Row extends NumberedRow>(rows: readonly Row[]): ReadonlyMap<number, Row[]> {
-  const found = new Map<number, Row[]>();
-  for (const row of rows) {
-    const known = found.get(row.number);
-    if (known === undefined) found.set(row.number, [row]);
-    else known.push(row);
-  }
-  return found;
 }

@@ -1,6 +1,6 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
-import { IdleTimeoutError, reasonOf } from '../connection/call-failure.js';
+import { IdleTimeoutError, isServerFull, reasonOf } from '../connection/call-failure.js';
 import { retryIfBlocked, TimeoutError } from '../connection/timeouts.js';
 import type { StoreLogger } from './store-logger.js';
 
@@ -20,10 +20,10 @@ const UNAVAILABLE_CODES: readonly unknown[] = [
     'EAI_AGAIN',
     'ENOENT',
   ],
-  // PostgreSQL is shutting down, has crashed, is starting up or has no free connection.
-  ...['57P01', '57P02', '57P03', '53300'],
+  // PostgreSQL is shutting down, has crashed or is starting up.
+  ...['57P01', '57P02', '57P03'],
   // The same on MySQL.
-  ...['ER_SERVER_SHUTDOWN', 'PROTOCOL_CONNECTION_LOST', 'ER_CON_COUNT_ERROR'],
+  ...['ER_SERVER_SHUTDOWN', 'PROTOCOL_CONNECTION_LOST'],
 ];
 /** Driver timeouts, lost `pg` connections and the errors of PgBouncer have no specific code. */
 const UNAVAILABLE_MESSAGE = /timed out|timeout|Connection terminated|server login has been failing/;
@@ -64,7 +64,7 @@ export async function waitForDatabase<Result>(
 
 function isUnavailable(error: unknown): boolean {
   if (error instanceof AggregateError) return error.errors.some(isUnavailable);
-  if (error instanceof TimeoutError || error instanceof IdleTimeoutError) return true;
+  if (error instanceof TimeoutError || error instanceof IdleTimeoutError || isServerFull(error)) return true;
   const code = (error as { readonly code?: unknown } | undefined)?.code;
   return UNAVAILABLE_CODES.includes(code) || UNAVAILABLE_MESSAGE.test(reasonOf(error));
 }

@@ -1,21 +1,34 @@
 import type { JobFilter, JobRow, JobState, Page, PageRequest, Payload } from '@holdfast/contract';
+import { listsPayload } from '@holdfast/contract/internal';
 import { type IdMatch, isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { payloadOf } from '../rows/columns.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
-import type { Queries } from '../statements.js';
-import { rowMatcher, type SearchBounds, type Searched, type Slice, searchJobs, sliceOfRanges } from './job-search.js';
+import type { SqlDatabase } from '../statements.js';
+import { SMALL_PAYLOAD_BYTES_MAX } from './batch-reads.js';
+import {
+  rowMatcher,
+  type SearchBounds,
+  type Searched,
+  type SearchSource,
+  type Slice,
+  searchJobs,
+  sliceOfRanges,
+} from './job-search.js';
 import type { JobScope, SearchRow } from './query-statements.js';
+import { sieveOf } from './sieve.js';
 
 /** Counting stops at this many matches. */
 const COUNTED_MAX = 10_000;
 /** After this long, a search returns the rows it has found so far. */
 const PAGE_MS_MAX = 250;
 
+type SliceOf<Row> = (scope: JobScope) => Slice<Row>;
+
 export interface JobBrowserParts {
-  readonly database: Queries;
+  readonly database: SqlDatabase;
   readonly queues: QueueRegistry;
   readonly jobIds: JobIds;
   readonly rows: RowReader;
@@ -38,7 +51,7 @@ export class JobBrowser {
     }
     if (isSearch(filter)) return this.#search(filter, scope, below, page);
     const [rows, [counted]] = await Promise.all([
-      this.#slice(filter, scope, page)(page.limit + 1, below),
+      this.#rowsOf(filter, page, page.payloadBytesMax)(scope)(page.limit + 1, below),
       this.#parts.database.run('count', [scope, COUNTED_MAX + 1]),
     ]);
     const shown = await this.#shown(rows.slice(0, page.limit), page);
@@ -61,7 +74,7 @@ export class JobBrowser {
   ): Promise<Searched> {
     const scope = await this.#scopeOf(filter, snapshot);
     if (scope === undefined) return { scanned: 0 };
-    return searchJobs(this.#slice(filter, scope), rowMatcher(filter, this.#parts.rows), found, below, bounds);
+    return searchJobs(this.#source(filter, scope), rowMatcher(filter, this.#parts.rows), found, below, bounds);
   }
 
   /** Returns all matching job numbers in enqueue order. The filter must not need a search. */
@@ -90,12 +103,14 @@ export class JobBrowser {
   async #search(filter: JobFilter, scope: JobScope, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
     const { jobIds, rows } = this.#parts;
     const found: SearchRow[] = [];
-    const slice = this.#slice(filter, scope, page, await this.#idMatch(filter));
+    const source = this.#source(filter, scope, page, await this.#idMatch(filter));
     const bounds = { limit: page.limit, scanMax: page.scanMax ?? LIMITS.pageScanDefault, longestMs: PAGE_MS_MAX };
     const { next, scanned } = await searchJobs(
-      slice,
+      source,
       rowMatcher(filter, rows),
-      (row) => found.push(row),
+      // A payload that was only read for the search must not outlive its batch.
+      (row) =>
+        found.push(listsPayload(page, row.payload_size) ? row : { ...row, payload_text: null, payload_bytes: null }),
       below,
       bounds,
     );
@@ -108,18 +123,30 @@ export class JobBrowser {
     };
   }
 
-  /** Returns a reader for the jobs in scope that match the filter's id. It fetches only the optional columns in use. */
-  #slice(filter: JobFilter, scope: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
-    const { database, jobIds } = this.#parts;
+  /** Reads the rows of jobs, with only the optional columns that the filter and the page use. */
+  #rowsOf(filter: JobFilter, page: PageRequest | undefined, bytesMax: number | undefined): SliceOf<SearchRow> {
     const isListed = page?.withPayload === true;
-    const withText = isListed || filter.payload !== undefined || filter.text !== undefined;
+    const withText = isListed || searchesPayloads(filter);
     const withRelations = (filter.schedule ?? filter.worker ?? filter.key) !== undefined;
-    const sliceOf =
-      (where: JobScope): Slice =>
-      (rows, below) =>
-        database.run('page', [where, below, rows, withText, isListed, withRelations]);
-    if (filter.id === undefined) return sliceOf(scope);
-    return sliceOfRanges(jobIds.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...scope, numbers }));
+    return (scope) => (rows, below) =>
+      this.#parts.database.run('page', [scope, below, rows, withText, isListed, withRelations, bytesMax]);
+  }
+
+  #source(filter: JobFilter, scope: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): SearchSource {
+    const { database, jobIds } = this.#parts;
+    const [reads, sieve] = [database.batchReads, sieveOf(filter)];
+    const withId = <Row extends { readonly number: number }>(sliceOf: SliceOf<Row>): Slice<Row> =>
+      filter.id === undefined
+        ? sliceOf(scope)
+        : sliceOfRanges(jobIds.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...scope, numbers }));
+    const smallMax = reads && SMALL_PAYLOAD_BYTES_MAX;
+    return {
+      rows: withId(this.#rowsOf(filter, page, smallMax)),
+      lacksPayload: ({ payload_size: size }) =>
+        size > (smallMax ?? size) && (searchesPayloads(filter) || (page !== undefined && listsPayload(page, size))),
+      scan: reads && sieve && withId((where) => (rows, below) => reads.scan(where, below, rows, sieve)),
+      read: (among) => this.#rowsOf(filter, page, undefined)({ ...scope, among })(among.length, null),
+    };
   }
 
   async #idMatch({ id = '' }: JobFilter): Promise<IdMatch> {
@@ -136,10 +163,10 @@ export class JobBrowser {
     return counts.reduce((sum, [, , count]) => sum + count, 0);
   }
 
-  async #shown(found: readonly SearchRow[], { withPayload }: PageRequest): Promise<JobRow[]> {
+  async #shown(found: readonly SearchRow[], page: PageRequest): Promise<JobRow[]> {
     const shown: JobRow[] = [];
     for (const row of found) {
-      const payload = withPayload ? await this.#payloadOf(row) : undefined;
+      const payload = listsPayload(page, row.payload_size) ? await this.#payloadOf(row) : undefined;
       shown.push({ ...this.#parts.rows.job(row), ...(payload === undefined ? {} : { payload }) });
     }
     return shown;
@@ -157,4 +184,8 @@ export class JobBrowser {
     const scope = await this.#parts.queues.scopeOf(filter);
     return scope && { ...scope, since: snapshot };
   }
+}
+
+function searchesPayloads({ payload, text }: JobFilter): boolean {
+  return payload !== undefined || text !== undefined;
 }

@@ -2,20 +2,32 @@ import type { JobFilter, JobRow } from '@holdfast/contract';
 import { matchesRelations, realTime } from '@holdfast/contract/internal';
 import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { headersOf, type RowReader } from '../rows/job-rows.js';
+import { BATCH_ROWS, inBatches, numbersToRead, type SizedRow } from './batch-reads.js';
 import type { SearchRow } from './query-statements.js';
 
-/** Rows per query. */
-const SLICE_ROWS = 500;
+/** While a search is quick, each `scan` statement examines more jobs than the last. */
+const SCAN = { growth: 4, jobsMax: 8000, quickMs: 50 };
 
 /** Reads up to `rows` jobs below a number, newest first. Returns fewer only when no more exist. */
-export type Slice = (rows: number, below: number | null) => Promise<readonly SearchRow[]>;
+export type Slice<Row = SearchRow> = (rows: number, below: number | null) => Promise<readonly Row[]>;
+
+/** Reads the jobs that match the indexed conditions of a search. */
+export interface SearchSource {
+  readonly rows: Slice;
+  /** Whether a row came without a payload that the search needs, because that is large. */
+  lacksPayload(row: SearchRow): boolean;
+  /** A faster form of `rows` that only says which jobs to read. */
+  readonly scan: Slice<SizedRow> | undefined;
+  /** Reads the rows of these jobs, with payloads of any size. */
+  read(numbers: readonly number[]): Promise<readonly SearchRow[]>;
+}
 
 export interface SearchBounds {
   /** The maximum number of matches. */
   readonly limit: number;
   /** The maximum number of jobs to scan. */
   readonly scanMax: number;
-  /** The time limit. At least one slice is always scanned. */
+  /** The time limit. At least one batch is always scanned. */
   readonly longestMs: number;
 }
 
@@ -26,12 +38,12 @@ export interface Searched {
 }
 
 /**
- * Scans jobs for conditions that no index covers, newest first. It reads in slices, so that claims are not held up.
- * @param slice reads the jobs that match the indexed conditions
+ * Scans jobs for conditions that no index covers, newest first. It reads in batches, so that claims are not held up
+ * and few payloads are in memory.
  * @param found called with each match
  */
 export async function searchJobs(
-  slice: Slice,
+  source: SearchSource,
   matches: (row: SearchRow) => boolean,
   found: (row: SearchRow) => void,
   below: number | null,
@@ -41,20 +53,53 @@ export async function searchJobs(
   let count = 0;
   let scanned = 0;
   let cursor = below;
-  for (;;) {
-    const wanted = Math.min(SLICE_ROWS, scanMax - scanned);
-    const scannedRows = await slice(wanted, cursor);
-    for (const row of scannedRows) {
-      const isFound = matches(row);
-      if (isFound && count === limit) return { scanned, ...nextOf(cursor) };
+  for await (const { jobs, rows, isLast } of batchesOf(source, below, scanMax)) {
+    const matching = new Map(rows.filter(matches).map((row) => [row.number, row]));
+    for (const { number } of jobs) {
+      const row = matching.get(number);
+      if (row !== undefined) {
+        if (count++ === limit) return { scanned, ...nextOf(cursor) };
+        found(row);
+      }
       scanned++;
-      cursor = row.number;
-      if (!isFound) continue;
-      count++;
-      found(row);
+      cursor = number;
     }
-    if (scannedRows.length < wanted) return { scanned };
-    if (scanned >= scanMax || realTime.monotonicMs() > untilMs) return { scanned, ...nextOf(cursor) };
+    if (isLast) return { scanned };
+    if (realTime.monotonicMs() > untilMs) break;
+  }
+  return { scanned, ...nextOf(cursor) };
+}
+
+interface Batch {
+  readonly jobs: readonly { readonly number: number }[];
+  /** Those of the jobs that may match. */
+  readonly rows: readonly SearchRow[];
+  /** Whether no older job exists. */
+  readonly isLast: boolean;
+}
+
+async function* batchesOf(source: SearchSource, below: number | null, scanMax: number): AsyncGenerator<Batch> {
+  let { scan } = source;
+  let [cursor, span] = [below, BATCH_ROWS];
+  for (let left = scanMax; left > 0; ) {
+    const [wanted, startedAtMs] = [Math.min(scan ? span : BATCH_ROWS, left), realTime.monotonicMs()];
+    left -= wanted;
+    const listed = scan ? [] : [...(await source.rows(wanted, cursor))];
+    const sizeOf = (row: SearchRow): SizedRow => ({
+      number: row.number,
+      bytes: source.lacksPayload(row) ? row.payload_size : null,
+    });
+    const sized = scan ? await scan(wanted, cursor) : listed.map(sizeOf);
+    for (const jobs of inBatches(sized)) {
+      const numbers = numbersToRead(jobs);
+      const complete = listed.splice(0, jobs.length).filter((row) => !source.lacksPayload(row));
+      const rows = numbers.length === 0 ? complete : [...complete, ...(await source.read(numbers))];
+      yield { jobs, rows, isLast: sized.length < wanted && jobs.at(-1) === sized.at(-1) };
+    }
+    cursor = sized.at(-1)!.number;
+    // A sieve that most jobs pass costs more than it saves.
+    if (2 * numbersToRead(sized).length > sized.length) scan = undefined;
+    if (realTime.monotonicMs() - startedAtMs < SCAN.quickMs) span = Math.min(span * SCAN.growth, SCAN.jobsMax);
   }
 }
 
@@ -63,9 +108,12 @@ function nextOf(cursor: number | null) {
 }
 
 /** A slice over the jobs in these ranges, which are given highest first. */
-export function sliceOfRanges(ranges: readonly IdRange[], sliceOf: (range: IdRange) => Slice): Slice {
+export function sliceOfRanges<Row extends { readonly number: number }>(
+  ranges: readonly IdRange[],
+  sliceOf: (range: IdRange) => Slice<Row>,
+): Slice<Row> {
   return async (wanted, below) => {
-    const rows: SearchRow[] = [];
+    const rows: Row[] = [];
     for (const range of ranges) {
       const top = Math.min(range.below, below ?? range.below);
       if (top <= range.from || rows.length === wanted) continue;

@@ -12,7 +12,10 @@ export interface QueryStatements {
   deadJobs: StatementSignature<[numbers: readonly number[]], StoredJobRow>;
   /** The payloads, headers and timeouts of finished jobs. */
   endedContents: StatementSignature<[numbers: readonly number[]], ContentRow>;
-  /** A page of the jobs numbered below `below`, newest first, optionally with the columns of `SearchRow`. */
+  /**
+   * A page of the jobs numbered below `below`, newest first, optionally with the columns of `SearchRow`. A payload of
+   * more than `payloadBytesMax` may be null.
+   */
   page: StatementSignature<
     [
       scope: JobScope,
@@ -21,6 +24,7 @@ export interface QueryStatements {
       withPayload: boolean,
       withBytes?: boolean,
       withRelations?: boolean,
+      payloadBytesMax?: number | undefined,
     ],
     SearchRow
   >;
@@ -58,6 +62,8 @@ export interface JobScope {
   readonly since?: string;
   /** Only these job numbers. Ignoring it makes a lookup by id slower, but not wrong. */
   readonly numbers?: IdRange;
+  /** Only these jobs, which are looked up one by one. Set only for `page`, in a dialect with `BatchReads`. */
+  readonly among?: readonly number[];
   /** Only jobs of this flow. Ignoring it makes a search slower, but not wrong. */
   readonly flow?: string;
 }

@@ -19,11 +19,13 @@ import type { HeldKeys } from '../enqueue/held-keys.js';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
+import type { KeyRow } from '../rows/enqueue-rows.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
-import type { RowReader } from '../rows/job-rows.js';
+import type { JobDetailRow, RowReader } from '../rows/job-rows.js';
 import { markOf } from '../rows/marks.js';
 import type { PauseRow, QueueRow } from '../rows/queue-rows.js';
-import type { Queries, Statements } from '../statements.js';
+import type { SqlDatabase, Statements } from '../statements.js';
+import { inBatches, numbersToRead } from './batch-reads.js';
 import { JobBrowser, type JobBrowserParts } from './job-browser.js';
 
 export interface Baseline {
@@ -35,7 +37,7 @@ export interface Baseline {
 /** Runs the store's read-only queries. */
 export class StoreReader {
   readonly browser: JobBrowser;
-  readonly #database: Queries;
+  readonly #database: SqlDatabase;
   readonly #jobIds: JobIds;
   readonly #rows: RowReader;
   readonly #queues: JobBrowserParts['queues'];
@@ -55,14 +57,31 @@ export class StoreReader {
   async job(id: string): Promise<JobDetail | undefined> {
     const number = this.#jobIds.number(id);
     if (number === NO_MATCH) return undefined;
-    const [row] = await this.#database.run('detail', [number]);
-    if (row === undefined) return undefined;
-    const job = (await this.#withRetention([this.#rows.detail(row)]))[0]!;
-    if (job.dedupeKey === undefined) return job;
-    const queue_id = (await this.#queues.scopeOf({ queue: job.queue }))?.queueId;
-    const [window] =
-      queue_id === undefined ? [] : await this.#database.run('keyWindows', [[{ queue_id, key: job.dedupeKey }]]);
-    return window?.number === number && window.is_until_deleted ? { ...job, hasBusinessKey: true } : job;
+    return (await this.#detailsOf(await this.#database.run('detail', [number])))[0];
+  }
+
+  async jobDetails(ids: readonly JobId[]): Promise<(JobDetail | undefined)[]> {
+    const reads = this.#database.batchReads;
+    if (reads === undefined || ids.length === 0) return Promise.all(ids.slice(0, 1).map((id) => this.job(id)));
+    const numbers = ids.map((id) => this.#jobIds.number(id));
+    const sizes = new Map((await reads.sizes(numbers)).map(({ number, bytes }) => [number, bytes]));
+    const [batch = []] = inBatches(numbers.map((number) => ({ number, bytes: sizes.get(number) ?? null })));
+    const existing = numbersToRead(batch);
+    const rows = existing.length === 0 ? [] : await reads.details(existing);
+    const jobs = new Map((await this.#detailsOf(rows)).map((job, index) => [rows[index]!.number, job]));
+    return batch.map(({ number }) => jobs.get(number));
+  }
+
+  async #detailsOf(rows: readonly JobDetailRow[]): Promise<JobDetail[]> {
+    const jobs = await this.#withRetention(rows.map((row) => this.#rows.detail(row)));
+    const keys: KeyRow[] = [];
+    for (const { queue, dedupe_key: key } of rows) {
+      const queue_id = key === null ? undefined : (await this.#queues.scopeOf({ queue }))?.queueId;
+      if (queue_id !== undefined) keys.push({ queue_id, key: key! });
+    }
+    const windows = keys.length === 0 ? [] : await this.#database.run('keyWindows', [keys]);
+    const holders = new Set(windows.filter(({ is_until_deleted }) => is_until_deleted).map(({ number }) => number));
+    return jobs.map((job, index) => (holders.has(rows[index]!.number) ? { ...job, hasBusinessKey: true } : job));
   }
 
   async keyHolder(queue: string, key: string): Promise<JobId | undefined> {

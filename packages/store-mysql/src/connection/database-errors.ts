@@ -17,7 +17,6 @@ const READ_ONLY: readonly unknown[] = [1036, 1290, 1792, 1836, 1874];
 /** A column or an index with this name exists. */
 const DUPLICATE_NAME: readonly unknown[] = [1060, 1061];
 const DUPLICATE_KEY = 1062;
-const UNKNOWN_DATABASE = 1049;
 
 interface ServerError {
   readonly errno: number;
@@ -48,10 +47,6 @@ export function isDuplicateName(error: unknown): boolean {
 
 export function isDuplicateKey(error: unknown): boolean {
   return isServerError(error) && error.errno === DUPLICATE_KEY;
-}
-
-export function isUnknownDatabase(error: unknown): boolean {
-  return isServerError(error) && error.errno === UNKNOWN_DATABASE;
 }
 
 export function isTlsUnsupported(error: unknown): boolean {

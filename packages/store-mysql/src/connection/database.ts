@@ -11,10 +11,13 @@ import {
   withTimeout,
 } from '@holdfast/sql-store';
 import {
+  type BatchReads,
   CallProgress,
   ConnectionGate,
+  type GateOptions,
   idleTimeoutMs,
   isRetried,
+  isServerFull,
   LockTimeoutError,
   Pipeline,
   type PipelineDriver,
@@ -26,11 +29,12 @@ import type { Scope } from '../sql/statement.js';
 import { type Environment, insertionIn, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
+import { jobDetails, jobSizes, scanJobs } from '../statements/job-queries.js';
 import { isLockTimeout, isReadOnly, mysqlErrors } from './database-errors.js';
 import { lowerLockWait, lowerTimeouts, RESTORE_LOCK_WAIT, RESTORE_TIMEOUTS } from './idle-timeouts.js';
 import { IN_TRANSACTION, type MysqlPool, type MysqlPoolConnection } from './pool.js';
 
-export interface DatabaseOptions {
+export interface DatabaseOptions extends GateOptions {
   readonly pool: MysqlPool;
   /** The connections of the store's own pool already have its session settings. */
   readonly isOwnPool: boolean;
@@ -77,11 +81,18 @@ export class Database implements SqlDatabase {
   readonly #options: DatabaseOptions;
   readonly #idleMs: number;
   readonly #connections: IdleConnections<MysqlPoolConnection>;
-  readonly #gate = new ConnectionGate();
+  readonly #gate: ConnectionGate;
+  readonly batchReads: BatchReads = {
+    scan: (...values) => this.connected((rows) => scanJobs({ ...this.#options.environment, rows }, ...values)),
+    sizes: (numbers) => jobSizes(this.latest, numbers),
+    details: (numbers) =>
+      this.begun(BEGIN.snapshot, (rows) => jobDetails({ ...this.#options.environment, rows }, numbers)),
+  };
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
     this.location = options.location;
+    this.#gate = new ConnectionGate(options);
     this.#idleMs = idleTimeoutMs(options.callTimeoutMs);
     this.#connections = new IdleConnections({
       take: () => taken(options.pool),
@@ -269,7 +280,7 @@ export class Database implements SqlDatabase {
     try {
       connection = await this.#connections.take();
     } catch (error) {
-      reached(error);
+      if (!isServerFull(error)) reached(error);
       throw callFailure(error, 'unsent', location, mysqlErrors);
     }
     const ping = () => this.#send(connection, 'select 1');

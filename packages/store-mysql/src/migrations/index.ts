@@ -33,9 +33,8 @@ export const MIGRATIONS: readonly Migration[] = [
 ];
 
 /** The tables that the store creates, for detecting name conflicts. */
-export const OBJECT_NAMES: readonly string[] = [
-  'migration',
-  ...MIGRATIONS.flatMap(({ statements }) =>
-    statements.flatMap((text) => /^create table if not exists hf\.(\w+)/.exec(text)?.[1] ?? []),
-  ),
-];
+export const OBJECT_NAMES: readonly string[] = ['migration', ...MIGRATIONS.flatMap(tablesOf)];
+
+export function tablesOf({ statements }: Migration): string[] {
+  return statements.flatMap((text) => /^create table if not exists hf\.(\w+)/.exec(text)?.[1] ?? []);
+}

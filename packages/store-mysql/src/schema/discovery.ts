@@ -1,12 +1,14 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { DEFAULT_SCHEMA, isSystemSchema } from '@holdfast/sql-store';
+import type { StoreLogger } from '@holdfast/sql-store/internal';
 import type { Database } from '../connection/database.js';
-import { isDenied, isUnknownDatabase } from '../connection/database-errors.js';
+import { isDenied, mysqlErrors } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
 import { Schema, TABLE_PREFIX } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
-import { createMigrationTable, hasMigrationTable } from './migrator.js';
+import { hasMigrationTable } from './inspection.js';
+import { createMigrationTable } from './migrator.js';
 import { withNamedLock } from './named-lock.js';
 
 type RunSql = StatementContext['rows'];
@@ -20,7 +22,7 @@ const MARKER = 'uses_own_database';
 
 /**
  * Finds the store's tables, or chooses where to create them. An existing store always wins. A new one gets the database
- * `holdfast` if the user has privileges on it, and otherwise shares the connection's database.
+ * `holdfast` if the user may read and write there, and otherwise shares the connection's database.
  * @throws StoreOpenError if there are two stores, or one that this user cannot access
  */
 export function findSchema(database: Database, requested: string | undefined): Promise<Schema> {
@@ -34,12 +36,15 @@ export function findSchema(database: Database, requested: string | undefined): P
 /**
  * Chooses as `findSchema` does, and records the choice under a lock, so that no other process makes a different one.
  */
-export function claimDefaultSchema(database: Database, server: Server): Promise<Schema> {
+export function claimDefaultSchema(database: Database, server: Server, logger: StoreLogger): Promise<Schema> {
   return database.connected(async (runSql) => {
     const shared = await sharedSchema(runSql);
     if (shared === undefined) return DEDICATED;
     return withNamedLock(runSql, shared.lock('choose'), database.location, async () => {
       const schema = await choose(runSql, shared, database.location);
+      if ((await hasMarker(runSql, shared)) && !(await hasMigrationTable(runSql, schema))) {
+        logger.warn(`The store's tables in schema ${schema.name} were dropped, so it starts afresh, without its jobs.`);
+      }
       await createMigrationTable(runSql, { database, server, schema });
       if (schema === DEDICATED) await createMarker(runSql, shared);
       return schema;
@@ -55,28 +60,38 @@ async function namedSchema(runSql: RunSql, name: string): Promise<Schema> {
     : dedicated;
 }
 
-async function sharedSchema(runSql: RunSql): Promise<Schema | undefined> {
+/** The database that the connection names, unless it is the store's or a system database. */
+export async function applicationDatabase(runSql: RunSql): Promise<string | undefined> {
   const [row] = await runSql<{ name: string | null }>(sql`select database() as name`);
   const name = row?.name ?? DEFAULT_SCHEMA;
+  return name === DEFAULT_SCHEMA || isSystemSchema(name) ? undefined : name;
+}
+
+async function sharedSchema(runSql: RunSql): Promise<Schema | undefined> {
+  const name = await applicationDatabase(runSql);
   // Drivers would take a question mark in the name for a placeholder.
-  return name === DEFAULT_SCHEMA || isSystemSchema(name) || name.includes('?') ? undefined : Schema.shared(name);
+  return name === undefined || name.includes('?') ? undefined : Schema.shared(name);
 }
 
 async function choose(runSql: RunSql, shared: Schema, location: string): Promise<Schema> {
   const isMarked = await hasMarker(runSql, shared);
+  // A global grant, such as the one that Prisma recommends, can make a database visible but not usable.
+  const mayRead = await mayRun(runSql, 'select 1 from hf.migration where false');
+  const hasDedicated = mayRead && (await hasMigrationTable(runSql, DEDICATED));
   if (await hasMigrationTable(runSql, shared)) {
-    if (!isMarked && !(await hasMigrationTable(runSql, DEDICATED))) return shared;
+    if (!isMarked && !hasDedicated) return shared;
     throw new StoreOpenError(
       location,
       `there are two stores, in the database ${DEDICATED.name} and in the tables ${shared.name}. ` +
         `Choose one with the option schema: '${DEDICATED.database}' or '${shared.database}'.`,
     );
   }
-  if (await hasPrivilegesOn(runSql, DEDICATED)) return DEDICATED;
+  if (hasDedicated || (mayRead && (await mayRun(runSql, 'insert into hf.migration (privilege_check) values (0)'))))
+    return DEDICATED;
   if (!isMarked) return shared;
   throw new StoreOpenError(
     location,
-    `this application's jobs are in the database ${DEDICATED.name}, on which this user has no privileges. ` +
+    `this application's jobs are in the database ${DEDICATED.name}, on which this user lacks privileges. ` +
       `As an administrator, run: GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER ON ${DEDICATED.quotedDatabase}.* TO …. ` +
       `If that store is no longer used, drop the table ${shared.database}.${TABLE_PREFIX}${MARKER}.`,
   );
@@ -98,14 +113,16 @@ async function hasMarker(runSql: RunSql, { database }: Schema): Promise<boolean>
   return rows.length > 0;
 }
 
-/** For this statement, unlike SHOW TABLES on MySQL, both servers check privileges first, including those of roles. */
-async function hasPrivilegesOn(runSql: RunSql, { quotedDatabase }: Schema): Promise<boolean> {
+/**
+ * Tries a statement that changes nothing. Both servers check privileges first, including those of roles, so any other
+ * error shows that the user has them.
+ */
+async function mayRun(runSql: RunSql, statement: string): Promise<boolean> {
   try {
-    await runSql(new SqlText(`show create database ${quotedDatabase}`));
+    await runSql(new SqlText(DEDICATED.qualify(statement)));
     return true;
   } catch (error) {
-    if (isDenied(error)) return false;
-    if (isUnknownDatabase(error)) return true;
-    throw error;
+    if (!mysqlErrors.isRefusal(error)) throw error;
+    return !isDenied(error);
   }
 }

@@ -1,19 +1,13 @@
-import { foreignTablesError } from '@holdfast/sql-store';
-import {
-  MIGRATION_TIMEOUT_MS,
-  pendingMigrations,
-  recordedVersion,
-  type StoreLogger,
-  withProgress,
-} from '@holdfast/sql-store/internal';
+import { MIGRATION_TIMEOUT_MS, recordedVersion, type StoreLogger, withProgress } from '@holdfast/sql-store/internal';
 import { type Database, SERVER_NOW } from '../connection/database.js';
 import { isDenied, isDuplicateName, mysqlErrors } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
 import { NAMES } from '../migrations/0007-names.js';
-import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
+import type { Migration } from '../migrations/index.js';
 import type { Schema } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
+import { hasMigrationTable, missing, wasTruncated } from './inspection.js';
 import { withNamedLock } from './named-lock.js';
 
 export interface MigrationPlan {
@@ -72,6 +66,11 @@ export function migrate(
     database.withCallTimeout(MIGRATION_TIMEOUT_MS).connected((runSql) =>
       withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
         const migrations = (await missing(runSql, plan)).filter((migration) => !skipped.includes(migration));
+        if (migrations[0]?.version === 1 && (await wasTruncated(runSql, schema))) {
+          logger.warn(
+            `The store's tables in schema ${schema.name} were truncated, so it starts afresh, without its jobs.`,
+          );
+        }
         if (migrations.length > 0) await withShortWaits(runSql, () => apply(runSql, migrations, plan, starting));
         return migrations;
       }),
@@ -153,30 +152,6 @@ function recording(migration: Migration, done: readonly Migration[]): Migration 
 
 function filledIn(text: string, { schema, server }: MigrationPlan): string {
   return schema.qualify(text.replaceAll('%collation', server.collation).replaceAll('%now', SERVER_NOW.text));
-}
-
-/** @throws StoreOpenError if the schema requires a newer version, or has foreign tables with the store's names */
-async function missing(runSql: StatementContext['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
-  const tables = OBJECT_NAMES.map((name) => schema.prefix + name);
-  const found = await runSql<{ name: string }>(sql`
-    select table_name as name from information_schema.tables
-    where table_schema = ${schema.database} and table_name in (${tables}) order by table_name`);
-  if (found.length === 0) return [...MIGRATIONS];
-  const names = found.map(({ name }) => name);
-  if (!(await hasMigrationTable(runSql, schema))) throw foreignTablesError(database.location, schema.database, names);
-  const rows = await runSql<{ version: number }>(new SqlText(schema.qualify('select version from hf.migration')));
-  return pendingMigrations(MIGRATIONS, rows, { schema: schema.name, location: database.location });
-}
-
-/** The query names both the database and the table, because otherwise the server opens every table. */
-export async function hasMigrationTable(
-  runSql: StatementContext['rows'],
-  { database, prefix }: Schema,
-): Promise<boolean> {
-  const columns = await runSql(sql`
-    select 1 from information_schema.columns where table_schema = ${database} and table_name = ${`${prefix}migration`}
-      and column_name in ('version', 'what', 'ran_at_ms')`);
-  return columns.length === 3;
 }
 
 /** @throws the server's error if the user may not run one of the statements */

@@ -6,9 +6,11 @@ import type {
   ExpiryRow,
   JobDetailRow,
   JobScope,
+  NumberedRow,
   SearchRow,
   StoredLeaseRow,
 } from '@holdfast/sql-store';
+import { type BatchReads, byNumber, type SizedRow, SMALL_PAYLOAD_BYTES_MAX } from '@holdfast/sql-store/internal';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { STATE_ROWS } from '../sql/job-tables.js';
 import { isRareName } from '../sql/name-indexes.js';
@@ -49,13 +51,18 @@ const CHANGED_IN = `coalesce(${ALL.map((alias) => `${alias}.changed_in`).join(',
  * Joins the table of one state, or all of them. Indexes are forced because the server would start with a scan of any
  * table that it believes to be empty, and then sort all jobs.
  */
-function joins({ state, queueId }: JobScope, isByQueue = false): SqlText {
+function joins(scope: JobScope, isByQueue = false): SqlText {
+  const { state } = scope;
   if (state !== undefined) {
     const number = new SqlText(`${STATE_TABLES[state].alias}.number`);
     return sql`${stateTable(state, isByQueue)} join hf.job j force index (primary) on j.number = ${number}
       join hf.queue q force index (primary) on q.id = j.queue_id`;
   }
-  return allJoins(queueId === undefined ? sql`primary` : sql`job_of_queue`);
+  return allJoins(jobIndex(scope));
+}
+
+function jobIndex({ queueId }: JobScope): SqlText {
+  return queueId === undefined ? sql`primary` : sql`job_of_queue`;
 }
 
 function stateTable(state: JobState, isByQueue: boolean): SqlText {
@@ -75,9 +82,10 @@ async function matching(
   db: StatementContext,
   scope: JobScope,
   usualTables: () => SqlText | Promise<SqlText>,
+  moreJoins = sql``,
 ): Promise<SqlText> {
-  if (!(await isRareName(db, scope.name))) return sql`from ${await usualTables()} where ${wanted(scope)}`;
-  return sql`from ${allJoins(sql`job_name`)} where j.name = ${scope.name!} and ${wanted(scope)}`;
+  if (!(await isRareName(db, scope.name))) return sql`from ${await usualTables()} ${moreJoins} where ${wanted(scope)}`;
+  return sql`from ${allJoins(sql`job_name`)} ${moreJoins} where j.name = ${scope.name!} and ${wanted(scope)}`;
 }
 
 function allJoins(index: SqlText): SqlText {
@@ -172,21 +180,68 @@ export const endedContents: Statement<'endedContents'> = {
   },
 };
 
-/** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
 export const page: Statement<'page'> = {
   scope: 'autocommit',
-  async run(db, [scope, below, limit, withPayload, withBytes, withRelations]) {
-    const number = new SqlText(`${scope.state === undefined ? 'j' : STATE_TABLES[scope.state].alias}.number`);
-    const from = below === null ? sql`` : sql`and ${number} < ${below}`;
-    const payload = withPayload ? sql`, j.payload_text` : sql``;
-    const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
-    const tables = async (): Promise<SqlText> => joins(scope, await areFewInQueue(db, scope));
+  async run(db, [scope, below, limit, withPayload, withBytes, withRelations, payloadBytesMax]) {
+    const payload = withPayload ? sql`, p.payload_text` : sql``;
+    const bytes = withBytes ? sql`, p.payload_bytes` : sql``;
     const relations = withRelations ? sql`, j.headers, j.dedupe_key, ${lastWorker(scope.state)} as last_worker` : sql``;
-    return db.rows<SearchRow>(sql`
-      select straight_join ${rowColumns(db, scope.state)}${payload}${bytes}${relations}
-      ${await matching(db, scope, tables)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
+    const columns = sql`${rowColumns(db, scope.state)}${payload}${bytes}${relations}`;
+    return db.rows<SearchRow>(await selectNewest(db, columns, scope, { below, limit, payloadBytesMax }));
   },
 };
+
+/** See `BatchReads.scan`. It lists changed jobs too, which saves joining the state tables. */
+export async function scanJobs(
+  db: StatementContext,
+  ...[{ since: _, ...scope }, below, limit, { patterns, inJob, inErrors }]: Parameters<BatchReads['scan']>
+): Promise<readonly SizedRow[]> {
+  // Comparing the bytes as Latin-1 is several times faster than UTF-8, and ignores the case of ASCII letters too.
+  const latin1 = (text: SqlText): SqlText =>
+    sql`convert(cast(${text} as binary) using latin1) collate latin1_general_ci`;
+  const has = (text: SqlText): SqlText =>
+    joined(
+      patterns.map((pattern) => sql`${latin1(text)} like ${latin1(sql`${pattern}`)}`),
+      ' or ',
+    );
+  const payload = sql`j.payload_size > ${SMALL_PAYLOAD_BYTES_MAX} or ${has(sql`p.payload_text`)}`;
+  const error = has(sql`concat(a.error_class, ': ', coalesce(a.error_message, ''))`);
+  const columns = sql`j.number, j.payload_size, (${inJob ? sql`${has(sql`j.name`)} or ${payload}` : false}) as passes`;
+  const jobs = scope.state === undefined ? sql`hf.job j force index (${jobIndex(scope)})` : undefined;
+  const bounds = { below, limit, payloadBytesMax: SMALL_PAYLOAD_BYTES_MAX };
+  // A subquery for each job would cost more than all the rest.
+  return db.rows(sql`
+    select distinct straight_join x.number, if(x.passes or a.token is not null, x.payload_size, null) as bytes
+    from (${await selectNewest(db, columns, scope, bounds, jobs)}) x
+      left join hf.attempt a force index (primary) on a.number = x.number and (${inErrors ? error : false})
+    order by x.number desc`);
+}
+
+interface Bounds {
+  readonly below: number | null;
+  readonly limit: number;
+  readonly payloadBytesMax: number | undefined;
+}
+
+/**
+ * `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. Payloads are
+ * in `p`, because InnoDB reads a column of `j` in full even if a condition then discards it.
+ */
+async function selectNewest(
+  db: StatementContext,
+  columns: SqlText,
+  scope: JobScope,
+  { below, limit, payloadBytesMax = Number.MAX_SAFE_INTEGER }: Bounds,
+  tables?: SqlText,
+): Promise<SqlText> {
+  const payloads = sql`left join hf.job p force index (primary) on p.number = if(j.payload_size <= ${payloadBytesMax}, j.number, null)`;
+  const number = new SqlText(`${scope.state === undefined ? 'j' : STATE_TABLES[scope.state].alias}.number`);
+  const isBelow = below === null ? sql`` : sql`and ${number} < ${below}`;
+  const jobs = scope.among
+    ? sql`from ${joins(scope)} ${payloads} where ${number} in (${scope.among}) and ${wanted(scope)}`
+    : await matching(db, scope, async () => tables ?? joins(scope, await areFewInQueue(db, scope)), payloads);
+  return sql`select straight_join ${columns} ${jobs} ${isBelow} order by ${number} desc ${atMost(limit)}`;
+}
 
 export const count: Statement<'count'> = {
   scope: 'autocommit',
@@ -224,35 +279,46 @@ export const NOTICE_TAG = sql`coalesce(r.notice_tag, s.notice_tag, l.notice_tag,
 
 type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
 
-/** One job with its payload, result and history. */
-export const detail: Statement<'detail'> = {
-  scope: 'snapshot',
-  async run(db, [number]) {
-    const [row] = await db.rows<DetailRow>(sql`
-      select ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
-        j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
-        e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
-        e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
-      from ${joins({})} where j.number = ${number}`);
-    if (row === undefined) return [];
-    return [{ ...row, backoff_doubles: Number(row.backoff_doubles) === 1, ...(await historyOf(db, number)) }];
-  },
-};
+export const detail: Statement<'detail'> = { scope: 'snapshot', run: (db, [number]) => jobDetails(db, [number]) };
 
-async function historyOf(
-  db: StatementContext,
-  number: number,
-): Promise<Pick<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>> {
-  return {
-    attempt_log: await db.rows<AttemptRow>(sql`select * from hf.attempt where number = ${number} order by token`),
-    notes: await db.rows<AttemptNoteRow>(
-      sql`select ${NOTE_COLUMNS} from hf.note where number = ${number} order by token`,
-    ),
-    acts: await db.rows<ActionRow>(sql`
-      select a.*, f.name as from_queue, t.name as to_queue from hf.act a
+/** Jobs with their payloads, results and histories. Must run in a snapshot. */
+export async function jobDetails(db: StatementContext, numbers: readonly number[]): Promise<JobDetailRow[]> {
+  const rows = await db.rows<DetailRow>(sql`
+    select straight_join ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key,
+      j.cloned_from, j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
+      e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
+      e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
+    from ${joins({})} where j.number in (${numbers})`);
+  if (rows.length === 0) return [];
+  const ofJobs = sql`force index (primary) where number in (${numbers}) order by number, token`;
+  const attempts = byNumber(await db.rows<AttemptRow & NumberedRow>(sql`select * from hf.attempt ${ofJobs}`));
+  const notes = byNumber(
+    await db.rows<AttemptNoteRow & NumberedRow>(sql`select ${NOTE_COLUMNS} from hf.note ${ofJobs}`),
+  );
+  const acts = byNumber(
+    await db.rows<ActionRow & NumberedRow>(sql`
+      select a.*, f.name as from_queue, t.name as to_queue from hf.act a force index (act_of_job)
         left join hf.queue f on f.id = a.from_queue_id left join hf.queue t on t.id = a.to_queue_id
-      where a.number = ${number} order by a.id`),
-  };
+      where a.number in (${numbers}) order by a.number, a.id`),
+  );
+  return rows.map((row) => ({
+    ...row,
+    backoff_doubles: Number(row.backoff_doubles) === 1,
+    attempt_log: attempts.get(row.number) ?? [],
+    notes: notes.get(row.number) ?? [],
+    acts: acts.get(row.number) ?? [],
+  }));
+}
+
+/** See `BatchReads.sizes`. */
+export function jobSizes(db: StatementContext, numbers: readonly number[]): Promise<readonly SizedRow[]> {
+  const total = (bytes: string, table: string, index = 'primary'): SqlText =>
+    new SqlText(`coalesce((select sum(${bytes}) from hf.${table} force index (${index}) where number = j.number), 0)`);
+  return db.rows(sql`
+    select j.number, cast(j.payload_size + ${total('result_size', 'ended', 'ended_number')}
+      + ${total('coalesce(length(error_message), 0) + coalesce(length(error_stack), 0)', 'attempt')}
+      + ${total('length(log_lines)', 'note')} as signed) as bytes
+    from hf.job j force index (primary) where j.number in (${numbers})`);
 }
 
 export const leases: Statement<'leases'> = {

@@ -31,6 +31,11 @@ type Inserted = { readonly serverStatus?: number } | null | undefined;
 /** The server error that `unlessRolledBack` provokes. */
 const SUBQUERY_OF_TWO_ROWS = 1242;
 const ROLLED_BACK = 'The transaction was rolled back while this call was running. Nothing was stored.';
+/** Error 1020. Not every library passes on its number. */
+const SNAPSHOT_CONFLICT = 'Record has changed since last read';
+const USE_READ_COMMITTED =
+  'Run this transaction at the isolation level READ COMMITTED. At higher levels, MariaDB 11.6.2 and later ' +
+  '(innodb_snapshot_isolation) roll it back when a job that it changes has changed since its first read.';
 
 const ABOUT_CONNECTION = sql`
   select connection_id() as id, @@character_set_connection = 'utf8mb4' as is_utf8,
@@ -122,7 +127,11 @@ export class CallerQueries implements Queries {
     try {
       return await this.#transaction.run(this.#schema.qualify(query.text), boundValues(query));
     } catch (error) {
-      throw isRolledBack(error) ? new StoreFailedError('rejected', ROLLED_BACK, { cause: error }) : error;
+      if (isRolledBack(error)) throw new StoreFailedError('rejected', ROLLED_BACK, { cause: error });
+      // The error stays the library's own, because applications retry their transactions by its code.
+      if (error instanceof Error && error.message.includes(SNAPSHOT_CONFLICT))
+        Reflect.set(error, 'message', `${error.message}. ${USE_READ_COMMITTED}`);
+      throw error;
     }
   }
 }

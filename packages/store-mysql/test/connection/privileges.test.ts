@@ -1,3 +1,4 @@
+import { checkFullServer, USER_CONNECTIONS } from '@holdfast/store-tests/suites';
 import { expect, it } from 'vitest';
 import { openMysqlStore } from '../../src/index.js';
 import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
@@ -82,5 +83,13 @@ databaseTest("a user with privileges only on the URL's database needs no schema 
     const store = await openMysqlStore({ connectionString: new URL(`/${harness.schema}`, url).href });
     await store.enqueue([JOB]).finally(() => store.close());
     expect(await harness.query(`select name from ${harness.schema}.holdfast_job`)).toEqual([{ name: JOB.name }]);
+  });
+});
+
+databaseTest('calls wait for the open connections of a user with a limit', async (harness) => {
+  await asUser(harness, async (user, connectionString) => {
+    await harness.query(`grant all on ${harness.schema}.* to ${user}`);
+    await harness.query(`alter user ${user} with max_user_connections ${USER_CONNECTIONS}`);
+    await checkFullServer(harness, Object.assign(new URL(connectionString), { pathname: '/' }).href);
   });
 });

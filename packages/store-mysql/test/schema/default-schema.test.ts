@@ -1,5 +1,6 @@
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { type MysqlStore, type MysqlStoreOptions, migrateMysqlStore, openMysqlStore } from '../../src/index.js';
+import { OBJECT_NAMES } from '../../src/migrations/index.js';
 import { movableMysqlStore } from '../../src/moving.js';
 import { NO_SERVER, PrivateServer } from '../harness/private-server.js';
 
@@ -120,4 +121,60 @@ it('rejects a server with innodb_read_only, and an open store reconnects once it
   expect(store.health().status).toBe('failed');
   await server?.start();
   await expect.poll(() => store.enqueue([JOB]), { timeout: 20_000 }).toHaveLength(1);
+});
+
+it('warns the application of another database that uses the store by default, and names both', async () => {
+  await query('create database if not exists shop_staging');
+  const logger = { log() {}, warn: vi.fn() };
+  const warningsOf = async (database, options = {}) =>
+    (await open(url('root', database), { logger, ...options })).health().warnings;
+  expect(await warningsOf('')).toBeUndefined();
+  expect(await warningsOf('shop', { schema: 'holdfast' })).toBeUndefined();
+  const warnings = await warningsOf('shop_staging', { migrate: false });
+  expect(warnings).toEqual([expect.stringMatching(/database shop_staging,.*database shop used.*schema: 'holdfast'/)]);
+  expect(await warningsOf('shop')).toBeUndefined();
+  expect(await warningsOf('shop_staging', { schema: 'holdfast' })).toBeUndefined();
+  expect(logger.warn.mock.calls).toEqual([warnings]);
+  expect(await migrateMysqlStore({ connectionString: url('root') })).toBe('');
+});
+
+it.each(['create, alter, drop, references', 'select'])(
+  'boots a user who also has %s on all databases',
+  async (rights) => {
+    await query(`drop user if exists wide@localhost; create user wide@localhost; grant all on shop.* to wide@localhost;
+    grant ${rights} on *.* to wide@localhost`);
+    await (await open(url('wide'))).enqueue([JOB]);
+    expect(await tablesOf('holdfast')).toEqual([]);
+    if (rights !== 'select') await migrateMysqlStore({ connectionString: url('root', '') });
+    expect(await (await open(url('wide'))).queues()).toMatchObject([{ counts: { ready: 1 } }]);
+  },
+);
+
+it.each([
+  ['root', 'holdfast.', 'run DROP DATABASE `holdfast`'],
+  ['app', 'shop.holdfast_', 'drop the remaining tables shop.holdfast_*'],
+])('tells %s what happened to its tables, and how to start afresh', async (user, prefix, reset) => {
+  const logger = { log() {}, warn: vi.fn() };
+  const boot = async () => (await open(url(user), { logger })).close();
+  const truncate = (names) => query(names.map((name) => `truncate ${prefix}${name}`).join(';'));
+  await boot();
+  await truncate(OBJECT_NAMES.filter((name) => name !== 'migration'));
+  await expect(boot()).rejects.toThrow(/were truncated.*start afresh/);
+  await truncate(['migration']);
+  await boot();
+  await boot();
+  expect(logger.warn.mock.calls).toEqual([[expect.stringContaining('were truncated, so it starts afresh')]]);
+
+  await query(`drop table ${prefix}lease`);
+  await expect(boot()).rejects.toThrow('(lease) were dropped');
+  await query(`drop table ${prefix}migration`);
+  await expect(boot()).rejects.toThrow(reset);
+});
+
+it('warns that the holdfast database was dropped', async () => {
+  const logger = { log() {}, warn: vi.fn() };
+  await (await open(url('root'), { logger })).close();
+  await query('drop database holdfast');
+  await open(url('root'), { logger });
+  expect(logger.warn.mock.calls).toEqual([[expect.stringContaining('were dropped, so it starts afresh')]]);
 });

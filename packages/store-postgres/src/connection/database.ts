@@ -3,8 +3,10 @@ import { callFailure, IdleConnections, type Phase, type TransactionOptions, with
 import {
   CallProgress,
   ConnectionGate,
+  type GateOptions,
   idleTimeoutMs,
   isRetried,
+  isServerFull,
   Pipeline,
   type PipelineDriver,
   withoutNewTraces,
@@ -32,7 +34,7 @@ interface PipelinedQuery extends PostgresQuery {
   readonly isScript?: boolean;
 }
 
-export interface DatabaseOptions {
+export interface DatabaseOptions extends GateOptions {
   readonly pool: PostgresPool;
   readonly location: string;
   readonly prepare: boolean;
@@ -51,11 +53,12 @@ export class Database implements Queries {
   readonly location: string;
   readonly #options: DatabaseOptions;
   readonly #connections: IdleConnections<PostgresPoolClient>;
-  readonly #gate = new ConnectionGate();
+  readonly #gate: ConnectionGate;
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
     this.location = options.location;
+    this.#gate = new ConnectionGate(options);
     this.#connections = new IdleConnections({
       take: () => taken(options.pool),
       sameOf: (client) => client,
@@ -154,7 +157,7 @@ export class Database implements Queries {
     try {
       client = await this.#connections.take();
     } catch (error) {
-      reached(error);
+      if (!isServerFull(error)) reached(error);
       throw callFailure(error, 'unsent', location, postgresErrors);
     }
     const ping = () => this.#send(client, { text: 'select 1' });

@@ -89,8 +89,8 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
 
 /** The statements whose SQL is built from their arguments. */
 const DYNAMIC = {
-  page: ([scope, below, limit, withPayload, withBytes, withRelations]: Values<'page'>) =>
-    pageText(scope, { below, limit, withPayload, withBytes, withRelations }),
+  page: ([scope, below, limit, withPayload, withBytes, withRelations, payloadBytesMax]: Values<'page'>) =>
+    pageText(scope, { below, limit, withPayload, withBytes, withRelations, payloadBytesMax }),
   count: ([scope, limit]: Values<'count'>) => countText(scope, limit),
   countByQueue: ([scope]: Values<'countByQueue'>) => countByQueueText(scope),
   numbers: ([scope]: Values<'numbers'>) => numbersText(scope),

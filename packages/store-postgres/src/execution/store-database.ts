@@ -10,6 +10,7 @@ import type {
   TransactionOptions,
 } from '@holdfast/sql-store';
 import {
+  type BatchReads,
   type ConcurrencyLimits,
   type EntrySwap,
   LockTimeoutError,
@@ -19,8 +20,9 @@ import {
 import type { Queries as Connection, Database, TransactionQueries } from '../connection/database.js';
 import { isLockTimeout } from '../connection/database-errors.js';
 import { Diagnostics } from '../connection/diagnostics.js';
+import { inSchema } from '../sql/schema.js';
 import { ENTRY_COLUMNS } from '../statements/entries.js';
-import type { JobScope } from '../statements/job-queries.js';
+import { type JobScope, scanText } from '../statements/job-queries.js';
 import type { Call, Calls } from './calls.js';
 import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
 import { type Horizon, VacuumWatch } from './vacuum-watch.js';
@@ -35,6 +37,14 @@ export class StoreDatabase implements SqlDatabase {
   readonly #diagnostics: Diagnostics;
   readonly #cursors: ClaimCursors;
   readonly #vacuum = new VacuumWatch();
+  readonly batchReads: BatchReads = {
+    scan: async (scope, below, limit, sieve) => {
+      const { text, values } = scanText(await this.#withRareName(scope), { below, limit }, sieve);
+      return this.#database.run({ text: inSchema(text, this.#calls.schema) }, values);
+    },
+    sizes: (numbers) => this.#database.run(this.#calls.statements.sizes, [numbers]),
+    details: (numbers) => this.#database.run(this.#calls.statements.details, [numbers]),
+  };
 
   constructor(database: Database, calls: Calls) {
     this.#database = database;
@@ -146,14 +156,14 @@ export class StoreDatabase implements SqlDatabase {
   }
 
   async #list<Row>(name: 'page' | 'count', values: Statements[typeof name]['values']): Promise<Row[]> {
-    const [given, ...rest] = values;
+    const [scope, ...rest] = values;
+    return runCall(this.#database, this.#calls.of(name, [await this.#withRareName(scope), ...rest] as typeof values));
+  }
+
+  async #withRareName(scope: JobScope): Promise<JobScope> {
     const { hasNameIndexes, statements } = this.#calls;
-    const isRareName =
-      hasNameIndexes &&
-      given.name !== undefined &&
-      (await this.#database.run(statements.isCommonName, [given.name])).length === 0;
-    const scope: JobScope = { ...given, isRareName };
-    return runCall(this.#database, this.#calls.of(name, [scope, ...rest] as typeof values));
+    if (!hasNameIndexes || scope.name === undefined || scope.among !== undefined) return scope;
+    return { ...scope, isRareName: (await this.#database.run(statements.isCommonName, [scope.name])).length === 0 };
   }
 
   async #goneReady(): Promise<number> {

@@ -74,9 +74,8 @@ export const MIGRATIONS: readonly Migration[] = [
 ];
 
 /** The tables and sequences that the store creates, for detecting name conflicts. */
-export const OBJECT_NAMES: readonly string[] = [
-  'migration',
-  ...MIGRATIONS.flatMap(({ sql }) =>
-    [...sql.matchAll(/create (?:table|sequence) hf\.(\w+)/g)].map(([, name]) => name!),
-  ),
-];
+export const OBJECT_NAMES: readonly string[] = ['migration', ...MIGRATIONS.flatMap(objectsOf)];
+
+export function objectsOf({ sql }: Migration): string[] {
+  return [...sql.matchAll(/create (?:table|sequence) hf\.(\w+)/g)].map(([, name]) => name!);
+}

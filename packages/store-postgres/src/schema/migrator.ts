@@ -1,17 +1,11 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
-import { foreignTablesError } from '@holdfast/sql-store';
-import {
-  MIGRATION_TIMEOUT_MS,
-  pendingMigrations,
-  recordedVersion,
-  type StoreLogger,
-  withProgress,
-} from '@holdfast/sql-store/internal';
+import { MIGRATION_TIMEOUT_MS, recordedVersion, type StoreLogger, withProgress } from '@holdfast/sql-store/internal';
 import type { Database, Queries } from '../connection/database.js';
 import { SYSTEM_ID } from '../connection/diagnostics.js';
-import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
+import { MIGRATIONS, type Migration } from '../migrations/index.js';
 import { inSchema, quoted } from '../sql/schema.js';
+import { missingMigrations } from './inspection.js';
 import { lockForUpgrade } from './upgrade-locks.js';
 
 /** What it takes to bring a schema up to date. */
@@ -26,16 +20,6 @@ export interface Upgrade {
 const CREATE_MIGRATION =
   'create table if not exists hf.migration (version int4 primary key, what text not null, ran_at timestamptz not null default now());';
 
-/**
- * Reads the catalog tables, which are always current. `to_regclass` uses the connection's cache, and would miss a
- * schema that another process created while this transaction waited.
- */
-const FOUND = `
-select c.relname::text as name, (
-  select count(*) from pg_attribute a
-  where a.attrelid = c.oid and a.attname in ('version', 'what', 'ran_at') and not a.attisdropped) = 3 as has_versions
-from pg_class c join pg_namespace n on n.oid = c.relnamespace
-where n.nspname = $1 and c.relname = any($2::text[]) order by c.relname`;
 const LOCK = 'select pg_advisory_xact_lock(hashtextextended($1, 0))';
 const TRY_LOCK = 'select where pg_try_advisory_xact_lock(hashtextextended($1, 0))';
 const QUERY_CANCELED = '57014';
@@ -106,7 +90,7 @@ function migrationText(migration: Migration, { schema, systemId }: MigrationTarg
   return systemId === null ? text.replace(SYSTEM_ID, "'0'") : text;
 }
 
-/** @throws StoreOpenError if the schema requires a newer version, or has foreign objects with the store's names */
+/** @throws StoreOpenError as `missingMigrations` does */
 export function neededUpgrade(database: Database, schema: string, location: string): Promise<Upgrade> {
   // The table of jobs stays locked for as long as another process migrates it.
   const runOnJobs = (text: string) => longTransaction(database, (queries) => queries.run({ text }));
@@ -119,26 +103,13 @@ async function readUpgrade(
   location: string,
   runOnJobs = (text: string) => queries.run({ text }),
 ): Promise<Upgrade> {
-  const found = await queries.run<{ name: string; has_versions: boolean }>({ text: FOUND }, [schema, OBJECT_NAMES]);
-  const isOwn = found.some(({ name, has_versions }) => name === 'migration' && has_versions);
-  if (isOwn) {
-    const rows = await queries.run<{ version: number }>({ text: `select version from ${quoted(schema)}.migration` });
-    const missing = pendingMigrations(MIGRATIONS, rows, { schema, location });
-    const indexing = rows.length === 0 ? [] : missing.filter(({ indexes }) => indexes);
-    const isLarge = indexing.length > 0 && (await runOnJobs(inSchema(IS_LARGE, schema))).length > 0;
-    return { hasSchema: true, missing, concurrent: isLarge ? indexing : [] };
+  const missing = await missingMigrations(queries, { schema, location });
+  if (missing[0] === MIGRATIONS[0]) {
+    return { hasSchema: (await queries.run({ text: HAS_SCHEMA }, [schema])).length > 0, missing, concurrent: [] };
   }
-  if (found.length > 0)
-    throw foreignTablesError(
-      location,
-      schema,
-      found.map(({ name }) => name),
-    );
-  return {
-    hasSchema: (await queries.run({ text: HAS_SCHEMA }, [schema])).length > 0,
-    missing: MIGRATIONS,
-    concurrent: [],
-  };
+  const indexing = missing.filter(({ indexes }) => indexes);
+  const isLarge = indexing.length > 0 && (await runOnJobs(inSchema(IS_LARGE, schema))).length > 0;
+  return { hasSchema: true, missing, concurrent: isLarge ? indexing : [] };
 }
 
 /**

@@ -31,7 +31,7 @@ import {
 } from './followers.js';
 import { MARK, MOVE_TO_BACK } from './group-positions.js';
 import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from './id-protection.js';
-import { DEAD_JOBS, DETAIL, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES } from './job-queries.js';
+import { DEAD_JOBS, DETAIL, DETAILS, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES, SIZES } from './job-queries.js';
 import * as keys from './keys-and-requests.js';
 import * as lanes from './lanes.js';
 import * as limits from './limits.js';
@@ -132,6 +132,8 @@ const TEXTS = {
   crews: HEARTBEATS,
   busyWorkers: BUSY_WORKERS,
   detail: DETAIL,
+  details: DETAILS,
+  sizes: SIZES,
   leases: LEASES,
   deadJobs: DEAD_JOBS,
   endedContents: ENDED_CONTENTS,

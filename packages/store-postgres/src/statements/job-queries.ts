@@ -1,5 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import type { JobScope as SharedScope } from '@holdfast/sql-store';
+import { type Sieve, SMALL_PAYLOAD_BYTES_MAX } from '@holdfast/sql-store/internal';
 import {
   ALL_JOBS,
   fromAnyState,
@@ -55,8 +56,8 @@ const ROW = `
   coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
   l.token, l.worker, l.leased_at_ms, l.lease_ms, l.deadline_ms - m.at_ms as remaining_ms, f.error_class, f.error_message`;
 
-/** Job $1 with its payload, result and history. */
-export const DETAIL = `
+/** The jobs in `p`, with their payloads, results and histories. */
+const detailsOf = (jobs: string): string => `
 with ${MOMENT}
 select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
   j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
@@ -69,7 +70,20 @@ select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedup
     select a.*, f.name as from_queue, o.name as to_queue from hf.act a
     left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.to_queue_id
     where a.number = j.number) t) as acts
-from ${GIVEN_JOB} ${EACH_OF} ${LAST_ERROR} cross join moment m`;
+from ${jobs} ${EACH_OF} ${LAST_ERROR} cross join moment m`;
+
+/** The jobs with the numbers $1 as `p`. */
+const GIVEN_JOBS = `unnest($1::int8[]) as g(number) ${lookUp(ALL_JOBS, 'p', 'number = g.number')}`;
+
+export const DETAIL = detailsOf(GIVEN_JOB);
+export const DETAILS = detailsOf(GIVEN_JOBS);
+
+export const SIZES = `
+select p.number, j.payload_size + coalesce((select result_size from hf.ended where number = p.number), 0)
+  + (select coalesce(sum(coalesce(octet_length(error_message), 0) + coalesce(octet_length(error_stack), 0)), 0)
+    from hf.attempt where number = p.number)
+  + (select coalesce(sum(octet_length(lines)), 0) from hf.note where number = p.number) as bytes
+from ${GIVEN_JOBS} ${jobOf('p')}`;
 
 /** $1 job numbers. `offset 0` forces a lookup for each. */
 export const DEAD_JOBS = `
@@ -90,12 +104,16 @@ interface BoundSql {
   readonly values: unknown[];
 }
 
-interface PageBounds {
+interface Bounds {
   readonly below: number | null;
   readonly limit: number;
+}
+
+interface PageBounds extends Bounds {
   readonly withPayload: boolean;
   readonly withBytes?: boolean | undefined;
   readonly withRelations?: boolean | undefined;
+  readonly payloadBytesMax?: number | undefined;
 }
 
 /** Up to this many jobs of one queue and state are sorted in memory. */
@@ -106,16 +124,47 @@ const FEW = 2000;
  * jobs on the page. The cursor and the limit are inlined, because a generic plan would sort all matches.
  */
 export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
-  const { where, values } = wanted(scope);
-  const isDivided = !scope.isRareName && scope.queueId !== undefined && stateOf(scope) !== undefined;
-  const numbers = isDivided ? numbersInQueueState(scope, where, bounds) : numbersBelow(scope, where, bounds);
-  const payload = `${bounds.withPayload ? ', j.payload_text' : ''}${bounds.withBytes ? ', j.payload_bytes' : ''}`;
+  const { text: numbers, values } = newestNumbers(scope, bounds);
+  const fits = `j.payload_size <= ${bounds.payloadBytesMax ?? 'j.payload_size'}`;
+  const column = (name: string): string => `, case when ${fits} then j.${name} end as ${name}`;
+  const payload = `${bounds.withPayload ? column('payload_text') : ''}${bounds.withBytes ? column('payload_bytes') : ''}`;
   const relations = bounds.withRelations ? `, j.headers, j.dedupe_key, ${LAST_WORKER} as last_worker` : '';
   const text = `
 with ${MOMENT},
 ${numbers}
 select ${ROW}${payload}${relations} from p ${EACH_OF} ${LAST_ERROR} cross join moment m order by p.number desc`;
   return { text, values };
+}
+
+/** See `BatchReads.scan`. */
+export function scanText(scope: JobScope, bounds: Bounds, sieve: Sieve): BoundSql {
+  const { text: numbers, values } = newestNumbers(scope, bounds);
+  const passes = passesSieve(sieve, `$${values.push(sieve.patterns)}::text[]`);
+  const text = `
+with ${numbers}
+select p.number, case when ${passes} then j.payload_size end as bytes from p ${jobOf('p')} order by p.number desc`;
+  return { text, values };
+}
+
+function passesSieve({ inJob, inErrors }: Sieve, patterns: string): string {
+  const has = (text: string): string => `lower(${text} collate "C") like any(${patterns})`;
+  const payload = `case when j.payload_size > ${SMALL_PAYLOAD_BYTES_MAX} then true else ${has('j.payload_text')} end`;
+  const error = has("(a.error_class || ': ' || coalesce(a.error_message, ''))");
+  // As `exists`, the planner could read the errors of all jobs.
+  const errors = `(select bool_or(${error}) from hf.attempt a where a.number = p.number)`;
+  return [...(inJob ? [has('j.name'), payload] : []), ...(inErrors ? [errors] : [])].join(' or ');
+}
+
+/** Defines `p`, which has the numbers and queues of the newest jobs in scope. */
+function newestNumbers(scope: JobScope, bounds: Bounds): BoundSql {
+  const { where, values } = wanted(scope);
+  const isDivided = !isLookedUp(scope) && scope.queueId !== undefined && stateOf(scope) !== undefined;
+  return { text: (isDivided ? numbersInQueueState : numbersBelow)(scope, where, bounds), values };
+}
+
+/** Whether the numbers of the jobs are known first, and each is then looked up in the table of its state. */
+function isLookedUp({ isRareName, among }: JobScope): boolean {
+  return isRareName === true || among !== undefined;
 }
 
 /**
@@ -126,10 +175,10 @@ function needsTable(alias: string): string {
   return `${alias}.ctid <> '(0,0)'`;
 }
 
-function numbersBelow(scope: JobScope, where: string, { below, limit }: PageBounds): string {
+function numbersBelow(scope: JobScope, where: string, { below, limit }: Bounds): string {
   const { alias, from } = source(scope);
   const isBelow = below === null ? '' : ` and ${alias}.number < ${below}`;
-  const condition = scope.isRareName ? where : `${where} and ${needsTable(alias)}`;
+  const condition = isLookedUp(scope) ? where : `${where} and ${needsTable(alias)}`;
   // With the statistics of drained tables, the planner would sort the whole union.
   const parts =
     from === FROM_ALL ? ['ready', 'scheduled', 'lease', 'ended'].map((table) => `from hf.${table} p`) : [from];
@@ -145,7 +194,7 @@ function numbersBelow(scope: JobScope, where: string, { below, limit }: PageBoun
  * and sorted; if there are many, the number index soon finds enough. The statement counts them itself because the
  * statistics may be stale.
  */
-function numbersInQueueState(scope: JobScope, where: string, { below, limit }: PageBounds): string {
+function numbersInQueueState(scope: JobScope, where: string, { below, limit }: Bounds): string {
   const { alias, from } = source(scope);
   const ordered = `order by number desc limit ${limit}`;
   const isBelow = below === null ? 'true' : `number < ${below}`;
@@ -189,10 +238,11 @@ type JobInState = JobScope & { readonly state: JobState };
 /** The narrowest `from` clause that contains the jobs in scope. */
 function source(scope: JobScope): { readonly alias: string; readonly from: string } {
   const state = stateOf(scope);
-  if (scope.isRareName) {
+  if (isLookedUp(scope)) {
     const { table, alias = 'p' } = state === undefined ? {} : STATE_TABLES[state];
     const job = `select * from ${table ? `hf.${table}` : ALL_JOBS} o where number = n.number offset 0`;
-    return { alias, from: `from (select number ${JOBS_OF_NAME}) n cross join lateral (${job}) ${alias}` };
+    const numbers = scope.among ? `unnest('{${scope.among}}'::int8[]) as number` : `number ${JOBS_OF_NAME}`;
+    return { alias, from: `from (select ${numbers}) n cross join lateral (${job}) ${alias}` };
   }
   if (state !== undefined) {
     const { table, alias } = STATE_TABLES[state];

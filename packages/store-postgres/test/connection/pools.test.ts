@@ -1,4 +1,4 @@
-import { exercisePools } from '@holdfast/store-tests/suites';
+import { checkFullServer, exercisePools, USER_CONNECTIONS } from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
 import { databaseTests } from '../harness/test-database.js';
 
@@ -19,4 +19,14 @@ databaseTest('a claim that timed out does not keep running on the server and lea
   await vi.waitFor(async () => expect(await harness.query(waiting)).toEqual([]), 5000);
   await commit();
   expect(await store.leases(1)).toEqual([]);
+});
+
+databaseTest('calls wait for the open connections of a full server', async (harness) => {
+  const { schema } = harness;
+  await harness.query(`create role ${schema} login password 'secret' connection limit ${USER_CONNECTIONS};
+    create schema ${schema} authorization ${schema}`);
+  const url = Object.assign(new URL(harness.url), { username: schema, password: 'secret' });
+  await checkFullServer(harness, url.href).finally(() =>
+    harness.query(`drop owned by ${schema} cascade; drop role ${schema}`),
+  );
 });

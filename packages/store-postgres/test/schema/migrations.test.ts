@@ -1,7 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 import pg from 'pg';
 import { expect, vi } from 'vitest';
-import { migratePostgresStore } from '../../src/index.js';
+import { migratePostgresStore, openPostgresStore } from '../../src/index.js';
 import { MIGRATIONS } from '../../src/migrations/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
@@ -97,4 +97,34 @@ databaseTest("rejects foreign objects with the store's names, and leaves them un
   // Tables with other names are not a conflict.
   await harness.query(`create schema ${schema}; create table ${schema}.orders (id int)`);
   await harness.open();
+});
+
+for (const [damage, command, spared] of [
+  ['dropped', 'drop table', []],
+  ['dropped', 'drop table', ['migration']],
+  ['truncated', 'truncate', []],
+  ['truncated', 'truncate', ['migration']],
+]) {
+  databaseTest(`says that its tables were ${damage} (sparing: ${spared}), and how to start afresh`, async (harness) => {
+    const { schema } = harness;
+    await (await harness.open()).close();
+    const tables = await harness.query('select tablename from pg_tables where schemaname = $1', [schema]);
+    const names = tables.map(({ tablename }) => tablename).filter((name) => !spared.includes(name));
+    await harness.query(`${command} ${names.map((name) => `${schema}.${name}`)} cascade`);
+    const reset = `DROP SCHEMA "${schema}" CASCADE`;
+    await expect(harness.open()).rejects.toThrow(new RegExp(`were ${damage}.*start afresh.*${reset}`));
+    await harness.query(reset);
+    await (await openPostgresStore({ connectionString: harness.url, schema })).close();
+  });
+}
+
+databaseTest('recognizes a dropped store by its functions alone', async (harness) => {
+  await (await harness.open()).close();
+  for (const [kind, code] of Object.entries({ table: 'r', sequence: 'S' })) {
+    const text =
+      'select oid::regclass::text as name from pg_class where relnamespace = $1::regnamespace and relkind = $2';
+    const objects = await harness.query(text, [harness.schema, code]);
+    await harness.query(`drop ${kind} ${objects.map(({ name }) => name)} cascade`);
+  }
+  await expect(harness.open()).rejects.toThrow(/tables in schema \w+ were dropped/);
 });

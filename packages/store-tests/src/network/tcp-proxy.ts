@@ -15,11 +15,14 @@ export interface Cut {
 interface Ends {
   readonly client: net.Socket;
   readonly server: net.Socket;
+  responseBytes?: number;
   lastDirection?: Direction;
 }
 
 /** A proxy between a store and its database that simulates restarts, failovers and network failures. */
 export class TcpProxy {
+  /** The most bytes that a client has received between two of its requests. */
+  largestResponse = 0;
   readonly #server = net.createServer((socket) => this.#accept(socket));
   #target: { readonly host: string; readonly port: number };
   readonly #sockets = new Set<net.Socket>();
@@ -163,6 +166,8 @@ export class TcpProxy {
     if (ends.server.writableEnded) return;
     if (direction === 'toServer' && ends.lastDirection !== direction) this.#roundTrips++;
     ends.lastDirection = direction;
+    ends.responseBytes = direction === 'toServer' ? 0 : (ends.responseBytes ?? 0) + bytes.length;
+    this.largestResponse = Math.max(this.largestResponse, ends.responseBytes);
     if (direction === 'toServer' && this.#trigger !== undefined && bytes.includes(this.#trigger.text)) {
       this.swallow();
       this.#trigger.reached();

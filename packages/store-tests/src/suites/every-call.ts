@@ -239,7 +239,11 @@ async function read(store: Store): Promise<void> {
     ...(['scheduled', 'ready', 'leased', 'completed', 'dead'] as const).map((state) => ({ queue: 'mail', state })),
     { name: 'rare' },
   ];
-  for (const filter of filters) await store.browse(filter, { limit: 5 });
+  for (const filter of filters) {
+    const { rows } = await store.browse(filter, { limit: 5 });
+    await store.jobDetails(rows.map(({ id }) => id));
+    await store.browse({ ...filter, text: 'send' }, { limit: 5, scanMax: 100, withPayload: true });
+  }
   await store.plan({ all: { queue: 'mail' } });
   await store.deadGroups({}, { limit: 5 });
   await Promise.all([store.queues(), store.queues(['mail']), store.workers(), store.leases(5)]);

@@ -19,6 +19,7 @@ export interface HarnessOpenOptions {
   readonly pollMs?: number;
   readonly sweepMs?: number;
   readonly retention?: RetentionOptions;
+  readonly logger?: Pick<Console, 'log' | 'warn'>;
 }
 
 /** A private schema on a test server, in which a store can be opened any number of times. */

@@ -64,6 +64,7 @@ import {
   checkEndWait,
   checkedClaim,
   checkedEvents,
+  checkedJobIds,
   checkedPriority,
   checkedRequestId,
   checkedRetention,
@@ -269,6 +270,10 @@ export class MemoryStore implements JobStore {
 
   async job(id: string): Promise<JobDetail | undefined> {
     return this.#queries.job(id);
+  }
+
+  async jobDetails(ids: readonly JobId[]): Promise<(JobDetail | undefined)[]> {
+    return checkedJobIds('ids', ids).map((id) => this.#queries.job(id));
   }
 
   jobInTransaction(id: JobId): Promise<JobDetail | undefined> {

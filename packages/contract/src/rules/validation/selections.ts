@@ -42,12 +42,20 @@ export function checkedPage(page: PageRequest): PageRequest {
   }
   if (page.scanMax !== undefined) checkInteger('page.scanMax', page.scanMax, 1, LIMITS.pageScanMax);
   checkBoolean('page.withPayload', page.withPayload);
+  const { payloadBytesMax } = page;
+  if (payloadBytesMax !== undefined) checkInteger('page.payloadBytesMax', payloadBytesMax, 0, Number.MAX_SAFE_INTEGER);
   return {
     limit: page.limit,
     ...(page.cursor === undefined ? {} : { cursor: page.cursor }),
     ...(page.scanMax === undefined ? {} : { scanMax: page.scanMax }),
     ...(page.withPayload === true ? { withPayload: true } : {}),
+    ...(payloadBytesMax === undefined ? {} : { payloadBytesMax }),
   };
+}
+
+/** Whether a row of the page includes a payload of this size. */
+export function listsPayload({ withPayload, payloadBytesMax }: PageRequest, bytes: number): boolean {
+  return withPayload === true && bytes <= (payloadBytesMax ?? bytes);
 }
 
 /** @param argument The name of the filter in error messages. */

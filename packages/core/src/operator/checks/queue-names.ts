@@ -1,6 +1,7 @@
 import type { BulkTarget, JobId, JobStore } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
 import { checkText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { jobDetails } from '../../job-files/matching-jobs.js';
 import { InternalQueueError, MisspelledQueueError } from '../operator-error.js';
 
 export interface NamedQueue {
@@ -50,6 +51,7 @@ export async function rejectInternalJobs(store: JobStore, ids: readonly JobId[])
 }
 
 async function queuesOf(store: JobStore, ids: readonly JobId[]): Promise<string[]> {
-  const jobs = await Promise.all(ids.map((id) => store.job(id)));
-  return jobs.flatMap((job) => (job === undefined ? [] : [job.queue]));
+  const queues: string[] = [];
+  for await (const { queue } of jobDetails(store, ids)) queues.push(queue);
+  return queues;
 }

@@ -22,7 +22,7 @@ import type { Redaction } from './redaction.js';
 const { pageRowsMax } = STORE_LIMITS;
 const PREVIEW_LENGTH_MAX = 200;
 /** A payload must be redacted in full before it is truncated, which is too slow for a page of large payloads. */
-const PREVIEWED_BYTES_MAX = 64 * 1024;
+export const PREVIEWED_BYTES_MAX = 64 * 1024;
 const CACHED_ERRORS_MAX = 2000;
 const HIDDEN_ERROR = { class: REDACTED, message: REDACTED };
 

@@ -12,6 +12,7 @@ import type {
 import { matchesRelations, relationIn, storeView } from '@holdfast/contract/internal';
 import { payloadHas, SCHEDULE_HEADER, STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
 import { mapInBatches } from './map-in-batches.js';
+import { PREVIEWED_BYTES_MAX } from './redacted-jobs.js';
 import type { Redaction } from './redaction.js';
 import { searchableText } from './searchable-text.js';
 
@@ -59,12 +60,15 @@ class RedactedSearch {
     const { scanMax = pageScanDefault, withPayload = false } = page;
     const searchesText = (filter.text ?? filter.errorText) !== undefined;
     const needsPayload = withPayload || (searchesText && this.#store.capabilities.listsPayloads === true);
+    // A larger payload is read with its job, a few at a time.
+    const payloadBytesMax = withPayload ? page.payloadBytesMax : PREVIEWED_BYTES_MAX;
+    const payloads = needsPayload && { withPayload: true, payloadBytesMax };
     const rows: JobRow[] = [];
     let { limit, cursor } = page;
     let scanned = 0;
     for (;;) {
       const request = { limit, scanMax: scanMax - scanned, ...(cursor === undefined ? {} : { cursor }) };
-      const batch = await this.#store.browse(filter, needsPayload ? { ...request, withPayload: true } : request);
+      const batch = await this.#store.browse(filter, { ...request, ...payloads });
       const visible = await this.#visible(batch.rows, filter);
       const last = visible[page.limit - rows.length - 1];
       if (last !== undefined && batch.rows.indexOf(last) + 1 < limit) {

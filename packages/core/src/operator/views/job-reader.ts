@@ -28,7 +28,7 @@ import type { SimilarNames } from '../checks/similar-names.js';
 import { flowsOf } from '../checks/store-support.js';
 import { noSuchJob } from '../operator-error.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
-import type { RedactedJobs } from '../redaction/redacted-jobs.js';
+import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
@@ -72,7 +72,9 @@ export class JobReader {
       limit,
       ...(cursor === undefined ? {} : { cursor }),
       ...(scanMax === undefined ? {} : { scanMax }),
-      ...(preview && searchable.capabilities.listsPayloads === true ? { withPayload: true } : {}),
+      ...(preview && searchable.capabilities.listsPayloads === true
+        ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX }
+        : {}),
     });
     const warnings =
       found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];

@@ -1,4 +1,5 @@
 import { CursorInvalidError, type JobFilter, type JobRow, type Page, type PageRequest } from '@holdfast/contract';
+import { listsPayload } from '@holdfast/contract/internal';
 import { isSearch, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
@@ -23,10 +24,10 @@ export function browsePage(table: JobTable, filter: JobFilter, page: PageRequest
   const named = jobs.find((job) => job.id === id);
   const found = findJobs(named ? [named] : jobs.filter((job) => job.id.startsWith(id)), filter, page, tag);
   const isComplete = found.next === undefined && page.cursor === undefined;
-  const rows = found.jobs.map((job) => ({
-    ...toRow(table, job, monotonicMs),
-    ...(page.withPayload ? { payload: copyOf(job.payload) } : {}),
-  }));
+  const rows = found.jobs.map((job) => {
+    const row = toRow(table, job, monotonicMs);
+    return listsPayload(page, row.payloadBytes) ? { ...row, payload: copyOf(job.payload) } : row;
+  });
   const candidates = jobs.filter((job) => matchesScope(job, filter)).length;
   const next = found.next === undefined ? {} : { next: found.next };
   if (isSearch(filter)) {

@@ -11,6 +11,7 @@ import {
   type PlannedBatch,
   type Total,
 } from '@holdfast/contract';
+import { listsPayload } from '@holdfast/contract/internal';
 import { isSearch } from '@holdfast/contract/rules';
 import { formatId, parseId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
@@ -78,7 +79,7 @@ export class JobSearch {
     );
     const exhausted = nextBelowId === 0;
     const found = {
-      rows: slots.map((slot) => this.#row(slot, withPayload)),
+      rows: slots.map((slot) => this.#row(slot, page)),
       ...(exhausted ? {} : { next: formatId(this.#parts.storeTag, nextBelowId) }),
     };
     if (!searching) return { ...found, total: { value: candidates, relation: 'exact' } };
@@ -132,10 +133,11 @@ export class JobSearch {
     };
   }
 
-  #row(slot: number, withPayload = false): JobRow {
+  #row(slot: number, page: PageRequest): JobRow {
     const { reads } = this.#parts;
-    const payload = withPayload ? reads.payload(slot) : undefined;
-    return payload === undefined ? reads.row(slot) : { ...reads.row(slot), payload };
+    const row = reads.row(slot);
+    const payload = listsPayload(page, row.payloadBytes) ? reads.payload(slot) : undefined;
+    return payload === undefined ? row : { ...row, payload };
   }
 
   #startPlan(): AsOf {

@@ -112,4 +112,39 @@ export const optionalSearchRules: TestGroup = {
     const { rows } = await fixture.store.browse({ payload: { path: 'to', value: 'née' } }, { limit: 5 });
     expect(rows[0]).not.toHaveProperty('payload');
   },
+
+  async 'leaves out the payloads above payloadBytesMax'(fixture) {
+    fixture.needs('listsPayloads');
+    await fixture.enqueue({ payload: '"é"' }, { payload: '"né"' }, { payload: new Uint8Array(5) });
+    for (const filter of [{}, { attemptsMin: 0 }]) {
+      const { rows } = await fixture.store.browse(filter, { limit: 5, withPayload: true, payloadBytesMax: 4 });
+      if (rows.every(({ payload }) => payload !== undefined)) return fixture.skip('ignores payloadBytesMax');
+      expect(rows.map(({ payload }) => payload)).toEqual([undefined, undefined, '"é"']);
+    }
+  },
+
+  async 'reads several jobs as it reads each one'(fixture) {
+    const { store } = fixture;
+    if (store.jobDetails === undefined) return fixture.skip('does not support jobDetails');
+    const keyed = { dedupe: { key: 'k', ...(store.keyHolder && { until: 'deleted' as const }) } };
+    const jobs = await fixture.enqueue(
+      {},
+      {},
+      keyed,
+      { queue: 'print', delayMs: 60_000, payload: Uint8Array.of(0) },
+      {},
+    );
+    const ids = jobs.map(({ id }) => id);
+    const [first, second] = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' });
+    await store.note?.([{ ...present(first), progress: '1' }]);
+    await store.ack([{ ...present(first), result: '"sent"' }]);
+    // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
+    await store.fail([{ ...present(second), error: { class: 'Error', message: 'no' }, then: 'dead' }]);
+    await store.cancel({ ids: ids.slice(3, 4) }, BY);
+    await store.remove({ ids: ids.slice(4) }, BY);
+    const wanted = [...ids.toReversed(), 'unknown', ...ids];
+    expect(await store.jobDetails(wanted)).toEqual(await Promise.all(wanted.map((id) => store.job(id))));
+    expect(await store.jobDetails(['unknown'])).toEqual([undefined]);
+    expect(await store.jobDetails([])).toEqual([]);
+  },
 };

@@ -1,0 +1,25 @@
+import { TextSearch } from '@holdfast/contract/rules';
+import { expect, it } from 'vitest';
+import { sieveOf } from './sieve.js';
+
+it.each([
+  [{ text: 'Order_7%' }, [String.raw`%order\_7\%%`, String.raw`%\\u%`]],
+  [{ errorText: 'Zoë "Müller"' }, ['%ller%', String.raw`%\\u%`]],
+  [{ text: '東京' }, undefined],
+  [{ group: 'shop' }, undefined],
+])('looks for the longest certain part of %j', (filter, patterns) => {
+  expect(sieveOf(filter)?.patterns).toEqual(patterns);
+});
+
+it('passes every other character that a search takes for an ASCII one', () => {
+  const lookalikes = [];
+  for (let code = 0x80; code <= 0x10ffff; code++) {
+    const other = String.fromCodePoint(code);
+    for (const ascii of other.toLowerCase().normalize().match(/[ -~]/g) ?? []) lookalikes.push([other, ascii]);
+  }
+  expect(lookalikes).not.toEqual([]);
+  for (const [other, text] of lookalikes) {
+    expect(new TextSearch(text).inText(other)).toBe(true);
+    expect(sieveOf({ text })?.patterns.includes(`%${other}%`) ?? true, other).toBe(true);
+  }
+});
