@@ -18,7 +18,7 @@ export interface SqlConnectionOptions<Pool> {
    * The schema of the store's tables. On MySQL it is a database, so give each environment on a server its own.
    * Default: `holdfast`, or the URL's database for a MySQL user who cannot write to `holdfast`.
    */
-  readonly schema?: string;
+  readonly schema?: string | undefined;
   /** The time limit for opening a connection. Default: 5000. */
   readonly connectTimeoutMs?: number;
   /**

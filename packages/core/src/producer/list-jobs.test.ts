@@ -42,6 +42,20 @@ it('reads only a few jobs ahead', async () => {
   expect(job.mock.calls.length).toBeLessThan(10);
 });
 
+it('reads whole pages for a quick loop, and reads the rest again after the loop has waited', async () => {
+  const jobs = await queue.enqueueMany(Array.from({ length: 400 }, (_, payload) => ({ name: 'send', payload })));
+  const details = vi.spyOn(store, 'jobDetails');
+  const seen = [];
+  for await (const { payload } of queue.jobs()) {
+    seen.push(payload);
+    if (payload !== 100) continue;
+    await queue.remove([jobs[99].id]);
+    await new Promise(setImmediate);
+  }
+  expect(seen.reverse()).toEqual([...jobs.keys()].toSpliced(99, 1));
+  expect(details.mock.calls.map(([ids]) => ids.length)).toEqual([8, 192, 200, 100]);
+});
+
 it.each([
   [['dead'], 'jobs(): options must be an object'],
   [{ state: 'dead' }, 'did you mean states?'],

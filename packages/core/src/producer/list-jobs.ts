@@ -1,5 +1,5 @@
-import { JOB_STATES, type JobDetail, type JobRow, type JobState } from '@holdfast/contract';
-import { invalidValue, optionOf, optionsOf } from '@holdfast/contract/internal';
+import { JOB_STATES, type JobDetail, type JobId, type JobRow, type JobState } from '@holdfast/contract';
+import { invalidValue, optionOf, optionsOf, realTime } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
@@ -21,6 +21,7 @@ export interface ListJobsOptions<Name extends string = string> {
 }
 
 const OPTIONS = optionsOf('jobs');
+const FEW_JOBS = 8;
 
 export async function* listJobs(
   given: QueueStore<unknown>,
@@ -40,9 +41,9 @@ export async function* listJobs(
   // Several states share one pass. With a pass for each, a job that moves between them would be missed or repeated.
   const filter = { queue, ...(name !== undefined && { name }), ...(states.length === 1 && { state: states[0] }) };
   const matches = (job: JobRow) => job.queue === queue && states.includes(job.state) && job.name === (name ?? job.name);
+  const detailsOf = freshDetails(store);
   for await (const rows of matchingPages(store, filter)) {
-    const ids = rows.filter(matches).map(({ id }) => id);
-    for await (const detail of jobDetails(store, ids)) {
+    for await (const detail of detailsOf(rows.filter(matches).map(({ id }) => id))) {
       // The job may have changed since its page was read.
       if (!matches(detail)) continue;
       let job: StoredJob;
@@ -55,6 +56,33 @@ export async function* listJobs(
       yield job;
     }
   }
+}
+
+/**
+ * Returns a form of `jobDetails` that reads a page in each call, until the application's loop waits for something. Jobs
+ * may change during a wait, so such a loop gets only a few from each call.
+ */
+function freshDetails(store: QueueStore<unknown>): (ids: JobId[]) => AsyncGenerator<JobDetail> {
+  let ahead = FEW_JOBS;
+  let growth = Number.POSITIVE_INFINITY;
+  return async function* (ids) {
+    if (store.jobDetails === undefined) return yield* jobDetails(store, ids);
+    while (ids.length > 0) {
+      const jobs = await store.jobDetails(ids.slice(0, ahead));
+      let [used, hasWaited] = [0, false];
+      realTime.setImmediate(() => {
+        hasWaited = true;
+      });
+      for (const job of jobs) {
+        if (hasWaited && used >= FEW_JOBS) break;
+        used++;
+        if (job !== undefined) yield job;
+      }
+      ids.splice(0, used);
+      if (hasWaited) growth = 2;
+      ahead = Math.max(FEW_JOBS, hasWaited ? used : used * growth);
+    }
+  };
 }
 
 /** Omits the codec's error, which may quote the payload. */

@@ -53,7 +53,7 @@ export function damageError(
 ): StoreOpenError {
   const reset =
     schema.prefix === ''
-      ? `run DROP DATABASE ${schema.quotedDatabase} if the database holds nothing else`
+      ? `drop the schema if it holds nothing else: DROP DATABASE ${schema.quotedDatabase}`
       : `drop the remaining tables ${schema.name}`;
   return damagedStoreError({ schema: schema.name, location: database.location }, damage, reset, names);
 }

@@ -151,7 +151,7 @@ it.each(['create, alter, drop, references', 'select'])(
 );
 
 it.each([
-  ['root', 'holdfast.', 'run DROP DATABASE `holdfast`'],
+  ['root', 'holdfast.', 'DROP DATABASE `holdfast`'],
   ['app', 'shop.holdfast_', 'drop the remaining tables shop.holdfast_*'],
 ])('tells %s what happened to its tables, and how to start afresh', async (user, prefix, reset) => {
   const logger = { log() {}, warn: vi.fn() };

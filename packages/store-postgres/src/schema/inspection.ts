@@ -55,6 +55,6 @@ export function damageError(
   damage: 'dropped' | 'truncated',
   names?: readonly string[],
 ): StoreOpenError {
-  const reset = `run DROP SCHEMA ${quoted(where.schema)} CASCADE if the schema holds nothing else`;
+  const reset = `drop the schema if it holds nothing else: DROP SCHEMA ${quoted(where.schema)} CASCADE`;
   return damagedStoreError(where, damage, reset, names);
 }

@@ -52,7 +52,7 @@ export function exerciseReads<Transaction>(databaseTest: DatabaseTest<Transactio
       for await (const { id } of new Queue('mail', { store }).jobs()) ids.push(id);
       expect(ids).toHaveLength(200);
     };
-    expect(await fewestTrips(list)).toBeLessThan(20);
+    expect(await fewestTrips(list)).toBeLessThan(50);
   });
 }
 

@@ -77,7 +77,9 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
       ...{ attemptsMin: 2, enqueuedFromMs: 1, updatedBeforeMs: 9, payload: { path: 'a.b', value: '' } },
     };
     // Redaction needs the payload, because the error may quote one of its secrets.
-    expect(faults.callsTo('browse')).toEqual([[filter, { limit: 3, scanMax: 7, withPayload: true }]]);
+    expect(faults.callsTo('browse')).toEqual([
+      [filter, { limit: 3, scanMax: 7, withPayload: true, payloadBytesMax: 65_536 }],
+    ]);
   });
 
   it('rate-limits actions and sends Retry-After', async () => {
