@@ -41,7 +41,10 @@ export const REAL_ENVIRONMENT: Environment = {
  * @throws InvalidArgumentError if an option is invalid
  * @throws StoreOpenError if the database is unreachable or unsuitable
  * @example
- * const store = await openMysqlStore({ connectionString: process.env.DATABASE_URL, schema: process.env.JOBS_DATABASE });
+ * const store = await openMysqlStore({
+ *   connectionString: process.env.DATABASE_URL,
+ *   schema: process.env.JOBS_DATABASE,
+ * });
  */
 export async function openMysqlStore(options: MysqlStoreOptions): Promise<MysqlStore> {
   return openMysqlStoreIn(options, REAL_ENVIRONMENT);
