@@ -21,7 +21,7 @@ export { asCallingListener } from './runtime/awaited-listeners.js';
 export { afterMicrotasks, endsWithin, pause } from './runtime/delays.js';
 export { logHealth } from './runtime/health-log.js';
 export { LruMap } from './runtime/lru-map.js';
-export { PassLoop, periodicPass } from './runtime/pass-loop.js';
+export { idleFor, PassLoop, type PassResult, periodicPass } from './runtime/pass-loop.js';
 export { systemClock } from './runtime/system-clock.js';
 export { warnOnce } from './runtime/warn-once.js';
 export { REGISTER } from './settings/declared-settings.js';

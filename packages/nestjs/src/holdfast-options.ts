@@ -105,7 +105,10 @@ export interface AlertOptions {
   readonly notify?: (alert: AlertNotification) => unknown;
   /** The address of the dashboard, such as `https://example.com/admin/queues`. Alerts then link to its pages. */
   readonly dashboardUrl?: string;
-  /** Requested with GET every 15 seconds while the store works, so that a monitor notices a dead application. */
+  /**
+   * Requested with GET every 15 seconds while the store works, so that a monitor notices a dead application. Processes
+   * with the same store and URL take turns.
+   */
   readonly heartbeatUrl?: string | undefined;
   /** Begins each message, to identify the application. Default: `Holdfast` and the connection's name. */
   readonly label?: string;

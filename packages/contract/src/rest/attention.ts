@@ -6,7 +6,7 @@ import type { DroppedRequestIds, FailingTask, StoreHealth } from '../store-repor
 /** Something that needs an operator's attention. `danger` marks a problem; `caution` is informational. */
 export type AttentionItem = AttentionFact & {
   readonly tone: 'danger' | 'caution';
-  /** Stays the same while the problem lasts. */
+  /** Stays the same while the problem lasts and keeps its severity. */
   readonly id: string;
   /** A redacted description. */
   readonly text: string;
@@ -38,7 +38,10 @@ export interface AlertThresholds extends QueueThresholds {
 }
 
 interface QueueThresholds {
-  /** The share of a name's recent jobs that failed, from 0 to 1. Default: 0.5. */
+  /**
+   * The share of a name's recent jobs that failed, from 0 to 1. If you set this or `minFailures`, a failing name is
+   * critical without an early warning. Default: 0.5.
+   */
   readonly failureRate?: number;
   /** The number of failures from which `failureRate` applies. Default: 10. */
   readonly minFailures?: number;
@@ -46,7 +49,12 @@ interface QueueThresholds {
   readonly backlogMs?: number;
   /** How long a job without a timeout has been running without progress. Default: one hour. */
   readonly runningMs?: number;
-  /** How long a job has been ready while none is running. At least a minute, which is the default. */
+  /** How long jobs have kept snoozing while none of their name has completed. Default: one hour. */
+  readonly snoozingMs?: number;
+  /**
+   * How long a job has been ready while none is running, at least a minute. A value that you set is critical when it is
+   * reached. Default: a warning after one minute, and critical after five.
+   */
   readonly idleMs?: number;
   /** After this time, a pause without an end counts as forgotten. Default: one hour. */
   readonly pausedMs?: number;
@@ -59,7 +67,7 @@ interface QueueThresholds {
 /** The kinds that come with a sentence for display. */
 type DescribedFact =
   | {
-      readonly kind: 'failureRate' | 'oldBacklog' | 'failingJobs' | 'failingSteps' | 'longRunning';
+      readonly kind: 'failureRate' | 'oldBacklog' | 'failingJobs' | 'failingSteps' | 'longRunning' | 'snoozingJobs';
       readonly queue: string;
       /** One of the affected jobs. */
       readonly jobId?: JobId | undefined;

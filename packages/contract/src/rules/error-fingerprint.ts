@@ -35,17 +35,21 @@ export const OTHER_ERRORS: ErrorKind = {
   message: 'Errors beyond the maximum number of groups',
 };
 
-/**
- * Applied in order, so later patterns do not see what earlier ones replaced. Every pattern runs in linear time. `sign`
- * is a cheap pre-check that occurs in every match of its pattern.
- */
-const PLACEHOLDERS: readonly (readonly [pattern: RegExp, placeholder: string, sign?: RegExp])[] = [
+/** Every pattern runs in linear time. `sign` is a cheap pre-check that occurs in every match of its pattern. */
+type Placeholder = readonly [pattern: RegExp, placeholder: string, sign?: RegExp];
+
+const WEB_ADDRESS: Placeholder = [/\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>]+/gi, '<url>', /:\/\//];
+const MAIL_ADDRESS: Placeholder = [/[^\s<>@,;:()]{1,64}@[^\s<>@,;:()]{1,255}/g, '<address>', /@/];
+const IP_ADDRESS: Placeholder = [/\b\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?::\d{1,5})?\b/g, '<ip>'];
+
+/** Applied in order, so later patterns do not see what earlier ones replaced. */
+const PLACEHOLDERS: readonly Placeholder[] = [
   [/"[^"]*"|'[^']*'|`[^`]*`|“[^”]*”|«[^»]*»/g, '<text>'],
-  [/\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>]+/gi, '<url>', /:\/\//],
-  [/[^\s<>@,;:()]{1,64}@[^\s<>@,;:()]{1,255}/g, '<address>', /@/],
+  WEB_ADDRESS,
+  MAIL_ADDRESS,
   [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, '<uuid>'],
   [/\b\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:Z|[+-]\d\d:?\d\d)?)?/g, '<date>'],
-  [/\b\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?::\d{1,5})?\b/g, '<ip>'],
+  IP_ADDRESS,
   [/(?<![\w<])(?:[A-Za-z]:)?(?:[\\/][\w.@~+-]+){2,}[\\/]?/g, '<path>', /[\\/]/],
   [/\b0x[0-9a-f]+\b/gi, '<hex>'],
   [/\b(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{8,}\b/gi, '<hex>'],
@@ -90,12 +94,22 @@ export function refinesFingerprint(fingerprint: string, base: string): boolean {
   return fingerprint.startsWith(`${base}-`);
 }
 
-function generalMessages(original: string, stack: string): { withoutCodes: string; withCodes: string } {
-  const line = firstLine(original.slice(0, MESSAGE_LENGTH_MAX).trim());
-  let general = line;
-  for (const [pattern, placeholder, sign = pattern] of PLACEHOLDERS) {
+/** Replaces URLs, email addresses and IP addresses as the message of a group does. */
+export function maskAddresses(text: string): string {
+  return withPlaceholders(text, [WEB_ADDRESS, MAIL_ADDRESS, IP_ADDRESS]);
+}
+
+function withPlaceholders(text: string, placeholders: readonly Placeholder[]): string {
+  let general = text;
+  for (const [pattern, placeholder, sign = pattern] of placeholders) {
     if (general.search(sign) >= 0) general = general.replace(pattern, placeholder);
   }
+  return general;
+}
+
+function generalMessages(original: string, stack: string): { withoutCodes: string; withCodes: string } {
+  const line = firstLine(original.slice(0, MESSAGE_LENGTH_MAX).trim());
+  const general = withPlaceholders(line, PLACEHOLDERS);
   const withCodes = tidied(replaceAroundCodes(general, withoutNumbers));
   const suffix = codesSuffix(withCodes, [...codesOfStack(stack), ...codesOfFields(line)]);
   return { withoutCodes: tidied(withoutNumbers(general)), withCodes: (withCodes + suffix).trimStart() };

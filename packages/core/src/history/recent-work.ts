@@ -10,10 +10,12 @@ const INTERVAL_MS = 30_000;
 const INTERVALS_MAX = 20;
 const PROGRESS_MAX = 30;
 const RUNS_MAX = 1000;
+/** A series of snoozes has ended if none follows within this time after its example was due. */
+export const SNOOZE_GAP_MS = 15 * MINUTE_MS;
 
 /**
  * Counts jobs, not attempts. A job's first failure adds one to `failed`, and its later success subtracts one. The value
- * can therefore be negative.
+ * can therefore be negative. For a step, `dead` counts the final failures.
  */
 export type Interval = [atMs: number, succeeded: number, failed: number, dead: number];
 
@@ -28,6 +30,14 @@ export interface Tally {
   longestRunMs?: number;
   /** The latest failure. */
   failure?: { readonly atMs: number; readonly jobId: JobId; readonly error?: JobError };
+  snoozes?: Snoozes | undefined;
+}
+
+/** A series of snoozes by the jobs of one name. */
+export interface Snoozes {
+  readonly sinceMs: number;
+  /** The oldest job that is still snoozing. */
+  readonly example: { readonly id: JobId; readonly enqueuedAtMs: number; readonly dueAtMs: number };
 }
 
 export interface RecentWork {
@@ -36,6 +46,8 @@ export interface RecentWork {
   readonly progress: [atMs: number, enqueuedAtMs: number][];
   /** When each long run last advanced or was within a timeout. In an addition, 0 means that the run has ended. */
   readonly runs: [LeaseToken, atMs: number][];
+  /** When a job was last handed back without having advanced, as at a shutdown. */
+  releasedAtMs?: number;
 }
 
 export const NO_WORK: RecentWork = { tallies: [], progress: [], runs: [] };
@@ -69,6 +81,7 @@ export function addWork(work: RecentWork, added: RecentWork): RecentWork {
     tallies: [...tallies.values()].sort((one, other) => relevance(other) - relevance(one)).slice(0, TALLIES_MAX),
     progress: progress.slice(0, PROGRESS_MAX),
     runs: runs.sort((one, other) => other[1] - one[1]).slice(0, RUNS_MAX),
+    releasedAtMs: Math.max(work.releasedAtMs ?? 0, added.releasedAtMs ?? 0),
   };
 }
 
@@ -85,7 +98,16 @@ function addTally(tally: Tally, added: Tally): Tally {
     intervals: intervals.filter(([, ...counts]) => counts.some(Boolean)).slice(0, INTERVALS_MAX),
     succeededAtMs: Math.max(tally.succeededAtMs ?? 0, added.succeededAtMs ?? 0),
     longestRunMs: Math.ceil(Math.max(tally.longestRunMs ?? 0, added.longestRunMs ?? 0)),
+    snoozes: added.snoozes ? addSnoozes(tally.snoozes, added.snoozes) : tally.snoozes,
   };
+}
+
+export function addSnoozes(earlier: Snoozes | undefined, later: Snoozes): Snoozes {
+  if (earlier === undefined || later.sinceMs > earlier.example.dueAtMs + SNOOZE_GAP_MS) return later;
+  const { enqueuedAtMs, dueAtMs } = earlier.example;
+  // A job that was due and has not snoozed again has probably ended.
+  const keepsExample = enqueuedAtMs < later.example.enqueuedAtMs && later.sinceMs < dueAtMs + MINUTE_MS;
+  return { sinceMs: earlier.sinceMs, example: (keepsExample ? earlier : later).example };
 }
 
 /** Sorts points newest first, and joins those within the same multiple of `widthMs`. */
@@ -104,7 +126,7 @@ function merged<Point extends [number, ...number[]]>(
 }
 
 /** The queue's own tally is always kept. Many healthy names cannot displace one that has failed in the last hour. */
-function relevance({ name, intervals, failure }: Tally): number {
+function relevance({ name, intervals, failure, snoozes }: Tally): number {
   if (name === undefined) return Number.MAX_SAFE_INTEGER;
-  return Math.max(intervals[0]?.[0] ?? 0, (failure?.atMs ?? 0) + 60 * MINUTE_MS);
+  return Math.max(intervals[0]?.[0] ?? 0, (failure?.atMs ?? 0) + 60 * MINUTE_MS, snoozes?.example.dueAtMs ?? 0);
 }

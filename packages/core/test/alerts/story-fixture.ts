@@ -6,6 +6,7 @@ import {
 } from '@holdfast/contract';
 import { MemoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { onTestFinished } from 'vitest';
+import { incidentWrite } from '../../src/history/incidents/incident-table.js';
 import { startHistory } from '../../src/history/start-history.js';
 import { Limits } from '../../src/limits/limits.js';
 import { Operator } from '../../src/operator/start-operator.js';
@@ -119,6 +120,26 @@ export class App {
   async stopWorkers(): Promise<void> {
     await this.#finish(Promise.all([...this.#workers.values()].map((worker) => worker.close())));
     this.#workers.clear();
+  }
+
+  /** Replaces the workers, while alerts keep running as they do in another process. */
+  async restartWorkers(downMs: number): Promise<void> {
+    const workers = [...this.#workers.keys()];
+    await this.stopWorkers();
+    await this.clock.advance(downMs);
+    for (const options of workers) this.#startWorker(options);
+  }
+
+  /** Leaves what a process does that is killed during a job, `upMs` after its start. */
+  async crash(upMs: number): Promise<void> {
+    const atMs = this.clock.now();
+    const process = { host: 'web', pid: ++this.#workersStarted };
+    const incidents = [
+      { kind: 'started', atMs: atMs - upMs, process },
+      { kind: 'crashed', atMs, lastSeenAtMs: atMs, process },
+    ];
+    await this.store.commit({ writes: incidents.map((incident) => incidentWrite(incident, String(process.pid))) });
+    await this.store.claim({ queues: [QUEUE], limit: 1, leaseMs: 30 * SECOND, worker: `web:${process.pid}` });
   }
 
   /** Shuts down gracefully and starts again. Only the store survives. */

@@ -15,7 +15,7 @@ export const ALERT_MUTANTS: readonly Mutant[] = [
   {
     name: 'silence-never-ends',
     mistake: 'A silence outlasts its duration.',
-    file: `${OPERATOR}/alerts/alert-state.ts`,
+    file: `${OPERATOR}/alerts/apply-observation.ts`,
     text: 'state.silences = state.silences.filter(({ untilMs }) => untilMs > nowMs);',
     replacement: '',
     caughtBy: { file: TESTS, title: 'silences only the named queue' },
@@ -39,7 +39,7 @@ export const ALERT_MUTANTS: readonly Mutant[] = [
   {
     name: 'alert-cleared-by-flood',
     mistake: 'An alert clears because others push it off the list.',
-    file: `${OPERATOR}/alerts/alert-state.ts`,
+    file: `${OPERATOR}/alerts/apply-observation.ts`,
     text: ' || unrecovered?.includes(key)',
     replacement: '',
     caughtBy: { file: 'packages/core/test/alerts/stalls.test.ts', title: 'do not clear a death that larger groups' },

@@ -31,6 +31,7 @@ const QUEUE_THRESHOLDS = {
   backlogMs: atLeast(1000),
   idleMs: atLeast(60_000),
   runningMs: atLeast(1000),
+  snoozingMs: atLeast(60_000),
   pausedMs: atLeast(0),
   scheduleFailures: atLeast(1),
   leaseExpiries: atLeast(1),

@@ -8,15 +8,9 @@ import { idleFor, PassLoop, type PassResult, periodicPass } from '../../runtime/
 import type { Redaction } from '../redaction/redaction.js';
 import type { Warning, Warnings } from '../warnings/warnings.js';
 import { AlertSender, type Deliver } from './alert-sender.js';
-import {
-  applyObservation,
-  type Condition,
-  covers,
-  type MonitorRecord,
-  type Observation,
-  type StoredAlert,
-} from './alert-state.js';
+import type { MonitorRecord, StoredAlert } from './alert-state.js';
 import { ALERTS_NAMESPACE, type Draft, MemoryAlerts, StoredAlerts } from './alert-storage.js';
+import { applyObservation, type Condition, covers, type Observation } from './apply-observation.js';
 import { endOrphanedAlerts, readQuickRestarts, register, STORE_ALERT } from './store-alert.js';
 
 const CHECK_MS = 15_000;
@@ -145,7 +139,7 @@ export class AlertMonitor {
   }
 
   async #observe(open: readonly StoredAlert[]): Promise<Observation> {
-    const { warnings, hasRecovered } = await this.#options.warnings.check(open);
+    const { warnings, hasRecovered, levels } = await this.#options.warnings.check(open);
     const nowMs = this.#options.clock.monotonicMs();
     const earlier = this.#observedSinceMs;
     this.#observedSinceMs = new Map(warnings.map(({ id }) => [id, earlier.get(id) ?? nowMs]));
@@ -161,7 +155,7 @@ export class AlertMonitor {
       if (warnings.some((warning) => hasWorsened(alert, warning)) || !(await hasRecovered(alert)))
         unrecovered.push(alert.key);
     }
-    return { conditions, unrecovered };
+    return { conditions, unrecovered, levels };
   }
 
   async #probeAndSend(sender: AlertSender): Promise<void> {

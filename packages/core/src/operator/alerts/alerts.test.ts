@@ -6,9 +6,10 @@ import { Flows, Queue, startWorker } from '../../index.js';
 import { Redaction } from '../redaction/redaction.js';
 import { Operator } from '../start-operator.js';
 import type { Deliver } from './alert-sender.js';
-import { ALERTS_MAX, applyObservation, emptyState } from './alert-state.js';
+import { ALERTS_MAX, emptyState } from './alert-state.js';
 import { ALERTS_NAMESPACE, StoredAlerts } from './alert-storage.js';
 import { Alerts } from './alerts.js';
+import { applyObservation } from './apply-observation.js';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -215,6 +216,25 @@ it('updates the text of a daily alert, and repeats it only after a day', () => {
   expect(state.firing[0].alert.text).toBe('50 jobs');
   observe('90 jobs', DAY_MS);
   expect(state.unsent).toMatchObject([{ text: '1 job' }, { text: '90 jobs', id: state.unsent[0].id }]);
+});
+
+it('repeats a daily alert that an earlier release sent without a count, at ten deaths', () => {
+  const state = { ...emptyState(), sentToday: [{ key: CONDITION.key, untilMs: DAY_MS }] };
+  for (const total of [9, 10, 11]) {
+    const evidence = { deaths: { total, recent: total } };
+    applyObservation(state, { conditions: [{ ...CONDITION, isDaily: true, text: `${total} jobs`, evidence }] }, 0);
+  }
+  expect(state.unsent).toMatchObject([{ text: '10 jobs' }]);
+});
+
+it.each([
+  ['key', []],
+  ['key:early-warning', ['key']],
+])('with a silence of %s, sends %j of an alert and its early warning', (key, sent) => {
+  const state = { ...emptyState(), silences: [{ key, untilMs: DAY_MS, actor: 'test' }] };
+  const early = { ...CONDITION, key: 'key:early-warning', severity: 'warning' };
+  applyObservation(state, { conditions: [early, CONDITION] }, 0);
+  expect(state.unsent.map((alert) => alert.key)).toEqual(sent);
 });
 
 it('reports a frozen store, and stops without it', async () => {

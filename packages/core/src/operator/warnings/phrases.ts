@@ -1,6 +1,6 @@
 /** The parts of the texts and links of warnings. */
 import type { JobRow } from '@holdfast/contract';
-import { errorSummary } from '@holdfast/contract/internal';
+import { errorSummary, maskAddresses } from '@holdfast/contract/internal';
 
 export function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
@@ -23,7 +23,7 @@ export function nameOf({ id, name }: Pick<JobRow, 'id' | 'name'>): string {
 
 export function withError(problem: string, error: JobRow['lastError']): string {
   if (error === undefined) return `${problem}.`;
-  return `${problem} with ${error.class}${error.message === '' ? '.' : `: ${errorSummary(error.message)}`}`;
+  return `${problem} with ${error.class}${error.message === '' ? '.' : `: ${maskAddresses(errorSummary(error.message))}`}`;
 }
 
 export function pagePath(page: string, parameters: Readonly<Record<string, string>>): string {

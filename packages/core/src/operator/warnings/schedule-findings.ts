@@ -2,13 +2,14 @@ import type { ScheduleWarning } from '@holdfast/contract';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { HOUR_MS } from '../../history/slots.js';
 import type { Facts } from './facts.js';
-import { failing, lastErrorOf } from './failures.js';
+import { failureIncident } from './failure-level.js';
+import { lastErrorOf } from './failures.js';
 import { type Finding, STALL_CONFIRM_MS } from './finding.js';
 import { counted, nameOf, pagePath, withError } from './phrases.js';
 import { isActive, stallAtMsOf } from './progress.js';
 import { hasWaited } from './stalled-jobs.js';
-import { explain, stalled } from './stalls.js';
-import { ITEMS_PER_KIND_MAX, oldAtMsOf, threshold } from './thresholds.js';
+import { ITEMS_PER_KIND_MAX, LASTING_MS, oldAtMsOf, threshold } from './thresholds.js';
+import { explain, stalled } from './waiting-jobs.js';
 
 /** One or two deaths are only a warning if the schedule will soon try again. */
 export async function failingSchedules(facts: Facts): Promise<Finding[]> {
@@ -18,7 +19,7 @@ export async function failingSchedules(facts: Facts): Promise<Finding[]> {
     const job = findings.length < ITEMS_PER_KIND_MAX ? await facts.store.job(jobId) : undefined;
     const runs = `The last ${failedInRow === 1 ? 'run' : counted(failedInRow, 'run')} of the schedule ${key} in ${queue} failed`;
     const isCritical = failedInRow > 2 || nextAtMs - facts.nowMs > HOUR_MS;
-    const { incident } = failing({ queue, name: job?.name }, job, 0).alert ?? {};
+    const incident = failureIncident({ queue, name: job?.name });
     findings.push({
       ...scheduleFields(queue, key),
       kind: 'failingSchedule',
@@ -54,6 +55,14 @@ export async function blockedSchedules(facts: Facts): Promise<Finding[]> {
     if (findings.length === ITEMS_PER_KIND_MAX) break;
   }
   return findings;
+}
+
+/** A deployment stops the scheduler together with the workers, so this begins with an early warning too. */
+export function overdueSchedules(facts: Facts): Finding[] {
+  const isLasting = facts.scheduleWarnings.schedules.some(({ warnings }) =>
+    warnings.some((warning) => warning.kind === 'overdue' && facts.nowMs - warning.dueAtMs >= LASTING_MS),
+  );
+  return schedulesThatAre(facts, 'overdue', 'overdue').map((finding) => ({ ...finding, isEarly: !isLasting }));
 }
 
 /** One finding for all of them, because a stopped scheduler makes every schedule overdue. */

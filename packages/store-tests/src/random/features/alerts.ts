@@ -10,7 +10,7 @@ import { QUEUES } from '../scenario.js';
 /** Enough checks to notice that a condition has ended, to clear it and to send the waiting messages. */
 const FINAL_CHECKS = 5;
 const BACKLOG_MS = 60_000;
-const STALLS = ['oldBacklog', 'nobodyWorks', 'failingJobs', 'longRunning'];
+const STALLS = ['oldBacklog', 'nobodyWorks', 'failingJobs', 'longRunning', 'snoozingJobs'];
 /** Outlasts the time for which a past event is a warning. */
 const FINAL_PAUSE_MS = 2 * 3_600_000;
 
@@ -33,6 +33,7 @@ export function alerts(cluster: Cluster): Feature {
       const isFiring = clearedAtMs === undefined;
       assert.equal(severity, severities.get(id) ?? severity, `The alert ${key} has changed its severity.`);
       severities.set(id, severity);
+      assert(severity === 'warning' || !key.endsWith(':early-warning'), `The early warning ${key} pages.`);
       // A daily alert is sent again under its id.
       assert.equal(firingIds.get(key) ?? (isFiring && id), id, `The alert ${key} is repeated or out of order.`);
       if (isFiring) firingIds.set(key, id);
@@ -74,7 +75,7 @@ export function alerts(cluster: Cluster): Feature {
 }
 
 function checkHasWork({ model }: Cluster, { kind, queue, text, clearedAtMs }: Alert): void {
-  if (clearedAtMs !== undefined || !['oldBacklog', 'nobodyWorks', 'longRunning'].includes(kind)) return;
+  if (clearedAtMs !== undefined || !['oldBacklog', 'nobodyWorks', 'longRunning', 'snoozingJobs'].includes(kind)) return;
   const hasWork = model.jobs.some((job) => job.queue === queue && (isUnfinished(job) || job.status === 'dead'));
   assert(hasWork, `An alert outlasts its work: ${text}`);
 }

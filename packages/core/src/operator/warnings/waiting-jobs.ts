@@ -1,0 +1,70 @@
+/** The example jobs of a stall, and why they are not running. */
+import type { JobDetail, JobRow, QueueSummary, WhyReason } from '@holdfast/contract';
+import { whyFacts, whyNotRunning } from '../views/why-not-running.js';
+import type { Facts } from './facts.js';
+import { type JobFinding, STALL_CONFIRM_MS } from './finding.js';
+import { counted, duration, jobPath, nameOf, queuePath } from './phrases.js';
+import { findStalledJob, firstOfEachName } from './stalled-jobs.js';
+
+/** No cause names a group, because its key may be redacted. */
+const CAUSES: Partial<Record<WhyReason['kind'], string>> = {
+  noHandler: 'has no worker that handles it',
+  workersBusy: 'waits because all workers are busy',
+  concurrencyFull: 'is held by a concurrency limit',
+  rateLimited: 'is held by a rate limit',
+  behindInGroup: 'waits for an earlier job of its ordered group',
+  behind: 'waits behind other jobs',
+  awaitsTurn: "waits for its group's turn",
+  leased: 'is still running',
+  retry: 'keeps failing',
+};
+
+/** A job and why it is not running. */
+export interface Waiting {
+  readonly job: JobDetail;
+  readonly cause: string;
+  reason<Kind extends WhyReason['kind']>(kind: Kind): Extract<WhyReason, { kind: Kind }> | undefined;
+}
+
+/** One example of each name. See `findStalledJob`. The groups that dead jobs hold have a rule of their own. */
+export async function waitingSince(facts: Facts, summary: QueueSummary, atMs: number): Promise<Waiting[] | undefined> {
+  const found = await findStalledJob(facts.store, summary, atMs, { skipHeldGroups: true });
+  const examples = found && (await Promise.all(firstOfEachName(found.jobs).map(({ id }) => explain(facts, id))));
+  return examples?.filter((each) => each !== undefined);
+}
+
+export function describeBacklog({ nowMs }: Facts, summary: QueueSummary, [example]: readonly Waiting[]): string {
+  const { counts, oldestReadyAtMs = nowMs } = summary;
+  const jobs = counts.ready === 1 ? 'Its ready job' : `The oldest of ${counted(counts.ready, 'ready job')}`;
+  return `${jobs} has waited ${duration(nowMs - oldestReadyAtMs)}. ${example?.cause ?? ''}`.trim();
+}
+
+/** The fields that all findings about a stall share. Without a `subject`, the stall is that of the whole queue. */
+export function stalled(
+  queue: string,
+  examples: readonly { job: Pick<JobRow, 'id' | 'queue' | 'name' | 'state'> }[],
+  subject?: string,
+): JobFinding {
+  const job = examples[0]?.job;
+  const jobName = examples.length === 1 ? job?.name : undefined;
+  const incident = JSON.stringify(['stalled', queue, subject]);
+  const alert = { incident, evidence: { jobId: job?.id }, confirmMs: STALL_CONFIRM_MS };
+  const path = job ? jobPath(job) : queuePath(queue);
+  return { queue, jobName, subject, jobId: job?.id, severity: 'critical', path, alert };
+}
+
+export async function explain({ store, views, nowMs }: Facts, id: string): Promise<Waiting | undefined> {
+  const job = await store.job(id);
+  if (job === undefined) return undefined;
+  const reasons = whyNotRunning(job, await whyFacts(store, views.limits, job, nowMs));
+  return {
+    job,
+    cause: `${nameOf(job)} ${(reasons[0] && CAUSES[reasons[0].kind]) ?? 'is still waiting'}.`,
+    reason: (kind) => reasons.find((each): each is Extract<WhyReason, { kind: typeof kind }> => each.kind === kind),
+  };
+}
+
+/** Whether the queue has workers, but none for this name. */
+export function lacksHandler({ reason }: Waiting): boolean {
+  return Boolean(reason('noHandler')?.queueWorkers);
+}
