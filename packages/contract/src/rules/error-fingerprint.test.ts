@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { JobTimeoutError } from '../errors.js';
 import type { JobError } from '../job.js';
-import { errorKind, refinesFingerprint } from './error-fingerprint.js';
+import { errorKind, maskAddresses, refinesFingerprint } from './error-fingerprint.js';
 
 function error(message: string, changes: Partial<JobError> = {}): JobError {
   return { class: 'Error', message, ...changes };
@@ -130,4 +130,14 @@ describe('errorKind', () => {
 it('gives the timeouts of different jobs one fingerprint', () => {
   const kindOf = (id) => errorKind({ class: 'JobTimeoutError', message: new JobTimeoutError(id, 2000).message });
   expect(kindOf('qeyag-2h')).toEqual(kindOf('qeyag-4q'));
+});
+
+it.each([
+  ['ada@example.com got 550 from 192.0.2.7:25', '<address> got 550 from <ip>'],
+  ['GET https://example.com/reset?user=ada failed', 'GET <url> failed'],
+  ['connect ETIMEDOUT 2001:db8::beef:443', 'connect ETIMEDOUT <ip>'],
+  ['::1:27017 and [2001:db8:0:1:2:3:4:5]', '<ip> and [<ip>]'],
+  ['std::bad_alloc in "id::date" at 12:30:45', 'std::bad_alloc in "id::date" at 12:30:45'],
+])('masks only the addresses in %s', (text, masked) => {
+  expect(maskAddresses(text)).toBe(masked);
 });

@@ -41,6 +41,11 @@ type Placeholder = readonly [pattern: RegExp, placeholder: string, sign?: RegExp
 const WEB_ADDRESS: Placeholder = [/\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>]+/gi, '<url>', /:\/\//];
 const MAIL_ADDRESS: Placeholder = [/[^\s<>@,;:()]{1,64}@[^\s<>@,;:()]{1,255}/g, '<address>', /@/];
 const IP_ADDRESS: Placeholder = [/\b\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?::\d{1,5})?\b/g, '<ip>'];
+/** Not among `PLACEHOLDERS`, because that would change stored fingerprints. */
+const IPV6_ADDRESS: Placeholder = [
+  /(?<![\w:])(?:(?:[\da-f]{1,4}:){7}|(?:(?:[\da-f]{1,4}:){1,6}|:):)(?:[\da-f]{1,4}:){0,6}[\da-f]{1,5}\b/gi,
+  '<ip>',
+];
 
 /** Applied in order, so later patterns do not see what earlier ones replaced. */
 const PLACEHOLDERS: readonly Placeholder[] = [
@@ -94,9 +99,9 @@ export function refinesFingerprint(fingerprint: string, base: string): boolean {
   return fingerprint.startsWith(`${base}-`);
 }
 
-/** Replaces URLs, email addresses and IP addresses as the message of a group does. */
+/** Replaces URLs, email addresses and IP addresses with the placeholders that groups use. */
 export function maskAddresses(text: string): string {
-  return withPlaceholders(text, [WEB_ADDRESS, MAIL_ADDRESS, IP_ADDRESS]);
+  return withPlaceholders(text, [WEB_ADDRESS, MAIL_ADDRESS, IP_ADDRESS, IPV6_ADDRESS]);
 }
 
 function withPlaceholders(text: string, placeholders: readonly Placeholder[]): string {

@@ -36,6 +36,13 @@ describe('a warning about deaths', STORY_OPTIONS, () => {
     expect([await kill(300), await kill(900), await kill(900)]).toEqual([['At least 200'], [], ['At least 2,000']]);
   });
 
+  it('is sent for delayed jobs that die behind many newer dead letters', async () => {
+    const { app, kill } = start();
+    await kill(1);
+    await app.add(50, 'mail', { payload: 'Bounce', maxAttempts: 1, delayMs: 20 * MINUTE + SECOND });
+    expect(await kill(1100, 21, 'Timeout')).toEqual(['1,100', '50']);
+  });
+
   it('needs at most 100 deaths after a large incident', async () => {
     const { kill } = start();
     expect([await kill(300, 20), await kill(99), await kill(1)]).toEqual([['300'], [], ['100']]);
