@@ -23,8 +23,8 @@ export async function crashes(facts: Facts): Promise<Finding[]> {
 }
 
 /**
- * Whether short-lived processes have crashed one after another for five minutes, and have interrupted jobs. A deployment
- * kills processes that ran side by side, and a script that exits without closing the store holds no jobs.
+ * Whether short-lived processes have crashed one after another for five minutes, and have interrupted jobs. A
+ * deployment kills processes that ran side by side, and a script that exits without closing the store holds no jobs.
  */
 async function isCrashLoop(
   { store, nowMs, expiries, interruptions }: Facts,
