@@ -8,7 +8,7 @@ import type { ActionOrigin } from './job-selection.js';
 /** The methods of a store that keeps entries. A store implements all of them or none. */
 export interface EntryStore<Transaction = never> {
   /** Reads entries of one namespace, as of one moment. The result includes every commit that has resolved. */
-  entries(query: EntryQuery): Promise<EntryPage>;
+  entries(query: EntryQuery, options?: EntryReadOptions): Promise<EntryPage>;
 
   /**
    * Applies all of the change or none of it, and resolves once it is durable. A `conflict` changed nothing, and a read
@@ -39,6 +39,14 @@ export interface Entry {
   readonly dueAtMs?: number;
   /** The jobs that the entry's last write enqueued, in order. */
   readonly jobIds: readonly JobId[];
+}
+
+export interface EntryReadOptions {
+  /**
+   * Lets the result include commits that are not durable yet, so that the read does not wait for a slow disk. A crash
+   * can undo those commits, so use it only for monitoring. A store may ignore it.
+   */
+  readonly allowUnsynced?: boolean;
 }
 
 export type EntryQuery = EntriesByKey | EntriesByPrefix | EntriesByDueTime;

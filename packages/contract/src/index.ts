@@ -13,6 +13,7 @@ export type {
   Entry,
   EntryPage,
   EntryQuery,
+  EntryReadOptions,
   EntryStore,
   EntryWrite,
   JobMark,
@@ -209,6 +210,7 @@ export type {
   LimitsResponse,
   SetLimitsBody,
 } from './rest/limits.js';
+export type { ProcessesResponse, WorkerProcess } from './rest/processes.js';
 export type {
   DurationPercentiles,
   JobNameStatistics,
@@ -216,6 +218,7 @@ export type {
   QueueTimings,
   RecentError,
 } from './rest/queue-statistics.js';
+export type { QueueNamesResponse, QueueRow, QueuesQuery, QueuesResponse } from './rest/queues.js';
 export type {
   ActivityEntry,
   ActivityResponse,

@@ -1,5 +1,6 @@
 import { JOB_STATES, type JobState, type JobStore, type QueuePause } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
+import { queuesInUse } from '@holdfast/core/internal';
 import { countStepRetries, withStepRetries } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -28,7 +29,9 @@ const COLUMNS: readonly Column<Row>[] = [
 
 /** Prints the number of jobs in each queue by state. */
 export async function stats(command: StatsCommand, store: JobStore, { out }: CommandContext): Promise<ExitCode> {
-  const shown = (await store.queues()).filter(({ name }) => !isInternalQueue(name));
+  const all = (await store.queues()).filter(({ name }) => !isInternalQueue(name));
+  // A script may be waiting for the counts of a queue to reach zero.
+  const shown = command.json ? all : await queuesInUse(store, all);
   const queues = withStepRetries(shown, await countStepRetries(store)).map(({ throughput: _, ...queue }) => queue);
   const sum = (state: JobState) => queues.reduce((count, { counts }) => count + counts[state], 0);
   const total = Object.fromEntries(JOB_STATES.map((state) => [state, sum(state)])) as Row['counts'];

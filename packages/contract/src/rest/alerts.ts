@@ -40,7 +40,7 @@ export interface AlertNotification extends AlertMessage {
   readonly alerts: readonly (Alert & { readonly plainText: string })[];
 }
 
-/** GET alerts?fromMs&toMs&queue&limit: the alerts that were firing at any time in the range. */
+/** GET alerts?fromMs&toMs&queue&firing&limit: the alerts that were firing at any time in the range. */
 export interface AlertsResponse extends ServerTime {
   /** Whether a process that sends alerts has checked this store within the last 15 minutes. */
   readonly configured: boolean;

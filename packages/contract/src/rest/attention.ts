@@ -29,7 +29,7 @@ export interface SchedulesAttention {
 
 /** When a condition becomes a warning and an alert. `Infinity` turns a rule off. */
 export interface AlertThresholds extends QueueThresholds {
-  /** The median duration of a log's syncs over a minute. Default: 500. */
+  /** The median duration of a log's recent syncs, or of a database's recent commits. Default: 500. */
   readonly syncMs?: number;
   /** The free space on a log's disk. 0 turns the rule off. Default: 256 MiB. */
   readonly diskFreeBytes?: number;

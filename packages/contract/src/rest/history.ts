@@ -18,7 +18,7 @@ export interface HistoryResponse extends ServerTime {
   /** One point per step, about 360 at most. `null` means that no process was recording. */
   readonly points: readonly (HistoryPoint | null)[];
   readonly totals: Omit<HistoryPoint, 'backlog'>;
-  /** The queues that were active in the range, by name. Empty if the query names a queue. */
+  /** The queues that were active in the range, by name. Empty with `queue` or `queues=false`. */
   readonly queues: readonly (HistoryCounts & {
     readonly queue: string;
     /** The range in at most 60 equal steps. */

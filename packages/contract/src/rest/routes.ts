@@ -66,7 +66,7 @@ export interface QueueRates {
   readonly failedPerSecond: number;
 }
 
-/** GET overview */
+/** GET overview. `queue` limits `queues` to that one, and `queues=false` leaves it empty. */
 export interface OverviewResponse extends ServerTime {
   readonly health: StoreHealth;
   readonly queues: readonly (QueueSummary & { readonly rates?: QueueRates })[];
@@ -75,6 +75,9 @@ export interface OverviewResponse extends ServerTime {
     readonly counts: Readonly<Record<JobState, number>>;
     readonly retrying: number;
     readonly rates: QueueRates;
+    readonly oldestReadyAtMs?: number;
+    /** How many of the ready jobs are in paused queues. Absent if none is. */
+    readonly pausedReady?: number;
   };
 }
 
@@ -156,7 +159,7 @@ export interface DeadGroupsResponse extends ServerTime {
   readonly total: Total;
 }
 
-/** GET attention, most severe first */
+/** GET attention?queue, most severe first */
 export interface AttentionResponse extends ServerTime {
   readonly items: readonly AttentionItem[];
   /** The total number of items, including those not listed. */
@@ -166,7 +169,8 @@ export interface AttentionResponse extends ServerTime {
 /** GET leases */
 export interface LeasesResponse extends ServerTime {
   readonly leases: readonly LeaseRow[];
-  readonly expiries: readonly LeaseExpiry[];
+  /** `process` is the name of a `WorkerProcess`. On any store, `cause` is set once the crash has been recorded. */
+  readonly expiries: readonly (LeaseExpiry & { readonly process?: string })[];
 }
 
 /** GET workers */

@@ -132,7 +132,7 @@ function countsOf({ enqueued = 0, completed = 0, failed = 0 }: Figures): History
   return { enqueued, completed, failed };
 }
 
-function durationsOf(figures: Figures): Durations {
+export function durationsOf(figures: Figures): Durations {
   const durations: Partial<Record<keyof Durations, HistoryDurations>> = {};
   for (const name of DURATIONS) {
     const distribution = figures[name];

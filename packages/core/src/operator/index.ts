@@ -17,6 +17,7 @@ export {
   type OperatorErrorCode,
   unsupported,
 } from './operator-error.js';
+export { QUEUE_SORTS } from './queue-list.js';
 export { Operator } from './start-operator.js';
 export { countStepRetries, withStepRetries } from './steps/step-counts.js';
 export { withSteps } from './steps/step-progress.js';

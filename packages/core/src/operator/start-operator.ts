@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import type { AlertThresholds, Clock, JobStore } from '@holdfast/contract';
 import { localHistoryOf } from '../history/start-history.js';
+import { monitoringView } from '../runtime/monitoring-view.js';
 import { systemClock } from '../runtime/system-clock.js';
 import { BulkActions } from './actions/bulk-actions.js';
 import { EnqueueActions } from './actions/enqueue-actions.js';
@@ -19,6 +20,7 @@ import type { Application } from './checks/application.js';
 import { EnqueueTargets } from './checks/enqueue-targets.js';
 import { JobFilters } from './checks/job-filters.js';
 import { SimilarNames } from './checks/similar-names.js';
+import { QueueList } from './queue-list.js';
 import { ErrorGroups } from './redaction/error-groups.js';
 import { RedactedJobs } from './redaction/redacted-jobs.js';
 import { withRedactedSearch } from './redaction/redacted-search.js';
@@ -29,6 +31,7 @@ import { HistoryEvents } from './views/history-events.js';
 import { HistoryReader } from './views/history-reader.js';
 import { JobReader } from './views/job-reader.js';
 import { LimitReader } from './views/limit-reader.js';
+import { ProcessReader } from './views/process-reader.js';
 import { QueueSnapshots } from './views/queue-snapshots.js';
 import { QueueStatistics } from './views/queue-statistics.js';
 import { ScheduleReader } from './views/schedule-reader.js';
@@ -59,6 +62,7 @@ export class Operator {
   readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
   readonly activity: ActivityLog;
   readonly warnings: Warnings;
+  readonly queueList: QueueList;
   readonly alerts: Alerts;
   readonly events: HistoryEvents;
   readonly views: {
@@ -66,6 +70,7 @@ export class Operator {
     readonly errors: ErrorGroups;
     readonly queues: QueueSnapshots;
     readonly statistics: QueueStatistics;
+    readonly processes: ProcessReader;
     readonly limits: LimitReader;
     readonly schedules: ScheduleReader;
     readonly flows: FlowReader;
@@ -98,31 +103,34 @@ export class Operator {
     const enqueueTargets = new EnqueueTargets(application);
     const filters = new JobFilters(store, redaction, enqueueTargets, clock);
 
-    const history = { store, local: localHistoryOf(store) };
+    const monitored = monitoringView(store);
+    const history = { store: monitored, local: localHistoryOf(store) };
     const queues = new QueueSnapshots(history, clock);
-    const errors = new ErrorGroups(store, redaction);
-    const limits = new LimitReader(store, redacted, queues, clock);
+    const errors = new ErrorGroups(monitored, redaction);
+    const limits = new LimitReader(monitored, redacted, queues, clock);
     const names = new SimilarNames(store, limits, application);
     this.views = {
-      jobs: new JobReader({ store, searchable, filters, redaction, redacted, limits, names, clock }),
+      jobs: new JobReader({ store: monitored, searchable, filters, redaction, redacted, limits, names, clock }),
       errors,
       queues,
       statistics: new QueueStatistics(history, redacted, clock),
+      processes: new ProcessReader(monitored, clock),
       limits,
-      schedules: new ScheduleReader(store, redaction),
+      schedules: new ScheduleReader(monitored, redaction),
       history: new HistoryReader(history, clock),
       flows: new FlowReader(store, redacted),
       enqueueTargets,
     };
     const processName = `${hostname()}:${process.pid}`;
     const { thresholds } = options;
-    this.warnings = new Warnings({ store, views: this.views, processName, redaction, redacted, thresholds, clock });
-
+    const sources = { store: monitored, views: this.views, processName, redaction, redacted, thresholds, clock };
+    this.warnings = new Warnings(sources, () => this.alerts.open());
+    this.queueList = new QueueList({ ...this.views, warnings: this.warnings, store: monitored, application }, clock);
     const onChange = () => queues.invalidate();
     const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });
     this.activity = activity;
     this.alerts = new Alerts(store, { warnings: this.warnings, activity, redaction, processName, clock: systemClock });
-    this.events = new HistoryEvents(store, this.alerts, activity, clock);
+    this.events = new HistoryEvents(monitored, this.alerts, activity, clock);
     this.bulkOperations = new BulkOperations(store, clock, activity, errors, redaction);
     this.bulkRunner = new BulkRunner(searchable, this.bulkOperations, { clock: systemClock, warn, onChange });
     this.actions = {

@@ -1,4 +1,4 @@
-import type { QueueSummary, WorkerSummary } from '@holdfast/contract';
+import type { LeaseRow, QueueSummary, WorkerSummary } from '@holdfast/contract';
 import { HEARTBEATS, isAlive } from '@holdfast/contract/internal';
 
 const IDLE_MS = 60_000;
@@ -8,6 +8,12 @@ export function isSilent({ waiting, busy, lastSeenAtMs }: WorkerSummary, nowMs: 
   const heartbeat = busy > 0 ? HEARTBEATS.busyWorker : HEARTBEATS.idleWorker;
   // The store's clock may be ahead of this process's.
   return !waiting && !isAlive(heartbeat, Math.min(lastSeenAtMs, nowMs), nowMs);
+}
+
+/** A worker that shut down cleanly holds no jobs, and one with long leases has no reason to call often. */
+export function isUnresponsive(worker: WorkerSummary, leases: readonly LeaseRow[], nowMs: number): boolean {
+  if (worker.busy === 0 || !isSilent(worker, nowMs)) return false;
+  return !leases.some((lease) => lease.worker === worker.name && lease.remainingMs > lease.leaseMs / 2);
 }
 
 /** The workers that still claim from a queue, or hold its leases. */

@@ -30,7 +30,7 @@ export class EntryClients {
 
   #read(process: SimProcess, key: string): void {
     const done = process.callback<EntryPage>(({ entries }) => process.ledger.entries.read(key, entries[0]));
-    process.engine.entries({ namespace: NAMESPACES[0], keys: [key] }, done);
+    process.engine.entries({ namespace: NAMESPACES[0], keys: [key] }, false, done);
   }
 
   #commit(process: SimProcess, key: string, value: string | null): void {

@@ -282,3 +282,16 @@ it('uses only existing metrics in the documented alert rules', () => {
   expect(named.size).toBeGreaterThan(8);
   expect([...named].filter((name) => !METRICS.some((metric) => metric.name === name))).toEqual([]);
 });
+
+it('drops the series of an empty queue, unless it is registered', async () => {
+  const { app, metrics } = await startMail();
+  const store = app.get(HOLDFAST_STORE);
+  const jobs = await store.enqueue(
+    ['mail', 'tenant'].map((queue) => ({ queue, name: 'send', payload: '1', delayMs: 60_000 })),
+  );
+  expect(await metrics.text()).toContain('queue="tenant"');
+  await store.remove({ ids: jobs.map(({ id }) => id) }, { actor: 'olga' });
+  const text = await metrics.text();
+  expect(text).not.toContain('queue="tenant"');
+  expect(text).toContain('queue="mail",state="ready"');
+});

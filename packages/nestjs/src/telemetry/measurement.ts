@@ -7,8 +7,9 @@ import {
   type StoreMetrics,
 } from '@holdfast/contract';
 import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
-import { isInternalQueue, supportsEntries } from '@holdfast/contract/rules';
+import { supportsEntries } from '@holdfast/contract/rules';
 import { Schedules } from '@holdfast/core';
+import { monitoringView, queuesInUse } from '@holdfast/core/internal';
 import type { Connection } from '../connection/connection.js';
 import { unlessFailed } from '../connection/unless-failed.js';
 import type { ConnectionScheduler } from '../schedule/connection-scheduler.js';
@@ -105,23 +106,44 @@ export class Instruments {
     };
   }
 
+  /** Also drops this process's own series of the queues that are no longer in use. */
+  async #readQueues({ name, store, queues }: Connection): Promise<QueueSummary[]> {
+    const all = await store.queues();
+    const workers = this.#registry.workers.filter(({ connection }) => connection.name === name);
+    const registered = new Set([...queues.byStoreName().keys(), ...workers.map(({ queueName }) => queueName)]);
+    const inUse = await queuesInUse(monitoringView(store), all, { registered });
+    const unused = new Set(all.map((queue) => queue.name));
+    for (const queue of inUse) unused.delete(queue.name);
+    const { attempts, stepFailures, errors, runs, starts } = this.#meter;
+    for (const series of [
+      attempts,
+      stepFailures,
+      errors,
+      runs,
+      starts,
+      this.#tickMeter.ticks,
+      this.#tickMeter.lateness,
+    ])
+      series.deleteWhere(({ connection, queue = '' }) => connection === name && unused.has(queue));
+    return inUse;
+  }
+
   async #measureStore(connection: Connection): Promise<StoreMeasurement> {
-    const { name, store } = connection;
+    const store = monitoringView(connection.store);
     const syncs = this.#syncs.get(connection) ?? new SyncDurations();
     this.#syncs.set(connection, syncs);
     const [queues, metrics, warned] = await Promise.allSettled([
-      unlessFailed(store, () => store.queues()),
+      unlessFailed(store, () => this.#readQueues(connection)),
       unlessFailed(store, () => store.metrics()),
       supportsEntries(store) ? unlessFailed(store, () => new Schedules(store).warnings()) : undefined,
       unlessFailed(store, () => syncs.update(store)),
       connection.updateSharing(),
     ]);
     return {
-      connection: name,
+      connection: connection.name,
       isShared: connection.isShared,
       health: backgroundTasksOf(store).addTo(store.health()),
-      // Holdfast's internal queues are not part of the application's backlog.
-      queues: queues.status === 'fulfilled' ? queues.value.filter(({ name }) => !isInternalQueue(name)) : [],
+      queues: queues.status === 'fulfilled' ? queues.value : [],
       metrics: metrics.status === 'fulfilled' ? metrics.value : undefined,
       syncs,
       warned: warned.status === 'fulfilled' ? warned.value : undefined,

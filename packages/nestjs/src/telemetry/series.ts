@@ -15,6 +15,10 @@ export class Counters {
     counter.value += amount;
     this.#counters.set(key, counter);
   }
+
+  deleteWhere(matches: (labels: Labels) => boolean): void {
+    for (const [key, { labels }] of this.#counters) if (matches(labels)) this.#counters.delete(key);
+  }
 }
 
 /** One histogram for each set of labels. */
@@ -35,5 +39,9 @@ export class Histograms {
     const entry = this.#histograms.get(key) ?? { labels, histogram: new Histogram(this.#bounds) };
     entry.histogram.observe(value);
     this.#histograms.set(key, entry);
+  }
+
+  deleteWhere(matches: (labels: Labels) => boolean): void {
+    for (const [key, { labels }] of this.#histograms) if (matches(labels)) this.#histograms.delete(key);
   }
 }

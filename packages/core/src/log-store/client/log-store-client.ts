@@ -13,6 +13,7 @@ import {
   type Enqueued,
   type EntryPage,
   type EntryQuery,
+  type EntryReadOptions,
   type EventsRequest,
   type ExtendItem,
   type FailItem,
@@ -199,8 +200,8 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#commits.commit(change, options);
   }
 
-  async entries(query: EntryQuery): Promise<EntryPage> {
-    return this.#engine.call('entries', query);
+  async entries(query: EntryQuery, options?: EntryReadOptions): Promise<EntryPage> {
+    return this.#engine.call('entries', query, options?.allowUnsynced === true);
   }
 
   onEntriesChanged(namespace: string, listener: () => void): () => void {

@@ -198,8 +198,8 @@ export class LogEngine extends EngineQueries {
   }
 
   /** Reads the entries now, and completes when what it has read is durable. */
-  entries(query: EntryQuery, done: Done<EntryPage>): Cancellable {
-    return this.#runCancellable(done, (reply) => void this.#parts.entries.read(query, reply));
+  entries(query: EntryQuery, allowUnsynced: boolean, done: Done<EntryPage>): Cancellable {
+    return this.#runCancellable(done, (reply) => void this.#parts.entries.read(query, allowUnsynced, reply));
   }
 
   /** Returns the events after a cursor, or waits for some. The page is empty if the wait times out. */

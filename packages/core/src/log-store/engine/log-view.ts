@@ -93,7 +93,7 @@ export class LogView extends EngineQueries {
     };
   }
 
-  entries(query: EntryQuery, done: Done<EntryPage>): Cancellable {
+  entries(query: EntryQuery, _allowUnsynced: boolean, done: Done<EntryPage>): Cancellable {
     const outcome = readEntries(this.sources(), query);
     this.#callbacks.push(() => done(...outcome));
     return { cancel: () => {} };

@@ -215,7 +215,11 @@ export const STORE_CALLS = {
   histograms: query<[HistogramsRequest], HistogramSeries>((request) => [checkedHistograms(request)]),
   storage: query<[], StorageReport>(() => []),
 
-  entries: wait<[EntryQuery], EntryPage>((query) => [checkedEntryQuery(query)]),
+  // Earlier releases neither send nor read the second argument.
+  entries: wait<[EntryQuery, allowUnsynced: boolean], EntryPage>((query, allowUnsynced) => [
+    checkedEntryQuery(query),
+    allowUnsynced === true,
+  ]),
   events: wait<[EngineEvents], EventsPage>((request) => [
     { ...checkedEvents(request), waitMs: checkedMs('events.waitMs', request.waitMs, 0, LIMITS.waitMsMax) },
   ]),

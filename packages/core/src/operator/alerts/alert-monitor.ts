@@ -52,6 +52,8 @@ export class AlertMonitor {
   #unhealthyProbes = 0;
   #uncheckedProbes = 0;
   #checkError: unknown;
+  /** From the latest warnings. The disk may be too slow to store the alert about itself. */
+  #slowSyncText: string | undefined;
   /** By key: since when this process has observed each current warning, on the monotonic clock. */
   #observedSinceMs = new Map<string, number>();
   /** The id of the current or next alert about the store. */
@@ -141,6 +143,7 @@ export class AlertMonitor {
   async #observe(open: readonly StoredAlert[]): Promise<Observation> {
     const { warnings, hasRecovered, levels } = await this.#options.warnings.check(open);
     const nowMs = this.#options.clock.monotonicMs();
+    this.#slowSyncText = warnings.find(({ kind }) => kind === 'slowSync')?.text;
     const earlier = this.#observedSinceMs;
     this.#observedSinceMs = new Map(warnings.map(({ id }) => [id, earlier.get(id) ?? nowMs]));
     const conditions = warnings.flatMap((warning) => {
@@ -181,6 +184,7 @@ export class AlertMonitor {
     if (status === 'full') return `${subject} is full. ${detail}`;
     if (this.#unhealthyProbes >= UNHEALTHY_PROBES_MIN) return `${subject} is unavailable. ${detail}`;
     if (this.#uncheckedProbes < UNCHECKED_PROBES_MIN) return undefined;
+    if (this.#slowSyncText !== undefined) return `${subject} is too slow to record alerts. ${this.#slowSyncText}`;
     if (this.#checkError === undefined) return `${subject} is not responding.`;
     return `${subject} cannot be checked for alerts. ${this.#describeError(this.#checkError)}`;
   }

@@ -248,6 +248,14 @@ it('reports a frozen store, and stops without it', async () => {
   await Promise.all([monitors[0].stop(), clock.advance(2000)]);
 });
 
+it('names the disk if it is too slow to store an alert', async () => {
+  const { check, messages, store, clock } = setUp(1);
+  check.mockResolvedValue(checkWith([{ id: 'slowSync', kind: 'slowSync', severity: 'warning', text: 'Slow disk.' }]));
+  vi.spyOn(store, 'commit').mockImplementation(never);
+  await clock.advance(2 * MINUTE_MS);
+  expect(messages()).toMatchObject([{ text: expect.stringContaining('too slow to record alerts. Slow disk.') }]);
+});
+
 it('does not report a short takeover', async () => {
   const { idle, changes, store } = setUp(1);
   const health = vi.spyOn(store, 'health').mockReturnValue({ status: 'opening', reopened: 0 });

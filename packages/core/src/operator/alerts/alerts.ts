@@ -3,6 +3,7 @@ import type { Alert, AlertsResponse, Clock, JobStore } from '@holdfast/contract'
 import { HEARTBEATS, isAlive } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { Alarm } from '../../runtime/alarm.js';
+import { monitoringView } from '../../runtime/monitoring-view.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { OperatorError, unsupported } from '../operator-error.js';
@@ -23,6 +24,8 @@ interface AlertsQuery {
   readonly toMs?: number | undefined;
   /** Omits the alerts about other queues. */
   readonly queue?: string | undefined;
+  /** Omits the alerts that have cleared. */
+  readonly firing?: boolean;
   readonly limit: number;
 }
 
@@ -51,8 +54,11 @@ export class Alerts {
 
   async list(query: AlertsQuery): Promise<Omit<AlertsResponse, 'serverTimeMs'>> {
     if (!supportsEntries(this.#store)) return { configured: false, alerts: [], more: false, silences: [] };
-    const { state, nowMs } = await this.#storage.read();
-    const matching = (await this.#all(state)).filter((alert) => matches(alert, query));
+    const storage = new StoredAlerts(monitoringView(this.#store));
+    const { state, nowMs } = await storage.read();
+    const matching = allAlerts(state, query.firing ? [] : await storage.history()).filter((alert) =>
+      matches(alert, query),
+    );
     const deliveryError = state.outgoing?.error;
     return {
       configured: hasSender(state, nowMs),
@@ -63,11 +69,24 @@ export class Alerts {
     };
   }
 
+  /** The alerts that a running monitor keeps open. They are not redacted for this process. */
+  async open(): Promise<StoredAlert[]> {
+    if (!supportsEntries(this.#store)) return [];
+    const { state, nowMs } = await new StoredAlerts(monitoringView(this.#store)).read();
+    return hasSender(state, nowMs) ? state.firing.map(({ alert }) => alert) : [];
+  }
+
   /** @returns when the silence ends */
   async silence(key: string, durationMs: number, by: ActingPerson): Promise<number> {
     const { state } = await this.#storage.read();
     const queues = (await this.#store.queues()).map(({ name }) => ({ key: `queue:${name}` }));
-    const known = [STORE_ALERT, { key: '*' }, ...queues, ...state.silences, ...(await this.#all(state))];
+    const known = [
+      STORE_ALERT,
+      { key: '*' },
+      ...queues,
+      ...state.silences,
+      ...allAlerts(state, await this.#storage.history()),
+    ];
     if (!known.some((other) => other.key === key)) {
       throw new OperatorError(
         'INVALID_REQUEST',
@@ -113,19 +132,18 @@ export class Alerts {
     return undefined;
   }
 
-  async #all({ firing, monitors = [] }: AlertState): Promise<StoredAlert[]> {
-    const history = (await this.#storage.history()).sort((one, other) => other.firedAtMs - one.firedAtMs);
-    // An alert may have cleared since the state was read.
-    const cleared = new Set(history.map(({ id }) => id));
-    const current = [...firing, ...monitors].flatMap(({ alert }) => alert ?? []).filter(({ id }) => !cleared.has(id));
-    current.sort((one, other) => Number(one.severity === 'critical') - Number(other.severity === 'critical'));
-    return [...current.reverse(), ...history];
-  }
-
   get #storage(): StoredAlerts {
     if (!supportsEntries(this.#store)) throw unsupported('alerts');
     return new StoredAlerts(this.#store, { essential: true });
   }
+}
+
+function allAlerts({ firing, monitors = [] }: AlertState, history: readonly StoredAlert[]): StoredAlert[] {
+  // An alert may have cleared since the state was read.
+  const cleared = new Set(history.map(({ id }) => id));
+  const current = [...firing, ...monitors].flatMap(({ alert }) => alert ?? []).filter(({ id }) => !cleared.has(id));
+  current.sort((one, other) => Number(one.severity === 'critical') - Number(other.severity === 'critical'));
+  return [...current.reverse(), ...history.toSorted((one, other) => other.firedAtMs - one.firedAtMs)];
 }
 
 function hasSender({ heartbeatAtMs }: AlertState, nowMs: number): boolean {

@@ -1,11 +1,11 @@
-import type { Clock, OverviewResponse } from '@holdfast/contract';
+import type { Clock } from '@holdfast/contract';
 import { type HistorySource, readIntervals } from '../../history/read-intervals.js';
 import { withRecordedThroughput } from '../../history/short-intervals.js';
 import { floorTo, MINUTE_MS } from '../../history/slots.js';
 import { hasAnySteps } from '../../steps/read-heads.js';
 import { countStepRetries, withStepRetries } from '../steps/step-counts.js';
 import { SharedQueries } from './shared-queries.js';
-import { visibleQueues } from './visible-queues.js';
+import { type VisibleQueues, visibleQueues } from './visible-queues.js';
 
 /** How long a snapshot is reused. Stated in docs/reference/rest-api.md. */
 export const SNAPSHOT_MAX_AGE_MS = 500;
@@ -13,7 +13,7 @@ const FAILURE_RATES_SHARED_MS = 5000;
 
 /** The state of all queues at one moment, and its JSON, which is serialized once for all responses. */
 export interface QueueSnapshot {
-  readonly shown: Omit<OverviewResponse, 'serverTimeMs' | 'health'>;
+  readonly shown: VisibleQueues;
   readonly json: string;
 }
 

@@ -8,11 +8,12 @@ import {
 } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 
+export interface VisibleQueues extends Required<Pick<OverviewResponse, 'totals'>> {
+  readonly queues: readonly (QueueSummary & { readonly rates: QueueRates })[];
+}
+
 /** The application's queues with their rates, and the totals. Excludes internal queues. */
-export function visibleQueues(
-  all: readonly QueueSummary[],
-  failureRates?: ReadonlyMap<string, number>,
-): Omit<OverviewResponse, 'serverTimeMs' | 'health'> {
+export function visibleQueues(all: readonly QueueSummary[], failureRates?: ReadonlyMap<string, number>): VisibleQueues {
   const shown = all.filter(({ name }) => !isInternalQueue(name));
   const queues = shown.map((queue) => ({ ...queue, rates: ratesOf(queue, failureRates?.get(queue.name)) }));
   return { queues, totals: totalsOf(queues) };
@@ -43,13 +44,17 @@ function ratesOf({ throughput }: QueueSummary, recordedFailureRate = 0): QueueRa
   };
 }
 
-function totalsOf(queues: readonly (QueueSummary & { readonly rates: QueueRates })[]) {
+function totalsOf(queues: VisibleQueues['queues']): VisibleQueues['totals'] {
   const counts = Object.fromEntries(
     JOB_STATES.map((state) => [state, queues.reduce((sum, queue) => sum + queue.counts[state], 0)]),
   ) as Record<JobState, number>;
   const sumOf = (rate: keyof QueueRates) => queues.reduce((sum, { rates }) => sum + rates[rate], 0);
+  const oldestReadyAtMs = queues.reduce((oldest, queue) => Math.min(oldest, queue.oldestReadyAtMs ?? oldest), Infinity);
+  const pausedReady = queues.reduce((sum, queue) => sum + (queue.paused ? queue.counts.ready : 0), 0);
   return {
     counts,
+    ...(oldestReadyAtMs < Infinity && { oldestReadyAtMs }),
+    ...(pausedReady > 0 && { pausedReady }),
     retrying: queues.reduce((sum, { retrying }) => sum + retrying, 0),
     rates: {
       enqueuedPerSecond: sumOf('enqueuedPerSecond'),

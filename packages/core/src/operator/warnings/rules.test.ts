@@ -96,7 +96,7 @@ it.each([
   expect(await warningsOf(facts)).toMatchObject([item]);
 });
 
-it('lists the store first, then critical items, and cautions last', async () => {
+it('lists the store first, then critical items, warnings and notices', async () => {
   const { prepare, queues } = backlog(61_000);
   const paused = queue('rests', { ready: 9, dead: 4 }, { paused: { sinceMs: NOW, actor: 'olga' }, oldestReadyAtMs: 0 });
   const all = await warningsOf({
@@ -109,10 +109,10 @@ it('lists the store first, then critical items, and cautions last', async () => 
   expect(all.map(({ tone, kind }) => `${tone} ${kind}`)).toEqual([
     'danger storeNotOpen',
     'danger nobodyWorks',
-    'danger deadJobs',
     'danger silentWorker',
-    'caution pausedQueue',
     'caution leaseExpiries',
+    'danger deadJobs',
+    'caution pausedQueue',
     'caution reopened',
   ]);
 });

@@ -1,6 +1,8 @@
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
+import { startHistory } from '../../history/start-history.js';
+import { startWorker } from '../../start-worker.js';
 import { Operator } from '../start-operator.js';
 
 it('shows a new problem within seconds, although the previous check was slow', async () => {
@@ -17,4 +19,44 @@ it('shows a new problem within seconds, although the previous check was slow', a
   for (let run = 0; run < 3; run++) task.failed(new Error('Down'));
   await clock.advance(5000);
   expect((await warnings.list()).items).toMatchObject([{ kind: 'failingTask' }]);
+});
+
+it('reads the warnings, the queues and the history without waiting for a sync', async () => {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  const handler = (_job, { step }) => step.run('charge', () => Promise.reject(new Error('Declined')));
+  const worker = startWorker({ store, clock, queue: 'orders', steps: { maxAttempts: 3 }, handler });
+  worker.on('dead', () => {});
+  await store.enqueue(['orders', 'stalled'].map((queue) => ({ queue, name: 'n', payload: '1' })));
+  await clock.advance(120_000);
+  await worker.close();
+  const reads = vi.spyOn(store, 'entries');
+  const { warnings, queueList, views } = new Operator({ store, clock, warn: expect.unreachable });
+  expect((await warnings.list()).items.map(({ kind }) => kind)).toEqual(['nobodyWorks', 'newError', 'deadJobs']);
+  await Promise.all([queueList.page({}), views.history.series({}), views.processes.list()]);
+  expect(reads).toHaveBeenCalled();
+  expect(reads.mock.calls.filter(([, options]) => !options?.allowUnsynced)).toEqual([]);
+});
+
+it('warns while the commits of a store that does not measure its syncs are slow', async () => {
+  const clock = new VirtualClock();
+  const store = Object.assign(memoryStore({ clock, random: new SeededRandom(1) }), { histograms: undefined });
+  const commit = store.commit.bind(store);
+  const slow = vi.spyOn(store, 'commit').mockImplementation(async (change) => {
+    await new Promise((done) => clock.setTimer(800, done));
+    return commit(change);
+  });
+  startHistory({ store, clock });
+  startWorker({ store, clock, queue: 'mail', handler() {} });
+  const { warnings } = new Operator({ store, clock, warn: expect.unreachable });
+  async function afterTwoMinutes() {
+    for (let job = 0; job < 12; job++) {
+      await store.enqueue([{ queue: 'mail', name: 'send', payload: '1' }]);
+      await clock.advance(10_000);
+    }
+    return (await warnings.list()).items.map(({ text }) => text);
+  }
+  expect(await afterTwoMinutes()).toEqual([expect.stringContaining('Database commits are taking 500 to 800 ms')]);
+  slow.mockRestore();
+  expect(await afterTwoMinutes()).toEqual([]);
 });

@@ -23,7 +23,7 @@ export function commit(harness: EngineHarness, change: EngineCommit): CommitOutc
 
 export function startRead(harness: EngineHarness, query: EntryQuery): Capture<EntryPage> {
   const result = newCapture<EntryPage>();
-  harness.engine.entries(query, captureIn(result));
+  harness.engine.entries(query, false, captureIn(result));
   return result;
 }
 

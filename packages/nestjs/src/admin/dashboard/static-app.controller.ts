@@ -1,4 +1,4 @@
-import { Controller, Get, Inject, Req, Res, UseFilters, UseGuards } from '@nestjs/common';
+import { Controller, Get, Inject, Req, Res, SetMetadata, UseFilters, UseGuards } from '@nestjs/common';
 import { ADMIN_OPTIONS, type AdminEnvironment, type HoldfastAdminOptions } from '../admin-options.js';
 import { AdminAccessGuard } from '../auth/admin-access.guard.js';
 import { AdminReply } from '../http/admin-reply.js';
@@ -19,6 +19,9 @@ interface DashboardConfig {
   readonly environment?: AdminEnvironment;
 }
 
+/** The metadata of `@SkipThrottle()`. A throttler counts all files as one route, and one page needs a dozen of them. */
+const SKIP_THROTTLE = 'THROTTLER:SKIPdefault';
+
 const HEAD = /<head[^>]*>/i;
 
 /**
@@ -26,6 +29,7 @@ const HEAD = /<head[^>]*>/i;
  * browser. `placeCatchAll` sets the controller's path.
  */
 @Controller()
+@SetMetadata(SKIP_THROTTLE, true)
 @UseGuards(AdminAccessGuard)
 @UseFilters(PageFilter)
 export class StaticAppController {

@@ -112,6 +112,8 @@ const HINTS: Partial<Record<OperatorErrorCode, string>> = {
   QUEUE_MISSPELLED: 'If it is a new queue, add "allowNewQueue": true to the API request. Nothing was changed.',
   GROUP_MISSPELLED: 'If it is a new group, add "allowNewGroup": true to the API request. Nothing was changed.',
 };
+const THROTTLED =
+  "The application's rate limiter rejected this request. To exempt the dashboard, pass decorators: [SkipThrottle()] to HoldfastAdminModule.";
 const UNEXPECTED = 'Internal server error. Search the server log for this request id to find the cause.';
 
 export type Explanation = Pick<Problem, 'status' | 'code' | 'detail' | 'field' | 'retryAfterMs'>;
@@ -138,7 +140,8 @@ export function explain(thrown: unknown): Explanation {
   }
   if (thrown instanceof HttpException) {
     const status = thrown.getStatus();
-    return { status, code: 'REFUSED_BY_APPLICATION', detail: status >= 500 ? UNEXPECTED : thrown.message };
+    const detail = status === 429 ? `${THROTTLED} (${thrown.message})` : thrown.message;
+    return { status, code: 'REFUSED_BY_APPLICATION', detail: status >= 500 ? UNEXPECTED : detail };
   }
   return { status: 500, code: 'INTERNAL', detail: UNEXPECTED };
 }

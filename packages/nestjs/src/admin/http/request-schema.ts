@@ -27,7 +27,7 @@ export function text(lengthMax: number) {
 }
 
 /** An integer in a query string. */
-function digits(min: number, max: number) {
+export function digits(min: number, max: number) {
   const error = `must be an integer from ${min} to ${max}`;
   return z
     .string({ error })
@@ -46,6 +46,7 @@ const state = z.preprocess(
   z.enum(JOB_STATES, { error: `must be one of ${JOB_STATES.join(', ')}` }),
 );
 export const flag = z.enum(['true', 'false'], { error: 'must be true or false' });
+export const booleanFlag = flag.transform((word) => word === 'true');
 const timeMsMax = STORE_LIMITS.runAtMsMax;
 export const groupKey = text(STORE_LIMITS.groupBytesMax);
 /** A concurrency, a number of starts or a cost. */

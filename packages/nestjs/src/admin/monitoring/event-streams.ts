@@ -21,9 +21,13 @@ const UNSENT_BYTES_MAX = 1024 * 1024;
 interface Listener {
   readonly actor: string;
   readonly response: ServerResponse;
+  readonly form: 'full' | 'brief';
   readonly untilMs: number;
   pingAtMs: number;
 }
+
+/** The brief form of a `counts` event has the totals, but no queues. */
+type SentEvent = { readonly number: number } & Readonly<Record<Listener['form'], Buffer>>;
 
 type BroadcastEvent = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
 
@@ -40,7 +44,7 @@ export class EventStreams implements BeforeApplicationShutdown {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #run = randomBytes(4).toString('hex');
   readonly #listeners = new Set<Listener>();
-  readonly #history: { readonly number: number; readonly bytes: Buffer }[] = [];
+  readonly #history: SentEvent[] = [];
   #number = 0;
   #lastCounts = '';
   readonly #lastOperations = new Map<string, string>();
@@ -68,13 +72,14 @@ export class EventStreams implements BeforeApplicationShutdown {
   }
 
   /** Subscribes a client, and first replays the events that it missed after `lastEventId`. */
-  open(actor: string, response: ServerResponse, lastEventId: string | undefined): void {
+  open(actor: string, response: ServerResponse, lastEventId: string | undefined, withQueues = true): void {
     // The client left during `authorize`. Its 'close' event has already fired, so its slot would never be freed.
     if (response.destroyed) return;
     // Shutdown can take minutes and clients reconnect within seconds. A new stream would keep the server open.
     if (this.#isShuttingDown) return void response.end();
     const nowMs = realTime.monotonicMs();
-    const listener = { actor, response, untilMs: nowMs + STREAM_MS_MAX, pingAtMs: nowMs + PING_MS };
+    const form = withQueues ? 'full' : 'brief';
+    const listener: Listener = { actor, response, form, untilMs: nowMs + STREAM_MS_MAX, pingAtMs: nowMs + PING_MS };
     this.#listeners.add(listener);
     response.on('close', () => this.#drop(listener));
     const missed = this.#missed(lastEventId);
@@ -84,7 +89,7 @@ export class EventStreams implements BeforeApplicationShutdown {
     if (missed === undefined && lastEventId !== undefined) {
       response.write(this.#text('resync', JSON.stringify({ serverTimeMs }), this.#number));
     }
-    for (const { bytes } of missed ?? []) response.write(bytes);
+    for (const event of missed ?? []) response.write(event[form]);
     this.#timer ??= realTime.setInterval(() => void this.#tick(), TICK_MS).unref();
   }
 
@@ -93,7 +98,7 @@ export class EventStreams implements BeforeApplicationShutdown {
     for (const listener of [...this.#listeners]) this.#drop(listener);
   }
 
-  #missed(lastEventId: string | undefined): { readonly bytes: Buffer }[] | undefined {
+  #missed(lastEventId: string | undefined): SentEvent[] | undefined {
     const [run, number] = lastEventId?.split('-') ?? [];
     const last = Number(number);
     const first = this.#history[0]?.number ?? this.#number + 1;
@@ -121,7 +126,8 @@ export class EventStreams implements BeforeApplicationShutdown {
     ]);
     if (counts !== this.#lastCounts) {
       this.#lastCounts = counts;
-      this.#broadcast('counts', overviewText(serverTimeMs, health, json));
+      const brief = JSON.stringify({ serverTimeMs, health, ...shown, queues: [] });
+      this.#broadcast('counts', overviewText(serverTimeMs, health, json), brief);
     }
     if (!(await this.#operations.hasRuns()) && this.#lastOperations.size === 0) return;
     for (const operation of await this.#operations.list()) {
@@ -135,12 +141,14 @@ export class EventStreams implements BeforeApplicationShutdown {
     }
   }
 
-  #broadcast(event: BroadcastEvent, data: string): void {
+  #broadcast(event: BroadcastEvent, full: string, brief = full): void {
+    const number = ++this.#number;
     // Encoded once here, because writing a string would encode it again for each client.
-    const bytes = Buffer.from(this.#text(event, data, ++this.#number));
-    this.#history.push({ number: this.#number, bytes });
+    const encode = (data: string): Buffer => Buffer.from(this.#text(event, data, number));
+    const sent = { number, full: encode(full), brief: encode(brief) };
+    this.#history.push(sent);
     if (this.#history.length > HISTORY_MAX) this.#history.shift();
-    for (const { response } of this.#listeners) response.write(bytes);
+    for (const { response, form } of this.#listeners) response.write(sent[form]);
   }
 
   /** @param data single-line JSON */

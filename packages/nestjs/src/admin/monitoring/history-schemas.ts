@@ -1,21 +1,22 @@
 import { EVENT_KINDS } from '@holdfast/core/internal/operator';
 import { z } from 'zod';
-import { LATENCY_QUERY, queueName } from '../http/request-schema.js';
+import { booleanFlag, LATENCY_QUERY, queueName } from '../http/request-schema.js';
 
 const time = LATENCY_QUERY.shape.fromMs;
 
-const RANGE_QUERY = z
+export const RANGE_QUERY = z
   .strictObject({ fromMs: time, toMs: time })
   .refine(({ fromMs = 0, toMs = fromMs }) => fromMs <= toMs, { path: ['toMs'], error: 'must not be before fromMs' });
 
 /** The route was released without parameters, and ignored any that it got. */
 export const LEASES_QUERY = RANGE_QUERY.strip();
 
-export const HISTORY_QUERY = RANGE_QUERY.safeExtend({ queue: queueName.exactOptional() });
+const QUEUE_RANGE_QUERY = RANGE_QUERY.safeExtend({ queue: queueName.exactOptional() });
+export const HISTORY_QUERY = QUEUE_RANGE_QUERY.safeExtend({ queues: booleanFlag.exactOptional() });
 
 const KINDS_ERROR = { error: `must be a comma-separated list of ${EVENT_KINDS.join(', ')}` };
 
-export const HISTORY_EVENTS_QUERY = HISTORY_QUERY.safeExtend({
+export const HISTORY_EVENTS_QUERY = QUEUE_RANGE_QUERY.safeExtend({
   kind: z
     .string(KINDS_ERROR)
     .refine((list) => list.split(',').every((word) => EVENT_KINDS.some((kind) => kind === word)), KINDS_ERROR)

@@ -10,8 +10,9 @@ import { HISTORY_EVENTS_QUERY, HISTORY_QUERY } from './history-schemas.js';
 export class HistoryController extends OperatorController {
   @Get()
   async series(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const query = validate(HISTORY_QUERY, request.query, 'query');
-    this.reply.json<HistoryResponse>(response, await this.operator.views.history.series(query));
+    const { queues = true, ...query } = validate(HISTORY_QUERY, request.query, 'query');
+    const history = await this.operator.views.history.series(query);
+    this.reply.json<HistoryResponse>(response, queues ? history : { ...history, queues: [] });
   }
 
   @Get('events')

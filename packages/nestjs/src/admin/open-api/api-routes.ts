@@ -41,6 +41,13 @@ import {
   LATENCY_RANGE_QUERY,
   LEASES_QUERY,
 } from '../monitoring/history-schemas.js';
+import {
+  ATTENTION_QUERY,
+  EVENTS_QUERY,
+  OVERVIEW_QUERY,
+  PROCESSES_QUERY,
+  QUEUES_QUERY,
+} from '../queues/queue-schemas.js';
 
 /** Describes one API route. `query` and `body` are the schemas that its controller validates with. */
 export interface ApiRoute {
@@ -123,14 +130,16 @@ const get = (path: string, summary: string, responseType: string, query?: z.ZodO
 /** All routes under `api/v1`. The OpenAPI document is generated from this list. */
 export const API_ROUTES: readonly ApiRoute[] = [
   get('meta', 'Get the current user and the available features', 'MetaResponse'),
-  get('overview', 'List queues with their counts and rates', 'OverviewResponse'),
+  get('overview', 'List queues with their counts and rates', 'OverviewResponse', OVERVIEW_QUERY),
+  get('queues', 'List a page of queues, problems first', 'QueuesResponse', QUEUES_QUERY),
+  get('queues/names', 'List the names of the queues', 'QueueNamesResponse'),
   get('jobs', 'List jobs that match a filter, newest first', 'JobsResponse', JOBS_QUERY),
   get('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),
   download('jobs/:id/payload', "Download a job's payload", FILE),
   download('jobs/:id/result', "Download a job's result", FILE),
   get('jobs/:id/steps', "List a job's recorded steps", 'StepsResponse', STEPS_QUERY),
   get('dead/groups', 'List dead jobs grouped by error', 'DeadGroupsResponse', DEAD_GROUPS_QUERY),
-  get('attention', 'List problems that need attention, most severe first', 'AttentionResponse'),
+  get('attention', 'List problems that need attention, most severe first', 'AttentionResponse', ATTENTION_QUERY),
   get('alerts', 'List firing and cleared alerts', 'AlertsResponse', ALERTS_QUERY),
   operatorAction('alerts/silence', 'Silence an alert, or end its silence', 'SilenceAlertResponse', SILENCE_ALERT_BODY),
   operatorAction('alerts/test', 'Send a test alert', 'TestAlertResponse', JOB_ACTION_BODY),
@@ -142,12 +151,16 @@ export const API_ROUTES: readonly ApiRoute[] = [
   ),
   get('leases', 'List current and recently expired leases', 'LeasesResponse', LEASES_QUERY),
   get('workers', 'List recently active workers', 'WorkersResponse'),
+  get('workers/processes', 'List workers by process, with its status', 'ProcessesResponse', PROCESSES_QUERY),
   get('storage', 'Get storage usage and metrics', 'StorageResponse'),
   get('history', 'Get counts, backlog and durations over time', 'HistoryResponse', HISTORY_QUERY),
   get('history/events', 'List incidents, alerts and actions', 'HistoryEventsResponse', HISTORY_EVENTS_QUERY),
   get('latency', 'Get histograms of one measure over time', 'LatencyResponse', LATENCY_RANGE_QUERY),
   get('activity', 'List the audit trail, newest first', 'ActivityResponse', PAGE_QUERY),
-  download('events', 'Stream changes; each event is a ServerSentEvent', { 'text/event-stream': TEXT }),
+  {
+    ...download('events', 'Stream changes; each event is a ServerSentEvent', { 'text/event-stream': TEXT }),
+    query: EVENTS_QUERY,
+  },
   download('openapi.json', 'Get this document', { 'application/json': { schema: { type: 'object' } } }),
   {
     method: 'post',

@@ -1,14 +1,26 @@
-import type { QueuePauseResponse, QueueResumeResponse } from '@holdfast/contract';
-import { Post, Req, Res } from '@nestjs/common';
+import type { QueueNamesResponse, QueuePauseResponse, QueueResumeResponse, QueuesResponse } from '@holdfast/contract';
+import { Get, Post, Req, Res } from '@nestjs/common';
 import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { OperatorController } from '../http/operator-controller.js';
 import { QUEUE_PAUSE_BODY, QUEUE_RESUME_BODY, validate } from '../http/request-schema.js';
+import { QUEUES_QUERY } from './queue-schemas.js';
 
 /** The queue name is in the body, because it may contain characters that proxies rewrite in a path. */
 @ApiController('queues')
 export class QueuesController extends OperatorController {
+  @Get()
+  async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const query = validate(QUEUES_QUERY, request.query, 'query');
+    this.reply.json<QueuesResponse>(response, await this.operator.queueList.page(query));
+  }
+
+  @Get('names')
+  async names(@Res() response: unknown): Promise<void> {
+    this.reply.json<QueueNamesResponse>(response, { queues: await this.operator.queueList.names() });
+  }
+
   @Post('pause')
   @NeedsRole('operator')
   async pause(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {

@@ -1,4 +1,12 @@
-import { applyDecorators, Controller, Get, SetMetadata, UseGuards, UseInterceptors } from '@nestjs/common';
+import {
+  applyDecorators,
+  Controller,
+  Get,
+  HttpException,
+  SetMetadata,
+  UseGuards,
+  UseInterceptors,
+} from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { ApiExcludeController, DocumentBuilder, SwaggerModule } from '@nestjs/swagger';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -127,4 +135,20 @@ describe('decorators', () => {
     const module = HoldfastAdminModule.forRootAsync({ path, useFactory: () => ({ ...viewer, decorators: [] }) });
     await expect(start({ module })).rejects.toThrow(/decorators.*cannot come from useFactory/);
   });
+});
+
+it('serves its files under a global throttler, and says how to exempt the API', async () => {
+  const SKIP = 'THROTTLER:SKIPdefault';
+  function canActivate(context) {
+    if (Reflect.getMetadata(SKIP, context.getClass())) return true;
+    throw new HttpException('Too Many Requests', 429);
+  }
+  const providers = [{ provide: APP_GUARD, useValue: { canActivate } }];
+  const { http } = await start({ module: dashboard(), providers });
+  await http.get(`${path}/assets/app-1a2b3c.js`).expect(200);
+  await http.get(META).expect(429, /SkipThrottle/);
+  const exempt = await start({ module: dashboard(SetMetadata(SKIP, true)), providers });
+  await exempt.http.get(META).expect(200);
+  const strict = await start({ module: dashboard(SetMetadata(SKIP, false)), providers });
+  await strict.http.get(path).expect(429);
 });

@@ -144,7 +144,7 @@ describe.each(PLATFORMS)('the overview and attention routes on %s', (platform) =
     const fifty = (kind: string) => Array.from({ length: 50 }, () => kind);
     const { items, total } = await attention();
     const kinds = items.map(({ kind }) => kind);
-    expect(kinds).toEqual(['failureRate', ...fifty('newError'), 'deadJobs', ...fifty('silentWorker'), 'pausedQueue']);
+    expect(kinds).toEqual(['failureRate', ...fifty('silentWorker'), ...fifty('newError'), 'deadJobs', 'pausedQueue']);
     expect(total).toBe(2 * NEW_ERRORS + 3);
   });
 });

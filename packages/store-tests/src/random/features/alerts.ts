@@ -83,12 +83,13 @@ function checkHasWork({ model }: Cluster, { kind, queue, text, clearedAtMs }: Al
 /** A ready job that nothing holds on purpose is a warning once it is old. Without old jobs, restarts cause no stall. */
 async function checkStalls({ store, clock, model }: Cluster): Promise<void> {
   const oldAtMs = clock.now() - BACKLOG_MS;
-  const { items } = await new Operator({
+  const { warnings, queueList } = new Operator({
     store,
     clock,
     warn: assert.fail,
     thresholds: { backlogMs: BACKLOG_MS },
-  }).warnings.list();
+  });
+  const [{ items }, listed] = await Promise.all([warnings.list(), queueList.page({})]);
   for (const summary of await store.queues(QUEUES)) {
     const { name: queue, paused } = summary;
     const kinds: string[] = items.filter((item) => 'queue' in item && item.queue === queue).map(({ kind }) => kind);
@@ -100,6 +101,9 @@ async function checkStalls({ store, clock, model }: Cluster): Promise<void> {
     );
     assert(paused || !starving || isUnhealthy, `The job ${starving?.id} starves unnoticed.`);
     assert(isWarned || !isUnhealthy, `The health of ${queue} is down, but it has no warning.`);
+    const row = listed.queues.find(({ name }) => name === queue);
+    assert(row || !Object.values(summary.counts).some(Boolean), `${queue} has jobs, but is not listed.`);
+    assert(row?.problem || !isWarned, `${queue} has a warning, but is listed without a problem.`);
     const hasOldJobs = model.jobs.some((job) => job.queue === queue && isUnfinished(job) && job.storedAtMs <= oldAtMs);
     // Jobs that keep expiring are reported as a backlog, although none of them gets old.
     const hasExpired = (id?: string) =>

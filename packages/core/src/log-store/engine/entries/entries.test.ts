@@ -65,6 +65,16 @@ describe('a commit that is not durable yet', () => {
     expect(harness.engine.jobStates([harness.text(1)])).toEqual(['ready']);
   });
 
+  it('does not delay a read that allows unsynced commits', () => {
+    const harness = withEntry();
+    const write = startCommit(harness, { writes: [put('a', 'new')] });
+    const done = vi.fn();
+    harness.engine.entries(KEY_A, true, done);
+    harness.engine.endTurn();
+    expect(write.called).toBe(0);
+    expect(done.mock.calls).toMatchObject([[undefined, { entries: [{ value: 'new' }] }]]);
+  });
+
   it('has an unknown outcome if the disk fails, and the calls that waited for it are rejected', () => {
     const harness = withEntry();
     const calls = [

@@ -52,7 +52,7 @@ interface CommitPlan {
 
 /**
  * Reads and commits entries. A commit changes the table at once, so the next one can check its versions without waiting
- * for a sync. No result that depends on a commit is returned until that commit is durable.
+ * for a sync. No result that depends on a commit is returned until that commit is durable, unless a read allows it.
  */
 export class Entries {
   readonly #parts: EntryParts;
@@ -62,8 +62,8 @@ export class Entries {
     this.#parts = parts;
   }
 
-  read(query: EntryQuery, done: Done<EntryPage>): void {
-    this.#completeUnchanged(done, ...readEntries(this.#parts, query));
+  read(query: EntryQuery, allowUnsynced: boolean, done: Done<EntryPage>): void {
+    this.#completeUnchanged(done, ...readEntries(this.#parts, query), allowUnsynced);
   }
 
   commit(change: EngineCommit, done: Done<CommitOutcome>, applied?: Applied<CommitOutcome>): void {
@@ -228,11 +228,16 @@ export class Entries {
   }
 
   /** Completes a call that wrote nothing, once the commits and notices that it may have seen are durable. */
-  #completeUnchanged<Result>(done: Done<Result>, error: HoldfastError | undefined, result: Result | undefined): void {
+  #completeUnchanged<Result>(
+    done: Done<Result>,
+    error: HoldfastError | undefined,
+    result: Result | undefined,
+    allowUnsynced = false,
+  ): void {
     const { commits, notices } = this.#parts;
     const finish = (failure: HoldfastError | undefined): void =>
       failure === undefined ? done(error, result) : done(notApplied(failure), undefined);
-    if (this.#undurableCommits === 0 && notices.areDurable) commits.completeWhenWritten({ finish });
+    if (allowUnsynced || (this.#undurableCommits === 0 && notices.areDurable)) commits.completeWhenWritten({ finish });
     else commits.completeWhenAllDurable({ seq: 0, bytes: 0, durable: () => {}, finish });
   }
 }

@@ -1,0 +1,18 @@
+import type { WorkerSummary } from '../queue-status.js';
+import type { ServerTime } from './shared.js';
+
+/** The workers of one process. `busy` and `free` are their sums. */
+export interface WorkerProcess extends Pick<WorkerSummary, 'busy' | 'free' | 'lastSeenAtMs'> {
+  /** `host:pid`. A worker whose name does not begin with `host:pid/` is listed alone, under its own name. */
+  readonly name: string;
+  /** An `unresponsive` process has stopped renewing its leases, and its end has not been recorded. */
+  readonly status: 'crashed' | 'unresponsive' | 'running' | 'stopped';
+  readonly workerCount: number;
+  /** Up to 20, busiest first. */
+  readonly workers: readonly WorkerSummary[];
+}
+
+/** GET workers/processes?queue, problems first */
+export interface ProcessesResponse extends ServerTime {
+  readonly processes: readonly WorkerProcess[];
+}

@@ -1,0 +1,50 @@
+import type { Total } from '../job.js';
+import type { QueueSummary } from '../queue-status.js';
+import type { AttentionItem } from './attention.js';
+import type { HistoryResponse } from './history.js';
+import type { QueueRates } from './routes.js';
+import type { ServerTime } from './shared.js';
+
+/** GET queues */
+export interface QueuesQuery {
+  /** Text in the name, ignoring case. */
+  readonly search?: string;
+  /** Names are sorted from A to Z, and everything else from the worst or largest. Default: `status`. */
+  readonly sort?:
+    | 'status'
+    | 'name'
+    | 'ready'
+    | 'leased'
+    | 'retrying'
+    | 'scheduled'
+    | 'dead'
+    | 'completed'
+    | 'oldest'
+    | 'rate';
+  readonly reverse?: boolean;
+  readonly offset?: number;
+  /** Default: 50. */
+  readonly limit?: number;
+  /** The range of `QueueRow.history`. Default: the last hour. */
+  readonly fromMs?: number;
+  readonly toMs?: number;
+}
+
+export interface QueueRow extends Omit<QueueSummary, 'throughput'> {
+  readonly rates: QueueRates;
+  /** The most severe of the queue's problems that would raise an alert. */
+  readonly problem?: Pick<AttentionItem, 'kind' | 'severity' | 'text' | 'path'>;
+  /** Absent if it was not recorded. */
+  readonly history?: HistoryResponse['queues'][number];
+}
+
+export interface QueuesResponse extends ServerTime {
+  readonly queues: readonly QueueRow[];
+  /** The number of queues that match the search. */
+  readonly total: Total;
+}
+
+/** GET queues/names */
+export interface QueueNamesResponse extends ServerTime {
+  readonly queues: readonly { readonly name: string; readonly isPaused?: true; readonly hasDeadJobs?: true }[];
+}

@@ -1,0 +1,105 @@
+import type { Clock, JobStore, QueueNamesResponse, QueueRow, QueuesQuery, QueuesResponse } from '@holdfast/contract';
+import { MINUTE_MS, QUEUES_MAX } from '../history/slots.js';
+import { queuesInUse, readConfiguredQueues } from '../settings/queues-in-use.js';
+import type { Application } from './checks/application.js';
+import type { HistoryReader } from './views/history-reader.js';
+import type { QueueSnapshots } from './views/queue-snapshots.js';
+import { SharedQueries } from './views/shared-queries.js';
+import type { VisibleQueues } from './views/visible-queues.js';
+import { severityRank, type Warnings } from './warnings/warnings.js';
+
+const DEFAULT_LIMIT = 50;
+const CONFIGURED_QUEUES_SHARED_MS = 10_000;
+const byName = new Intl.Collator('en', { numeric: true }).compare;
+
+/** Each order compares these numbers in turn, largest first, and then the names. */
+const SORT_KEYS: Record<NonNullable<QueuesQuery['sort']>, (queue: QueueRow) => number[]> = {
+  status: ({ problem, paused, counts, retrying, rates }) => [
+    severityRank(problem ?? {}),
+    problem ? counts.ready + retrying + counts.dead : Number(paused !== undefined || counts.dead > 0),
+    // Only the order of magnitude counts, so that healthy queues keep their places between refreshes.
+    Math.ceil(Math.log10(1 + counts.ready + counts.leased + retrying + 60 * rates.completedPerSecond)),
+  ],
+  name: () => [],
+  ready: ({ counts }) => [counts.ready],
+  leased: ({ counts }) => [counts.leased],
+  retrying: ({ retrying }) => [retrying],
+  scheduled: ({ counts }) => [counts.scheduled],
+  dead: ({ counts }) => [counts.dead],
+  completed: ({ history }) => [history?.completed ?? 0],
+  oldest: ({ oldestReadyAtMs = Number.MAX_SAFE_INTEGER }) => [-oldestReadyAtMs],
+  rate: ({ rates }) => [rates.enqueuedPerSecond, rates.completedPerSecond],
+};
+
+export const QUEUE_SORTS = Object.keys(SORT_KEYS) as (keyof typeof SORT_KEYS)[];
+
+interface QueueListSources {
+  readonly store: JobStore;
+  readonly application: Application;
+  readonly queues: QueueSnapshots;
+  readonly history: HistoryReader;
+  readonly warnings: Warnings;
+}
+
+/** Joins each queue's counts with its worst problem and its history, so that a client needs only one page of them. */
+export class QueueList {
+  readonly #sources: QueueListSources;
+  readonly #configured: SharedQueries<Set<string>>;
+
+  constructor(sources: QueueListSources, clock: Pick<Clock, 'monotonicMs'>) {
+    this.#configured = new SharedQueries(clock, CONFIGURED_QUEUES_SHARED_MS);
+    this.#sources = sources;
+  }
+
+  async page(query: QueuesQuery): Promise<Omit<QueuesResponse, 'serverTimeMs'>> {
+    const { search = '', sort = 'status', reverse, offset = 0, limit = DEFAULT_LIMIT } = query;
+    // The counts are still listed if the rest cannot be read. Its own routes report the error.
+    const [queues, problems, historyOf] = await Promise.all([
+      this.#readQueues(),
+      this.#sources.warnings.worstByQueue().catch(() => undefined),
+      this.#readHistory(query).catch(() => undefined),
+    ]);
+    const text = search.trim().toLowerCase();
+    const rows = queues
+      .filter(({ name }) => name.toLowerCase().includes(text))
+      .map(({ throughput: _throughput, ...queue }): QueueRow => {
+        const [problem, history] = [problems?.get(queue.name), historyOf?.(queue.name)];
+        return { ...queue, ...(problem && { problem }), ...(history && { history }) };
+      })
+      .sort((one, other) => largestFirst(SORT_KEYS[sort](one), SORT_KEYS[sort](other)) || byName(one.name, other.name));
+    if (reverse) rows.reverse();
+    return { queues: rows.slice(offset, offset + limit), total: { value: rows.length, relation: 'exact' } };
+  }
+
+  async names(): Promise<QueueNamesResponse['queues']> {
+    return (await this.#readQueues()).map(({ name, paused, counts }) => ({
+      name,
+      ...(paused && { isPaused: true }),
+      ...(counts.dead > 0 && { hasDeadJobs: true }),
+    }));
+  }
+
+  async #readQueues(): Promise<VisibleQueues['queues']> {
+    const { store, application, queues } = this.#sources;
+    return queuesInUse(store, (await queues.shared()).shown.queues, {
+      registered: application.queues(),
+      readConfigured: () => this.#configured.get(String(queues.generation), () => readConfiguredQueues(store)),
+    });
+  }
+
+  async #readHistory({ fromMs, toMs }: QueuesQuery): Promise<(queue: string) => QueueRow['history']> {
+    const { queues, points } = await this.#sources.history.series({
+      ...(fromMs !== undefined && { fromMs }),
+      // Rounded, so that successive polls share one read.
+      ...(toMs !== undefined && { toMs: Math.ceil(toMs / MINUTE_MS) * MINUTE_MS }),
+    });
+    const recorded = new Map(queues.map((history) => [history.queue, history]));
+    const isComplete = queues.length < QUEUES_MAX && points.some(Boolean);
+    return (queue) =>
+      recorded.get(queue) ?? (isComplete ? { queue, enqueued: 0, completed: 0, failed: 0, trend: [] } : undefined);
+  }
+}
+
+function largestFirst(one: readonly number[], other: readonly number[]): number {
+  return one.map((key, index) => other[index]! - key).find(Boolean) ?? 0;
+}
