@@ -1,67 +1,67 @@
-// npm run screenshots: runs the demo for a minute with a failing webhook receiver, then saves screenshots of the
-// dashboard to docs/images. Pictures that need days of history use the `history` scenario of the browser tests.
+// npm run screenshots: runs the demo for five minutes, breaks its webhook receiver and kills one of its workers, then
+// saves screenshots of the dashboard to docs/images.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
+import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { root } from './command.mjs';
 import { installedChromium } from './find-chromium.mjs';
 
 const IMAGES = join(root, 'docs', 'images');
-const BUSY_MS = 60_000;
+const MINUTE_MS = 60_000;
 const SETTLED_MS = 2_500;
 const MOUNT = '/admin/queues';
-/** Replaces the temporary data directory in the screenshots. */
+// These replace the temporary data directory and the name of this machine.
 const SHOWN_DIRECTORY = '/srv/shop';
-
-/** @param {number} ms */
-const timeIn = (ms) => new Date(Date.now() + ms).toISOString();
+const SHOWN_HOST = 'shop-1';
 
 const pictures = [
-  { name: 'overview-light', path: '/?range=24h', theme: 'light', history: true },
+  { name: 'overview-light', path: '/', theme: 'light', height: 900 },
+  { name: 'leases-light', path: '/leases', theme: 'light', height: 900 },
   { name: 'dead-letters-light', path: '/dead', theme: 'light', keys: ['j', 'Enter'] },
   // A completed job, because a failed job's stack trace would show local paths.
   { name: 'job-dark', path: '/jobs?state=completed&queue=receipts', theme: 'dark', keys: ['j', 'Enter'] },
-  { name: 'storage-dark', path: `/storage?from=${timeIn(0)}&to=${timeIn(BUSY_MS)}`, theme: 'dark' },
+  { name: 'storage-dark', path: '/storage', theme: 'dark' },
 ];
 
 const data = await mkdtemp(join(tmpdir(), 'holdfast-screenshots-'));
 const demo = spawn(process.execPath, [join(root, 'apps', 'demo', 'dist', 'main.js')], {
   cwd: data,
-  env: { ...process.env, PORT: '0', DEMO_DATA: data, DEMO_CUSTOMER: 'on', DEMO_SEED: '17', DEMO_SLOW_MS: '1500' },
+  env: {
+    ...process.env,
+    PORT: '0',
+    DEMO_DATA: data,
+    DEMO_CUSTOMER: 'on',
+    DEMO_PROCESSES: '3',
+    DEMO_SEED: '17',
+    DEMO_SLOW_MS: '1500',
+  },
   // The demo logs every failure, and this script causes failures on purpose.
   stdio: ['ignore', 'pipe', 'ignore'],
 });
-const scenario = spawn(
-  process.execPath,
-  [join(root, 'e2e', 'dashboard', 'dev.mjs'), '--scenario=history', '--port=0'],
-  { stdio: ['ignore', 'pipe', 'inherit'] },
-);
-const exits = [demo, scenario].map((child) => once(child, 'exit'));
+const exit = once(demo, 'exit');
 try {
-  const [shop, withHistory] = await Promise.all([
-    printedUrl(demo, /^ *Shop +(http:\S+)/m),
-    printedUrl(scenario, /^(http:\/\/[^/]+)\//m),
-  ]);
+  const shop = await printedUrl(demo, /^ *Shop +(http:\S+)/m);
+  await pause(2 * MINUTE_MS);
+  await killBusyWorker(shop);
   await post(shop, '/receiver/break', { response: 'gone' });
-  await pause(BUSY_MS / 3);
+  await pause(MINUTE_MS / 2);
   await post(shop, '/receiver/break', {});
-  await pause((BUSY_MS / 3) * 2);
-  await take(shop, withHistory);
+  await pause(2.5 * MINUTE_MS);
+  await take(shop);
 } finally {
   demo.kill();
-  scenario.kill();
-  await Promise.all(exits);
+  await exit;
   await rm(data, { recursive: true, force: true });
 }
 
 /** @typedef {{ fetch(): Promise<{ text(): Promise<string> }>, fulfill(response: object): Promise<void> }} Route */
 
-/** @param {string} shop @param {string} withHistory */
-async function take(shop, withHistory) {
+/** @param {string} shop */
+async function take(shop) {
   const { chromium } = createRequire(join(root, 'e2e', 'package.json'))('@playwright/test');
   const executablePath = installedChromium();
   const browser = await chromium.launch({
@@ -75,17 +75,18 @@ async function take(shop, withHistory) {
       '--disable-sync',
     ],
   });
-  for (const { name, path, theme, history, keys = [] } of pictures) {
+  for (const { name, path, theme, height = 760, keys = [] } of pictures) {
     const page = await browser.newPage({
-      viewport: { width: 1280, height: 760 },
+      viewport: { width: 1280, height },
       colorScheme: /** @type {'light' | 'dark'} */ (theme),
       reducedMotion: 'reduce',
     });
-    await page.route('**/api/v1/storage', async (/** @type {Route} */ route) => {
+    await page.route(/\/api\/v1\/(?!events)/, async (/** @type {Route} */ route) => {
       const reply = await route.fetch();
-      await route.fulfill({ response: reply, body: (await reply.text()).replaceAll(data, SHOWN_DIRECTORY) });
+      const text = (await reply.text()).replaceAll(data, SHOWN_DIRECTORY);
+      await route.fulfill({ response: reply, body: text.replace(new RegExp(`\\b${hostname()}\\b`, 'g'), SHOWN_HOST) });
     });
-    await page.goto(`${history ? withHistory : shop}${MOUNT}${path}`);
+    await page.goto(`${shop}${MOUNT}${path}`);
     await page.getByRole('heading', { level: 1 }).waitFor();
     await pause(SETTLED_MS);
     for (const key of keys) {
@@ -93,10 +94,24 @@ async function take(shop, withHistory) {
       await pause(SETTLED_MS / 5);
     }
     await page.screenshot({ path: join(IMAGES, `${name}.png`) });
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await page.close();
     console.log(`docs/images/${name}.png`);
   }
   await browser.close();
+}
+
+/** Kills one of the demo's processes just after it has begun a receipt. @param {string} shop */
+async function killBusyWorker(shop) {
+  for (;;) {
+    const { leases, serverTimeMs } = JSON.parse(await (await fetch(`${shop}${MOUNT}/api/v1/leases`)).text());
+    for (const { queue, worker, leasedAtMs } of leases) {
+      const pid = Number(/:(\d+)\//.exec(worker)?.[1]);
+      if (queue === 'receipts' && pid !== demo.pid && serverTimeMs - leasedAtMs < 500)
+        return process.kill(pid, 'SIGKILL');
+    }
+    await pause(200);
+  }
 }
 
 /** @param {string} shop @param {string} path @param {object} body */

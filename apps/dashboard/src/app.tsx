@@ -28,6 +28,7 @@ import { timeZoneSetting } from './settings/time-zone.js';
 const ActivityPage = lazy(() => import('./routes/activity/activity-page.js').catch(chunkLoadFailed));
 const AlertsPage = lazy(() => import('./routes/alerts/alerts-page.js').catch(chunkLoadFailed));
 const DeadPage = lazy(() => import('./routes/dead/dead-page.js').catch(chunkLoadFailed));
+const QueuesPage = lazy(() => import('./routes/queues/queues-page.js').catch(chunkLoadFailed));
 const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(chunkLoadFailed));
 const FlowsPage = lazy(() => import('./routes/flows/list/flows-page.js').catch(chunkLoadFailed));
 const FlowPage = lazy(() => import('./routes/flows/detail/flow-page.js').catch(chunkLoadFailed));
@@ -83,6 +84,9 @@ function Pages() {
       <Route path="/">
         <OverviewPage />
       </Route>
+      <Route path="/queues">
+        <LazyPage page={QueuesPage} />
+      </Route>
       <Route path="/queue">
         <LazyPage page={QueuePage} />
       </Route>
@@ -126,13 +130,19 @@ function Pages() {
       <Route path="/storage">
         <LazyPage page={StoragePage} />
       </Route>
-      <Route>
-        <PageHeader title={layoutText.notFound} />
-        <p>{layoutText.notFoundNote}</p>
-        <p>
-          <Link href="/">{layoutText.toOverview}</Link>
-        </p>
-      </Route>
+      <Route component={NotFound} />
     </Switch>
+  );
+}
+
+function NotFound() {
+  return (
+    <>
+      <PageHeader title={layoutText.notFound} />
+      <p>{layoutText.notFoundNote}</p>
+      <p>
+        <Link href="/">{layoutText.toOverview}</Link>
+      </p>
+    </>
   );
 }

@@ -21,7 +21,9 @@ test.describe('with a destination', () => {
     await expect(page.getByRole('link', { name: 'sync has 1 paused group' })).toBeVisible();
     await expect.poll(() => received.join(), { timeout: 60_000 }).toContain(outage);
 
-    await page.getByRole('link', { name: 'Alerts' }).click();
+    await page.goto(`${app.url}queue?name=mail`);
+    await expect(page.getByRole('region', { name: 'Needs attention' })).toContainText(`Critical${outage}`);
+    await page.getByRole('link', { name: /^Alerts \d/ }).click();
     const alert = page.getByRole('list', { name: 'Alerts' }).getByRole('listitem').filter({ hasText: outage });
     await alert.getByRole('button', { name: 'Silence' }).click();
     await alert.getByRole('button', { name: 'For a day' }).click();
@@ -38,5 +40,9 @@ test.describe('with a destination', () => {
     await expect(page).toHaveURL(/jobs\?queue=mail&state=dead&job=/);
     await page.goto(`${app.url}activity`);
     await expect(page.getByRole('row', { name: 'Silence alert' })).toBeVisible();
+
+    app.role = 'viewer';
+    await page.goto(`${app.url}alerts`);
+    await expect(alert.getByRole('button', { name: 'Silence' })).toBeDisabled();
   });
 });

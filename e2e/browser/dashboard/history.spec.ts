@@ -30,7 +30,7 @@ test("last night's outage is on every page, over one time range", { tag: '@postg
   await expect(region(page, 'Wait and run time').getByRole('row', { name: /^Run/ })).toContainText(/ ms.* s$/);
   await page.getByRole('link', { name: 'Leases', exact: true }).click();
   await expect(page.getByRole('img', { name: /last 7 days: 6 leases expired/ })).toBeVisible();
-  await expect(region(page, 'Expiries by worker')).toContainText('webhooks6');
+  await expect(region(page, 'What expired, and why')).toContainText('shop-a:4100 lost 6 leases in webhooks');
   await page.keyboard.type('gs');
   await expect(page.getByRole('img', { name: /latency, last 7 days: at most/ })).toBeVisible();
 

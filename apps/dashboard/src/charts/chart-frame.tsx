@@ -7,7 +7,7 @@ import { formatClock, formatDayAndMinute } from '../format/time.js';
 import styles from './chart-frame.module.css';
 import { ChartOverlay } from './chart-overlay.js';
 import { chartText } from './chart-text.js';
-import type { Marker } from './markers.js';
+import { type Marker, MarkerLegend } from './markers.js';
 import { type ChartData, type Period, type Series, startOf } from './series.js';
 import { TimeChart } from './time-chart.js';
 
@@ -36,7 +36,10 @@ export default function ChartFrame({ title, note, summary, data, markers, onZoom
           {asTable ? chartText.chart : chartText.table}
         </Button>
       </header>
-      <p className={styles.note}>{note}</p>
+      <div className={styles.note}>
+        <p>{note}</p>
+        {!asTable && <MarkerLegend markers={markers} />}
+      </div>
       {asTable ? (
         <ChartTable title={title} data={data} />
       ) : (

@@ -4,8 +4,8 @@ import type { TimeZone } from '../settings/time-zone.js';
 import type { ChartColours } from './chart-colours.js';
 import { type ChartData, largestOf, type Series, startOf } from './series.js';
 
-/** The space around the plotted area, in CSS pixels. */
-export const PLOT_MARGINS = { top: 20, right: 18, bottom: 30, left: 74 } as const;
+/** The space around the plotted area, in CSS pixels. The right margin fits half of a time label. */
+export const PLOT_MARGINS = { top: 20, right: 30, bottom: 30, left: 74 } as const;
 
 /** 0.001, 0.002, 0.005, 0.01 and so on. */
 const ROUND_VALUES = Array.from({ length: 15 }, (_, power) =>

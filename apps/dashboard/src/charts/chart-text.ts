@@ -5,6 +5,7 @@ export const chartText = {
   time: 'Time',
   noValue: '–',
   noData: 'No data',
+  markers: { failure: 'Crash or full disk', alert: 'Alert', action: 'Operator action', notice: 'Start or stop' },
   more: (count: number) => `and ${count} more`,
   keyHint: 'Shift + ← → selects, Enter zooms',
   keys: 'Use the arrow keys to read each point. To zoom, select a period with Shift and the arrow keys, then press Enter.',

@@ -27,6 +27,18 @@ export function MarkerSymbol({ kind }: Pick<Marker, 'kind'>) {
   return <span className={classNames(styles.symbol, styles[kind])} aria-hidden="true" />;
 }
 
+export function MarkerLegend({ markers }: Pick<MarkersProps, 'markers'>) {
+  return (
+    <p className={styles.legend}>
+      {KINDS.filter((kind) => markers.some((marker) => marker.kind === kind)).map((kind) => (
+        <span key={kind}>
+          <MarkerSymbol kind={kind} /> {chartText.markers[kind]}
+        </span>
+      ))}
+    </p>
+  );
+}
+
 /** Where markers would overlap, draws only the most important one. */
 export function Markers({ intervals, markers }: MarkersProps) {
   const drawn: (Marker & { readonly position: number })[] = [];

@@ -1,6 +1,9 @@
 /** 16 px line icons. They are decorative: adjacent text or the control's label must convey the meaning. */
 const PATHS = {
   overview: 'M2.5 8.5 8 3l5.5 5.5M4 7.5V13h8V7.5',
+  queues: 'M2 5l6-3 6 3-6 3zM2 8l6 3 6-3M2 11l6 3 6-3',
+  more: 'M2.5 8h1M7.5 8h1M12.5 8h1',
+  info: 'M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12zM8 7.5V11M8 5v.1',
   jobs: 'M2.5 4h11M2.5 8h11M2.5 12h7',
   dead: 'M5.5 2.5h5l3 3v5l-3 3h-5l-3-3v-5zM8 5.2v3.6M8 11v.1',
   flows: 'M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8H8M10.5 4H8v8h2.5',

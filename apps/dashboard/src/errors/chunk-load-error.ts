@@ -1,9 +1,12 @@
-/** A lazily loaded chunk could not be fetched, usually because the server was upgraded after the page was opened. */
+/** A lazily loaded chunk could not be fetched. The browser does not say why. */
 export class ChunkLoadError extends Error {
   constructor(cause: unknown) {
-    super('The server may have been upgraded since this page was opened. Select "Try again" to reload the page.', {
-      cause,
-    });
+    super(
+      'The server did not deliver a script. It may be unavailable or limiting requests, or it may have been upgraded. Select "Try again" to reload the page.',
+      {
+        cause,
+      },
+    );
     this.name = 'MissingFileError';
   }
 }

@@ -4,6 +4,7 @@ import { getJson } from '../api/http.js';
 import { useIsMetaLoading } from '../api/meta.js';
 import { serverClock } from '../api/server-clock.js';
 import { type RefreshOptions, SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
+import type { QueryParameters } from '../mount.js';
 import { DEFAULT_RANGE, isZoomed, periodAt } from './time-range.js';
 import { useTimeRange } from './use-time-range.js';
 
@@ -28,7 +29,7 @@ const EVENT_KINDS: readonly HistoryEvent['kind'][] = [
  */
 export function useRangeQuery<Data extends ServerTime>(
   route: readonly string[],
-  params: Readonly<Record<string, string | number | undefined>>,
+  params: QueryParameters,
   refresh?: RefreshOptions,
   startOfData?: (data: Data) => number | undefined,
 ) {
@@ -52,14 +53,19 @@ export function useRangeQuery<Data extends ServerTime>(
 
 /** @param queue Default: all queues. */
 export function useHistory(queue?: string) {
-  return useRangeQuery<HistoryResponse>(['history'], { queue }, undefined, ({ points, fromMs, stepMs }) => {
-    // A line needs two points.
-    const first = Math.min(
-      points.findIndex((point) => point !== null),
-      points.length - 2,
-    );
-    return first > 0 ? fromMs + first * stepMs : undefined;
-  });
+  return useRangeQuery<HistoryResponse>(
+    ['history'],
+    { queue, queues: false },
+    undefined,
+    ({ points, fromMs, stepMs }) => {
+      // A line needs two points.
+      const first = Math.min(
+        points.findIndex((point) => point !== null),
+        points.length - 2,
+      );
+      return first > 0 ? fromMs + first * stepMs : undefined;
+    },
+  );
 }
 
 export function useHistoryEvents(queue?: string) {

@@ -2,7 +2,7 @@ import { useLocation, useSearch } from 'wouter';
 import { withParams } from '../routes/search-params.js';
 import { parseTimeRange, rangeParams, type TimeRange } from './time-range.js';
 
-const PAGES_WITH_RANGE = ['/', '/queue', '/leases', '/storage'];
+const PAGES_WITH_RANGE = ['/', '/queues', '/queue', '/leases', '/storage'];
 
 /** The time range in the URL. Each change adds a browser history entry, so Back undoes it. */
 export function useTimeRange() {

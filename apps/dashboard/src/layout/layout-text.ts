@@ -6,6 +6,7 @@ export const layoutText = {
   skip: 'Skip to content',
   pages: {
     overview: 'Overview',
+    queues: 'Queues',
     jobs: 'Jobs',
     dead: 'Dead letters',
     flows: 'Flows',
@@ -16,6 +17,9 @@ export const layoutText = {
     activity: 'Activity',
   },
   deadCount: (count: string) => `${count} dead`,
+  firingCount: (count: string) => `${count} firing`,
+  more: 'More',
+  morePages: 'More pages',
   live: (ageMs: number) => `Live · ${formatAge(ageMs)} ago`,
   paused: (atMs: number) => `Paused · ${formatClock(atMs)}`,
   stale: (atMs: number) => `Stale since ${formatClock(atMs)}`,

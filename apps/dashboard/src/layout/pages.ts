@@ -15,6 +15,7 @@ export interface PageEntry {
 /** The pages in sidebar order. Pressing `g` and then `key` opens a page. */
 export const PAGES: readonly PageEntry[] = [
   { path: '/', key: 'o', icon: 'overview', title: layoutText.pages.overview },
+  { path: '/queues', key: 'q', icon: 'queues', title: layoutText.pages.queues },
   { path: '/jobs', key: 'j', icon: 'jobs', title: layoutText.pages.jobs },
   { path: '/dead', key: 'd', icon: 'dead', title: layoutText.pages.dead },
   { path: '/flows', key: 'f', icon: 'flows', title: layoutText.pages.flows, feature: 'flows' },
@@ -31,7 +32,11 @@ export function usePages(): readonly PageEntry[] {
   return PAGES.filter(({ feature }) => feature === undefined || features?.[feature] !== false);
 }
 
-const SECTIONS: Readonly<Record<string, string>> = { '/queue': '/', '/flow': '/flows', '/schedule': '/schedules' };
+const SECTIONS: Readonly<Record<string, string>> = {
+  '/queue': '/queues',
+  '/flow': '/flows',
+  '/schedule': '/schedules',
+};
 
 /** The sidebar entry that a path belongs to. */
 export function sectionOf(path: string): string {

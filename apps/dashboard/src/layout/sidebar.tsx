@@ -1,23 +1,25 @@
 import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
+import { useFiringAlerts } from '../api/alerts.js';
 import { metaQuery } from '../api/meta.js';
 import { overviewQuery } from '../api/overview.js';
 import { classNames } from '../components/class-names.js';
 import { Icon } from '../components/icon.js';
+import { Dialog } from '../components/overlays/dialog.js';
 import { formatCount } from '../format/number.js';
 import { useKeepRange } from '../history/use-time-range.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { layoutText } from './layout-text.js';
-import { sectionOf, usePages } from './pages.js';
+import { type PageEntry, sectionOf, usePages } from './pages.js';
 import styles from './sidebar.module.css';
 
+/** A phone shows this many pages in a bar, and the others under "More". */
+const PHONE_PAGES = 4;
+
 export function Sidebar() {
-  const [location] = useLocation();
   const pages = usePages();
   const version = useQuery(metaQuery).data?.version;
-  const keepRange = useKeepRange();
-  const overview = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS)));
-  const dead = overview.data?.queues.reduce((sum, queue) => sum + queue.counts.dead, 0) ?? 0;
   return (
     <nav className={styles.sidebar} aria-label={layoutText.navigation}>
       <div className={styles.product}>
@@ -26,29 +28,81 @@ export function Sidebar() {
         <span className={classNames(styles.word, styles.version)}>{version}</span>
       </div>
       <ul className={styles.pages}>
-        {pages.map((page) => (
-          <li key={page.path}>
-            <Link
-              href={keepRange(page.path)}
-              title={page.title}
-              aria-current={location === page.path ? 'page' : undefined}
-              className={classNames(styles.link, sectionOf(location) === page.path && styles.current)}
-            >
-              <Icon name={page.icon} />
-              <span className={styles.word}>{page.title}</span>
-              {page.path === '/dead' && dead > 0 && <DeadCount count={dead} />}
-            </Link>
+        {pages.map((page, index) => (
+          <li key={page.path} className={classNames(index >= PHONE_PAGES && styles.secondary)}>
+            <PageLink page={page} />
           </li>
         ))}
+        <MorePages pages={pages.slice(PHONE_PAGES)} />
       </ul>
     </nav>
   );
 }
 
-function DeadCount({ count }: { readonly count: number }) {
+function PageLink({ page, onClick }: { readonly page: PageEntry; readonly onClick?: () => void }) {
+  const [location] = useLocation();
+  const keepRange = useKeepRange();
+  return (
+    <Link
+      href={keepRange(page.path)}
+      title={page.title}
+      aria-current={location === page.path ? 'page' : undefined}
+      className={classNames(styles.link, sectionOf(location) === page.path && styles.current)}
+      onClick={onClick}
+    >
+      <Icon name={page.icon} />
+      <span className={styles.word}>{page.title}</span>
+      {page.path === '/dead' && <DeadCount />}
+      {page.path === '/alerts' && <AlertCount />}
+    </Link>
+  );
+}
+
+function MorePages({ pages }: { readonly pages: readonly PageEntry[] }) {
+  const [location] = useLocation();
+  const [open, setOpen] = useState(false);
+  const close = () => setOpen(false);
+  const isCurrent = pages.some(({ path }) => path === sectionOf(location));
+  return (
+    <li className={styles.more}>
+      <button
+        type="button"
+        aria-haspopup="dialog"
+        className={classNames(styles.link, isCurrent && styles.current)}
+        onClick={() => setOpen(true)}
+      >
+        <Icon name="more" />
+        {layoutText.more}
+        <AlertCount />
+      </button>
+      <Dialog open={open} title={layoutText.morePages} closeLabel={layoutText.close} onClose={close}>
+        <div className={styles.menu}>
+          {pages.map((page) => (
+            <PageLink key={page.path} page={page} onClick={close} />
+          ))}
+        </div>
+      </Dialog>
+    </li>
+  );
+}
+
+function DeadCount() {
+  const count = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.totals?.counts.dead;
+  if (!count) return null;
   return (
     <span className={styles.count} title={layoutText.deadCount(formatCount(count))}>
       {formatCount(count)}
+    </span>
+  );
+}
+
+function AlertCount() {
+  const alerts = useFiringAlerts();
+  if (alerts[0] === undefined) return null;
+  const count = formatCount(alerts.length);
+  return (
+    <span className={classNames(styles.count, styles[alerts[0].severity])} title={layoutText.firingCount(count)}>
+      {count}
     </span>
   );
 }

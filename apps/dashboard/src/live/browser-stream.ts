@@ -12,7 +12,7 @@ export function browserStream(onEvent: (event: ServerSentEvent) => void): EventS
 
 /** The lock and channel names include the mount path, so two dashboards on one origin stay separate. */
 function browserEnvironment(): StreamEnvironment {
-  const name = `holdfast.events ${mountPath()}`;
+  const name = `holdfast.brief-events ${mountPath()}`;
   const channel = new BroadcastChannel(name);
   return {
     whenLeader: (call) => void navigator.locks.request(name, call),
@@ -32,7 +32,7 @@ function browserEnvironment(): StreamEnvironment {
 
 /** EventSource reconnects automatically and sends `Last-Event-ID`, unless the server rejected the request. */
 function openSource(listener: SourceListener): EventSource {
-  const source = new EventSource(apiUrl(['events']));
+  const source = new EventSource(apiUrl(['events'], { queues: false }));
   source.onopen = () => listener.onOpen();
   source.onerror = () => (source.readyState === EventSource.CLOSED ? listener.onRejected() : listener.onDisconnect());
   for (const event of EVENTS) {

@@ -1,13 +1,11 @@
 import { nearMiss } from '@holdfast/contract/filter';
-import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, Redirect, useLocation, useSearch } from 'wouter';
-import { overviewQuery } from '../api/overview.js';
+import { useQueueNames } from '../api/overview.js';
 import { Banner } from '../components/feedback/banner.js';
 import { PageHeader } from '../components/page-header.js';
 import { VisibleText } from '../components/text/visible-text.js';
 import { visibleText } from '../format/untrusted-text.js';
-import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { parseParameters } from './page-parameters.js';
 import { paramOf, withParams } from './search-params.js';
 
@@ -52,14 +50,11 @@ export function CheckedParameters({ children }: { readonly children: ReactNode }
 }
 
 function QueueSuggestion({ path, search }: { readonly path: string; readonly search: string }) {
-  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues ?? [];
+  const queues = useQueueNames();
   const parameter = QUEUE_PARAMETERS[path];
   const queue = parameter && paramOf(search, parameter);
   if (!parameter || !queue) return null;
-  const similar = nearMiss(
-    queue,
-    queues.map(({ name }) => name),
-  );
+  const similar = nearMiss(queue, queues);
   if (similar === undefined) return null;
   return (
     <Banner tone="caution" title={text.unknownQueue(visibleText(queue))}>

@@ -125,5 +125,5 @@ it('keeps leases frozen when the new-rows notice appears under the pointer', asy
 it('moves past a job that is listed under both leases and expiries', async () => {
   await showList(<LeasesPage />, '/leases', ['a', 'z']);
   await userEvent.keyboard('jjjj');
-  expect(focusedRow()?.dataset.row).toBe('z');
+  expect(focusedRow()?.dataset.row).toBe('b');
 });

@@ -15,10 +15,12 @@ afterEach(() => {
 /** Mocks an overview with one queue. Returns its counts, which the test can change. */
 function mockOverview() {
   const counts = { scheduled: 0, ready: 7, leased: 0, completed: 0, dead: 0, cancelled: 0 };
-  const throughput = { fromMs: 0, stepMs: 1_000, enqueued: [], completed: [], failed: [] };
+  const rates = { enqueuedPerSecond: 0, completedPerSecond: 0, failedPerSecond: 0 };
   mockApi({
     'GET meta': () => ({ body: { role: 'admin', features: { bulk: true } } }),
-    'GET overview': () => ({ body: { queues: [{ name: 'mail', counts, retrying: 0, throughput }] } }),
+    'GET overview': () => ({ body: { queues: [] } }),
+    'GET queues': () => ({ body: { queues: [{ name: 'mail', counts, retrying: 0, rates }], total: { value: 1 } } }),
+    'GET queues/names': () => ({ body: { queues: [{ name: 'mail', hasDeadJobs: counts.dead > 0 }] } }),
   });
   return counts;
 }

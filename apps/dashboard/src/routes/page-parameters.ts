@@ -1,5 +1,6 @@
 import { filterToken, knownName, nearMiss, stateOf } from '@holdfast/contract/filter';
 import { MEMBER_STATES } from './flows/detail/member-states.js';
+import { QUEUE_SORTS } from './queues/queue-order.js';
 import { DURATIONS } from './storage/heatmap/durations.js';
 
 /** Each parameter of a page, with the values that it can have. Where that is `ANY`, the page checks the value. */
@@ -11,6 +12,7 @@ const LIST = { q: ANY, cursor: ANY };
 
 const PAGES: Readonly<Record<string, Parameters>> = {
   '/': TIME_RANGE,
+  '/queues': { ...TIME_RANGE, ...LIST, sort: QUEUE_SORTS, reverse: ['true'] },
   '/queue': { ...TIME_RANGE, name: ANY, q: ANY, groups: ['held'] },
   '/jobs': { ...LIST, state: ANY, queue: ANY, name: ANY, job: ANY },
   '/dead': { ...LIST, queue: ANY, view: ['jobs'], job: ANY },

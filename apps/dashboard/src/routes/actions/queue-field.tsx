@@ -1,8 +1,6 @@
-import { useQuery } from '@tanstack/react-query';
 import { useId } from 'react';
-import { overviewQuery } from '../../api/overview.js';
+import { useQueueNames } from '../../api/overview.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
 
@@ -13,9 +11,9 @@ interface QueueFieldProps {
 
 /** Suggests existing queues but accepts any name, because a queue is created by its first job. */
 export function QueueField({ queue, onQueue }: QueueFieldProps) {
-  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues ?? [];
+  const queues = useQueueNames();
   const listId = useId();
-  const isNew = queue !== '' && !queues.some(({ name }) => name === queue);
+  const isNew = queue !== '' && !queues.includes(queue);
   return (
     <>
       <label className={styles.field}>
@@ -31,7 +29,7 @@ export function QueueField({ queue, onQueue }: QueueFieldProps) {
         />
       </label>
       <datalist id={listId}>
-        {queues.map(({ name }) => (
+        {queues.map((name) => (
           <option key={name} value={name}>
             {visibleText(name)}
           </option>

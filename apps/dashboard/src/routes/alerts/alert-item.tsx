@@ -1,11 +1,11 @@
 import type { Alert, AlertsResponse } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { useSilenceAlert } from '../../api/alerts.js';
-import { classNames } from '../../components/class-names.js';
+import { StatusBadge } from '../../components/data/status-badge.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { ActionButton } from '../actions/action-button.js';
+import { ActionButton, useDeniedReason } from '../actions/action-button.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
 
@@ -19,8 +19,12 @@ export function AlertItem({ alert, silence }: AlertItemProps) {
   const description = <VisibleText text={alert.text} />;
   return (
     <li className={styles.alert}>
-      <span className={classNames(styles.state, isFiring && styles[alert.severity])}>
-        {isFiring ? text[alert.severity] : text.cleared}
+      <span>
+        {isFiring ? (
+          <StatusBadge tone={alert.severity} label={text[alert.severity]} />
+        ) : (
+          <StatusBadge tone="notice" icon="completed" label={text.cleared} />
+        )}
       </span>
       <div className={styles.text}>
         {alert.path === undefined ? description : <Link href={alert.path}>{description}</Link>}
@@ -43,6 +47,13 @@ export function SilenceButton({ label: title, alertKey: key, silence }: SilenceB
   const { mutate } = useSilenceAlert();
   const onError = ({ message }: Error) => showToast({ tone: 'failed', text: text.silenceFailed, detail: message });
   const choices = [...text.durations, ...(silence ? [{ label: text.endSilence, durationMs: 0 }] : [])];
+  if (useDeniedReason('operator') !== undefined) {
+    return (
+      <ActionButton requiredRole="operator" variant="quiet" size="small" onAction={() => {}}>
+        {title}
+      </ActionButton>
+    );
+  }
   return (
     <PopoverButton label={title} title={title}>
       {(close) => (

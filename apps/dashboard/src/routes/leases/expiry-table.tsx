@@ -5,8 +5,8 @@ import table from '../../components/data/table.module.css';
 import { MiddleEllipsis } from '../../components/text/middle-ellipsis.js';
 import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
-import { formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { useFirstRows } from '../queue/panel.js';
 import { JobCell } from './job-cell.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
@@ -15,37 +15,42 @@ const columns = leasesText.expiryColumns;
 
 /** Lists lease expiries in the order in which the store returns them, newest first. */
 export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExpiry[] }) {
+  const { rows, more } = useFirstRows(expiries);
   return (
-    <table className={classNames(table.table, styles.leases)} aria-label={leasesText.expiries}>
-      <thead>
-        <tr>
-          <th scope="col" className={styles.when}>
-            {columns.when}
-          </th>
-          <th scope="col">{columns.job}</th>
-          <th scope="col" className={styles.queue}>
-            {columns.queue}
-          </th>
-          <th scope="col" className={styles.worker}>
-            {columns.worker}
-          </th>
-          <th scope="col" className={classNames(styles.small, styles.optional, table.number)}>
-            {columns.attempt}
-          </th>
-          <th scope="col" className={classNames(styles.late, styles.optional, table.number)}>
-            {columns.late}
-          </th>
-          <th scope="col" className={styles.then}>
-            {columns.next}
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {expiries.map((expiry) => (
-          <ExpiryRow key={`${expiry.id} ${expiry.attempt} ${expiry.atMs}`} expiry={expiry} />
-        ))}
-      </tbody>
-    </table>
+    <div className={table.frame}>
+      {' '}
+      <table className={classNames(table.table, styles.leases)} aria-label={leasesText.expiries}>
+        <thead>
+          <tr>
+            <th scope="col" className={styles.when}>
+              {columns.when}
+            </th>
+            <th scope="col">{columns.job}</th>
+            <th scope="col" className={styles.queue}>
+              {columns.queue}
+            </th>
+            <th scope="col" className={styles.worker}>
+              {columns.worker}
+            </th>
+            <th scope="col" className={classNames(styles.small, styles.optional, table.number)}>
+              {columns.attempt}
+            </th>
+            <th scope="col" className={classNames(styles.status, styles.optional)}>
+              {columns.cause}
+            </th>
+            <th scope="col" className={styles.then}>
+              {columns.next}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((expiry) => (
+            <ExpiryRow key={`${expiry.id} ${expiry.attempt} ${expiry.atMs}`} expiry={expiry} />
+          ))}
+        </tbody>
+      </table>
+      {more}
+    </div>
   );
 }
 
@@ -65,9 +70,7 @@ function ExpiryRow({ expiry }: { readonly expiry: LeaseExpiry }) {
         <MiddleEllipsis text={expiry.worker} />
       </td>
       <td className={classNames(styles.optional, table.number)}>{expiry.attempt}</td>
-      <td className={classNames(styles.optional, table.number)}>
-        {expiry.cause ? leasesText.crashed : leasesText.late(formatDuration(expiry.lateMs))}
-      </td>
+      <td className={styles.optional}>{leasesText.cause[expiry.cause ?? 'notRenewed'].label}</td>
       <td className={styles.then}>
         <StateBadge state={leasesText.next[expiry.then]} />
       </td>

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { useFeature } from '../../api/meta.js';
 import { overviewQuery } from '../../api/overview.js';
-import { workersQuery } from '../../api/workers.js';
+import { processesQuery } from '../../api/workers.js';
 import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
@@ -15,7 +15,8 @@ import { rowFocus } from '../../keyboard/row-focus.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useOpenJob } from '../job-detail/open-job.js';
-import { ExpiriesByWorker } from './expiries-by-worker.js';
+import { Panel } from '../queue/panel.js';
+import { ExpiryCauses } from './expiry-causes.js';
 import { ExpiryChart } from './expiry-chart.js';
 import { ExpiryTable } from './expiry-table.js';
 import { LeaseTable } from './lease-table.js';
@@ -34,10 +35,6 @@ export default function LeasesPage() {
         <RangePicker />
       </PageHeader>
       <RangeNotice />
-      <div className={styles.chart}>
-        <ExpiryChart />
-      </div>
-      <Workers />
       <QueryBoundary query={leases} loading={<Skeleton rows={8} label={leasesText.loading} />}>
         {(response) => <Leases response={response} />}
       </QueryBoundary>
@@ -56,31 +53,33 @@ function Leases({ response }: { readonly response: LeasesResponse }) {
   useShortcuts({ j: () => move(1), k: () => move(-1) });
   return (
     <div ref={page}>
+      <Expiries expiries={response.expiries} />
+      <Workers />
       <h2 className={styles.heading}>{leasesText.live}</h2>
       <LeaseTable leases={response.leases} nowMs={response.serverTimeMs} empty={<NoLeases />} />
-      <Expiries expiries={response.expiries} />
     </div>
   );
 }
 
 function Expiries({ expiries }: Pick<LeasesResponse, 'expiries'>) {
   return (
-    <section className={styles.expiries}>
-      <h2>{leasesText.expiries}</h2>
-      <p className={styles.note}>{leasesText.expiriesNote}</p>
-      <div className={styles.sections}>
-        {expiries.length > 0 && <ExpiriesByWorker expiries={expiries} />}
-        <div className={table.frame}>
-          {expiries.length === 0 ? <EmptyState title={leasesText.noExpiries} /> : <ExpiryTable expiries={expiries} />}
-        </div>
-      </div>
-    </section>
+    <div className={styles.expiries}>
+      {expiries.length === 0 ? (
+        <Panel title={leasesText.noExpiries} note={leasesText.expiriesNote} />
+      ) : (
+        <>
+          <ExpiryCauses expiries={expiries} />
+          <ExpiryTable expiries={expiries} />
+        </>
+      )}
+      <ExpiryChart />
+    </div>
   );
 }
 
 function Workers() {
   const supported = useFeature('workers');
-  const workers = useQuery({ ...workersQuery(useRefresh(SLOW_REFRESH_MS)), enabled: supported });
+  const workers = useQuery({ ...processesQuery(useRefresh(SLOW_REFRESH_MS)), enabled: supported });
   if (!supported) return null;
   return (
     <section className={styles.workers}>
@@ -89,7 +88,7 @@ function Workers() {
       <QueryBoundary query={workers} loading={<Skeleton rows={2} label={leasesText.workersLoading} />}>
         {(response) => (
           <div className={table.frame}>
-            {response.workers.length === 0 ? <NoWorkers /> : <WorkerTable workers={response.workers} />}
+            {response.processes.length === 0 ? <NoWorkers /> : <WorkerTable processes={response.processes} />}
           </div>
         )}
       </QueryBoundary>
@@ -108,8 +107,8 @@ function NoWorkers() {
 
 /** The number of ready jobs in queues that are not paused. */
 function useReadyCount(): number {
-  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues ?? [];
-  return queues.reduce((total, { paused, counts }) => total + (paused === undefined ? counts.ready : 0), 0);
+  const totals = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.totals;
+  return (totals?.counts.ready ?? 0) - (totals?.pausedReady ?? 0);
 }
 
 /** Having no leases is normal if no job is ready. Otherwise it suggests that workers are missing. */

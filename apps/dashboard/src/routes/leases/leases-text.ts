@@ -1,4 +1,4 @@
-import type { HistoryResponse } from '@holdfast/contract';
+import type { HistoryResponse, LeaseExpiry } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
 
@@ -24,30 +24,30 @@ export const leasesText = {
   stalledNote: (ready: number) =>
     `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
   expiries: 'Lease expiries',
-  expiriesNote:
-    'A lease expires when its worker does not renew it in time, or its process crashes. The job is then retried or becomes a dead letter.',
+  expiriesNote: 'A lease expires when its worker does not renew it in time, or its process crashes.',
   expiryColumns: {
     when: 'When',
     job: 'Job',
     queue: 'Queue',
     worker: 'Worker',
     attempt: 'Attempt',
-    late: 'Cause',
+    cause: 'Cause',
     next: 'Outcome',
   },
   workers: 'Workers',
-  workersNote: 'Recently active workers.',
+  workersNote: 'Recently active workers, by process.',
   workersLoading: 'Loading workers',
   noWorkers: 'No recently active workers',
   noWorkersNote: (ready: number) =>
     ready === 0
       ? 'A worker appears here once it polls for jobs.'
       : `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
-  workerColumns: { worker: 'Worker', queues: 'Queues', busy: 'Busy', seen: 'Last seen' },
+  workerColumns: { process: 'Process', status: 'Status', queues: 'Queues', busy: 'Busy', seen: 'Last seen' },
+  status: { running: 'Running', stopped: 'Stopped', unresponsive: 'Unresponsive', crashed: 'Crashed' },
+  workerCount: (count: number) => formatNoun(count, 'worker'),
+  moreWorkers: (count: number) => `${formatCount(count)} more. The page of a queue lists its own.`,
   slots: (busy: string, all: string) => `${busy} of ${all}`,
   waiting: 'waiting for jobs',
-  quiet: 'quiet',
-  silent: 'unresponsive',
   live: 'Active leases',
   chart: {
     title: 'Expiries over time',
@@ -57,12 +57,32 @@ export const leasesText = {
     total: ({ leaseExpiries, interruptedLeases }: HistoryResponse['totals']) =>
       `${formatNoun(leaseExpiries, 'lease')} expired${interruptedLeases ? `, and ${formatCount(interruptedLeases)} ended by a crash` : ''}`,
   },
-  by: 'Expiries by worker',
-  byNote: (count: number) => `Based on the ${formatNoun(count, 'expired lease')} listed below.`,
-  byColumns: { worker: 'Worker', queue: 'Queue', count: 'Expired' },
-  late: (duration: string) => `${duration} late`,
-  crashed: 'crash',
+  causes: 'What expired, and why',
+  causesNote: (count: number) => `Based on the ${formatNoun(count, 'expired lease')} listed below.`,
+  cause: {
+    processEnded: {
+      label: 'Crashed',
+      advice: 'The process ended without shutting down. Check its log for a kill signal or a lack of memory.',
+    },
+    notRenewed: {
+      label: 'Not renewed',
+      advice: 'The process froze or lost its connection. If it crashed, that is usually confirmed within a minute.',
+    },
+  },
+  lost,
+  queueList,
   next: { scheduled: 'retrying', dead: 'dead' },
   noExpiries: 'No lease expiries were recorded in this time range',
   ago: 'ago',
 } as const;
+
+function lost(expiries: readonly LeaseExpiry[]): string {
+  const where = queueList(expiries.map(({ queue }) => queue));
+  const dead = expiries.filter((expiry) => expiry.then === 'dead').length;
+  return `lost ${formatNoun(expiries.length, 'lease')} in ${where}.${dead > 0 ? ` ${formatNoun(dead, 'job')} died of it.` : ''}`;
+}
+
+function queueList(names: readonly string[]): string {
+  const queues = [...new Set(names)].sort();
+  return queues.length > 3 ? formatNoun(queues.length, 'queue') : queues.join(', ');
+}

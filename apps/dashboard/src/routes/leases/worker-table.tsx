@@ -1,72 +1,131 @@
-import type { WorkerSummary } from '@holdfast/contract';
+import type { WorkerProcess, WorkerSummary } from '@holdfast/contract';
+import { useState } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../components/class-names.js';
+import { StatusBadge } from '../../components/data/status-badge.js';
 import table from '../../components/data/table.module.css';
+import { TableHead } from '../../components/data/table-head.js';
+import { Icon } from '../../components/icon.js';
 import { MiddleEllipsis } from '../../components/text/middle-ellipsis.js';
+import { Age } from '../../components/text/relative-time.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
-import { formatAge } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { useServerNow } from '../../live/server-now.js';
 import { workerJobsHref } from '../jobs/filter-hrefs.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
 
-/** A worker with a free slot polls at least this often. */
-const QUIET_MS = 30_000;
-/** A worker that has not been seen for this long is not renewing its leases either. */
-const UNRESPONSIVE_MS = 90_000;
+const COLUMNS = ['process', 'status', 'queues', 'busy', 'seen'] as const;
+const TONES = { crashed: 'critical', unresponsive: 'warning', running: 'good', stopped: 'notice' } as const;
+/** With more workers than this in all, each process starts collapsed. */
+const EXPANDED_WORKERS_MAX = 8;
 
-const columns = leasesText.workerColumns;
-
-/** Lists workers with their queues, their load and when they were last seen. */
-export function WorkerTable({ workers }: { readonly workers: readonly WorkerSummary[] }) {
+/** Lists processes with their status and load. One that has several workers expands to show them. */
+export function WorkerTable({ processes }: { readonly processes: readonly WorkerProcess[] }) {
+  const isShort = processes.reduce((sum, { workerCount }) => sum + workerCount, 0) <= EXPANDED_WORKERS_MAX;
   return (
     <table className={classNames(table.table, styles.leases)} aria-label={leasesText.workers}>
-      <thead>
-        <tr>
-          <th scope="col">{columns.worker}</th>
-          <th scope="col" className={styles.queues}>
-            {columns.queues}
-          </th>
-          <th scope="col" className={styles.busy}>
-            {columns.busy}
-          </th>
-          <th scope="col" className={classNames(styles.seen, table.number)}>
-            {columns.seen}
-          </th>
-        </tr>
-      </thead>
+      <TableHead columns={COLUMNS} labels={leasesText.workerColumns} styles={styles} />
       <tbody>
-        {workers.map((worker) => (
-          <tr key={worker.name}>
-            <td className={table.mono} title={visibleText(worker.name)}>
-              <Link href={workerJobsHref(worker.name)}>
-                <MiddleEllipsis text={worker.name} />
-              </Link>
-            </td>
-            <td className={classNames(styles.queues, table.muted)} title={visibleText(describeQueues(worker))}>
-              <VisibleText text={describeQueues(worker)} />
-            </td>
-            <td className={styles.busy}>
-              <Slots worker={worker} />
-            </td>
-            <td className={classNames(styles.seen, table.number)}>
-              <LastSeen worker={worker} />
-            </td>
-          </tr>
+        {processes.map((process) => (
+          <ProcessRows key={`${process.name} ${process.status}`} process={process} isShort={isShort} />
         ))}
       </tbody>
     </table>
   );
 }
 
+function ProcessRows({ process, isShort }: { readonly process: WorkerProcess; readonly isShort: boolean }) {
+  const { name, status, workers, workerCount } = process;
+  const [expanded, setExpanded] = useState(isShort && status === 'running');
+  const only = workerCount === 1 ? workers[0] : undefined;
+  const listed = expanded && !only ? workers : [];
+  const label = <MiddleEllipsis text={name} />;
+  return (
+    <>
+      <tr>
+        <td className={table.mono} title={visibleText(name)}>
+          {workerCount === 0 && label}
+          {only && <Link href={workerJobsHref(only.name)}>{label}</Link>}
+          {workerCount > 1 && (
+            <button
+              type="button"
+              className={styles.expand}
+              aria-expanded={expanded}
+              onClick={() => setExpanded(!expanded)}
+            >
+              {label}
+              <Icon name={expanded ? 'down' : 'next'} size={12} />
+            </button>
+          )}
+        </td>
+        <td>
+          <StatusBadge tone={TONES[status]} label={leasesText.status[status]} />
+        </td>
+        <LoadCells
+          queues={only ? describeQueues(only) : summariseQueues(process)}
+          load={{ ...process, waiting: workers.some(({ waiting }) => waiting) }}
+          status={status}
+        />
+      </tr>
+      {listed.map((worker) => (
+        <tr key={worker.name} className={styles.member}>
+          <td colSpan={2} className={table.mono} title={visibleText(worker.name)}>
+            <Link href={workerJobsHref(worker.name)}>
+              <MiddleEllipsis text={worker.name} />
+            </Link>
+          </td>
+          <LoadCells queues={describeQueues(worker)} load={worker} status={status} />
+        </tr>
+      ))}
+      {expanded && workerCount > workers.length && (
+        <tr className={styles.member}>
+          <td colSpan={COLUMNS.length} className={table.muted}>
+            {leasesText.moreWorkers(workerCount - workers.length)}
+          </td>
+        </tr>
+      )}
+    </>
+  );
+}
+
+interface LoadCellsProps extends Pick<WorkerProcess, 'status'> {
+  readonly queues: string;
+  readonly load: Omit<WorkerSummary, 'queues'>;
+}
+
+function LoadCells({ queues, load, status }: LoadCellsProps) {
+  const isRunning = status === 'running';
+  return (
+    <>
+      <td className={classNames(styles.queues, table.muted)} title={visibleText(queues)}>
+        <VisibleText text={queues} />
+      </td>
+      <td className={styles.busy}>{isRunning || load.busy > 0 ? <Slots {...load} /> : '–'}</td>
+      <td className={classNames(styles.seen, table.muted)}>
+        {isRunning && load.waiting ? (
+          leasesText.waiting
+        ) : (
+          <>
+            <Age atMs={load.lastSeenAtMs} /> {leasesText.ago}
+          </>
+        )}
+      </td>
+    </>
+  );
+}
+
+function summariseQueues({ workers, workerCount }: WorkerProcess): string {
+  if (workerCount > workers.length) return leasesText.workerCount(workerCount);
+  return leasesText.queueList(workers.flatMap(({ queues }) => queues)) || '–';
+}
+
 function describeQueues({ queues, names }: WorkerSummary): string {
-  return names === undefined ? queues.join(', ') : `${queues.join(', ')}: ${names.join(', ')}`;
+  return leasesText.queueList(queues) + (names === undefined ? '' : `: ${names.join(', ')}`);
 }
 
 /** A bar that shows how many of the worker's slots are busy. */
-function Slots({ worker: { busy, free } }: { readonly worker: WorkerSummary }) {
+function Slots({ busy, free }: Pick<WorkerSummary, 'busy' | 'free'>) {
   const share = busy + free === 0 ? 0 : busy / (busy + free);
   return (
     <span className={styles.slots}>
@@ -74,19 +133,6 @@ function Slots({ worker: { busy, free } }: { readonly worker: WorkerSummary }) {
         <span className={styles.filled} style={{ width: `${(share * 100).toFixed(1)}%` }} />
       </span>
       {leasesText.slots(formatCount(busy), formatCount(busy + free))}
-    </span>
-  );
-}
-
-function LastSeen({ worker }: { readonly worker: WorkerSummary }) {
-  const ageMs = useServerNow() - worker.lastSeenAtMs;
-  if (worker.waiting) return <span className={styles.waiting}>{leasesText.waiting}</span>;
-  const tone = ageMs > UNRESPONSIVE_MS ? styles.unresponsive : ageMs > QUIET_MS && styles.quiet;
-  const word = ageMs > UNRESPONSIVE_MS ? leasesText.silent : ageMs > QUIET_MS ? leasesText.quiet : undefined;
-  return (
-    <span className={classNames(tone)}>
-      {formatAge(ageMs)} {leasesText.ago}
-      {word !== undefined && ` · ${word}`}
     </span>
   );
 }

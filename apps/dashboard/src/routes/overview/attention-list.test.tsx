@@ -31,3 +31,13 @@ it('says that nothing needs attention if the server reports no alerts', () => {
   expect(screen.getByText('Nothing needs attention.')).toBeDefined();
   expect(screen.queryByText(UNKNOWN)).toBeNull();
 });
+
+it('names the severity, and does not let many problems of one kind hide another', () => {
+  const stall = (id) => ({ id, kind: 'nobodyWorks', severity: 'critical', text: 'A stall', path: '/' });
+  const crash = { id: 'crash', kind: 'crash', severity: 'warning', text: 'A crash', path: '/leases' };
+  const items = [...[...'abcdefghij'].map(stall), crash, ...dead.items];
+  renderInPage(<AttentionList response={{ ...quiet, items, total: items.length }} failed={false} />);
+  const lines = screen.getAllByRole('listitem').map(({ textContent }) => textContent);
+  expect(lines).toEqual([...Array(6).fill('CriticalA stall'), 'WarningA crash']);
+  expect(screen.getByRole('button').textContent).toBe('Show 5 more');
+});

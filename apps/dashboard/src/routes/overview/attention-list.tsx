@@ -1,8 +1,8 @@
 import type { AttentionItem, AttentionResponse } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { classNames } from '../../components/class-names.js';
 import { Button } from '../../components/controls/button.js';
+import { StatusBadge } from '../../components/data/status-badge.js';
 import { Icon } from '../../components/icon.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
@@ -30,7 +30,7 @@ export function AttentionList({ response, failed }: AttentionListProps) {
       {failed && <p className={styles.quiet}>{overviewText.attentionUnknown}</p>}
       {response === undefined
         ? !failed && <p className={styles.quiet}>{overviewText.attentionLoading}</p>
-        : response.items.length > 0 && <AttentionLines response={response} />}
+        : response.items.length > 0 && <AttentionLines items={response.items} total={response.total} />}
       {response?.items.length === 0 && !failed && (
         <p className={styles.quiet}>
           <Icon name="completed" size={14} />
@@ -41,16 +41,18 @@ export function AttentionList({ response, failed }: AttentionListProps) {
   );
 }
 
-function AttentionLines({ response: { items, total } }: { readonly response: AttentionResponse }) {
+type Line = Pick<AttentionItem, 'id' | 'kind' | 'severity' | 'text' | 'path'>;
+
+/** The first problem of each kind is always shown, so that many of one kind cannot hide another. */
+export function AttentionLines({ items, total }: { readonly items: readonly Line[]; readonly total: number }) {
   const [all, setAll] = useState(false);
-  const shown = all ? items : items.slice(0, INITIAL_ITEMS);
+  const isFirstOfKind = (item: Line) => item.severity && items.find(({ kind }) => kind === item.kind) === item;
+  const shown = items.filter((item, index) => all || index < INITIAL_ITEMS || isFirstOfKind(item));
   return (
     <>
       <ul>
         {shown.map((item) => (
-          <li key={item.id}>
-            <OneLine line={item} />
-          </li>
+          <OneLine key={item.id} line={item} />
         ))}
       </ul>
       {shown.length < items.length ? (
@@ -64,19 +66,18 @@ function AttentionLines({ response: { items, total } }: { readonly response: Att
   );
 }
 
-function OneLine({ line }: { readonly line: AttentionItem }) {
+function OneLine({ line }: { readonly line: Line }) {
+  const { severity = 'notice' } = line;
   const keepRange = useKeepRange();
   return (
-    <Link
-      href={keepRange(line.path)}
-      className={classNames(styles.line, styles[line.tone])}
-      title={visibleText(line.text)}
-    >
-      <Icon name="warning" size={14} />
-      <span className={styles.words}>
-        <VisibleText text={line.text} />
-      </span>
-      <Icon name="next" size={12} />
-    </Link>
+    <li className={styles.item}>
+      <StatusBadge tone={severity} label={overviewText.severities[severity]} />
+      <Link href={keepRange(line.path)} className={styles.line} title={visibleText(line.text)}>
+        <span className={styles.words}>
+          <VisibleText text={line.text} />
+        </span>
+        <Icon name="next" size={12} />
+      </Link>
+    </li>
   );
 }

@@ -1,5 +1,6 @@
-import type { OverviewResponse } from '@holdfast/contract';
+import type { OverviewResponse, QueuesResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
+import { Link } from 'wouter';
 import { attentionQuery } from '../../api/attention.js';
 import { overviewQuery } from '../../api/overview.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
@@ -9,12 +10,16 @@ import { QueryBoundary } from '../../errors/query-boundary.js';
 import { IncidentList } from '../../history/incident-list.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { ThroughputChart } from '../../history/throughput-chart.js';
+import { useRangeQuery } from '../../history/use-history.js';
+import { useKeepRange } from '../../history/use-time-range.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { QueueTable } from '../queues/queue-table.js';
 import { AttentionList } from './attention-list.js';
 import styles from './overview.module.css';
 import { OverviewStats } from './overview-stats.js';
 import { firstJobCode, overviewText } from './overview-text.js';
-import { QueueTable } from './queue-table.js';
+
+const QUEUES_SHOWN = 8;
 
 export function OverviewPage() {
   const overview = useQuery(overviewQuery(useRefresh(FAST_REFRESH_MS)));
@@ -33,22 +38,41 @@ export function OverviewPage() {
 
 function Overview({ response }: { readonly response: OverviewResponse }) {
   const attention = useQuery(attentionQuery(useRefresh(SLOW_REFRESH_MS)));
+  const queues = useRangeQuery<QueuesResponse>(['queues'], { limit: QUEUES_SHOWN }, useRefresh(FAST_REFRESH_MS));
+  const hasNoQueues = queues.data?.total.value === 0;
   return (
     <>
-      <OverviewStats response={response} />
-      {response.queues.length === 0 ? (
+      {response.totals && <OverviewStats totals={response.totals} />}
+      {(!hasNoQueues || Boolean(attention.data?.total)) && (
+        <AttentionList response={attention.data} failed={attention.isError} />
+      )}
+      {hasNoQueues ? (
         <FirstJob />
       ) : (
-        <>
-          <AttentionList response={attention.data} failed={attention.isError} />
-          <div className={styles.sections}>
-            <ThroughputChart />
-            <QueueTable queues={response.queues} nowMs={response.serverTimeMs} />
-            <IncidentList />
-          </div>
-        </>
+        <div className={styles.sections}>
+          <ThroughputChart />
+          <QueryBoundary query={queues} loading={<Skeleton rows={4} label={overviewText.loading} />}>
+            {(page) => <TopQueues response={page} />}
+          </QueryBoundary>
+          <IncidentList />
+        </div>
       )}
     </>
+  );
+}
+
+function TopQueues({ response }: { readonly response: QueuesResponse }) {
+  const keepRange = useKeepRange();
+  const total = response.total.value;
+  return (
+    <div>
+      <QueueTable response={response} />
+      {total > QUEUES_SHOWN && (
+        <p className={styles.allQueues}>
+          {overviewText.topQueues} <Link href={keepRange('/queues')}>{overviewText.allQueues(total)}</Link>
+        </p>
+      )}
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-import type { OverviewResponse, QueueSummary } from '@holdfast/contract';
+import type { OverviewResponse } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { Sparkline, type SparkSeries } from '../../components/data/sparkline.js';
 import { Stat, StatGroup } from '../../components/data/stat.js';
@@ -10,11 +10,10 @@ import { useHistory } from '../../history/use-history.js';
 import { useKeepRange, useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
 import { overviewText } from './overview-text.js';
-import { sum } from './throughput.js';
 
-export function OverviewStats({ response }: { readonly response: OverviewResponse }) {
-  const totals = totalsOf(response.queues);
-  const oldestAtMs = oldestReady(response.queues);
+export function OverviewStats({ totals }: Required<Pick<OverviewResponse, 'totals'>>) {
+  const counts = { ...totals.counts, retrying: totals.retrying };
+  const oldestAtMs = totals.oldestReadyAtMs;
   const history = useHistory().data;
   const { range } = useTimeRange();
   const keepRange = useKeepRange();
@@ -27,8 +26,8 @@ export function OverviewStats({ response }: { readonly response: OverviewRespons
     const label = `${overviewText.stats[name]}, ${describeRange(range)}`;
     return <Sparkline series={[{ tone, values }]} width={140} height={22} label={label} />;
   };
-  const count = (name: keyof typeof totals, href: string) => (
-    <Link href={keepRange(href)}>{formatCount(totals[name])}</Link>
+  const count = (name: keyof typeof counts, href: string) => (
+    <Link href={keepRange(href)}>{formatCount(counts[name])}</Link>
   );
   return (
     <StatGroup columns="five" dimmed={dimmed}>
@@ -45,7 +44,7 @@ export function OverviewStats({ response }: { readonly response: OverviewRespons
       />
       <Stat
         label={overviewText.stats.dead}
-        tone={totals.dead > 0 ? 'danger' : undefined}
+        tone={counts.dead > 0 ? 'danger' : undefined}
         value={count('dead', '/dead')}
         chart={spark('dead', 'danger')}
       />
@@ -56,18 +55,4 @@ export function OverviewStats({ response }: { readonly response: OverviewRespons
       />
     </StatGroup>
   );
-}
-
-function totalsOf(queues: readonly QueueSummary[]) {
-  return {
-    ready: sum(queues.map((queue) => queue.counts.ready)),
-    leased: sum(queues.map((queue) => queue.counts.leased)),
-    retrying: sum(queues.map((queue) => queue.retrying)),
-    dead: sum(queues.map((queue) => queue.counts.dead)),
-  };
-}
-
-function oldestReady(queues: readonly QueueSummary[]): number | undefined {
-  const times = queues.flatMap((queue) => queue.oldestReadyAtMs ?? []);
-  return times.length === 0 ? undefined : Math.min(...times);
 }

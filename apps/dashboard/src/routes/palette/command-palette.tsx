@@ -3,7 +3,7 @@ import { Dialog as Radix } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { useFeature } from '../../api/meta.js';
-import { overviewQuery } from '../../api/overview.js';
+import { queueNamesQuery } from '../../api/overview.js';
 import { classNames } from '../../components/class-names.js';
 import { useListbox } from '../../components/controls/use-listbox.js';
 import { Icon } from '../../components/icon.js';
@@ -25,6 +25,9 @@ import styles from './command-palette.module.css';
 import { type Command, commandsOf, matching, searchesFor } from './commands.js';
 import { closePalette, togglePalette, usePaletteOpen } from './palette-open.js';
 import { paletteText } from './palette-text.js';
+
+/** Each queue adds several commands, and thousands of rows would make typing slow. */
+const COMMANDS_MAX = 100;
 
 /** Searches pages, queues and actions. Opens with Ctrl+K or ⌘+K. */
 export function CommandPalette() {
@@ -67,7 +70,7 @@ function CommandSearch() {
   const [text, setText] = useState('');
   const all = useCommands();
   const [, navigate] = useLocation();
-  const found = [...matching(all, text), ...searchesFor(text.trim(), navigate)];
+  const found = [...matching(all, text).slice(0, COMMANDS_MAX), ...searchesFor(text.trim(), navigate)];
   const run = (index: number) => {
     const command = found[index];
     if (command === undefined) return;
@@ -150,7 +153,7 @@ function useCommands(): readonly Command[] {
 
 /** The queues as of when the palette opened. Live updates could change the highlighted command just before Enter. */
 function useInitialQueues() {
-  const fresh = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
+  const fresh = useQuery(queueNamesQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
   const [first, setFirst] = useState(fresh);
   if (first === undefined && fresh !== undefined) setFirst(fresh);
   return first ?? [];

@@ -1,15 +1,11 @@
-import type { QueueSummary } from '@holdfast/contract';
 import { expect, it, vi } from 'vitest';
 import { PAGES } from '../../layout/pages.js';
 import { type CommandContext, commandsOf, matching, searchesFor } from './commands.js';
 
-const queue = (name: string, more: Partial<QueueSummary> = {}) =>
-  ({ name, counts: { dead: 0 }, ...more }) as QueueSummary;
-
 function context(change: Partial<CommandContext> = {}): CommandContext {
   return {
     pages: PAGES,
-    queues: [queue('receipts'), queue('evil/queue ?#', { paused: { sinceMs: 0, actor: 'ada' } })],
+    queues: [{ name: 'receipts' }, { name: 'evil/queue ?#', isPaused: true }],
     views: [{ name: 'VIP that failed', search: '?state=dead&q=payload.vip%3Atrue' }],
     canOperate: true,
     supportsBulk: true,
@@ -65,4 +61,10 @@ it('offers nothing that leads to a page that the store does not support', () => 
   const pages = PAGES.filter(({ feature }) => feature === undefined);
   const labels = commandsOf(context({ pages })).map(({ label }) => label);
   expect(labels.filter((label) => /flow|schedule/i.test(label))).toEqual([]);
+});
+
+it('opens the queue whose whole name was typed', () => {
+  const given = context({ queues: [{ name: 'tenant-10' }, { name: 'tenant-1' }] });
+  matching(commandsOf(given), 'Tenant-1')[0]?.run();
+  expect(given.go).toHaveBeenCalledWith('/queue?name=tenant-1');
 });

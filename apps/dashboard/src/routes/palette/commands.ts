@@ -1,10 +1,11 @@
-import type { QueueSummary } from '@holdfast/contract';
+import type { QueueNamesResponse } from '@holdfast/contract';
 import { visibleText } from '../../format/untrusted-text.js';
 import type { PageEntry } from '../../layout/pages.js';
 import type { Theme } from '../../settings/theme.js';
 import type { ActionRequest } from '../actions/action-dialog-provider.js';
 import { token } from '../jobs/filter/filter-tokens.js';
 import type { SavedView } from '../jobs/views/saved-views.js';
+import { queueHref } from '../queue/queue-href.js';
 import type { RedriveRequest } from '../redrive/redrive-dialog.js';
 import { SCHEDULE_WARNINGS_HREF, schedulesHref } from '../schedules/schedule-href.js';
 import { paletteText } from './palette-text.js';
@@ -20,7 +21,7 @@ export interface Command {
 /** The data and callbacks that commands need, injected so that they can be tested without rendering. */
 export interface CommandContext {
   readonly pages: readonly PageEntry[];
-  readonly queues: readonly QueueSummary[];
+  readonly queues: QueueNamesResponse['queues'];
   readonly views: readonly SavedView[];
   /** If false, only commands that change nothing on the server are offered. */
   readonly canOperate: boolean;
@@ -81,11 +82,15 @@ function ifSchedules({ pages }: CommandContext, command: Command): readonly Comm
   return pages.some(({ feature }) => feature === 'schedules') ? [command] : [];
 }
 
-function queueCommands({ name, paused, counts }: QueueSummary, context: CommandContext): readonly Command[] {
+function queueCommands(
+  { name, isPaused, hasDeadJobs }: CommandContext['queues'][number],
+  context: CommandContext,
+): readonly Command[] {
   const path = encodeURIComponent(name);
   const shown = visibleText(name);
   const group = 'queue' as const;
   const views = [
+    { group, label: shown, run: () => context.go(queueHref(name)) },
     { group, label: paletteText.jobsOf(shown), run: () => context.go(`/jobs?queue=${path}`) },
     { group, label: paletteText.deadOf(shown), run: () => context.go(`/dead?queue=${path}`) },
     ...ifSchedules(context, {
@@ -95,10 +100,9 @@ function queueCommands({ name, paused, counts }: QueueSummary, context: CommandC
     }),
   ];
   if (!context.canOperate) return views;
-  const pause =
-    paused === undefined
-      ? { group, label: paletteText.pause(shown), run: () => context.openDialog({ kind: 'pause', queue: name }) }
-      : { group, label: paletteText.resume(shown), run: () => context.resume(name) };
+  const pause = !isPaused
+    ? { group, label: paletteText.pause(shown), run: () => context.openDialog({ kind: 'pause', queue: name }) }
+    : { group, label: paletteText.resume(shown), run: () => context.resume(name) };
   const drain = {
     group,
     label: paletteText.drain(shown),
@@ -113,7 +117,7 @@ function queueCommands({ name, paused, counts }: QueueSummary, context: CommandC
     label: paletteText.redriveAllOf(shown),
     run: () => context.redrive({ kind: 'allDead', queue: name }),
   };
-  return [...views, ...(context.supportsBulk ? [pause, drain] : []), ...(counts.dead > 0 ? [redrive] : [])];
+  return [...views, ...(context.supportsBulk ? [pause, drain] : []), ...(hasDeadJobs ? [redrive] : [])];
 }
 
 /** Commands that treat the typed text as a job ID, job name or error text. */
@@ -128,10 +132,14 @@ export function searchesFor(text: string, go: (path: string) => void): readonly 
   ];
 }
 
-/** The commands whose label contains every typed word. Labels that start with the first word come first. */
+/**
+ * The commands whose label contains every typed word. An equal label comes first, and then those that
+ * start with the first word.
+ */
 export function matching(commands: readonly Command[], text: string): readonly Command[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   const found = commands.filter(({ label }) => words.every((word) => label.toLowerCase().includes(word)));
   const begins = ({ label }: Command) => (label.toLowerCase().startsWith(words[0] ?? '') ? 0 : 1);
-  return found.toSorted((one, other) => begins(one) - begins(other));
+  const differs = ({ label }: Command) => Number(label.toLowerCase() !== words.join(' '));
+  return found.toSorted((one, other) => differs(one) - differs(other) || begins(one) - begins(other));
 }

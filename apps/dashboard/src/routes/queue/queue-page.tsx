@@ -4,7 +4,7 @@ import { Link, useSearch } from 'wouter';
 import { useFeature, useIsMetaLoading } from '../../api/meta.js';
 import { overviewQuery } from '../../api/overview.js';
 import { queueStatisticsQuery } from '../../api/queue-statistics.js';
-import { workersQuery } from '../../api/workers.js';
+import { processesQuery } from '../../api/workers.js';
 import { Banner } from '../../components/feedback/banner.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
@@ -15,24 +15,25 @@ import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { ThroughputChart } from '../../history/throughput-chart.js';
 import { FAST_REFRESH_MS, SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { WorkerTable } from '../leases/worker-table.js';
-import { overviewText } from '../overview/overview-text.js';
-import { DrainButton, PauseButton } from '../overview/queue-actions.js';
+import { DrainButton, PauseButton } from '../queues/queue-actions.js';
+import { queuesText } from '../queues/queues-text.js';
 import { paramOf } from '../search-params.js';
 import { JobNames } from './job-names.js';
 import { useQueueLimits } from './limits/use-queue-limits.js';
 import { Panel } from './panel.js';
 import styles from './queue.module.css';
 import { QueueCharts } from './queue-charts.js';
+import { QueueProblems } from './queue-problems.js';
 import { QueueStats } from './queue-stats.js';
 import { QueueSteps } from './queue-steps.js';
 import { queueText } from './queue-text.js';
 import { RecentErrors } from './recent-errors.js';
 import { Timings } from './timings.js';
 
-/** Counts come from the overview, which the event stream keeps current. Charts and timings come from history. */
+/** Counts come from the overview. Charts and timings come from history. */
 export default function QueuePage() {
   const name = paramOf(useSearch(), 'name') ?? '';
-  const overview = useQuery(overviewQuery(useRefresh(FAST_REFRESH_MS)));
+  const overview = useQuery(overviewQuery(useRefresh(FAST_REFRESH_MS), name));
   return (
     <div className={styles.page}>
       {overview.data === undefined && <PageHeader title={queueText.title} />}
@@ -68,11 +69,12 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
       <RangeNotice queue={queue.name} />
       {queue.paused !== undefined && (
         <Banner tone="caution" title={queueText.paused}>
-          <VisibleText text={overviewText.pausedBy(queue.paused, nowMs)} />
+          <VisibleText text={queuesText.pausedBy(queue.paused, nowMs)} />
         </Banner>
       )}
       <QueueStats queue={queue} />
       <div className={styles.sections}>
+        <QueueProblems queue={queue.name} />
         <QueueSteps queue={queue.name} />
         {limits.panels}
         <ThroughputChart queue={queue.name} />
@@ -103,7 +105,7 @@ function NotFound({ name }: { readonly name: string }) {
         <VisibleText text={queueText.notFoundNote(name)} />
       </p>
       <p>
-        <Link href="/">{queueText.allQueues}</Link>
+        <Link href="/queues">{queueText.allQueues}</Link>
       </p>
     </>
   );
@@ -113,18 +115,15 @@ function QueueWorkers({ queue }: { readonly queue: string }) {
   const text = queueText.workers;
   const isSupported = useFeature('workers');
   const isMetaLoading = useIsMetaLoading();
-  const query = useQuery({ ...workersQuery(useRefresh(SLOW_REFRESH_MS)), enabled: isSupported });
+  const query = useQuery({ ...processesQuery(useRefresh(SLOW_REFRESH_MS), queue), enabled: isSupported });
   if (!isSupported && !isMetaLoading) return <Panel title={text.title} note={text.disabledReason} />;
   return (
     <QueryBoundary query={query} loading={<Skeleton rows={2} label={text.loading} />}>
-      {(response) => {
-        const workers = response.workers.filter(({ queues }) => queues.includes(queue));
-        return (
-          <Panel title={text.title} note={workers.length === 0 ? text.empty : text.basis}>
-            {workers.length > 0 && <WorkerTable workers={workers} />}
-          </Panel>
-        );
-      }}
+      {({ processes }) => (
+        <Panel title={text.title} note={processes.length === 0 ? text.empty : text.basis}>
+          {processes.length > 0 && <WorkerTable processes={processes} />}
+        </Panel>
+      )}
     </QueryBoundary>
   );
 }

@@ -4,7 +4,7 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes } from '../../format/number.js';
 import { useFreshness } from '../../live/freshness.js';
 import styles from './storage.module.css';
-import { HealthStat } from './storage-stats.js';
+import { HealthStat, SyncStats } from './storage-stats.js';
 import { storageText } from './storage-text.js';
 
 const { stats } = storageText;
@@ -26,6 +26,7 @@ export function DatabaseStats({ response: { health, report } }: { readonly respo
         ) : (
           <Stat label={stats.size} value={formatBytes(report.bytes)} />
         )}
+        {report.kind !== 'memory' && <SyncStats subject={stats.commit} />}
       </StatGroup>
       {report.kind === 'memory' && <p className={styles.note}>{storageText.memoryNote}</p>}
     </>

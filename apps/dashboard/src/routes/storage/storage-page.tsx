@@ -1,6 +1,7 @@
 import type { StorageResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { attentionQuery } from '../../api/attention.js';
 import { useFeature, useReadOnly } from '../../api/meta.js';
 import { storageQuery } from '../../api/storage.js';
 import { Banner } from '../../components/feedback/banner.js';
@@ -30,10 +31,23 @@ export default function StoragePage() {
         <RangePicker />
       </PageHeader>
       <RangeNotice />
+      <DiskWarnings />
       <QueryBoundary query={storage} loading={<Skeleton rows={10} label={storageText.loading} />}>
         {(response) => <Storage response={response} />}
       </QueryBoundary>
     </>
+  );
+}
+
+function DiskWarnings() {
+  const items = useQuery(attentionQuery(useRefresh(SLOW_REFRESH_MS))).data?.items ?? [];
+  return items.map(
+    ({ kind, severity, text }) =>
+      (kind === 'slowSync' || kind === 'lowDisk') && (
+        <Banner key={kind} tone={severity === 'critical' ? 'danger' : 'caution'} title={text}>
+          {storageText.advice[kind]}
+        </Banner>
+      ),
   );
 }
 

@@ -4,7 +4,7 @@ import { Stat, StatGroup } from '../../components/data/stat.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes, formatCount, formatRate } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
-import { describeRange } from '../../history/time-range.js';
+import { describeRange, isZoomed } from '../../history/time-range.js';
 import { useHistory } from '../../history/use-history.js';
 import { useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
@@ -18,7 +18,7 @@ export function StorageStats({ response }: { readonly response: StorageResponse 
   return (
     <StatGroup columns="four" dimmed={dimmed}>
       <HealthStat health={health} reserve={report.diskReserve} />
-      <SyncStats metrics={metrics} />
+      <SyncStats subject={stats.sync} measured={metrics.syncLatency.at(-1)} />
       <CommitStats response={response} />
       <Stat
         label={stats.bytes}
@@ -62,20 +62,30 @@ function fullNote(reserve: DiskReserveReport | undefined): ReactNode {
   );
 }
 
-/** Covers the time range or, with history turned off, the latest interval. */
-function SyncStats({ metrics }: Pick<StorageResponse, 'metrics'>) {
+interface SyncStatsProps {
+  readonly subject: string;
+  /** The store's own latest interval. Default: the latest one in the history. */
+  readonly measured?: StorageResponse['metrics']['syncLatency'][number] | undefined;
+}
+
+/**
+ * Leads with the latest interval, because an hour of fast syncs would hide a disk that has just become slow. A zoomed
+ * range shows only its own figures.
+ */
+export function SyncStats({ subject, measured }: SyncStatsProps) {
   const history = useHistory().data;
   const { range } = useTimeRange();
-  const isOff = history?.recording === false;
-  const sync = isOff ? metrics.syncLatency.at(-1) : history?.totals.sync;
-  const note = isOff ? storageText.lastInterval(metrics.stepMs) : describeRange(range);
-  return (
-    <>
-      <Stat label={stats.p50} value={duration(sync?.p50Ms)} note={note} />
-      <Stat label={stats.p99} value={duration(sync?.p99Ms)} note={note} />
-      <Stat label={stats.max} value={duration(sync?.maxMs)} note={note} />
-    </>
-  );
+  const recorded = history?.points.findLast((point) => point?.sync)?.sync;
+  const latest = isZoomed(range) ? undefined : (measured ?? recorded);
+  const overall = history?.recording ? history.totals.sync : undefined;
+  return (['p50', 'p99', 'max'] as const).map((name) => {
+    const key = `${name}Ms` as const;
+    const label = `${subject} ${name}`;
+    const ofRange = duration(overall?.[key]);
+    if (latest === undefined) return <Stat key={name} label={label} value={ofRange} note={describeRange(range)} />;
+    const note = overall && `${describeRange(range)}: ${ofRange}`;
+    return <Stat key={name} label={storageText.latestOf(label)} value={duration(latest[key])} note={note} />;
+  });
 }
 
 function CommitStats({ response }: { readonly response: StorageResponse }) {

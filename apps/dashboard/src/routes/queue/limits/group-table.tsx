@@ -16,7 +16,7 @@ import { useActionDialog } from '../../actions/action-dialog-provider.js';
 import { actionText } from '../../actions/action-text.js';
 import { useResume } from '../../actions/use-resume.js';
 import { groupJobsHref } from '../../jobs/filter-hrefs.js';
-import { overviewText } from '../../overview/overview-text.js';
+import { queuesText } from '../../queues/queues-text.js';
 import styles from './groups.module.css';
 import { LimitNotes, type SubjectProps } from './limit-notes.js';
 import { groupSubject, holdOf } from './limit-subject.js';
@@ -130,7 +130,7 @@ function NotesRow({ queue, defaults, status, onRequest }: RowProps) {
         )}
         {paused !== undefined && (
           <p className={notes.note}>
-            <VisibleText text={overviewText.pausedBy(paused, nowMs)} />
+            <VisibleText text={queuesText.pausedBy(paused, nowMs)} />
           </p>
         )}
         <LimitNotes subject={subject} onRequest={onRequest} />

@@ -3,7 +3,7 @@ import { Link } from 'wouter';
 import { Banner } from '../../../components/feedback/banner.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
-import { overviewText } from '../../overview/overview-text.js';
+import { queuesText } from '../../queues/queues-text.js';
 import styles from './schedule.module.css';
 import { scheduleText as text } from './schedule-text.js';
 
@@ -15,7 +15,7 @@ export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownS
     <>
       {paused !== undefined && (
         <Banner tone="caution" title={text.paused}>
-          <VisibleText text={overviewText.pausedBy(paused, nowMs)} />
+          <VisibleText text={queuesText.pausedBy(paused, nowMs)} />
         </Banner>
       )}
       {warnings.map((warning) => {

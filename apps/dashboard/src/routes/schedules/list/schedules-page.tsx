@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useLocation, useSearch } from 'wouter';
 import { PAGE_ROWS } from '../../../api/jobs.js';
-import { overviewQuery } from '../../../api/overview.js';
+import { useQueueNames } from '../../../api/overview.js';
 import { type SchedulesFilter, schedulesQuery } from '../../../api/schedules.js';
 import table from '../../../components/data/table.module.css';
 import { EmptyState } from '../../../components/feedback/empty-state.js';
@@ -76,7 +76,7 @@ interface FiltersProps {
 function Filters({ filter: { queue, keyPrefix }, listedQueues }: FiltersProps) {
   const [path, navigate] = useLocation();
   const search = useSearch();
-  const known = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues.map(({ name }) => name) ?? [];
+  const known = useQueueNames();
   const choose = (next: string | undefined) =>
     navigate(`${path}${withParams(search, { queue: next, q: next && keyPrefix, cursor: undefined })}`);
   return (

@@ -7,10 +7,10 @@ import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { actionText } from '../actions/action-text.js';
 import { useResume } from '../actions/use-resume.js';
 import { jobsText } from '../jobs/jobs-text.js';
-import { overviewText } from './overview-text.js';
+import { queuesText } from './queues-text.js';
 
 interface QueueButtonProps {
-  readonly queue: QueueSummary;
+  readonly queue: Pick<QueueSummary, 'name' | 'counts' | 'paused'>;
   /** Shown beside the icon. Without it the button is a small icon that fits a table row. */
   readonly label?: string;
 }
@@ -20,8 +20,8 @@ const ICON_ONLY = { variant: 'quiet', size: 'small', square: true } as const;
 export function DrainButton({ queue, label }: QueueButtonProps) {
   const openDialog = useActionDialog();
   const canPlan = useFeature('bulk');
-  const whenEmpty = queue.counts.ready + queue.counts.scheduled === 0 ? overviewText.nothingToDrain : undefined;
-  const description = overviewText.drain(visibleText(queue.name));
+  const whenEmpty = queue.counts.ready + queue.counts.scheduled === 0 ? queuesText.nothingToDrain : undefined;
+  const description = queuesText.drain(visibleText(queue.name));
   return (
     <ActionButton
       {...(label === undefined && ICON_ONLY)}

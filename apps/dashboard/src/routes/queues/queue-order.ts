@@ -1,0 +1,16 @@
+import type { QueuesQuery } from '@holdfast/contract';
+
+export type QueueOrder = Required<Pick<QueuesQuery, 'sort' | 'reverse'>>;
+
+export const QUEUE_SORTS: readonly QueueOrder['sort'][] = [
+  'status',
+  'name',
+  'ready',
+  'leased',
+  'retrying',
+  'scheduled',
+  'dead',
+  'completed',
+  'oldest',
+  'rate',
+];

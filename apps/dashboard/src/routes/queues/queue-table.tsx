@@ -1,0 +1,175 @@
+import type { HistoryCounts, JobState, QueueRates, QueueRow, QueuesResponse } from '@holdfast/contract';
+import { useState } from 'react';
+import { Link } from 'wouter';
+import { useSupportsActions } from '../../api/meta.js';
+import { classNames } from '../../components/class-names.js';
+import { Sparkline } from '../../components/data/sparkline.js';
+import { StatusBadge } from '../../components/data/status-badge.js';
+import table from '../../components/data/table.module.css';
+import { Age } from '../../components/text/relative-time.js';
+import { TwoLineText } from '../../components/text/two-line-text.js';
+import { formatCount, formatRate } from '../../format/number.js';
+import { visibleText } from '../../format/untrusted-text.js';
+import { historyText } from '../../history/history-text.js';
+import { describeRange } from '../../history/time-range.js';
+import { useKeepRange, useTimeRange } from '../../history/use-time-range.js';
+import { useStableRows } from '../../live/stable-rows.js';
+import { queueHref } from '../queue/queue-href.js';
+import { DrainButton, PauseButton } from './queue-actions.js';
+import type { QueueOrder } from './queue-order.js';
+import styles from './queue-table.module.css';
+import { QueueTableHead } from './queue-table-head.js';
+import { queuesText } from './queues-text.js';
+
+interface QueueTableProps {
+  readonly response: QueuesResponse;
+  /** Makes the columns sortable. */
+  readonly order?: QueueOrder;
+  /** Changes when the response is that of another search, order or page. */
+  readonly listKey?: string;
+}
+
+/** Rows keep their places while the pointer is on a link or button, so that a click cannot reach another queue. */
+export function QueueTable({ response, order, listKey = '' }: QueueTableProps) {
+  const supportsActions = useSupportsActions();
+  const [isAiming, setIsAiming] = useState(false);
+  const { rows } = useStableRows(
+    listKey,
+    response.queues.map((queue) => ({ id: queue.name, queue })),
+    isAiming,
+  );
+  return (
+    <div className={table.frame}>
+      <table className={classNames(table.table, table.figures, styles.queues)} aria-label={queuesText.title}>
+        <QueueTableHead order={order} supportsActions={supportsActions} />
+        <tbody
+          onPointerMove={({ target }) => setIsAiming((target as Element).closest('a, button') !== null)}
+          onPointerLeave={() => setIsAiming(false)}
+        >
+          {rows.map(({ id, queue }) => (
+            <Row key={id} queue={queue} nowMs={response.serverTimeMs} supportsActions={supportsActions} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly queue: QueueRow;
+  readonly nowMs: number;
+  /** Whether the server supports queue actions. */
+  readonly supportsActions: boolean;
+}
+
+function Row({ queue, nowMs, supportsActions }: RowProps) {
+  const keepRange = useKeepRange();
+  const { history } = queue;
+  const address = encodeURIComponent(queue.name);
+  const jobs = (state: JobState | 'retrying') => `/jobs?state=${state}&queue=${address}`;
+  return (
+    <tr>
+      <th scope="row" className={styles.name}>
+        <Link href={keepRange(queueHref(queue.name))} className={styles.queue}>
+          <TwoLineText text={queue.name} />
+        </Link>
+      </th>
+      <Status queue={queue} nowMs={nowMs} />
+      <Count value={queue.counts.ready} href={jobs('ready')} />
+      <Count value={queue.counts.leased} href={jobs('leased')} className={styles.running} />
+      <Count value={queue.retrying} href={jobs('retrying')} className={styles.roomy} />
+      <Count value={queue.counts.scheduled} href={jobs('scheduled')} className={styles.wide} />
+      <Count
+        value={queue.counts.dead}
+        href={`/dead?queue=${address}`}
+        className={queue.counts.dead > 0 ? styles.dead : undefined}
+      />
+      {history ? (
+        <Count value={history.completed} href={jobs('completed')} className={styles.widest} />
+      ) : (
+        <td className={classNames(table.number, styles.widest)}>–</td>
+      )}
+      <td className={classNames(table.number, styles.oldest)}>
+        {queue.oldestReadyAtMs === undefined ? '–' : <Age atMs={queue.oldestReadyAtMs} />}
+      </td>
+      <td className={classNames(table.number, styles.rate)}>
+        <RateText rates={queue.rates} />
+      </td>
+      <td className={styles.spark}>{history?.trend.some(Boolean) && <Trend history={history} />}</td>
+      {supportsActions && (
+        <td className={styles.actions}>
+          <span className={styles.wide}>
+            <DrainButton queue={queue} />
+          </span>
+          <PauseButton queue={queue} />
+        </td>
+      )}
+    </tr>
+  );
+}
+
+/** The tooltips describe the problem, and say who paused the queue, until when and why. */
+function Status({ queue: { name, problem, paused }, nowMs }: Omit<RowProps, 'supportsActions'>) {
+  const keepRange = useKeepRange();
+  return (
+    <td className={classNames(styles.status, table.muted)}>
+      {problem !== undefined && (
+        <Link href={keepRange(queueHref(name))} title={visibleText(problem.text)}>
+          <StatusBadge tone={problem.severity ?? 'notice'} label={queuesText.problem(problem.kind)} />
+          <span className={styles.hidden}>{problem.severity}</span>
+        </Link>
+      )}
+      {paused !== undefined && problem?.kind !== 'pausedQueue' && (
+        <span title={visibleText(queuesText.pausedBy(paused, nowMs))}>
+          <StatusBadge tone="notice" icon="pause" label={queuesText.paused} />
+        </span>
+      )}
+      {(problem ?? paused) === undefined && '–'}
+    </td>
+  );
+}
+
+function Count({ value, href, className }: { value: number; href: string; className?: string | undefined }) {
+  // Once a link, always a link: counts often drop to zero briefly, and removing the link would lose focus and clicks.
+  const [isLink, setIsLink] = useState(value > 0);
+  if (value > 0 && !isLink) setIsLink(true);
+  return (
+    <td className={classNames(table.number, value === 0 && table.muted, className)}>
+      {isLink ? <Link href={href}>{formatCount(value)}</Link> : '0'}
+    </td>
+  );
+}
+
+function Trend({ history }: { readonly history: NonNullable<QueueRow['history']> }) {
+  const { range } = useTimeRange();
+  const label = `${visibleText(history.queue)}, ${describeRange(range)}: ${historyText.totals(history)}`;
+  // The last step is incomplete, and would look like a fall in throughput.
+  const values = (key: keyof HistoryCounts) =>
+    history.trend.slice(history.trend.findIndex(Boolean), -1).map((point) => point?.[key] ?? null);
+  return (
+    <div title={label}>
+      <Sparkline
+        width={120}
+        height={24}
+        label={label}
+        series={[
+          { tone: 'muted', values: values('enqueued') },
+          { tone: 'accent', values: values('completed') },
+          ...(history.failed > 0 ? [{ tone: 'danger' as const, values: values('failed') }] : []),
+        ]}
+      />
+    </div>
+  );
+}
+
+function RateText({ rates }: { readonly rates: QueueRates }) {
+  return (
+    <>
+      {formatRate(rates.enqueuedPerSecond)} <span className={table.muted}>·</span>{' '}
+      <span className={styles.out}>{formatRate(rates.completedPerSecond)}</span> <span className={table.muted}>·</span>{' '}
+      <span className={rates.failedPerSecond > 0 ? styles.failed : table.muted}>
+        {formatRate(rates.failedPerSecond)}
+      </span>
+    </>
+  );
+}
