@@ -12,7 +12,7 @@ export function DeadGroupDetails({ group }: { readonly group: DeadGroup }) {
   const { hrefOf } = useOpenJob();
   return (
     <dl className={styles.properties}>
-      {group.message !== '' && (
+      {group.count > 1 && group.message !== '' && (
         <Property label={deadText.pattern}>
           <VisibleText text={group.message} />
         </Property>

@@ -56,7 +56,7 @@ export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: 
             disabledReason={group.errorClass === 'DependencyDead' ? deadText.retryCause : undefined}
             onAction={() => redrive(group)}
           >
-            {deadText.redriveAll}
+            {deadText.redrive(group.count)}
           </ActionButton>
         </td>
       </tr>
@@ -74,7 +74,7 @@ export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: 
 
 function ErrorText({ group }: Pick<DeadGroupRowProps, 'group'>) {
   const { errorClass, example, frame } = group;
-  const message = example?.representative ? example.message : group.message;
+  const message = example?.representative ? example.message : commonMessage(group);
   return (
     <span className={styles.text}>
       <span className={styles.message}>
@@ -83,7 +83,7 @@ function ErrorText({ group }: Pick<DeadGroupRowProps, 'group'>) {
         </span>{' '}
         <VisibleText text={message === '' ? deadText.noMessage : message} />
       </span>
-      {example?.representative === false && <span className={styles.mixed}>{deadText.mixed}</span>}
+      {group.count > 1 && example?.representative === false && <span className={styles.mixed}>{deadText.mixed}</span>}
       {frame !== undefined && (
         <span className={styles.frame}>
           <VisibleText text={frame} />
@@ -140,8 +140,14 @@ export function useRedriveGroup(queue: string | undefined): (group: DeadGroup) =
     });
 }
 
-/** Uses the message pattern, which holds for every job that an action changes. */
-function titleOf({ errorClass, message }: DeadGroup): string {
+/** The message that holds for every job of the group: its pattern, unless there is only one job. */
+function commonMessage({ count, example, message }: ShownDeadGroup): string {
+  return count === 1 ? (example?.message ?? message) : message;
+}
+
+function titleOf(group: ShownDeadGroup): string {
+  const { errorClass } = group;
+  const message = commonMessage(group);
   return visibleText(message === '' ? errorClass : `${errorClass}: ${message}`);
 }
 

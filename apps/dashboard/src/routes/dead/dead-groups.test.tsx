@@ -48,10 +48,19 @@ it('marks new and removed error groups while another group is expanded', async (
 
 it('shows the pattern of a mixed group, because its example would hide the other steps', async () => {
   const example = { id: 'a-1', message: 'The step "notify" failed.', representative: false };
-  const groups = [{ ...group('The step <text> failed.'), example }];
+  const groups = [{ ...group('The step <text> failed.'), count: 2, example }];
   mockApi({ 'GET dead/groups': () => ({ body: { groups, total: { value: 1, relation: 'exact' } } }) });
   renderInPage(<DeadGroups queue={undefined} />, '/dead');
   await screen.findByRole('button', { name: /^Error The step <text> failed.*different steps/ });
+});
+
+it('shows no pattern for a single job', async () => {
+  const groups = [{ ...group('No part<number>'), example: { id: 'a-1', message: 'No part7', representative: true } }];
+  mockApi({ 'GET dead/groups': () => ({ body: { groups, total: { value: 1, relation: 'exact' } } }) });
+  renderInPage(<DeadGroups queue={undefined} />, '/dead');
+  await userEvent.click(await screen.findByRole('button', { name: 'Error No part7' }));
+  expect(screen.queryByText(/<number>/)).toBeNull();
+  expect(screen.queryByLabelText(/<number>/)).toBeNull();
 });
 
 it('links to a search of full error messages when no group matches', async () => {

@@ -19,7 +19,7 @@ export const deadText = {
   noneFound: 'No error matches',
   noneFoundNote: 'A search by error ignores the ids, addresses and quoted text that differ from job to job.',
   searchJobs: 'Search the full error messages',
-  redriveAll: 'Retry all',
+  redrive: (count: number) => (count === 1 ? 'Retry' : 'Retry all'),
   redriveGroup: (error: string) => `Retry all: ${error}`,
   retryCause: 'These jobs never ran. Retry the dead jobs that they depend on, or their flows.',
   removeAll: 'Delete all',

@@ -16,7 +16,7 @@ export const redriveText = {
   confirm: (count: number) => `Retry ${formatNoun(count, 'job')}`,
   one: 'Retry',
   some: (count: number) => `Retry ${formatNoun(count, 'job')}`,
-  all: (count: number) => `Retry all ${formatCount(count)}`,
+  all: (count: number) => (count === 1 ? 'Retry the dead job' : `Retry all ${formatCount(count)}`),
   tooMany: 'You can retry at most 1,000 selected jobs. Select fewer, or retry all.',
   none: 'There are no dead jobs to retry.',
   done: (outcome: ActionOutcome) => `${formatNoun(outcome.done, 'job')} retried`,

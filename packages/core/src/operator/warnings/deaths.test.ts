@@ -1,0 +1,30 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { stepFixture } from '../../../test/steps/step-fixture.js';
+import { Operator } from '../start-operator.js';
+
+it('quotes the redacted error of a single job, but alerts only its pattern', async () => {
+  const f = stepFixture((_, { payload }) => Promise.reject(new Error(`No part${payload}, password=swordfish`)));
+  const { warnings, alerts } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
+  const sent: string[] = [];
+  const monitor = alerts.monitor({ clock: f.clock, label: 'shop', deliver: ({ text }) => void sent.push(text) });
+  onTestFinished(() => monitor.stop());
+  const textAfter = async (part: number) => {
+    await f.start({}, part);
+    await f.advance(60_000);
+    return (await warnings.list()).items.find(({ kind }) => kind === 'newError')?.text;
+  };
+  expect(await textAfter(7)).toBe('1 job (main) in work died of Error: No part7, password=[redacted]');
+  expect(await textAfter(8)).toContain('No part<number>');
+  expect(sent.join()).toContain('No part&lt;number&gt;');
+  expect(sent.join()).not.toContain('part7');
+});
+
+it('quotes the job that has just died, not an earlier one of its group', async () => {
+  const f = stepFixture((_, { payload }) => Promise.reject(new Error(`No part${payload}`)));
+  const { warnings } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
+  for (const part of [7, 8]) {
+    await f.start({}, part);
+    expect((await warnings.list()).items.find(({ kind }) => kind === 'newError')?.text).toContain(`No part${part}`);
+    await f.advance(16 * 60_000);
+  }
+});
