@@ -242,6 +242,7 @@ export type {
   LeasesResponse,
   MetaResponse,
   OverviewResponse,
+  PayloadValue,
   QueuePauseBody,
   QueuePauseResponse,
   QueueRates,

@@ -33,7 +33,7 @@ const ATTEMPT_COLUMNS: readonly Column<Attempt>[] = [
 export async function showJob(command: ShowJobCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { out, err } = context;
   const { jobs } = operatorOn(store, context).views;
-  const { steps: summary, ...shown } = await jobs.show(jobIdOf(command.id));
+  const { steps: summary, stepTimes: _times, ...shown } = await jobs.show(jobIdOf(command.id));
   const { id, attemptLog } = shown.job;
   const steps = summary?.isUnreadable ? null : (await jobs.steps(id, { limit: Number.POSITIVE_INFINITY })).steps;
   if (command.json) return out.jsonLines({ ...shown, steps });
@@ -91,6 +91,8 @@ function reasonText(reason: WhyReason): string {
       return reason.queueWorkers === 0 ? 'No worker processes its queue.' : 'No worker of its queue handles its name.';
     case 'workersBusy':
       return `All its workers are busy, with ${counted(reason.busy, 'job')}.`;
+    case 'nameConcurrencyFull':
+      return `Its name is at its concurrency of ${reason.concurrency}, on ${counted(reason.workers, 'worker')}.`;
     case 'behind':
       return `It is behind ${reason.jobs.relation === 'exact' ? '' : 'at least '}${counted(reason.jobs.value, 'job')}.`;
     case 'awaitsTurn':

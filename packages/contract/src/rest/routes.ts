@@ -6,11 +6,12 @@
 import type { DeadGroupFilter, ShownDeadGroup } from '../dead-group.js';
 import type { FlowId, JobFlow } from '../flow.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
-import type { JobDetail, JobId, JobRow, JobState, Total } from '../job.js';
+import type { Attempt, JobDetail, JobId, JobRow, JobState, Total } from '../job.js';
 import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
 import type { GroupLimits } from '../limits.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
 import type { JobSchedule } from '../schedule.js';
+import type { JobStep } from '../step.js';
 import type { StoreReadOnly } from '../store-capabilities.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from '../store-report.js';
 import type { AttentionItem } from './attention.js';
@@ -87,7 +88,7 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
   readonly q?: string;
   /** The IANA time zone of the dates in `q`. Default `UTC`. */
   readonly tz?: string;
-  /** Adds `payloadPreview` to the rows. */
+  /** Adds `payloadPreview` and `payloadValues` to the rows. */
   readonly preview?: boolean;
   readonly payloadPath?: string;
   readonly payloadValue?: string;
@@ -98,10 +99,21 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
   readonly scanMax?: number;
 }
 
+/** A string, number, boolean or null of a redacted payload. A long path or text is shortened. */
+export interface PayloadValue {
+  /** As in a filter: `lines.0.sku`. Empty if the value is the whole payload. */
+  readonly path: string;
+  readonly text: string;
+  /** The filter's `text` or `payload` matches this value. */
+  readonly isMatch?: true;
+}
+
 export interface JobsResponse extends ServerTime {
   /** `payloadPreview` is the start of the redacted payload. Binary payloads and those above 64 KiB have none. */
   readonly rows: readonly (JobRow & {
     readonly payloadPreview?: string;
+    /** Accompanies `payloadPreview`: the value that the filter matches, and the first 12 others. */
+    readonly payloadValues?: readonly PayloadValue[];
     readonly step?: CurrentStep;
     /** Present if `state:retrying` selects the job. */
     readonly retrying?: true;
@@ -118,7 +130,9 @@ export interface JobsResponse extends ServerTime {
 
 /** GET jobs/:id. To download the complete payload or result, use GET jobs/:id/payload or GET jobs/:id/result. */
 export interface JobResponse extends ServerTime {
-  readonly job: Omit<JobDetail, 'payload' | 'result'> & {
+  readonly job: Omit<JobDetail, 'payload' | 'result' | 'attemptLog'> & {
+    /** `chunkSize` is present if the handler threw the error for a whole chunk of several jobs. */
+    readonly attemptLog: readonly (Attempt & { readonly chunkSize?: number })[];
     readonly payload: PayloadText;
     readonly result?: PayloadText;
     /** Present if `state:retrying` selects the job. */
@@ -134,6 +148,11 @@ export interface JobResponse extends ServerTime {
   readonly cancelledRun?: CancelledRun;
   /** Sent to the job, or to a key that it waits on, and not received by any step. Oldest first. */
   readonly unreadMessages?: readonly { readonly name: string; readonly atMs: number }[];
+  /**
+   * When the job's steps ran, oldest first. Includes running steps that are not recorded yet. Limited to 20 steps with
+   * callbacks and 10 waits: the unfinished ones, and then the longest.
+   */
+  readonly stepTimes?: readonly Pick<JobStep, 'name' | 'kind' | 'state' | 'startedAtMs' | 'endedAtMs' | 'failures'>[];
   /** Present if the job has recorded steps, which GET jobs/:id/steps lists, or if they could not be read. */
   readonly steps?: {
     readonly total: number;

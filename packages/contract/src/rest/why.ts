@@ -44,6 +44,8 @@ export type WhyReason =
   | { readonly kind: 'noHandler'; readonly queueWorkers: number }
   /** All workers that could run the job were at full concurrency at their last claim. */
   | { readonly kind: 'workersBusy'; readonly workers: number; readonly busy: number }
+  /** These workers have reached their `concurrency` for the job's name, which is given in total. Others are busy. */
+  | { readonly kind: 'nameConcurrencyFull'; readonly workers: number; readonly concurrency: number }
   /** Other ready jobs in the queue are ahead of this one. */
   | { readonly kind: 'behind'; readonly jobs: Total }
   /** Stands for `behind` and `next` in a queue with groups, where the order depends on whose turn it is. */

@@ -30,16 +30,33 @@ export type Codes = Partial<Record<'code' | 'status' | 'statusCode', string | nu
 /** The results of `fromJobError`, whose stacks already end with their codes. */
 const copies = new WeakSet<Error>();
 const failedSteps = new WeakMap<object, readonly string[]>();
+const chunkSizes = new WeakMap<object, number>();
+/** Stores keep only an error's class, message and stack, so the size of its chunk is a line of the stack. */
+const CHUNK_LINE = /^thrown for a whole chunk of (\d+) jobs$/m;
 
 /** Makes `toJobError` name the steps in which an error occurred, without changing the error that a handler catches. */
 export function attributeToSteps(thrown: unknown, steps: readonly string[]): void {
   if (isError(thrown)) failedSteps.set(thrown, steps);
 }
 
+/** Makes `toJobError` say for how many jobs a handler of chunks has thrown an error. */
+export function attributeToChunk(thrown: unknown, size: number): void {
+  if (isError(thrown)) chunkSizes.set(thrown, size);
+}
+
+export function chunkSizeOf({ stack = '' }: JobError): number | undefined {
+  return Number(CHUNK_LINE.exec(stack)?.[1]) || undefined;
+}
+
+/** For an error whose frames are all Holdfast's. In a bundle, they would be taken for the place of the failure. */
+export function withoutFrames<Thrown extends Error>(error: Thrown): Thrown {
+  return Object.assign(error, { stack: `${error.name}: ${error.message}` });
+}
+
 /**
  * Describes anything that can be thrown, within the limits of a store. The message names the innermost cause, because
  * job lists do not show the stack. The stack includes the stacks of causes and aggregated errors, and ends with
- * its steps and the status and code that the error has as properties. Never throws.
+ * its chunk, its steps and the status and code that the error has as properties. Never throws.
  */
 export function toJobError(thrown: unknown): JobError {
   if (!isError(thrown)) {
@@ -53,7 +70,9 @@ export function toJobError(thrown: unknown): JobError {
   const message = messageWithCause(thrown);
   const chain = [thrown, ...causesOf(thrown, CAUSES_MAX)];
   const steps = chain.flatMap((link) => failedSteps.get(link as object) ?? []);
-  const end = copies.has(thrown) ? '' : stepLines(steps) + codesLine(propertyCodes(chain));
+  const size = chunkSizes.get(thrown) ?? 1;
+  const chunkLine = size > 1 ? `\nthrown for a whole chunk of ${size} jobs` : '';
+  const end = copies.has(thrown) ? '' : chunkLine + stepLines(steps) + codesLine(propertyCodes(chain));
   const stack = cutText(stackWithCauses(thrown), STORE_LIMITS.errorStackBytesMax - Buffer.byteLength(end)) + end;
   return stack === '' ? { class: name, message } : { class: name, message, stack };
 }

@@ -1,7 +1,9 @@
 /** The entry that holds what workers have lately done in a queue. See docs/internals/alerts.md. */
 import type { JobError, JobId, JobStore, LeaseToken } from '@holdfast/contract';
-import { generalStep, HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
+import { generalStep, HEARTBEATS, HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
+import type { RunningStep } from '../steps/step-runs.js';
+import type { FullName } from '../worker/ended-attempts.js';
 import { MINUTE_MS } from './slots.js';
 
 export const RECENT_WORK_PREFIX = 'recent/';
@@ -10,6 +12,9 @@ const INTERVAL_MS = 30_000;
 const INTERVALS_MAX = 20;
 const PROGRESS_MAX = 30;
 const RUNS_MAX = 1000;
+const REPORTS_MAX = 100;
+/** A name that is still full is reported again within this time. */
+export const FULL_NAME_MS = 2 * HEARTBEATS.history.renewalMs;
 /** A series of snoozes has ended if none follows within this time after its example was due. */
 export const SNOOZE_GAP_MS = 15 * MINUTE_MS;
 
@@ -48,6 +53,9 @@ export interface RecentWork {
   readonly runs: [LeaseToken, atMs: number][];
   /** When a job was last handed back without having advanced, as at a shutdown. */
   releasedAtMs?: number;
+  /** The running steps of long runs, latest report last. A report outlasts its step, so check the lease. */
+  readonly steps?: (RunningStep & { readonly token: LeaseToken })[];
+  readonly fullNames?: (FullName & { readonly atMs: number })[];
 }
 
 export const NO_WORK: RecentWork = { tallies: [], progress: [], runs: [] };
@@ -77,7 +85,14 @@ export function addWork(work: RecentWork, added: RecentWork): RecentWork {
     Math.min(later[1], earlier[1]),
   ]);
   const runs = [...new Map([...work.runs, ...added.runs])].filter(([, atMs]) => atMs > 0);
+  const reported = new Set(added.steps?.map(({ token }) => token));
+  const steps = [...(work.steps ?? []).filter(({ token }) => !reported.has(token)), ...(added.steps ?? [])];
+  const reports = [...(work.fullNames ?? []), ...(added.fullNames ?? [])];
+  const latestMs = Math.max(progress[0]?.[0] ?? 0, reports.at(-1)?.atMs ?? 0);
+  const fullNames = reports.filter(({ atMs }) => latestMs - atMs < FULL_NAME_MS);
   return {
+    ...(steps.length > 0 && { steps: steps.slice(-REPORTS_MAX) }),
+    ...(fullNames.length > 0 && { fullNames: fullNames.slice(-REPORTS_MAX) }),
     tallies: [...tallies.values()].sort((one, other) => relevance(other) - relevance(one)).slice(0, TALLIES_MAX),
     progress: progress.slice(0, PROGRESS_MAX),
     runs: runs.sort((one, other) => other[1] - one[1]).slice(0, RUNS_MAX),

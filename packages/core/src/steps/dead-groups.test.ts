@@ -23,3 +23,14 @@ it.each([
     { count: 1, message: expect.stringContaining('step "charge"') },
   ]);
 });
+
+it.each([
+  ['an error where its callback threw', (run) => run('charge', fail), 'fail steps/step-fixture.ts'],
+  ['the error of an inner step', (run) => run('order', () => run('charge', fail)), 'fail steps/step-fixture.ts'],
+  ['a timeout nowhere', (run) => run('charge', hang, { timeoutMs: 100 }), undefined],
+])('locates %s', async (_, handler, frame) => {
+  const f = stepFixture(({ run }) => handler(run), { steps: true });
+  await f.start();
+  await f.advance(60_000);
+  expect((await f.store.deadGroups({}, { limit: 1 })).groups[0]!.frame).toBe(frame);
+});

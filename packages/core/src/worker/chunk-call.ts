@@ -1,7 +1,7 @@
 import { CancelJob } from '@holdfast/contract';
 import { isError } from '../errors/error-cause.js';
 import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
-import { toJobError } from '../errors/job-error.js';
+import { attributeToChunk, toJobError } from '../errors/job-error.js';
 import { CallContext } from './chunk-context.js';
 import { finalItems } from './chunk-results.js';
 import type { ChunkHandler, Job } from './handler.js';
@@ -61,7 +61,10 @@ export class ChunkCall {
       returned = await runInContext(() => handler(context.jobs, context));
       if (isError(returned)) throw returned;
     } catch (thrown) {
-      throw sharedError(thrown, context.jobsInOrder().length);
+      const { length } = context.jobsInOrder();
+      const error = sharedError(thrown, length);
+      attributeToChunk(error, length);
+      throw error;
     }
     const jobs = context.jobsInOrder();
     const results = finalItems(returned, context.ownItems, jobs.length);

@@ -14,5 +14,19 @@ export interface EndedAttempt {
 /** The attempts of all workers that this process runs on a store, whenever they were started. */
 export const endedAttemptsOf: (store: object) => Listeners<EndedAttempt> = perStore(() => new Listeners());
 
-/** The attempts that those workers are running, in one list for each worker. */
-export const runListsOf: (store: object) => Set<Iterable<RunningJob>> = perStore(() => new Set());
+/** A job name of which a worker runs as many calls as its `concurrencyByName` allows. */
+export interface FullName {
+  readonly worker: string;
+  readonly name: string;
+  readonly concurrency: number;
+}
+
+export interface LocalWorker {
+  readonly name: string;
+  readonly queues: readonly string[];
+  readonly runs: Iterable<RunningJob>;
+  fullNames(): FullName[];
+}
+
+/** What those workers are running now. */
+export const localWorkersOf: (store: object) => Set<LocalWorker> = perStore(() => new Set());

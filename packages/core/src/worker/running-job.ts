@@ -9,6 +9,7 @@ import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
 import { StepRecorder } from '../steps/recording/step-recorder.js';
+import type { RunningStep } from '../steps/step-runs.js';
 import { Cleanups } from './cleanups.js';
 import type { Job, StepContext } from './handler.js';
 import type { Outcome } from './outcome.js';
@@ -172,6 +173,10 @@ export class RunningJob implements StepContext {
   get stepRecorder(): StepRecorder {
     this.#stepRecorder ??= new StepRecorder(this, this.#stepParts);
     return this.#stepRecorder;
+  }
+
+  runningSteps(): RunningStep[] {
+    return this.#stepRecorder?.runningSteps() ?? [];
   }
 
   get step(): StepContext['step'] {

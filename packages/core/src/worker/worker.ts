@@ -23,7 +23,7 @@ import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
 import { ClaimLoop } from './claim-loop.js';
 import { CrashSuspects } from './crash-suspects.js';
 import { DeathReporter } from './death-reporter.js';
-import { endedAttemptsOf, runListsOf } from './ended-attempts.js';
+import { endedAttemptsOf, type LocalWorker, localWorkersOf } from './ended-attempts.js';
 import { checkedConcurrency, planWarnings } from './handler-plan.js';
 import { JobNotes } from './job-notes.js';
 import { Lanes } from './lanes.js';
@@ -80,6 +80,7 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #noMoreRetries = new AbortController();
   readonly #deadListeners = new Set<Promise<unknown>>();
   #claiming: Promise<void> | undefined;
+  #local: LocalWorker | undefined;
   #deaths: DeathReporter | undefined;
   #unsubscribeCancels: (() => void) | undefined;
   #unregister: (() => void) | undefined;
@@ -194,7 +195,8 @@ export class Worker<Jobs extends object = JobMap> {
     if (this.#closed !== undefined) throw new WorkerClosedError(this.name);
     this.#unsubscribeCancels ??= this.#plan.store.onLeasesCancelled?.((leases) => this.#cancelled(leases));
     this.#unregister ??= this.#cancelledRuns.register(this.name, this.#plan.clock);
-    runListsOf(this.#plan.store).add(this.#slots.runs);
+    this.#local ??= this.#describe();
+    localWorkersOf(this.#plan.store).add(this.#local);
     if (this.#claiming === undefined) {
       this.#warnAboutSettings();
       this.#runInContext(() => this.#guard?.renewed(this.#plan.clock.monotonicMs()));
@@ -239,6 +241,13 @@ export class Worker<Jobs extends object = JobMap> {
     this.#noMoreClaims.abort();
     this.#slots.countToward(successor.#slots);
     await Promise.all([this.#slots.emptied(), this.#deaths?.close()]);
+  }
+
+  #describe(): LocalWorker {
+    const { name: worker, queues, concurrencyByName } = this.#plan;
+    const limits = Array.from(concurrencyByName, ([name, concurrency]) => ({ worker, name, concurrency }));
+    const fullNames = () => limits.filter(({ name, concurrency }) => this.#slots.takenBy(name) >= concurrency);
+    return { name: worker, queues, runs: this.#slots.runs, fullNames };
   }
 
   #warnAboutSettings(): void {
@@ -287,7 +296,7 @@ export class Worker<Jobs extends object = JobMap> {
     this.#runaways.stop();
     this.#noMoreRetries.abort();
     this.#unregister?.();
-    runListsOf(this.#plan.store).delete(this.#slots.runs);
+    if (this.#local !== undefined) localWorkersOf(this.#plan.store).delete(this.#local);
     this.#slots.countToward(undefined);
   }
 

@@ -8,6 +8,7 @@ export const statusText = {
   title: 'Why is it not running?',
   running: 'Running',
   neverRan: 'Why did it not run?',
+  died: 'Why did it fail?',
   openCause: (key: string) => `Open ${key}`,
   viewFlow: { flow: 'View flow', batch: 'View batch' },
   moreDependencies: (count: number) => `and ${formatCount(count)} more`,
@@ -52,6 +53,8 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
         : `This queue has ${formatNoun(reason.queueWorkers, 'worker')}, but no handler for this job name.`;
     case 'workersBusy':
       return `${reason.workers === 1 ? 'The only worker' : `All ${formatCount(reason.workers)} workers`} that can run it ${reason.workers === 1 ? 'is' : 'are'} busy with ${formatNoun(reason.busy, 'job')}.`;
+    case 'nameConcurrencyFull':
+      return `Jobs with this name have reached their own concurrency limit: ${formatCount(reason.concurrency)} at once, on ${formatNoun(reason.workers, 'worker')}. Jobs with other names can pass it.`;
     case 'behind':
       return `It is waiting behind ${formatTotal(reason.jobs)} ready ${reason.jobs.value === 1 ? 'job' : 'jobs'}.`;
     case 'next':

@@ -133,6 +133,7 @@ const ICONS: Readonly<Record<WhyReason['kind'], IconName>> = {
   retry: 'retrying',
   noHandler: 'warning',
   workersBusy: 'leased',
+  nameConcurrencyFull: 'limit',
   behind: 'jobs',
   next: 'next',
   leased: 'leased',

@@ -4,6 +4,7 @@ import type {
   GroupRow,
   GroupsRequest,
   JobDetail,
+  JobFilter,
   JobId,
   JobRow,
   JobStore,
@@ -16,6 +17,7 @@ import { errorSummary } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { exampleJob } from './example-job.js';
 import { mapInBatches } from './map-in-batches.js';
+import { payloadValues } from './payload-values.js';
 import { REDACTED } from './redact-json.js';
 import type { Redaction } from './redaction.js';
 
@@ -44,12 +46,12 @@ export class RedactedJobs {
     this.#redaction = redaction;
   }
 
-  rows(rows: readonly JobRow[], withPreview: boolean): Promise<ShownRow[]> {
-    return mapInBatches(rows, (row) => this.row(row, withPreview));
+  rows(rows: readonly JobRow[], withPreview: boolean, filter: JobFilter = {}): Promise<ShownRow[]> {
+    return mapInBatches(rows, (row) => this.row(row, withPreview, filter));
   }
 
   /** A row as it is sent: without its payload, and with a preview of it if requested. */
-  async row(row: JobRow, withPreview = false): Promise<ShownRow> {
+  async row(row: JobRow, withPreview = false, filter: JobFilter = {}): Promise<ShownRow> {
     const { payload, lastError, group, ...rest } = row;
     const isUnreadable = payload === undefined && this.#store.capabilities.listsPayloads === true;
     const hasPreview = withPreview && !isUnreadable && row.payloadBytes <= PREVIEWED_BYTES_MAX;
@@ -63,7 +65,11 @@ export class RedactedJobs {
       ...rest,
       ...(lastError && { lastError: error ?? HIDDEN_ERROR }),
       ...(group !== undefined && { group: job?.group ?? REDACTED }),
-      ...(hasPreview && typeof job?.payload === 'string' && { payloadPreview: previewOf(job.payload) }),
+      ...(hasPreview &&
+        typeof job?.payload === 'string' && {
+          payloadPreview: previewOf(job.payload),
+          payloadValues: payloadValues(job.payload, filter),
+        }),
     };
   }
 

@@ -13,12 +13,14 @@ import type {
   StepsResponse,
 } from '@holdfast/contract';
 import { isInternalQueue, retentionOf, STORE_LIMITS, scheduleOfHeaders, supportsFlows } from '@holdfast/contract/rules';
+import { chunkSizeOf } from '../../errors/job-error.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { holdingQueues, membersKeptUntilMs } from '../../flows/retention/dead-members.js';
 import { EntryLoader } from '../../flows/storage/entry-loader.js';
 import { parseTag } from '../../flows/storage/flow-keys.js';
 import { afterAge, NEVER_MS } from '../../flows/storage/flow-records.js';
 import { StoredFlow } from '../../flows/storage/stored-flow.js';
+import { readRunningSteps } from '../../history/current-work.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { exportJobs } from '../../job-files/export-jobs.js';
 import { findFinalFailures } from '../../steps/final-failures.js';
@@ -33,7 +35,7 @@ import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
 import { isRetrying, withSteps } from '../steps/step-progress.js';
-import { storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
+import { stepTimes, storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
 import type { LimitReader } from './limit-reader.js';
 import { payloadText } from './payload-text.js';
 import { SharedQueries } from './shared-queries.js';
@@ -78,7 +80,7 @@ export class JobReader {
     });
     const warnings =
       found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
-    const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview);
+    const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview, filter);
     const shownRows = await withSteps(store, rows, (id, error) => redacted.errorLine(id, error));
     return { ...found, rows: shownRows, filter, ...(warnings.length > 0 && { warnings }) };
   }
@@ -93,11 +95,12 @@ export class JobReader {
     const { store, redaction, redacted, limits, clock } = this.#parts;
     const job = await this.#find(id);
     const safe = redaction.job(job);
-    const [facts, flow, steps] = await Promise.all([
+    const [facts, flow, steps, running] = await Promise.all([
       whyFacts(store, limits, job, clock.now()),
       job.noticeTag === undefined ? undefined : flowsOf(store).ofJob(job),
       // The job is still shown, and `steps` reports the error.
       storedSteps(store, job).catch(() => undefined),
+      readRunningSteps(store, job),
     ]);
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
@@ -112,6 +115,7 @@ export class JobReader {
       ...(flow && { flow }),
       ...(cancelledRun && { cancelledRun }),
       ...summariseSteps(steps, finalFailures?.sample[0]?.step),
+      ...stepTimes(steps ?? [], running),
       ...(unreadMessages.length > 0 && { unreadMessages }),
     };
   }
@@ -163,6 +167,10 @@ function shown({ job, payloadRedacted, resultRedacted }: RedactedJob): JobRespon
   const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
   return {
     ...rest,
+    attemptLog: job.attemptLog.map((attempt) => {
+      const chunkSize = attempt.error && chunkSizeOf(attempt.error);
+      return chunkSize === undefined ? attempt : { ...attempt, chunkSize };
+    }),
     payload: { ...payloadText(payload), ...mark(payloadRedacted) },
     ...(result === undefined ? {} : { result: { ...payloadText(result), ...mark(resultRedacted) } }),
     ...scheduleOf(job),

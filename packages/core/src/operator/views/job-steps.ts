@@ -9,9 +9,13 @@ import {
 import { identityOf, stepKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { unreadMessages } from '../../steps/mailboxes.js';
+import type { RunningStep } from '../../steps/step-runs.js';
 import { readSteps } from '../../steps/storage/read-steps.js';
-import { hasEnded } from '../../steps/storage/step-records.js';
+import { hasCallback, hasEnded } from '../../steps/storage/step-records.js';
 import { OperatorError } from '../operator-error.js';
+
+const TIMED_CALLBACKS_MAX = 20;
+const TIMED_WAITS_MAX = 10;
 
 /** A job's steps, with their values encoded and not redacted. @throws OperatorError if they are damaged */
 export async function storedSteps(store: JobStore, job: JobDetail): Promise<JobStep<Payload>[]> {
@@ -38,6 +42,35 @@ export function summariseSteps(steps: readonly JobStep[] | undefined, blockedAt?
       ...(final && { finalFailure: final.name }),
       ...(blockedAt !== undefined && { blockedAt }),
     },
+  };
+}
+
+/** Waits are ranked separately, because they would otherwise displace all of the work. */
+export function stepTimes(
+  recorded: readonly JobStep[],
+  running: readonly RunningStep[],
+): Pick<JobResponse, 'stepTimes'> {
+  const unrecorded = running.filter(({ name }) => !recorded.some((step) => step.name === name));
+  const all = [...recorded, ...unrecorded.map((step): JobStep => ({ ...step, state: 'started' }))];
+  if (all.length === 0) return {};
+  const lengthOf = ({ startedAtMs, endedAtMs = Number.MAX_SAFE_INTEGER }: JobStep) => endedAtMs - startedAtMs;
+  const ranked = [...all].sort((one, other) => lengthOf(other) - lengthOf(one));
+  const kept = new Set([
+    ...ranked.filter(hasCallback).slice(0, TIMED_CALLBACKS_MAX),
+    ...ranked.filter((step) => !hasCallback(step)).slice(0, TIMED_WAITS_MAX),
+  ]);
+  return {
+    stepTimes: all
+      .filter((step) => kept.has(step))
+      .map(({ name, kind, state, startedAtMs, endedAtMs, failures }) => ({
+        name,
+        kind,
+        state,
+        startedAtMs,
+        endedAtMs,
+        failures,
+      }))
+      .sort((one, other) => one.startedAtMs - other.startedAtMs),
   };
 }
 

@@ -9,6 +9,7 @@ import type {
   WhyReason,
   WorkerSummary,
 } from '@holdfast/contract';
+import { readFullWorkers } from '../../history/current-work.js';
 import { handlesName, presentWorkers } from '../../worker/present-workers.js';
 import { hasLimits, limitsOf } from '../checks/store-support.js';
 import type { LimitReader } from './limit-reader.js';
@@ -20,6 +21,8 @@ export interface WhyFacts {
   readonly queue: QueueSummary | undefined;
   /** `undefined` if the store does not track workers. */
   readonly workers: readonly WorkerSummary[] | undefined;
+  /** See `readFullWorkers`. Read only for a ready job. */
+  readonly fullWorkers?: ReadonlyMap<string, number> | undefined;
   readonly limits: readonly LimitReason[];
   /** Whether the job or others in its queue have groups. Read only for a ready job. */
   readonly hasGroups: boolean;
@@ -29,15 +32,16 @@ export interface WhyFacts {
 
 export async function whyFacts(store: JobStore, reader: LimitReader, job: JobDetail, nowMs: number): Promise<WhyFacts> {
   const isWaiting = job.state === 'scheduled' || job.state === 'ready';
-  const [[queue], workers, limits = [], hasGroups = false] = isWaiting
+  const [[queue], workers, limits = [], hasGroups = false, fullWorkers] = isWaiting
     ? await Promise.all([
         store.queues([job.queue]),
         store.workers?.(),
         hasLimits(store) ? limitsOf(store).explain(job) : [],
         hasLimits(store) && job.state === 'ready' && isAmongGroups(reader, job),
+        job.state === 'ready' ? readFullWorkers(store, job, nowMs) : undefined,
       ])
     : [[]];
-  return { nowMs, health: store.health(), queue, workers, limits, hasGroups };
+  return { nowMs, health: store.health(), queue, workers, limits, hasGroups, fullWorkers };
 }
 
 async function isAmongGroups(reader: LimitReader, { queue, group }: JobDetail): Promise<boolean> {
@@ -110,12 +114,16 @@ function due({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyReaso
   return { kind: 'retry', attempts, maxAttempts, dueAtMs: runAtMs, ...error };
 }
 
-function workerReasons({ queue, name }: JobDetail, { workers, nowMs }: WhyFacts): WhyReason[] {
+function workerReasons({ queue, name }: JobDetail, { workers, fullWorkers, nowMs }: WhyFacts): WhyReason[] {
   if (workers === undefined) return [];
   const present = presentWorkers(workers, queue, nowMs);
   const capable = present.filter((worker) => handlesName(worker, name));
   if (capable.length === 0) return [{ kind: 'noHandler', queueWorkers: present.length }];
-  if (capable.some(({ waiting: waits }) => waits) || capable.some(({ busy }) => busy === 0)) return [];
+  // The claim of a worker at its limit for this name waits only for other names.
+  if (capable.some((worker) => worker.busy === 0 || (worker.waiting && !fullWorkers?.has(worker.name)))) return [];
+  const limits = capable.flatMap((worker) => fullWorkers?.get(worker.name) ?? []);
+  if (limits.length > 0)
+    return [{ kind: 'nameConcurrencyFull', workers: limits.length, concurrency: limits.reduce((a, b) => a + b) }];
   return [{ kind: 'workersBusy', workers: capable.length, busy: capable.reduce((sum, { busy }) => sum + busy, 0) }];
 }
 

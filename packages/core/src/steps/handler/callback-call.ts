@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { StepTimeoutError } from '@holdfast/contract';
+import { withoutFrames } from '../../errors/job-error.js';
 import type { StepPolicy } from '../step-policy.js';
 import type { CallbackTimeout, StepBackend } from './step-backend.js';
 import { type CalledStep, StepScope } from './step-scope.js';
@@ -86,7 +87,7 @@ export class CallbackCall extends StepScope {
 
   #timeOut({ step, timeoutMs }: CallbackTimeout): void {
     if (this.isCommitting || this.#hasReturned) return;
-    this.timeout = new StepTimeoutError(step, timeoutMs);
+    this.timeout = withoutFrames(new StepTimeoutError(step, timeoutMs));
     for (const listener of this.#onTimeout.splice(0)) listener(this.timeout);
   }
 

@@ -10,6 +10,7 @@ import {
   UnrecoverableError,
 } from '@holdfast/contract';
 import { readOr } from '../../errors/error-cause.js';
+import { withoutFrames } from '../../errors/job-error.js';
 import { isOutcomeUnknown, type StepRecord } from '../storage/step-records.js';
 
 type Properties = Record<string, unknown>;
@@ -72,7 +73,7 @@ export function replayedError(step: StepRecord, properties: unknown, stack?: str
   if (state !== 'failed') return isObject(properties) ? toError({ ...listed, ...properties }) : properties;
   const kept = isObject(properties) ? properties : {};
   const cause = toError({ ...kept, ...listed }, stack);
-  const failure = new StepFailedError(name, cause, isOutcomeUnknown(step));
+  const failure = withoutFrames(new StepFailedError(name, cause, isOutcomeUnknown(step)));
   // The first run caught the original error, so this one must pass the same tests.
   return pin === undefined ? failure : Object.assign(failure, kept, { cause, step: name });
 }

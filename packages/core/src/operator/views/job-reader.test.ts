@@ -1,0 +1,84 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { fail, stepFixture } from '../../../test/steps/step-fixture.js';
+import { startHistory } from '../../history/start-history.js';
+import { Operator } from '../start-operator.js';
+
+const MINUTE_MS = 60_000;
+
+function setUp(...args: Parameters<typeof stepFixture>) {
+  const fixture = stepFixture(...args);
+  const { store, faults, clock } = fixture;
+  const operatorOn = (store) => new Operator({ store, clock, warn: expect.fail });
+  // State within a process is kept by store, so an object with the same methods stands for another process.
+  const remote = new Proxy(store, { get: (_, name) => store[name]?.bind?.(store) ?? store[name] });
+  const local = operatorOn(faults.store);
+  return { ...fixture, local, remote: operatorOn(remote), jobs: local.views.jobs };
+}
+
+describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
+  function start(...args: Parameters<typeof stepFixture>) {
+    const f = setUp(...args);
+    const history = where === 'remote' ? startHistory({ store: f.faults.store, clock: f.clock }) : undefined;
+    onTestFinished(() => history?.close());
+    return { ...f, jobs: f[where].views.jobs };
+  }
+
+  it("says that a job waits for its name's limit", async () => {
+    const f = start(() => f.slowly(10 * MINUTE_MS)(), { concurrency: 20, concurrencyByName: { main: 2 } });
+    const [, , third] = [await f.start(), await f.start(), await f.start()];
+    await f.advance(5 * MINUTE_MS);
+    expect((await f.jobs.show(third)).why).toEqual([{ kind: 'nameConcurrencyFull', workers: 1, concurrency: 2 }]);
+  });
+
+  it('shows the running step until it is recorded', async () => {
+    const f = start(
+      async (step) => {
+        await step.run('charge', f.slowly(2 * MINUTE_MS));
+        await step.run('ship', f.slowly(2 * MINUTE_MS));
+      },
+      { steps: true },
+    );
+    const startedAtMs = f.clock.now();
+    const id = await f.start();
+    await f.advance(MINUTE_MS);
+    expect((await f.jobs.show(id)).stepTimes).toEqual([{ name: 'charge', kind: 'run', state: 'started', startedAtMs }]);
+    await f.advance(2 * MINUTE_MS);
+    expect((await f.jobs.show(id)).stepTimes).toMatchObject([{ state: 'completed' }, { name: 'ship' }]);
+  });
+});
+
+it('keeps the longest of many steps, however long the sleeps are', async () => {
+  const f = setUp(
+    async (step) => {
+      for (let page = 0; page < 35; page++) {
+        await step.run(`page-${page}`, f.slowly(page === 27 ? 90 : 10));
+        await step.sleep(`pause-${page}`, 1000);
+      }
+    },
+    { steps: true },
+  );
+  const id = await f.start();
+  await f.advance(MINUTE_MS);
+  const names = (await f.jobs.show(id)).stepTimes!.map(({ name }) => name);
+  expect(names).toHaveLength(30);
+  expect(names).toContain('page-27');
+});
+
+it.each([
+  ['a whole chunk', fail, 2],
+  ['one job of a chunk', (jobs) => jobs.map(() => new Error('declined')), undefined],
+])('recognizes the failure of %s', async (_, handler, chunkSize) => {
+  const f = setUp(() => {}, { chunks: { main: { size: 2, waitMs: 50, handler } } });
+  const [id] = [await f.start({ maxAttempts: 2 }), await f.start({ maxAttempts: 2 })];
+  await f.advance(MINUTE_MS);
+  expect((await f.jobs.show(id)).job.attemptLog.map((attempt) => attempt.chunkSize)).toEqual([chunkSize, undefined]);
+});
+
+it('lists the redacted values of a payload, with the match first', async () => {
+  const f = setUp(() => {});
+  await f.start({}, { token: 'ada-secret', customer: { name: 'Ada' } });
+  expect((await f.jobs.list({ text: 'ada', preview: true })).rows[0]!.payloadValues).toEqual([
+    { path: 'customer.name', text: 'Ada', isMatch: true },
+    { path: 'token', text: '[redacted]' },
+  ]);
+});
