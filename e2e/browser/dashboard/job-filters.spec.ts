@@ -13,7 +13,7 @@ test('a filter applies as it is typed, and an invalid one shows no list', async 
   const rows = page.locator('tr[data-row]');
   await page.goto(`${app.url}jobs?state=failed`);
   await expect(rows).toHaveCount(2);
-  await expect(rows.first()).toContainText('{"orderId":"o-1","token":"[redacted]"}');
+  await expect(rows.first()).toContainText('orderId o-1 token [redacted]');
   const name = rows.first().getByText('deliver-subscription-renewal-notice');
   expect(await name.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
 
@@ -37,6 +37,7 @@ test('a filter applies as it is typed, and an invalid one shows no list', async 
 test('a search continues until it is stopped or complete', async ({ page, app }) => {
   const orders = Array.from({ length: 1000 }, (_, number) => ({ payload: `{"orderId":"o-${number}"}` }));
   const [oldest = ''] = await app.enqueue('orders', orders);
+  await app.store.pause('mail', { actor: 'ada' });
   // Small batches stand in for a large store, and the gate holds the search after its first one.
   let openGate = () => {};
   const gate = new Promise<void>((resolve) => {
@@ -53,6 +54,9 @@ test('a search continues until it is stopped or complete', async ({ page, app })
   await expect(progress).toContainText('0 jobs found, 200');
   await expect(page.getByText('No job matches')).toHaveCount(0);
   await expectAccessible(page, 'a running search');
+  await progress.getByRole('combobox', { name: 'Queue' }).selectOption('orders');
+  await expect(page.getByRole('combobox', { name: 'Filter' })).toHaveValue('queue:orders payload.orderId:o-0');
+  await expect(progress).toContainText('0 jobs found, 200');
   await progress.getByRole('button', { name: 'Stop' }).click();
   openGate();
   await expect(progress).toContainText('Search stopped.');
@@ -61,6 +65,7 @@ test('a search continues until it is stopped or complete', async ({ page, app })
   await progress.getByRole('button', { name: 'Continue' }).click();
   await expect(progress).toContainText('Search finished. 1 job found, 1,000 checked');
   await expect(page.getByRole('row', { name: oldest })).toBeVisible();
+  await expect(page.getByRole('mark')).toHaveText('o-0');
   await page.getByRole('combobox', { name: 'Filter' }).fill('payload.orderId:none');
   await expect(page.getByText('No job matches the filter')).toBeVisible();
   await expect(progress).toContainText('0 jobs found, 1,000 checked');

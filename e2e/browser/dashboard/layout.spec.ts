@@ -67,12 +67,16 @@ test('a long queue name wraps to two lines without making its row taller', async
   }
 });
 
-test('a long job name never truncates the job id', async ({ page, app }) => {
+test('a job id is shortened before the name, and never disappears', async ({ page, app }) => {
   const [id = ''] = await app.enqueue('mail', [{ name: LONG_NAME }]);
+  const shownId = page.getByRole('link').getByText(id);
   for (const width of [390, 768, 1280, 1920]) {
     await page.setViewportSize({ width, height: 844 });
     await page.goto(`${app.url}jobs`);
-    expect(await isTruncated(page.getByRole('link').getByText(id)), String(width)).toBe(false);
+    await expect(shownId, String(width)).toBeInViewport({ ratio: 0.5 });
+    // On a phone, the id has a line of its own.
+    if (width === 390) expect(await isTruncated(shownId)).toBe(false);
+    else if (await isTruncated(page.getByText(LONG_NAME))) expect(await isTruncated(shownId), String(width)).toBe(true);
   }
 });
 

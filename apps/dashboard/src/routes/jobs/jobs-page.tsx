@@ -22,7 +22,7 @@ import { summaryOf } from './filter/filter-summary.js';
 import { StateTabs } from './filter/state-tabs.js';
 import { type LongSearch, useJobSearch } from './job-search.js';
 import { jobsText } from './jobs-text.js';
-import { filterText, formatJobsView, type JobsView, parseJobsView, withFilterText } from './jobs-view.js';
+import { filterText, formatJobsView, type JobsView, parseJobsView, withFilter, withFilterText } from './jobs-view.js';
 import { SearchProgress } from './search-progress.js';
 import { SelectableJobs } from './selectable-jobs.js';
 import { ViewsButton } from './views/views-button.js';
@@ -31,15 +31,14 @@ export function JobsPage() {
   const view = parseJobsView(useSearch());
   const pagination = usePagination();
   const query = useJobsFilter(view);
-  const refresh = useRefresh(view.q === undefined ? SLOW_REFRESH_MS : SEARCH_REFRESH_MS);
+  const refresh = useRefresh(view.q === undefined && !query.retrying ? SLOW_REFRESH_MS : SEARCH_REFRESH_MS);
   const { first, search } = useJobSearch(query, view.cursor, refresh);
   const problem = filterProblemOf(first.error);
   const filterKey = JSON.stringify(query);
   const filter = problem === undefined ? (search?.response ?? first.data)?.filter : undefined;
   return (
     <>
-      <JobsHeader view={view} filter={filter} problem={problem} />
-      {search !== undefined && <SearchProgress search={search} />}
+      <JobsHeader view={view} filter={filter} problem={problem} search={search} />
       {problem === undefined ? (
         <QueryBoundary key={filterKey} query={first} loading={<Skeleton rows={12} label={jobsText.loading} />}>
           {(response) => (
@@ -47,7 +46,7 @@ export function JobsPage() {
               response={search?.response ?? response}
               filterKey={filterKey}
               revision={search?.response.rows.length}
-              state={filter?.state ?? view.state}
+              state={filter?.state ?? query.state}
               matching={filter && (() => filter)}
               label={jobsText.title}
               pages={withLoadingState(pagination, first.isPlaceholderData)}
@@ -69,7 +68,7 @@ function useJobsFilter(view: JobsView): JobsFilter {
   const isUtc = useSetting(timeZoneSetting) === 'utc';
   const q = filterText(view);
   return {
-    ...(view.state === undefined ? {} : { state: view.state }),
+    ...(view.state === 'retrying' ? { state: 'scheduled', retrying: true } : view.state && { state: view.state }),
     ...(q === '' ? {} : { q }),
     ...(view.q === undefined || isUtc ? {} : { tz: new Intl.DateTimeFormat().resolvedOptions().timeZone }),
   };
@@ -85,15 +84,17 @@ interface JobsHeaderProps {
   /** The filter as the server parsed it. Absent while it is loading or invalid. */
   readonly filter: JobFilter | undefined;
   readonly problem: string | undefined;
+  readonly search: LongSearch | undefined;
 }
 
-function JobsHeader({ view, filter, problem }: JobsHeaderProps) {
+function JobsHeader({ view, filter, problem, search }: JobsHeaderProps) {
   const [path, navigate] = useLocation();
   const field = useRef<HTMLInputElement>(null);
   const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
   useShortcuts({ '/': () => field.current?.focus() });
   const text = filterText(view);
   const query = useJobsFilter(view);
+  const names = queues?.map((queue) => queue.name) ?? [];
   return (
     <>
       <PageHeader title={jobsText.title}>
@@ -104,12 +105,19 @@ function JobsHeader({ view, filter, problem }: JobsHeaderProps) {
       <FilterBar
         ref={field}
         text={text}
-        queues={queues?.map((queue) => queue.name) ?? []}
+        queues={names}
         problem={problem}
         summary={view.q === undefined ? '' : summaryOf(filter ?? {})}
         onText={(next) => navigate(`${path}${formatJobsView(withFilterText(view, next))}`)}
       />
       <StateTabs view={view} filter={filter} queues={queues} />
+      {search !== undefined && (
+        <SearchProgress
+          search={search}
+          queues={names}
+          onQueue={(queue) => navigate(`${path}${formatJobsView(withFilter(view, { queue }))}`)}
+        />
+      )}
     </>
   );
 }

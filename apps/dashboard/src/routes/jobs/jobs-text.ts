@@ -25,6 +25,7 @@ export const jobsText = {
     scheduled: 'Scheduled',
     ready: 'Ready',
     leased: 'Running',
+    retrying: 'Retrying',
     completed: 'Completed',
     dead: 'Dead',
     cancelled: 'Cancelled',
@@ -64,6 +65,7 @@ export const jobsText = {
     worker: 'Worker',
     error: 'Step or last error',
   },
+  jobAndPayload: 'Job and payload',
   columnsButton: 'Columns',
   columnsTitle: 'Visible columns',
   resetColumns: 'Reset to default',
@@ -98,6 +100,7 @@ export const jobsText = {
       const of = total === undefined ? '' : ` of about ${formatCount(Math.max(total, checked))}`;
       return `${formatNoun(found, 'job')} found, ${formatCount(checked)}${of} checked`;
     },
+    narrow: 'Searching one queue is faster:',
     noneYet: 'Nothing found so far',
   },
   emptyFiltered: 'No job matches the filter',

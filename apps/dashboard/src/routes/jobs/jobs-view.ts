@@ -2,9 +2,12 @@ import type { JobFilter, JobState } from '@holdfast/contract';
 import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/contract/filter';
 import { token } from './filter/filter-tokens.js';
 
+/** Retrying jobs are also scheduled. */
+export type StateTab = JobState | 'retrying';
+
 /** The state of the Jobs page that is stored in the URL, so that it survives a reload and can be shared. */
 export interface JobsView {
-  readonly state?: JobState;
+  readonly state?: StateTab;
   readonly queue?: string;
   readonly name?: string;
   /** The rest of the filter, in the syntax of the filter bar. */
@@ -29,7 +32,7 @@ export function parseJobsView(search: string): JobsView {
   });
   const view: JobsView = Object.fromEntries(texts);
   const word = params.get('state') ?? '';
-  const state = stateOf(word);
+  const state = word === 'retrying' ? word : stateOf(word);
   if (state !== undefined) return { state, ...view };
   if (/^(all)?$/i.test(word)) return view;
   return { ...view, q: `${token('state', word)} ${view.q ?? ''}`.trim() };
@@ -83,12 +86,18 @@ export function withFilterText(view: JobsView, text: string): JobsView {
 }
 
 /** The view of a state's tab, which replaces any state in the filter text. */
-export function withState(view: JobsView, state: JobState | undefined): JobsView {
+export function withState(view: JobsView, state: StateTab | undefined): JobsView {
   const others = clausesOf(view.q ?? '', LOCAL).filter(({ meaning }) => typeof meaning === 'string' || !meaning.state);
   return withFilter(view, { state, q: others.map(({ source }) => source).join(' ') });
 }
 
-/** Whether the store has to check jobs one by one. */
-export function isSearch({ state: _state, queue: _queue, name: _name, ...rest }: JobFilter): boolean {
+/** Whether the filter selects by more than a tab, a queue and a name. */
+export function isSearch({
+  state: _state,
+  retrying: _retrying,
+  queue: _queue,
+  name: _name,
+  ...rest
+}: JobFilter): boolean {
   return Object.keys(rest).length > 0;
 }

@@ -1,13 +1,21 @@
 import { Button } from '../../components/controls/button.js';
 import { ProgressBar } from '../../components/feedback/progress-bar.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { QueueFilter } from './filter/queue-filter.js';
 import type { LongSearch } from './job-search.js';
 import { jobsText } from './jobs-text.js';
 import styles from './search-progress.module.css';
 
 const text = jobsText.search;
 
-export function SearchProgress({ search }: { readonly search: LongSearch }) {
+interface SearchProgressProps {
+  readonly search: LongSearch;
+  /** The queues to which the search can be narrowed. */
+  readonly queues?: readonly string[];
+  readonly onQueue?: (queue: string | undefined) => void;
+}
+
+export function SearchProgress({ search, queues = [], onQueue }: SearchProgressProps) {
   const { status, response, error } = search;
   const { scanned = 0, candidates } = response.scan ?? {};
   const isDone = status === 'done';
@@ -22,6 +30,12 @@ export function SearchProgress({ search }: { readonly search: LongSearch }) {
         {text.count(response.rows.length, scanned, isDone ? undefined : candidates)}
         {!isDone && candidates !== undefined && <ProgressBar value={scanned} max={candidates} label={text.label} />}
       </div>
+      {onQueue && !isDone && response.filter?.queue === undefined && queues.length > 1 && (
+        <div className={styles.narrow}>
+          {text.narrow}
+          <QueueFilter queues={queues} queue={undefined} onQueue={onQueue} />
+        </div>
+      )}
       <Button size="small" onClick={onClick}>
         {text.button[status]}
       </Button>

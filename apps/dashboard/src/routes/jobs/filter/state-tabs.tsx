@@ -1,11 +1,13 @@
-import type { JobFilter, JobState, QueueSummary } from '@holdfast/contract';
+import type { JobFilter, QueueSummary } from '@holdfast/contract';
 import { useLayoutEffect, useRef } from 'react';
 import { Link, useLocation } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { formatCount } from '../../../format/number.js';
 import { jobsText } from '../jobs-text.js';
-import { formatJobsView, isSearch, type JobsView, TAB_STATES, withState } from '../jobs-view.js';
+import { formatJobsView, isSearch, type JobsView, type StateTab, TAB_STATES, withState } from '../jobs-view.js';
 import styles from './state-tabs.module.css';
+
+const TABS = TAB_STATES.flatMap((state): StateTab[] => (state === 'leased' ? [state, 'retrying'] : [state]));
 
 interface StateTabsProps {
   readonly view: JobsView;
@@ -18,19 +20,21 @@ interface StateTabsProps {
 export function StateTabs({ view, filter, queues }: StateTabsProps) {
   const [path] = useLocation();
   const row = useRef<HTMLElement>(null);
-  const { state: active, queue: only } = filter ?? view;
+  const { queue: only } = filter ?? view;
+  const active = filter?.retrying ? 'retrying' : (filter ?? view).state;
   const isCounted = view.name === undefined && (view.q === undefined || (filter && !filter.name && !isSearch(filter)));
   const counted = isCounted ? queues?.filter(({ name }) => only === undefined || name === only) : undefined;
   const hasCounts = counted !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: both move the active tab.
   useLayoutEffect(() => centreActiveTab(row.current), [active, hasCounts]);
-  const countOf = (state: JobState) => counted?.reduce((total, queue) => total + queue.counts[state], 0);
+  const countOf = (state: StateTab) =>
+    counted?.reduce((total, queue) => total + (state === 'retrying' ? queue.retrying : queue.counts[state]), 0);
   const all = counted === undefined ? undefined : TAB_STATES.reduce((total, state) => total + (countOf(state) ?? 0), 0);
-  const href = (state: JobState | undefined) => `${path}${formatJobsView(withState(view, state))}`;
+  const href = (state: StateTab | undefined) => `${path}${formatJobsView(withState(view, state))}`;
   return (
     <nav ref={row} className={styles.tabs} aria-label={jobsText.tabs}>
       <Tab href={href(undefined)} current={active === undefined} label={jobsText.tab.all} count={all} />
-      {TAB_STATES.map((state) => (
+      {TABS.map((state) => (
         <Tab
           key={state}
           href={href(state)}

@@ -1,4 +1,4 @@
-import type { JobRow, JobsResponse } from '@holdfast/contract';
+import type { JobFilter, JobRow, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
@@ -15,6 +15,7 @@ import { jobsText } from '../jobs-text.js';
 import type { JobColumn, OptionalColumn } from './job-columns.js';
 import styles from './job-table.module.css';
 import { JobTime } from './job-time.js';
+import { MarkedText } from './payload-summary.js';
 
 /** Right-aligned columns. */
 const NUMBERS: readonly JobColumn[] = ['attempt', 'priority', 'enqueued', 'when', 'size'];
@@ -24,22 +25,31 @@ export function columnClass(column: JobColumn): string {
 }
 
 interface JobCellProps {
-  readonly column: OptionalColumn;
+  readonly column: Exclude<OptionalColumn, 'preview'>;
   readonly row: JobsResponse['rows'][number];
+  readonly filter: JobFilter | undefined;
   /** The job has left the list, but its row is still shown. */
   readonly removed: boolean;
 }
 
-export function JobCell({ column, row, removed }: JobCellProps) {
-  const quiet = column === 'queue' || column === 'worker' || column === 'preview';
+export function JobCell({ column, row, filter, removed }: JobCellProps) {
+  const quiet = column === 'queue' || column === 'worker';
   return (
     <td className={classNames(columnClass(column), quiet && table.muted)}>
-      {column === 'when' && removed ? <span className={table.muted}>{jobsText.removed}</span> : contentOf(column, row)}
+      {column === 'when' && removed ? (
+        <span className={table.muted}>{jobsText.removed}</span>
+      ) : (
+        contentOf(column, row, filter)
+      )}
     </td>
   );
 }
 
-function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): ReactNode {
+function contentOf(
+  column: OptionalColumn,
+  row: JobsResponse['rows'][number],
+  filter: JobFilter | undefined,
+): ReactNode {
   switch (column) {
     case 'state':
       return <StateBadge state={displayState(row)} />;
@@ -48,7 +58,7 @@ function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): R
     case 'group':
       return row.group === undefined ? null : <GroupLink queue={row.queue} group={row.group} />;
     case 'attempt':
-      return jobsText.attempts(row.attempts, row.maxAttempts);
+      return jobsText.attempts(row.attempts + Number(isPausedInStep(row)), row.maxAttempts);
     case 'priority':
       return formatCount(row.priority);
     case 'enqueued':
@@ -63,8 +73,6 @@ function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): R
       return formatBytes(row.payloadBytes);
     case 'worker':
       return row.lease === undefined ? '–' : <MiddleEllipsis text={row.lease.worker} />;
-    case 'preview':
-      return <PayloadPreview text={row.payloadPreview} bytes={row.payloadBytes} />;
     default:
       return (
         <>
@@ -73,10 +81,15 @@ function contentOf(column: OptionalColumn, row: JobsResponse['rows'][number]): R
               <VisibleText text={jobsText.atStep(row.step, row.state)} />{' '}
             </span>
           )}
-          {row.lastError && <ErrorLine error={row.lastError} />}
+          {row.lastError && <ErrorLine error={row.lastError} wanted={filter?.errorText ?? filter?.text} />}
         </>
       );
   }
+}
+
+/** A store does not count an attempt while it waits in a step. */
+function isPausedInStep({ state, step }: JobCellProps['row']): boolean {
+  return step?.state === 'waiting' && (state === 'scheduled' || state === 'ready');
 }
 
 function GroupLink({ queue, group }: { readonly queue: string; readonly group: string }) {
@@ -87,22 +100,19 @@ function GroupLink({ queue, group }: { readonly queue: string; readonly group: s
   );
 }
 
-function PayloadPreview({ text, bytes }: { readonly text: string | undefined; readonly bytes: number }) {
-  if (text === undefined) return formatBytes(bytes);
-  return (
-    <span className={styles.code} title={visibleText(text)}>
-      <VisibleText text={text} />
-    </span>
-  );
-}
-
-function ErrorLine({ error }: { readonly error: NonNullable<JobRow['lastError']> }) {
+function ErrorLine({
+  error,
+  wanted,
+}: {
+  readonly error: NonNullable<JobRow['lastError']>;
+  readonly wanted: string | undefined;
+}) {
   return (
     <span title={visibleText(`${error.class}: ${error.message}`)}>
       <span className={styles.class}>
         <VisibleText text={error.class} />
       </span>{' '}
-      <VisibleText text={error.message} />
+      <MarkedText text={error.message} wanted={wanted} />
     </span>
   );
 }

@@ -17,7 +17,7 @@ const ALL = [
 ] as const;
 
 export type JobColumn = (typeof ALL)[number];
-/** The `job` column cannot be hidden. */
+/** The `job` column cannot be hidden. `preview` is chosen like a column, but is the second line of a row. */
 export type OptionalColumn = Exclude<JobColumn, 'job'>;
 
 export const OPTIONAL_COLUMNS: readonly OptionalColumn[] = ALL.filter((column) => column !== 'job');

@@ -82,13 +82,13 @@ it('moves focus to the row that replaces a removed one', async () => {
 it('shows the selected columns and always the job column', () => {
   const heads = () => screen.getAllByRole('columnheader').map((head) => head.textContent);
   renderInPage(<List />, '/jobs');
-  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Step or last error']);
+  expect(heads().slice(1)).toEqual(['State', 'Job and payload', 'Queue', 'Attempt', 'When', 'Step or last error']);
   act(() => {
     for (const column of ['queue', 'error', 'priority', 'size', 'worker'] as const) toggleJobColumn(column);
   });
-  expect(heads().slice(1)).toEqual(['State', 'Job', 'Attempt', 'Priority', 'When', 'Size', 'Worker', 'Payload']);
+  expect(heads().slice(1)).toEqual(['State', 'Job and payload', 'Attempt', 'Priority', 'When', 'Size', 'Worker']);
   act(resetJobColumns);
-  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'When', 'Payload', 'Step or last error']);
+  expect(heads().slice(1)).toEqual(['State', 'Job and payload', 'Queue', 'Attempt', 'When', 'Step or last error']);
 });
 
 it('renders markup in job names as text', () => {
@@ -97,4 +97,18 @@ it('renders markup in job names as text', () => {
   expect(within(row).getByText('<img src=x onerror=alert(1)>', { exact: false })).toBeDefined();
   expect(row.querySelector('img')).toBeNull();
   expect(within(row).getByText('\\u202e')).toBeDefined();
+});
+
+it('shows the match first, and then the values that tell the jobs apart', () => {
+  const orders = rows.map((row, index) => ({
+    ...row,
+    payloadValues: [
+      { path: 'user.name', text: '<b>Ada (', isMatch: true },
+      { path: 'shop', text: 'eu' },
+      { path: 'ids.0', text: `${index}` },
+    ],
+  }));
+  renderInPage(<List only={orders} />);
+  const cell = screen.getByRole('cell', { name: /name.*ids\s*1\s*shop\s*eu$/ });
+  expect(cell.querySelector('mark')?.textContent).toBe('<b>Ada (');
 });

@@ -61,6 +61,7 @@ export function JobList({ response, listKey, label, pages, empty, selection, bar
       >
         <JobTable
           rows={stable.rows}
+          filter={response.filter}
           removed={stable.removed}
           showState={showState}
           label={label}

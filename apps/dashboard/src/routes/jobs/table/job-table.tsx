@@ -1,4 +1,4 @@
-import type { JobRow } from '@holdfast/contract';
+import type { JobFilter, JobRow, JobsResponse } from '@holdfast/contract';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
@@ -9,9 +9,12 @@ import { jobsText } from '../jobs-text.js';
 import { columnClass, JobCell } from './job-cell.js';
 import { useJobColumns } from './job-columns.js';
 import styles from './job-table.module.css';
+import { PayloadSummary, withDistinctValuesFirst } from './payload-summary.js';
 
 interface JobTableProps {
-  readonly rows: readonly JobRow[];
+  readonly rows: JobsResponse['rows'];
+  /** What it searches for is highlighted. */
+  readonly filter: JobFilter | undefined;
   /** IDs of jobs that have left the list but are still shown. */
   readonly removed: ReadonlySet<string>;
   readonly showState: boolean;
@@ -30,9 +33,10 @@ interface JobTableProps {
 
 /** One row per job. Clicking a row opens the job. Keyboard users use the link in the job column. */
 export function JobTable(props: JobTableProps) {
-  const { rows, label, openId, onOpen, dimmed, selection } = props;
+  const { rows, filter, label, openId, onOpen, dimmed, selection } = props;
   const hasSuspended = rows.some(({ suspended }) => suspended);
-  const columns = useJobColumns({ state: props.showState, group: rows.some(({ group }) => group !== undefined) });
+  const chosen = useJobColumns({ state: props.showState, group: rows.some(({ group }) => group !== undefined) });
+  const columns = chosen.filter((column) => column !== 'preview');
   return (
     <table
       className={classNames(table.table, styles.jobs, hasSuspended && styles.wideState, dimmed && styles.dimmed)}
@@ -44,13 +48,13 @@ export function JobTable(props: JobTableProps) {
           {selection !== undefined && <th className={styles.check}>{selection.head}</th>}
           {columns.map((column) => (
             <th key={column} scope="col" className={columnClass(column)}>
-              {jobsText.columns[column]}
+              {column === 'job' && chosen.includes('preview') ? jobsText.jobAndPayload : jobsText.columns[column]}
             </th>
           ))}
         </tr>
       </thead>
       <tbody>
-        {rows.map((row) => (
+        {withDistinctValuesFirst(rows).map((row) => (
           <tr
             key={row.id}
             data-row={row.id}
@@ -62,9 +66,10 @@ export function JobTable(props: JobTableProps) {
               column === 'job' ? (
                 <td key={column} className={styles.job} title={visibleText(`${row.name} ${row.id}`)}>
                   <JobLink row={row} href={props.hrefOf(row.id)} open={row.id === openId} onOpen={onOpen} />
+                  {chosen.includes('preview') && <PayloadSummary row={row} filter={filter} />}
                 </td>
               ) : (
-                <JobCell key={column} column={column} row={row} removed={props.removed.has(row.id)} />
+                <JobCell key={column} column={column} row={row} filter={filter} removed={props.removed.has(row.id)} />
               ),
             )}
           </tr>
