@@ -21,6 +21,9 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await expect(panel).toContainText('The step “review” is waiting for a message');
     await expect(steps).toContainText(/<b>charge<\/b> completed.*"token":"\[redacted\]".*2 of 2\sjobs completed.*o-7/);
     await expect(steps.getByRole('link', { name: 'View flow' })).toBeVisible();
+    await expect(panel.getByText('"o-7"')).toBeInViewport();
+    await expect(panel.getByRole('region', { name: 'Timeline' })).toContainText(/Longest step: <b>charge.*review/);
+    await expect(panel).toContainText(/Attempts1 of 1.*Attempt 1 paused/);
     await expectAccessible(page, 'a waiting job');
 
     await page.goto(`${url}queue?name=orders`);
@@ -100,6 +103,7 @@ test('an operator finds the jobs whose step is being retried, and cancels them',
     await expect.poll(() => store.queues(['orders'])).toMatchObject([{ counts: { scheduled: 61 } }]);
     await page.goto(`${url}queue?name=orders`);
     await page.getByRole('link', { name: '60 retrying' }).click();
+    await expect(page.getByRole('link', { name: /^Retrying\s*60/ })).toHaveAttribute('aria-current', 'true');
     await page.getByRole('button', { name: /^Select all .*matching/ }).click();
     await page.getByRole('button', { name: /^Cancel/ }).click();
     await page

@@ -19,10 +19,10 @@ export function wasStoppedByFlow(job: JobResponse['job']): boolean {
   return diedWithoutRunning(job) || job.cancelCause === 'dependency';
 }
 
-/** For a job that its flow ended before it could run: explains why, and links to where it can be retried. */
+/** The error of a dead job. If its flow ended a job before it could run, links to where it can be retried. */
 export function FailureCause({ job, place }: FailureCauseProps) {
   const { hrefOf } = useOpenJob();
-  if (!wasStoppedByFlow(job)) return null;
+  if (!wasStoppedByFlow(job)) return <LastError job={job} />;
   return (
     <section className={styles.why} aria-label={statusText.neverRan}>
       <h3 className={styles.title}>{statusText.neverRan}</h3>
@@ -39,6 +39,19 @@ export function FailureCause({ job, place }: FailureCauseProps) {
             </span>
           )}
         </span>
+      </p>
+    </section>
+  );
+}
+
+function LastError({ job }: Pick<FailureCauseProps, 'job'>) {
+  if (job.state !== 'dead' || job.lastError === undefined) return null;
+  return (
+    <section className={styles.why} aria-label={statusText.died}>
+      <h3 className={styles.title}>{statusText.died}</h3>
+      <p className={classNames(styles.reason, styles.first)}>
+        <Icon name="dead" size={14} />
+        <span className={styles.summary}>{explainFailure(job, undefined)}</span>
       </p>
     </section>
   );

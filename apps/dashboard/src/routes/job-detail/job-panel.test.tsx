@@ -67,3 +67,11 @@ it('says that a result was not saved', async () => {
   renderInPage(<Page />);
   expect(await screen.findByText('Not saved: the result could not be stored, or the disk was full')).not.toBeNull();
 });
+
+it('says that a whole chunk failed', async () => {
+  const response = jobAfter(1);
+  Object.assign(response.body.job.attemptLog[0]!, { chunkSize: 40 });
+  mockApi({ 'GET jobs/a': () => response });
+  renderInPage(<Page />);
+  expect(await screen.findByText(/^The whole chunk of 40.jobs failed/)).not.toBeNull();
+});

@@ -26,6 +26,7 @@ import { jobText } from './job-text.js';
 import { JobTimeline } from './job-timeline.js';
 import { StatusExplanation } from './status-explanation.js';
 
+const TimeBars = lazy(() => import('./time/time-bars.js').catch(chunkLoadFailed));
 const JobSteps = lazy(() => import('./steps/job-steps.js').catch(chunkLoadFailed));
 
 interface JobPanelProps {
@@ -99,11 +100,7 @@ function JobDetails({ response }: { readonly response: JobResponse }) {
     <>
       {response.why !== undefined && response.why.length > 0 && <StatusExplanation job={job} why={response.why} />}
       <FailureCause job={job} place={response.flow} />
-      <JobProperties job={job} flow={response.flow} why={response.why} nowMs={response.serverTimeMs} />
-      <Suspense>{response.steps && <JobSteps job={job} total={response.steps.total} />}</Suspense>
-      {response.unreadMessages && <UnreadMessages messages={response.unreadMessages} />}
-      <JobTimeline job={job} hasSteps={response.steps !== undefined} cancelledRun={response.cancelledRun} />
-      <div className={styles.section}>
+      <div className={styles.payload}>
         <PayloadView
           title={jobText.payload}
           size={jobText.bytes(job.payload.bytes)}
@@ -112,6 +109,16 @@ function JobDetails({ response }: { readonly response: JobResponse }) {
           text={jobText.payloadView}
         />
       </div>
+      <Suspense>
+        <TimeBars response={response} />
+      </Suspense>
+      <div className={styles.section}>
+        <h3 className={styles.title}>{jobText.details}</h3>
+        <JobProperties response={response} />
+      </div>
+      <Suspense>{response.steps && <JobSteps job={job} total={response.steps.total} />}</Suspense>
+      {response.unreadMessages && <UnreadMessages messages={response.unreadMessages} />}
+      <JobTimeline job={job} hasSteps={response.steps !== undefined} cancelledRun={response.cancelledRun} />
       <JobHeaders headers={job.headers} />
       {job.result !== undefined && (
         <div className={styles.section}>

@@ -22,12 +22,8 @@ interface JobPropertiesProps {
   readonly nowMs: number;
 }
 
-export function JobProperties({
-  job,
-  nowMs,
-  flow,
-  why,
-}: JobPropertiesProps & { readonly flow: JobFlow | undefined; readonly why: JobResponse['why'] }) {
+export function JobProperties({ response }: { readonly response: JobResponse }) {
+  const { job, flow, why, serverTimeMs: nowMs } = response;
   const waitsForJobs = job.suspended || why?.some((one) => one.kind === 'waitsInStep' && one.stepKind === 'spawn');
   return (
     <dl className={styles.properties}>
@@ -38,7 +34,7 @@ export function JobProperties({
       </Property>
       <GroupProperties job={job} />
       {flow !== undefined && <FlowProperties place={flow} />}
-      <Property label={properties.attempts}>{jobText.attempts(job.attempts, job.maxAttempts)}</Property>
+      <AttemptCount response={response} />
       <Property label={properties.priority}>{formatCount(job.priority)}</Property>
       <Property label={properties.enqueued}>
         <Timestamp atMs={job.enqueuedAtMs} />
@@ -56,6 +52,17 @@ export function JobProperties({
       {job.schedule !== undefined && <ScheduleProperties schedule={job.schedule} />}
       <OriginProperties job={job} />
     </dl>
+  );
+}
+
+/** A store does not count an attempt while it waits in a step, although that attempt has begun and will continue. */
+function AttemptCount({ response: { job, steps } }: { readonly response: JobResponse }) {
+  const isPaused = steps !== undefined && job.attemptLog.at(-1)?.outcome === 'released';
+  const retriedNote = job.acts.some(({ act }) => act === 'redrive') ? jobText.retriedNote : undefined;
+  return (
+    <Property label={properties.attempts} note={retriedNote ?? (isPaused ? jobText.pausedNote : undefined)}>
+      {jobText.attempts(job.attempts + Number(isPaused), job.maxAttempts)}
+    </Property>
   );
 }
 
@@ -181,7 +188,7 @@ function OriginProperties({ job }: { readonly job: JobResponse['job'] }) {
 
 interface PropertyProps {
   readonly label: string;
-  readonly note?: string;
+  readonly note?: string | undefined;
   readonly children: ReactNode;
 }
 

@@ -70,6 +70,11 @@ export const jobText = {
   headers: 'Headers',
   attempts: (attempts: number, max: number | null) =>
     max === null ? `${attempts}, no limit` : `${attempts} of ${max}`,
+  pausedNote: 'Waits and retries of steps use no further attempts.',
+  retriedNote: 'Counted since the job was last retried.',
+  wholeChunk: (size: number) =>
+    `The whole chunk of ${formatNoun(size, 'job')} failed with this error, so another job may have caused it.`,
+  details: 'Details',
   overdue: (text: string) => `${text} overdue`,
   leaseNote: 'If the lease expires, the job is retried, or becomes a dead letter after its last attempt.',
   cancelSteps: {

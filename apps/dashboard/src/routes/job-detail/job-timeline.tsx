@@ -1,4 +1,4 @@
-import type { Attempt, JobError, JobResponse, OperatorAction } from '@holdfast/contract';
+import type { JobError, JobResponse, OperatorAction } from '@holdfast/contract';
 import { type ReactNode, useState } from 'react';
 import { classNames } from '../../components/class-names.js';
 import { Button } from '../../components/controls/button.js';
@@ -14,6 +14,7 @@ import styles from './job-timeline.module.css';
 /** A job can have thousands of attempts, so only the latest entries are shown at first. */
 const SHOWN_FIRST = 20;
 
+type Attempt = JobResponse['job']['attemptLog'][number];
 type Entry = { readonly atMs: number } & ({ readonly attempt: Attempt } | { readonly action: OperatorAction });
 
 interface JobTimelineProps {
@@ -126,6 +127,7 @@ function AttemptEntry({ attempt, hasSteps, isLatest, children }: AttemptEntryPro
         </code>
       </p>
       {children}
+      {attempt.chunkSize !== undefined && <p className={styles.reason}>{jobText.wholeChunk(attempt.chunkSize)}</p>}
       <AttemptNotes attempt={attempt} open={open} />
       {attempt.error !== undefined && <AttemptError attempt={attempt.attempt} error={attempt.error} open={open} />}
     </>

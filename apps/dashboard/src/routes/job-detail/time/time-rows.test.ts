@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { timeAxis } from './time-axis.js';
+import { timeRows } from './time-rows.js';
+
+const DAY_MS = 86_400_000;
+const run = (attempt, outcome, startedAtMs, endedAtMs?) => ({ attempt, outcome, startedAtMs, endedAtMs });
+
+function rowsOf(job, stepTimes?): string {
+  const response = {
+    job: { enqueuedAtMs: 0, runAtMs: 0, acts: [], attemptLog: [], ...job },
+    stepTimes,
+    serverTimeMs: 0,
+  };
+  return timeRows(response, 100)
+    .rows.map(({ label, note = label, fromMs, toMs }) => `${label === 'Waiting' ? note : label} ${fromMs}-${toMs}`)
+    .join(', ');
+}
+
+it.each([
+  ['until due 0-100', { state: 'scheduled', runAtMs: 500 }],
+  ['until due 0-30, in the queue 30-100', { state: 'ready', runAtMs: 30 }],
+  ['Waiting 0-100', { state: 'scheduled', suspended: true }],
+  ['in the queue 0-40', { state: 'cancelled', updatedAtMs: 40 }],
+  [
+    'Waiting 0-5, Attempt 1 5-10, in backoff 10-100',
+    { state: 'scheduled', runAtMs: 500, attemptLog: [run(1, 'failed', 5, 10)] },
+  ],
+  [
+    'Attempt 1 0-10, as a dead letter 10-50, in the queue 50-60, Attempt 1 60-100',
+    {
+      state: 'leased',
+      runAtMs: 50,
+      acts: [{ act: 'redrive', atMs: 50 }],
+      attemptLog: [run(1, 'failed', 0, 10), run(1, 'running', 60)],
+    },
+  ],
+  ['Attempt 70 80-90', { state: 'dead', updatedAtMs: 90, attemptLog: [run(70, 'failed', 80, 90)] }],
+])('draws %s', (expected, job) => {
+  expect(rowsOf(job)).toBe(expected);
+});
+
+it('draws an attempt that has slept as one row', () => {
+  const attemptLog = [run(1, 'released', 0, 10), run(1, 'completed', 50, 60)];
+  const nap = { name: 'nap', kind: 'sleep', state: 'completed', startedAtMs: 9, endedAtMs: 51 };
+  expect(rowsOf({ state: 'completed', updatedAtMs: 60, attemptLog }, [nap])).toBe('Attempt 1 0-60, nap 9-51');
+});
+
+it('compresses a long sleep, and keeps the runs in proportion', () => {
+  const runs = [
+    { fromMs: 0, toMs: 100 },
+    { fromMs: DAY_MS, toMs: DAY_MS + 300 },
+  ];
+  const { compressed, shareOf } = timeAxis({ fromMs: 0, toMs: DAY_MS + 300 }, runs);
+  expect(compressed).toEqual([{ fromMs: 100, toMs: DAY_MS }]);
+  expect(shareOf(DAY_MS) - shareOf(100)).toBeLessThan(0.2);
+  expect(1 - shareOf(DAY_MS)).toBeCloseTo(3 * shareOf(100));
+});

@@ -1,0 +1,101 @@
+import type { Attempt, JobResponse } from '@holdfast/contract';
+import { formatNoun } from '../../../format/number.js';
+import { jobText } from '../job-text.js';
+import type { Span } from './time-axis.js';
+
+type Job = JobResponse['job'];
+type Step = NonNullable<JobResponse['stepTimes']>[number];
+
+export const ATTEMPTS_DRAWN = 10;
+
+export interface TimeRow extends Span {
+  readonly label: string;
+  /** Says in words what the colour shows. */
+  readonly note?: string | undefined;
+  readonly tone: 'waiting' | 'running' | 'completed' | 'failed' | 'stopped';
+  /** The parts of the row in which a worker had the job. */
+  readonly runs: readonly Span[];
+  readonly isStep?: true;
+  /** The end of an interrupted step is not recorded, so `toMs` is only a bound. */
+  readonly isEndUnknown?: boolean;
+}
+
+const ATTEMPT_TONES: Readonly<Record<Attempt['outcome'], TimeRow['tone']>> = {
+  running: 'running',
+  completed: 'completed',
+  failed: 'failed',
+  leaseExpired: 'failed',
+  processEnded: 'failed',
+  released: 'running',
+  cancelled: 'stopped',
+};
+
+/** A job's waits, latest attempts and steps, in the order in which they began. */
+export function timeRows({ job, stepTimes = [] }: JobResponse, nowMs: number) {
+  const isFinished = job.state === 'completed' || job.state === 'dead' || job.state === 'cancelled';
+  const endMs = isFinished ? job.updatedAtMs : nowMs;
+  const attempts = attemptRows(job, endMs);
+  const rows = attempts.map((attempt, index) => [...waitRows(job, attempts[index - 1], attempt.fromMs), attempt]);
+  // A store may have dropped the earliest runs, and the time before the others was then no wait.
+  const first = job.attemptLog[0];
+  if (first && (first.attempt > 1 || (stepTimes[0]?.endedAtMs ?? endMs) < first.startedAtMs)) rows[0] = [attempts[0]!];
+  const runs = attempts.flatMap((attempt) => attempt.runs);
+  const all = [
+    ...rows.slice(-ATTEMPTS_DRAWN).flat(),
+    ...(job.state === 'completed' ? [] : waitRows(job, attempts.at(-1), endMs)),
+    ...stepTimes.map((step) => stepRow(step, job, runs, endMs)),
+  ];
+  return { rows: all.toSorted((a, b) => a.fromMs - b.fromMs), omitsAttempts: attempts.length > ATTEMPTS_DRAWN };
+}
+
+/** A run that ends in a release, such as the wait of a step, is continued by the next run of the same attempt. */
+function attemptRows({ attemptLog, state }: Job, endMs: number): TimeRow[] {
+  const rows: TimeRow[] = [];
+  for (const [index, { attempt, outcome, startedAtMs, endedAtMs = endMs, chunkSize }] of attemptLog.entries()) {
+    const earlier = attemptLog[index - 1]?.outcome === 'released' ? rows.pop() : undefined;
+    const status = outcome === 'released' && state === 'cancelled' ? state : outcome;
+    const note = status === 'released' ? jobText.paused : jobText.outcomes[status];
+    rows.push({
+      label: jobText.attempt(attempt),
+      note: chunkSize === undefined ? note : `chunk ${note}`,
+      tone: ATTEMPT_TONES[status],
+      fromMs: earlier?.fromMs ?? startedAtMs,
+      toMs: outcome === 'released' ? endMs : endedAtMs,
+      runs: [...(earlier?.runs ?? []), { fromMs: startedAtMs, toMs: endedAtMs }],
+    });
+  }
+  return rows;
+}
+
+/** A job keeps only its latest due time, so an earlier wait cannot be divided into a delay and a time in the queue. */
+function waitRows(job: Job, previous: TimeRow | undefined, toMs: number): TimeRow[] {
+  const sinceMs = previous?.toMs ?? job.enqueuedAtMs;
+  const retry = job.acts.find(({ act, atMs }) => act === 'redrive' && atMs >= sinceMs && atMs <= toMs);
+  const fromMs = retry?.atMs ?? sinceMs;
+  const isDueKnown = job.runAtMs <= toMs || job.attemptLog.every(({ startedAtMs }) => startedAtMs < toMs);
+  const dueMs = Math.min(Math.max(job.runAtMs, fromMs), toMs);
+  const wait = (note: string | undefined, fromMs: number, toMs: number): TimeRow[] =>
+    toMs > fromMs ? [{ label: 'Waiting', note, tone: 'waiting', fromMs, toMs, runs: [] }] : [];
+  // Nor is it recorded when a job of a flow stopped waiting for its dependencies.
+  const mayBeBlocked = job.suspended || (previous === undefined && job.noticeTag !== undefined);
+  return [
+    ...wait('as a dead letter', sinceMs, fromMs),
+    ...(isDueKnown && !mayBeBlocked
+      ? [...wait(previous && !retry ? 'in backoff' : 'until due', fromMs, dueMs), ...wait('in the queue', dueMs, toMs)]
+      : wait(undefined, fromMs, toMs)),
+  ];
+}
+
+function stepRow(step: Step, job: Job, jobRuns: readonly Span[], endMs: number): TimeRow {
+  const { name: label, kind, state, startedAtMs: fromMs, endedAtMs: toMs = endMs, failures } = step;
+  const row = { label, fromMs, toMs, isStep: true } as const;
+  if (kind !== 'run' && kind !== 'transaction') return { ...row, note: kind, tone: 'waiting', runs: [] };
+  const runs = jobRuns
+    .map((run) => ({ fromMs: Math.max(fromMs, run.fromMs), toMs: Math.min(toMs, run.toMs) }))
+    .filter((run) => run.toMs >= run.fromMs);
+  const note = failures ? formatNoun(failures, 'failure') : undefined;
+  if (state === 'completed') return { ...row, note, tone: state, runs: failures || runs.length > 1 ? runs : [row] };
+  if (state !== 'started') return { ...row, note, tone: 'failed', runs };
+  if (job.state === 'leased') return { ...row, note: 'running', tone: 'running', runs };
+  return { ...row, note: note ?? 'interrupted', tone: failures ? 'failed' : 'stopped', runs, isEndUnknown: true };
+}
