@@ -1,10 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
 import { useLocation, useSearch } from 'wouter';
 import { useFeature } from '../../api/meta.js';
-import { overviewQuery } from '../../api/overview.js';
+import { useCounts, useQueueNames } from '../../api/overview.js';
 import { PageHeader } from '../../components/page-header.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
-import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { QueueFilter } from '../jobs/filter/queue-filter.js';
 import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
 import { redriveText } from '../redrive/redrive-text.js';
@@ -44,18 +42,17 @@ export default function DeadPage() {
 function DeadHeader({ queue, text }: DeadFilter) {
   const [path, navigate] = useLocation();
   const search = useSearch();
-  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
+  const queues = useQueueNames();
+  const dead = useCounts(queue)?.counts.dead;
   // During a search, "Retry all" would include the jobs that it hides.
-  const total = (text === undefined ? queues : undefined)
-    ?.filter((known) => queue === undefined || known.name === queue)
-    .reduce((sum, known) => sum + known.counts.dead, 0);
+  const total = text === undefined ? dead : undefined;
   const request = { kind: 'allDead' as const, queue };
   const { redrive } = useRedriveIfAllowed();
   useShortcuts(total === undefined || total === 0 ? {} : { [REDRIVE_ALL_KEY]: () => redrive(request) });
   return (
     <PageHeader title={deadText.title}>
       <QueueFilter
-        queues={queues?.map((known) => known.name) ?? []}
+        queues={queues}
         queue={queue}
         onQueue={(next) => navigate(`${path}${withParams(search, { queue: next, cursor: undefined })}`)}
       />

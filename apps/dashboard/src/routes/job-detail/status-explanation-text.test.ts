@@ -75,3 +75,11 @@ it('omits lease details for a read-only store', () => {
   const leased = reasons.map(([reason]) => reason).find(({ kind }) => kind === 'leased');
   expect(explainReason(leased!, NOW, false)).toBe('Running on shop-a:1 for 1 min.');
 });
+
+it.each(['Database unavailable', 'Database unavailable.', 'Database unavailable.\n'])(
+  'ends %j with one full stop',
+  (message) => {
+    const reason = { kind: 'retry', attempts: 1, maxAttempts: 5, dueAtMs: NOW, error: { class: 'Error', message } };
+    expect(explainReason(reason, NOW)).toContain('Database unavailable. The next');
+  },
+);

@@ -121,8 +121,9 @@ function pausedSentence(subject: string, { actor, sinceMs, untilMs, reason }: Qu
 
 function retrySentence({ attempts, maxAttempts, dueAtMs, error }: Reason<'retry'>, nowMs: number): string {
   const of = maxAttempts === null ? '' : ` of ${formatCount(maxAttempts)}`;
-  const why = error === undefined ? '' : ` with ${visibleText(error.class)}: ${visibleText(error.message)}`;
-  return `Attempt ${formatCount(attempts)}${of} failed${why}. The next attempt is due ${moment(dueAtMs, nowMs)}.`;
+  const why = error === undefined ? '' : ` with ${visibleText(error.class)}: ${visibleText(error.message.trimEnd())}`;
+  const stop = /[.!?…]$/.test(why) ? '' : '.';
+  return `Attempt ${formatCount(attempts)}${of} failed${why}${stop} The next attempt is due ${moment(dueAtMs, nowMs)}.`;
 }
 
 function leasedSentence(

@@ -1,9 +1,8 @@
 import type { JobFilter } from '@holdfast/contract';
-import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { Link, useLocation, useSearch } from 'wouter';
 import type { JobsFilter } from '../../api/jobs.js';
-import { overviewQuery } from '../../api/overview.js';
+import { useQueueNames } from '../../api/overview.js';
 import { ApiProblem } from '../../api/problem.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
@@ -27,7 +26,7 @@ import { SearchProgress } from './search-progress.js';
 import { SelectableJobs } from './selectable-jobs.js';
 import { ViewsButton } from './views/views-button.js';
 
-export function JobsPage() {
+export default function JobsPage() {
   const view = parseJobsView(useSearch());
   const pagination = usePagination();
   const query = useJobsFilter(view);
@@ -90,11 +89,10 @@ interface JobsHeaderProps {
 function JobsHeader({ view, filter, problem, search }: JobsHeaderProps) {
   const [path, navigate] = useLocation();
   const field = useRef<HTMLInputElement>(null);
-  const queues = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues;
   useShortcuts({ '/': () => field.current?.focus() });
   const text = filterText(view);
   const query = useJobsFilter(view);
-  const names = queues?.map((queue) => queue.name) ?? [];
+  const names = useQueueNames();
   return (
     <>
       <PageHeader title={jobsText.title}>
@@ -110,7 +108,7 @@ function JobsHeader({ view, filter, problem, search }: JobsHeaderProps) {
         summary={view.q === undefined ? '' : summaryOf(filter ?? {})}
         onText={(next) => navigate(`${path}${formatJobsView(withFilterText(view, next))}`)}
       />
-      <StateTabs view={view} filter={filter} queues={queues} />
+      <StateTabs view={view} filter={filter} />
       {search !== undefined && (
         <SearchProgress
           search={search}

@@ -23,7 +23,11 @@ async function openDialog(
   const requests = mockApi({
     'GET meta': () => ({ body: { role, actor: 'ada', version: '0' } }),
     'GET overview': () => ({
-      body: { health: { status: 'open', reopened: 0 }, queues: [queue('mail', 1_180), queue('bulk', 24)] },
+      body: {
+        health: { status: 'open', reopened: 0 },
+        queues: [queue('mail', 1_180), queue('bulk', 24)],
+        totals: { counts: { dead: 1_204 } },
+      },
     }),
     'POST redrives': redrives,
   });

@@ -1,13 +1,11 @@
 import type { RedrivesBody, RedrivesResponse } from '@holdfast/contract';
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useRedrive } from '../../api/actions.js';
-import { overviewQuery } from '../../api/overview.js';
+import { useCounts } from '../../api/overview.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { FAST_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActionForm, ReasonField } from '../actions/action-form.js';
 import { useSubmitAction } from '../actions/use-submit-action.js';
 import styles from './redrive-dialog.module.css';
@@ -58,12 +56,8 @@ export function RedriveDialog({ request, onClose }: RedriveDialogProps) {
 }
 
 function useCount(request: RedriveRequest): number {
-  const overview = useQuery(overviewQuery(useRefresh(FAST_REFRESH_MS)));
-  if (request.kind === 'ids') return request.ids.length;
-  const queues = overview.data?.queues ?? [];
-  return queues
-    .filter((queue) => request.queue === undefined || queue.name === request.queue)
-    .reduce((total, queue) => total + queue.counts.dead, 0);
+  const dead = useCounts(request.kind === 'ids' ? undefined : request.queue)?.counts.dead ?? 0;
+  return request.kind === 'ids' ? request.ids.length : dead;
 }
 
 function titleOf(request: RedriveRequest): string {

@@ -11,6 +11,7 @@ const CAUSES: Partial<Record<WhyReason['kind'], string>> = {
   noHandler: 'has no worker that handles it',
   workersBusy: 'waits because all workers are busy',
   concurrencyFull: 'is held by a concurrency limit',
+  nameConcurrencyFull: 'is held by the concurrency of its name',
   rateLimited: 'is held by a rate limit',
   behindInGroup: 'waits for an earlier job of its ordered group',
   behind: 'waits behind other jobs',

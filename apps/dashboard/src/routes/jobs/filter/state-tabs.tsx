@@ -1,6 +1,7 @@
-import type { JobFilter, QueueSummary } from '@holdfast/contract';
+import type { JobFilter } from '@holdfast/contract';
 import { useLayoutEffect, useRef } from 'react';
 import { Link, useLocation } from 'wouter';
+import { useCounts } from '../../../api/overview.js';
 import { classNames } from '../../../components/class-names.js';
 import { formatCount } from '../../../format/number.js';
 import { jobsText } from '../jobs-text.js';
@@ -13,22 +14,20 @@ interface StateTabsProps {
   readonly view: JobsView;
   /** The filter as the server parsed it. Absent while it is loading or invalid. */
   readonly filter: JobFilter | undefined;
-  readonly queues: readonly QueueSummary[] | undefined;
 }
 
 /** Links rather than ARIA tabs, because each has a URL. Counts exist only for whole queues. */
-export function StateTabs({ view, filter, queues }: StateTabsProps) {
+export function StateTabs({ view, filter }: StateTabsProps) {
   const [path] = useLocation();
   const row = useRef<HTMLElement>(null);
-  const { queue: only } = filter ?? view;
+  const counts = useCounts((filter ?? view).queue);
   const active = filter?.retrying ? 'retrying' : (filter ?? view).state;
   const isCounted = view.name === undefined && (view.q === undefined || (filter && !filter.name && !isSearch(filter)));
-  const counted = isCounted ? queues?.filter(({ name }) => only === undefined || name === only) : undefined;
+  const counted = isCounted ? counts : undefined;
   const hasCounts = counted !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: both move the active tab.
   useLayoutEffect(() => centreActiveTab(row.current), [active, hasCounts]);
-  const countOf = (state: StateTab) =>
-    counted?.reduce((total, queue) => total + (state === 'retrying' ? queue.retrying : queue.counts[state]), 0);
+  const countOf = (state: StateTab) => (state === 'retrying' ? counted?.retrying : counted?.counts[state]);
   const all = counted === undefined ? undefined : TAB_STATES.reduce((total, state) => total + (countOf(state) ?? 0), 0);
   const href = (state: StateTab | undefined) => `${path}${formatJobsView(withState(view, state))}`;
   return (
