@@ -80,7 +80,7 @@ export class ReverseProxy {
     const { url = '/', method, headers } = request;
     this.requestedPaths.push(url);
     if (this.#disconnected || !url.startsWith(this.#path)) return void request.socket.destroy();
-    const isStream = url.endsWith('/events');
+    const isStream = /\/v1\/events(\?|$)/.test(url);
     if (isStream) this.#trackStream(headers, response);
     const path = this.#target.pathname + url.slice(this.#path.length);
     const { hostname, port } = this.#target;

@@ -17,6 +17,7 @@ import { OperationCards } from './routes/bulk/operation-cards.js';
 import { CheckedParameters } from './routes/checked-parameters.js';
 
 import { JobSplitView } from './routes/job-detail/job-split-view.js';
+import { JobsPage } from './routes/jobs/jobs-page.js';
 import { OverviewPage } from './routes/overview/overview-page.js';
 import { CommandPalette } from './routes/palette/command-palette.js';
 import { togglePalette } from './routes/palette/palette-open.js';
@@ -26,7 +27,6 @@ import { timeZoneSetting } from './settings/time-zone.js';
 
 const ActivityPage = lazy(() => import('./routes/activity/activity-page.js').catch(chunkLoadFailed));
 const AlertsPage = lazy(() => import('./routes/alerts/alerts-page.js').catch(chunkLoadFailed));
-const JobsPage = lazy(() => import('./routes/jobs/jobs-page.js').catch(chunkLoadFailed));
 const DeadPage = lazy(() => import('./routes/dead/dead-page.js').catch(chunkLoadFailed));
 const QueuesPage = lazy(() => import('./routes/queues/queues-page.js').catch(chunkLoadFailed));
 const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(chunkLoadFailed));
@@ -92,7 +92,7 @@ function Pages() {
       </Route>
       <Route path="/jobs">
         <JobSplitView>
-          <LazyPage page={JobsPage} />
+          <JobsPage />
         </JobSplitView>
       </Route>
       <Route path="/dead">

@@ -21,7 +21,7 @@ test('an operator finds the worst of 300 queues, and no page downloads them all 
 
   await page.goto(app.url);
   await expect(names).toHaveCount(8);
-  await expect(page.getByRole('row').nth(1)).toContainText('tenant-217Failing');
+  await expect(page.getByRole('row').nth(1)).toContainText('tenant-217failing');
   expect(JSON.parse(await firstCounts)).toMatchObject({ queues: [], totals: { counts: { ready: 302 } } });
   await page.getByRole('link', { name: 'View all 300 queues' }).click();
   await page.getByRole('button', { name: 'Next' }).click();
@@ -51,6 +51,6 @@ test('a phone reaches the Storage page, which warns about a slow disk', async ({
   await expect(page.getByRole('navigation', { name: 'Pages' }).getByRole('listitem')).toHaveCount(5);
   await page.getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('dialog').getByRole('link', { name: 'Storage' }).click();
-  await expect(page.getByRole('alert').filter({ hasText: 'Disk syncs are taking 500 to 820 ms' })).toBeVisible();
+  await expect(page.getByRole('alert').filter({ hasText: 'Disk syncs are taking 800 to 820 ms' })).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
 });

@@ -31,7 +31,10 @@ function describe(event: HistoryEvent): Description {
       return {
         kind: 'failure',
         title: `Process ${nameOf(event.process)} crashed`,
-        detail: event.downMs === undefined ? undefined : `Nothing ran for ${formatDuration(event.downMs)}`,
+        detail:
+          event.downMs === undefined
+            ? 'It was last seen at this time'
+            : `Nothing ran for ${formatDuration(event.downMs)}`,
       };
     case 'takeover':
       return {

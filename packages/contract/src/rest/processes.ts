@@ -5,7 +5,7 @@ import type { ServerTime } from './shared.js';
 export interface WorkerProcess extends Pick<WorkerSummary, 'busy' | 'free' | 'lastSeenAtMs'> {
   /** `host:pid`. A worker whose name does not begin with `host:pid/` is listed alone, under its own name. */
   readonly name: string;
-  /** An `unresponsive` process has stopped renewing its leases, and its end has not been recorded. */
+  /** An `unresponsive` process has stopped responding or renewing its leases, and its end has not been recorded. */
   readonly status: 'crashed' | 'unresponsive' | 'running' | 'stopped';
   readonly workerCount: number;
   /** Up to 20, busiest first. */

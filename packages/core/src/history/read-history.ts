@@ -8,6 +8,7 @@ import type {
   HistoryResponse,
 } from '@holdfast/contract';
 import { compareKeys, histogramPercentile } from '@holdfast/contract/rules';
+import { chunksOf } from '../runtime/chunks.js';
 import { toHistogram } from './distribution.js';
 import { readLeaseExpiries } from './incidents/incident-table.js';
 import { type HistorySource, type Intervals, readIntervals } from './read-intervals.js';
@@ -18,8 +19,10 @@ import {
   addSlot,
   DURATIONS,
   type Figures,
+  getOrAdd,
   MINUTE_MS,
   newSlot,
+  QUEUES_MAX,
   type Slot,
   UNITS_PER_MS,
 } from './slots.js';
@@ -59,7 +62,7 @@ export async function readHistory(
     fromMs,
     ...(query.fromMs >= nowMs - RECENT_MS ? inShortIntervals(points, intervals, series, nowMs) : { stepMs, points }),
     totals: { ...totals, ...(interrupted.length > 0 && { interruptedLeases: interrupted.length }) },
-    queues: series === ALL ? queuesOf(total, slots) : [],
+    queues: series === ALL ? queuesOf(slots) : [],
     names: series === ALL ? [] : namesOf(total),
   };
 }
@@ -103,23 +106,33 @@ function pointOf(slot: Slot): HistoryPoint {
   return { ...countsOf(slot), dead, leaseExpiries, backlog: { ...NO_BACKLOG, ...backlog }, ...durationsOf(withParts) };
 }
 
-function queuesOf({ parts }: Slot, slots: Intervals['slots']): History['queues'] {
+/** Different queues can be active at different times. Beyond `QUEUES_MAX` in all, the busiest are listed. */
+function queuesOf(slots: Intervals['slots']): History['queues'] {
   const size = Math.max(1, Math.ceil(slots.length / TREND_POINTS));
-  const trend = Array.from({ length: Math.ceil(slots.length / size) }, (): Slot | null => null);
-  for (const [index, slot] of slots.entries()) {
-    if (slot === null) continue;
-    const at = Math.floor(index / size);
-    trend[at] ??= newSlot();
-    addSlot(ALL, trend[at], slot);
-  }
-  return [...parts]
+  const trend = chunksOf([...slots], size).map((chunk) => (chunk.some(Boolean) ? sumByQueue(chunk) : null));
+  const activityOf = ({ enqueued = 0, completed = 0, failed = 0 }: Figures): number => enqueued + completed + failed;
+  return [...sumByQueue(slots)]
     .filter(([queue]) => queue !== '')
+    .sort(([, one], [, other]) => activityOf(other) - activityOf(one))
+    .slice(0, QUEUES_MAX)
     .sort(([one], [other]) => compareKeys(one, other))
     .map(([queue, figures]) => ({
       queue,
       ...countsOf(figures),
-      trend: trend.map((slot) => slot && countsOf(slot.parts.get(queue) ?? {})),
+      trend: trend.map((sums) => sums && countsOf(sums.get(queue) ?? {})),
     }));
+}
+
+function sumByQueue(slots: Intervals['slots']): Map<string, Figures> {
+  const sums = new Map<string, Figures>();
+  for (const slot of slots) {
+    for (const [queue, figures] of slot?.parts ?? [])
+      addFigures(
+        getOrAdd(sums, queue, () => ({})),
+        figures,
+      );
+  }
+  return sums;
 }
 
 function namesOf({ parts }: Slot): History['names'] {

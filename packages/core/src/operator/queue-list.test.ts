@@ -1,5 +1,6 @@
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
+import { startHistory } from '../history/start-history.js';
 import { Limits } from '../limits/limits.js';
 import { Operator } from './start-operator.js';
 
@@ -55,4 +56,14 @@ it('lists an empty queue only while it has a registration, a worker or settings'
   await clock.advance(11 * 60_000);
   await add('departed');
   expect((await queueList.names()).map(({ name }) => name)).toEqual(['departed', ...kept]);
+});
+
+it('has the history of a busy queue, although hundreds of others were active before it', async () => {
+  const { clock, store, add, queueList } = setUp();
+  startHistory({ store, clock });
+  await Promise.all(Array.from({ length: 210 }, (_, tenant) => add(`tenant-${tenant}`)));
+  await clock.advance(5 * 60_000);
+  await add('webhooks', 50);
+  await clock.advance(60_000);
+  expect((await queueList.page({ search: 'webhooks' })).queues[0].history).toMatchObject({ enqueued: 50 });
 });

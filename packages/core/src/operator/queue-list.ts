@@ -6,17 +6,17 @@ import type { HistoryReader } from './views/history-reader.js';
 import type { QueueSnapshots } from './views/queue-snapshots.js';
 import { SharedQueries } from './views/shared-queries.js';
 import type { VisibleQueues } from './views/visible-queues.js';
-import { severityRank, type Warnings } from './warnings/warnings.js';
+import type { Warnings } from './warnings/warnings.js';
 
 const DEFAULT_LIMIT = 50;
 const CONFIGURED_QUEUES_SHARED_MS = 10_000;
 const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 /** Each order compares these numbers in turn, largest first, and then the names. */
-const SORT_KEYS: Record<NonNullable<QueuesQuery['sort']>, (queue: QueueRow) => number[]> = {
-  status: ({ problem, paused, counts, retrying, rates }) => [
-    severityRank(problem ?? {}),
-    problem ? counts.ready + retrying + counts.dead : Number(paused !== undefined || counts.dead > 0),
+const SORT_KEYS: Record<NonNullable<QueuesQuery['sort']>, (queue: QueueRow, urgency: number) => number[]> = {
+  status: ({ paused, counts, retrying, rates }, urgency) => [
+    urgency,
+    Number(paused !== undefined || counts.dead > 0),
     // Only the order of magnitude counts, so that healthy queues keep their places between refreshes.
     Math.ceil(Math.log10(1 + counts.ready + counts.leased + retrying + 60 * rates.completedPerSecond)),
   ],
@@ -59,6 +59,8 @@ export class QueueList {
       this.#sources.warnings.worstByQueue().catch(() => undefined),
       this.#readHistory(query).catch(() => undefined),
     ]);
+    const urgency = new Map([...(problems?.keys() ?? [])].reverse().map((name, index) => [name, index + 1]));
+    const keysOf = (row: QueueRow): number[] => SORT_KEYS[sort](row, urgency.get(row.name) ?? 0);
     const text = search.trim().toLowerCase();
     const rows = queues
       .filter(({ name }) => name.toLowerCase().includes(text))
@@ -66,7 +68,7 @@ export class QueueList {
         const [problem, history] = [problems?.get(queue.name), historyOf?.(queue.name)];
         return { ...queue, ...(problem && { problem }), ...(history && { history }) };
       })
-      .sort((one, other) => largestFirst(SORT_KEYS[sort](one), SORT_KEYS[sort](other)) || byName(one.name, other.name));
+      .sort((one, other) => largestFirst(keysOf(one), keysOf(other)) || byName(one.name, other.name));
     if (reverse) rows.reverse();
     return { queues: rows.slice(offset, offset + limit), total: { value: rows.length, relation: 'exact' } };
   }

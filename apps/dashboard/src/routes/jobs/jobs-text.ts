@@ -1,4 +1,4 @@
-import type { CurrentStep, JobState } from '@holdfast/contract';
+import type { CurrentStep, JobRow } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { actionLabels } from '../actions/action-text.js';
@@ -6,8 +6,7 @@ import { actionLabels } from '../actions/action-text.js';
 const matchingJobs = (total?: number) => `${total === undefined ? '' : `${formatCount(total)} `}matching jobs`;
 
 export const jobsText = {
-  atStep({ name, kind, state, messages = [] }: CurrentStep, jobState: JobState): string {
-    if (state !== 'waiting' || jobState !== 'scheduled') return `${name}:`;
+  atStep({ name, kind, state, messages = [] }: CurrentStep, job: Pick<JobRow, 'state' | 'lastError'>): string {
     const waits = {
       sleep: ' sleeping',
       receive: ` waits for ${messages.join(' or ')}`,
@@ -15,7 +14,8 @@ export const jobsText = {
       run: '',
       transaction: '',
     };
-    return `${name}:${waits[kind]}`;
+    const wait = state === 'waiting' && job.state === 'scheduled' ? waits[kind] : '';
+    return wait || job.lastError ? `${name}:${wait}` : name;
   },
   title: 'Jobs',
   loading: 'Loading jobs',

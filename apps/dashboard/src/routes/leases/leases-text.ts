@@ -32,7 +32,7 @@ export const leasesText = {
     worker: 'Worker',
     attempt: 'Attempt',
     cause: 'Cause',
-    next: 'Outcome',
+    next: 'Job became',
   },
   workers: 'Workers',
   workersNote: 'Recently active workers, by process.',
@@ -58,11 +58,12 @@ export const leasesText = {
       `${formatNoun(leaseExpiries, 'lease')} expired${interruptedLeases ? `, and ${formatCount(interruptedLeases)} ended by a crash` : ''}`,
   },
   causes: 'What expired, and why',
-  causesNote: (count: number) => `Based on the ${formatNoun(count, 'expired lease')} listed below.`,
+  causesNote: (count: number) => `Based on the ${formatNoun(count, 'lost lease')} listed below.`,
   cause: {
     processEnded: {
       label: 'Crashed',
-      advice: 'The process ended without shutting down. Check its log for a kill signal or a lack of memory.',
+      advice:
+        'The process vanished without shutting down. Check its log for a kill signal, a lack of memory or a long freeze.',
     },
     notRenewed: {
       label: 'Not renewed',

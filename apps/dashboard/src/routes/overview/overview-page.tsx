@@ -1,11 +1,13 @@
 import type { OverviewResponse, QueuesResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
+import { lazy, Suspense } from 'react';
 import { Link } from 'wouter';
 import { attentionQuery } from '../../api/attention.js';
 import { overviewQuery } from '../../api/overview.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
+import { chunkLoadFailed } from '../../errors/chunk-load-error.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { IncidentList } from '../../history/incident-list.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
@@ -13,11 +15,12 @@ import { ThroughputChart } from '../../history/throughput-chart.js';
 import { useRangeQuery } from '../../history/use-history.js';
 import { useKeepRange } from '../../history/use-time-range.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { QueueTable } from '../queues/queue-table.js';
 import { AttentionList } from './attention-list.js';
 import styles from './overview.module.css';
 import { OverviewStats } from './overview-stats.js';
 import { firstJobCode, overviewText } from './overview-text.js';
+
+const QueueTable = lazy(() => import('../queues/queue-table.js').catch(chunkLoadFailed));
 
 const QUEUES_SHOWN = 8;
 
@@ -66,7 +69,9 @@ function TopQueues({ response }: { readonly response: QueuesResponse }) {
   const total = response.total.value;
   return (
     <div>
-      <QueueTable response={response} />
+      <Suspense fallback={<Skeleton rows={4} label={overviewText.loading} />}>
+        <QueueTable response={response} />
+      </Suspense>
       {total > QUEUES_SHOWN && (
         <p className={styles.allQueues}>
           {overviewText.topQueues} <Link href={keepRange('/queues')}>{overviewText.allQueues(total)}</Link>

@@ -30,7 +30,7 @@ interface QueueTableProps {
 }
 
 /** Rows keep their places while the pointer is on a link or button, so that a click cannot reach another queue. */
-export function QueueTable({ response, order, listKey = '' }: QueueTableProps) {
+export default function QueueTable({ response, order, listKey = '' }: QueueTableProps) {
   const supportsActions = useSupportsActions();
   const [isAiming, setIsAiming] = useState(false);
   const { rows } = useStableRows(
@@ -116,7 +116,7 @@ function Status({ queue: { name, problem, paused }, nowMs }: Omit<RowProps, 'sup
       {problem !== undefined && (
         <Link href={keepRange(queueHref(name))} title={visibleText(problem.text)}>
           <StatusBadge tone={problem.severity ?? 'notice'} label={queuesText.problem(problem.kind)} />
-          <span className={styles.hidden}>{problem.severity}</span>
+          <span className={styles.hidden}>, {problem.severity}</span>
         </Link>
       )}
       {paused !== undefined && problem?.kind !== 'pausedQueue' && (

@@ -13,7 +13,7 @@ import { usePagination, withLoadingState } from '../pagination.js';
 import { SearchField } from '../search-field.js';
 import { paramOf } from '../search-params.js';
 import { QUEUE_SORTS } from './queue-order.js';
-import { QueueTable } from './queue-table.js';
+import QueueTable from './queue-table.js';
 import styles from './queue-table.module.css';
 import { queuesText as text } from './queues-text.js';
 

@@ -2,20 +2,20 @@ import type { AttentionItem, QueuePause } from '@holdfast/contract';
 import { formatMoment } from '../../format/time.js';
 
 const PROBLEMS: Partial<Record<AttentionItem['kind'], string>> = {
-  failureRate: 'Failing',
-  failingSteps: 'Failing',
-  failingJobs: 'Failing',
-  nobodyWorks: 'Stalled',
-  longRunning: 'Hung job',
-  oldBacklog: 'Behind',
-  groupsHeldByDeadJobs: 'Blocked',
-  snoozingJobs: 'Snoozing',
-  newError: 'Jobs died',
-  deletedDeadJobs: 'Jobs died',
-  failingSchedule: 'Jobs died',
-  blockedSchedule: 'Blocked',
-  pausedQueue: 'Paused',
-  pausedGroups: 'Paused group',
+  failureRate: 'failing',
+  failingSteps: 'failing',
+  failingJobs: 'failing',
+  nobodyWorks: 'stalled',
+  longRunning: 'hung job',
+  oldBacklog: 'behind',
+  groupsHeldByDeadJobs: 'blocked',
+  snoozingJobs: 'snoozing',
+  newError: 'jobs died',
+  deletedDeadJobs: 'jobs died',
+  failingSchedule: 'jobs died',
+  blockedSchedule: 'blocked',
+  pausedQueue: 'paused',
+  pausedGroups: 'paused group',
 };
 
 export const queuesText = {
@@ -24,7 +24,7 @@ export const queuesText = {
   search: 'Filter by name',
   empty: 'No queues yet',
   noMatch: 'No queue has that text in its name',
-  problem: (kind: AttentionItem['kind']) => PROBLEMS[kind] ?? 'Problem',
+  problem: (kind: AttentionItem['kind']) => PROBLEMS[kind] ?? 'problem',
   columns: {
     name: 'Queue',
     status: 'Status',
@@ -44,7 +44,7 @@ export const queuesText = {
   },
   drain: (queue: string) => `Drain ${queue}: cancel all waiting jobs`,
   nothingToDrain: 'This queue has no waiting jobs.',
-  paused: 'Paused',
+  paused: 'paused',
   pausedBy: (pause: QueuePause, nowMs: number) =>
     [
       `Paused by ${pause.actor} since ${formatMoment(pause.sinceMs, nowMs)}`,

@@ -15,7 +15,8 @@ export const storageText = {
   },
   unsafeFileSystem: 'Jobs can be lost on this file system',
   advice: {
-    slowSync: 'Check the load on the disk, and whether its volume has reached its limit of operations per second.',
+    slowSync:
+      'Check the load on the disk, and whether its volume has reached its limit of operations per second. With a database, also check its load and the network.',
     lowDisk: 'Free some space or shorten the retention. A full disk rejects new jobs.',
   },
   latestOf: (label: string) => `${label}, latest`,

@@ -91,6 +91,7 @@ function concerns(event: HistoryEvent, queue: string): boolean {
   return (target.queue ?? target.filter?.queue ?? queue) === queue || target.toQueue === queue;
 }
 
+/** A process that crashes early was last seen at its start. */
 function newestFirst(one: HistoryEvent, other: HistoryEvent): number {
-  return other.atMs - one.atMs;
+  return other.atMs - one.atMs || Number(other.kind === 'crashed') - Number(one.kind === 'crashed');
 }

@@ -27,6 +27,11 @@ describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
     const f = start(() => f.slowly(10 * MINUTE_MS)(), { concurrency: 20, concurrencyByName: { main: 2 } });
     const [, , third] = [await f.start(), await f.start(), await f.start()];
     await f.advance(5 * MINUTE_MS);
+    const { queue } = await f.faults.store.job(third);
+    // A worker that has just stopped is still listed, as idle.
+    const stopped = { name: 'stopped', queues: [queue], busy: 0, free: 1, waiting: false, lastSeenAtMs: f.clock.now() };
+    const workers = [...(await f.store.workers()), stopped];
+    f.store.workers = async () => workers;
     expect((await f.jobs.show(third)).why).toEqual([{ kind: 'nameConcurrencyFull', workers: 1, concurrency: 2 }]);
   });
 

@@ -10,7 +10,7 @@ function setUp() {
   const poll = (worker, queue = 'idle', leaseMs = 30_000) =>
     store.claim({ queues: [queue], limit: 1, leaseMs, worker });
   return {
-    ...{ clock, reader, poll },
+    ...{ clock, store, reader, poll },
     async run(worker, leaseMs?) {
       await store.enqueue([{ queue: 'mail', name: 'send', payload: '1', maxAttempts: 1 }]);
       await poll(worker, 'mail', leaseMs);
@@ -64,4 +64,18 @@ it('distinguishes a restarted container from its predecessor with the same host 
   await run('web:1/mail', 300_000);
   await clock.advance(310_000);
   expect(await causes()).toEqual([undefined, 'processEnded']);
+});
+
+it('shows an idle process as unresponsive if a log gets no response from it', async () => {
+  const { store, poll, statuses } = setUp();
+  const processes = [
+    { host: 'web', pid: 1, unresponsiveMs: 2000 },
+    { host: 'web', pid: 2, unresponsiveMs: 20_000 },
+  ];
+  Object.assign(store, {
+    capabilities: { ...store.capabilities, kind: 'log' },
+    storage: async () => ({ sharing: { processes } }),
+  });
+  await Promise.all([poll('web:1/idle'), poll('web:2/idle')]);
+  expect(await statuses()).toEqual(['web:2 unresponsive', 'web:1 running']);
 });

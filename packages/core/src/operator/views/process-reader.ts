@@ -1,9 +1,9 @@
 import type {
   Clock,
-  Incident,
   JobStore,
   LeaseExpiry,
   LeasesResponse,
+  ProcessIdentity,
   WorkerProcess,
   WorkerSummary,
 } from '@holdfast/contract';
@@ -16,6 +16,8 @@ import { RECENT_MS } from '../warnings/thresholds.js';
 import { visibleWorkers } from './visible-queues.js';
 
 const STATUSES: readonly WorkerProcess['status'][] = ['unresponsive', 'crashed', 'running', 'stopped'];
+/** Shorter silences are usual while a handler computes. */
+const FROZEN_MS = 10_000;
 const WORKERS_SHOWN_MAX = 20;
 /** An SQL store derives a worker's last call from a heartbeat, which takes a moment to arrive. */
 const LAST_SEEN_TOLERANCE_MS = 1000;
@@ -46,8 +48,9 @@ export class ProcessReader {
     if (store.workers === undefined) throw unsupported('listing workers');
     const nowMs = this.#clock.now();
     const recent = { fromMs: nowMs - RECENT_MS };
-    const [all, ends, ...lost] = await Promise.all([
+    const [all, frozen, ends, ...lost] = await Promise.all([
       store.workers().then(visibleWorkers),
+      this.#readFrozen(),
       this.#readEnds(recent.fromMs),
       readLeaseExpiries(store, recent),
       readLeaseExpiries(store, recent, 'leaseInterrupted'),
@@ -65,7 +68,8 @@ export class ProcessReader {
       const end = ends.find((each) => each.name === name && !each.isReplaced && hasEnded(workers, each));
       // An idle worker that has gone silent was closed, or has ended without harm.
       const open = workers.filter((worker) => worker.busy > 0 || !isSilent(worker, nowMs) || isLost(worker));
-      const status = open.some(isLost) && !open.some(({ waiting }) => waiting) ? 'unresponsive' : 'running';
+      const hasLostWorkers = open.some(isLost) && !open.some(({ waiting }) => waiting);
+      const status = hasLostWorkers || frozen.includes(name) ? 'unresponsive' : 'running';
       if (end !== undefined) processes.push(summarise(end, workers));
       else if (open.length > 0) processes.push(summarise({ name, status }, open));
     }
@@ -90,6 +94,13 @@ export class ProcessReader {
     });
   }
 
+  /** A log pings its processes. The claim of a frozen one keeps waiting, so its workers seem healthy. */
+  async #readFrozen(): Promise<string[]> {
+    const { sharing } = this.#store.capabilities.kind === 'log' ? await this.#store.storage() : {};
+    const frozen = sharing?.processes.filter(({ unresponsiveMs = 0 }) => unresponsiveMs >= FROZEN_MS) ?? [];
+    return frozen.map((process) => nameOf({ process }));
+  }
+
   /** Newest first. */
   async #readEnds(fromMs: number): Promise<ProcessEnd[]> {
     const [stops, crashes] = await Promise.all([
@@ -111,7 +122,7 @@ export class ProcessReader {
   }
 }
 
-function nameOf({ process }: Extract<Incident, { process: unknown }>): string {
+function nameOf({ process }: { readonly process: ProcessIdentity }): string {
   return `${process.host}:${process.pid}`;
 }
 

@@ -120,10 +120,12 @@ function workerReasons({ queue, name }: JobDetail, { workers, fullWorkers, nowMs
   const capable = present.filter((worker) => handlesName(worker, name));
   if (capable.length === 0) return [{ kind: 'noHandler', queueWorkers: present.length }];
   // The claim of a worker at its limit for this name waits only for other names.
-  if (capable.some((worker) => worker.busy === 0 || (worker.waiting && !fullWorkers?.has(worker.name)))) return [];
-  const limits = capable.flatMap((worker) => fullWorkers?.get(worker.name) ?? []);
+  if (capable.some((worker) => worker.waiting && !fullWorkers?.has(worker.name))) return [];
+  const limits = capable.flatMap((worker) => (worker.busy > 0 && fullWorkers?.get(worker.name)) || []);
   if (limits.length > 0)
     return [{ kind: 'nameConcurrencyFull', workers: limits.length, concurrency: limits.reduce((a, b) => a + b) }];
+  // An idle worker is between two claims, or has just stopped.
+  if (capable.some(({ busy }) => busy === 0)) return [];
   return [{ kind: 'workersBusy', workers: capable.length, busy: capable.reduce((sum, { busy }) => sum + busy, 0) }];
 }
 

@@ -15,7 +15,7 @@ export async function crashes(facts: Facts): Promise<Finding[]> {
   const recent = await readIncidents(facts.store, 'crashed', { fromMs: facts.nowMs - RECENT_MS });
   if (recent[0] === undefined) return [];
   const { pid, host } = recent[0].process;
-  const total = recent.length === 1 ? '' : ` That happened ${recent.length} times in ${duration(RECENT_MS)}.`;
+  const total = recent.length === 1 ? '' : ` ${recent.length} processes did so in ${duration(RECENT_MS)}.`;
   const text = `Process ${pid} on ${host} ended without shutting down.${total}`;
   const warning = { kind: 'crash', text, path: '/leases' } as const;
   if (!(await isCrashLoop(facts, recent))) return [warning];

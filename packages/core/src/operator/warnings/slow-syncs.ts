@@ -16,8 +16,9 @@ export async function slowSyncs(facts: Facts): Promise<Finding[]> {
   const slow = recent.filter(({ p50Ms }) => p50Ms >= limitMs);
   // Compares intervals, not syncs: a slow disk completes so few that one fast second would outweigh them.
   if (2 * slow.length < recent.length || slow.reduce((sum, { count }) => sum + count, 0) < SLOW_SYNCS_MIN) return [];
+  const usualMs = Math.round(Math.min(...slow.map(({ p50Ms }) => p50Ms)));
   const maxMs = Math.round(Math.max(...slow.map((point) => point.maxMs)));
-  const text = `${isSampled ? 'Database commits' : 'Disk syncs'} are taking ${limitMs} to ${maxMs} ms, and enqueues wait for them.`;
+  const text = `${isSampled ? 'Database commits' : 'Disk syncs'} are taking ${usualMs} to ${maxMs} ms, and enqueues wait for them.`;
   return [{ kind: 'slowSync', text, path: '/storage' }];
 }
 

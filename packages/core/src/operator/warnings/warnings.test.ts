@@ -56,7 +56,7 @@ it('warns while the commits of a store that does not measure its syncs are slow'
     }
     return (await warnings.list()).items.map(({ text }) => text);
   }
-  expect(await afterTwoMinutes()).toEqual([expect.stringContaining('Database commits are taking 500 to 800 ms')]);
+  expect(await afterTwoMinutes()).toEqual([expect.stringMatching(/^Database commits are taking [78]\d\d to 800 ms/)]);
   slow.mockRestore();
   expect(await afterTwoMinutes()).toEqual([]);
 });

@@ -77,8 +77,8 @@ function contentOf(
       return (
         <>
           {row.step && (
-            <span className={table.muted} title={visibleText(jobsText.atStep(row.step, row.state))}>
-              <VisibleText text={jobsText.atStep(row.step, row.state)} />{' '}
+            <span className={table.muted} title={visibleText(jobsText.atStep(row.step, row))}>
+              <VisibleText text={jobsText.atStep(row.step, row)} />{' '}
             </span>
           )}
           {row.lastError && <ErrorLine error={row.lastError} wanted={filter?.errorText ?? filter?.text} />}
