@@ -129,6 +129,8 @@ it('answers corrupted calls without stopping the engine or damaging the log', { 
       const args = corrupted(Reflect.get(await lease(), name), steps, odd);
       const outcome = await Promise.race([client.call(name, args, true), client.closed.then(() => 'disconnected')]);
       expect(outcome).not.toBe('disconnected');
+      // An odd value can be a valid duration of a hold, which would block the next lease.
+      if (name === 'release') await owner.clearHold({ kind: 'queue', queue: 'leased' });
     }),
     { seed, numRuns: Number(process.env.HOLDFAST_FUZZ_RUNS ?? 1500), endOnFailure: true },
   );
