@@ -44,6 +44,27 @@ test('deleting shows the job count, requires a reason and can be undone', async 
   expect(await states(app, 'mail')).toMatchObject({ dead: 4 });
 });
 
+test('reschedules one job, and then all selected jobs', async ({ page, app }) => {
+  const ids = await app.enqueue('mail', [{}, { delayMs: 3_600_000 }]);
+  const years = () => Promise.all(ids.map(async (id) => new Date((await app.store.job(id)).runAtMs).getFullYear()));
+  const dialog = page.getByRole('dialog');
+  await page.goto(`${app.url}jobs?job=${ids[0]}`);
+  const panel = page.getByRole('complementary', { name: 'Job' });
+  await panel.getByRole('button', { name: 'Reschedule' }).click();
+  await dialog.getByLabel(/^Start time/).fill('2090-06-01T08:00');
+  await dialog.getByRole('button', { name: 'Reschedule' }).click();
+  await expect(panel).toContainText('Rescheduled by');
+  expect((await years())[0]).toBe(2090);
+
+  await page.goto(`${app.url}jobs?state=scheduled`);
+  await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
+  await page.getByRole('button', { name: 'Reschedule' }).click();
+  await dialog.getByLabel(/^Start time/).fill('2091-06-01T08:00');
+  await dialog.getByRole('button', { name: 'Continue' }).click();
+  await dialog.getByRole('button', { name: /^Reschedule to/ }).click();
+  await expect.poll(years).toEqual([2091, 2091]);
+});
+
 test.describe('a job that changed after it was displayed', () => {
   test.use({ expectedErrors: [/409/] });
 

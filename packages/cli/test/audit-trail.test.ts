@@ -30,6 +30,7 @@ const LINE = '{"queue":"mail","name":"imported","payload":1}';
 function changes({ flow = '', job = '', stepped = '' }): [words: string[], entry: object][] {
   return [
     [['retry', 'queue:mail'], { act: 'redrive', target: { filter: { queue } }, outcome: { done: 1 } }],
+    [['reschedule', 'queue:mail', '--delay=1h'], { act: 'reschedule', outcome: { done: 3 } }],
     [['cancel', 'queue:mail', '--reason=Cleanup'], { act: 'cancel', reason: 'Cleanup', outcome: { done: 3 } }],
     [['pause', queue], { act: 'pause', target: { queue } }],
     [['resume', queue], { act: 'resume', target: { queue } }],

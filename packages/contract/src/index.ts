@@ -251,6 +251,7 @@ export type {
   RedrivesBody,
   RedrivesResponse,
   ReprioritiseBody,
+  RescheduleBody,
   ServerSentEvent,
   StorageResponse,
   TransferBody,

@@ -77,6 +77,7 @@ export {
   type ThreadRenewal,
   threadRenewalOf,
 } from './rules/thread-renewal.js';
+export { checkedRunAt } from './rules/validation/actions.js';
 export { CLAIM_REPLACED, checkBoolean, checkOneOf, isClaimAbandoned } from './rules/validation/calls.js';
 export { checkedEnding } from './rules/validation/endings.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';

@@ -16,6 +16,7 @@ export const JOB_EVENTS = [
   'remove',
   'replace',
   'transfer',
+  'reschedule',
 ] as const;
 
 /** An event that can happen to a stored job. */
@@ -26,8 +27,8 @@ export type JobEvent = (typeof JOB_EVENTS)[number];
  * means that the job is deleted. The type is exhaustive, so a new state or event does not compile until its row or
  * column is added.
  *
- * A failure, an expired lease or a crashed process becomes `retry` or `die`, depending on the attempts left. `release`
- * and `replace` lead to `scheduled` instead if they carry a delay. See docs/internals/job-lifecycle.md.
+ * A failure, an expired lease or a crashed process becomes `retry` or `die`, depending on the attempts left. `release`,
+ * `replace` and `reschedule` lead to `scheduled` instead if they carry a delay. See docs/internals/job-lifecycle.md.
  */
 export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' | 'forgotten'>> = {
   scheduled: {
@@ -45,6 +46,7 @@ export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' |
     remove: 'forgotten',
     replace: 'ready',
     transfer: 'scheduled',
+    reschedule: 'ready',
   },
   ready: {
     due: 'refused',
@@ -61,6 +63,7 @@ export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' |
     remove: 'forgotten',
     replace: 'ready',
     transfer: 'ready',
+    reschedule: 'ready',
   },
   leased: {
     due: 'refused',
@@ -77,6 +80,7 @@ export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' |
     remove: 'refused',
     replace: 'refused',
     transfer: 'refused',
+    reschedule: 'refused',
   },
   completed: {
     due: 'refused',
@@ -93,6 +97,7 @@ export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' |
     remove: 'forgotten',
     replace: 'refused',
     transfer: 'refused',
+    reschedule: 'refused',
   },
   dead: {
     due: 'refused',
@@ -109,6 +114,7 @@ export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' |
     remove: 'forgotten',
     replace: 'refused',
     transfer: 'refused',
+    reschedule: 'refused',
   },
   cancelled: {
     due: 'refused',
@@ -125,5 +131,6 @@ export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' |
     remove: 'forgotten',
     replace: 'refused',
     transfer: 'refused',
+    reschedule: 'refused',
   },
 };

@@ -197,6 +197,12 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
   /** Makes scheduled jobs ready immediately, including those waiting for a retry. Skips suspended jobs. */
   runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
+  /**
+   * Sets the start time of scheduled and ready jobs, and orders them by it. A time that has passed has the effect of
+   * `runNow`. For plans, the jobs count as changed. Skips suspended jobs. Absent if unsupported.
+   */
+  reschedule?(selection: Selection, runAtMs: number, by: ActionOrigin): Promise<ActionOutcome>;
+
   /** Changes the priority of scheduled and ready jobs, and reorders them accordingly. */
   reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome>;
 

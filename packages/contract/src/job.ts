@@ -219,7 +219,7 @@ export interface Attempt {
 /** An operator action in a job's history. */
 export interface OperatorAction {
   /** `clone` is recorded on the copy, not the original. A removal is recorded only in the log. */
-  readonly act: 'redrive' | 'cancel' | 'runNow' | 'reprioritise' | 'transfer' | 'clone';
+  readonly act: 'redrive' | 'cancel' | 'runNow' | 'reschedule' | 'reprioritise' | 'transfer' | 'clone';
   readonly atMs: number;
   readonly actor: string;
   readonly reason?: string;
@@ -246,7 +246,7 @@ export interface JobRow {
   readonly enqueuedAtMs: number;
   /** The earliest time at which the job can, or could, start. */
   readonly runAtMs: number;
-  /** When the state last changed. */
+  /** When the state last changed, or the job was rescheduled. */
   readonly updatedAtMs: number;
   readonly payloadBytes: number;
   /** When the job will be cancelled if it has not started. Absent after its first start, and if it has no expiry. */

@@ -52,6 +52,7 @@ export type { ListJobsOptions } from './producer/list-jobs.js';
 export { Queue } from './producer/queue.js';
 export type { GroupsOptions } from './producer/queue-controls.js';
 export { checkQueue, type QueueOptions } from './producer/queue-options.js';
+export type { RescheduleOptions, RescheduleOutcome } from './producer/reschedule-jobs.js';
 export type { StoredJob } from './producer/stored-job.js';
 export type { ScheduleDraft, ScheduleOptions, ScheduleSettings } from './schedules/schedule-options.js';
 export type { SchedulerEvents, SchedulerOptions } from './schedules/scheduler/scheduler.js';

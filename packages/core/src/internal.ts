@@ -31,7 +31,7 @@ export { SettingTable, settingsOfQueue } from './settings/setting-table.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
 export { stepRuns } from './steps/step-runs.js';
 export type { CallContext } from './worker/chunk-context.js';
-export { checkedChunk, checkedConcurrency } from './worker/handler-plan.js';
+export { checkedChunk, checkedConcurrency, checkedNewConcurrency } from './worker/handler-plan.js';
 export { GATEWAY_BACKOFF } from './worker/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { type Receipt, RemoteWorkers } from './worker/remote-workers.js';

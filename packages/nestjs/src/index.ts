@@ -117,6 +117,8 @@ export {
   pgOutbox,
   pgOutboxTable,
   Queue,
+  type RescheduleOptions,
+  type RescheduleOutcome,
   rawCodec,
   richCodec,
   type ScheduleOptions,

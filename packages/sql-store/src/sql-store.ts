@@ -63,6 +63,7 @@ import {
   type BackgroundTasks,
   checkedEnding,
   checkedKeyLookup,
+  checkedRunAt,
   isClaimAbandoned,
   publishFailures,
   releaseHeldCalls,
@@ -229,6 +230,10 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
 
   async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#action(() => ({ kind: 'runNow' }), selection, by);
+  }
+
+  async reschedule(selection: Selection, runAtMs: number, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#action(() => ({ kind: 'reschedule', runAtMs: checkedRunAt(runAtMs) }), selection, by);
   }
 
   async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {

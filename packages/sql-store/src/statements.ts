@@ -140,6 +140,11 @@ export interface Statements
   runNow: StatementSignature<ActionValues, AffectedRow>;
   /** Locks those of these jobs that are ready, and unchanged since the snapshot if there is one. */
   lockUnchanged: StatementSignature<[numbers: readonly number[], snapshot: string | null], AffectedRow>;
+  /** Keeps only each job's latest `historyMax` such actions, because an application can postpone a job without end. */
+  reschedule: StatementSignature<
+    [...ActionValues, runAtMs: number, historyMax: number],
+    AffectedRow & { readonly waits_ms: number }
+  >;
   reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;
   /** Moves jobs to another queue, skipping those that are already in it. Suspended jobs stay suspended. */
   transfer: StatementSignature<[...ActionValues, queueId: number], AffectedRow & { readonly was_follower?: boolean }>;

@@ -156,6 +156,7 @@ export class StoreRuntime<Transaction> {
       { ...common, browser, planner: this.planner, rules },
       {
         changed: (queueIds) => this.#waker.ready(queueIds),
+        delayed: (jobs) => this.#waker.starting(jobs),
         ended: (leases) => this.#leasesCancelled(leases),
         noticed,
         keysReleased: () => resumeFollowers(database, (jobs) => this.#waker.starting(jobs)),

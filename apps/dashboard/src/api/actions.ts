@@ -19,12 +19,13 @@ import { postJson } from './http.js';
 const UNAFFECTED_QUERIES = ['meta', 'plan'];
 
 /** The actions on a single job, as the API names them. */
-export type JobActionKind = 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer';
+export type JobActionKind = 'redrive' | 'runNow' | 'reschedule' | 'cancel' | 'remove' | 'reprioritise' | 'transfer';
 
 export interface JobActionVariables {
   readonly id: string;
   readonly action: JobActionKind;
   readonly reason?: string;
+  readonly runAtMs?: number;
   readonly priority?: number;
   /** The destination queue of a transfer. */
   readonly queue?: string;

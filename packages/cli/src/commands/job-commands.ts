@@ -83,6 +83,7 @@ function defineShowJob(program: Command, runner: Runner): void {
 function defineChanges(program: Command, runner: Runner): void {
   const changes = [
     ['retry', 'Makes dead jobs ready again', 'Their attempts are reset to 0.'],
+    ['reschedule', 'Changes when scheduled and ready jobs start', 'Requires --delay or --at.'],
     ['cancel', 'Cancels scheduled, ready and running jobs', 'This cannot be undone.'],
   ] as const;
   for (const [name, summary, details] of changes) {
@@ -98,6 +99,11 @@ function defineChanges(program: Command, runner: Runner): void {
         await runner.onStore(access, changeJobs, { name, store, filter, timeZone, ...options });
       });
     if (name === 'retry') command.option('--skip-unneeded-children', 'skips spawned jobs whose parent has moved on');
+    if (name === 'reschedule') {
+      command
+        .option('--delay <duration>', 'starts the jobs this long from now, such as 30s or 2h')
+        .option('--at <time>', 'starts the jobs at this time, such as "2027-03-01 08:00", in the zone of --tz');
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-import { durationMs } from '@holdfast/contract/filter';
+import { durationMs, isTimeZone, periodOf } from '@holdfast/contract/filter';
 import { mustBe, oneOf } from '@holdfast/contract/internal';
 import { expandHome, storePlace, withoutPasswords } from '../source/store-place.js';
 
@@ -48,6 +48,18 @@ export function parseDuration(flag: string, text: string): number {
   const parsedMs = durationMs(text.trim());
   if (parsedMs === undefined) throw invalidValue(flag, 'a duration such as 30s, 5m, 2h or 1d', text);
   return parsedMs;
+}
+
+export function parseTime(
+  name: string,
+  text: string,
+  nowMs: number,
+  timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone,
+): number {
+  if (!isTimeZone(timeZone)) throw invalidValue('--tz', 'a time zone such as UTC or Europe/Berlin', timeZone);
+  const timeMs = text.toLowerCase() === 'now' ? nowMs : periodOf(text.trim(), nowMs, timeZone)?.fromMs;
+  if (timeMs !== undefined && timeMs >= 0) return timeMs;
+  throw invalidValue(name, 'a date or time since 1970, such as 2027-01-01 or 2027-01-01T08:00Z', text);
 }
 
 export function parseChoice<const Choice extends string>(

@@ -1,10 +1,14 @@
 import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore } from '@holdfast/contract';
 import { jobIdOf } from '@holdfast/contract/filter';
-import { jobDetails, withStepSearch } from '@holdfast/core/internal/operator';
+import { checkedMs, STORE_LIMITS } from '@holdfast/contract/rules';
+import type { RescheduleOutcome } from '@holdfast/core';
+import { jobDetails, SKIP_REASONS, withStepSearch } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
+import { parseDuration, parseTime, UsageError } from '../commands/values.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { timeText } from '../jobs/job-text.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
@@ -12,33 +16,38 @@ import { type FilterWords, jobFilter } from './job-filter.js';
 import { stateText } from './job-text.js';
 import { printFinalFailures } from './steps.js';
 
-interface ChangeCommand extends StoreCommand<'retry' | 'cancel'>, FilterWords {
+interface ChangeCommand extends StoreCommand<'retry' | 'reschedule' | 'cancel'>, FilterWords {
   readonly all: boolean;
   readonly dryRun: boolean;
   readonly skipUnneededChildren?: boolean;
   readonly reason?: string;
+  readonly delay?: string;
+  readonly at?: string;
 }
 
 const CHANGED = 'changed state meanwhile';
 
 const ACTIONS = {
   retry: {
-    method: 'redrive',
     past: 'Retried',
     states: 'dead',
     missed: `${CHANGED}, died because a dependency did, or shared a debounce key with a newer or unfinished job`,
   },
-  cancel: { method: 'cancel', past: 'Cancelled', states: 'scheduled, ready or running', missed: CHANGED },
+  reschedule: { past: 'Rescheduled', states: 'scheduled or ready', missed: CHANGED },
+  cancel: { past: 'Cancelled', states: 'scheduled, ready or running', missed: CHANGED },
 } as const;
 
-/** Retries or cancels the jobs that match when the command starts. Jobs that change state later are left alone. */
+/** Changes the jobs that match when the command starts. Jobs that change state later are left alone. */
 export async function changeJobs(command: ChangeCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
-  const { method, past, states: stateNames, missed } = ACTIONS[command.name];
+  const { past, states: stateNames, missed } = ACTIONS[command.name];
   const selection = await selectionOf(command, store, context.now());
   const actions = actionsOn(store, context).selection;
-  const plan = await actions.plan(method, selection, command);
-  const { eligible, halfDone, unneededChildren, eligibleStates: states } = plan;
-  const done = command.dryRun ? 0 : await actions.apply(plan, commandUser(context, command.reason));
+  const plan = await actions.plan(changeOf(command, context.now()), selection, command);
+  const { action, eligible, halfDone, unneededChildren, eligibleStates: states } = plan;
+  const reasons: RescheduleOutcome['reasons'] = {};
+  const by = commandUser(context, command.reason);
+  const done = command.dryRun ? 0 : await actions.apply(plan, by, (batch) => Object.assign(reasons, batch.reasons));
+  const exempt = Object.entries(reasons);
 
   const { out } = context;
   const matched = plan.matched.value;
@@ -49,23 +58,37 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
       eligible,
       done,
       states: plan.states,
+      ...(action.kind === 'reschedule' && { runAtMs: action.runAtMs, reasons }),
       ...(halfDone && { halfDone }),
       ...(plan.finalFailures && { finalFailures: plan.finalFailures }),
       ...(unneededChildren && { unneededChildren }),
     });
   else {
-    out.line(
-      command.dryRun ? `Would ${command.name} ${counted(eligible, 'job')}.` : `${past} ${counted(done, 'job')}.`,
-    );
+    const time = action.kind === 'reschedule' ? ` to ${timeText(action.runAtMs)}` : '';
+    const verb = command.dryRun ? `Would ${command.name}${time && ' up to'}` : past;
+    out.line(`${verb} ${counted(command.dryRun ? eligible : done, 'job')}${time}.`);
+    for (const [id, reason] of exempt) out.line(`Skipped ${id}, because ${SKIP_REASONS[reason]}.`);
     if (halfDone) out.line(`${countText(halfDone.value)} of them had done some steps, which are not undone.`);
     if (unneededChildren) out.line(unneededText(unneededChildren, command));
     const others = JOB_STATES.filter((state) => plan.states[state] && !states.includes(state));
     const skipped = others.map((state) => `${countText(plan.states[state] ?? 0)} ${stateText(state)}`).join(', ');
     if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
-    if (!command.dryRun && done < eligible) out.line(`${counted(eligible - done, 'job')} ${missed}.`);
+    const unexplained = eligible - done - exempt.length;
+    if (!command.dryRun && unexplained > 0) out.line(`${counted(unexplained, 'job')} ${missed}.`);
     if (plan.finalFailures) printFinalFailures(plan.finalFailures, context);
   }
-  return 'ids' in selection && eligible === 0 ? EXIT.rejected : EXIT.ok;
+  return 'ids' in selection && eligible === exempt.length ? EXIT.rejected : EXIT.ok;
+}
+
+function changeOf(command: ChangeCommand, nowMs: number): 'redrive' | 'cancel' | { runAtMs: number } {
+  if (command.name === 'reschedule') return { runAtMs: startTimeOf(command, nowMs) };
+  return command.name === 'retry' ? 'redrive' : 'cancel';
+}
+
+function startTimeOf({ delay, at, timeZone }: ChangeCommand, nowMs: number): number {
+  if (at !== undefined && delay === undefined) return parseTime('--at', at, nowMs, timeZone);
+  if (at !== undefined || delay === undefined) throw new UsageError('Give either --delay or --at, but not both.');
+  return nowMs + checkedMs('--delay', parseDuration('--delay', delay), 0, STORE_LIMITS.delayMsMax);
 }
 
 function unneededText(count: number, { skipUnneededChildren, dryRun }: ChangeCommand): string {

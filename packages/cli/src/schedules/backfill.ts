@@ -1,10 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { InvalidArgumentError, type JobStore, RequestMismatchError } from '@holdfast/contract';
-import { periodOf } from '@holdfast/contract/filter';
 import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { adviseIfUncertain, CommandError } from '../command-error.js';
-import { invalidValue } from '../commands/values.js';
+import { parseTime } from '../commands/values.js';
 import { EXIT } from '../exit-code.js';
 import { timeText } from '../jobs/job-text.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
@@ -42,12 +41,7 @@ export async function backfill(command: BackfillCommand, store: JobStore, contex
 }
 
 function rangeOf({ from, to }: BackfillCommand, timeZone: string, nowMs: number) {
-  const instantOf = (name: string, text: string): number => {
-    const instantMs = text.toLowerCase() === 'now' ? nowMs : periodOf(text.trim(), nowMs, timeZone)?.fromMs;
-    if (instantMs !== undefined && instantMs >= 0) return instantMs;
-    throw invalidValue(name, 'a date or time since 1970, such as 2027-01-01 or 2027-01-01T08:00Z', text);
-  };
-  const [fromMs, toMs] = [instantOf('<from>', from), instantOf('<to>', to)];
+  const [fromMs, toMs] = [parseTime('<from>', from, nowMs, timeZone), parseTime('<to>', to, nowMs, timeZone)];
   if (fromMs < toMs) return { fromMs, toMs };
   throw usageError(`<to> is not included, so it must be later than <from>, but received '${from}' and '${to}'.`);
 }

@@ -9,6 +9,7 @@ export type BulkAction =
       /** For `redrive`: leaves out the spawned jobs whose parent has moved on without them. Default: false. */
       readonly skipUnneededChildren?: boolean;
     }
+  | { readonly kind: 'reschedule'; readonly runAtMs: number }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 

@@ -45,6 +45,8 @@ export interface MetaResponse extends ServerTime {
     readonly enqueue?: boolean;
     /** Moving jobs to another queue. */
     readonly transfer?: boolean;
+    /** Changing the start time of jobs. */
+    readonly reschedule?: boolean;
     /** The routes under `schedules`. */
     readonly schedules?: boolean;
     /** The routes under `limits` and `groups`, and `group` in filters. */
@@ -244,6 +246,11 @@ export interface TransferBody extends JobActionBody {
   readonly allowNewQueue?: boolean;
 }
 
+/** POST jobs/:id/actions/reschedule (operator) */
+export interface RescheduleBody extends JobActionBody {
+  readonly runAtMs: number;
+}
+
 /** POST jobs/:id/actions/reprioritise (operator) */
 export interface ReprioritiseBody extends JobActionBody {
   readonly priority: number;
@@ -310,7 +317,7 @@ export interface BulkPlanResponse extends ServerTime {
   readonly plan: Omit<SelectionPlan, 'asOf' | 'superseded'> & {
     /** The number of jobs whose state allows the action. */
     readonly eligible: number;
-    /** For `runNow`: at most this many eligible jobs are suspended, and will be skipped. Absent if none is. */
+    /** For `runNow` and `reschedule`: at most this many eligible jobs are skipped as suspended. Absent if none is. */
     readonly suspendedMax?: number;
     /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
     readonly halfDone?: Total;
@@ -382,6 +389,8 @@ export interface ActivityEntry {
     readonly operation?: string;
     /** The destination queue of a transfer. */
     readonly toQueue?: string;
+    /** The time to which the jobs were rescheduled. */
+    readonly runAtMs?: number;
   };
   readonly reason?: string;
   /** `begun`: the action is in progress, or the server stopped before recording its outcome. */

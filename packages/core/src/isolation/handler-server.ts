@@ -5,6 +5,7 @@ import { defaultCodec } from '../codecs/default-codec.js';
 import { encodeWithin, OVERSIZED } from '../codecs/size-limit.js';
 import { toJobError } from '../errors/job-error.js';
 import { flowMethods } from '../flows/flow-context.js';
+import { withBullWarnings } from '../options/bull-leftovers.js';
 import { runInFreshContext } from '../runtime/async-context.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
@@ -132,7 +133,9 @@ class Attempt {
 
   async #work(handler: StepHandler): Promise<unknown> {
     try {
-      return await this.#call.run(() => runInFreshContext(() => handler(this.#given.job, this.#context())));
+      // An isolate has no store, so its warnings are process warnings.
+      const job = withBullWarnings(this.#given.job, process);
+      return await this.#call.run(() => runInFreshContext(() => handler(job, this.#context())));
     } finally {
       await this.#cleanups.run();
       // An unhandled rejection ends the isolate in this event loop turn. Wait for it, so that it fails this attempt and

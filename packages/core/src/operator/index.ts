@@ -1,6 +1,7 @@
 // The operator layer, for Holdfast's own packages. It may change in any release.
 
 export { jobDetails } from '../job-files/matching-jobs.js';
+export { SKIP_REASONS } from '../producer/reschedule-jobs.js';
 export type { JobChange } from './actions/job-actions.js';
 export type { AlertMonitor } from './alerts/alert-monitor.js';
 export { type ActingPerson, actingPerson } from './audit/acting-person.js';

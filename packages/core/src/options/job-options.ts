@@ -78,7 +78,7 @@ export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: J
 }
 
 /** A start in the past means now. Anything that is not a finite number is left for the store to reject. */
-function notNegative(ms: number): number {
+export function notNegative(ms: number): number {
   return Number.isFinite(ms) && ms < 0 ? 0 : ms;
 }
 

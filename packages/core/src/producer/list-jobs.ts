@@ -13,6 +13,8 @@ export interface ListJobsOptions<Name extends string = string> {
   readonly states?: readonly JobState[] | undefined;
   /** Default: all names. */
   readonly name?: Name | undefined;
+  /** Default: all jobs, with or without a group. An explicit `undefined` is an error. */
+  readonly group?: string;
   /**
    * Receives each job that is left out because the codec cannot decode it. It is awaited, and an error that it throws
    * ends the iteration. Default: log a warning.
@@ -29,18 +31,30 @@ export async function* listJobs(
   readCodec: () => Promise<PayloadCodec>,
   options: ListJobsOptions,
 ): AsyncGenerator<StoredJob> {
-  checkKeys(OPTIONS, options, ['states', 'name', 'onUndecodable']);
+  checkKeys(OPTIONS, options, ['states', 'name', 'group', 'onUndecodable']);
   const store = storeWith(given, ['browse'], 'list jobs');
-  const { states = JOB_STATES, name, onUndecodable = (job) => warnUndecodable(store, job) } = options;
+  const { states = JOB_STATES, name, group, onUndecodable = (job) => warnUndecodable(store, job) } = options;
   if (!Array.isArray(states)) throw invalidValue(optionOf(OPTIONS, 'states'), states, 'an array of states');
   for (const [index, state] of states.entries()) checkState(optionOf(OPTIONS, `states[${index}]`), state, JOB_STATES);
   if (typeof onUndecodable !== 'function')
     throw invalidValue(optionOf(OPTIONS, 'onUndecodable'), onUndecodable, 'a function');
+  // A tenant id that is missing by mistake must not select the jobs of all tenants.
+  if ('group' in options && typeof group !== 'string')
+    throw invalidValue(optionOf(OPTIONS, 'group'), group, 'a string');
   if (states.length === 0) return;
 
   // Several states share one pass. With a pass for each, a job that moves between them would be missed or repeated.
-  const filter = { queue, ...(name !== undefined && { name }), ...(states.length === 1 && { state: states[0] }) };
-  const matches = (job: JobRow) => job.queue === queue && states.includes(job.state) && job.name === (name ?? job.name);
+  const filter = {
+    queue,
+    ...(name !== undefined && { name }),
+    ...(group !== undefined && { group }),
+    ...(states.length === 1 && { state: states[0] }),
+  };
+  const matches = (job: JobRow) =>
+    job.queue === queue &&
+    states.includes(job.state) &&
+    job.name === (name ?? job.name) &&
+    job.group === (group ?? job.group);
   const detailsOf = freshDetails(store);
   for await (const rows of matchingPages(store, filter)) {
     for await (const detail of detailsOf(rows.filter(matches).map(({ id }) => id))) {
@@ -48,7 +62,7 @@ export async function* listJobs(
       if (!matches(detail)) continue;
       let job: StoredJob;
       try {
-        job = toStoredJob(detail, await readCodec());
+        job = toStoredJob(detail, await readCodec(), store);
       } catch (error) {
         await onUndecodable(detail, error);
         continue;

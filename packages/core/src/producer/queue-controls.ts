@@ -19,12 +19,14 @@ import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../limits/limits.js';
+import { warnIfKey } from '../options/bull-leftovers.js';
 import { withDefaultActor } from '../options/default-actor.js';
 import { checkTransfer } from '../queue-rules/check-transfer.js';
 import { withFinalFailures } from '../steps/final-failures.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';
 import type { QueueStore } from './queue-options.js';
+import { type RescheduleOptions, type RescheduleOutcome, rescheduleJobs, startTimeOf } from './reschedule-jobs.js';
 
 /** The options of `Queue.groups`. `limit` defaults to 50. */
 export type GroupsOptions = Partial<Omit<GroupsRequest, 'queue'>>;
@@ -49,7 +51,8 @@ export abstract class QueueControls<Transaction> {
    */
   redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<RedriveOutcome> {
     const [dead, origin] = [this.#dead(jobs), withDefaultActor(by)];
-    return withFinalFailures(this.store, dead, () => new JobDependencies(this.store).redrive(dead, origin));
+    const redrive = () => new JobDependencies(this.store).redrive(dead, origin);
+    return this.#explainMissing(jobs, withFinalFailures(this.store, dead, redrive));
   }
 
   /**
@@ -57,12 +60,12 @@ export abstract class QueueControls<Transaction> {
    * scheduled or ready jobs of this queue.
    */
   cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.cancel(this.#waiting(jobs), withDefaultActor(by));
+    return this.#explainMissing(jobs, this.store.cancel(this.#waiting(jobs), withDefaultActor(by)));
   }
 
   /** Permanently deletes jobs. Running jobs are skipped, so cancel them first. */
   remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by));
+    return this.#explainMissing(jobs, new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by)));
   }
 
   /**
@@ -77,7 +80,22 @@ export abstract class QueueControls<Transaction> {
 
   /** Makes scheduled jobs ready immediately, including those that are waiting for a retry. */
   runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.runNow(this.#waiting(jobs), withDefaultActor(by));
+    return this.#explainMissing(jobs, this.store.runNow(this.#waiting(jobs), withDefaultActor(by)));
+  }
+
+  /**
+   * Changes when scheduled or ready jobs start, including those that are waiting for a retry. It skips jobs that wait
+   * in a step or for another job, or that would expire first, and lists them in `reasons`.
+   * @example
+   * await mail.reschedule([id], { delayMs: 3_600_000 });
+   */
+  async reschedule(
+    ids: readonly JobId[],
+    options: RescheduleOptions,
+    by?: Partial<ActionOrigin>,
+  ): Promise<RescheduleOutcome> {
+    const runAtMs = await startTimeOf(this.store, options);
+    return this.#explainMissing(ids, rescheduleJobs(this.store, { ids }, runAtMs, withDefaultActor(by)));
   }
 
   /** Changes the priority of scheduled or ready jobs. Lower numbers run first. */
@@ -86,7 +104,7 @@ export abstract class QueueControls<Transaction> {
     priority: number,
     by?: Partial<ActionOrigin>,
   ): Promise<ActionOutcome> {
-    return this.store.reprioritise(this.#waiting(jobs), priority, withDefaultActor(by));
+    return this.#explainMissing(jobs, this.store.reprioritise(this.#waiting(jobs), priority, withDefaultActor(by)));
   }
 
   /**
@@ -102,7 +120,7 @@ export abstract class QueueControls<Transaction> {
     if (store.transfer === undefined)
       throw new InvalidArgumentError('store', 'Cannot transfer jobs: the store does not implement transfer.');
     await checkTransfer(store, this.#waiting(jobs), queue);
-    return transferJobs(store, this.#waiting(jobs), queue, withDefaultActor(by));
+    return this.#explainMissing(jobs, transferJobs(store, this.#waiting(jobs), queue, withDefaultActor(by)));
   }
 
   /**
@@ -163,6 +181,15 @@ export abstract class QueueControls<Transaction> {
   async groups(options: GroupsOptions = {}): Promise<GroupPage<GroupStatus>> {
     checkKeys(optionsOf('groups'), options, ['limit', 'prefix', 'heldByDeadJob']);
     return this.#limits.groups({ ...options, limit: options.limit ?? 50, queue: this.name });
+  }
+
+  async #explainMissing<Outcome extends ActionOutcome>(
+    jobs: readonly JobId[] | string,
+    action: Promise<Outcome>,
+  ): Promise<Outcome> {
+    const outcome = await action;
+    if (typeof jobs !== 'string' && outcome.skipped.missing) await warnIfKey(this.store, this.name, jobs[0]!);
+    return outcome;
   }
 
   /** Created on use, because a store need not support limits. */

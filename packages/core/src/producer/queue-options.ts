@@ -24,6 +24,7 @@ export type QueueStore<Transaction = never> = Pick<
   | 'cancel'
   | 'remove'
   | 'runNow'
+  | 'reschedule'
   | 'reprioritise'
   | 'transfer'
   | 'pause'

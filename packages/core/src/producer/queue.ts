@@ -24,6 +24,7 @@ import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { AnySchemas } from '../codecs/schemas.js';
 import { readOr } from '../errors/error-cause.js';
 import type { DraftOptions, JobDraft } from '../flows/producer/draft.js';
+import { warnIfKey } from '../options/bull-leftovers.js';
 import { withDefaultActor } from '../options/default-actor.js';
 import {
   CALL_KEYS,
@@ -176,7 +177,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
    */
   async job(id: JobId): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
     const detail = await this.store.job(id);
-    return detail?.queue === this.name ? toStoredJob(detail, await this.#readCodec()) : undefined;
+    if (detail === undefined) await warnIfKey(this.store, this.name, id);
+    return detail?.queue === this.name ? toStoredJob(detail, await this.#readCodec(), this.store) : undefined;
   }
 
   /**

@@ -1,5 +1,5 @@
 import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
-import { type BackgroundTask, CLAIM_REPLACED } from '@holdfast/contract/internal';
+import { type BackgroundTask, CLAIM_REPLACED, realTime } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../runtime/delays.js';
 import type { CrashSuspects } from './crash-suspects.js';
 import type { Demand, Lanes } from './lanes.js';
@@ -12,6 +12,7 @@ const CLAIM_WAIT_MS = 300_000;
 const UNWANTED_DELAY_MS = 1000;
 /** How often a worker claims while it must not leave a claim waiting. */
 const POLL_MS = 50;
+const CLOSED_CHECK_MS = 1000;
 
 export interface ClaimLoopParts {
   readonly plan: WorkerPlan;
@@ -84,7 +85,7 @@ export class ClaimLoop {
     while (!stopped.aborted) {
       const demand = this.#demand();
       if (demand.limit <= 0) {
-        await slots.changed();
+        await (slots.concurrency === 0 ? this.#waitWhilePaused() : slots.changed());
         continue;
       }
       try {
@@ -114,6 +115,18 @@ export class ClaimLoop {
       }
       if (failures > 0) await pause(plan.clock, retryPauseMs(failures), stopped);
     }
+  }
+
+  /** Like a waiting claim, this keeps the process alive until the store is closed. */
+  async #waitWhilePaused(): Promise<void> {
+    const { plan, slots, task } = this.#parts;
+    // No later claim would clear the failure of the last one.
+    task.reset();
+    const timer = realTime.setTimeout(() => {
+      if (plan.store.health?.().status !== 'closed') timer.refresh();
+    }, CLOSED_CHECK_MS);
+    await slots.changed();
+    realTime.clearTimeout(timer);
   }
 
   /** Makes a claim and those that follow from it, and then starts chunks. @returns the size of the first claim */

@@ -166,7 +166,39 @@ describe('a change of concurrency', () => {
     expect(await store.workers()).toMatchObject([{ busy: 1, free: 0 }]);
   });
 
-  it.each([0, 1.5, 1001, '2'])('rejects %j, and keeps the value', async (concurrency) => {
+  it('pauses only this worker at 0, and lets its handlers finish', async () => {
+    const worker = await start({ handler });
+    await add('t');
+    worker.concurrency = 0;
+    await add('mmm');
+    await finish('t');
+    expect(await queue.counts()).toMatchObject({ completed: 1, leased: 0, ready: 3 });
+    await start({ handler, name: 'other', concurrency: 1 });
+    expect([worker.running, running.length]).toEqual([0, 1]);
+    worker.concurrency = 5;
+    await settled();
+    expect(worker.running).toBe(2);
+  });
+
+  it('starts no further job of a claim once a handler has paused it', async () => {
+    await add('mmm');
+    const worker: Worker = create({ handler: () => void Object.assign(worker, { concurrency: 0 }) }).start();
+    await settled();
+    expect(await queue.counts()).toMatchObject({ completed: 1, ready: 2 });
+  });
+
+  it('returns the jobs of a waiting chunk at 0', async () => {
+    const worker = await start({ chunks: { m: { size: 5, waitMs: 1000, handler: () => {} } } });
+    await add('mm');
+    worker.concurrency = 0;
+    await clock.advance(2000);
+    expect(await queue.counts()).toMatchObject({ ready: 2 });
+    worker.concurrency = 1;
+    await clock.advance(2000);
+    expect(await queue.counts()).toMatchObject({ completed: 2 });
+  });
+
+  it.each([-1, 1.5, 1001, '2'])('rejects %j, and keeps the value', async (concurrency) => {
     const worker = await start({ handler });
     expect(() => Object.assign(worker, { concurrency })).toThrow('concurrency must be');
     expect(worker.concurrency).toBe(10);

@@ -176,6 +176,7 @@ async function eventOf(
     job: toEventJob(
       { ...job, token: '', leaseMs: 0, ...(headers && { headers }), ...(timeoutMs && { timeoutMs }) },
       payload,
+      plan.store,
     ),
     durationMs: 0,
     error: failure,

@@ -101,6 +101,12 @@ export function checkedConcurrency(concurrency: number, option = 'concurrency'):
   return concurrency;
 }
 
+/** A change at run time also accepts 0, which as an option is more likely an unset variable. */
+export function checkedNewConcurrency(concurrency: number): number {
+  checkInteger('concurrency', concurrency, 0, STORE_LIMITS.claimJobsMax);
+  return concurrency;
+}
+
 /** Applies the default. @throws InvalidArgumentError */
 export function checkedChunk(option: string, chunk: ChunkOptions): Required<ChunkOptions> {
   checkKeys(option, chunk);

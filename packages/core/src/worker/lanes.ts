@@ -120,7 +120,9 @@ export class Lanes {
       const lane = this.of(job);
       const isAlone = lane.chunk === undefined || runsAlone(job);
       lane.claimsSingly ||= isAlone;
-      if (!isAlone && lane.filling?.space) lane.filling.add(this.#parts.createRun(job));
+      // The handler of an earlier job may have paused the worker.
+      if (this.#slots.concurrency === 0) excess.push(job);
+      else if (!isAlone && lane.filling?.space) lane.filling.add(this.#parts.createRun(job));
       else if (this.#freeSlots(lane, free) <= 0) excess.push(job);
       else {
         free--;

@@ -5,7 +5,7 @@ import type { CancelledRuns } from './cancelled-runs.js';
 import type { Outcome } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 import type { SettleListener } from './settle-batch.js';
-import type { EventJob, WorkerActivity, WorkerEmitter } from './worker-events.js';
+import { CompletedEvent, type EventJob, type WorkerActivity, type WorkerEmitter } from './worker-events.js';
 
 /** The parts of the worker that RunEnd uses. */
 export interface EndParts {
@@ -45,7 +45,7 @@ export class RunEnd implements SettleListener {
     const isResultLost = result === 'okWithoutResult';
     if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull', run.leased), 'result', run.eventJob);
     if (result === 'ok' || isResultLost) onAccepted(run.eventJob, outcome, this.#runMs);
-    report(run.eventJob, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, this.#parts);
+    report(run, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, this.#parts);
     onEnded(run);
   }
 
@@ -65,7 +65,7 @@ function postponedError({ id }: EventJob): HoldfastError {
 }
 
 function report(
-  job: EventJob,
+  { eventJob: job, returned }: RunningJob,
   outcome: Outcome,
   result: SettleResult,
   durationMs: number,
@@ -82,7 +82,7 @@ function report(
   switch (outcome.kind) {
     case 'completed':
       scheduleResults?.add(job, 'completed');
-      events.emit('completed', { job, durationMs });
+      events.emit('completed', new CompletedEvent(job, durationMs, returned));
       break;
     case 'cancelled':
       scheduleResults?.add(job, 'cancelled');

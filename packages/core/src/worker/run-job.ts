@@ -13,6 +13,7 @@ import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
 import { readOr } from '../errors/error-cause.js';
+import { withBullWarnings } from '../options/bull-leftovers.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
 import type { Writable } from '../runtime/writable.js';
 import { SCHEDULE_ID_HEADER } from '../schedules/ticks.js';
@@ -130,22 +131,25 @@ function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunPart
       // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
       if (run.aborted !== undefined) throw run.aborted;
       parts.events.emit('started', { job: run.eventJob });
+      withBullWarnings(job, parts.store);
       return run.chunk?.join(job, run) ?? parts.runInContext(() => parts.handlerOf(job.name)(job, run));
     },
     (hasThrown, value): Outcome => {
       if (hasThrown && value !== undefined && value === run.handover) return { kind: 'released' };
       if (hasThrown) return outcomeOfThrow(value, run.aborted, timeout);
       run.warnIfAborted();
-      return value === undefined ? { kind: 'completed' } : complete(run.eventJob, value, parts);
+      return value === undefined ? { kind: 'completed' } : complete(run, value, parts);
     },
   );
 }
 
 /** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
-function complete(job: EventJob, returned: unknown, parts: RunParts): Outcome {
+function complete(run: RunningJob, returned: unknown, parts: RunParts): Outcome {
+  const job = run.eventJob;
   try {
     if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
     if (returned === WRAPPED) throw wrappedResult();
+    if (returned !== OVERSIZED) run.returned = returned;
     const bytesMax = STORE_LIMITS.resultBytesMax;
     // An isolated handler's result may already have been found too large.
     const result = returned === OVERSIZED ? OVERSIZED : encodeWithin(parts.codec, returned, 'result', bytesMax);

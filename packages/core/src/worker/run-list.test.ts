@@ -5,7 +5,8 @@ import type { LeaseRenewer } from './lease-renewer.js';
 import { RunList } from './run-list.js';
 import { RunningJob } from './running-job.js';
 
-const run = (id: string) => new RunningJob({ id } as LeasedJob, 'worker', {} as LeaseRenewer, {} as JobNotes, 0);
+const run = (id: string) =>
+  new RunningJob({ id } as LeasedJob, { name: 'worker', store: {} }, {} as LeaseRenewer, {} as JobNotes, 0);
 
 it('contains exactly the runs that were added and not removed', () => {
   const list = new RunList();

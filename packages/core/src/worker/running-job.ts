@@ -70,6 +70,8 @@ export class RunningJob implements StepContext {
   hasProgress = false;
   /** The handler's outcome, which is available even after the attempt was abandoned. Never rejects. */
   work: Promise<Outcome> | undefined;
+  /** What the handler has returned. */
+  returned: unknown;
   /** Present if the job belongs to a flow or a batch. */
   flowReads: MemberReads | undefined;
   /** Set while the worker is closing. The next step throws it, because that step might not end in time. */
@@ -88,15 +90,15 @@ export class RunningJob implements StepContext {
 
   constructor(
     leased: LeasedJob,
-    worker: string,
+    worker: { readonly name: string; readonly store: object },
     leases: Leases,
     notes: Notes,
     nowMs: number,
     runInContext = runInCurrentContext,
   ) {
     this.leased = leased;
-    this.eventJob = toEventJob(leased, undefined);
-    this.worker = worker;
+    this.eventJob = toEventJob(leased, undefined, worker.store);
+    this.worker = worker.name;
     this.startedAtMs = nowMs;
     this.leaseEndsAtMs = nowMs + leased.leaseMs;
     this.#leases = leases;

@@ -1,4 +1,5 @@
 import type { Hold, LeasedJob, SettleResult } from '@holdfast/contract';
+import { BULL_PROPERTIES, warnOfBullProperty } from '../options/bull-leftovers.js';
 import type { JobMap, JobName } from '../options/job-options.js';
 import type { Emitter } from '../runtime/emitter.js';
 import type { Writable } from '../runtime/writable.js';
@@ -12,7 +13,25 @@ export type EventJob = JobFacts & { readonly payload: unknown };
 
 /** Loggers and `JSON.stringify` skip an inherited accessor. It is also cheaper than a non-enumerable property. */
 class Job {
+  readonly #store: object;
   #payload: unknown;
+
+  static {
+    for (const property of BULL_PROPERTIES) {
+      Object.defineProperty(Job.prototype, property, {
+        get(this: Job & JobFacts): void {
+          if (#store in this) warnOfBullProperty(this.#store, this.queue);
+        },
+        set(value: unknown): void {
+          Object.defineProperty(this, property, { value, writable: true, enumerable: true, configurable: true });
+        },
+      });
+    }
+  }
+
+  constructor(store: object) {
+    this.#store = store;
+  }
 
   get payload(): unknown {
     return this.#payload;
@@ -24,8 +43,8 @@ class Job {
 }
 
 /** The result can be logged without revealing its payload. */
-export function toEventJob(facts: JobFacts, payload: unknown): EventJob {
-  const job = new Job() as unknown as Writable<EventJob>;
+export function toEventJob(facts: JobFacts, payload: unknown, store: object): EventJob {
+  const job = new Job(store) as unknown as Writable<EventJob>;
   job.payload = payload;
   // `Object.assign` would measurably slow down short jobs.
   job.id = facts.id;
@@ -43,6 +62,23 @@ export function toEventJob(facts: JobFacts, payload: unknown): EventJob {
   if (facts.noticeTag !== undefined) job.noticeTag = facts.noticeTag;
   if (facts.group !== undefined) job.group = facts.group;
   return job;
+}
+
+/** Keeps the result out of logs, as `Job` does the payload. */
+export class CompletedEvent {
+  readonly job: EventJob;
+  readonly durationMs: number;
+  readonly #result: unknown;
+
+  constructor(job: EventJob, durationMs: number, result: unknown) {
+    this.job = job;
+    this.durationMs = durationMs;
+    this.#result = result;
+  }
+
+  get result(): unknown {
+    return this.#result;
+  }
 }
 
 /**
@@ -74,8 +110,8 @@ export type WorkerEmitter = Emitter<{ [Name in keyof WorkerEvents]: WorkerEvent<
 export interface WorkerEvents {
   /** An attempt begins, or continues after a wait. Emitted just before the handler is called. */
   started: { readonly job: JobFacts };
-  /** The handler returned and the job is completed. */
-  completed: { readonly job: JobFacts; readonly durationMs: number };
+  /** The handler returned `result`, and the job is completed. Logging or copying the event leaves out `result`. */
+  completed: { readonly job: JobFacts; readonly durationMs: number; readonly result?: unknown };
   /** A handler reported progress. Emitted with the latest value, about every 250 ms at most. */
   progress: { readonly job: JobFacts; readonly progress: unknown };
   /** An attempt failed and the job will be retried. `error` is what the handler threw. */

@@ -24,7 +24,7 @@ import { ClaimLoop } from './claim-loop.js';
 import { CrashSuspects } from './crash-suspects.js';
 import { DeathReporter } from './death-reporter.js';
 import { endedAttemptsOf, type LocalWorker, localWorkersOf } from './ended-attempts.js';
-import { checkedConcurrency, planWarnings } from './handler-plan.js';
+import { checkedNewConcurrency, planWarnings } from './handler-plan.js';
 import { JobNotes } from './job-notes.js';
 import { Lanes } from './lanes.js';
 import { LeaseGuard } from './lease-guard.js';
@@ -156,8 +156,8 @@ export class Worker<Jobs extends object = JobMap> {
 
   /**
    * The maximum number of handler calls at the same time. It can be changed while the worker runs. A lower value does
-   * not interrupt running handlers.
-   * @throws InvalidArgumentError if the new value is not an integer from 1 to 1,000
+   * not interrupt running handlers, and 0 pauses the worker.
+   * @throws InvalidArgumentError if the new value is not an integer from 0 to 1,000
    */
   get concurrency(): number {
     return this.#slots.concurrency;
@@ -165,7 +165,8 @@ export class Worker<Jobs extends object = JobMap> {
 
   set concurrency(concurrency: number) {
     if (concurrency === this.#slots.concurrency) return;
-    this.#slots.concurrency = checkedConcurrency(concurrency);
+    this.#slots.concurrency = checkedNewConcurrency(concurrency);
+    if (concurrency === 0) this.#handBackWaiting(() => true);
     this.#claimLoop.restart();
   }
 
@@ -312,7 +313,11 @@ export class Worker<Jobs extends object = JobMap> {
   #applyHold({ queue, group }: JobFacts, { limiter }: Hold): void {
     const isHeld = ({ leased }: RunningJob): boolean =>
       limiter !== undefined || (leased.queue === queue && (group === undefined || leased.group === group));
-    for (const run of this.#lanes.withdraw(isHeld)) {
+    this.#handBackWaiting(isHeld);
+  }
+
+  #handBackWaiting(matches: (run: RunningJob) => boolean): void {
+    for (const run of this.#lanes.withdraw(matches)) {
       run.abandon();
       void this.#handBack(run.eventJob).then(() => this.#slots.end(run));
     }
@@ -373,7 +378,7 @@ export class Worker<Jobs extends object = JobMap> {
   #createRun(job: LeasedJob): RunningJob {
     const run = new RunningJob(
       job,
-      this.name,
+      this.#plan,
       this.#leases,
       this.#notes,
       this.#plan.clock.monotonicMs(),
@@ -429,7 +434,9 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   async #releaseUnstarted(jobs: readonly LeasedJob[]): Promise<void> {
-    await Promise.all(jobs.map(async (job) => this.#release(toEventJob(job, await readPayload(job, this.#plan)))));
+    await Promise.all(
+      jobs.map(async (job) => this.#release(toEventJob(job, await readPayload(job, this.#plan), this.#plan.store))),
+    );
   }
 
   async #release(job: EventJob): Promise<void> {

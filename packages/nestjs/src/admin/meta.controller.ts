@@ -44,6 +44,7 @@ export class MetaController extends OperatorController {
         clone: allowClone,
         enqueue: this.options.allowEnqueue === true,
         transfer: has(store.transfer),
+        reschedule: has(store.reschedule),
         schedules: supportsEntries(store),
         alerts: supportsEntries(store),
         limits: hasLimits(store),

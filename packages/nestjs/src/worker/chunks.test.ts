@@ -234,7 +234,9 @@ describe('concurrency', () => {
     workers.setConcurrency('search', 7);
     await app.get(LazyModuleLoader).load(() => ({ module: class Late {}, providers: [Indexer] }));
     expect(workers.list()).toMatchObject([{ concurrency: 7 }]);
-    expect(() => workers.setConcurrency('search', 0)).toThrow('concurrency must be');
+    workers.setConcurrency('search', 0);
+    expect(workers.list()).toMatchObject([{ concurrency: 0 }]);
+    expect(() => workers.setConcurrency('search', -1)).toThrow('concurrency must be');
     expect(() => workers.setConcurrency('serach', 1)).toThrow('one that has a processor');
   });
 

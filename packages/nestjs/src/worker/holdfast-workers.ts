@@ -1,6 +1,6 @@
 import { checkOneOf } from '@holdfast/contract/internal';
 import { checkedRun, type JobMap } from '@holdfast/core';
-import { checkedConcurrency, runInFreshContext } from '@holdfast/core/internal';
+import { checkedNewConcurrency, runInFreshContext } from '@holdfast/core/internal';
 import {
   type BeforeApplicationShutdown,
   Injectable,
@@ -66,7 +66,7 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
         return changedConcurrency ?? checkedRun(options).concurrency;
       },
       set concurrency(concurrency) {
-        changedConcurrency = checkedConcurrency(concurrency);
+        changedConcurrency = checkedNewConcurrency(concurrency);
         worker?.setConcurrency(concurrency);
       },
       on(event, call) {
@@ -98,11 +98,11 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
 
   /**
    * Changes the `concurrency` of a queue's processors in this process, until it exits. A lower value does not interrupt
-   * running handlers.
+   * running handlers, and 0 pauses the worker.
    * @throws InvalidArgumentError if the value is invalid, or the queue has no processor in this application
    */
   setConcurrency(queue: string, concurrency: number, connection?: string): void {
-    this.#lifecycle.setConcurrency(queue, checkedConcurrency(concurrency), connection);
+    this.#lifecycle.setConcurrency(queue, checkedNewConcurrency(concurrency), connection);
   }
 
   /** Reports each worker in this process: its job names, its state and its running handlers. */

@@ -72,7 +72,7 @@ const SECTIONS = {
   Batch: exactly<KeysOf<core.BatchOptions | core.BatchAddOptions>>()('callback name sealWithinMs requestId from'),
   Actions: exactly<KeysOf<contract.ActionOrigin | contract.PauseOptions>>()('actor reason forMs'),
   'Listing and cleaning': exactly<KeysOf<core.ListJobsOptions | core.CleanOptions>>()(
-    'states name onUndecodable state olderThanMs',
+    'states name group onUndecodable state olderThanMs',
   ),
   Processor: exactly<keyof nestjs.ProcessorSettings>()(
     'queue connection autoStart concurrency concurrencyByName leaseMs timeoutMs retryOnError backoffs steps isolation file names',

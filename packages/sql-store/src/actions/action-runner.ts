@@ -9,6 +9,7 @@ import {
 } from '@holdfast/contract';
 import { isSingleJob } from '@holdfast/contract/internal';
 import { transferAndResume } from '../followers/followers.js';
+import type { Start } from '../leases/claim-waker.js';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
@@ -24,6 +25,7 @@ import type { Batch, SelectionPlanner } from './selection-planner.js';
 export type Action =
   | { readonly kind: 'redrive' }
   | { readonly kind: 'cancel' | 'remove' | 'runNow' }
+  | { readonly kind: 'reschedule'; readonly runAtMs: number }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string }
   | { readonly kind: 'end'; readonly ending: JobEnding };
@@ -34,6 +36,7 @@ const SLICE = 500;
 const ATTEMPTS_MAX = 20;
 /** With a snapshot, one retry is enough: the job has either left its planned state or was updated in place. */
 const PLANNED_ATTEMPTS_MAX = 2;
+const RESCHEDULES_KEPT = 100;
 
 /** A `null` snapshot selects the jobs whether or not they have changed. */
 type Selected = Omit<Batch, 'snapshot'> & { readonly snapshot: string | null };
@@ -48,6 +51,8 @@ type Skipped = Partial<Record<JobState | 'missing', number>>;
 export interface ActionListeners {
   /** Called with the queues in which jobs may have become ready. */
   readonly changed: (queueIds: readonly number[]) => void;
+  /** Called with the jobs that got a start time in the future. */
+  readonly delayed: (jobs: readonly Start[]) => void;
   /** Called with the leases that the action ended. */
   readonly ended: (leases: readonly LeaseKey[]) => void;
   /** Called after a statement that wrote end notices. */
@@ -99,6 +104,7 @@ export class ActionRunner {
     const cancellation: Cancellation = { leases: [], hasNotices: false };
     const listeners: ActionListeners = {
       changed: () => {},
+      delayed: () => {},
       ended: (leases) => cancellation.leases.push(...leases),
       noticed: () => {
         cancellation.hasNotices = true;
@@ -155,6 +161,12 @@ export class ActionRunner {
     return this.#parts.database.transaction((queries) => redrive(queries, values, rules, isSingle));
   }
 
+  async #reschedule(values: ActionValues, runAtMs: number): Promise<readonly AffectedRow[]> {
+    const rows = await this.#parts.database.run('reschedule', [...values, runAtMs, RESCHEDULES_KEPT]);
+    this.#listeners.delayed(rows.filter(({ waits_ms }) => waits_ms > 0));
+    return rows;
+  }
+
   async #run(
     action: Exclude<Action, { kind: 'redrive' }>,
     values: ActionValues,
@@ -163,6 +175,7 @@ export class ActionRunner {
     const { database } = this.#parts;
     const [numbers, snapshot] = values;
     if (action.kind === 'remove') return database.run('remove', [numbers, snapshot]);
+    if (action.kind === 'reschedule') return this.#reschedule(values, action.runAtMs);
     if (action.kind === 'reprioritise') return database.run('reprioritise', [...values, action.priority]);
     if (action.kind === 'transfer') return transferAndResume(database, [...values, queueId]);
     if (action.kind !== 'end') return database.run(action.kind, values);
@@ -198,7 +211,7 @@ export class ActionRunner {
 function appliesTo(action: Action, job: LocatedRow): boolean {
   if (action.kind === 'end') return job.state === 'ready' || appliesTo({ kind: 'runNow' }, job);
   if (action.kind === 'transfer' && job.queue === action.queue) return false;
-  if (action.kind === 'runNow' && isSuspended(job)) return false;
+  if ((action.kind === 'runNow' || action.kind === 'reschedule') && isSuspended(job)) return false;
   if (action.kind === 'redrive' && hasFailed(job)) return false;
   return LIFECYCLE[job.state][action.kind] !== 'refused';
 }

@@ -223,6 +223,45 @@ export const runNow: Statement<'runNow'> = {
   },
 };
 
+/** Suspended jobs are skipped. */
+export const reschedule: Statement<'reschedule'> = {
+  scope: 'transaction',
+  async run(db, [numbers, snapshot, actor, reason, runAtMs, historyMax]) {
+    const ready = await lockJobs<WaitingRow>(db, 'ready', numbers, planned(snapshot));
+    const where = sql`x.suspended_run_at_ms is null and ${planned(snapshot)}`;
+    const scheduled = await lockJobs<WaitingRow>(db, 'scheduled', numbers, where);
+    const gone = [...ready, ...scheduled];
+    if (gone.length === 0) return [];
+    const change = await changeOf(db);
+    const { atMs } = change;
+    const isLater = runAtMs > atMs;
+    const moved = gone.map((row) => ({
+      ...row,
+      ...entryColumns(change),
+      run_at_ms: Math.max(runAtMs, atMs),
+      rank_ms: isLater ? runAtMs : Math.min(row.rank_ms, atMs),
+    }));
+    await deleteRows(db, 'ready', numbersOf(ready));
+    await deleteRows(db, 'scheduled', numbersOf(scheduled));
+    await insertWaiting(db, moved, () => !isLater);
+    await recordActions(db, gone, change, { act: 'reschedule', actor, reason });
+    await trimReschedules(db, numbersOf(gone), historyMax);
+    const ledger = new LedgerEntry();
+    for (const row of ready) ledger.addJob(row, 'ready', -1);
+    for (const row of scheduled) ledger.addJob(row, 'scheduled', -1);
+    for (const row of gone) ledger.addJob(row, isLater ? 'scheduled' : 'ready');
+    await ledger.write(db, change);
+    return affectedRows(gone).map((row) => ({ ...row, waits_ms: runAtMs - atMs }));
+  },
+};
+
+async function trimReschedules(db: StatementContext, numbers: readonly number[], historyMax: number): Promise<void> {
+  const oldest = await db.rows<{ readonly id: number }>(sql`
+    select min(id) as id from hf.act force index (act_of_job) where number in (${numbers}) and act = 'reschedule'
+    group by number having count(*) > ${historyMax}`);
+  for (const { id } of oldest) await db.rows(sql`delete from hf.act where id = ${id}`);
+}
+
 export const lockUnchanged: Statement<'lockUnchanged'> = {
   scope: 'transaction',
   run: async (db, [numbers, snapshot]) =>

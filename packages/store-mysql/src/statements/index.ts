@@ -59,6 +59,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   redrive: actions.redrive,
   runNow: actions.runNow,
   lockUnchanged: actions.lockUnchanged,
+  reschedule: actions.reschedule,
   reprioritise: actions.reprioritise,
   transfer: actions.transfer,
   remove: actions.remove,

@@ -155,6 +155,50 @@ ${appendLedger('gone', {
 })}
 select number, queue_id from gone`;
 
+const IS_LATER = `($5::int8 > ${NOW})`;
+const NEW_TIMES = {
+  run_at_ms: `greatest($5::int8, ${NOW})`,
+  rank_ms: `case when ${IS_LATER} then $5::int8 else least(x.rank_ms, ${NOW}) end`,
+};
+
+/**
+ * Reschedules the jobs in `table`, and lists them in `from_<table>`. A job that `stays` there is updated in place, so
+ * that concurrent calls wait for each other instead of missing its row.
+ */
+function rescheduleIn(table: string, chosen: string, stays: string, otherTable: string): string {
+  return `
+in_${table} as (
+  update hf.${table} x set run_at_ms = ${NEW_TIMES.run_at_ms}, rank_ms = ${NEW_TIMES.rank_ms}, updated_at_ms = ${NOW},
+    changed_in = default
+  where ${chosen} and ${stays} returning *),
+left_${table} as (delete from hf.${table} where ${chosen} and not (${stays}) returning *),
+to_${otherTable} as (
+  insert into hf.${otherTable} (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
+  select ${liveColumns('x', NEW_TIMES)}, ${NOW}, x.expires_at_ms, x.debounced_since_ms from left_${table} x),
+from_${table} as (
+  select number, queue_id, group_key, attempts, '${table}' as was
+  from (select * from in_${table} union all select * from left_${table}) x)`;
+}
+
+/** $5 is the new time, and $6 the number of such actions that a job's history keeps. Suspended jobs are skipped. */
+export const RESCHEDULE = `
+with ${MOMENT},
+${rescheduleIn('ready', CHOSEN, `not ${IS_LATER}`, 'scheduled')},
+${rescheduleIn('scheduled', `${CHOSEN} and suspended_run_at_ms is null`, IS_LATER, 'ready')},
+gone as materialized (select * from from_ready union all select * from from_scheduled),
+trimmed as (
+  delete from hf.act where ctid = any(array(
+    select a.ctid from gone x cross join lateral (
+      select ctid from hf.act where number = x.number and act = 'reschedule' order by id desc offset $6::int8 - 1) a))),
+${recordAction('reschedule', 'gone')},
+${wakeGroups('gone')},
+${appendLedger('gone', {
+  ready: `count(*) filter (where not ${IS_LATER}) - ${WAITING.ready}`,
+  scheduled: `count(*) filter (where ${IS_LATER}) - ${WAITING.scheduled}`,
+  retrying: `count(*) filter (where ${IS_LATER} and x.attempts > 0) - ${WAITING.retrying}`,
+})}
+select number, queue_id, $5::int8 - ${NOW} as waits_ms from gone`;
+
 export const LOCK_UNCHANGED = `select number, queue_id from hf.ready where ${CHOSEN} for update`;
 
 /** $5 is the new priority. */

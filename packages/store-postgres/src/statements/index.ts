@@ -107,6 +107,7 @@ const TEXTS = {
   redrive: actions.REDRIVE,
   runNow: actions.RUN_NOW,
   lockUnchanged: actions.LOCK_UNCHANGED,
+  reschedule: actions.RESCHEDULE,
   reprioritise: actions.REPRIORITISE,
   transfer: actions.TRANSFER,
   remove: actions.REMOVE,

@@ -47,7 +47,7 @@ export type StoreCall =
   | { readonly type: 'note'; readonly picks: readonly number[]; readonly note: Note }
   | {
       readonly type: 'action';
-      readonly action: PlainAction | 'reprioritise' | 'transfer';
+      readonly action: PlainAction | 'reschedule' | 'reprioritise' | 'transfer';
       readonly target: readonly number[] | JobState;
       readonly priority: number;
       readonly queue: string;
@@ -318,7 +318,7 @@ function mark(random: SeededRandom): Operation {
 function action(random: SeededRandom): Operation {
   return {
     type: 'action',
-    action: random.pick([...PLAIN_ACTIONS, 'reprioritise', 'transfer'] as const),
+    action: random.pick([...PLAIN_ACTIONS, 'reschedule', 'reprioritise', 'transfer'] as const),
     target: random.chance(1 / 3) ? random.pick(JOB_STATES) : picks(random),
     priority: random.below(3),
     queue: random.pick(QUEUES),

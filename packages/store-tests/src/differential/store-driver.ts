@@ -10,6 +10,7 @@ import {
   type QueueSummary,
   RequestMismatchError,
 } from '@holdfast/contract';
+import { storeTime } from '@holdfast/contract/internal';
 import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
 import { FlowDriver, readNotices } from './flow-operations.js';
 import { type LimitCall, priorityOf, SCOPES } from './limit-operations.js';
@@ -222,6 +223,12 @@ export class StoreDriver {
   async #action({ action, target, priority, queue }: CallOf<'action'>): Promise<unknown> {
     const selection =
       typeof target === 'string' ? { all: { state: target } } : { ids: target.map((pick) => this.#id(pick)) };
+    if (action === 'reschedule')
+      return this.store.reschedule?.(
+        selection,
+        (await storeTime(this.store as EntryStore)) + [-1, 50, 5000][priority]!,
+        BY,
+      );
     if (action === 'reprioritise') return this.store.reprioritise(selection, priority, BY);
     if (action === 'transfer') return this.store.transfer?.(selection, queue, BY);
     return this.store[action](selection, BY);

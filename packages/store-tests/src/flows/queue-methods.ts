@@ -16,6 +16,7 @@ export function exerciseQueueMethods(test: FlowTest): void {
   const add = (title: string, run: (deployment: Deployment) => Promise<void>, retention = {}) =>
     test(title, (createStorage) => Deployment.run(createStorage, run, retention));
   add('jobs() yields each job once while the queue changes', listWhileChanging);
+  add('jobs() lists one group, whose jobs can then be rescheduled', rescheduleGroup);
   add('clean() measures age from the end of a job', cleanByAge);
   add('clean() spares a job that is retried or replaced meanwhile', cleanWhileChanging);
   add('clean() releases keys, ordered groups and flows, also of jobs with steps', cleanFeatures);
@@ -40,6 +41,18 @@ async function payloadsOf(jobs: AsyncIterable<{ readonly payload: unknown }>): P
   const payloads: unknown[] = [];
   for await (const { payload } of jobs) payloads.push(payload);
   return payloads;
+}
+
+async function rescheduleGroup(deployment: Deployment): Promise<void> {
+  const queue = deployment.queue(QUEUE);
+  await queue.enqueueMany(MANY.map((job) => ({ ...job, group: job.payload === 7 ? 'Acme' : 'acme' })));
+  await queue.enqueue('send', 'no group');
+  const ids: string[] = [];
+  for await (const { id } of queue.jobs({ group: 'acme' })) ids.push(id);
+  expect(await queue.reschedule(ids, { delayMs: HOUR_MS })).toEqual({ matched: 229, done: 229, skipped: {} });
+  expect(await payloadsOf(queue.jobs({ states: ['ready'] }))).toEqual(['no group', 7]);
+  for (const group of [undefined, ''])
+    await expect(payloadsOf(queue.jobs({ group: group as string }))).rejects.toThrow('group');
 }
 
 async function listWhileChanging(deployment: Deployment): Promise<void> {

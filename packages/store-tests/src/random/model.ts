@@ -159,6 +159,10 @@ export class Model {
       case 'extend':
         this.#settle(call);
         break;
+      case 'reschedule':
+        if (call.result.done === 0 || !('ids' in call.args[0])) break;
+        for (const changed of this.#plans.values()) changed.add(this.job(call.args[0].ids[0]!));
+        break;
       case 'endJobs':
         this.#end(call);
         break;

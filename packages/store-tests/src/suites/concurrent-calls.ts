@@ -240,12 +240,13 @@ async function actOn(
   random: SeededRandom,
   which: Parameters<JobStore['cancel']>[0],
 ): Promise<void> {
-  const how = random.below(12);
+  const how = random.below(14);
   if (how < 5) await store.transfer?.(which, random.pick(QUEUES), BY);
   else if (how < 7) await store.remove(which, BY);
   else if (how < 8) await store.cancel(which, BY);
   else if (how < 9) await store.runNow(which, BY);
   else if (how < 10) await store.reprioritise(which, random.below(3), BY);
+  else if (how < 12) await store.reschedule?.(which, Date.now() + random.pick([-100, 100]), BY);
   else await store.redrive(which, BY);
 }
 

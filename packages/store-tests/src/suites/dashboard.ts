@@ -101,6 +101,7 @@ const TESTS: Readonly<
       workers: true,
       events: true,
       transfer: true,
+      reschedule: true,
       latency: false,
     });
     await die(store, 2, 'mailbox 1 is full');

@@ -222,6 +222,7 @@ async function act(store: Store): Promise<void> {
   await store.pause('mail', BY);
   await store.resume('mail', BY);
   await store.reprioritise({ ids }, 3, BY);
+  for (const runAtMs of [2 ** 42, 2 ** 43, 0, 0]) await store.reschedule({ ids }, runAtMs, BY);
   for (const queue of ['moved', 'mail']) await store.transfer({ ids }, queue, BY);
   await store.job((await store.clone(ids[0]!, BY))!.id);
   const { asOf } = await store.plan({ ids });

@@ -49,6 +49,7 @@ export function exerciseGroupColumns<Transaction>(databaseTest: DatabaseTest<Tra
     await store.transfer(ids, 'mail', BY);
     await store.runNow(ids, BY);
     await store.reprioritise(ids, 3, BY);
+    for (const runAtMs of [2 ** 42, 0]) await store.reschedule(ids, runAtMs, BY);
     await store.release([{ ...(await claimOne()), delayMs: 1 }]);
     for (const then of [{ retryInMs: 0 }, 'dead'] as const) {
       await store.fail([{ ...(await claimOne()), error: ERROR, then }]);

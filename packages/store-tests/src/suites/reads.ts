@@ -44,6 +44,15 @@ export function exerciseReads<Transaction>(databaseTest: DatabaseTest<Transactio
   databaseTest('a search counts and pages past the jobs that the database rules out', expectExactCursors);
   databaseTest('no response holds many large payloads', (harness) => expectBoundedReads(harness, port));
   databaseTest('a list of jobs ends early if their errors are large', expectBoundedHistories);
+  databaseTest('a job keeps only its latest 100 changes of time, and its other actions', async (harness) => {
+    const queue = new Queue('mail', { store: await harness.open() });
+    const { id } = await queue.enqueue('send', null);
+    await queue.reprioritise([id], 1, { reason: 'first' });
+    const reasons = Array.from({ length: 102 }, (_, index) => `${index}`);
+    for (const reason of reasons) await queue.store.reschedule?.({ ids: [id] }, 0, { actor: 'ada', reason });
+    expect((await queue.job(id))?.acts.map(({ reason }) => reason)).toEqual(['first', ...reasons.slice(2)]);
+  });
+
   databaseTest('queue.jobs() reads a page in a few round trips', async (harness) => {
     const { store, fewestTrips } = await openCounted(harness, port);
     await store.enqueue(Array.from({ length: 200 }, (_, index) => ({ ...JOB, dedupe: { key: `${index}` } })));

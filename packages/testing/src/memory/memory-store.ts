@@ -59,7 +59,13 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedEnding, checkedKeyLookup, isClaimAbandoned, releaseHeldCalls } from '@holdfast/contract/internal';
+import {
+  checkedEnding,
+  checkedKeyLookup,
+  checkedRunAt,
+  isClaimAbandoned,
+  releaseHeldCalls,
+} from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedClaim,
@@ -208,6 +214,10 @@ export class MemoryStore implements JobStore {
 
   async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#actions.apply({ kind: 'runNow' }, selection, by);
+  }
+
+  async reschedule(selection: Selection, runAtMs: number, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#actions.apply({ kind: 'reschedule', runAtMs: checkedRunAt(runAtMs) }, selection, by);
   }
 
   async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {

@@ -2,6 +2,7 @@ import type { AdminRole, BulkAction, JobResponse, LimitScope } from '@holdfast/c
 import type { JobActionKind } from '../../api/actions.js';
 import { formatScope } from '../../format/limits.js';
 import { formatNoun } from '../../format/number.js';
+import { formatDuration } from '../../format/time.js';
 
 type ActionKind = BulkAction['kind'];
 
@@ -32,6 +33,14 @@ export const actionLabels: Readonly<Record<ActionKind, ActionLabels>> = {
     done: 'made ready',
     can: 'run now',
     description: 'Scheduled jobs become ready immediately, including those waiting for a retry.',
+  },
+  reschedule: {
+    verb: 'Reschedule',
+    doing: 'Rescheduling',
+    done: 'rescheduled',
+    can: 'be rescheduled',
+    description:
+      'Scheduled and ready jobs get a new start time, unless they wait in a step or for another job, or would expire.',
   },
   cancel: {
     verb: 'Cancel',
@@ -79,6 +88,10 @@ export const actionText = {
   reasonRequired: 'Reason',
   reasonPlaceholder: 'Saved in the audit trail',
   priority: 'Priority (0 is highest)',
+  zones: { local: 'local time', utc: 'UTC' },
+  startTime: (zone: string) => `Start time (${zone})`,
+  timeRequired: 'Enter a date and time.',
+  startsIn: (ms: number) => (ms > 0 ? `That is in ${formatDuration(ms)}.` : 'A time in the past means now.'),
   toQueue: 'Destination queue',
   queueRequired: 'Choose a destination queue.',
   sameQueue: 'The job is already in that queue.',
@@ -93,6 +106,7 @@ export const actionText = {
   jobTitle: {
     redrive: 'Retry this job',
     runNow: 'Run this job now',
+    reschedule: 'Reschedule this job',
     cancel: 'Cancel this job',
     remove: 'Delete this job',
     reprioritise: 'Change the priority of this job',
@@ -103,6 +117,7 @@ export const actionText = {
   jobDescription: {
     redrive: 'The job becomes ready again and its attempt count restarts at 0. Its history is kept.',
     runNow: 'The job skips its remaining delay and becomes ready immediately.',
+    reschedule: 'The job waits until the new time. In an ordered group, the jobs behind it wait too.',
     cancel:
       'The job will not run again. If it is running, its handler is signalled to stop, and its result is discarded.',
     remove: 'The job is permanently deleted, with its payload and history.',

@@ -9,14 +9,13 @@ import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
 import { FinalFailuresBanner } from './final-failures-banner.js';
-import { isPriority, PriorityField } from './priority-field.js';
-import { QueueField } from './queue-field.js';
+import { useActionParameter } from './use-action-parameter.js';
 import { useSubmitAction } from './use-submit-action.js';
 
 export interface JobActionRequest {
   readonly kind: 'job';
   readonly action: JobActionKind;
-  readonly job: Pick<JobRow, 'id' | 'name' | 'queue' | 'state' | 'attempts' | 'priority'>;
+  readonly job: Pick<JobRow, 'id' | 'name' | 'queue' | 'state' | 'attempts' | 'priority' | 'runAtMs'>;
   readonly steps?: JobResponse['steps'];
   readonly onDone?: () => void;
 }
@@ -30,8 +29,8 @@ interface JobActionDialogProps {
 export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
   const { action, job, onDone } = request;
   const [reason, setReason] = useState('');
-  const [priority, setPriority] = useState(String(job.priority));
-  const [queue, setQueue] = useState('');
+  const parameter = useActionParameter(action, job);
+  const { kind: _kind, ...values } = parameter.action;
   const blockedAt = action === 'redrive' ? request.steps?.blockedAt : undefined;
   const apply = useJobAction();
   const send = useSubmitAction({
@@ -47,8 +46,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
       id: job.id,
       action,
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
-      ...(action === 'reprioritise' ? { priority: Number(priority) } : {}),
-      ...(action === 'transfer' ? { queue } : {}),
+      ...values,
     });
   return (
     <Dialog open title={actionText.jobTitle[action]} closeLabel={actionText.close} onClose={onClose}>
@@ -58,7 +56,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
         confirm={blockedAt ? actionText.retryAnyway : actionText.jobVerb(action)}
         dismiss={action === 'cancel' ? actionText.keepJob : undefined}
         danger={action === 'remove' || action === 'cancel'}
-        disabledReason={validationError(request, priority, queue)}
+        disabledReason={parameter.problem}
         onSubmit={submit}
         onClose={onClose}
       >
@@ -73,21 +71,9 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
             <VisibleText text={job.id} />
           </code>
         </p>
-        {action === 'reprioritise' && <PriorityField priority={priority} onPriority={setPriority} />}
-        {action === 'transfer' && <QueueField queue={queue} onQueue={setQueue} />}
-        <ReasonField
-          reason={reason}
-          autoFocus={action !== 'reprioritise' && action !== 'transfer'}
-          onReason={setReason}
-        />
+        {parameter.field}
+        <ReasonField reason={reason} autoFocus={parameter.field === undefined} onReason={setReason} />
       </ActionForm>
     </Dialog>
   );
-}
-
-/** Explains why the form cannot be submitted yet, or returns `undefined` if it can. */
-function validationError({ action, job }: JobActionRequest, priority: string, queue: string): string | undefined {
-  if (action === 'reprioritise') return isPriority(priority) ? undefined : actionText.priority;
-  if (action !== 'transfer') return undefined;
-  return queue === '' ? actionText.queueRequired : queue === job.queue ? actionText.sameQueue : undefined;
 }

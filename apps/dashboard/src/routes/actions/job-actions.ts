@@ -6,6 +6,7 @@ import { useFeature } from '../../api/meta.js';
 const ALLOWED_STATES: Readonly<Record<JobActionKind, readonly JobState[]>> = {
   redrive: ['dead'],
   runNow: ['scheduled'],
+  reschedule: ['scheduled', 'ready'],
   cancel: ['scheduled', 'ready', 'leased'],
   reprioritise: ['scheduled', 'ready'],
   transfer: ['scheduled', 'ready'],
@@ -13,13 +14,24 @@ const ALLOWED_STATES: Readonly<Record<JobActionKind, readonly JobState[]>> = {
 };
 
 /** In display order, with destructive actions last. */
-const JOB_ACTIONS: readonly JobActionKind[] = ['redrive', 'runNow', 'reprioritise', 'transfer', 'cancel', 'remove'];
+const JOB_ACTIONS: readonly JobActionKind[] = [
+  'redrive',
+  'runNow',
+  'reschedule',
+  'reprioritise',
+  'transfer',
+  'cancel',
+  'remove',
+];
 
 /** The actions that the server supports and `state` allows. If `state` is undefined, all supported actions. */
 export function useJobActions(state: JobState | undefined): readonly JobActionKind[] {
-  const transfers = useFeature('transfer');
+  const supported: Partial<Record<JobActionKind, boolean>> = {
+    transfer: useFeature('transfer'),
+    reschedule: useFeature('reschedule'),
+  };
   return JOB_ACTIONS.filter((action) => state === undefined || ALLOWED_STATES[action].includes(state)).filter(
-    (action) => action !== 'transfer' || transfers,
+    (action) => supported[action] !== false,
   );
 }
 
@@ -30,8 +42,12 @@ export function diedWithoutRunning({ state, attempts }: Pick<JobRow, 'state' | '
 
 /** False for an action that the job's state allows, but that the server skips because the job needs other jobs. */
 export function appliesTo(job: Pick<JobRow, 'state' | 'attempts' | 'suspended'>, action: JobActionKind): boolean {
-  if (action === 'runNow') return !job.suspended;
+  if (changesTime(action)) return !job.suspended;
   return action !== 'redrive' || !diedWithoutRunning(job);
+}
+
+export function changesTime(action: JobActionKind): boolean {
+  return action === 'runNow' || action === 'reschedule';
 }
 
 /** Deleting and cloning jobs require the admin role. */

@@ -6,6 +6,7 @@ import { formatAge } from '../../format/time.js';
 const actionLabels: Readonly<Record<string, string>> = {
   redrive: 'Retry',
   runNow: 'Run now',
+  reschedule: 'Reschedule',
   cancel: 'Cancel',
   remove: 'Delete',
   drain: 'Drain',
@@ -66,7 +67,7 @@ export const activityText = {
   ids: (count: number) => formatNoun(count, 'job'),
   queue: (queue: string) => `queue ${queue}`,
   inQueue: (queue: string) => `in ${queue}`,
-  toQueue: (queue: string) => `to ${queue}`,
+  to: (destination: string) => `to ${destination}`,
   limitTarget: ({ act, target: { queue, group, limiter } }: ActivityEntry) =>
     [
       act === 'setGroupDefaults' && 'each group',

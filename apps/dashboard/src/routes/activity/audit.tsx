@@ -10,6 +10,7 @@ import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
+import { formatDateTime } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { filterSummary } from '../bulk/bulk-text.js';
@@ -123,7 +124,7 @@ function LimitTarget({ entry }: { readonly entry: ActivityEntry }) {
 }
 
 function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
-  const { ids, idsCount, filter, errorLabel, queue, operation, toQueue, schedule, flow, alert } = target;
+  const { ids, idsCount, filter, errorLabel, queue, operation, toQueue, runAtMs, schedule, flow, alert } = target;
   if (alert !== undefined) return <VisibleText text={alert} />;
   if (flow !== undefined) {
     return (
@@ -142,6 +143,7 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
       </>
     );
   }
+  const destination = runAtMs === undefined ? toQueue : formatDateTime(runAtMs);
   const [only] = ids ?? [];
   if (only !== undefined && (idsCount ?? ids?.length) === 1) {
     return (
@@ -151,7 +153,7 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
         </Link>
         {target.step !== undefined && ` · ${visibleText(target.step)}`}
         {target.message !== undefined && ` · ${visibleText(target.message)}`}
-        {toQueue !== undefined && ` ${activityText.toQueue(visibleText(toQueue))}`}
+        {destination !== undefined && ` ${activityText.to(visibleText(destination))}`}
       </>
     );
   }
@@ -160,7 +162,7 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
     ...(queue === undefined ? [] : [activityText.queue(visibleText(queue))]),
     ...(filter === undefined ? [] : [filterSummary(filter, errorLabel)]),
     ...(operation === undefined ? [] : [activityText.operation(visibleText(operation))]),
-    ...(toQueue === undefined ? [] : [activityText.toQueue(visibleText(toQueue))]),
+    ...(destination === undefined ? [] : [activityText.to(visibleText(destination))]),
   ];
   return <span>{words.join(' · ')}</span>;
 }

@@ -11,8 +11,7 @@ import { ActionForm, ReasonField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
 import { actionLabels, actionText } from '../actions/action-text.js';
 import { roleFor } from '../actions/job-actions.js';
-import { isPriority, PriorityField } from '../actions/priority-field.js';
-import { QueueField } from '../actions/queue-field.js';
+import { useActionParameter } from '../actions/use-action-parameter.js';
 import { useSubmitAction } from '../actions/use-submit-action.js';
 import { bulkText } from './bulk-text.js';
 import { type IncompleteAction, isComplete } from './incomplete-action.js';
@@ -41,7 +40,7 @@ interface BulkDialogProps {
 
 let lastDialogId = 0;
 
-interface ParameterFormProps extends IncompleteAction {
+interface ParameterFormProps extends Pick<BulkAction, 'kind'> {
   readonly onChoose: (action: BulkAction) => void;
   readonly onClose: () => void;
 }
@@ -58,11 +57,7 @@ export function BulkDialog({ request, onClose }: BulkDialogProps) {
       {action !== undefined ? (
         <PlanLoader request={request} target={{ act: action, selection }} onAction={setAction} onClose={onClose} />
       ) : (
-        <ParameterForm
-          kind={requested.kind === 'transfer' ? 'transfer' : 'reprioritise'}
-          onChoose={setAction}
-          onClose={onClose}
-        />
+        <ParameterForm kind={requested.kind} onChoose={setAction} onClose={onClose} />
       )}
     </Dialog>
   );
@@ -201,26 +196,19 @@ function isRate(text: string): boolean {
   return /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= RATE_MAX;
 }
 
-/** Asks for the destination queue or new priority, which the server needs before it can plan the action. */
+/** Asks for the action's parameter, which the server needs before it can plan the action. */
 function ParameterForm({ kind, onChoose, onClose }: ParameterFormProps) {
-  const [queue, setQueue] = useState('');
-  const [priority, setPriority] = useState('');
-  const isTransfer = kind === 'transfer';
-  const missing = isTransfer ? queue === '' && actionText.queueRequired : !isPriority(priority) && actionText.priority;
+  const { action, field, problem } = useActionParameter(kind);
   return (
     <ActionForm
       error={null}
       busy={false}
       confirm={bulkText.count}
-      disabledReason={missing === false ? undefined : missing}
-      onSubmit={() => onChoose(isTransfer ? { kind, queue } : { kind, priority: Number(priority) })}
+      disabledReason={problem}
+      onSubmit={() => onChoose(action)}
       onClose={onClose}
     >
-      {isTransfer ? (
-        <QueueField queue={queue} onQueue={setQueue} />
-      ) : (
-        <PriorityField priority={priority} onPriority={setPriority} />
-      )}
+      {field}
     </ActionForm>
   );
 }

@@ -1,7 +1,7 @@
 import type { BulkOperation, BulkPlanResponse, JobFilter, Total } from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { stateLabel } from '../../format/state-label.js';
-import { formatClock, formatDateTime, formatDuration } from '../../format/time.js';
+import { formatClock, formatDateTime, formatDayAndMinute, formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { actionLabels, actionText } from '../actions/action-text.js';
 
@@ -30,7 +30,8 @@ export const bulkText = {
   asOf: (atMs: number) => `As of ${formatClock(atMs)}. Jobs added or changed after that are not affected.`,
   matched: (plan: Plan) => `${formatTotal(plan.matched)} ${plan.matched.value === 1 ? 'job matches' : 'jobs match'}`,
   eligible: (plan: Plan, action: BulkOperation['act']) =>
-    `${plan.suspendedMax === undefined ? '' : 'Up to '}${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
+    `${plan.suspendedMax === undefined && action.kind !== 'reschedule' ? '' : 'Up to '}` +
+    `${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
   ineligible: (plan: Plan) => {
     const parts = Object.entries(plan.ineligible).filter(([, count]) => count > 0);
     const total = parts.reduce((sum, [, count]) => sum + count, 0);
@@ -52,6 +53,7 @@ export const bulkText = {
   confirm: (action: BulkOperation['act'], { eligible, suspendedMax }: Plan) => {
     const jobs = formatNoun(eligible, 'job');
     if (action.kind === 'runNow') return `Run ${suspendedMax === undefined ? '' : 'up to '}${jobs} now`;
+    if (action.kind === 'reschedule') return `Reschedule to ${formatDayAndMinute(action.runAtMs)}`;
     if (action.kind === 'transfer') return `Move ${jobs} to ${visibleText(action.queue)}`;
     if (action.kind === 'reprioritise') return `Set the priority of ${jobs} to ${formatCount(action.priority)}`;
     return `${actionLabels[action.kind].verb} ${jobs}`;
@@ -99,15 +101,22 @@ const skipReasonLabels: Readonly<Record<string, string>> = {
 
 /** An operation's counts do not tell a suspended job from one that changed after the plan. */
 const SUSPENDED_OR_CHANGED = `${stateLabel('suspended')} or changed since the count`;
+const NOT_RESCHEDULED = 'waiting in a step or for another job, due to expire first, or changed since the count';
 
 /** For the actions that skip some jobs in the state that they apply to. */
 const exceptionLabels: Readonly<Partial<Record<BulkOperation['act']['kind'], typeof skipReasonLabels>>> = {
   redrive: { dead: actionText.neverRan },
   runNow: { scheduled: SUSPENDED_OR_CHANGED, changed: SUSPENDED_OR_CHANGED },
+  reschedule: { scheduled: NOT_RESCHEDULED, ready: NOT_RESCHEDULED, changed: NOT_RESCHEDULED },
 };
 
 function byReason(parts: readonly (readonly [reason: string, count: number])[], labels = skipReasonLabels): string {
-  return parts.map(([reason, count]) => `${formatCount(count)} ${labels[reason] ?? reason}`).join(', ');
+  const counts = new Map<string, number>();
+  for (const [reason, count] of parts) {
+    const label = labels[reason] ?? reason;
+    counts.set(label, (counts.get(label) ?? 0) + count);
+  }
+  return Array.from(counts, ([label, count]) => `${formatCount(count)} ${label}`).join(', ');
 }
 
 function skippedText({ skipped, act }: BulkOperation): string | undefined {

@@ -5,7 +5,7 @@ import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { ActionButton } from '../actions/action-button.js';
 import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { actionText } from '../actions/action-text.js';
-import { appliesTo, isInternalQueue, roleFor, useJobActions } from '../actions/job-actions.js';
+import { appliesTo, changesTime, isInternalQueue, roleFor, useJobActions } from '../actions/job-actions.js';
 import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
 import { redriveText } from '../redrive/redrive-text.js';
 import styles from './job-panel.module.css';
@@ -23,10 +23,10 @@ export function JobActionBar({ job, steps, why }: JobActionBarProps) {
   const openDialog = useActionDialog();
   const supportsActions = useSupportsActions();
   const cloning = useFeature('clone');
-  // A job that runs early would only wait again.
+  // The step decides when such a job continues.
   const waits = why?.some(({ kind }) => kind === 'waitsInStep');
   const actions = useJobActions(job.state).filter(
-    (action) => appliesTo(job, action) && !(waits && action === 'runNow'),
+    (action) => appliesTo(job, action) && !(waits && changesTime(action)),
   );
   const { open } = useOpenJob();
   useRedriveKey(job);

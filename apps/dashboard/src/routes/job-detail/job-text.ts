@@ -16,6 +16,7 @@ const actionLabels: Readonly<Record<OperatorAction['act'], string>> = {
   redrive: 'Retried',
   cancel: 'Cancelled',
   runNow: 'Promoted to run now',
+  reschedule: 'Rescheduled',
   reprioritise: 'Priority changed',
   transfer: 'Moved to another queue',
   clone: 'Cloned from another job',

@@ -14,6 +14,10 @@ export function checkedPriority(priority: number): number {
   return priority;
 }
 
+export function checkedRunAt(runAtMs: number): number {
+  return checkedMs('runAtMs', runAtMs, 0, LIMITS.runAtMsMax);
+}
+
 /** Validates the destination queue of a transfer. */
 export function checkedTarget(queue: string): string {
   checkText('queue', queue, LIMITS.queueNameBytesMax);

@@ -280,6 +280,10 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#engine.call('act', { kind: 'runNow' }, selection, by);
   }
 
+  async reschedule(selection: Selection, runAtMs: number, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#engine.call('act', { kind: 'reschedule', runAtMs }, selection, by);
+  }
+
   async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#engine.call('act', { kind: 'reprioritise', priority }, selection, by);
   }

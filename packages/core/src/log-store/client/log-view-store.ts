@@ -173,6 +173,7 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
   readonly cancel = () => this.#reject();
   readonly remove = () => this.#reject();
   readonly runNow = () => this.#reject();
+  readonly reschedule = () => this.#reject();
   readonly reprioritise = () => this.#reject();
   readonly clone = () => this.#reject();
   readonly pause = () => this.#reject();

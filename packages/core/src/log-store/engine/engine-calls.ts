@@ -192,6 +192,7 @@ export type JobAction = RecordedAction | { readonly kind: 'end'; readonly ending
 export type RecordedAction =
   | { readonly kind: 'redrive' }
   | { readonly kind: 'cancel' | 'remove' | 'runNow' }
+  | { readonly kind: 'reschedule'; readonly runAtMs: number }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 

@@ -73,7 +73,7 @@ export function makeEngineParts(
   const leasing = { tokens: new Tokens(log.epoch), pauses, expired, postponed, workers, admission, usageWriter };
   const enqueues = new Enqueues({ table, log, commits, payloads, events, shapes, metrics, clock, diskBudget });
   const actionWriter = new ActionWriter({ ...ending, onLeasesCancelled });
-  const writing = { ...ending, diskBudget, actionWriter };
+  const writing = { ...ending, log, diskBudget, actionWriter };
   return {
     ...ending,
     log,

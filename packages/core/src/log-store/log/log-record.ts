@@ -42,7 +42,7 @@ export interface RecordSource {
 export const SKIPPABLE = 1;
 
 /** A segment's `incompatibleFeatures` bits. Each is set on first use, so older releases can open a log until then. */
-export const LOG_FEATURE = { entries: 1, groups: 2, debounce: 4, flows: 8, lastingKeys: 16 } as const;
+export const LOG_FEATURE = { entries: 1, groups: 2, debounce: 4, flows: 8, lastingKeys: 16, reschedule: 32 } as const;
 
 /** Callbacks through which opening a log replays its contents. */
 export interface LogReplay {

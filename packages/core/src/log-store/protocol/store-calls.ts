@@ -38,7 +38,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedEnding, checkedKeyLookup } from '@holdfast/contract/internal';
+import { checkedEnding, checkedKeyLookup, checkedRunAt } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedActor,
@@ -285,6 +285,8 @@ function checkedLimit(limit: number, max: number): number {
 
 function checkedAction(action: JobAction, selection: Selection): JobAction {
   switch (action.kind) {
+    case 'reschedule':
+      return { kind: action.kind, runAtMs: checkedRunAt(action.runAtMs) };
     case 'reprioritise':
       return { kind: action.kind, priority: checkedPriority(action.priority) };
     case 'transfer':

@@ -1,6 +1,5 @@
 import {
   type ActionOrigin,
-  type ActionOutcome,
   type JobActionResponse,
   type JobDetail,
   type JobId,
@@ -11,14 +10,16 @@ import {
   type RetryFromBody,
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { type RescheduleOutcome, rescheduleJobs, SKIP_REASONS } from '../../producer/reschedule-jobs.js';
 import { checkTransfer } from '../../queue-rules/check-transfer.js';
 import { readRules } from '../../queue-rules/rule-table.js';
 import { findFinalFailures } from '../../steps/final-failures.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
+import { actionTarget, checkSupported } from '../bulk/bulk-plan.js';
 import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
-import { noSuchJob, OperatorError, unsupported } from '../operator-error.js';
+import { noSuchJob, OperatorError } from '../operator-error.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { retryFromStep } from '../steps/retry-from-step.js';
 import { type CloneRequest, JobCloner } from './job-cloner.js';
@@ -26,6 +27,7 @@ import { type CloneRequest, JobCloner } from './job-cloner.js';
 /** Its kind is an event of `LIFECYCLE`. */
 export type JobChange =
   | { readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' }
+  | { readonly kind: 'reschedule'; readonly runAtMs: number }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | ({ readonly kind: 'transfer' } & NamedQueue);
 
@@ -49,9 +51,9 @@ export class JobActions {
    */
   async change(id: JobId, change: JobChange, by: ActingPerson): Promise<Omit<JobActionResponse, 'serverTimeMs'>> {
     const { kind } = change;
+    checkSupported(this.#store, change);
     if (change.kind === 'transfer') {
       await checkQueueName(this.#store, change);
-      if (this.#store.transfer === undefined) throw unsupported('moving jobs between queues');
       await checkTransfer(this.#store, { ids: [id] }, change.queue);
     }
     const job = await this.#find(id);
@@ -61,9 +63,12 @@ export class JobActions {
 
     const ids = [job.id];
     const found = kind === 'redrive' ? await findFinalFailures(this.#store, { ids }) : {};
-    const target = change.kind === 'transfer' ? { ids, toQueue: change.queue } : { ids };
+    const target = { ids, ...actionTarget(change) };
     const run = () => this.#apply(ids, change, actionOrigin(by));
-    const { done } = await this.#activity.record(by, kind, target, run, (outcome) => ({ outcome }));
+    const { done, reasons } = await this.#activity.record(by, kind, target, run, (outcome) => ({ outcome }));
+    const reason = reasons?.[job.id];
+    if (reason !== undefined)
+      throw new OperatorError('JOB_STATE', `The job was not rescheduled, because ${SKIP_REASONS[reason]}.`);
     const after = await this.#store.job(job.id);
     if (done === 0 && kind === 'redrive' && after?.state === 'dead') throw superseded();
     if (done === 0) throw after === undefined ? noSuchJob() : stateConflict(kind, after.state);
@@ -88,10 +93,12 @@ export class JobActions {
     return copy;
   }
 
-  #apply(ids: readonly JobId[], change: JobChange, by: ActionOrigin): Promise<ActionOutcome> {
+  #apply(ids: readonly JobId[], change: JobChange, by: ActionOrigin): Promise<RescheduleOutcome> {
     switch (change.kind) {
       case 'remove':
         return new JobDependencies(this.#store).remove({ ids }, by);
+      case 'reschedule':
+        return rescheduleJobs(this.#store, { ids }, change.runAtMs, by);
       case 'reprioritise':
         return this.#store.reprioritise({ ids }, change.priority, by);
       case 'transfer':

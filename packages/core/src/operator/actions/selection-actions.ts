@@ -1,22 +1,26 @@
 import type {
   ActionOrigin,
   ActionOutcome,
+  BulkAction,
   BulkTarget,
   FinalFailures,
   JobId,
   JobState,
   JobStore,
+  NamedJobs,
   RedriveOutcome,
   SelectionPlan,
   Total,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { matchingPages } from '../../job-files/matching-jobs.js';
+import { type RescheduleOutcome, rescheduleJobs } from '../../producer/reschedule-jobs.js';
 import { findFinalFailures, withFinalFailures } from '../../steps/final-failures.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { selectionTarget } from '../audit/entry-parts.js';
-import { eligibleStates, planRequest } from '../bulk/bulk-plan.js';
+import { actionTarget, eligibleStates, planRequest } from '../bulk/bulk-plan.js';
 import { childFilter, countUnneeded } from '../bulk/unneeded-children.js';
 import { rejectInternalJobs, rejectInternalQueue, rejectInternalTarget } from '../checks/queue-names.js';
 import { unsupported } from '../operator-error.js';
@@ -27,7 +31,7 @@ type Selected = BulkTarget['selection'];
 
 /** The jobs that matched at one moment. */
 export interface PlannedSelection extends SelectionPlan {
-  readonly kind: 'redrive' | 'cancel';
+  readonly action: BulkAction;
   readonly selection: Selected;
   /** The states that allow the action and have matching jobs. */
   readonly eligibleStates: readonly JobState[];
@@ -35,10 +39,9 @@ export interface PlannedSelection extends SelectionPlan {
   readonly halfDone?: Total;
   readonly finalFailures?: FinalFailures;
   readonly unneededChildren?: number;
-  readonly skipUnneededChildren: boolean;
 }
 
-/** Retries or cancels many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
+/** Changes many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
 export class SelectionActions {
   readonly #store: JobStore;
   readonly #activity: ActivityLog;
@@ -64,12 +67,15 @@ export class SelectionActions {
 
   /** Only counts. A filter also matches redacted values, so the caller must be allowed to read those. */
   async plan(
-    kind: PlannedSelection['kind'],
+    change: 'redrive' | 'cancel' | { readonly runAtMs: number },
     selection: Selected,
     { skipUnneededChildren = false }: { readonly skipUnneededChildren?: boolean } = {},
   ): Promise<PlannedSelection> {
     if (this.#store.plan === undefined) throw unsupported('plans');
-    const target = { act: { kind, skipUnneededChildren }, selection };
+    const action: BulkAction =
+      typeof change === 'string' ? { kind: change, skipUnneededChildren } : { kind: 'reschedule', ...change };
+    const { kind } = action;
+    const target = { act: action, selection };
     await rejectInternalTarget(this.#store, target);
     const plan = await this.#store.plan(planRequest(target));
     const states = eligibleStates(target).filter((state) => plan.states[state]);
@@ -77,20 +83,27 @@ export class SelectionActions {
     const halfDone = kind === 'cancel' ? await countHalfDone(this.#store, planRequest(target), states) : {};
     const failures = kind === 'redrive' ? await findFinalFailures(this.#store, planRequest(target)) : {};
     const counts = await countUnneeded(this.#store, target, eligible);
-    return { ...plan, ...target.act, ...halfDone, ...failures, selection, eligibleStates: states, ...counts };
+    return { ...plan, action, ...halfDone, ...failures, selection, eligibleStates: states, ...counts };
   }
 
   /** Jobs that began to match after the plan are left alone. @returns the number of jobs changed */
-  async apply(plan: PlannedSelection, by: ActingPerson): Promise<number> {
+  async apply(
+    plan: PlannedSelection,
+    by: ActingPerson,
+    onBatch?: (outcome: RescheduleOutcome) => void,
+  ): Promise<number> {
     if (plan.eligible === 0) return 0;
-    const change = plan.kind === 'redrive' ? retryAll : cancelAll;
     let done = 0;
     const run = async () => {
-      for await (const outcome of change(this.#store, plan, actionOrigin(by))) done += outcome.done;
+      for await (const outcome of changeAll(this.#store, plan, actionOrigin(by))) {
+        done += outcome.done;
+        onBatch?.(outcome);
+      }
       return done;
     };
     const details = () => ({ outcome: { matched: plan.eligible, done, skipped: {} } });
-    const begun = await this.#activity.begin(by, plan.kind, selectionTarget(withoutSearchTerms(plan.selection)));
+    const target = { ...selectionTarget(withoutSearchTerms(plan.selection)), ...actionTarget(plan.action) };
+    const begun = await this.#activity.begin(by, plan.action.kind, target);
     return this.#activity.execute(begun, run, details, () => (done > 0 ? details() : undefined));
   }
 }
@@ -113,7 +126,7 @@ function withoutSearchTerms(selection: Selected): Selected {
 async function* retryAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
   const { selection, asOf, eligibleStates: states } = plan;
   const jobs = 'ids' in selection ? selection : { filters: states.map((state) => ({ ...selection.filter, state })) };
-  const withoutSkipped = await childFilter(store, plan);
+  const withoutSkipped = await childFilter(store, plan.action);
   const ids = await withoutSkipped(await new JobDependencies(store).retryOrder(jobs));
   // With `asOf`, a store takes one id for part of a bulk retry, which skips a half-done job that is superseded.
   const snapshot = 'ids' in selection && selection.ids.length === 1 ? {} : { asOf };
@@ -122,18 +135,18 @@ async function* retryAll(store: JobStore, plan: PlannedSelection, by: ActionOrig
   }
 }
 
-async function* cancelAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
-  const { selection, asOf, eligibleStates: states } = plan;
-  if ('ids' in selection) return yield store.cancel(selection, by);
+async function* changeAll(
+  store: JobStore,
+  plan: PlannedSelection,
+  by: ActionOrigin,
+): AsyncGenerator<RescheduleOutcome> {
+  const { action, selection, asOf, eligibleStates: states } = plan;
+  if (action.kind === 'redrive') return yield* retryAll(store, plan, by);
+  const change = (jobs: NamedJobs) =>
+    action.kind === 'reschedule' ? rescheduleJobs(store, jobs, action.runAtMs, by) : store.cancel(jobs, by);
+  if ('ids' in selection) return yield change(selection);
   for (const state of states) {
-    let cursor: string | undefined;
-    do {
-      const page = await store.browse(
-        { ...selection.filter, state },
-        { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) },
-      );
-      if (page.rows.length > 0) yield store.cancel({ ids: page.rows.map(({ id }) => id), asOf }, by);
-      cursor = page.next;
-    } while (cursor !== undefined);
+    for await (const rows of matchingPages(store, { ...selection.filter, state }))
+      yield change({ ids: rows.map(({ id }) => id), asOf });
   }
 }

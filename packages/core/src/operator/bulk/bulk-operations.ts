@@ -12,7 +12,7 @@ import { enqueueInternal } from '../records/enqueue-internal.js';
 import { newestOf, type StoredRecord } from '../records/records.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { Redaction } from '../redaction/redaction.js';
-import { filterOf, type Plan, predatesFailover } from './bulk-plan.js';
+import { actionTarget, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
 import {
   isOver,
   type OperationRecord,
@@ -21,7 +21,7 @@ import {
   type StoredOperation,
   toResponse,
 } from './operation-record.js';
-import { EntryOperationStorage, JobOperationStorage, type OperationStorage } from './operation-storage.js';
+import { EntryOperationStorage, isExtended, JobOperationStorage, type OperationStorage } from './operation-storage.js';
 
 export const RUNS_QUEUE = 'holdfast.operation-runs';
 const LISTED_MAX = 100;
@@ -54,6 +54,8 @@ export class BulkOperations {
   readonly #jobs: JobOperationStorage;
   /** Where new operations are stored. */
   readonly #primary: OperationStorage;
+  /** Takes its place for the actions that `isExtended` selects. */
+  readonly #extended: OperationStorage;
   readonly #storages: readonly OperationStorage[];
   readonly #requests = new SerialQueue();
 
@@ -70,8 +72,9 @@ export class BulkOperations {
     this.#groups = groups;
     this.#redaction = redaction;
     this.#jobs = new JobOperationStorage(store);
-    this.#primary = supportsEntries(store) ? new EntryOperationStorage(store) : this.#jobs;
-    this.#storages = [...new Set([this.#primary, this.#jobs])];
+    this.#primary = supportsEntries(store) ? new EntryOperationStorage(store, 'runEntry') : this.#jobs;
+    this.#extended = supportsEntries(store) ? new EntryOperationStorage(store, 'runExtended') : this.#jobs;
+    this.#storages = [...new Set([this.#primary, this.#extended, this.#jobs])];
   }
 
   /**
@@ -91,8 +94,11 @@ export class BulkOperations {
     // The first attempt of the request may have reached a process of the first release.
     const asJob = this.#primary === this.#jobs ? undefined : await this.#jobs.records.findRecent(key);
     if (asJob !== undefined) return this.#repeated(asJob, start);
+    const storage = this.#storageOf(target);
+    const other = storage === this.#primary ? this.#extended : this.#primary;
+    if (other !== storage && (await other.has(key))) throw requestMismatch();
     // If an earlier attempt's record has survived, so has everything that its plan saw.
-    if ((await predatesFailover(this.#store, plan, nowMs)) && !(await this.#primary.has(key))) {
+    if ((await predatesFailover(this.#store, plan, nowMs)) && !(await storage.has(key))) {
       const problem = 'The database has restarted or failed over since the plan was made.';
       throw new OperatorError('PLAN_EXPIRED', `${problem} Create a new plan. Nothing was changed.`);
     }
@@ -104,7 +110,7 @@ export class BulkOperations {
       key,
     );
     const skipped = missing.length === 0 ? {} : { missing: new Set(missing).size };
-    const created = await this.#primary.create({
+    const created = await storage.create({
       ...start,
       selection: await this.#orderedSelection(plan),
       ...label,
@@ -172,8 +178,9 @@ export class BulkOperations {
     return { id, record, requested: await this.#storageOf(record).requestedState(record) };
   }
 
-  #storageOf({ wishId }: OperationRecord): OperationStorage {
-    return wishId === undefined ? this.#primary : this.#jobs;
+  #storageOf({ wishId, act }: Pick<OperationRecord, 'wishId' | 'act'>): OperationStorage {
+    if (wishId !== undefined) return this.#jobs;
+    return isExtended(act) ? this.#extended : this.#primary;
   }
 
   /**
@@ -254,7 +261,7 @@ export class BulkOperations {
 }
 
 function activityTarget({ target: { act, selection } }: Plan): ActivityEntry['target'] {
-  return { ...selectionTarget(selection), ...(act.kind === 'transfer' ? { toQueue: act.queue } : {}) };
+  return { ...selectionTarget(selection), ...actionTarget(act) };
 }
 
 function isSameStart(one: Start, other: Start): boolean {

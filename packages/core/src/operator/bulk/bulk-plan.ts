@@ -1,4 +1,6 @@
 import {
+  type ActivityEntry,
+  type BulkAction,
   type BulkTarget,
   JOB_STATES,
   type JobEvent,
@@ -43,7 +45,7 @@ export interface PlanResult {
 /** Counts the jobs that a bulk action would affect. Changes nothing. */
 export async function makePlan(store: JobStore, target: BulkTarget, nowMs: number): Promise<PlanResult> {
   if (store.plan === undefined) throw unsupported('plans');
-  if (target.act.kind === 'transfer' && store.transfer === undefined) throw unsupported('moving jobs between queues');
+  checkSupported(store, target.act);
   const selection = await store.plan(planRequest(target), { scanMax: PLAN_SCAN_MAX });
   const states = eligibleStates(target);
   let eligible = 0;
@@ -54,10 +56,23 @@ export async function makePlan(store: JobStore, target: BulkTarget, nowMs: numbe
   }
   const counts = await countUnneeded(store, target, eligible);
   const plan = { target, asOf: selection.asOf, planned: counts.eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
-  const suspendedMax = target.act.kind === 'runNow' ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
+  const changesTime = target.act.kind === 'runNow' || target.act.kind === 'reschedule';
+  const suspendedMax = changesTime ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
   const endsJobs = eventOf(target) === 'cancel' || eventOf(target) === 'remove';
   const halfDone = endsJobs ? await countHalfDone(store, planRequest(target), states) : {};
   return { plan, selection, ...counts, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
+}
+
+/** @throws OperatorError if the action needs an optional method that the store lacks */
+export function checkSupported(store: JobStore, { kind }: BulkAction): void {
+  if (kind === 'transfer' && store.transfer === undefined) throw unsupported('moving jobs between queues');
+  if (kind === 'reschedule' && store.reschedule === undefined) throw unsupported('rescheduling jobs');
+}
+
+/** The parameters of an action that the audit trail records. */
+export function actionTarget(action: BulkAction): ActivityEntry['target'] {
+  if (action.kind === 'reschedule') return { runAtMs: action.runAtMs };
+  return action.kind === 'transfer' ? { toQueue: action.queue } : {};
 }
 
 /** An upper bound on the suspended jobs of a selection. Stores count them by queue, but not by filter. */
@@ -81,9 +96,7 @@ export async function missingIds(store: JobStore, { selection }: BulkTarget): Pr
 }
 
 /** The `LIFECYCLE` event that a bulk action triggers. */
-export function eventOf({
-  act,
-}: BulkTarget): Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'> {
+export function eventOf({ act }: BulkTarget): Extract<JobEvent, BulkAction['kind']> {
   return act.kind === 'drain' ? 'cancel' : act.kind;
 }
 

@@ -3,6 +3,7 @@ import {
   type ActionOutcome,
   type Clock,
   HoldfastError,
+  InvalidArgumentError,
   JobAbortedError,
   type JobStore,
   type NamedJobs,
@@ -11,6 +12,7 @@ import {
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { JobDependencies, type Remover } from '../../flows/job-dependencies.js';
+import { rescheduleJobs } from '../../producer/reschedule-jobs.js';
 import { pause } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
@@ -95,7 +97,7 @@ export class BulkRunner {
       queue: RUNS_QUEUE,
       concurrency: CONCURRENCY,
       scheduler: false,
-      handlers: { run, runEntry: run },
+      handlers: { run, runEntry: run, runExtended: run },
     });
     const { warn } = this.#options;
     worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));
@@ -182,12 +184,25 @@ export class BulkRunner {
 
   #applyAction(record: OperationRecord, selection: NamedJobs, remove: Remover): Promise<ActionOutcome> {
     const by: ActionOrigin = actionOrigin(actingPerson(record, record.reason));
-    if (record.act.kind === 'transfer') return this.#transfer(selection, record.act.queue, by);
-    if (record.act.kind === 'reprioritise') return this.#store.reprioritise(selection, record.act.priority, by);
-    const event = eventOf(record);
-    if (event === 'redrive') return this.#store.redrive(selection, by);
-    if (event === 'runNow') return this.#store.runNow(selection, by);
-    return event === 'cancel' ? this.#store.cancel(selection, by) : remove(selection, by);
+    const { act } = record;
+    switch (act.kind) {
+      case 'transfer':
+        return this.#transfer(selection, act.queue, by);
+      case 'reschedule':
+        return rescheduleJobs(this.#store, selection, act.runAtMs, by);
+      case 'reprioritise':
+        return this.#store.reprioritise(selection, act.priority, by);
+      case 'remove':
+        return remove(selection, by);
+      case 'cancel':
+      case 'drain':
+        return this.#store.cancel(selection, by);
+      case 'redrive':
+      case 'runNow':
+        return this.#store[act.kind](selection, by);
+      default:
+        throw new InvalidArgumentError('act', act satisfies never, 'an action that this release supports');
+    }
   }
 
   /** A transfer can only be planned on a store that supports it. */

@@ -9,8 +9,16 @@ const RETENTION_MS = 30 * 86_400_000;
 /** The job name of a record until its operation ends. */
 const UNFINISHED = 'unfinished';
 
-/** The first release claims only `run`, so it leaves alone the operations whose records it cannot read. */
-export type RunName = 'run' | 'runEntry';
+/** A release claims only the names that it knows, so it leaves alone the operations whose records it cannot read. */
+export type RunName = 'run' | keyof typeof NAMESPACES;
+
+const NAMESPACES = { runEntry: 'holdfast.operations', runExtended: 'holdfast.operations.extended' } as const;
+const FIRST_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
+
+/** Release 0.1.0 runs any action that it does not know as a deletion, so it must never read such an operation. */
+export function isExtended({ kind }: OperationRecord['act']): boolean {
+  return !FIRST_ACTIONS.includes(kind);
+}
 
 /** Keeps the progress and the requested state of operations. Writing one never overwrites the other. */
 export interface OperationStorage {
@@ -27,13 +35,14 @@ export interface OperationStorage {
 
 /** Keeps an operation in one record, which its runner and operators change with compare-and-set. */
 export class EntryOperationStorage implements OperationStorage {
-  readonly runName = 'runEntry';
+  readonly runName: RunName;
   readonly records: EntryRecords<OperationRecord>;
 
-  constructor(store: EntryStore) {
+  constructor(store: EntryStore, runName: keyof typeof NAMESPACES) {
+    this.runName = runName;
     const isUnfinished = (record: OperationRecord) => !isOver(record);
     this.records = new EntryRecords(store, {
-      namespace: 'holdfast.operations',
+      namespace: NAMESPACES[runName],
       retentionMs: RETENTION_MS,
       isUnfinished,
     });

@@ -10,7 +10,7 @@ import {
 } from '@holdfast/contract';
 import { identityOf, readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
-import { fromStored, type Head, hasCallback, type StepRecord, type StoredValue } from './step-records.js';
+import { fromStored, type Head, isAwaited, type StepRecord, type StoredValue } from './step-records.js';
 import { supportsSteps } from './step-store.js';
 
 export interface StoredSteps {
@@ -75,8 +75,7 @@ export async function readSteps<Value>(
       outcomes,
       ...step
     }) => {
-      // A deployment may have removed a wait, or moved another step in front of it.
-      const canWait = isUnfinished(job) && (hasCallback(step) || step.name === head.latest);
+      const canWait = isUnfinished(job) && isAwaited(step, head);
       return {
         ...step,
         ...(step.state === 'waiting' && !canWait && { state: 'started' }),

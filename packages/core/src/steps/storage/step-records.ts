@@ -161,3 +161,8 @@ export function positionOf({ position, endedAtMs = 0 }: StepRecord): number {
 export function hasCallback({ kind }: Pick<JobStep, 'kind'>): boolean {
   return kind === 'run' || kind === 'transaction';
 }
+
+/** Whether an unfinished job waits for this step. A deployment may have removed a wait, or put a step before it. */
+export function isAwaited(step: Pick<JobStep, 'kind' | 'name' | 'state'>, { latest }: Head): boolean {
+  return step.state === 'waiting' && (hasCallback(step) || step.name === latest);
+}

@@ -46,7 +46,7 @@ export const SHAPE: JobShape = {
 
 const TURNS_MAX = 10_000;
 
-type SimpleAction = Exclude<JobAction['kind'], 'reprioritise' | 'transfer'>;
+type SimpleAction = Exclude<JobAction['kind'], 'reschedule' | 'reprioritise' | 'transfer'>;
 
 /** Captures the arguments of a callback, and how often it was called. */
 export interface Capture<Value> {

@@ -6,7 +6,7 @@ import { LIMITS } from '../../../src/log-store/limits.js';
 import { EngineHarness, type HarnessOptions, SHAPE } from './engine-harness.js';
 import { commit, put } from './entry-harness.js';
 import { expectEqual } from './expect-equal.js';
-import { BACKOFF_MS, type NaiveAction, NaiveEngine, type NaiveTime, targetOf } from './naive-engine.js';
+import { BACKOFF_MS, delayOf, type NaiveAction, NaiveEngine, type NaiveTime, targetOf } from './naive-engine.js';
 import type { NaiveJob } from './naive-job.js';
 import type { Operation } from './operations.js';
 
@@ -239,7 +239,7 @@ export class ModelRun {
           )
         : [...new Set(on.map((pick) => jobs[pick % Math.max(1, jobs.length)]!))].filter((job) => job !== undefined);
     const selection = 'state' in on ? { all: on } : this.harness.ids(...chosen.map(({ id }) => id));
-    const outcome = this.harness.act(jobAction(kind, priority), selection);
+    const outcome = this.harness.act(jobAction(kind, priority, this.#time.wallMs), selection);
     expect(outcome).toEqual(this.model.act(kind, priority, chosen, this.#time));
   }
 
@@ -289,7 +289,8 @@ function shownNotes({ progress, lines = [], droppedLines = 0 }: Attempt) {
   return { progress, lines: lines.map(({ text }) => text), droppedLines };
 }
 
-function jobAction(kind: NaiveAction, priority: number): Parameters<EngineHarness['act']>[0] {
+function jobAction(kind: NaiveAction, priority: number, nowMs: number): Parameters<EngineHarness['act']>[0] {
+  if (kind === 'reschedule') return { kind, runAtMs: nowMs + delayOf(priority) };
   if (kind === 'reprioritise') return { kind, priority };
   return kind === 'transfer' ? { kind, queue: targetOf(priority) } : kind;
 }

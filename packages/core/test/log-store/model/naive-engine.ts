@@ -21,7 +21,12 @@ export interface NaivePause {
   holds: boolean;
 }
 
-export type NaiveAction = 'cancel' | 'remove' | 'runNow' | 'reprioritise' | 'transfer';
+export type NaiveAction = 'cancel' | 'remove' | 'runNow' | 'reschedule' | 'reprioritise' | 'transfer';
+
+/** Like `targetOf`, for the delay of a reschedule. It can be negative. */
+export function delayOf(priority: number): number {
+  return (priority - 1) * 40;
+}
 
 /** Derives the target queue of a transfer from the priority, so that operations need no extra field. */
 export function targetOf(priority: number): string {
@@ -182,7 +187,11 @@ export class NaiveEngine {
     let done = 0;
     for (const job of jobs) {
       const isThere = kind === 'transfer' && job.queue === targetOf(priority);
-      if (LIFECYCLE[job.state][kind] === 'refused' || isThere || (kind === 'runNow' && job.suspended)) {
+      if (
+        LIFECYCLE[job.state][kind] === 'refused' ||
+        isThere ||
+        ((kind === 'runNow' || kind === 'reschedule') && job.suspended)
+      ) {
         skipped[job.state] = (skipped[job.state] ?? 0) + 1;
         continue;
       }
@@ -195,6 +204,11 @@ export class NaiveEngine {
       else if (kind === 'transfer') {
         this.#freeKey(job);
         job.queue = targetOf(priority);
+      } else if (kind === 'reschedule' && delayOf(priority) > 0) {
+        job.state = 'scheduled';
+        job.waits = true;
+        job.runAtMs = wallMs + delayOf(priority);
+        job.rankAtMs = job.runAtMs;
       } else {
         job.state = 'ready';
         job.waits = false;

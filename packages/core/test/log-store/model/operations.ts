@@ -23,7 +23,7 @@ export type Operation =
   | { readonly type: 'redrive'; readonly picks: readonly number[] | 'all' }
   | {
       readonly type: 'action';
-      readonly kind: 'cancel' | 'remove' | 'runNow' | 'reprioritise' | 'transfer';
+      readonly kind: 'cancel' | 'remove' | 'runNow' | 'reschedule' | 'reprioritise' | 'transfer';
       readonly priority: number;
       readonly on: readonly number[] | { readonly state: JobState; readonly queue?: string; readonly name?: string };
     }
@@ -140,7 +140,7 @@ export const operation: fc.Arbitrary<Operation> = fc.oneof(
     weight: 5,
     arbitrary: fc.record({
       type: fc.constant('action' as const),
-      kind: fc.constantFrom('cancel', 'remove', 'runNow', 'reprioritise', 'transfer'),
+      kind: fc.constantFrom('cancel', 'remove', 'runNow', 'reschedule', 'reprioritise', 'transfer'),
       priority: fc.nat({ max: 3 }),
       on: fc.oneof(fc.array(pick, { maxLength: 3 }), inState),
     }),

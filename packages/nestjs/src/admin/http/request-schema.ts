@@ -177,6 +177,8 @@ export const queueName = text(NAME_LENGTH_MAX);
 export const allowNewQueue = z.boolean({ error: 'must be a boolean' }).exactOptional();
 
 export const JOB_ACTION_BODY = z.strictObject({ reason: reason.exactOptional() }, BODY_ERROR);
+const runAtMs = integer(0, timeMsMax);
+export const RESCHEDULE_BODY = z.strictObject({ runAtMs, reason: reason.exactOptional() }, BODY_ERROR);
 export const REPRIORITISE_BODY = z.strictObject({ priority, reason: reason.exactOptional() }, BODY_ERROR);
 export const TRANSFER_BODY = z.strictObject(
   { queue: queueName, allowNewQueue, reason: reason.exactOptional() },
@@ -270,11 +272,13 @@ const FILTER = z.strictObject(
 );
 
 const ACTION_ERROR =
-  'must be redrive, runNow, cancel, remove, drain, reprioritise with a priority, or transfer with a queue';
+  'must be redrive, runNow, cancel, remove, drain, reschedule with runAtMs, ' +
+  'reprioritise with a priority, or transfer with a queue';
 const bulkAction = z.union(
   [
     z.strictObject({ kind: z.enum(['redrive', 'runNow', 'cancel', 'remove', 'drain']) }),
     z.strictObject({ kind: z.literal('redrive'), skipUnneededChildren: z.boolean() }),
+    z.strictObject({ kind: z.literal('reschedule'), runAtMs }),
     z.strictObject({ kind: z.literal('reprioritise'), priority }),
     z.strictObject({ kind: z.literal('transfer'), queue: queueName }),
   ],

@@ -6,7 +6,14 @@ import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { ApiError } from '../http/api-error.js';
 import { OperatorController } from '../http/operator-controller.js';
-import { CLONE_BODY, JOB_ACTION_BODY, REPRIORITISE_BODY, TRANSFER_BODY, validate } from '../http/request-schema.js';
+import {
+  CLONE_BODY,
+  JOB_ACTION_BODY,
+  REPRIORITISE_BODY,
+  RESCHEDULE_BODY,
+  TRANSFER_BODY,
+  validate,
+} from '../http/request-schema.js';
 
 /**
  * Operator actions on a single job. If the job's state does not allow the action, the response is 409. The `acts` path
@@ -36,6 +43,13 @@ export class JobActionsController extends OperatorController {
   @NeedsRole('admin')
   remove(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     return this.#performSimple({ kind: 'remove' }, request, response);
+  }
+
+  @Post('reschedule')
+  @NeedsRole('operator')
+  reschedule(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const { runAtMs, reason } = validate(RESCHEDULE_BODY, request.body, 'body');
+    return this.#perform({ kind: 'reschedule', runAtMs }, request, response, reason);
   }
 
   @Post('reprioritise')

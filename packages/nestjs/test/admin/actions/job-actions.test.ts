@@ -61,6 +61,24 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
     await app.http.get(`${API}/jobs?payloadPath=to`).expect(400);
   });
 
+  it('reschedules one job or many, and stores the operation where release 0.1.0 does not run it', async () => {
+    await start(operator);
+    const job = { queue: 'print', name: 'page', payload: '{}' };
+    const [first, second, expiring] = await store.enqueue([job, job, { ...job, expiresInMs: 600_000 }]);
+    const runAtMs = Date.UTC(2200, 0);
+    expect(await posted(`jobs/${first.id}/actions/reschedule`, { runAtMs })).toMatchObject({ job: { runAtMs } });
+    await post(`jobs/${first.id}/actions/reschedule`, {}).expect(400);
+    await post(`jobs/${expiring.id}/actions/reschedule`, { runAtMs }).expect(409, /would expire/);
+
+    const target = { act: { kind: 'reschedule', runAtMs }, selection: { filter: { queue: 'print' } } };
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
+    const { operation } = (await post('bulk/operations', { planId })).body;
+    expect(await ended(operation.id)).toMatchObject({ status: 'done', planned: 3, done: 2 });
+    expect(await store.job(second.id)).toMatchObject({ runAtMs, acts: [{ act: 'reschedule' }] });
+    expect((await get<ActivityResponse>('activity')).entries[0]).toMatchObject({ target: { runAtMs } });
+    expect((await store.entries({ namespace: 'holdfast.operations', prefix: '', limit: 1 })).entries).toEqual([]);
+  });
+
   it('creates one clone for each request id, even for repeated or concurrent requests', async () => {
     await start({ ...admin, allowClone: true });
     const [id] = await dead(1);

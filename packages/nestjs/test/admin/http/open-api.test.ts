@@ -118,6 +118,7 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
     'post jobs/:id/actions/runNow': [{ id: jobs.started }],
     'post jobs/:id/actions/cancel': [{ id: jobs.running }],
     'post jobs/:id/actions/remove': [{ id: jobs.removed }],
+    'post jobs/:id/actions/reschedule': [{ id: jobs.scheduled, body: { runAtMs: 0 } }],
     'post jobs/:id/actions/reprioritise': [{ id: jobs.scheduled, body: { priority: 3 } }],
     'post jobs/:id/actions/transfer': [{ id: jobs.scheduled, body: { queue: 'reports' } }],
     'post jobs/:id/actions/clone': [{ id: jobs.dead }],
@@ -183,7 +184,7 @@ it('serves each job action under its deprecated path too', async () => {
   const { app, document } = await start();
   const samples = await samplesFor(app);
   const aliases = API_ROUTES.filter(({ deprecated }) => deprecated);
-  expect(aliases).toHaveLength(7);
+  expect(aliases).toHaveLength(8);
   for (const { path } of aliases) {
     const [{ id, body }] = samples[`post ${path.replace('/acts/', '/actions/')}`] as [Sample];
     expect((await app.post(path.replace(':id', id!), body)).status, path).toBeLessThan(300);

@@ -9,7 +9,7 @@ import { BY, JOB_NAMES, QUEUES } from '../scenario.js';
 
 const DEBOUNCES = [{ onConflict: 'debounce' }, { onConflict: 'debounce', delayMsMax: 200 }] as const;
 
-/** Enqueues, debounces and runs jobs. None starts before its delay, after its expiry, or beside one that it follows. */
+/** Enqueues, reschedules and runs jobs. None starts before its time, after its expiry, or beside one that it follows. */
 export function jobs(cluster: Cluster): Feature {
   const { random, scenario, clock, model } = cluster;
   const dueAtMs = new Map<ModelJob, number>();
@@ -23,6 +23,13 @@ export function jobs(cluster: Cluster): Feature {
     process.spawn(() =>
       process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options),
     );
+  }
+
+  function reschedule(process: Process): void {
+    const waiting = model.jobs.filter(({ status }) => status === 'waiting' || status === 'suspended');
+    if (waiting.length === 0) return;
+    const [{ id, queue }, delayMs] = [random.pick(waiting), random.pick([0, random.below(1000)])];
+    process.spawn(() => process.queue(queue).reschedule([id], { delayMs }));
   }
 
   function work(process: Process): void {
@@ -43,6 +50,7 @@ export function jobs(cluster: Cluster): Feature {
   return {
     operations: [
       { weight: 12, run: enqueue },
+      { weight: 3, run: reschedule },
       { weight: 50, run: work },
       { weight: 3, run: () => checkHalfDone(cluster) },
     ],
@@ -52,6 +60,8 @@ export function jobs(cluster: Cluster): Feature {
       dueAtMs.set(job, Math.min(clock.now() + delayMs, latestMs));
     },
     onCall({ method, args, result }) {
+      if (method === 'reschedule' && result.done > 0 && 'ids' in args[0])
+        dueAtMs.set(model.job(args[0].ids[0]!), args[1]);
       if (method !== 'runNow' || args[1].actor !== BY.actor || result.done === 0 || !('ids' in args[0])) return;
       for (const id of args[0].ids) dueAtMs.set(model.job(id), clock.now());
     },

@@ -66,12 +66,17 @@ async function list(
 ): Promise<void> {
   const [queue, name] = [scenario.queue(), random.pick([undefined, ...JOB_NAMES])];
   const states = random.pick<JobState[]>([['dead'], ['completed', 'dead'], ['scheduled', 'ready', 'leased']]);
+  const { group } = scenario.jobOptions();
   const seen = new Set<ModelJob>();
-  const matches = (job: ModelJob) => isIn(job, queue, states) && job.stored.name === (name ?? job.stored.name);
+  const matches = (job: ModelJob) =>
+    isIn(job, queue, states) &&
+    job.stored.group === (group ?? job.stored.group) &&
+    job.stored.name === (name ?? job.stored.name);
   const expected = await matchingThroughout(matches, async () => {
-    for await (const found of withSmallPages(process, queue).jobs({ states, name })) {
+    for await (const found of withSmallPages(process, queue).jobs({ states, name, ...(group && { group }) })) {
       const job = model.job(found.id);
       const isWanted = found.queue === queue && states.includes(found.state) && found.name === (name ?? found.name);
+      assert.equal(found.group, group ?? found.group);
       assert(isWanted && !seen.has(job), `jobs() of ${states} in ${queue} wrongly yielded ${describe(job)}.`);
       seen.add(job);
     }

@@ -3,6 +3,7 @@ import { operatorActionRules } from './actions/operator-actions.js';
 import { pausingRules } from './actions/pause.js';
 import { planningRules } from './actions/plans.js';
 import { redrivingRules } from './actions/redrive.js';
+import { reschedulingRules } from './actions/reschedule.js';
 import { transferringRules } from './actions/transfer.js';
 import { dedupeRules } from './enqueueing/dedupe.js';
 import { enqueueRules } from './enqueueing/enqueue.js';
@@ -81,6 +82,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   redrive: redrivingRules,
   'operator actions': operatorActionRules,
   transfer: transferringRules,
+  reschedule: reschedulingRules,
   'a paused queue': pausingRules,
   'job expiry': jobExpiryRules,
   'headers and timeout': headerRules,

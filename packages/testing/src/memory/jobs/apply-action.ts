@@ -34,6 +34,6 @@ function appliesTo(action: JobAction, job: MemoryJob, table: JobTable, isSingleJ
     return ['scheduled', 'ready', 'dead'].includes(job.state) && !job.suspended && !job.failure;
   if (LIFECYCLE[job.state][action.kind] === 'refused') return false;
   if (action.kind === 'redrive') return job.failure === undefined && !isBlockedByKey(table, job, isSingleJob);
-  if (action.kind === 'runNow') return !job.suspended;
+  if (action.kind === 'runNow' || action.kind === 'reschedule') return !job.suspended;
   return action.kind !== 'transfer' || job.shape.queue !== action.queue;
 }

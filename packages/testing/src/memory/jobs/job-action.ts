@@ -8,6 +8,7 @@ import type { Instant, LiveJob, MemoryJob } from './memory-job.js';
 /** An operator action on a job. */
 export type JobAction =
   | { readonly kind: 'redrive' | 'cancel' | 'remove' | 'runNow' }
+  | { readonly kind: 'reschedule'; readonly runAtMs: number }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string }
   | { readonly kind: 'end'; readonly ending: JobEnding };
@@ -31,7 +32,8 @@ export function act(table: JobTable, job: MemoryJob, action: JobAction, by: Acti
   const changes = changesBy(job, action);
   job.acts.push({ act: kind, atMs: wallMs, actor, ...(reason === undefined ? {} : { reason }), ...changes });
   if (kind === 'redrive') redrive(table, job, wallMs);
-  else if (kind === 'runNow') runNow(table, job, wallMs);
+  else if (kind === 'runNow') reschedule(table, job, wallMs, wallMs);
+  else if (kind === 'reschedule') reschedule(table, job, action.runAtMs, wallMs);
   else if (kind === 'reprioritise') job.shape = { ...job.shape, priority: action.priority };
   else if (kind === 'transfer') transfer(table, job, action.queue);
   else table.cancel(job, 'operator', wallMs);
@@ -80,12 +82,12 @@ export function moveToBack(table: JobTable, job: MemoryJob | undefined): void {
     job.position = table.nextNumber();
 }
 
-/** A job whose rank lies in the future is ranked as if enqueued now. */
-function runNow(table: JobTable, job: MemoryJob, wallMs: number): void {
-  job.state = 'ready';
-  job.runAtMs = wallMs;
-  job.rankAtMs = Math.min(job.rankAtMs, table.undelayedRank(wallMs));
-  job.waits = false;
+/** A job that becomes ready is ranked as if enqueued now, unless its rank is already earlier. */
+function reschedule(table: JobTable, job: MemoryJob, runAtMs: number, wallMs: number): void {
+  job.waits = runAtMs > wallMs;
+  job.state = job.waits ? 'scheduled' : 'ready';
+  job.runAtMs = Math.max(runAtMs, wallMs);
+  job.rankAtMs = job.waits ? runAtMs : Math.min(job.rankAtMs, table.undelayedRank(wallMs));
   table.record(job, wallMs);
 }
 

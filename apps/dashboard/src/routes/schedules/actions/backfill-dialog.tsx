@@ -7,10 +7,11 @@ import { Dialog } from '../../../components/overlays/dialog.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { useServerNow } from '../../../live/server-now.js';
 import { useSetting } from '../../../settings/stored-setting.js';
-import { type TimeZone, timeZoneSetting } from '../../../settings/time-zone.js';
+import { timeZoneSetting } from '../../../settings/time-zone.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
+import { fieldValue, parseField, TimeField } from '../../actions/time-field.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
 import { scheduleActionText as text } from './schedule-action-text.js';
 
@@ -48,27 +49,11 @@ export function BackfillDialog({ schedule: { queue, key }, onClose }: BackfillDi
         onClose={onClose}
       >
         <p className={styles.description}>{text.backfill.description}</p>
-        <TimeField label={text.from(text.zones[zone])} value={from} onValue={setFrom} autoFocus />
-        <TimeField label={text.to(text.zones[zone])} value={to} onValue={setTo} />
+        <TimeField label={text.from(actionText.zones[zone])} value={from} onValue={setFrom} autoFocus />
+        <TimeField label={text.to(actionText.zones[zone])} value={to} onValue={setTo} />
         <ReasonField reason={reason} autoFocus={false} onReason={setReason} />
       </ActionForm>
     </Dialog>
-  );
-}
-
-interface TimeFieldProps {
-  readonly label: string;
-  readonly value: string;
-  readonly autoFocus?: boolean;
-  readonly onValue: (value: string) => void;
-}
-
-function TimeField({ label, onValue, ...rest }: TimeFieldProps) {
-  return (
-    <label className={styles.field}>
-      <span>{label}</span>
-      <input {...rest} type="datetime-local" onChange={(event) => onValue(event.target.value)} />
-    </label>
   );
 }
 
@@ -76,15 +61,4 @@ function rangeProblem(fromMs: number, toMs: number, nowMs: number): string | und
   if (Number.isNaN(fromMs) || Number.isNaN(toMs)) return text.needsRange;
   if (toMs <= fromMs) return text.emptyRange;
   return toMs > nowMs ? text.futureRange : undefined;
-}
-
-/** `NaN` if the field is empty or incomplete. */
-function parseField(value: string, zone: TimeZone): number {
-  return value === '' ? Number.NaN : Date.parse(zone === 'utc' ? `${value}Z` : value);
-}
-
-/** Rounds down to the minute. */
-function fieldValue(atMs: number, zone: TimeZone): string {
-  const offsetMs = zone === 'utc' ? 0 : new Date(atMs).getTimezoneOffset() * 60_000;
-  return new Date(atMs - offsetMs).toISOString().slice(0, 16);
 }

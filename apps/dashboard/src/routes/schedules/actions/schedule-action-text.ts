@@ -37,7 +37,6 @@ export const scheduleActionText = {
   },
   from: (zone: string) => `From (${zone})`,
   to: (zone: string) => `Until, not including (${zone})`,
-  zones: { local: 'local time', utc: 'UTC' },
   needsRange: 'Enter both times.',
   emptyRange: 'The end must be after the start.',
   futureRange: 'The end must not be in the future.',

@@ -151,12 +151,14 @@ export class ActionWriter {
     const record = commits.reserve(RECORD[action.kind], bodyBytes);
     const { location } = record;
     const priority = action.kind === 'reprioritise' ? action.priority : 0;
-    const writer = encodeActionHead(record, parts, { atMs, priority, count }, by);
+    const runAtMs = action.kind === 'reschedule' ? action.runAtMs : 0;
+    const writer = encodeActionHead(record, parts, { atMs, runAtMs, priority, count }, by);
     const leases: EngineLeaseRef[] = [];
     for (const slot of slots) {
       const id = columns.id[slot]!;
       encodeActionItem(writer, parts, id, columns.history[slot]!);
       if (action.kind === 'runNow') table.runNow(slot, atMs, location);
+      else if (action.kind === 'reschedule') table.reschedule(slot, runAtMs, atMs, location);
       else if (action.kind === 'reprioritise') table.reprioritise(slot, priority, location);
       else {
         if (events.isOn) events.job(event, slot);

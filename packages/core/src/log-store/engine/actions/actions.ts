@@ -10,6 +10,7 @@ import {
 } from '@holdfast/contract';
 import { isSingleJob } from '@holdfast/contract/internal';
 import { parseId } from '../../identity.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
 import { unchangedSince } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { countJobs } from '../../state/jobs/job-scan.js';
@@ -17,6 +18,7 @@ import { EVENT, rejectsEvent, STATE, stateName, stateNumber } from '../../state/
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type ActionBytes, actionBytes } from '../../state/records/action-records.js';
 import type { Call, Commits, DurableCall } from '../commit/commits.js';
+import { enableFeatures, type FeatureParts, featuresAwaitSync } from '../commit/log-features.js';
 import { type DiskBudget, truncateForSpace } from '../disk-space/disk-budget.js';
 import type { Applied, Done, JobAction } from '../engine-calls.js';
 import { blockedByKeyTest } from '../queries/blocked-by-key.js';
@@ -25,7 +27,7 @@ import { ACTION_SLICE_JOBS, type ActionWriter } from './action-writer.js';
 import type { EndWriter } from './end-writer.js';
 import { JobSelection } from './job-selection.js';
 
-export interface ActionParts {
+export interface ActionParts extends FeatureParts {
   readonly table: JobTable;
   readonly commits: Commits;
   readonly diskBudget: DiskBudget;
@@ -87,6 +89,11 @@ class ActionCall implements DurableCall {
 
   durable(): void {}
 
+  /** The bits of `LOG_FEATURE` that the action's records need. */
+  get features(): number {
+    return this.action.kind === 'reschedule' ? LOG_FEATURE.reschedule : 0;
+  }
+
   get outcome(): ActionOutcome {
     const { done, skipped, nextBatch } = this;
     const matched = Object.values(skipped).reduce((sum, count) => sum + count, done);
@@ -143,9 +150,15 @@ export class Actions {
     this.#slotsLeft = ACTION_SLICE_SLOTS;
   }
 
-  /** Monotonic time of the next slice: now, or Infinity if no action is pending. */
+  /** Monotonic time of the next slice: now, or Infinity if no action can proceed. */
   nextMs(): number {
-    return this.isBusy ? this.#parts.clock.monotonicMs() : Number.POSITIVE_INFINITY;
+    return this.#nextCall() === undefined ? Number.POSITIVE_INFINITY : this.#parts.clock.monotonicMs();
+  }
+
+  /** The oldest action, unless it needs a feature bit that cannot be set until the running sync ends. */
+  #nextCall(): ActionCall | undefined {
+    const call = this.#pending[0];
+    return call === undefined || featuresAwaitSync(this.#parts, call.features) ? undefined : call;
   }
 
   /** Removes the unfinished actions after an engine failure. They may be partly applied. */
@@ -200,7 +213,7 @@ export class Actions {
   #work(): void {
     // Complete all selections before changing anything, so that each action sees the jobs as of its own call.
     if (this.#pending.some((call) => !this.#select(call))) return;
-    for (let call = this.#pending[0]; call !== undefined; call = this.#pending[0]) {
+    for (let call = this.#nextCall(); call !== undefined; call = this.#nextCall()) {
       this.#slice(call);
       if (call.next < call.ids.length) return;
       this.#pending.shift();
@@ -242,6 +255,7 @@ export class Actions {
       this.#leaveOut(call, slots);
       return;
     }
+    enableFeatures(this.#parts, call.features);
     call.done += count;
     if (call.action.kind === 'end') this.#parts.endWriter.apply(call.action.ending, by, slots);
     else this.#parts.actionWriter.apply(call.action, by, slots);
@@ -281,7 +295,7 @@ export class Actions {
   #isExempt(slot: number, action: JobAction, isBlocked: (slot: number) => boolean): boolean {
     const { table } = this.#parts;
     if (action.kind === 'transfer') return table.shapeOf(slot).queue === action.queue;
-    if (action.kind !== 'redrive' && action.kind !== 'runNow' && action.kind !== 'end') return false;
+    if (action.kind === 'cancel' || action.kind === 'remove' || action.kind === 'reprioritise') return false;
     if (table.columns.state[slot] !== STATE.dead) return table.columns.suspensions.has(slot);
     const takesKey = action.kind === 'redrive' && table.debounces.keyOf(slot) !== undefined;
     return takesKey ? isBlocked(slot) : table.hasFailed(slot);

@@ -2,6 +2,7 @@ import { DEATHS_NAMESPACE, HISTORY_NAMESPACE, QUEUE_RULES_NAMESPACE } from '@hol
 import { LOG_FEATURE, SKIPPABLE } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { TableOptions } from '../../state/records/enqueue-options.js';
+import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from './commits.js';
 
 export interface FeatureParts {
@@ -18,6 +19,11 @@ export function featuresOfJob({ group, cost, dedupe, suspended, debounce, hasNot
   // The end of a job cannot wait for a new segment, so the bit for its notice is set now.
   if (hasNoticeTag) features |= LOG_FEATURE.flows | LOG_FEATURE.entries;
   return features;
+}
+
+/** The bits of `LOG_FEATURE` that a MOVE needs for its history. */
+export function featuresOfHistory(history: readonly { readonly kind: number }[]): number {
+  return history.some(({ kind }) => kind === RECORD.reschedule) ? LOG_FEATURE.reschedule : 0;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
+import { ACTION_PARTS, decodeActionHead } from '../../state/records/action-records.js';
 import { decodeDecide } from '../../state/records/decide-record.js';
 import {
   decodeMove,
@@ -10,7 +11,7 @@ import {
   moveHistory,
 } from '../../state/records/move-record.js';
 import { decodeNote, encodeNote, noteBodyBytes } from '../../state/records/note-record.js';
-import { bodyOf, bytesOf, newBody, readU64 } from '../../state/records/record-body.js';
+import { BodyReader, bodyOf, bytesOf, newBody, readU64 } from '../../state/records/record-body.js';
 import { descriptorOf } from '../../state/records/record-descriptors.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { decodeRelease } from '../../state/records/settle-records.js';
@@ -120,6 +121,10 @@ function recordedBy(record: HistoryRecord): Recorded | undefined {
   if (kind === RECORD.release) {
     const { atMs, runAtMs } = decodeRelease(record);
     return { waits: runAtMs > atMs, atMs };
+  }
+  if (kind === RECORD.reschedule) {
+    const { atMs, runAtMs } = decodeActionHead(new BodyReader(record), ACTION_PARTS.reschedule);
+    return { waits: runAtMs! > atMs, atMs };
   }
   if (kind !== RECORD.move) return undefined;
   const { state, updatedAtMs } = decodeMove(record);

@@ -48,7 +48,7 @@ const RECORDS_READ_MAX = 1000;
 /** The lowest valid record location: offset 0 of segment 1. */
 const FIRST_LOCATION = 2 ** 32;
 
-type BatchAction = 'cancel' | 'runNow' | 'reprioritise' | 'transfer';
+type BatchAction = 'cancel' | 'runNow' | 'reschedule' | 'reprioritise' | 'transfer';
 
 /** The kinds that a history link can point to. */
 type ChainKind = (typeof RECORD)[HistoryName | 'move'];
@@ -159,6 +159,7 @@ export class HistoryWalk {
     [RECORD.move]: (walk, record) => walk.#moved(record),
     [RECORD.cancel]: (walk, record) => walk.#cancelled(record),
     [RECORD.runNow]: (walk, record) => walk.#action('runNow', record).previous,
+    [RECORD.reschedule]: (walk, record) => walk.#action('reschedule', record).previous,
     [RECORD.reprioritise]: (walk, record) => walk.#action('reprioritise', record).previous,
     [RECORD.transfer]: (walk, record) => walk.#action('transfer', record).previous,
     [RECORD.expire]: (walk, record) => walk.#expired(record),

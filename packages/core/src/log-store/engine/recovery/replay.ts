@@ -219,6 +219,11 @@ export class Replay implements LogReplay {
         if (slot === NONE) this.#table.ranks.raise(atMs);
         else this.#table.runNow(slot, atMs, record.location);
       }),
+    [RECORD.reschedule]: (record) =>
+      this.#eachOf(record, ACTION_PARTS.reschedule, (slot, { atMs, runAtMs }) => {
+        if (slot !== NONE) this.#table.reschedule(slot, runAtMs!, atMs, record.location);
+        else if (runAtMs! <= atMs) this.#table.ranks.raise(atMs);
+      }),
     [RECORD.reprioritise]: (record) =>
       this.#eachOf(record, ACTION_PARTS.reprioritise, (slot, { priority }) => {
         if (slot !== NONE) this.#table.reprioritise(slot, priority, record.location);

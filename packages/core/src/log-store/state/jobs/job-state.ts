@@ -31,6 +31,7 @@ export const EVENT = {
   remove: 11,
   replace: 12,
   transfer: 13,
+  reschedule: 14,
 } as const;
 
 export const STATES = JOB_STATES.length;

@@ -59,6 +59,7 @@ class OneJob {
       expire: () => table.expire(slot, atMs, 500),
       runNow: () => table.runNow(slot, atMs, 500),
       reprioritise: () => table.reprioritise(slot, 7, 500),
+      reschedule: () => table.reschedule(slot, atMs + delayMs, atMs, 500),
       remove: () => table.remove(slot),
       transfer: () => table.transfer(slot, table.shapeOf(slot).queue, 'elsewhere', 500),
       replace: () => table.replace(slot, this.#fields(atMs, delayMs), this.#shape, 600, 60),

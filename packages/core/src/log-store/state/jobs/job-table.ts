@@ -302,13 +302,20 @@ export class JobTable extends JobIndexes {
     this.#cancelled(slot, EVENT.expire, atMs, location);
   }
 
-  /** Applies one item of RUN_NOW. The job ranks as if enqueued now, unless its rank is already earlier. */
+  /** Applies one item of RUN_NOW. */
   runNow(slot: number, atMs: number, location: number): void {
-    const { columns } = this;
     this.requireAllowed(slot, EVENT.runNow);
-    const rankAtMs = Math.min(columns.rankAtMs[slot]!, this.ranks.next(atMs));
-    this.change(slot, EVENT.runNow, false, () => {
-      columns.runAtMs[slot] = atMs;
+    this.reschedule(slot, atMs, atMs, location);
+  }
+
+  /** Applies one item of RESCHEDULE. A job that becomes ready ranks as if enqueued now, unless its rank is earlier. */
+  reschedule(slot: number, runAtMs: number, atMs: number, location: number): void {
+    const { columns } = this;
+    this.requireAllowed(slot, EVENT.reschedule);
+    const isLater = runAtMs > atMs;
+    const rankAtMs = isLater ? runAtMs : Math.min(columns.rankAtMs[slot]!, this.ranks.next(atMs));
+    this.change(slot, EVENT.reschedule, isLater, () => {
+      columns.runAtMs[slot] = Math.max(runAtMs, atMs);
       columns.rankAtMs[slot] = rankAtMs;
     });
     this.#note(slot, atMs, location);

@@ -13,6 +13,7 @@ import {
 /*
  * CANCEL, RUN_NOW  atMs u64 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
  * REPRIORITISE     atMs u64 · priority u32 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
+ * RESCHEDULE       atMs u64 · runAtMs u64 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
  * TRANSFER         atMs u64 · from str8 · to str8 · actor str8 · reason str16 ·
  *                  count u32 · count × (id u64 · previous u64)
  * REMOVE           atMs u64 · actor str8 · reason str16 · count u32 · count × (id u64)
@@ -26,6 +27,7 @@ const ID_BYTES = 8;
 
 /** The optional fields that a kind of action record has. */
 export interface ActionParts {
+  readonly runAt?: boolean;
   readonly priority: boolean;
   /** Source and target queue. */
   readonly queues: boolean;
@@ -37,6 +39,7 @@ export interface ActionParts {
 export const ACTION_PARTS = {
   cancel: { priority: false, queues: false, actor: true, previous: true },
   runNow: { priority: false, queues: false, actor: true, previous: true },
+  reschedule: { runAt: true, priority: false, queues: false, actor: true, previous: true },
   reprioritise: { priority: true, queues: false, actor: true, previous: true },
   transfer: { priority: false, queues: true, actor: true, previous: true },
   remove: { priority: false, queues: false, actor: true, previous: false },
@@ -69,18 +72,20 @@ export function queueBytes(from: string, to: string): QueueBytes {
 export function actionBodyBytes(parts: ActionParts, action: ActionBytes, count: number, queues = NO_QUEUES): number {
   const names = parts.queues ? 1 + queues.from.length + 1 + queues.to.length : 0;
   const texts = parts.actor ? 1 + action.actor.length + 2 + action.reason.length : 0;
-  return 8 + (parts.priority ? 4 : 0) + names + texts + 4 + count * (parts.previous ? 2 * ID_BYTES : ID_BYTES);
+  const numbers = (parts.runAt ? 8 : 0) + (parts.priority ? 4 : 0);
+  return 8 + numbers + names + texts + 4 + count * (parts.previous ? 2 * ID_BYTES : ID_BYTES);
 }
 
 /** Writes everything but the items. Call `encodeActionItem` once per job afterwards. */
 export function encodeActionHead(
   body: RecordBody,
   parts: ActionParts,
-  fields: { readonly atMs: number; readonly priority: number; readonly count: number },
+  fields: Pick<ActionHead, 'atMs' | 'runAtMs' | 'priority' | 'count'>,
   action: ActionBytes,
   queues = NO_QUEUES,
 ): BodyWriter {
   const writer = new BodyWriter(body).u64(fields.atMs);
+  if (parts.runAt) writer.u64(fields.runAtMs ?? 0);
   if (parts.priority) writer.u32(fields.priority);
   if (parts.queues) writer.str8(queues.from).str8(queues.to);
   if (parts.actor) writer.str8(action.actor).str16(action.reason);
@@ -94,6 +99,8 @@ export function encodeActionItem(writer: BodyWriter, parts: ActionParts, id: num
 
 export interface ActionHead {
   readonly atMs: number;
+  /** Only in a RESCHEDULE. */
+  readonly runAtMs?: number | undefined;
   /** 0 if the kind has no priority. */
   readonly priority: number;
   /** Source and target queue. Empty except in a TRANSFER. */
@@ -115,6 +122,7 @@ export interface ActionItem {
 export function decodeActionHead(reader: BodyReader, parts: ActionParts): ActionHead {
   const head = {
     atMs: reader.u64(),
+    runAtMs: parts.runAt ? reader.u64() : undefined,
     priority: parts.priority ? reader.u32() : 0,
     from: parts.queues ? reader.str8() : '',
     to: parts.queues ? reader.str8() : '',
@@ -163,10 +171,9 @@ export function* actionJobs(body: RecordBody, parts: ActionParts): Generator<Job
 
 /** Encodes an action on one job, without a history link. */
 export function encodeSingleAction(parts: ActionParts, id: number, head: Omit<ActionHead, 'count'>): Uint8Array {
-  const { atMs, priority } = head;
   const action = actionBytes(head.actor, head.reason);
   const queues = queueBytes(head.from, head.to);
   return newBody(actionBodyBytes(parts, action, 1, queues), (body) => {
-    encodeActionItem(encodeActionHead(body, parts, { atMs, priority, count: 1 }, action, queues), parts, id, 0);
+    encodeActionItem(encodeActionHead(body, parts, { ...head, count: 1 }, action, queues), parts, id, 0);
   });
 }

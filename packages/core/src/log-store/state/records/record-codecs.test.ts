@@ -296,11 +296,18 @@ describe('other record kinds', () => {
           const action = parts.actor ? actionBytes(actor, reason) : NO_ACTOR;
           const queues = queueBytes(from, to);
           const body = bodyOf(actionBodyBytes(parts, action, given.length, queues));
-          const writer = encodeActionHead(body, parts, { atMs, priority, count: given.length }, action, queues);
+          const writer = encodeActionHead(
+            body,
+            parts,
+            { atMs, runAtMs: 2 ** 45, priority, count: given.length },
+            action,
+            queues,
+          );
           for (const { id, previous } of given) encodeActionItem(writer, parts, id, previous);
           expectWithin(body);
           expect(decodeAction(body, parts)).toEqual({
             atMs,
+            runAtMs: 'runAt' in parts ? 2 ** 45 : undefined,
             priority: parts.priority ? priority : 0,
             actor: parts.actor ? actor : '',
             reason: parts.actor ? reason : '',

@@ -121,6 +121,7 @@ const TABLE = {
   runNow: actionRecord(ACTION_PARTS.runNow),
   reprioritise: actionRecord(ACTION_PARTS.reprioritise),
   transfer: actionRecord(ACTION_PARTS.transfer),
+  reschedule: actionRecord(ACTION_PARTS.reschedule),
   expire: actionRecord(ACTION_PARTS.expire),
   remove: { ...actionRecord(ACTION_PARTS.remove), history: undefined },
   move: {

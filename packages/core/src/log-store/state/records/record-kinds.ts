@@ -29,6 +29,7 @@ export const RECORD = {
   position: 27,
   mark: 28,
   extend: 29,
+  reschedule: 30,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

@@ -76,6 +76,7 @@ const DESCRIBERS: Describers = {
   runNow: describeAction,
   reprioritise: describeAction,
   transfer: describeAction,
+  reschedule: describeAction,
   expire: describeAction,
   remove: describeAction,
   move: describeMove,
@@ -117,9 +118,10 @@ function describeBody<Name extends RecordName>(name: Name, view: RecordView, rec
 }
 
 function describeAction(view: RecordView, fields: RecordFields['cancel']): Body {
-  const { atMs, priority, from, to, actor, reason, items, parts } = fields;
+  const { atMs, runAtMs, priority, from, to, actor, reason, items, parts } = fields;
   return {
     atMs,
+    runAtMs,
     priority: parts.priority ? priority : undefined,
     from: parts.queues ? from : undefined,
     to: parts.queues ? to : undefined,

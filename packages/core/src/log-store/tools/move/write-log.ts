@@ -7,7 +7,7 @@ import type {
   StoreContents,
 } from '@holdfast/contract/moving';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
-import { featuresOfJob } from '../../engine/commit/log-features.js';
+import { featuresOfHistory, featuresOfJob } from '../../engine/commit/log-features.js';
 import { parseId, storeTag } from '../../identity.js';
 import { SKIPPABLE } from '../../log/log-record.js';
 import { stateNumber } from '../../state/jobs/job-state.js';
@@ -44,7 +44,7 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
   for await (const jobs of contents.jobs()) {
     for (const job of jobs) {
       const move = jobMove(job, shapes);
-      sink.enable(featuresOfJob(readEnqueue(bodyOf(move.enqueue))));
+      sink.enable(featuresOfJob(readEnqueue(bodyOf(move.enqueue))) | featuresOfHistory(move.history));
       encodeMove(sink.reserve(RECORD.move, moveBodyBytes(move), 0), move);
     }
     sink.endFrame();

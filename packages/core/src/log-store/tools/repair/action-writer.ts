@@ -73,7 +73,7 @@ export class ActionWriter {
     const { ids, columns, expiries } = this.#table;
     const slot = ids.find(id);
     if (slot === NONE) {
-      const wasWaiting = kind === 'runNow' || kind === 'reprioritise' || kind === 'transfer';
+      const wasWaiting = kind === 'runNow' || kind === 'reschedule' || kind === 'reprioritise' || kind === 'transfer';
       this.#loss.unknownJob(id, wasWaiting ? 'waiting' : 'completed');
       return NONE;
     }
@@ -104,6 +104,7 @@ export class ActionWriter {
       encodeActionItem(writer, parts, id, slot === NONE ? 0 : table.columns.history[slot]!);
     for (const { slot } of jobs) {
       if (slot === NONE) table.ends.next(location);
+      else if (kind === 'reschedule') table.reschedule(slot, head.runAtMs!, head.atMs, location);
       else if (kind === 'reprioritise') table.reprioritise(slot, head.priority, location);
       else if (kind === 'transfer') table.transfer(slot, head.from, head.to, location);
       else if (kind === 'remove') table.remove(slot);

@@ -1,4 +1,4 @@
-import { featuresOfJob } from '../../engine/commit/log-features.js';
+import { featuresOfHistory, featuresOfJob } from '../../engine/commit/log-features.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
@@ -26,7 +26,7 @@ import {
   encodeAttemptHead,
   encodeAttemptItem,
 } from '../../state/records/lease-records.js';
-import { type MoveFields, setEndedOrder } from '../../state/records/move-record.js';
+import { decodeMove, type MoveFields, moveHistory, setEndedOrder } from '../../state/records/move-record.js';
 import { encodeNote, type NoteFields, noteBodyBytes } from '../../state/records/note-record.js';
 import type { RecordBody } from '../../state/records/record-body.js';
 import { RECORD_DESCRIPTORS, relink } from '../../state/records/record-descriptors.js';
@@ -106,6 +106,7 @@ export class AppliedRecords {
 
   /** The job must not be in the table. */
   move(record: LogRecord, fields: EnqueueFields, shape: Shape, moved: MoveFields): void {
+    this.#sink.enable(featuresOfHistory(moveHistory(record, decodeMove(record))));
     const written = this.#copyJob(record, fields);
     const endedOrder = this.#orders.translated(moved.endedOrder);
     // A dead job without a stored end order is ordered by the location of its MOVE.

@@ -155,6 +155,7 @@ export class HistoryWriter {
     cancel: (record) => this.#advanceTo(this.#actions.action(record, 'cancel')),
     runNow: (record) => this.#advanceTo(this.#actions.action(record, 'runNow')),
     reprioritise: (record) => this.#advanceTo(this.#actions.action(record, 'reprioritise')),
+    reschedule: (record) => this.#advanceTo(this.#actions.action(record, 'reschedule')),
     transfer: (record) => this.#advanceTo(this.#actions.action(record, 'transfer')),
     expire: (record) => this.#advanceTo(this.#actions.action(record, 'expire')),
     remove: (record) => this.#advanceTo(this.#actions.action(record, 'remove')),

@@ -43,6 +43,7 @@ export class LogSink implements RecordSink {
   reserve(kind: number, bodyBytes: number, flags: number): LogRecord {
     if (this.#log.pendingBytes >= FRAME_BYTES) this.endFrame();
     if (kind === RECORD.entry) this.enable(LOG_FEATURE.entries);
+    if (kind === RECORD.reschedule) this.enable(LOG_FEATURE.reschedule);
     if (kind === RECORD.decide) this.enable(LOG_FEATURE.flows);
     const record = this.#log.reserve(kind, bodyBytes, flags);
     this.#location = record.location + record.recordBytes;

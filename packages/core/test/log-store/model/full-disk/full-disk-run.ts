@@ -25,6 +25,7 @@ const ACTIONS: JobAction[] = [
   { kind: 'remove' },
   { kind: 'redrive' },
   { kind: 'runNow' },
+  { kind: 'reschedule', runAtMs: 0 },
   { kind: 'reprioritise', priority: 3 },
   { kind: 'transfer', queue: 'other' },
 ];

@@ -1,0 +1,57 @@
+import type { BulkAction, JobRow } from '@holdfast/contract';
+import { type ReactNode, useState } from 'react';
+import { useServerNow } from '../../live/server-now.js';
+import { useSetting } from '../../settings/stored-setting.js';
+import { timeZoneSetting } from '../../settings/time-zone.js';
+import styles from './action-form.module.css';
+import { actionText } from './action-text.js';
+import { isPriority, PriorityField } from './priority-field.js';
+import { QueueField } from './queue-field.js';
+import { fieldValue, parseField, TimeField } from './time-field.js';
+
+const SUGGESTED_DELAY_MS = 3_600_000;
+
+interface ActionParameter {
+  readonly action: BulkAction;
+  /** Absent if the action has no parameter. */
+  readonly field?: ReactNode;
+  /** Why the action cannot be submitted yet. */
+  readonly problem?: string | undefined;
+}
+
+/** Asks for the priority, queue or time that an action needs. Pass `job` if the action applies to only one. */
+export function useActionParameter(
+  kind: BulkAction['kind'],
+  job?: Pick<JobRow, 'queue' | 'priority' | 'runAtMs'>,
+): ActionParameter {
+  const zone = useSetting(timeZoneSetting);
+  const nowMs = useServerNow();
+  const [text, setText] = useState(() => {
+    if (kind !== 'reschedule') return kind === 'reprioritise' && job ? String(job.priority) : '';
+    return fieldValue(job && job.runAtMs > nowMs ? job.runAtMs : nowMs + SUGGESTED_DELAY_MS, zone);
+  });
+  if (kind === 'reprioritise') {
+    return {
+      action: { kind, priority: Number(text) },
+      field: <PriorityField priority={text} onPriority={setText} />,
+      problem: isPriority(text) ? undefined : actionText.priority,
+    };
+  }
+  if (kind === 'transfer') {
+    return {
+      action: { kind, queue: text },
+      field: <QueueField queue={text} onQueue={setText} />,
+      problem: text === '' ? actionText.queueRequired : text === job?.queue ? actionText.sameQueue : undefined,
+    };
+  }
+  if (kind !== 'reschedule') return { action: { kind } };
+  const runAtMs = parseField(text, zone);
+  const problem = runAtMs >= 0 ? undefined : actionText.timeRequired;
+  const field = (
+    <>
+      <TimeField label={actionText.startTime(actionText.zones[zone])} value={text} onValue={setText} autoFocus />
+      <p className={styles.hint}>{problem ?? actionText.startsIn(runAtMs - nowMs)}</p>
+    </>
+  );
+  return { action: { kind, runAtMs }, field, problem };
+}

@@ -1,0 +1,53 @@
+/** Warnings for code that was ported from BullMQ, and would otherwise get `undefined` without an error. */
+
+import { inspect } from 'node:util';
+import type { JobId, JobStore } from '@holdfast/contract';
+import { warnOnce } from '../runtime/warn-once.js';
+
+export const BULL_PROPERTIES: ReadonlySet<PropertyKey> = new Set(['data', 'opts', 'attemptsMade']);
+
+export function warnOfBullProperty(store: object, queue: string): void {
+  warnOnce(
+    store,
+    'BullMQ properties',
+    `Code read data, opts or attemptsMade from a job of the queue ${JSON.stringify(queue)}. These BullMQ properties ` +
+      'are undefined. Use job.payload instead of job.data, and job.maxAttempts instead of job.opts.attempts. Instead ' +
+      'of job.attemptsMade, use job.attempt, which starts at 1, or job.attempts on a stored job.',
+  );
+}
+
+const prototypes = new WeakMap<object, object>();
+
+/**
+ * Makes a job warn when one of `BULL_PROPERTIES` is read. Its prototype becomes a proxy of `Object.prototype`, which
+ * only reads of missing properties reach. With getters, `'data' in job` would be true, and codecs would reject the job
+ * as a class instance.
+ */
+export function withBullWarnings<Job extends { readonly queue: string }>(job: Job, store: object): Job {
+  return Object.setPrototypeOf(job, prototypes.get(store) ?? createPrototype(store));
+}
+
+function createPrototype(store: object): object {
+  const prototype = new Proxy(Object.prototype, {
+    get(target, property, job) {
+      if (BULL_PROPERTIES.has(property)) warnOfBullProperty(store, job.queue);
+      return property === inspect.custom ? () => ({ ...job }) : Reflect.get(target, property, job);
+    },
+  });
+  prototypes.set(store, prototype);
+  return prototype;
+}
+
+/** Call with an id that matched no job. The warning omits the key, which may be personal data. Never rejects. */
+export async function warnIfKey(store: Pick<JobStore, 'keyHolder'>, queue: string, id: JobId): Promise<void> {
+  // The lookup rejects any text that is not a valid key.
+  const holder = await store.keyHolder?.(queue, id).catch(() => undefined);
+  // All ids of a store start with the same tag. An application can use the id of a deleted job as a key.
+  if (holder === undefined || holder.split('-')[0] === id.split('-')[0]) return;
+  warnOnce(
+    store,
+    'keys as ids',
+    `The queue ${JSON.stringify(queue)} was given a dedupe key in place of a job id, and found no job. Unlike ` +
+      "BullMQ's jobId, a key is not the job's id. Find the job with queue.jobByKey(key), and use its id.",
+  );
+}

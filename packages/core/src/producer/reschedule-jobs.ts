@@ -1,0 +1,106 @@
+import { types } from 'node:util';
+import {
+  type ActionOrigin,
+  type ActionOutcome,
+  InvalidArgumentError,
+  type JobDetail,
+  type JobId,
+  LIFECYCLE,
+  type NamedJobs,
+} from '@holdfast/contract';
+import { checkedRunAt, identityOf, invalidValue, optionOf, optionsOf, storeTime } from '@holdfast/contract/internal';
+import { checkedMs, checkedSelection, checkKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import { NO_OUTCOME, sumOfOutcomes } from '../flows/flow-actions.js';
+import { isPostponed } from '../flows/start-check.js';
+import { jobDetails } from '../job-files/matching-jobs.js';
+import { notNegative } from '../options/job-options.js';
+import { chunksOf } from '../runtime/chunks.js';
+import { readHeads } from '../steps/read-heads.js';
+import { isAwaited } from '../steps/storage/step-records.js';
+import { type QueueStore, storeWith } from './queue-options.js';
+
+/** A delay from now, or a time as a `Date` or epoch milliseconds. A negative delay or a past time means now. */
+export type RescheduleOptions =
+  | { readonly delayMs: number; readonly runAt?: undefined }
+  | { readonly runAt: Date | number; readonly delayMs?: undefined };
+
+/** Each text completes "The job was not rescheduled, because …". */
+export const SKIP_REASONS = {
+  step: 'it is waiting in a step',
+  flow: 'it is waiting for other jobs of its flow',
+  dedupe: 'it is waiting for an earlier job with the same dedupe key',
+  expiry: 'it would expire before the new time',
+} as const;
+
+type SkipReason = keyof typeof SKIP_REASONS;
+
+export interface RescheduleOutcome extends ActionOutcome {
+  /** Why jobs were skipped although they are scheduled or ready. Absent if there are none. */
+  readonly reasons?: Readonly<Record<JobId, SkipReason>>;
+}
+
+const OPTIONS = optionsOf('reschedule');
+const PURPOSE = 'reschedule jobs';
+
+/** A delay counts from the store's time, as it does in an enqueue. @throws InvalidArgumentError */
+export async function startTimeOf(store: QueueStore<unknown>, options: RescheduleOptions): Promise<number> {
+  checkKeys(OPTIONS, options, ['delayMs', 'runAt']);
+  const { delayMs, runAt } = options;
+  if ((delayMs === undefined) === (runAt === undefined))
+    throw new InvalidArgumentError('options', 'reschedule() needs a time. Pass either delayMs or runAt, but not both.');
+  if (delayMs !== undefined) {
+    const waitMs = checkedMs('delayMs', notNegative(delayMs), 0, STORE_LIMITS.delayMsMax);
+    return Math.floor(await storeTime(storeWith(store, ['entries'], PURPOSE))) + waitMs;
+  }
+  const runAtMs = types.isDate(runAt) ? runAt.getTime() : runAt;
+  if (Number.isFinite(runAtMs)) return checkedRunAt(notNegative(runAtMs));
+  throw invalidValue(optionOf(OPTIONS, 'runAt'), runAt, 'a valid Date or epoch milliseconds');
+}
+
+/**
+ * Like `JobStore.reschedule`, but skips the jobs for which one of `SKIP_REASONS` holds. A job that begins to wait in a
+ * step during this call can still get the new time. It then replays its steps at that time, which repeats no work.
+ */
+export async function rescheduleJobs(
+  given: QueueStore<unknown>,
+  selection: NamedJobs,
+  runAtMs: number,
+  by: ActionOrigin,
+): Promise<RescheduleOutcome> {
+  checkedSelection(selection);
+  const store = storeWith(given, ['reschedule'], PURPOSE);
+  const reasons = new Map<JobId, SkipReason>();
+  let outcome = NO_OUTCOME;
+  for (const batch of chunksOf([...new Set(selection.ids)], STORE_LIMITS.pageRowsMax)) {
+    for (const { id, state, reason } of await jobsToSkip(store, batch, runAtMs)) {
+      reasons.set(id, reason);
+      outcome = sumOfOutcomes(outcome, { matched: 1, done: 0, skipped: { [state]: 1 } });
+    }
+    const ids = batch.filter((id) => !reasons.has(id));
+    if (ids.length > 0) outcome = sumOfOutcomes(outcome, await store.reschedule({ ...selection, ids }, runAtMs, by));
+  }
+  return reasons.size === 0 ? outcome : { ...outcome, reasons: Object.fromEntries(reasons) };
+}
+
+interface SkippedJob extends Pick<JobDetail, 'id' | 'state'> {
+  readonly reason: SkipReason;
+}
+
+async function jobsToSkip(store: QueueStore<unknown>, ids: readonly JobId[], runAtMs: number): Promise<SkippedJob[]> {
+  const waiting = [];
+  for await (const job of jobDetails(store, ids)) {
+    const { id, state } = job;
+    if (LIFECYCLE[state].reschedule === 'refused') continue;
+    waiting.push({ id, state, identity: identityOf(job), reason: reasonOf(job, runAtMs) });
+  }
+  for (const [job, head] of await readHeads(store, waiting)) {
+    if (head.identity === job.identity && head.steps.some((step) => isAwaited(step, head))) job.reason = 'step';
+  }
+  return waiting.flatMap(({ id, state, reason }) => (reason === undefined ? [] : { id, state, reason }));
+}
+
+function reasonOf(job: JobDetail, runAtMs: number): SkipReason | undefined {
+  if (job.suspended) return job.dedupeKey === undefined ? 'flow' : 'dedupe';
+  if (isPostponed(job)) return 'flow';
+  return job.expiresAtMs !== undefined && job.expiresAtMs <= runAtMs ? 'expiry' : undefined;
+}

@@ -1,0 +1,85 @@
+import { inspect } from 'node:util';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { defaultCodec } from '../codecs/default-codec.js';
+import { jsonCodec } from '../codecs/json-codec.js';
+import { richCodec } from '../codecs/rich-codec.js';
+import { Queue } from '../producer/queue.js';
+import { Worker } from './worker.js';
+
+const SCHEMA = { '~standard': { version: 1, vendor: 'test', validate: (value) => ({ value }) } };
+
+/** Completes one job, and returns it in each form that an application can get. */
+async function runOne(options = {}, retention = {}) {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1), retention });
+  const [warn, handler, listener] = [vi.fn(), vi.fn(() => 'secret'), vi.fn()];
+  Object.assign(backgroundTasksOf(store).logger, { warn });
+  const worker = new Worker({ store, queue: 'mail', name: 'tester', clock, handler, ...options }).start();
+  onTestFinished(() => worker.close());
+  worker.on('completed', listener);
+  const queue = new Queue('mail', { store });
+  const { id } = await queue.enqueue('send', { to: 'ada' });
+  await settled();
+  const [event] = listener.mock.calls[0];
+  return {
+    queue,
+    warn,
+    event,
+    jobs: { handler: handler.mock.calls[0][0], event: event.job, stored: await queue.job(id) },
+  };
+}
+
+it.each([
+  ['handler', 'data', {}],
+  ['handler', 'opts', { schemas: { send: SCHEMA } }],
+  ['event', 'attemptsMade', {}],
+  ['stored', 'data', {}],
+])('the %s job warns of %s, once for its queue', async (form, property, options) => {
+  const { jobs, warn } = await runOne(options);
+  expect(warn).not.toHaveBeenCalled();
+  expect(jobs[form][property]).toBeUndefined();
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/"mail".*job\.payload/)]]);
+  for (const job of Object.values(jobs)) expect(job.data ?? job.opts ?? job.payload).toEqual({ to: 'ada' });
+  expect(warn).toHaveBeenCalledOnce();
+});
+
+it('a job can be tested, logged, encoded and extended like a plain object, without a warning', async () => {
+  const { jobs, warn } = await runOne();
+  for (const job of [jobs.handler, jobs.stored]) {
+    expect('data' in job).toBe(false);
+    expect(job).toStrictEqual(structuredClone(job));
+    expect(inspect(job)).toBe(inspect({ ...job }));
+    for (const codec of [defaultCodec, jsonCodec, richCodec]) expect(codec.decode(codec.encode(job))).toEqual(job);
+  }
+  defaultCodec.encode(jobs.event);
+  for (const job of Object.values(jobs)) expect(Object.assign(job, { data: 1 }).data).toBe(1);
+  expect(warn).not.toHaveBeenCalled();
+});
+
+it('the completed event has the result of a job that is not retained, and keeps it out of logs', async () => {
+  const { event, jobs } = await runOne({}, { completed: { count: 0 } });
+  expect([event.result, jobs.stored]).toEqual(['secret', undefined]);
+  expect(inspect([event, { ...event }]) + JSON.stringify(event)).not.toContain('secret');
+});
+
+it.each([
+  ['job', (queue: Queue) => queue.job('order-17')],
+  ['remove', (queue: Queue) => queue.remove(['order-17'])],
+  ['reschedule', (queue: Queue) => queue.reschedule(['order-17'], { delayMs: 0 })],
+])('%s warns if it is given a key that a job holds, and returns the same result', async (_, call) => {
+  const { queue, warn } = await runOne();
+  const result = await call(queue);
+  expect(warn).not.toHaveBeenCalled();
+  await queue.enqueue('send', null, { delayMs: 1000, dedupe: { key: 'order-17' } });
+  expect([await call(queue), await call(queue)]).toEqual([result, result]);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('jobByKey')]]);
+});
+
+it('job() accepts an id that is also a key, and text that cannot be a key', async () => {
+  const { queue, warn, event } = await runOne({}, { completed: { count: 0 } });
+  await queue.enqueue('send', null, { delayMs: 1000, dedupe: { key: event.job.id } });
+  for (const id of [event.job.id, '', 'x'.repeat(300)]) expect(await queue.job(id)).toBeUndefined();
+  expect(warn).not.toHaveBeenCalled();
+});
