@@ -86,7 +86,12 @@ const packageRules = [
 
 const coreRules = [
   forbid('log-store-only-from-entry-points', core, { path: store }, [store, ...entryPoints]),
-  forbid('log-store-imports-no-feature', store, { path: `${core}(?!log-store/|runtime/)` }, [tools, ...entryPoints]),
+  forbid('log-store-imports-no-feature', store, { path: `${core}(?!log-store/|runtime/)` }, [
+    tools,
+    ...entryPoints,
+    // These composition roots give `compact` the cleanup of steps.
+    `${store}(open|connect-to)-log-store\\.ts`,
+  ]),
   allowOnly('log-tools-imports', tools, [
     contract,
     entry('@holdfast/contract/moving'),

@@ -48,6 +48,18 @@ it('rejects a key that an owner of 185cc95f would release early, until that owne
   expect(await connected.enqueue(jobs)).toMatchObject([{ outcome: 'created' }]);
 });
 
+it('rejects a compaction while the owner is a release that cannot compact on request', async () => {
+  const { path, remove } = await temporaryDirectory();
+  onTestFinished(remove);
+  const released = loadRelease<typeof core>(RELEASES.find(({ name }) => name === '185cc95f')!, 'core');
+  const options = { directory: join(path, 'queue'), shared: true };
+  const [owner, connected] = [await released.openLogStore(options), await openLogStore(options)];
+  for (const store of [owner, connected]) onTestFinished(() => store.close());
+  await expect(connected.compact()).rejects.toThrow('its owner runs an earlier release');
+  await owner.close();
+  expect(await connected.compact()).toEqual({ skippedFiles: [] });
+});
+
 describe(`with release ${release.name}`, () => {
   it('new applications wait for a released owner, and share the directory once it has stopped', async () => {
     const site = await ShopSite.create();

@@ -19,6 +19,7 @@ export type HoldfastErrorCode =
   | 'STORE_OPEN_FAILED'
   | 'LOG_CORRUPT'
   | 'SNAPSHOT_FAILED'
+  | 'COMPACTION_FAILED'
   | 'LOG_VERSION'
   | 'BACKUP_UNREACHABLE'
   | 'BACKUP_CONFLICT'

@@ -21,6 +21,7 @@ import {
   type GroupsRequest,
   type HistogramSeries,
   type HistogramsRequest,
+  HoldfastError,
   InvalidArgumentError,
   type JobDetail,
   type JobEnd,
@@ -52,6 +53,7 @@ import {
   type SnapshotReport,
   type StorageReport,
   type StoreCapabilities,
+  StoreClosedError,
   type StoreEnqueueOptions,
   type StoreEvent,
   type StoreHealth,
@@ -74,6 +76,7 @@ import {
   rejectTransaction,
 } from '@holdfast/contract/rules';
 import { listenForAbort } from '../../runtime/abort-listener.js';
+import type { CompactionResult } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import { unpackQueues } from '../protocol/queue-columns.js';
@@ -99,6 +102,7 @@ import type { HealthListener } from './supervisor/health-report.js';
 
 interface LogStoreClientOptions extends EngineConnectionOptions {
   readonly beforeSnapshot?: (target: string) => void;
+  readonly beforeCompaction?: (store: LogStore) => Promise<void>;
 }
 
 /** Every call needs a public method of the same name, except these, which other methods send. */
@@ -137,6 +141,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
   readonly #claims: ClaimCalls;
   readonly #commits: CommitCalls;
   readonly #beforeSnapshot: LogStoreClientOptions['beforeSnapshot'];
+  readonly #beforeCompaction: LogStoreClientOptions['beforeCompaction'];
 
   /** Resolves when the engine has replayed its log and is ready. */
   static async open(options: LogStoreClientOptions): Promise<LogStoreClient> {
@@ -152,6 +157,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
     this.#engine = engine;
     engine.problems.add((line) => this.backgroundTasks.logger.error(line));
     this.#beforeSnapshot = options.beforeSnapshot;
+    this.#beforeCompaction = options.beforeCompaction;
     // Batches are sent in this order, so calls that extend or end a lease precede everything that may be slow.
     this.#extends = new MergedCalls(calls, 'extend', new ExtendBatching(storeTag));
     // Notes must arrive before their leases end.
@@ -372,6 +378,11 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#engine.call('snapshot', target);
   }
 
+  async compact(): Promise<CompactionResult> {
+    await this.#beforeCompaction?.(this);
+    return compactLog(this.#engine);
+  }
+
   health(): StoreHealth {
     const health = this.backgroundTasks.addTo(this.#engine.supervisor.health.now);
     return this.backup === undefined ? health : { ...health, backup: this.backup.health };
@@ -419,6 +430,17 @@ export class LogStoreClient implements LogStore, PublicCalls {
     rejectTransaction('ack', options);
     return this.#merge(this.#acks, items);
   }
+}
+
+async function compactLog(engine: EngineConnection): Promise<CompactionResult> {
+  const result = await engine.call('compact').catch((cause) => {
+    if (!(cause instanceof InvalidArgumentError)) throw cause;
+    const problem = 'Could not compact the log, because its owner runs an earlier release of Holdfast.';
+    throw new HoldfastError('COMPACTION_FAILED', 'rejected', `${problem} Upgrade all processes first.`, { cause });
+  });
+  // Closing a store cancels its waiting calls, which then have no result.
+  if (result === undefined) throw new StoreClosedError();
+  return result;
 }
 
 /** Lists all queues, sorted by name. */

@@ -1,4 +1,5 @@
 import type { EntryStore, JobStore, LimitStore, SnapshotReport } from '@holdfast/contract';
+import type { CompactionResult } from '../engine/engine-calls.js';
 import type { HealthListener } from './supervisor/health-report.js';
 
 type OptionalCall = 'events' | 'note' | 'onLeasesCancelled' | 'histograms' | keyof EntryStore | keyof LimitStore;
@@ -30,4 +31,13 @@ export interface LogStore extends Omit<JobStore, OptionalCall>, Required<Pick<Jo
    * @throws StoreFailedError, StoreClosedError if the store fails or closes meanwhile, with the same guarantee.
    */
   snapshot(directory: string | URL): Promise<SnapshotReport>;
+
+  /**
+   * Erases deleted data from the disk by rewriting the whole log, without blocking other calls. When the promise
+   * resolves, nothing that was deleted or replaced before the call is in any file of the directory, except possibly in
+   * `skippedFiles`. That includes the steps of deleted jobs and the messages to their ids. Backups are not changed.
+   * @throws HoldfastError with the code `COMPACTION_FAILED` if a segment cannot be read, copied or deleted.
+   * @throws StoreFullError, StoreFailedError, StoreClosedError. After any error, it is safe to call again.
+   */
+  compact(): Promise<CompactionResult>;
 }

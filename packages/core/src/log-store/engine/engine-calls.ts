@@ -258,3 +258,8 @@ export interface EngineEvents extends CheckedEvents {
   /** How long to wait for the first event. */
   readonly waitMs: number;
 }
+
+export interface CompactionResult {
+  /** The files in the directory that are not part of the log and may hold deleted data, as in `quarantine/`. */
+  readonly skippedFiles: readonly string[];
+}

@@ -95,7 +95,7 @@ export function makeEngineParts(
     expiries: new LeaseExpirer({ ...ending, settling, onLeasesDue, renewedAgoMs: options.renewedAgoMs }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
-    compaction: new Compaction({ table, log, commits, receipts, usageWriter, postponed, clock, stepJobs }),
+    compaction: new Compaction({ table, log, commits, diskBudget, receipts, usageWriter, postponed, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, diskBudget, clock }),
   };
 }

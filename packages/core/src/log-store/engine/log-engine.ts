@@ -30,6 +30,7 @@ import type {
   ClaimedJob,
   CloneResult,
   CommitOutcome,
+  CompactionResult,
   Done,
   EngineAck,
   EngineClaim,
@@ -222,6 +223,11 @@ export class LogEngine extends EngineQueries {
     this.#run(done, (reply) => this.#parts.snapshots.start(directory, reply));
   }
 
+  /** Completes when no segment holds anything that was deleted before the call, or without a result when cancelled. */
+  compact(done: Done<CompactionResult>): Cancellable {
+    return this.#runCancellable(done, (reply) => this.#parts.compaction.request(reply));
+  }
+
   storage(): StorageReport {
     this.#assertReadable();
     const { kept } = this.#table;
@@ -278,8 +284,8 @@ export class LogEngine extends EngineQueries {
     this.#guard(() => {
       for (const call of this.#parts.claims.takeWaiting()) this.#parts.commits.completeWhenWritten(call);
       this.#parts.events.completeAll();
-      const { snapshots, ends } = this.#parts;
-      for (const call of [...snapshots.takeAll(), ...ends.takeAll()])
+      const { snapshots, compaction, ends } = this.#parts;
+      for (const call of [...snapshots.takeAll(), ...compaction.takeAll(), ...ends.takeAll()])
         this.#rejected.push({ call, error: new StoreClosedError() });
     });
   }
@@ -391,9 +397,9 @@ export class LogEngine extends EngineQueries {
     this.#timer.stop();
     for (const call of [...this.#parts.commits.takeAll(), ...this.#parts.actions.takeAll()])
       this.#rejected.push({ call, error: unknown });
-    const { enqueues, claims, snapshots, events, ends } = this.#parts;
+    const { enqueues, claims, snapshots, compaction, events, ends } = this.#parts;
     const waits = [...claims.takeWaiting(), ...events.takeAll(), ...ends.takeAll()];
-    const untouched = [...enqueues.takeWaiting(), ...waits, ...snapshots.takeAll()];
+    const untouched = [...enqueues.takeWaiting(), ...waits, ...snapshots.takeAll(), ...compaction.takeAll()];
     for (const call of untouched) this.#rejected.push({ call, error: notApplied(failure) });
     this.#log.abandon();
     this.#fatalToReport = failure;

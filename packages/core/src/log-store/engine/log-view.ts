@@ -107,6 +107,10 @@ export class LogView extends EngineQueries {
     return this.#rejectWait(done);
   }
 
+  compact(done: Done<never>): Cancellable {
+    return this.#rejectWait(done);
+  }
+
   /** Only the log's owner expires leases. */
   expireLeases(): void {}
 

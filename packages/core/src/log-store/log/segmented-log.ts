@@ -13,6 +13,7 @@ import { checkedRecord, RecordReader, readRecord } from './reading/record-reader
 import { type OpenedLog, openLog } from './recovery/open-log.js';
 import { missingSegment } from './recovery/segment-chain.js';
 import { FileIdentityCheck } from './writing/file-identity-check.js';
+import { finishRemovals } from './writing/finish-removals.js';
 import { FrameBuffer } from './writing/frame-buffer.js';
 import { Poison } from './writing/poison.js';
 import { SealedSegments } from './writing/sealed-segments.js';
@@ -256,6 +257,12 @@ export class SegmentedLog {
     if (path === undefined) return;
     this.#reader.forget(path);
     this.sealed.removeOldest(this.space.fileSystem);
+  }
+
+  /** Makes `removeRetired` durable, and returns the other files that may hold records. Never poisons the log. */
+  finishRemovals(): string[] {
+    const first = this.sealed.oldestRetired ?? this.sealed.kept[0];
+    return finishRemovals(this.space.fileSystem, this.directory, first?.segmentNumber ?? this.activeSegment);
   }
 
   segments(): readonly SegmentReport[] {

@@ -67,6 +67,7 @@ import type {
   Cancellable,
   CloneResult,
   CommitOutcome,
+  CompactionResult,
   Done,
   EngineClone,
   EngineCommit,
@@ -227,6 +228,8 @@ export const STORE_CALLS = {
     checkEndWait(queue, id, undefined);
     return [{ queue, id }];
   }, withOwnResult),
+  // It changes no job, so it can be cancelled, or sent again to the next engine, like a read.
+  compact: wait<[], CompactionResult | undefined>(() => []),
 } as const;
 
 type Specs = typeof STORE_CALLS;

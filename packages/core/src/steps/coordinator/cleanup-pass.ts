@@ -1,11 +1,12 @@
 import { type EntryPage, type EntryWrite, StoreFullError } from '@holdfast/contract';
-import { guardedDeletion, readPrefix, STEPS_NAMESPACE } from '@holdfast/contract/internal';
+import { guardedDeletion, readKeys, readPrefix, STEPS_NAMESPACE } from '@holdfast/contract/internal';
 import { commitAll } from '../../flows/coordinator/flow-change.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import type { PassResult } from '../../runtime/pass-loop.js';
 import { pageDeletions } from '../storage/read-steps.js';
 import { DAY_MS, type Head, type Lifetime, type Message, recordWrite } from '../storage/step-records.js';
 import type { StepStore } from '../storage/step-store.js';
+import { spawnPass } from './spawn-pass.js';
 
 /** Few enough that a job which resumes meanwhile seldom makes the commit conflict. */
 const ENTRIES_PER_PASS = 250;
@@ -32,6 +33,17 @@ export async function runCleanupPass(store: StepStore): Promise<PassResult> {
   return { outcome: 'idle', nextDueInMs: (page.nextDueAtMs ?? Number.POSITIVE_INFINITY) - page.nowMs };
 }
 
+/** Deletes now what the cleanup pass would delete within a day. */
+export async function deleteStepsOfMissingJobs(store: StepStore): Promise<void> {
+  // The steps of a deleted job are needed to end the jobs that it spawned.
+  await spawnPass(store, 0).run(false);
+  for await (const page of readPrefix(store, STEPS_NAMESPACE, '', ENTRIES_PER_PASS)) {
+    const keys = page.entries.map(({ key }) => key);
+    let { isComplete } = await deleteExpired(store, page);
+    while (!isComplete) ({ isComplete } = await deleteExpired(store, await readKeys(store, STEPS_NAMESPACE, keys)));
+  }
+}
+
 /** A full disk accepts only deletions, and needs them now. All entries are therefore checked, and none is postponed. */
 async function sweep(store: StepStore): Promise<PassResult> {
   for await (const page of readPrefix(store, STEPS_NAMESPACE, '')) await deleteExpired(store, page);
@@ -41,7 +53,7 @@ async function sweep(store: StepStore): Promise<PassResult> {
 /** Returns whether nothing conflicted, and the writes that schedule the next check of the other entries. */
 async function deleteExpired(
   store: StepStore,
-  { entries, nowMs }: EntryPage,
+  { entries, nowMs }: Pick<EntryPage, 'entries' | 'nowMs'>,
 ): Promise<{ isComplete: boolean; postponements: EntryWrite[] }> {
   // Pages have no due time, and are deleted with their heads.
   const owners = entries.filter(({ dueAtMs }) => dueAtMs !== undefined);

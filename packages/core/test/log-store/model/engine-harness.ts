@@ -223,6 +223,12 @@ export class EngineHarness {
     throw new Error(`no file contains ${text}`);
   }
 
+  /** The contents of all files in the store's directory. */
+  storedText(): string {
+    const files = [...this.disk.directory('/store').current.values()];
+    return Buffer.concat(files.map(({ current }) => current)).toString('latin1');
+  }
+
   text(id: number): string {
     return formatId(this.engine.storeTag, id);
   }

@@ -27,6 +27,7 @@ export class ModelRun {
   readonly #handles: { readonly id: number; readonly token: number }[] = [];
   #lastToken = 0;
   #payloads = 0;
+  readonly #compactionProblems: string[] = [];
 
   movedJobs = 0;
   sawFollower = false;
@@ -39,6 +40,7 @@ export class ModelRun {
     this.#apply(operation);
     this.compare();
     this.#compareDetails();
+    expect(this.#compactionProblems).toEqual([]);
   }
 
   /** Checks that job states match the model, and that the counters match a recount. */
@@ -170,6 +172,9 @@ export class ModelRun {
       case 'advance':
         this.#advance(operation.ms);
         break;
+      case 'compact':
+        this.#compact();
+        break;
       case 'setWall':
         harness.clock.setWall(operation.byMs);
         harness.settle();
@@ -186,7 +191,7 @@ export class ModelRun {
 
   #enqueue(specs: Extract<Operation, { type: 'enqueue' }>['specs']): void {
     const backoff = { kind: 'fixed' as const, baseMs: BACKOFF_MS, maxMs: BACKOFF_MS, jitter: 'none' as const };
-    const named = specs.map((spec) => ({ ...spec, payload: `${spec.queue} ${++this.#payloads}` }));
+    const named = specs.map((spec) => ({ ...spec, payload: `<payload ${++this.#payloads}>` }));
     const results = this.harness.tryEnqueue(
       ...named.map(({ delayMs, expiresInMs, dedupe, payload, ...spec }) => ({
         shape: { ...SHAPE, ...spec, backoff },
@@ -241,6 +246,19 @@ export class ModelRun {
     const selection = 'state' in on ? { all: on } : this.harness.ids(...chosen.map(({ id }) => id));
     const outcome = this.harness.act(jobAction(kind, priority, this.#time.wallMs), selection);
     expect(outcome).toEqual(this.model.act(kind, priority, chosen, this.#time));
+  }
+
+  /** Later operations run during the compaction. When it ends, no file may hold a payload that was deleted before it. */
+  #compact(): void {
+    const live = new Set(this.model.jobs.map(({ payload }) => payload));
+    const all = Array.from({ length: this.#payloads }, (_, index) => `<payload ${index + 1}>`);
+    this.harness.engine.compact((error) => {
+      if (error?.code === 'STORE_CLOSED') return;
+      const stored = this.harness.storedText();
+      const left = all.filter((payload) => !live.has(payload) && stored.includes(payload));
+      this.#compactionProblems.push(...(error ? [error.message] : left));
+    });
+    this.harness.settle();
   }
 
   /** Advances the model through each lease expiry, job expiry and retention deadline in order. */

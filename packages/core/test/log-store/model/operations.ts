@@ -31,6 +31,7 @@ export type Operation =
   | { readonly type: 'pause'; readonly queue: string; readonly forMs: number | undefined }
   | { readonly type: 'resume'; readonly queue: string }
   | { readonly type: 'advance'; readonly ms: number }
+  | { readonly type: 'compact' }
   | { readonly type: 'setWall'; readonly byMs: number }
   | { readonly type: 'reopen'; readonly how: 'closed' | 'killed' | 'crashed' };
 
@@ -154,6 +155,7 @@ export const operation: fc.Arbitrary<Operation> = fc.oneof(
       forMs: fc.oneof(fc.constant(undefined), fc.integer({ min: 1, max: 4000 })),
     }),
   },
+  { weight: 1, arbitrary: fc.constant({ type: 'compact' as const }) },
   { weight: 2, arbitrary: fc.record({ type: fc.constant('resume' as const), queue }) },
   { weight: 6, arbitrary: fc.record({ type: fc.constant('advance' as const), ms: fc.integer({ min: 0, max: 3000 }) }) },
   {

@@ -4,12 +4,15 @@ import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type MoveContents, moveBodyBytes } from '../../state/records/move-record.js';
-import type { Commits } from '../commit/commits.js';
+import type { Call, Commits } from '../commit/commits.js';
+import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
+import type { Cancellable, CompactionResult, Done } from '../engine-calls.js';
 import type { UsageWriter } from '../limits/usage-writer.js';
 import type { Receipts } from '../sessions/receipts.js';
 import { CompactionForecast, SMALL_SEGMENTS } from './compaction-forecast.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';
+import { CompactionRequests } from './compaction-requests.js';
 import { CompactionSpace } from './compaction-space.js';
 import { DrainDetector, WATCH_MS } from './drain-detector.js';
 import { JobMover } from './job-mover.js';
@@ -19,6 +22,7 @@ export interface CompactionParts {
   readonly table: JobTable;
   readonly log: SegmentedLog;
   readonly commits: Commits;
+  readonly diskBudget: DiskBudget;
   readonly receipts: Receipts;
   readonly usageWriter: UsageWriter;
   readonly postponed: Pick<PostponedJobs, 'isStalled'>;
@@ -42,7 +46,7 @@ const SPACE_RETRY_MS = 5000;
 const READ_RETRY_MS = 60_000;
 const WORD = 2 ** 32;
 
-type Task = 'remove' | 'rotate' | 'release' | 'empty' | 'move';
+type Task = 'remove' | 'rotate' | 'rotateOnRequest' | 'release' | 'empty' | 'move';
 
 /** Why the oldest segment cannot be emptied. Applies until `untilMs`, or until the segment's `liveBytes` change. */
 interface Stop {
@@ -65,6 +69,7 @@ export class Compaction {
   readonly #forecast: CompactionForecast;
   readonly #space: CompactionSpace;
   readonly #drain: DrainDetector;
+  readonly #requests: CompactionRequests;
   #notBeforeMs = 0;
   /** The segment being emptied; `#cursor` is the next table slot to scan. */
   #moving = 0;
@@ -92,6 +97,23 @@ export class Compaction {
     this.#forecast = new CompactionForecast(parts, () => this.#emptied.length);
     this.#space = new CompactionSpace(parts);
     this.#drain = new DrainDetector(parts.table.homes, parts.log);
+    this.#requests = new CompactionRequests(parts);
+  }
+
+  /** Compacts all present segments, however little that frees, and completes when their files are gone. */
+  request(done: Done<CompactionResult>): Cancellable {
+    const { log, stepJobs } = this.#parts;
+    // The caller may just have fixed the problem.
+    this.#stop = undefined;
+    this.#stuck = undefined;
+    const pending = this.#requests.add(done);
+    if (stepJobs === 0) this.#requests.rejectAll({ file: log.directory, problem: 'compaction is disabled' });
+    return pending;
+  }
+
+  /** Removes and returns the calls of `request`, which the caller must complete. */
+  takeAll(): Call[] {
+    return this.#requests.takeAll();
   }
 
   /** Monotonic time of the next step; Infinity if there is nothing to do. */
@@ -116,9 +138,19 @@ export class Compaction {
       task = budget.isOver ? undefined : this.#task();
     }
     this.#forecast.endStep();
+    if (this.#requests.lastSegment > 0) this.#completeRequests();
     const hasMore = this.#task() !== undefined;
     if (!hasMore) this.#mover.clearCache();
     this.#notBeforeMs = Math.max(this.#notBeforeMs, this.#pace.end(log.appendedBytes, budget, hasMore));
+  }
+
+  #completeRequests(): void {
+    const { sealed } = this.#parts.log;
+    this.#requests.resolveFinished();
+    // The segments that are already empty may free the space that is missing.
+    const isFreeing = this.#emptied.length + sealed.waiting.count + sealed.retired > 0;
+    const obstacle = this.#stuck ?? (isFreeing ? undefined : this.#activeStop());
+    if (obstacle !== undefined) this.#requests.rejectAll(obstacle);
   }
 
   /** Returns whether the step may continue with another task. It does so more often if the log is too large. */
@@ -129,6 +161,9 @@ export class Compaction {
         return this.#forecast.debtSegments > 0;
       case 'rotate':
         this.#rotate();
+        return true;
+      case 'rotateOnRequest':
+        if (this.#requests.checkSpace()) this.#rotate();
         return true;
       case 'release':
         this.#release();
@@ -162,13 +197,14 @@ export class Compaction {
     if (sealed.retired > (this.#stuck?.count ?? 0) && !sealed.isHeld) return 'remove';
     if (sealed.waiting.count > 0 && !log.rotationWanted && this.#mustRotate()) return 'rotate';
     if (!log.rotationWanted && this.#forecast.isWorthSealing) return 'rotate';
+    if (!log.rotationWanted && this.#requestNeedsRotation()) return 'rotateOnRequest';
     const first = this.#emptied[0];
     if (first !== undefined && log.durableSeq >= first.seq) return 'release';
     const oldest = this.#oldestFull();
     if (oldest === undefined || this.#activeStop() !== undefined) return undefined;
     const isFree = table.homes.of(oldest.segmentNumber) === 0;
-    if (!(isFree && this.#isMostlyGarbage(oldest)) && !this.#isBegun(oldest) && !this.#forecast.isWorthIt())
-      return undefined;
+    const isDue = this.#isBegun(oldest) || oldest.segmentNumber <= this.#requests.lastSegment;
+    if (!(isFree && this.#isMostlyGarbage(oldest)) && !isDue && !this.#forecast.isWorthIt()) return undefined;
     return isFree ? 'empty' : 'move';
   }
 
@@ -190,6 +226,16 @@ export class Compaction {
     const stop = this.#stop;
     if (stop === undefined || this.#oldestFull()?.segmentNumber !== stop.segmentNumber) return undefined;
     return this.#parts.table.kept.of(stop.segmentNumber) === stop.liveBytes ? stop : undefined;
+  }
+
+  /** One rotation seals a request's last segment. Another retires the emptied ones, once no more can be emptied. */
+  #requestNeedsRotation(): boolean {
+    const { lastSegment } = this.#requests;
+    if (lastSegment === 0) return false;
+    const { activeSegment, sealed } = this.#parts.log;
+    if (lastSegment === activeSegment) return true;
+    const isEmptied = (sealed.oldestNeeded?.segmentNumber ?? activeSegment) > lastSegment;
+    return sealed.waiting.count > 0 && (isEmptied || this.#activeStop() !== undefined);
   }
 
   #mustRotate(): boolean {
@@ -229,6 +275,8 @@ export class Compaction {
       return;
     }
     this.#stuck = undefined;
+    // A request must not be rejected for lack of the space that this file took.
+    if (this.#requests.lastSegment > 0) this.#stop = undefined;
     this.#freedBytes += before - log.sealed.bytes;
     this.#lastAtMs = this.#parts.clock.now();
   }

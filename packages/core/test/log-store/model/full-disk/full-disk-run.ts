@@ -51,6 +51,7 @@ export class FullDiskRun {
   readonly #steps: (() => void)[];
   #leased: ClaimedJob[] = [];
   #requests = 0;
+  #compactions = 0;
 
   constructor(seed: number) {
     const random = new SeededRandom(seed);
@@ -71,8 +72,8 @@ export class FullDiskRun {
     this.#harness.advance(100);
     const often = [this.#enqueue, this.#claim, this.#wait];
     const others = [this.#ack, this.#fail, this.#release, this.#note, this.#applyAction, this.#pause, this.#snapshot];
-    this.#steps = [...often, ...often, ...others, this.#othersWrite, this.#reopen, this.#probe].flatMap((step) =>
-      new Array<() => void>(often.includes(step) ? random.pick([1, 4]) : random.pick([0, 1, 4])).fill(step),
+    this.#steps = [...often, ...often, ...others, this.#compact, this.#othersWrite, this.#reopen, this.#probe].flatMap(
+      (step) => new Array<() => void>(often.includes(step) ? random.pick([1, 4]) : random.pick([0, 1, 4])).fill(step),
     );
   }
 
@@ -90,6 +91,8 @@ export class FullDiskRun {
   /** Frees the space that other processes took, removes all jobs, and checks that the store recovers. */
   end(): void {
     const harness = this.#harness;
+    for (let step = 0; step < 1000 && this.#compactions > 0; step++) this.#pass(50);
+    expect(this.#compactions, 'unfinished compactions').toBe(0);
     this.#reopen();
     harness.disk.capacityBytes = this.#capacityBytes;
     const jobs = this.#queues()
@@ -243,6 +246,11 @@ export class FullDiskRun {
     this.#pass(10);
   }
 
+  #compact(): void {
+    this.#compactions++;
+    this.#harness.engine.compact(() => this.#compactions--);
+  }
+
   #wait(): void {
     this.#pass(this.#upTo(6000));
   }
@@ -278,6 +286,7 @@ export class FullDiskRun {
       this.#growDisk();
       harness.reopen('killed');
     }
+    this.#compactions = 0;
     // Simulates an operator clearing the quarantined tails.
     harness.disk.directories.delete('/store/quarantine');
     for (const [id, bytes] of this.#confirmed) expect(harness.job(id)?.payload, `job ${id}`).toHaveLength(bytes);
