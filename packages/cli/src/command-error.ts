@@ -128,6 +128,8 @@ function storeError(thrown: unknown): CommandError | undefined {
   if (hasCode(thrown, 'FLOW_RUNNING')) {
     return new CommandError(EXIT.rejected, thrown.message, 'See holdfast cancel-flow --help.', cause);
   }
+  if (hasCode(thrown, 'COMPACTION_FAILED'))
+    return new CommandError(EXIT.unreadable, thrown.message, 'No job was lost.', cause);
   if (isWrongAddress(thrown)) return new CommandError(EXIT.unreadable, thrown.message, CHECK_ADDRESS, cause);
   if (hasCode(thrown, 'STORE_FAILED') && isOfDisk(thrown.cause)) return toCommandError(thrown.cause);
   if (hasCode(thrown, 'STORE_FAILED') || hasCode(thrown, 'STORE_FULL')) {

@@ -2,7 +2,7 @@
 export const EXIT = {
   /** The log is valid, or the command succeeded without losing data. */
   ok: 0,
-  /** The log is damaged, data was lost, or an import left jobs behind. */
+  /** The log is damaged, data was lost, an import left jobs behind, or a compaction skipped files. */
   damaged: 1,
   /** The command line is invalid. */
   usage: 2,

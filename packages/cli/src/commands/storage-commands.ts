@@ -11,6 +11,7 @@ const MAX_PORT = 65_535;
 export const STORAGE_COMMANDS = [
   defineVerify,
   defineRepair,
+  defineCompact,
   defineSnapshot,
   defineRestore,
   defineSkipIds,
@@ -50,6 +51,21 @@ function defineRepair(program: Command, runner: Runner): void {
       if (!to) throw new UsageError('--to <new-dir> is required. Give a directory for the repaired copy.');
       const { repair } = await import('../repair/repair.js');
       await runner.run(repair, { name: 'repair', directory, target: parseDirectory(to), ...options });
+    });
+}
+
+function defineCompact(program: Command, runner: Runner): void {
+  logCommand(program, 'compact')
+    .summary('Erases deleted data from a log')
+    .description(`Rewrites the log, so that its files hold nothing that was deleted before the command started.
+      Backups are not changed. If other files in <dir> may hold deleted data, it lists them and exits with 1.
+
+      An application that shares the log does the work, and keeps running jobs. If none is running, the command locks
+      the log until it has finished, and applies only the retention that the application has saved.`)
+    .addOption(JSON_OUTPUT)
+    .action(async (directory, options) => {
+      const { compact } = await import('../compact/compact.js');
+      await runner.run(compact, { name: 'compact', directory, ...options });
     });
 }
 

@@ -1,5 +1,5 @@
-import { type JobStore, StoreOpenError } from '@holdfast/contract';
-import { connectToLogStore } from '@holdfast/core';
+import { StoreOpenError } from '@holdfast/contract';
+import { connectToLogStore, type LogStore } from '@holdfast/core';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 
@@ -10,7 +10,7 @@ const CONNECT_TIMEOUT_MS = 5000;
  * @returns `undefined` if no process shares it
  * @throws CommandError if its owner does not respond; StoreOpenError if this user may not connect
  */
-export async function connectToApplication(directory: string): Promise<JobStore | undefined> {
+export async function connectToApplication(directory: string): Promise<LogStore | undefined> {
   try {
     return await connectToLogStore({ directory, openTimeoutMs: CONNECT_TIMEOUT_MS });
   } catch (cause) {
