@@ -82,6 +82,7 @@ function validCalls(id: string, ids: Float64Array, tokens: Float64Array) {
     metrics: [],
     histograms: [{ kinds: ['sync'], stepMs: 1000 }],
     storage: [],
+    compact: [],
     retentionInForce: [],
     events: [{ kinds: ['dead'], waitMs: 0 }],
     waitForEnd: [{ queue: 'mail', id }],
