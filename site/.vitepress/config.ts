@@ -100,6 +100,7 @@ export default defineConfig({
             { text: 'Long jobs', link: '/docs/recipes/long-jobs' },
             { text: 'Live progress', link: '/docs/recipes/live-progress' },
             { text: 'Sentry and pino', link: '/docs/recipes/sentry-and-pino' },
+            { text: 'Erasing personal data', link: '/docs/recipes/erasing-personal-data' },
             { text: 'Examples', link: '/examples/' },
             { text: 'Demo', link: '/apps/demo/' },
           ],

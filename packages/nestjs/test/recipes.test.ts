@@ -9,7 +9,15 @@ import { compileProgram } from './compile-program.js';
 import { sourcesOf } from './page-sources.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-const PAGES = ['outbox', 'idempotent-handlers', 'long-jobs', 'webhooks', 'one-mail-per-order', 'sentry-and-pino'];
+const PAGES = [
+  'outbox',
+  'idempotent-handlers',
+  'long-jobs',
+  'webhooks',
+  'one-mail-per-order',
+  'sentry-and-pino',
+  'erasing-personal-data',
+];
 const PROGRAMS = ['outbox', 'outbox-mysql', 'accounts', 'exports', 'webhooks', 'reporting'];
 const SERVER = process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test';
 const MYSQL = process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:3306/';
