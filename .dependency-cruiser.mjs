@@ -86,12 +86,7 @@ const packageRules = [
 
 const coreRules = [
   forbid('log-store-only-from-entry-points', core, { path: store }, [store, ...entryPoints]),
-  forbid('log-store-imports-no-feature', store, { path: `${core}(?!log-store/|runtime/)` }, [
-    tools,
-    ...entryPoints,
-    // These composition roots give `compact` the cleanup of steps.
-    `${store}(open|connect-to)-log-store\\.ts`,
-  ]),
+  forbid('log-store-imports-no-feature', store, { path: `${core}(?!log-store/|runtime/)` }, [tools, ...entryPoints]),
   allowOnly('log-tools-imports', tools, [
     contract,
     entry('@holdfast/contract/moving'),

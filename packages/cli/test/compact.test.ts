@@ -72,7 +72,7 @@ it('lists the files that recovery has set aside', async () => {
 
 it('rejects a log that is not shared, and creates none', async () => {
   const { directory } = await application({ shared: false });
-  const err = expect.stringContaining('store.compact()');
+  const err = expect.stringContaining('eraseDeletedData()');
   expect(await holdfast(['compact', directory])).toMatchObject({ code: EXIT.rejected, err });
   expect((await holdfast(['compact', join(directory, 'typo')])).code).toBe(EXIT.unreadable);
   expect(existsSync(join(directory, 'typo'))).toBe(false);

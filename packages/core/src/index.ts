@@ -82,3 +82,4 @@ export type { BackoffFunction, Backoffs } from './worker/named-backoff.js';
 export type { Runaway } from './worker/runaways.js';
 export type { JobFacts, WorkerActivity, WorkerEvent, WorkerEvents } from './worker/worker-events.js';
 export { checkedRun, type WorkerOptions } from './worker/worker-options.js';
+export { eraseDeletedData } from './producer/erase-deleted-data.js';

@@ -129,6 +129,7 @@ export {
   type StepTransaction,
   type StoredJob,
   startOutboxRelay,
+  eraseDeletedData,
   type TableOutbox,
   type WorkerEvents,
 } from '@holdfast/core';

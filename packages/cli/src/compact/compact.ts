@@ -1,6 +1,6 @@
 import { StoreLockedError } from '@holdfast/contract';
 import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
-import { type LogStore, openLogStore } from '@holdfast/core';
+import { type LogStore, openLogStore, eraseDeletedData } from '@holdfast/core';
 import { requireLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -18,7 +18,7 @@ interface CompactCommand {
 export async function compact({ directory, json }: CompactCommand, { out, err }: CommandContext): Promise<ExitCode> {
   requireLog(directory);
   const { store, isRetentionKnown } = await open(directory);
-  const { skippedFiles } = await store.compact().finally(() => store.close());
+  const { skippedFiles } = await eraseDeletedData(store).finally(() => store.close());
   if (json) out.jsonLines({ skippedFiles, isRetentionKnown });
   else {
     out.line(`Compacted ${directory}. Backups and snapshots were not changed.`);
@@ -50,7 +50,7 @@ async function open(directory: string): Promise<{ store: LogStore; isRetentionKn
     if (!(cause instanceof StoreLockedError)) throw cause;
     const owner = ownerText({ certainty: 'sure', pid: cause.holderPid });
     const message = `Cannot compact ${directory}: ${owner} and does not share it.`;
-    throw new CommandError(EXIT.rejected, message, 'Call store.compact() in that process, or stop it first.', {
+    throw new CommandError(EXIT.rejected, message, 'Call eraseDeletedData() in that process, or stop it first.', {
       cause,
     });
   }

@@ -2,7 +2,6 @@ import { StoreOpenError } from '@holdfast/contract';
 import { optionsOf } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
-import { deleteStepsOfMissingJobs } from '../steps/coordinator/cleanup-pass.js';
 import { directoryPath } from './client/directory-path.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
@@ -40,7 +39,6 @@ export async function connectToLogStore(
       afterOverdueWork,
       location: directory,
       beforeSnapshot: (target) => prepareCopyDirectory(new NodeFileSystem(), target, directory),
-      beforeCompaction: deleteStepsOfMissingJobs,
       openTimeoutMs,
     });
   } catch (error) {

@@ -5,7 +5,6 @@ import { InvalidArgumentError, type StoreRetentionOptions } from '@holdfast/cont
 import { optionsOf, publishFailures, withSavedRetention } from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
-import { deleteStepsOfMissingJobs } from '../steps/coordinator/cleanup-pass.js';
 import type { BackupOptions } from './backup/backup-options.js';
 import { watchCompaction } from './client/compaction-watch.js';
 import { directoryPath } from './client/directory-path.js';
@@ -148,7 +147,6 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
       afterOverdueWork,
       location: directory,
       beforeSnapshot: (target) => prepareCopyDirectory(fileSystem, target, directory),
-      beforeCompaction: deleteStepsOfMissingJobs,
       openTimeoutMs,
     });
   const store = await (options.backup === undefined

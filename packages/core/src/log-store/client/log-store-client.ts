@@ -102,7 +102,6 @@ import type { HealthListener } from './supervisor/health-report.js';
 
 interface LogStoreClientOptions extends EngineConnectionOptions {
   readonly beforeSnapshot?: (target: string) => void;
-  readonly beforeCompaction?: (store: LogStore) => Promise<void>;
 }
 
 /** Every call needs a public method of the same name, except these, which other methods send. */
@@ -141,7 +140,6 @@ export class LogStoreClient implements LogStore, PublicCalls {
   readonly #claims: ClaimCalls;
   readonly #commits: CommitCalls;
   readonly #beforeSnapshot: LogStoreClientOptions['beforeSnapshot'];
-  readonly #beforeCompaction: LogStoreClientOptions['beforeCompaction'];
 
   /** Resolves when the engine has replayed its log and is ready. */
   static async open(options: LogStoreClientOptions): Promise<LogStoreClient> {
@@ -157,7 +155,6 @@ export class LogStoreClient implements LogStore, PublicCalls {
     this.#engine = engine;
     engine.problems.add((line) => this.backgroundTasks.logger.error(line));
     this.#beforeSnapshot = options.beforeSnapshot;
-    this.#beforeCompaction = options.beforeCompaction;
     // Batches are sent in this order, so calls that extend or end a lease precede everything that may be slow.
     this.#extends = new MergedCalls(calls, 'extend', new ExtendBatching(storeTag));
     // Notes must arrive before their leases end.
@@ -379,7 +376,6 @@ export class LogStoreClient implements LogStore, PublicCalls {
   }
 
   async compact(): Promise<CompactionResult> {
-    await this.#beforeCompaction?.(this);
     return compactLog(this.#engine);
   }
 

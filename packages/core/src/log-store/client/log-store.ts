@@ -35,7 +35,7 @@ export interface LogStore extends Omit<JobStore, OptionalCall>, Required<Pick<Jo
   /**
    * Erases deleted data from the disk by rewriting the whole log, without blocking other calls. When the promise
    * resolves, nothing that was deleted or replaced before the call is in any file of the directory, except possibly in
-   * `skippedFiles`. That includes the steps of deleted jobs and the messages to their ids. Backups are not changed.
+   * `skippedFiles`. Steps are deleted up to a day after their jobs, so to erase jobs, call `eraseDeletedData` instead.
    * @throws HoldfastError with the code `COMPACTION_FAILED` if a segment cannot be read, copied or deleted.
    * @throws StoreFullError, StoreFailedError, StoreClosedError. After any error, it is safe to call again.
    */

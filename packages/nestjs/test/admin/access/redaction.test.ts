@@ -107,7 +107,7 @@ async function call(app: App, { method, path, query, body }: ApiRoute): Promise<
   const inputs = {
     ...{ queue: path.endsWith('transfer') ? 'other' : queue, reason: 'test', preview: 'true' },
     ...{ measure: 'run', stepMs: '1000', fromMs: Date.now() - 86_400_000, toMs: Date.now() },
-    ...{ name: 'send', payload: app.json, priority: 1, allDead: {}, allowNewQueue: true, ...target },
+    ...{ name: 'send', payload: app.json, priority: 1, runAtMs: 2 ** 42, allDead: {}, allowNewQueue: true, ...target },
     ...{ target: { kind: 'queue', queue }, scope: { kind: 'queue', queue }, limits: { concurrency: 9 } },
     ...(path.startsWith('schedules') && { key: 'nightly' }),
     ...(path === 'alerts/silence' && { key: 'storeNotOpen', durationMs: 1000 }),

@@ -9,7 +9,7 @@ import { BY, JOB_NAMES, QUEUES } from '../scenario.js';
 
 const DEBOUNCES = [{ onConflict: 'debounce' }, { onConflict: 'debounce', delayMsMax: 200 }] as const;
 
-/** Enqueues, reschedules and runs jobs. None starts before its time, after its expiry, or beside one that it follows. */
+/** Enqueues, reschedules and runs jobs. None starts early, after its expiry, or beside one that it follows. */
 export function jobs(cluster: Cluster): Feature {
   const { random, scenario, clock, model } = cluster;
   const dueAtMs = new Map<ModelJob, number>();
@@ -23,13 +23,6 @@ export function jobs(cluster: Cluster): Feature {
     process.spawn(() =>
       process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options),
     );
-  }
-
-  function reschedule(process: Process): void {
-    const waiting = model.jobs.filter(({ status }) => status === 'waiting' || status === 'suspended');
-    if (waiting.length === 0) return;
-    const [{ id, queue }, delayMs] = [random.pick(waiting), random.pick([0, random.below(1000)])];
-    process.spawn(() => process.queue(queue).reschedule([id], { delayMs }));
   }
 
   function work(process: Process): void {
@@ -50,7 +43,7 @@ export function jobs(cluster: Cluster): Feature {
   return {
     operations: [
       { weight: 12, run: enqueue },
-      { weight: 3, run: reschedule },
+      { weight: 3, run: (process) => reschedule(cluster, process) },
       { weight: 50, run: work },
       { weight: 3, run: () => checkHalfDone(cluster) },
     ],
@@ -79,6 +72,13 @@ export function jobs(cluster: Cluster): Feature {
     },
   };
 }
+
+  function reschedule({ random, model }: Cluster, process: Process): void {
+    const waiting = model.jobs.filter(({ status }) => status === 'waiting' || status === 'suspended');
+    if (waiting.length === 0) return;
+    const [{ id, queue }, delayMs] = [random.pick(waiting), random.pick([0, random.below(1000)])];
+    process.spawn(() => process.queue(queue).reschedule([id], { delayMs }));
+  }
 
 /** A dead job that holds its group is retried even if a job of another group has its key. */
 function isExclusive({ holdsDebounceKey, ends, queue, stored }: ModelJob): boolean {

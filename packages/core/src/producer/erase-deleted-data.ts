@@ -1,0 +1,23 @@
+import { checkedStore } from '../runtime/checked-store.js';
+import type { JobStore } from '@holdfast/contract';
+import { deleteStepsOfMissingJobs } from '../steps/coordinator/cleanup-pass.js';
+import { supportsSteps } from '../steps/storage/step-store.js';
+
+interface Erasure {
+  /** The files in a log's directory that are not part of the log and may hold deleted data, as in `quarantine/`. */
+  readonly skippedFiles: readonly string[];
+}
+
+/**
+ * Deletes the steps and messages of deleted jobs now, instead of within a day. A log is then compacted, after which its
+ * files hold nothing that was deleted before the call. Jobs keep running meanwhile, and backups are not changed.
+ * @throws the errors of `LogStore.compact`, after which it is safe to call again
+ * @example
+ * await mail.remove(ids);
+ * await eraseDeletedData(store);
+ */
+export async function eraseDeletedData(store: JobStore & { compact?(): Promise<Erasure> }): Promise<Erasure> {
+  checkedStore(store, 'claim');
+  if (supportsSteps(store)) await deleteStepsOfMissingJobs(store);
+  return (await store.compact?.()) ?? { skippedFiles: [] };
+}
