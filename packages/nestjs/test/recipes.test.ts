@@ -18,7 +18,7 @@ const PAGES = [
   'sentry-and-pino',
   'erasing-personal-data',
 ];
-const PROGRAMS = ['outbox', 'outbox-mysql', 'accounts', 'exports', 'webhooks', 'reporting'];
+const PROGRAMS = ['outbox', 'outbox-mysql', 'accounts', 'exports', 'webhooks', 'reporting', 'sentry-tracing'];
 const SERVER = process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test';
 const MYSQL = process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:3306/';
 
@@ -166,6 +166,17 @@ describe('recipes', () => {
     ]);
     const jobIdsOf = (pattern) => lines.filter(({ msg }) => pattern.test(msg)).map(({ jobId }) => jobId);
     expect([/ ada\b/, / bob\b/, /No page/].map(jobIdsOf)).toEqual([...ids.map((id) => [id, id, id]), [undefined]]);
+  }, 60_000);
+
+  it('Sentry with tracing: a job continues the trace of its producer or its headers, without warnings', async () => {
+    const child = new ChildProgram(join(built, 'run-sentry-tracing.js'), { DIRECTORY: temporaryDirectory() });
+    expect(await child.ended, child.lines.join('\n')).toBe(0);
+    expect(child.lines).toHaveLength(1);
+    const { request, results } = JSON.parse(child.lines[0]);
+    expect(results).toEqual([
+      { traceId: request, headers: ['baggage', 'sentry-trace'] },
+      { traceId: 'a'.repeat(32), headers: ['sentry-trace'] },
+    ]);
   }, 60_000);
 
   it('webhooks: retries with the same key after a 503, gives up after a 410, and waits after a 429', async () => {

@@ -16,11 +16,9 @@ export function creationContextOf(
  * dropped, longest first; that is usually the baggage.
  */
 export function withActiveContext(api: typeof OpenTelemetry, jobs: readonly NewJob[]): readonly NewJob[] {
-  const active = api.context.active();
-  const all = headersOf(api, active);
+  const all = activeHeaders(api);
   // A job that names its own trace must not get the `tracestate` of another one.
-  const baggage = headersOf(api, api.trace.deleteSpan(active));
-  const sources = jobs.map((job) => (creationContextOf(api, job) === undefined ? all : baggage));
+  const sources = jobs.map((job) => (creationContextOf(api, job) === undefined ? all : activeBaggage(api)));
   const names = Object.keys(all).sort((one, other) => all[one]!.length - all[other]!.length);
   for (; names.length > 0; names.pop()) {
     const traced = jobs.map((job, index) => {
@@ -32,9 +30,16 @@ export function withActiveContext(api: typeof OpenTelemetry, jobs: readonly NewJ
   return jobs;
 }
 
-function headersOf(api: typeof OpenTelemetry, context: OpenTelemetry.Context): JobHeaders {
+function activeBaggage(api: typeof OpenTelemetry): JobHeaders {
+  const headers = api.context.with(api.trace.deleteSpan(api.context.active()), () => activeHeaders(api));
+  // Sentry names a trace even without a span, and its baggage describes that trace.
+  return creationContextOf(api, { headers }) === undefined ? headers : {};
+}
+
+/** Sentry's propagator injects only the active context, and prints a warning for any other. */
+function activeHeaders(api: typeof OpenTelemetry): JobHeaders {
   const headers: Record<string, string> = {};
-  api.propagation.inject(context, headers);
+  api.propagation.inject(api.context.active(), headers);
   return headers;
 }
 
