@@ -12,8 +12,8 @@ const RECEIPT: NewJob = { queue: NAMESPACE, name: 'receipt', payload: 'null' };
 
 interface Batch {
   readonly digests: readonly string[];
-  /** Present until the outcome of the batch is recorded. */
-  readonly pending?: { readonly requestId: string; readonly failed: boolean };
+  /** Present until the outcome of the batch is recorded. Without `queue`, it went to the source's name. */
+  readonly pending?: { readonly requestId: string; readonly failed: boolean; readonly queue?: string };
   /** Marks that the queue's pause, or its absence, has been imported. */
   readonly pauseImported?: true;
 }
@@ -70,7 +70,10 @@ export class ImportJournal {
     const requestId = randomUUID();
     const key = this.#key(++this.#length);
     const digests = batch.map(({ digest }) => digest);
-    const version = await this.#write(key, null, { digests, pending: { requestId, failed } });
+    const version = await this.#write(key, null, {
+      digests,
+      pending: { requestId, failed, queue: batch[0]!.job.queue },
+    });
 
     const jobs = batch.map(({ job }) => (failed ? { ...job, ...FAILED_JOB_OPTIONS } : job));
     const receipt = { ...RECEIPT, dedupe: { key: requestId, windowMs: STORE_LIMITS.delayMsMax } };
@@ -100,7 +103,8 @@ export class ImportJournal {
     const version = await this.#write(entry.key, entry.version, batch);
     await this.#enqueue([RECEIPT], batch.pending.requestId);
     let digests = await this.#stored(batch);
-    if (batch.pending.failed) digests = await recoverFailedJobs(this.#store, this.#queue, digests, this.#by);
+    const { failed, queue = this.#queue } = batch.pending;
+    if (failed) digests = await recoverFailedJobs(this.#store, queue, digests, this.#by);
     await this.#finish(entry.key, version, digests);
     return digests;
   }

@@ -1,6 +1,6 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
-import { checkNewJobs, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
-import { type QueueRules, readRules } from '@holdfast/core/internal';
+import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { hasPublishedRules, type QueueRules, readRules } from '@holdfast/core/internal';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
 import { type ConvertedJob, convertJob, digestOf, headersOf, isFromScheduler } from './convert-job.js';
@@ -27,28 +27,33 @@ export class ImportPass {
     this.report = emptyReport(dryRun);
   }
 
-  async run(sources: readonly SourceQueue[]): Promise<BullmqReport> {
+  /** @param targets by the name of a source, the queue that receives its jobs; by default, one of the same name */
+  async run(sources: readonly SourceQueue[], targets?: ReadonlyMap<string, string>): Promise<BullmqReport> {
     for (const source of sources) this.#total += await source.count();
-    for (const source of sources) await this.#importQueue(source);
+    for (const source of sources) await this.#importQueue(source, targets?.get(source.name) ?? source.name);
     return this.report;
   }
 
-  async #importQueue(source: SourceQueue): Promise<void> {
+  async #importQueue(source: SourceQueue, target: string): Promise<void> {
     const queue = source.name;
     const writes = !this.report.dryRun;
     const by = commandUser(this.#context, IMPORT_REASON);
-    const row = { queue, ...NO_JOBS, completed: await source.count(['completed']), paused: false };
+    const row = { queue, target, ...NO_JOBS, completed: await source.count(['completed']), paused: false };
     this.report.queues.push(row);
+    if (isValidTarget(target) && !(await hasPublishedRules(this.#store, target))) {
+      const problem = `No application has registered a processor for "${target}" in this store, so its jobs may never run.`;
+      const advice = writes ? 'move the jobs in the dashboard, and next time use' : 'use';
+      this.report.warnings.push(`${problem} If the queue has another name, ${advice} --queue ${queue}=<name>.`);
+    }
     const journal = new ImportJournal(this.#store, source, { actor: by.actor, reason: IMPORT_REASON });
     await journal.load(writes);
 
     await this.#importState(source, 'failed', journal, row);
     // No job may be ready before the pause.
     if (!journal.pauseImported) {
-      const isValid = !isInternalQueue(queue) && Buffer.byteLength(queue) <= STORE_LIMITS.queueNameBytesMax;
-      row.paused = isValid && (await source.isPaused());
+      row.paused = isValidTarget(target) && (await source.isPaused());
       if (writes && row.paused)
-        await actionsOn(this.#store, this.#context).queue.pause({ queue, allowNewQueue: true }, by);
+        await actionsOn(this.#store, this.#context).queue.pause({ queue: target, allowNewQueue: true }, by);
       if (writes) await journal.markPauseImported();
     }
     for (const state of UNFINISHED) await this.#importState(source, state, journal, row);
@@ -59,7 +64,7 @@ export class ImportPass {
 
   async #importState(source: SourceQueue, state: SourceState, journal: ImportJournal, row: QueueReport): Promise<void> {
     const failed = state === 'failed';
-    const rules = await readRules(this.#store, row.queue);
+    const rules = await readRules(this.#store, row.target);
     const waiting = state === 'delayed' ? 'scheduled' : 'ready';
     for await (const jobs of source.batches(state)) {
       let batch = jobs.flatMap((job) => this.#convert(job, journal, row) ?? []);
@@ -85,7 +90,7 @@ export class ImportPass {
     if (journal.digests.has(digest)) row.importedBefore++;
     else if (source.state !== 'failed' && isFromScheduler(source)) row.fromSchedulers++;
     else {
-      const job = convertJob(row.queue, source);
+      const job = convertJob(row.target, source);
       if (typeof job !== 'string') {
         journal.digests.add(digest);
         return { source, digest, job };
@@ -104,6 +109,10 @@ export class ImportPass {
     this.report.leftBehind++;
     if (++row.leftBehind <= LISTED_PER_QUEUE) this.report.problems.push({ queue: row.queue, id, state, reason });
   }
+}
+
+export function isValidTarget(queue: string): boolean {
+  return queue !== '' && !isInternalQueue(queue) && !textProblem(queue, STORE_LIMITS.queueNameBytesMax);
 }
 
 /** @returns the job as its queue stores it, or why it cannot */

@@ -13,7 +13,10 @@ const TITLES = {
 type Count = keyof typeof TITLES;
 
 export interface QueueReport extends Record<Count, number> {
+  /** The name in BullMQ. */
   readonly queue: string;
+  /** The queue of the store that receives the jobs. */
+  readonly target: string;
   /** Whether this run paused the queue. */
   paused: boolean;
 }
@@ -27,6 +30,7 @@ export interface BullmqReport {
   readonly problems: { queue: string; id: string; state: string; reason: string }[];
   readonly schedulers: { queue: string; key: string; decorator: string }[];
   readonly notImported: readonly string[];
+  readonly warnings: string[];
 }
 
 export function emptyReport(dryRun: boolean): BullmqReport {
@@ -39,7 +43,7 @@ export function emptyReport(dryRun: boolean): BullmqReport {
     'limits',
     'deduplication windows',
   ];
-  return { dryRun, imported: 0, leftBehind: 0, queues: [], problems: [], schedulers: [], notImported };
+  return { dryRun, imported: 0, leftBehind: 0, queues: [], problems: [], schedulers: [], notImported, warnings: [] };
 }
 
 export function reportLines(report: BullmqReport): string[] {
@@ -51,13 +55,20 @@ export function reportLines(report: BullmqReport): string[] {
   }));
   return [
     `${dryRun ? 'Would import' : 'Imported'} ${counted(report.imported, 'job')}.`,
-    ...tableLines([{ title: 'QUEUE', text: ({ queue }) => queue }, ...columns], queues),
-    ...queues.map(({ queue, paused }) => paused && `${dryRun ? 'Would pause' : 'Paused'} "${queue}", as in BullMQ.`),
+    ...tableLines(
+      [
+        { title: 'QUEUE', text: ({ queue, target }) => (target === queue ? queue : `${queue} -> ${target}`) },
+        ...columns,
+      ],
+      queues,
+    ),
+    ...queues.map(({ target, paused }) => paused && `${dryRun ? 'Would pause' : 'Paused'} "${target}", as in BullMQ.`),
     `Not imported: ${report.notImported.join(', ')}.`,
     schedulers.length > 0 && 'To replace the schedulers, add these to your handlers:',
     ...schedulers.map(({ queue, decorator }) => `  ${queue}: ${decorator}`),
     leftBehind > 0 && `${dryRun ? 'Would leave' : 'Left'} ${counted(leftBehind, 'job')} behind:`,
     ...problems.map(({ queue, id, state, reason }) => `  ${queue} ${id} (${state}): ${reason}.`),
     leftBehind > problems.length && `  and ${countText(leftBehind - problems.length)} more.`,
+    ...report.warnings,
   ].filter((line) => line !== false);
 }

@@ -279,10 +279,11 @@ function defineImportBullmq(program: Command, runner: Runner): void {
       Jobs that were imported before are skipped. ${WRITES}`)
     .argument('<redis-url>', 'a URL such as redis://localhost:6379/0')
     .option('--prefix <prefix>', "BullMQ's key prefix", 'bull')
-    .option('--queue <name>', 'imports only this queue; can be repeated', (name, names: string[] = []) => [
-      ...names,
-      name,
-    ])
+    .option(
+      '--queue <name>',
+      'imports only this queue, or with name=target into another; can be repeated',
+      (name, names: string[] = []) => [...names, name],
+    )
     .option('--dry-run', 'only reports what would be imported', false)
     .action(async (store, url, options) => {
       const { importBullmq } = await import('../bullmq/import-bullmq.js');

@@ -31,6 +31,38 @@ async function openStore(context: TestContext, database?: DatabaseKind) {
   return { store, target };
 }
 
+it('imports into the queue that --queue names, and warns of one without a processor', async (context) => {
+  const { queue, client, url, addFailed, importInto } = await startRedis(context);
+  const { store, target } = await openStore(context);
+  const worker = createWorker({ store, name: 'app', queue: 'shop-mail', handler() {} });
+  worker.start();
+  await until(async () => (await store.workers()).length > 0);
+  await worker.close();
+  await addFailed('failed');
+  await queue.add('waiting', {});
+  await queue.pause();
+
+  const warning = expect.stringContaining('No application has registered a processor for "mail"');
+  expect(await holdfast(['import-bullmq', ...target, url, '--dry-run'])).toMatchObject({ code: 0, out: warning });
+  for (const values of [['mail='], ['mail=holdfast.activity'], ['post=mail'], ['mail=one', 'mail=other']])
+    expect(await importInto(...target, ...values.flatMap((value) => ['--queue', value]))).toMatchObject({ code: 2 });
+
+  const report = { code: 0, imported: 2, warnings: [], queues: [{ queue: 'mail', target: 'shop-mail' }] };
+  expect(await importInto(...target, '--queue', 'mail=shop-mail')).toMatchObject(report);
+  expect(await store.queues(['shop-mail'])).toMatchObject([
+    { counts: { ready: 1, dead: 1 }, paused: expect.anything() },
+  ]);
+  expect(await countsOf(store)).toBeUndefined();
+
+  // Another target repeats no job, and a queue that an import has created does not count as registered.
+  await queue.add('late', {});
+  for (const imported of [1, 0])
+    expect(await importInto(...target)).toMatchObject({ code: 0, imported, warnings: [warning] });
+
+  await client.set('bull:mail=eu:id', 1);
+  expect(await importInto(...target, '--queue', 'mail=eu')).toMatchObject({ queues: [{ target: 'mail=eu' }] });
+});
+
 describe.for([
   [5, bullmq5],
   [6, bullmq6],

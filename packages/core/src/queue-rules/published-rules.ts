@@ -43,6 +43,11 @@ export async function syncPublished(
   return published;
 }
 
+/** A worker publishes rules for its queue, as does an application that has a processor but runs no workers. */
+export async function hasPublishedRules(store: RuleStore, queue: string): Promise<boolean> {
+  return Boolean((await store.entries?.({ namespace, keys: [queue] }))?.entries.length);
+}
+
 function parse(entry: Entry | undefined): PublishedRules {
   const { format, id, readsJson, ...rest } = JSON.parse(entry?.value ?? '{}');
   return { ...rest, codec: format && { format, id, readsJson } };
