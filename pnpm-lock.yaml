@@ -237,10 +237,10 @@ importers:
         specifier: 14.0.0
         version: 14.0.0(commander@14.0.3)
       '@nestjs/common':
-        specifier: ^11.0.0 || ^12.0.0
+        specifier: ^10.4.0 || ^11.0.0 || ^12.0.0
         version: 12.5.1(class-transformer@0.5.1)(class-validator@0.15.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
       '@nestjs/core':
-        specifier: ^11.0.0 || ^12.0.0
+        specifier: ^10.4.0 || ^11.0.0 || ^12.0.0
         version: 12.5.1(@nestjs/common@12.5.1(class-transformer@0.5.1)(class-validator@0.15.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/platform-express@12.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@node-rs/crc32':
         specifier: 1.10.8
@@ -273,7 +273,7 @@ importers:
         specifier: 8.23.1
         version: 8.23.1
       reflect-metadata:
-        specifier: ^0.2.0
+        specifier: ^0.1.13 || ^0.2.0
         version: 0.2.2
       rxjs:
         specifier: ^7.8.0
@@ -781,13 +781,13 @@ importers:
         specifier: workspace:^
         version: link:../store-postgres
       '@nestjs/common':
-        specifier: ^11.0.0 || ^12.0.0
+        specifier: ^10.4.0 || ^11.0.0 || ^12.0.0
         version: 12.5.1(class-transformer@0.5.1)(class-validator@0.15.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
       '@nestjs/core':
-        specifier: ^11.0.0 || ^12.0.0
+        specifier: ^10.4.0 || ^11.0.0 || ^12.0.0
         version: 12.5.1(@nestjs/common@12.5.1(class-transformer@0.5.1)(class-validator@0.15.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/platform-express@12.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/platform-express':
-        specifier: ^11.0.0 || ^12.0.0
+        specifier: ^10.4.0 || ^11.0.0 || ^12.0.0
         version: 12.5.1(@nestjs/common@12.5.1(class-transformer@0.5.1)(class-validator@0.15.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(rxjs@7.8.2)(supports-color@8.1.1)
       commander:
         specifier: 14.0.3
@@ -796,7 +796,7 @@ importers:
         specifier: 6.0.0
         version: 6.0.0(supports-color@8.1.1)
       reflect-metadata:
-        specifier: ^0.2.0
+        specifier: ^0.1.13 || ^0.2.0
         version: 0.2.2
       rxjs:
         specifier: ^7.8.0

@@ -10,6 +10,7 @@ const GUIDE = readFileSync(join(ROOT, 'docs', 'guides', 'nestjs.md'), 'utf8');
 const ADDITIONS = fileURLToPath(new URL('quick-start', import.meta.url));
 
 const NEST_NEW = {
+  10: ['@nestjs/cli@10.4.9', 'new'],
   11: ['@nestjs/cli@11.0.24', 'new'],
   // The default adds a module that reports to a hosted service.
   12: ['@nestjs/cli@12.0.15', 'new', '--no-observe', '--skip-skills'],
@@ -49,7 +50,7 @@ export class GeneratedApp {
 
   constructor(
     readonly folder: string,
-    readonly nest: 11 | 12,
+    readonly nest: 10 | 11 | 12,
   ) {}
 
   /** Runs `nest new`. Returns a reason to skip if the registry is unreachable. */

@@ -1,7 +1,7 @@
 /** One combination of Nest version, HTTP platform and module system. */
 export interface AppKind {
   readonly name: string;
-  readonly nest: 11 | 12;
+  readonly nest: 10 | 11 | 12;
   readonly platform: 'express' | 'fastify';
   /** The module type in the application's package.json. */
   readonly modules: 'ESM' | 'CommonJS';
@@ -10,14 +10,14 @@ export interface AppKind {
 export const APP_KINDS: readonly AppKind[] = [
   { name: 'nest12-express', nest: 12, platform: 'express', modules: 'ESM' },
   { name: 'nest12-fastify', nest: 12, platform: 'fastify', modules: 'ESM' },
-  { name: 'nest11-express', nest: 11, platform: 'express', modules: 'ESM' },
   { name: 'nest11-fastify', nest: 11, platform: 'fastify', modules: 'ESM' },
   { name: 'nest11-express-commonjs', nest: 11, platform: 'express', modules: 'CommonJS' },
+  { name: 'nest10-fastify-commonjs', nest: 10, platform: 'fastify', modules: 'CommonJS' },
 ];
 
-/** Pinned, so that runs are repeatable. */
-const NEST = { 11: '11.2.10', 12: '12.5.1' } as const;
-const FASTIFY = { 11: '11.2.8', 12: '12.5.0' } as const;
+/** Pinned, so that runs are repeatable. Nest 10 is the oldest supported one; quick-start.test.ts has its latest. */
+const NEST = { 10: '10.4.0', 11: '11.2.10', 12: '12.5.1' } as const;
+const FASTIFY = { 10: '10.4.0', 11: '11.2.8', 12: '12.5.0' } as const;
 
 export function dependenciesOf({ nest, platform }: AppKind): Record<string, string> {
   const adapter = platform === 'express' ? NEST[nest] : FASTIFY[nest];
@@ -25,7 +25,7 @@ export function dependenciesOf({ nest, platform }: AppKind): Record<string, stri
     '@nestjs/common': NEST[nest],
     '@nestjs/core': NEST[nest],
     [`@nestjs/platform-${platform}`]: adapter,
-    'reflect-metadata': '0.2.2',
+    'reflect-metadata': nest === 10 ? '0.1.13' : '0.2.2',
     rxjs: '7.8.2',
   };
 }

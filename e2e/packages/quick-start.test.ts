@@ -14,7 +14,7 @@ import { GeneratedApp, readmeCommand, VALIDATION_PACKAGES } from './generated-ap
 import { PACKAGES, PNPM } from './tarballs.js';
 
 interface Setup {
-  readonly nest: 11 | 12;
+  readonly nest: 10 | 11 | 12;
   readonly source: 'git' | 'tarballs';
   /** Without a version, the one that is already installed. */
   readonly tool: string;
@@ -32,7 +32,7 @@ const MORE_SETUPS: readonly Setup[] = [
   { nest: 11, source: 'tarballs', tool: 'yarn@1.22.22' },
 ];
 const SETUPS: readonly Setup[] = [
-  { nest: 11, source: 'tarballs', tool: 'pnpm', older: true },
+  { nest: 10, source: 'tarballs', tool: 'pnpm', older: true },
   ...(process.env.HOLDFAST_TEST_FULL === '1' ? MORE_SETUPS : []),
 ];
 const PRODUCTION_INSTALL: Readonly<Record<string, string>> = {
@@ -169,7 +169,7 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
     });
   }
 
-  if (setup.nest === 11) {
+  if (setup.nest < 12) {
     it('has valid types for every entry point with "module": "commonjs" on TypeScript 5', async () => {
       const prefix = setup.source === 'git' ? '@holdfast/nestjs/packages/' : '@holdfast/';
       const lines = PACKAGES.flatMap(({ entryPoints }) => entryPoints)

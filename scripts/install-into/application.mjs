@@ -5,7 +5,7 @@ import { root } from '../command.mjs';
 import { InstallError } from './install-error.mjs';
 import { isVendored } from './tarballs.mjs';
 
-const OLDEST_NEST = 11;
+const OLDEST_NEST = 10;
 
 /**
  * @typedef {object} ApplicationManifest

@@ -35,7 +35,7 @@ describe('install-into', () => {
     ['is part of the Holdfast clone', [root], {}],
     ['is part of the Holdfast clone', [join(root, 'examples', 'quick-start')], {}],
     ['package.json (SyntaxError', ['.'], { 'package.json': '{' }],
-    ['uses NestJS 10', ['.'], { 'package.json': '{ "dependencies": { "@nestjs/core": "^10.4.0" } }' }],
+    ['uses NestJS 9', ['.'], { 'package.json': '{ "dependencies": { "@nestjs/core": "^9.4.0" } }' }],
     ['has files of npm and yarn', ['.'], { 'package.json': '{}', 'package-lock.json': '', 'yarn.lock': '' }],
     ['uses bun, which is not supported', ['.'], { 'package.json': '{}', 'bun.lock': '' }],
     ['`yarn --version` failed', ['.'], { 'package.json': '{}', 'yarn.lock': '' }],

@@ -21,6 +21,7 @@ import { mountedController } from './mounted-controller.js';
 import { MountedStore } from './mounted-store.js';
 import { prefixExclusionProvider } from './prefix-exclusion.js';
 import { mapRoutesQuietly } from './quiet-routes.js';
+import { wildcardOf } from './route-wildcards.js';
 
 /** Mounts the page and the API once for each store. The mounts share their options, files and login. */
 export function dashboardModule(
@@ -82,6 +83,8 @@ function mountModule(
 
   return {
     module: HoldfastAdminMount,
+    // Nest 10 serializes this object to identify the module, and warns if that is slow. The class is already unique.
+    ...{ toJSON: () => path },
     imports: [...imports, RouterModule.register([{ path, module: HoldfastAdminMount }])],
     // Express matches routes in this order, so the catch-all controllers come last.
     controllers: [...api, unknownRoutes, staticApp],
@@ -94,6 +97,5 @@ function mountModule(
  * framework is only known at startup: after modules are declared and before routes are mapped.
  */
 function placeCatchAll(controller: Type, below: string, framework: string): void {
-  const everything = framework === 'fastify' ? '*' : '*path';
-  Controller({ path: [below, `${below}/${everything}`], version: VERSION_NEUTRAL })(controller);
+  Controller({ path: [below, `${below}/${wildcardOf(framework)}`], version: VERSION_NEUTRAL })(controller);
 }

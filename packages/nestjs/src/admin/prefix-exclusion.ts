@@ -10,6 +10,7 @@ import { RoutesMapper } from '@nestjs/core/middleware/routes-mapper.js';
 import { mapToExcludeRoute } from '@nestjs/core/middleware/utils.js';
 import { isRouteExcluded } from '@nestjs/core/router/utils/exclude-route.util.js';
 import { MountedStore } from './mounted-store.js';
+import { subtreePattern, wildcardOf } from './route-wildcards.js';
 
 type Exclusion = ReturnType<typeof mapToExcludeRoute>[number];
 
@@ -44,7 +45,7 @@ function redirectPrefixed(adapter: AbstractHttpAdapter, prefix: string, path: st
   const segments = prefix.split('/').filter((segment) => segment !== '');
   const prefixed = `${['', ...segments].join('/')}${path}/`;
   if (prefixed.startsWith(`${path}/`)) return;
-  adapter.all(prefixed + (adapter.getType() === 'fastify' ? '*' : '*path'), (request: unknown, response: unknown) => {
+  adapter.all(prefixed + wildcardOf(adapter.getType()), (request: unknown, response: unknown) => {
     const url: string = adapter.getRequestUrl(request);
     // The location is relative, in case a proxy has removed a prefix of its own.
     const root = '../'.repeat(url.split('?', 1)[0]!.split('/').length - 2);
@@ -68,7 +69,7 @@ function splitsDashboard(exclusions: Exclusion[], path: string): boolean {
 
 /** Never moves a route of the application, nor a dashboard that a pattern such as `:slug` matches by accident. */
 function extended(exclusions: Exclusion[], path: string, routes: readonly string[]): Exclusion[] {
-  const subtree = mapToExcludeRoute([`${path}{/*path}`]);
+  const subtree = mapToExcludeRoute([subtreePattern(path)]);
   const specific = exclusions.filter((exclusion) => fixedPart(exclusion) !== '');
   const foreign = routes.find((route) => isRouteExcluded(subtree, route));
   if (foreign === undefined && excludedParts(specific, path).includes(true)) {
@@ -77,7 +78,7 @@ function extended(exclusions: Exclusion[], path: string, routes: readonly string
   }
   const advice =
     foreign === undefined
-      ? `Add '${path}{/*path}' to the exclude option of setGlobalPrefix, or choose a path that no exclusion matches.`
+      ? `Add '${subtreePattern(path)}' to the exclude option of setGlobalPrefix, or choose a path that no exclusion matches.`
       : `Give it a path that it does not share with your route ${foreign}.`;
   new Logger('HoldfastAdmin').warn(
     `The dashboard at ${path || '/'} cannot work, because only a part of it is excluded from the global prefix. ${advice}`,
@@ -87,7 +88,7 @@ function extended(exclusions: Exclusion[], path: string, routes: readonly string
 
 /** The path before the first parameter or wildcard, in the form of a mount path. */
 function fixedPart({ path }: Exclusion): string {
-  return path.replace(/^\/?/, '/').replace(/\/?([{*:].*)?$/, '');
+  return path.replace(/^\/?/, '/').replace(/\/?([{(*:].*)?$/, '');
 }
 
 /** The paths of all routes outside dashboards, without the prefix and the version. */

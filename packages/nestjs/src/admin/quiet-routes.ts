@@ -7,7 +7,7 @@ import { modulesOf } from '../lifecycle/nest-internals.js';
 /*
  * Nest logs every controller and route, and has no option to leave out those of a library. So the application's route
  * resolver skips the admin API, and a second resolver without a logger maps it at the same position. The routes are
- * ordinary Nest routes in every other way. This relies on internals of Nest 11 and 12, and changes no globals.
+ * ordinary Nest routes in every other way. This relies on internals of Nest 10 to 12, and changes no globals.
  */
 
 export interface QuietRoutes {

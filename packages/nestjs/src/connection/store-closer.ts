@@ -3,7 +3,8 @@ import { type Connection } from './connection.js';
 
 /**
  * Closes the store in the last shutdown hook. Nest shuts down global modules last, so other modules can enqueue in all
- * of their hooks.
+ * of their hooks. On Nest 10, it runs before their `onApplicationShutdown`. Running after all of them would deadlock
+ * with a global module that ends a pool from which the store holds a connection.
  */
 export class StoreCloser implements OnApplicationShutdown {
   readonly #connection: Connection;

@@ -141,3 +141,11 @@ it('responds through Terminus with 200, or with 503 and the problems', async () 
   const ill = await http.get('/health');
   expect(ill.body.error.queues.problems).toEqual([expect.stringContaining('"mail"')]);
 });
+
+it('reports a failure to Terminus 10 by rejecting', async () => {
+  const { app } = await startApp({ ...metadata, providers: [...metadata.providers, class HealthCheckExecutor {}] });
+  const indicate = () => app.get(HoldfastHealth).isHealthy('queues');
+  expect(await indicate()).toMatchObject({ queues: { status: 'up' } });
+  await app.close();
+  await expect(indicate()).rejects.toMatchObject({ isHealthCheckError: true, causes: { queues: { status: 'down' } } });
+});

@@ -2,6 +2,7 @@ import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
 import { backgroundTasksOf, readOptions, realTime } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
+import { DiscoveryService } from '@nestjs/core';
 import { type Connection } from '../connection/connection.js';
 import { unlessFailed } from '../connection/unless-failed.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
@@ -30,7 +31,7 @@ export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthRep
 
 /**
  * Checks that all stores are open, that started workers can claim jobs, that no critical background task keeps failing,
- * and optionally that no job has waited too long. The checks never reject.
+ * and optionally that no job has waited too long. `check` never rejects.
  * @example
  * const report = await app.get(HoldfastHealth).check();
  */
@@ -38,17 +39,24 @@ export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthRep
 export class HoldfastHealth {
   readonly #registry: WorkerRegistry;
   readonly #warnings: SetupWarnings;
+  readonly #discovery: DiscoveryService | undefined;
 
-  constructor(registry: WorkerRegistry, warnings: SetupWarnings) {
+  constructor(registry: WorkerRegistry, warnings: SetupWarnings, discovery?: DiscoveryService) {
     this.#registry = registry;
     this.#warnings = warnings;
+    this.#discovery = discovery;
   }
 
   /**
    * For Terminus: `health.check([() => holdfast.isHealthy('queues')])` responds with 503 while the status is `down`.
+   * Terminus 10 ignores the status, so in an application that uses it, this method rejects instead.
    */
   async isHealthy<Key extends string>(key: Key, limits: HealthLimits = {}): Promise<HealthIndicator<Key>> {
-    return { [key]: await this.check(limits) } as HealthIndicator<Key>;
+    const report = await this.check(limits);
+    const indicator = { [key]: report } as HealthIndicator<Key>;
+    if (report.status === 'up' || !this.#usesTerminus10()) return indicator;
+    // Terminus recognizes its `HealthCheckError` by these fields.
+    throw Object.assign(new Error(report.problems.join('; ')), { isHealthCheckError: true, causes: indicator });
   }
 
   async check(limits: HealthLimits = {}): Promise<HealthReport> {
@@ -70,6 +78,12 @@ export class HoldfastHealth {
       stores: Object.fromEntries(stores),
       workers: Object.fromEntries(workers.map((worker) => [worker.label, stateOf(worker)])),
     };
+  }
+
+  /** `HealthIndicatorService` came with Terminus 11, as did indicators that return their failure. */
+  #usesTerminus10(): boolean {
+    const names = new Set(this.#discovery?.getProviders().map(({ name }) => name));
+    return names.has('HealthCheckExecutor') && !names.has('HealthIndicatorService');
   }
 }
 

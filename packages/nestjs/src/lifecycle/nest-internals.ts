@@ -3,21 +3,25 @@ import { type LazyModuleLoader, ModuleRef, type ModulesContainer } from '@nestjs
 
 /*
  * Nest has no public way to run first or last among lifecycle hooks, to tell who is calling from a hook, or to observe
- * lazy loading and the creation of providers. This file holds the workarounds, which apply to Nest 11 and 12. Each says
+ * lazy loading and the creation of providers. This file holds the workarounds, which apply to Nest 10 to 12. Each says
  * what happens if a later Nest behaves differently.
  */
 
 export type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>;
 
+/** In the order of startup. `global` is where Nest 11 and later put global modules; Nest 10 treats them like others. */
+const DISTANCES = { innermost: Infinity, global: Number.MAX_VALUE, outermost: -1 };
+
 /**
- * Makes the hooks of a module the last to run at startup and the first to run at shutdown.
+ * Sets when the hooks of a module run. Nest 11 and later shut down in the reverse order of startup, and Nest 10 in the
+ * same order.
  *
  * Nest sorts modules by `distance` from the root module when it calls the first hook, after all providers have been
- * constructed. No module of an application has a negative distance. If Nest ignores the value, the hooks still run, at
- * the position of an ordinary module.
+ * constructed. No module of an application has a negative or infinite distance. If Nest ignores the value, the hooks
+ * still run, at the position of an ordinary module.
  */
-export function runHooksOutermost(module: NestModule): void {
-  Reflect.set(module, 'distance', -1);
+export function placeHooks(module: NestModule, position: keyof typeof DISTANCES): void {
+  Reflect.set(module, 'distance', DISTANCES[position]);
 }
 
 /** Distinguishes code called by shutdown hooks from concurrent code, such as an HTTP request. */

@@ -33,7 +33,7 @@ export function creatorOfOwnEnhancers(modules: ModulesContainer): ExternalContex
   return ExternalContextCreator.fromContainer(new OwnEnhancers(modules));
 }
 
-/** Private fields of `ExternalContextCreator` in Nest 11 and 12. */
+/** Private fields of `ExternalContextCreator` in Nest 10 to 12. */
 interface CreatorParts {
   readonly filtersContextCreator: FiltersCreator;
   readonly guardsConsumer: {

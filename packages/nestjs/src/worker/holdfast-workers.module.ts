@@ -4,7 +4,7 @@ import { RUNTIME_OVERRIDES, TESTING_OVERRIDES } from '../connection/connection.j
 import { HoldfastHealth } from '../health/holdfast-health.js';
 import { SetupWarnings } from '../health/setup-warnings.js';
 import { HOLDFAST_JOB } from '../holdfast.tokens.js';
-import { OutermostHooksModule } from '../lifecycle/outermost-hooks.module.js';
+import { LifecycleHooksModule } from '../lifecycle/lifecycle-hooks.module.js';
 import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
 import { optionalProvider } from '../optional-dependency.js';
 import { JobRequest } from '../processor/job-scope.js';
@@ -18,7 +18,7 @@ import { WorkerRegistry } from './worker-registry.js';
 /** Instantiated once per application, regardless of the number of stores. */
 @Global()
 @Module({
-  imports: [DiscoveryModule, OutermostHooksModule],
+  imports: [DiscoveryModule, LifecycleHooksModule],
   providers: [
     optionalProvider(TESTING_OVERRIDES),
     ProcessorExplorer,
