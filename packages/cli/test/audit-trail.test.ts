@@ -20,7 +20,18 @@ const READING = [
   'alerts',
 ];
 /** These copy, check or serve a store as a whole. */
-const MAINTENANCE = ['verify', 'dump', 'repair', 'compact', 'snapshot', 'restore', 'move', 'skip-ids', 'dashboard', 'serve'];
+const MAINTENANCE = [
+  'verify',
+  'dump',
+  'repair',
+  'compact',
+  'snapshot',
+  'restore',
+  'move',
+  'skip-ids',
+  'dashboard',
+  'serve',
+];
 
 const queue = 'mail';
 const SCHEDULE = { queue, schedule: 'nightly' };

@@ -47,6 +47,7 @@ export { type PgOutboxClient, type PgOutboxPool, pgOutbox, pgOutboxTable } from 
 export { type StartOutboxRelayOptions, startOutboxRelay } from './outbox/start-outbox-relay.js';
 export type { OutboxStatement, TableOutbox, TableOutboxOptions } from './outbox/table-outbox.js';
 export type { CleanOptions } from './producer/clean-jobs.js';
+export { eraseDeletedData } from './producer/erase-deleted-data.js';
 export type { JobUpdate } from './producer/job-watcher.js';
 export type { ListJobsOptions } from './producer/list-jobs.js';
 export { Queue } from './producer/queue.js';
@@ -82,4 +83,3 @@ export type { BackoffFunction, Backoffs } from './worker/named-backoff.js';
 export type { Runaway } from './worker/runaways.js';
 export type { JobFacts, WorkerActivity, WorkerEvent, WorkerEvents } from './worker/worker-events.js';
 export { checkedRun, type WorkerOptions } from './worker/worker-options.js';
-export { eraseDeletedData } from './producer/erase-deleted-data.js';

@@ -88,6 +88,7 @@ export {
   type DraftOptions,
   defaultCodec,
   type EnqueuedFlow,
+  eraseDeletedData,
   type FlowContext,
   type FlowOptions,
   Flows,
@@ -129,7 +130,6 @@ export {
   type StepTransaction,
   type StoredJob,
   startOutboxRelay,
-  eraseDeletedData,
   type TableOutbox,
   type WorkerEvents,
 } from '@holdfast/core';

@@ -1,6 +1,6 @@
 import { StoreLockedError } from '@holdfast/contract';
 import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
-import { type LogStore, openLogStore, eraseDeletedData } from '@holdfast/core';
+import { eraseDeletedData, type LogStore, openLogStore } from '@holdfast/core';
 import { requireLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';

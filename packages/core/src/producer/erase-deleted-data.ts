@@ -1,5 +1,5 @@
-import { checkedStore } from '../runtime/checked-store.js';
 import type { JobStore } from '@holdfast/contract';
+import { checkedStore } from '../runtime/checked-store.js';
 import { deleteStepsOfMissingJobs } from '../steps/coordinator/cleanup-pass.js';
 import { supportsSteps } from '../steps/storage/step-store.js';
 

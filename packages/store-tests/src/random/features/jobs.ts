@@ -14,17 +14,6 @@ export function jobs(cluster: Cluster): Feature {
   const { random, scenario, clock, model } = cluster;
   const dueAtMs = new Map<ModelJob, number>();
 
-  function enqueue(process: Process): void {
-    const options = {
-      ...scenario.jobOptions(),
-      ...(random.chance(0.3) && { delayMs: random.below(1000) }),
-      ...(random.chance(0.5) && { dedupe: { key: random.pick(['k', 'l']), ...random.pick(DEBOUNCES) } }),
-    };
-    process.spawn(() =>
-      process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options),
-    );
-  }
-
   function work(process: Process): void {
     const { handlers } = process;
     const errors = [new Error('Failed.'), new UnrecoverableError('Failed for good.')];
@@ -42,7 +31,7 @@ export function jobs(cluster: Cluster): Feature {
 
   return {
     operations: [
-      { weight: 12, run: enqueue },
+      { weight: 12, run: (process) => enqueue(cluster, process) },
       { weight: 3, run: (process) => reschedule(cluster, process) },
       { weight: 50, run: work },
       { weight: 3, run: () => checkHalfDone(cluster) },
@@ -73,12 +62,21 @@ export function jobs(cluster: Cluster): Feature {
   };
 }
 
-  function reschedule({ random, model }: Cluster, process: Process): void {
-    const waiting = model.jobs.filter(({ status }) => status === 'waiting' || status === 'suspended');
-    if (waiting.length === 0) return;
-    const [{ id, queue }, delayMs] = [random.pick(waiting), random.pick([0, random.below(1000)])];
-    process.spawn(() => process.queue(queue).reschedule([id], { delayMs }));
-  }
+function enqueue({ random, scenario }: Cluster, process: Process): void {
+  const options = {
+    ...scenario.jobOptions(),
+    ...(random.chance(0.3) && { delayMs: random.below(1000) }),
+    ...(random.chance(0.5) && { dedupe: { key: random.pick(['k', 'l']), ...random.pick(DEBOUNCES) } }),
+  };
+  process.spawn(() => process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options));
+}
+
+function reschedule({ random, model }: Cluster, process: Process): void {
+  const waiting = model.jobs.filter(({ status }) => status === 'waiting' || status === 'suspended');
+  if (waiting.length === 0) return;
+  const [{ id, queue }, delayMs] = [random.pick(waiting), random.pick([0, random.below(1000)])];
+  process.spawn(() => process.queue(queue).reschedule([id], { delayMs }));
+}
 
 /** A dead job that holds its group is retried even if a job of another group has its key. */
 function isExclusive({ holdsDebounceKey, ends, queue, stored }: ModelJob): boolean {
