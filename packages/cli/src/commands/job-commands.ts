@@ -83,8 +83,8 @@ function defineShowJob(program: Command, runner: Runner): void {
 function defineChanges(program: Command, runner: Runner): void {
   const changes = [
     ['retry', 'Makes dead jobs ready again', 'Their attempts are reset to 0.'],
-    ['reschedule', 'Changes when scheduled and ready jobs start', 'Requires --delay or --at.'],
     ['cancel', 'Cancels scheduled, ready and running jobs', 'This cannot be undone.'],
+    ['reschedule', 'Changes when scheduled and ready jobs start', 'Requires --delay or --at.'],
   ] as const;
   for (const [name, summary, details] of changes) {
     const command = filterCommand(program, name)

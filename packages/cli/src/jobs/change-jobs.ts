@@ -1,6 +1,7 @@
 import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore } from '@holdfast/contract';
 import { jobIdOf } from '@holdfast/contract/filter';
-import { checkedMs, STORE_LIMITS } from '@holdfast/contract/rules';
+import { storeTime } from '@holdfast/contract/internal';
+import { checkedMs, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 import type { RescheduleOutcome } from '@holdfast/core';
 import { jobDetails, SKIP_REASONS, withStepSearch } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
@@ -42,7 +43,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
   const { past, states: stateNames, missed } = ACTIONS[command.name];
   const selection = await selectionOf(command, store, context.now());
   const actions = actionsOn(store, context).selection;
-  const plan = await actions.plan(changeOf(command, context.now()), selection, command);
+  const plan = await actions.plan(await changeOf(command, store), selection, command);
   const { action, eligible, halfDone, unneededChildren, eligibleStates: states } = plan;
   const reasons: RescheduleOutcome['reasons'] = {};
   const by = commandUser(context, command.reason);
@@ -80,9 +81,10 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
   return 'ids' in selection && eligible === exempt.length ? EXIT.rejected : EXIT.ok;
 }
 
-function changeOf(command: ChangeCommand, nowMs: number): 'redrive' | 'cancel' | { runAtMs: number } {
-  if (command.name === 'reschedule') return { runAtMs: startTimeOf(command, nowMs) };
-  return command.name === 'retry' ? 'redrive' : 'cancel';
+async function changeOf(command: ChangeCommand, store: JobStore): Promise<'redrive' | 'cancel' | { runAtMs: number }> {
+  if (command.name !== 'reschedule') return command.name === 'retry' ? 'redrive' : 'cancel';
+  // A database's clock can differ from this machine's.
+  return { runAtMs: startTimeOf(command, supportsEntries(store) ? await storeTime(store) : Date.now()) };
 }
 
 function startTimeOf({ delay, at, timeZone }: ChangeCommand, nowMs: number): number {

@@ -58,7 +58,7 @@ const hold = fc.record({ forMs: fc.constantFrom(0, 400, 2500), limiter }, { requ
 const action = fc.oneof(
   fc.record({ kind: fc.constantFrom('cancel', 'remove', 'runNow') }),
   fc.record({ kind: kind('transfer'), queue }),
-  fc.record({ kind: kind('reschedule'), runAtMs: fc.constantFrom(0, 2 ** 42) }),
+  fc.record({ kind: kind('reschedule'), delayMs: fc.constantFrom(0, 400) }),
   fc.record({ kind: kind('reprioritise'), priority: fc.nat(1) }),
 );
 

@@ -126,7 +126,9 @@ export class LimitRun {
     if (job === undefined) return;
     const rejoins = job.group !== undefined && this.#oracle.groupDefaults(job.queue).onDead === 'continue';
     if (operation.kind === 'redrive' && rejoins) this.#oracle.positions.set(job.id, ++this.#lastId);
-    this.harness.act(operation.kind === 'act' ? operation.action : 'redrive', this.harness.ids(job.id));
+    const action = operation.kind === 'act' ? operation.action : { kind: 'redrive' };
+    const time = 'delayMs' in action && { runAtMs: this.harness.clock.now() + action.delayMs };
+    this.harness.act({ ...action, ...time }, this.harness.ids(job.id));
   }
 
   #set(target: LimitTarget, settings: LimitSettings | null): void {
