@@ -1,17 +1,21 @@
 import type { FlowId, JobDetail, JobId } from '@holdfast/contract';
 import { supportsLimits } from '@holdfast/contract/rules';
-import { orderedQueues } from '../flows/producer/ordered-queues.js';
+import { hasOrderedQueue, orderedQueues } from '../flows/producer/ordered-queues.js';
 import { isUnfinished, storedJobs } from '../flows/storage/flow-jobs.js';
 import { WaitGraph } from '../flows/wait-graph.js';
 import { readSteps } from './storage/read-steps.js';
 import type { Waiter } from './storage/step-records.js';
 import type { StepStore } from './storage/step-store.js';
 
+/** A wait of this age is searched even if it spawned into no ordered queue, because a child may have been moved. */
+const LONG_WAIT_MS = 60_000;
+
 /** Finds the parents that wait for themselves, because a job that they spawned is behind them in an ordered group. */
 export class SpawnCycles {
   readonly #store: StepStore;
   readonly #graph: WaitGraph | undefined;
   readonly #starting: ReadonlyMap<JobId, FlowId>;
+  #anyOrdered: Promise<boolean> | undefined;
 
   /** @param starting The waits that are about to begin, which the recorded steps may not show yet. */
   constructor(store: StepStore, starting: ReadonlyMap<JobId, FlowId> = new Map()) {
@@ -20,10 +24,18 @@ export class SpawnCycles {
     this.#graph = supportsLimits(store) ? new WaitGraph(store, (job) => this.#childrenOf(job)) : undefined;
   }
 
-  async through({ jobId, queues = [] }: Waiter): Promise<JobId[] | undefined> {
-    if (queues.length === 0 || (await orderedQueues(this.#store, queues)).size === 0) return undefined;
+  async through({ jobId, queues = [] }: Waiter, waitedMs: number): Promise<JobId[] | undefined> {
+    if (queues.length === 0) return undefined;
+    const mayDeadlock =
+      waitedMs < LONG_WAIT_MS ? (await orderedQueues(this.#store, queues)).size > 0 : await this.#hasOrderedQueue();
+    if (!mayDeadlock) return undefined;
     const cycle = await this.#graph?.findCycle([jobId]);
     return cycle?.includes(jobId) ? cycle : undefined;
+  }
+
+  #hasOrderedQueue(): Promise<boolean> {
+    this.#anyOrdered ??= hasOrderedQueue(this.#store);
+    return this.#anyOrdered;
   }
 
   async #childrenOf(job: JobDetail): Promise<JobId[]> {

@@ -115,6 +115,15 @@ it("reports a job of a batch that spawns behind the batch's callback", async () 
   expect(rows).toMatchObject([{ state: 'dead', lastError: { message: expect.stringContaining('deadlock') } }]);
 });
 
+it('reports a deadlock after a child is moved behind its parent', async () => {
+  const f = stepFixture(({ spawn }) => spawn('tell', [{ ...CHILD, queue: 'unordered', group: 'a' }]));
+  await new Limits(f.store).declare({ queues: { work: { groups: { ordered: true } } } });
+  const id = await f.start({ group: 'a' });
+  await new Queue('unordered', { store: f.store }).transfer('allReady', 'work');
+  await f.advance(200_000);
+  expect(await f.queue.job(id)).toMatchObject({ lastError: { message: expect.stringContaining('deadlock') } });
+});
+
 it('confirms a deadlock although another step has run since the spawn', async () => {
   let runs = 0;
   const f = stepFixture(async ({ run, spawn }) => {

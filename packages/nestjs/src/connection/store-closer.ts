@@ -3,8 +3,7 @@ import { type Connection } from './connection.js';
 
 /**
  * Closes the store in the last shutdown hook. Nest shuts down global modules last, so other modules can enqueue in all
- * of their hooks. On Nest 10, it runs before their `onApplicationShutdown`. Running after all of them would deadlock
- * with a global module that ends a pool from which the store holds a connection.
+ * of their hooks. On Nest 10, it runs before their `onApplicationShutdown`.
  */
 export class StoreCloser implements OnApplicationShutdown {
   readonly #connection: Connection;

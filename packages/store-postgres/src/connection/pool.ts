@@ -1,6 +1,8 @@
 /** The part of `pg.Pool` that the store uses. */
 export interface PostgresPool {
   readonly options?: { readonly max?: number };
+  /** Whether `end` has been called. */
+  readonly ending?: boolean;
   connect(): Promise<PostgresPoolClient>;
   on(event: 'error', listener: (error: Error) => void): unknown;
   on(event: 'acquire', listener: (client: PostgresPoolClient) => void): unknown;

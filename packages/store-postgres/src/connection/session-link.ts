@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import process from 'node:process';
+import { realTime } from '@holdfast/contract/internal';
 import {
   callFailure,
   SerialQueue,
@@ -25,6 +26,8 @@ export interface PostgresLinkOptions {
 /** Detects a demoted primary, whose locks are invisible to processes on the new one. */
 const PING = { text: "select current_setting('transaction_read_only') = 'on' as is_read_only" };
 
+const POOL_CHECK_MS = 500;
+
 /** Opens the session connection, which listens for notifications and holds the advisory locks. */
 export class PostgresLink implements SessionLink {
   readonly silenceMs: number;
@@ -41,11 +44,32 @@ export class PostgresLink implements SessionLink {
     client.on('end', () => listener.lost());
     client.on('notification', ({ payload = '' }) => listener.heard(payload));
     try {
-      return await this.#begin(client, processId);
+      return this.#endWithPool(await this.#begin(client, processId), listener);
     } catch (error) {
       client.release(true);
       throw error;
     }
+  }
+
+  /**
+   * `pool.end()` waits for this connection and emits no event. A shutdown hook that awaits it would never return,
+   * because the store is closed after that hook.
+   */
+  #endWithPool(connection: SessionConnection, listener: SessionListener): SessionConnection {
+    const lose = (): void => listener.lost(new Error('the application has ended its pool'));
+    const timer = realTime.setInterval(() => {
+      if (!this.#options.pool.ending) return;
+      realTime.clearInterval(timer);
+      connection.leave().then(lose, lose);
+    }, POOL_CHECK_MS);
+    timer.unref();
+    return {
+      ...connection,
+      end() {
+        realTime.clearInterval(timer);
+        connection.end();
+      },
+    };
   }
 
   async #begin(client: PostgresPoolClient, processId: number): Promise<SessionConnection> {

@@ -1,5 +1,7 @@
 import { checkFullServer, exercisePools, USER_CONNECTIONS } from '@holdfast/store-tests/suites';
+import pg from 'pg';
 import { expect, vi } from 'vitest';
+import { openPostgresStore } from '../../src/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
 const databaseTest = databaseTests();
@@ -29,4 +31,11 @@ databaseTest('calls wait for the open connections of a full server', async (harn
   await checkFullServer(harness, url.href).finally(() =>
     harness.query(`drop owned by ${schema} cascade; drop role ${schema}`),
   );
+});
+
+databaseTest('an application can end its pool before the store is closed', async ({ url, schema }) => {
+  const pool = new pg.Pool({ connectionString: url });
+  const store = await openPostgresStore({ pool, schema });
+  void pool.end();
+  await vi.waitFor(() => expect(pool.ended).toBe(true), 5000).finally(() => store.close());
 });

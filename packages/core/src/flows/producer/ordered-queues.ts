@@ -1,5 +1,6 @@
 import type { EntryStore } from '@holdfast/contract';
-import { limitsInForce } from '@holdfast/contract/rules';
+import { readPrefix } from '@holdfast/contract/internal';
+import { LIMITS_NAMESPACE, limitKey, limitsInForce } from '@holdfast/contract/rules';
 import { LimitTable } from '../../limits/limit-table.js';
 
 /** Returns those of the queues whose groups are ordered. */
@@ -7,4 +8,13 @@ export async function orderedQueues(store: EntryStore, queues: readonly string[]
   const targets = queues.map((queue) => ({ kind: 'groups', queue }) as const);
   const stored = await new LimitTable(store).read(targets);
   return new Set(targets.filter((target) => limitsInForce(stored.of(target)).ordered).map(({ queue }) => queue));
+}
+
+export async function hasOrderedQueue(store: EntryStore): Promise<boolean> {
+  const prefix = limitKey({ kind: 'groups', queue: '' });
+  for await (const { entries } of readPrefix(store, LIMITS_NAMESPACE, prefix)) {
+    const queues = entries.map(({ key }) => key.slice(prefix.length));
+    if ((await orderedQueues(store, queues)).size > 0) return true;
+  }
+  return false;
 }

@@ -27,7 +27,7 @@ export class DeadlockChecks {
       const dueAtMs = this.#dueAtMs.get(entry.key) ?? waiter.atMs + FIRST_CHECK_MS;
       const isDue = dueAtMs <= nowMs && !inCycles.has(waiter.jobId);
       next.set(entry.key, isDue ? nowMs + Math.min(nowMs - waiter.atMs, PAUSE_MS_MAX) : dueAtMs);
-      const cycle = isDue ? await cycles.through(waiter) : undefined;
+      const cycle = isDue ? await cycles.through(waiter, nowMs - waiter.atMs) : undefined;
       if (cycle === undefined) continue;
       for (const id of cycle) inCycles.add(id);
       wakeUps.wake(parent);

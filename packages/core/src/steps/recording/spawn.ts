@@ -106,7 +106,8 @@ async function planWait(step: StepRecord, id: FlowId, context: WaitContext): Pro
   const loader = new EntryLoader(context.store);
   const members = await loader.unlessDamaged(StoredFlow.require(loader, id).then((flow) => flow.loadAll()));
   const waiter = await waiterOf(members ?? [], context);
-  const cycle = await new SpawnCycles(context.store, new Map([[waiter.jobId, id]])).through(waiter);
+  const cycles = new SpawnCycles(context.store, new Map([[waiter.jobId, id]]));
+  const cycle = await cycles.through(waiter, context.nowMs - step.startedAtMs);
   if (cycle === undefined) return { step, writes: [waiterWrite(id, waiter)] };
   const problem = `is in a deadlock through an ordered group. Each of these jobs waits for the next: ${cycle.join(', ')}.`;
   throw new StepUsageError(step.name, `${problem} Cancel one of them, and spawn into another group or queue.`);
