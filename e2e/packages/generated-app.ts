@@ -114,6 +114,10 @@ export class GeneratedApp {
     this.#edit('src/main.ts', (text) => text.replace(/await app\.listen.*/, listen));
     cpSync(ADDITIONS, this.folder, { recursive: true });
     if (this.nest === 12) return;
+    if (this.nest === 10)
+      this.#edit('test/app.e2e-spec.ts', (text) =>
+        text.replace('  it(', `${GUIDE.match(/`(afterEach.*?)`/)![1]};\n$&`),
+      );
     // Jest does not resolve the .js extensions that Nest 12 needs.
     for (const path of readdirSync(ADDITIONS, { recursive: true, encoding: 'utf8' })) {
       if (path.endsWith('.ts')) this.#edit(path, (text) => text.replaceAll(".js';", "';"));

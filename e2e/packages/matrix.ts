@@ -10,6 +10,7 @@ export interface AppKind {
 export const APP_KINDS: readonly AppKind[] = [
   { name: 'nest12-express', nest: 12, platform: 'express', modules: 'ESM' },
   { name: 'nest12-fastify', nest: 12, platform: 'fastify', modules: 'ESM' },
+  { name: 'nest11-express', nest: 11, platform: 'express', modules: 'ESM' },
   { name: 'nest11-fastify', nest: 11, platform: 'fastify', modules: 'ESM' },
   { name: 'nest11-express-commonjs', nest: 11, platform: 'express', modules: 'CommonJS' },
   { name: 'nest10-fastify-commonjs', nest: 10, platform: 'fastify', modules: 'CommonJS' },

@@ -30,9 +30,10 @@ const MORE_SETUPS: readonly Setup[] = [
   { nest: 11, source: 'git', tool: NPM },
   { nest: 12, source: 'git', tool: 'npm' },
   { nest: 11, source: 'tarballs', tool: 'yarn@1.22.22' },
+  { nest: 10, source: 'tarballs', tool: 'pnpm', older: true },
 ];
 const SETUPS: readonly Setup[] = [
-  { nest: 10, source: 'tarballs', tool: 'pnpm', older: true },
+  { nest: 11, source: 'tarballs', tool: 'pnpm', older: true },
   ...(process.env.HOLDFAST_TEST_FULL === '1' ? MORE_SETUPS : []),
 ];
 const PRODUCTION_INSTALL: Readonly<Record<string, string>> = {

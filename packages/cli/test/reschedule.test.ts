@@ -32,7 +32,7 @@ it('reschedules the matching jobs once each, and says why it skips one', async (
 
 it('leaves the format of the log alone until a job is rescheduled', async () => {
   const { directory, ids } = await sampleLog();
-  for (const time of [[], ['--at', 'soon'], ['--delay', '9999d'], [...AT, '--delay', '1h']])
+  for (const time of [[], ['--at', 'soon'], ['--at', '2020-01-01'], ['--delay', '9999d'], [...AT, '--delay', '1h']])
     expect((await holdfast(['reschedule', directory, ids[0], ...time])).code).toBe(2);
   expect((await holdfast(['reschedule', directory, '--all', '--dry-run', ...AT])).out).toContain('up to 3 jobs');
   const { code, out } = await holdfast(['reschedule', directory, ids[2], '--delay', '1h', '--json']);

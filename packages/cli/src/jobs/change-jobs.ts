@@ -7,7 +7,7 @@ import { jobDetails, SKIP_REASONS, withStepSearch } from '@holdfast/core/interna
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
-import { parseDuration, parseTime, UsageError } from '../commands/values.js';
+import { invalidValue, parseDuration, parseTime, UsageError } from '../commands/values.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { timeText } from '../jobs/job-text.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
@@ -88,9 +88,13 @@ async function changeOf(command: ChangeCommand, store: JobStore): Promise<'redri
 }
 
 function startTimeOf({ delay, at, timeZone }: ChangeCommand, nowMs: number): number {
-  if (at !== undefined && delay === undefined) return parseTime('--at', at, nowMs, timeZone);
-  if (at !== undefined || delay === undefined) throw new UsageError('Give either --delay or --at, but not both.');
-  return nowMs + checkedMs('--delay', parseDuration('--delay', delay), 0, STORE_LIMITS.delayMsMax);
+  if (delay !== undefined && at === undefined)
+    return nowMs + checkedMs('--delay', parseDuration('--delay', delay), 0, STORE_LIMITS.delayMsMax);
+  if (delay !== undefined || at === undefined) throw new UsageError('Give either --delay or --at, but not both.');
+  const atMs = parseTime('--at', at, nowMs, timeZone);
+  // A mistyped year would otherwise start all the jobs.
+  if (atMs < nowMs) throw invalidValue('--at', 'a time in the future, or "now"', at);
+  return atMs;
 }
 
 function unneededText(count: number, { skipUnneededChildren, dryRun }: ChangeCommand): string {

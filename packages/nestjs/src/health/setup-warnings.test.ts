@@ -166,10 +166,16 @@ describe('decorators', () => {
 
       @OnJobEvent('failed')
       failed(_job: unknown, _error: Error) {}
+
+      @OnJobEvent('completed')
+      completed(job: { id: string }) {
+        return job.id;
+      }
     }
     expect(await warningsOf([Ported])).toEqual([
       expect.stringContaining('Ported.send takes a callback'),
       expect.stringContaining('Ported.failed takes 2 parameters'),
+      expect.stringContaining('Ported.completed has a parameter named job'),
     ]);
   });
 

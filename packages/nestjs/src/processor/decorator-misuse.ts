@@ -62,6 +62,8 @@ function* ofHook({ prototype }: Type<Methods>, name: string): Iterable<string> {
   }
   if (events.length > 0 && method.length > 1) {
     yield `takes ${method.length} parameters, but @OnJobEvent passes only an event. Destructure it, as in ({ job }).`;
+  } else if (events.length > 0 && /^[^(]*\(\s*job\s*\)/.test(String(method))) {
+    yield 'has a parameter named job, but @OnJobEvent passes an event. Destructure it, as in ({ job }).';
   }
 }
 
