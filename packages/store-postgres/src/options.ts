@@ -125,7 +125,15 @@ function ownPool(config: () => pg.PoolConfig, max: number, limits: TimeLimits, i
 function providedPool(pool: PostgresPool, waitMs: number) {
   ignoreErrorEvents(pool);
   const connect = () => acquireWithTimeout(waitMs, pool.connect());
-  return { pool: { options: pool.options ?? {}, on: pool.on.bind(pool), connect }, end: async () => {} };
+  const view = {
+    options: pool.options ?? {},
+    on: pool.on.bind(pool),
+    connect,
+    get ending() {
+      return pool.ending === true;
+    },
+  };
+  return { pool: view, end: async () => {} };
 }
 
 /**
