@@ -27,6 +27,14 @@ export function withBullWarnings<Job extends { readonly queue: string }>(job: Jo
   return Object.setPrototypeOf(job, prototypes.get(store) ?? createPrototype(store));
 }
 
+/** Like `withBullWarnings`, for the hot path: a subclass defines its fields on an object that has the prototype. */
+export class WithBullWarnings {
+  constructor(store: object) {
+    // biome-ignore lint/correctness/noConstructorReturn: changing the prototype afterwards slows down short jobs.
+    return Object.create(prototypes.get(store) ?? createPrototype(store));
+  }
+}
+
 function createPrototype(store: object): object {
   const prototype = new Proxy(Object.prototype, {
     get(target, property, job) {

@@ -13,7 +13,7 @@ import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
 import { readOr } from '../errors/error-cause.js';
-import { withBullWarnings } from '../options/bull-leftovers.js';
+import { WithBullWarnings } from '../options/bull-leftovers.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
 import type { Writable } from '../runtime/writable.js';
 import { SCHEDULE_ID_HEADER } from '../schedules/ticks.js';
@@ -98,7 +98,7 @@ function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outco
   const { leased } = run;
   let job: Job;
   try {
-    job = toJob(leased, parts.codec.decode(leased.payload));
+    job = toJob(leased, parts.codec.decode(leased.payload), parts.store);
     if (parts.schemas === undefined) run.eventJob.payload = job.payload;
   } catch (thrown) {
     // A retry would fail to decode the same bytes.
@@ -108,13 +108,16 @@ function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outco
   return (isReady ? callHandler : prepareAndCall)(job, run, timeout, parts);
 }
 
-async function prepareAndCall(decoded: Job, run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outcome> {
+async function prepareAndCall(
+  job: Writable<Job>,
+  run: RunningJob,
+  timeout: Timeout,
+  parts: RunParts,
+): Promise<Outcome> {
   const { leased } = run;
-  let job = decoded;
   try {
     const schema = schemaOf(parts.schemas, leased.name);
-    if (schema !== undefined)
-      job = { ...job, payload: await checkPayload(schema, leased.name, job.payload, 'payload') };
+    if (schema !== undefined) job.payload = await checkPayload(schema, leased.name, job.payload, 'payload');
     run.eventJob.payload = job.payload;
     if (run.flowReads?.needsPreparation) await run.flowReads.prepare(run.log);
   } catch (thrown) {
@@ -131,7 +134,6 @@ function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunPart
       // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
       if (run.aborted !== undefined) throw run.aborted;
       parts.events.emit('started', { job: run.eventJob });
-      withBullWarnings(job, parts.store);
       return run.chunk?.join(job, run) ?? parts.runInContext(() => parts.handlerOf(job.name)(job, run));
     },
     (hasThrown, value): Outcome => {
@@ -188,9 +190,32 @@ function resultTooLarge({ id, queue, name }: EventJob, bytes: number | string): 
   );
 }
 
-function toJob(leased: LeasedJob, payload: unknown): Job {
-  const { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, timeoutMs, headers, group } = leased;
-  const job: Writable<Job> = { id, queue, name, payload, priority, attempt, maxAttempts, enqueuedAtMs };
+class HandlerJob extends WithBullWarnings implements Job {
+  readonly id: Job['id'];
+  readonly queue: Job['queue'];
+  readonly name: Job['name'];
+  readonly payload: Job['payload'];
+  readonly priority: Job['priority'];
+  readonly attempt: Job['attempt'];
+  readonly maxAttempts: Job['maxAttempts'];
+  readonly enqueuedAtMs: Job['enqueuedAtMs'];
+
+  constructor(leased: LeasedJob, payload: unknown, store: object) {
+    super(store);
+    this.id = leased.id;
+    this.queue = leased.queue;
+    this.name = leased.name;
+    this.payload = payload;
+    this.priority = leased.priority;
+    this.attempt = leased.attempt;
+    this.maxAttempts = leased.maxAttempts;
+    this.enqueuedAtMs = leased.enqueuedAtMs;
+  }
+}
+
+function toJob(leased: LeasedJob, payload: unknown, store: object): Job {
+  const { timeoutMs, headers, group } = leased;
+  const job: Writable<Job> = new HandlerJob(leased, payload, store);
   // A spread would be slow: see `jobWith`.
   if (timeoutMs !== undefined) job.timeoutMs = timeoutMs;
   if (group !== undefined) job.group = group;
