@@ -248,7 +248,7 @@ export class ModelRun {
     expect(outcome).toEqual(this.model.act(kind, priority, chosen, this.#time));
   }
 
-  /** Later operations run during the compaction. When it ends, no file may hold a payload that was deleted before it. */
+  /** Later operations run during the compaction. Afterwards, no file may hold a payload deleted before it. */
   #compact(): void {
     const live = new Set(this.model.jobs.map(({ payload }) => payload));
     const all = Array.from({ length: this.#payloads }, (_, index) => `<payload ${index + 1}>`);
