@@ -1,6 +1,7 @@
 import { STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
+import { CHECK_MS_MIN } from '../steps/storage/step-records.js';
 import { Operator } from './start-operator.js';
 
 const BY = { actor: 'ada', role: 'admin' } as const;
@@ -109,4 +110,46 @@ it.each([true, false])('a step keeps its unknown outcome through a reset (only: 
   await actions.job.retryFrom(id, { step: 'ship', only }, BY);
   await advance();
   expect((await jobs.steps(id, {})).steps[0]).toMatchObject({ name: 'ship', state: 'failed', outcomeUnknown: true });
+});
+
+describe('a reset that races with another write', () => {
+  /** Runs `write` between the read and the commit of the nth reset. */
+  function beforeReset(store, nth: number, write: () => Promise<unknown>) {
+    const commit = store.commit.bind(store);
+    const spy = vi.spyOn(store, 'commit').mockImplementation(async (change) => {
+      if (change.writes[0]?.value?.includes(`"resets":${nth}`)) {
+        spy.mockRestore();
+        await write();
+      }
+      return commit(change);
+    });
+  }
+
+  it('succeeds after a retention check', async () => {
+    const ship = vi.fn().mockImplementationOnce(fail);
+    const { start, advance, store, retryOnly } = setUp((step) => shipOrRefund(step, ship));
+    const id = await start();
+    beforeReset(store, 1, () => advance(2 * CHECK_MS_MIN));
+    await retryOnly(id, 'ship');
+    expect(await store.jobStates([id])).toEqual(['completed']);
+  });
+
+  it('is undone after a retention check, if the job cannot be retried', async () => {
+    const { start, advance, store, actions, jobs } = setUp((step) => step.run('charge', () => 1).then(fail));
+    const dedupe = { key: 'k', onConflict: 'debounce' } as const;
+    const id = await start({ dedupe });
+    await start({ dedupe, delayMs: 10 * CHECK_MS_MIN });
+    beforeReset(store, 2, () => advance(2 * CHECK_MS_MIN));
+    await expect(actions.job.retryFrom(id, { step: 'charge' }, BY)).rejects.toThrow('same debounce key');
+    expect((await jobs.steps(id, {})).steps).toMatchObject([{ name: 'charge', state: 'completed' }]);
+  });
+
+  it('is rejected after another retry', async () => {
+    const ship = vi.fn(fail);
+    const { start, store, retryOnly } = setUp((step) => shipOrRefund(step, ship));
+    const id = await start();
+    beforeReset(store, 1, () => retryOnly(id, 'ship'));
+    await expect(retryOnly(id, 'ship')).rejects.toThrow('retried meanwhile');
+    expect(ship).toHaveBeenCalledTimes(2);
+  });
 });

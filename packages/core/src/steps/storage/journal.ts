@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   type Clock,
   type EntryStore,
@@ -305,7 +306,10 @@ export async function replaceSteps(
     })),
     ...pageDeletions(before).slice(pages.length),
   ];
-  return (await store.commit({ writes, essential: true })).outcome === 'committed';
+  if ((await store.commit({ writes, essential: true })).outcome === 'committed') return true;
+  // A retention check gives the head a new version without changing its value.
+  const current = await readStored(store, before.jobId, before.identity);
+  return isDeepStrictEqual(current.head, head) && replaceSteps(store, current, records);
 }
 
 /** Removes the completed steps if they fill a page. */
