@@ -48,13 +48,16 @@ it.each([
 it('a job can be tested, logged, encoded and extended like a plain object, without a warning', async () => {
   const { jobs, warn } = await runOne();
   for (const job of [jobs.handler, jobs.stored]) {
-    expect('data' in job).toBe(false);
     expect(job).toStrictEqual(structuredClone(job));
     expect(inspect(job)).toBe(inspect({ ...job }));
     for (const codec of [defaultCodec, jsonCodec, richCodec]) expect(codec.decode(codec.encode(job))).toEqual(job);
   }
   defaultCodec.encode(jobs.event);
-  for (const job of Object.values(jobs)) expect(Object.assign(job, { data: 1 }).data).toBe(1);
+  expect(jobs.event).toBeInstanceOf(Object);
+  for (const job of Object.values(jobs)) {
+    expect('data' in job).toBe(false);
+    expect(Object.assign(job, { data: 1 }).data).toBe(1);
+  }
   expect(warn).not.toHaveBeenCalled();
 });
 

@@ -13,24 +13,40 @@ export type EventJob = JobFacts & { readonly payload: unknown };
 
 /** Loggers and `JSON.stringify` skip an inherited accessor. It is also cheaper than a non-enumerable property. */
 class Job {
+  readonly id: JobFacts['id'];
+  readonly token: JobFacts['token'];
+  readonly queue: JobFacts['queue'];
+  readonly name: JobFacts['name'];
+  readonly priority: JobFacts['priority'];
+  readonly attempt: JobFacts['attempt'];
+  readonly maxAttempts: JobFacts['maxAttempts'];
+  readonly enqueuedAtMs: JobFacts['enqueuedAtMs'];
+  readonly leaseMs: JobFacts['leaseMs'];
   readonly #store: object;
   #payload: unknown;
 
   static {
-    for (const property of BULL_PROPERTIES) {
-      Object.defineProperty(Job.prototype, property, {
-        get(this: Job & JobFacts): void {
-          if (#store in this) warnOfBullProperty(this.#store, this.queue);
-        },
-        set(value: unknown): void {
-          Object.defineProperty(this, property, { value, writable: true, enumerable: true, configurable: true });
-        },
-      });
-    }
+    // Only reads of missing properties reach the proxy. With getters, `'data' in job` would be true.
+    const get = (target: object, property: PropertyKey, job: object): unknown => {
+      if (BULL_PROPERTIES.has(property) && #store in job) warnOfBullProperty(job.#store, job.queue);
+      return Reflect.get(target, property, job);
+    };
+    Object.setPrototypeOf(Job.prototype, new Proxy({}, { get }));
   }
 
-  constructor(store: object) {
+  constructor(facts: JobFacts, payload: unknown, store: object) {
+    // `Object.assign` would measurably slow down short jobs.
+    this.id = facts.id;
+    this.token = facts.token;
+    this.queue = facts.queue;
+    this.name = facts.name;
+    this.priority = facts.priority;
+    this.attempt = facts.attempt;
+    this.maxAttempts = facts.maxAttempts;
+    this.enqueuedAtMs = facts.enqueuedAtMs;
+    this.leaseMs = facts.leaseMs;
     this.#store = store;
+    this.#payload = payload;
   }
 
   get payload(): unknown {
@@ -44,18 +60,7 @@ class Job {
 
 /** The result can be logged without revealing its payload. */
 export function toEventJob(facts: JobFacts, payload: unknown, store: object): EventJob {
-  const job = new Job(store) as unknown as Writable<EventJob>;
-  job.payload = payload;
-  // `Object.assign` would measurably slow down short jobs.
-  job.id = facts.id;
-  job.token = facts.token;
-  job.queue = facts.queue;
-  job.name = facts.name;
-  job.priority = facts.priority;
-  job.attempt = facts.attempt;
-  job.maxAttempts = facts.maxAttempts;
-  job.enqueuedAtMs = facts.enqueuedAtMs;
-  job.leaseMs = facts.leaseMs;
+  const job: Writable<EventJob> = new Job(facts, payload, store);
   if (facts.timeoutMs !== undefined) job.timeoutMs = facts.timeoutMs;
   if (facts.headers !== undefined) job.headers = facts.headers;
   if (facts.backoffName !== undefined) job.backoffName = facts.backoffName;
