@@ -34,13 +34,18 @@ beforeEach((context) => {
   if (unbuildable !== undefined) context.skip(unbuildable);
 });
 
-it('rejects a key that an owner of 185cc95f would release early, until that owner has stopped', async () => {
+async function connectToOlderOwner() {
   const { path, remove } = await temporaryDirectory();
   onTestFinished(remove);
   const released = loadRelease<typeof core>(RELEASES.find(({ name }) => name === '185cc95f')!, 'core');
   const options = { directory: join(path, 'queue'), shared: true };
   const [owner, connected] = [await released.openLogStore(options), await openLogStore(options)];
   for (const store of [owner, connected]) onTestFinished(() => store.close());
+  return { owner, connected };
+}
+
+it('rejects a key that an owner of 185cc95f would release early, until that owner has stopped', async () => {
+  const { owner, connected } = await connectToOlderOwner();
   const jobs = [{ queue: 'mail', name: 'send', payload: '', dedupe: { key: 'k', until: 'deleted' } }] as const;
   await expect(connected.enqueue(jobs)).rejects.toThrow('older version');
   await owner.close();
@@ -49,12 +54,7 @@ it('rejects a key that an owner of 185cc95f would release early, until that owne
 });
 
 it('rejects a compaction while the owner is a release that cannot compact on request', async () => {
-  const { path, remove } = await temporaryDirectory();
-  onTestFinished(remove);
-  const released = loadRelease<typeof core>(RELEASES.find(({ name }) => name === '185cc95f')!, 'core');
-  const options = { directory: join(path, 'queue'), shared: true };
-  const [owner, connected] = [await released.openLogStore(options), await openLogStore(options)];
-  for (const store of [owner, connected]) onTestFinished(() => store.close());
+  const { owner, connected } = await connectToOlderOwner();
   await expect(connected.compact()).rejects.toThrow('its owner runs an earlier release');
   await owner.close();
   expect(await connected.compact()).toEqual({ skippedFiles: [] });
