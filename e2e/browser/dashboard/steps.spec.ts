@@ -83,6 +83,19 @@ test('a retry warns of a final failure, and an admin retries only that step', as
     await expectAccessible(page, 'the retry of one step');
     await dialog.getByRole('button', { name: /^Retry/ }).click();
     await expect(panel).toContainText('ship completed');
+
+    calls = 0;
+    const second = await new Queue('orders', { store }).enqueue('order', null);
+    await expect.poll(() => store.job(second.id)).toMatchObject({ state: 'dead' });
+    await page.goto(`${url}dead?queue=orders`);
+    await page.getByRole('button', { name: /^Retry all: / }).click();
+    await expect(dialog).toContainText(/as a refund would: report/);
+    await dialog.getByRole('checkbox', { name: /^Run the failed step again/ }).check();
+    await expect(dialog).not.toContainText('die again');
+    await dialog.getByRole('button', { name: /^Retry 1/ }).click();
+    await expect.poll(() => store.job(second.id)).toMatchObject({ state: 'completed' });
+    await page.goto(`${url}activity`);
+    await expect(page.getByText('with failed steps reset')).toBeVisible();
   } finally {
     await worker.close({ graceMs: 0 });
   }

@@ -76,13 +76,16 @@ it('sends a message to the key that a step reads', async () => {
   expect((await run('steps')).out).toContain('yes {"by":"ada"}');
 });
 
-it('says why a retry will not help, and retries only that step', async () => {
+it.each([
+  [['retry-from', 'ship', '--only'], /ship \(failed\)\n.*stay in effect.*: report/],
+  [['retry', '--reset-failed-step'], /failed step of 1 job again.\n.*stay in effect.*: report/],
+])('says why a retry will not help, and retries only that step with %j', async (command, output) => {
   const ship = vi.fn().mockRejectedValueOnce(new Error('No carrier'));
   const handler = (_: unknown, { step }: StepContext) =>
     step.run('ship', ship, { maxAttempts: 1 }).finally(() => step.run('report', () => {}));
   const { run, until } = await startJob(true, handler, 'dead');
   expect((await run('retry')).out).toMatch(/1 job will die again .* ship\n.* --only/s);
   await until('dead');
-  expect((await run('retry-from', 'ship', '--only')).out).toMatch(/ship \(failed\)\n.*stay in effect.*: report/);
+  expect((await run(...command)).out).toMatch(output);
   await until('completed');
 });

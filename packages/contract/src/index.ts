@@ -276,6 +276,7 @@ export type {
   CurrentStep,
   FinalFailures,
   QueueStepsResponse,
+  RedriveOptions,
   RedriveOutcome,
   RetryFromBody,
   RetryFromResponse,

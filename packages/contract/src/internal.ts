@@ -3,6 +3,7 @@
 export { inWords, receivedValue, typeOnly } from './described-value.js';
 export { errorSummary } from './error-summary.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
+export type { RetryFindings } from './rest/steps.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
 export { HEARTBEAT_NAMESPACES, HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';

@@ -56,14 +56,15 @@ export type SendResult = 'stored' | 'duplicate' | 'ended' | 'missing';
  *   await step.run('ship', ({ key, signal }) => shop.ship(order, { key, signal }));
  * } catch (error) {
  *   if (!(error instanceof StepFailedError) || error.outcomeUnknown) throw error;
+ *   if (error.cause.code !== 'UNRECOVERABLE') throw error;
  *   await step.run('refund', ({ key, signal }) => shop.refund(order, { key, signal }));
  * }
  */
 export class StepFailedError extends UnrecoverableError {
   override readonly code = 'STEP_FAILED';
-  declare readonly cause: Error;
+  declare readonly cause: Error & { readonly code?: unknown };
   readonly step: string;
-  /** Whether any attempt of the step, or of one inside it, timed out. The step may then have had its effect. */
+  /** Whether any attempt of the step, or of one inside it, timed out. Other failures can hide a success too. */
   readonly outcomeUnknown: boolean;
 
   constructor(step: string, cause: Error, outcomeUnknown = false) {

@@ -22,7 +22,6 @@ export type { BatchOptions, EnqueuedFlow, FlowDrafts, FlowOptions, FlowsOptions 
 export type { Batch, OpenedBatch } from './flows/producer/batch.js';
 export type { BatchAddOptions } from './flows/producer/batch-writer.js';
 export type { DraftOptions, JobDraft } from './flows/producer/draft.js';
-export { Flows } from './flows/start-flows.js';
 export { type HistoryOptions, type HistoryRecording, startHistory } from './history/start-history.js';
 export { IsolateEndedError } from './isolation/isolate-ended-error.js';
 export type { IsolationOptions } from './isolation/isolated-handlers.js';
@@ -54,6 +53,7 @@ export { Queue } from './producer/queue.js';
 export type { GroupsOptions } from './producer/queue-controls.js';
 export { checkQueue, type QueueOptions } from './producer/queue-options.js';
 export type { RescheduleOptions, RescheduleOutcome } from './producer/reschedule-jobs.js';
+export { Flows } from './producer/start-flows.js';
 export type { StoredJob } from './producer/stored-job.js';
 export type { ScheduleDraft, ScheduleOptions, ScheduleSettings } from './schedules/schedule-options.js';
 export type { SchedulerEvents, SchedulerOptions } from './schedules/scheduler/scheduler.js';

@@ -30,6 +30,7 @@ export { REGISTER } from './settings/declared-settings.js';
 export { queuesInUse } from './settings/queues-in-use.js';
 export { SettingTable, settingsOfQueue } from './settings/setting-table.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
+export { JobRetry } from './steps/retry/job-retry.js';
 export { stepRuns } from './steps/step-runs.js';
 export type { CallContext } from './worker/chunk-context.js';
 export { checkedChunk, checkedConcurrency, checkedNewConcurrency } from './worker/handler-plan.js';

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { join } from 'node:path';
 // The examples import the built package, so the test must too.
-import { getQueueToken, HoldfastModule } from '@holdfast/nestjs';
+import { getQueueToken, HoldfastModule, StepFailedError, UnrecoverableError } from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
 import { Test } from '@nestjs/testing';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
@@ -45,14 +45,16 @@ it('welcomes once, and charges after 14 days', async () => {
 });
 
 it.each([
-  [2, 'shipped', 0],
-  [3, 'refunded', 1],
-])('after %i failures, the order is %s', async (failures, result, refunds) => {
+  [2, new Error('Unavailable.'), { result: 'shipped' }, 0],
+  [3, new Error('The client timed out.'), { state: 'dead' }, 0],
+  [1, new StepFailedError('nested', new Error('The client timed out.')), { state: 'dead' }, 0],
+  [1, new UnrecoverableError('No such address.'), { result: 'refunded' }, 1],
+])('after %i of %s, the order has %j', async (failures, error, expected, refunds) => {
   const { shop, queue, jobs } = await start('orders');
-  for (let count = 0; count < failures; count++) shop.ship.mockRejectedValueOnce(new Error('Unavailable.'));
+  for (let count = 0; count < failures; count++) shop.ship.mockRejectedValueOnce(error);
   const { id } = await queue.enqueue('order', { customer: 'ada', item: 'book' });
   await jobs.advance(60_000);
-  expect(await queue.job(id)).toMatchObject({ result });
+  expect(await queue.job(id)).toMatchObject(expected);
   expect([shop.charge.mock.calls.length, shop.refund.mock.calls.length]).toEqual([1, refunds]);
 });
 

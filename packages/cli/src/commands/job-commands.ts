@@ -98,7 +98,11 @@ function defineChanges(program: Command, runner: Runner): void {
         const { changeJobs } = await import('../jobs/change-jobs.js');
         await runner.onStore(access, changeJobs, { name, store, filter, timeZone, ...options });
       });
-    if (name === 'retry') command.option('--skip-unneeded-children', 'skips spawned jobs whose parent has moved on');
+    if (name === 'retry') {
+      command
+        .option('--skip-unneeded-children', 'skips spawned jobs whose parent has moved on')
+        .option('--reset-failed-step', 'also runs a step again whose failure the handler caught and rethrew');
+    }
     if (name === 'reschedule') {
       command
         .option('--delay <duration>', 'starts the jobs this long from now, such as 30s or 2h')

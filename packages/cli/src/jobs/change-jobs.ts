@@ -1,4 +1,4 @@
-import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore } from '@holdfast/contract';
+import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore, type RedriveOptions } from '@holdfast/contract';
 import { jobIdOf } from '@holdfast/contract/filter';
 import { storeTime } from '@holdfast/contract/internal';
 import { checkedMs, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
@@ -15,12 +15,11 @@ import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import { type FilterWords, jobFilter } from './job-filter.js';
 import { stateText } from './job-text.js';
-import { printFinalFailures } from './steps.js';
+import { printFinalFailures, printResettable } from './steps.js';
 
-interface ChangeCommand extends StoreCommand<'retry' | 'reschedule' | 'cancel'>, FilterWords {
+interface ChangeCommand extends StoreCommand<'retry' | 'reschedule' | 'cancel'>, FilterWords, RedriveOptions {
   readonly all: boolean;
   readonly dryRun: boolean;
-  readonly skipUnneededChildren?: boolean;
   readonly reason?: string;
   readonly delay?: string;
   readonly at?: string;
@@ -62,6 +61,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
       ...(action.kind === 'reschedule' && { runAtMs: action.runAtMs, reasons }),
       ...(halfDone && { halfDone }),
       ...(plan.finalFailures && { finalFailures: plan.finalFailures }),
+      ...(plan.resettable && { resettable: plan.resettable }),
       ...(unneededChildren && { unneededChildren }),
     });
   else {
@@ -77,6 +77,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
     const unexplained = eligible - done - exempt.length;
     if (!command.dryRun && unexplained > 0) out.line(`${counted(unexplained, 'job')} ${missed}.`);
     if (plan.finalFailures) printFinalFailures(plan.finalFailures, context);
+    if (plan.resettable) printResettable(plan.resettable, command, context);
   }
   return 'ids' in selection && eligible === exempt.length ? EXIT.rejected : EXIT.ok;
 }

@@ -1,4 +1,12 @@
-import type { FinalFailures, JobId, JobStore, SendMessageBody, ShownStep } from '@holdfast/contract';
+import type {
+  FinalFailures,
+  JobId,
+  JobStore,
+  RedriveOptions,
+  RedriveOutcome,
+  SendMessageBody,
+  ShownStep,
+} from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser, operatorOn } from '../operator-actions.js';
@@ -64,15 +72,30 @@ export async function retryFrom(command: RetryFromCommand, store: JobStore, cont
   if (command.json) return context.out.jsonLines(result);
   context.out.line(preview ? 'These steps would run again:' : 'Retried the job. These steps run again:');
   for (const { name, state } of result.repeated) context.out.line(`  ${name} (${state})`);
-  const later = result.completedLater?.join(', ');
-  if (later) context.out.line(`These later steps stay in effect, even if they compensated for the failure: ${later}`);
+  printLaterSteps(result.completedLater ?? [], context);
+  if (result.finalFailures) printFinalFailures(result.finalFailures, context);
+}
+
+export function printResettable(
+  { total, completedLater }: NonNullable<RedriveOutcome['resettable']>,
+  { resetFailedStep }: RedriveOptions,
+  context: CommandContext,
+): void {
+  const effect = `runs the failed step of ${counted(total, 'job')} again`;
+  context.out.line(resetFailedStep ? `This ${effect}.` : `A retry with --reset-failed-step ${effect}.`);
+  printLaterSteps(completedLater, context);
+}
+
+function printLaterSteps(names: readonly string[], { out }: CommandContext): void {
+  if (names.length > 0)
+    out.line(`These later steps stay in effect, even if they compensated for the failure: ${names.join(', ')}`);
 }
 
 export function printFinalFailures({ total, sample }: FinalFailures, { out }: CommandContext): void {
   out.line(`${counted(total, 'job')} will die again unless the handler catches the final failure of a step:`);
   for (const { jobId, step } of sample) out.line(`  ${jobId}  ${step}`);
   if (total > sample.length) out.line(`  and ${countText(total - sample.length)} more`);
-  out.line('A retry does not run such a step again. To do that, use: holdfast retry-from <store> <id> <step> --only');
+  out.line('To run such a step again, use "holdfast retry-from <store> <id> <step>", with --only if it has thrown.');
 }
 
 function detailsOf(step: ShownStep): (string | false | undefined)[] {

@@ -1,14 +1,11 @@
 import type { JobId, JobState } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
 import type { AdminRole } from './shared.js';
+import type { RedriveOptions } from './steps.js';
 
-/** `drain` cancels all ready and scheduled jobs in a queue. */
+/** `drain` cancels all ready and scheduled jobs in a queue. Only `redrive` takes the options. */
 export type BulkAction =
-  | {
-      readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' | 'drain';
-      /** For `redrive`: leaves out the spawned jobs whose parent has moved on without them. Default: false. */
-      readonly skipUnneededChildren?: boolean;
-    }
+  | ({ readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' | 'drain' } & RedriveOptions)
   | { readonly kind: 'reschedule'; readonly runAtMs: number }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };

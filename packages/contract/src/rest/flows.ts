@@ -1,6 +1,6 @@
 import type { FlowDetail, FlowPage, FlowsRequest } from '../flow.js';
-import type { ActionOutcome } from '../job-selection.js';
 import type { ServerTime } from './shared.js';
+import type { RedriveOutcome } from './steps.js';
 
 /** GET flows */
 export type FlowsQuery = FlowsRequest;
@@ -18,5 +18,5 @@ export interface FlowActionBody {
 }
 
 export interface FlowActionResponse extends ServerTime {
-  readonly outcome: ActionOutcome;
+  readonly outcome: RedriveOutcome;
 }

@@ -18,7 +18,7 @@ import type { AttentionItem } from './attention.js';
 import type { BulkOperation, BulkTarget } from './bulk.js';
 import type { CancelledRun } from './cancelled-run.js';
 import type { AdminRole, PayloadText, ServerTime } from './shared.js';
-import type { CurrentStep, FinalFailures, RedriveOutcome } from './steps.js';
+import type { CurrentStep, RedriveOptions, RedriveOutcome, RetryFindings } from './steps.js';
 import type { WhyReason } from './why.js';
 
 /** GET meta */
@@ -226,9 +226,9 @@ export interface LatencyResponse extends ServerTime {
 }
 
 /** POST redrives (operator): jobs by id, or all dead jobs, optionally of one queue. */
-export type RedrivesBody =
-  | { readonly ids: readonly JobId[]; readonly reason?: string }
-  | { readonly allDead: { readonly queue?: string }; readonly reason?: string };
+export type RedrivesBody = JobActionBody &
+  RedriveOptions &
+  ({ readonly ids: readonly JobId[] } | { readonly allDead: { readonly queue?: string } });
 
 export interface RedrivesResponse extends ServerTime {
   readonly outcome: RedriveOutcome;
@@ -260,9 +260,8 @@ export interface ReprioritiseBody extends JobActionBody {
  * The job after the action; absent if it was removed. If its state does not allow the action, the response is 409
  * `JOB_STATE`.
  */
-export interface JobActionResponse extends ServerTime {
+export interface JobActionResponse extends ServerTime, RetryFindings {
   readonly job?: JobRow;
-  readonly finalFailures?: FinalFailures;
 }
 
 /** POST jobs/:id/actions/clone (admin, and only if the application allows it) */
@@ -314,24 +313,19 @@ export type BulkPlanBody = BulkTarget & Pick<TransferBody, 'allowNewQueue'>;
 export interface BulkPlanResponse extends ServerTime {
   /** Pass this to POST bulk/operations. It is opaque and self-contained: the server stores nothing for a plan. */
   readonly planId: string;
-  readonly plan: Omit<SelectionPlan, 'asOf' | 'superseded'> & {
-    /** The number of jobs whose state allows the action. */
-    readonly eligible: number;
-    /** For `runNow` and `reschedule`: at most this many eligible jobs are skipped as suspended. Absent if none is. */
-    readonly suspendedMax?: number;
-    /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
-    readonly halfDone?: Total;
-    readonly finalFailures?: FinalFailures;
-    /**
-     * For `redrive`: the spawned jobs whose parent has moved on without them. They count as eligible unless the action
-     * has `skipUnneededChildren`. Absent if there are none.
-     */
-    readonly unneededChildren?: number;
-    readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
-    readonly asOfMs: number;
-    /** The plan is rejected after this time. */
-    readonly expiresAtMs: number;
-  };
+  readonly plan: Omit<SelectionPlan, 'asOf' | 'superseded'> &
+    RetryFindings & {
+      /** The number of jobs whose state allows the action, without skipped children. */
+      readonly eligible: number;
+      /** For `runNow` and `reschedule`: at most this many eligible jobs are skipped as suspended. Absent if none is. */
+      readonly suspendedMax?: number;
+      /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
+      readonly halfDone?: Total;
+      readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
+      readonly asOfMs: number;
+      /** The plan is rejected after this time. */
+      readonly expiresAtMs: number;
+    };
 }
 
 /** POST bulk/operations (operator; admin for `remove`): 202 */
@@ -384,6 +378,8 @@ export interface ActivityEntry {
     readonly message?: string;
     /** The step from which the job was retried. */
     readonly step?: string;
+    /** A retry was asked to run failed steps again. */
+    readonly resetFailedStep?: true;
     /** The key of an alert. */
     readonly alert?: string;
     readonly operation?: string;

@@ -61,8 +61,8 @@ export interface QueueStepsResponse extends ServerTime {
 }
 
 /**
- * Dead jobs that ended at a step whose failure is final. A retry throws that failure again, so such a job continues
- * only if its handler catches it, or if an admin retries the step itself.
+ * Dead jobs whose retry replays a failure: a step's final error, the timeout of a `receive`, or spawned jobs that did
+ * not complete. Such a job continues only if its handler copes with that, or if an admin retries the step itself.
  */
 export interface FinalFailures {
   readonly total: number;
@@ -70,10 +70,27 @@ export interface FinalFailures {
   readonly sample: readonly { readonly jobId: JobId; readonly step: string }[];
 }
 
+/** The options of every retry. Both are off by default. */
+export interface RedriveOptions {
+  /** Leaves out the spawned jobs whose parent has moved on without them. */
+  readonly skipUnneededChildren?: boolean;
+  /**
+   * Also runs a step again whose final failure the handler has rethrown. Later steps are neither repeated nor undone,
+   * so check that none has compensated for the failure. In the admin API, it requires the admin role.
+   */
+  readonly resetFailedStep?: boolean;
+}
+
 export interface RedriveOutcome extends ActionOutcome {
   /** Present if any of the selected jobs is likely to die again. These jobs are not skipped. */
   readonly finalFailures?: FinalFailures;
+  /** The jobs that `resetFailedStep` applies to, and up to 100 names of steps that completed after their failures. */
+  readonly resettable?: { readonly total: number; readonly completedLater: readonly string[] };
+  /** The spawned jobs whose parent has moved on. A plan always counts them, and a retry only if it skips them. */
+  readonly unneededChildren?: number;
 }
+
+export type RetryFindings = Omit<RedriveOutcome, keyof ActionOutcome>;
 
 /** POST jobs/:id/retry-from (admin): retries a dead job, and runs a recorded step and all later ones again */
 export interface RetryFromBody {
@@ -92,4 +109,6 @@ export interface RetryFromResponse extends ServerTime {
   readonly kept: number;
   /** With `only`: the later steps that have completed, any of which may have compensated for the failure. */
   readonly completedLater?: readonly string[];
+  /** Present if the handler has rethrown the failure of a step that this retry does not run again. */
+  readonly finalFailures?: FinalFailures;
 }

@@ -1,4 +1,13 @@
-import type { ActionOrigin, ActionOutcome, FlowId, JobId, JobState } from '@holdfast/contract';
+import type {
+  ActionOrigin,
+  ActionOutcome,
+  FlowId,
+  JobId,
+  JobState,
+  NamedJobs,
+  RedriveOutcome,
+} from '@holdfast/contract';
+import type { RetryFindings } from '@holdfast/contract/internal';
 import { readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../runtime/chunks.js';
@@ -17,10 +26,21 @@ const ADDITIONS_PER_READ = 50;
 
 export const NO_OUTCOME: ActionOutcome = { matched: 0, done: 0, skipped: {} };
 
-export async function retryFlow(batches: BatchWriter, id: FlowId, by: ActionOrigin): Promise<ActionOutcome> {
+/** Implemented by `JobRetry`, which builds on flows. */
+export interface MemberRetry {
+  readonly findings: RetryFindings;
+  runBatch(jobs: NamedJobs, by: ActionOrigin): Promise<ActionOutcome>;
+}
+
+export async function retryFlow(
+  batches: BatchWriter,
+  id: FlowId,
+  retry: MemberRetry,
+  by: ActionOrigin,
+): Promise<RedriveOutcome> {
   const { store } = batches;
   const flow = await StoredFlow.require(new EntryLoader(store), id);
-  const action = new Action(store, ['dead'], (ids) => store.redrive({ ids }, by));
+  const action = new Action(store, ['dead'], (ids) => retry.runBatch({ ids }, by));
   await reconcileDeletions(store, flow);
   // Dependencies go first, so that a callback or a job with `ifFailed: 'run'` waits for them.
   if (flow.head.kind === 'batch') await action.applyToAdded(id);
@@ -29,9 +49,9 @@ export async function retryFlow(batches: BatchWriter, id: FlowId, by: ActionOrig
   await action.apply(released.map(({ jobId }) => jobId));
   const missedDeadline = flow.head.kind === 'batch' && flow.progress(0).decision === 'fail';
   if (missedDeadline && (await batches.seal(id))) action.count({ matched: 1, done: 1, skipped: {} });
-  if (action.outcome.matched > 0) return action.outcome;
+  if (action.outcome.matched > 0) return { ...action.outcome, ...retry.findings };
   const moved = await resolveDeadlock(store, flow);
-  return { matched: moved, done: moved, skipped: {} };
+  return { matched: moved, done: moved, skipped: {}, ...retry.findings };
 }
 
 export async function cancelFlow(batches: BatchWriter, id: FlowId, by: ActionOrigin): Promise<ActionOutcome> {

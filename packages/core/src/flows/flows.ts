@@ -11,6 +11,8 @@ import {
   type JobDetail,
   type JobFlow,
   type JobId,
+  type RedriveOptions,
+  type RedriveOutcome,
 } from '@holdfast/contract';
 import { optionsOf, storeTime } from '@holdfast/contract/internal';
 import {
@@ -21,8 +23,8 @@ import {
   checkText,
   STORE_LIMITS as LIMITS,
 } from '@holdfast/contract/rules';
-import { withDefaultActor } from '../options/default-actor.js';
-import { cancelFlow, retryFlow } from './flow-actions.js';
+import { REDRIVE_OPTIONS, withDefaultActor } from '../options/default-actor.js';
+import { cancelFlow, type MemberRetry, retryFlow } from './flow-actions.js';
 import { listFlows } from './flow-list.js';
 import { type CheckedFlowStore, checkFlowSupport, type FlowStore } from './flow-support.js';
 import { toDetail, toJobFlow } from './flow-view.js';
@@ -81,20 +83,22 @@ export type FlowDrafts<Drafts> = {
     : JobDraft;
 };
 
-/** The implementation of `Flows`, which adds the default clock. */
+/** The implementation of `Flows`, which adds the default clock and the retry of jobs. */
 export class FlowClient<Transaction = never> {
   readonly #store: CheckedFlowStore<Transaction>;
   readonly #clock: Clock;
   readonly #batches: BatchWriter;
   readonly #watcher: FlowWatcher;
+  readonly #newRetry: (options?: RedriveOptions) => MemberRetry;
 
   /** @throws InvalidArgumentError if the store does not support flows */
-  constructor(store: FlowStore<Transaction>, clock: Clock) {
+  constructor(store: FlowStore<Transaction>, clock: Clock, newRetry: (options?: RedriveOptions) => MemberRetry) {
     checkFlowSupport(store);
     this.#store = store as CheckedFlowStore<Transaction>;
     this.#clock = clock;
     this.#batches = new BatchWriter(store);
     this.#watcher = new FlowWatcher(store);
+    this.#newRetry = newRetry;
   }
 
   /**
@@ -194,8 +198,8 @@ export class FlowClient<Transaction = never> {
    * If nothing is dead, it resolves a deadlock in ordered groups that an earlier release left behind.
    * @throws FlowNotFoundError
    */
-  async retry(id: FlowId, by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return retryFlow(this.#batches, id, checkedActor(withDefaultActor(by)));
+  async retry(id: FlowId, by?: Partial<ActionOrigin> & RedriveOptions): Promise<RedriveOutcome> {
+    return retryFlow(this.#batches, id, this.#newRetry({ ...by }), checkedActor(withDefaultActor(by, REDRIVE_OPTIONS)));
   }
 
   /** Cancels all unfinished jobs. A batch is sealed, and its callback is cancelled too. @throws FlowNotFoundError */

@@ -18,7 +18,6 @@ import { STORE_LIMITS as LIMITS, supportsFlows } from '@holdfast/contract/rules'
 import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';
-import { NO_OUTCOME, sumOfOutcomes } from './flow-actions.js';
 import { hasDependencies } from './flow-view.js';
 import { deadMembers } from './retention/dead-members.js';
 import { type FoundState, statesOf } from './storage/current-states.js';
@@ -28,11 +27,10 @@ import { readableHead } from './storage/flow-records.js';
 import { StoredFlow } from './storage/stored-flow.js';
 
 /** A store changes this many jobs at once, and reading them costs less than searching the flows. */
-const FEW_JOBS = 100;
+export const FEW_JOBS = 100;
 const FLOWS_PER_READ = 100;
 
-type Store = Pick<JobStore, 'job' | 'redrive' | 'remove'> &
-  Partial<Pick<JobStore, 'capabilities' | 'browse'> & EntryStore>;
+type Store = Pick<JobStore, 'job' | 'remove'> & Partial<Pick<JobStore, 'capabilities' | 'browse'> & EntryStore>;
 type Jobs = NamedJobs | { readonly all: JobsInState };
 export type Remover = (jobs: Jobs, by: ActionOrigin) => Promise<ActionOutcome>;
 
@@ -98,18 +96,9 @@ export class JobDependencies {
     return children;
   }
 
-  /** Like `JobStore.redrive`, but no job is retried before its dependencies. */
-  async redrive(jobs: Jobs, by: ActionOrigin): Promise<ActionOutcome> {
-    const store = this.#store;
-    const needsOrder = 'ids' in jobs ? jobs.ids?.length > FEW_JOBS : store.browse !== undefined;
-    const last = needsOrder ? await this.#runningInAnyCase(await this.#flowsWithDeadJobs()) : [];
-    if (last.length === 0) return store.redrive(jobs, by);
-    if ('ids' in jobs) return store.redrive({ ids: movedToEnd(jobs.ids, last) }, by);
-    let outcome = NO_OUTCOME;
-    for (const ids of chunksOf(movedToEnd(await this.#oldestFirst([jobs.all]), last), LIMITS.pieceJobsMax)) {
-      outcome = sumOfOutcomes(outcome, await store.redrive({ ids }, by));
-    }
-    return outcome;
+  /** Whether any job could start before its dependencies, if dead jobs were retried in the store's order. */
+  async needsRetryOrder(): Promise<boolean> {
+    return (await this.#runningInAnyCase(await this.#flowsWithDeadJobs())).length > 0;
   }
 
   /** One call of a `remover`, followed by `afterRemoval`. */

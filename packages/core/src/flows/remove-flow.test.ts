@@ -1,7 +1,7 @@
 import { FaultInjector, settled } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import { BY, DAY_MS, FlowFixture } from '../../test/flows/flow-fixture.js';
-import { Flows } from './start-flows.js';
+import { Flows } from '../producer/start-flows.js';
 
 describe('flows.remove', () => {
   it('deletes a dead flow with its jobs and its request id', async () => {

@@ -23,6 +23,7 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
     unpin: forward('unpin'),
     warn: forward('warn'),
     finalize: forward('finalize'),
+    recordRethrown: forward('recordRethrown'),
     start(callback, onTimeout) {
       const id = ++starts;
       void forward('start')<CallbackTimeout | undefined>(id, callback).then((timeout) => timeout && onTimeout(timeout));

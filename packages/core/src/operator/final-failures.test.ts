@@ -1,6 +1,8 @@
+import { CancelJob } from '@holdfast/contract';
 import { STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
+import { Flows } from '../producer/start-flows.js';
 import { CHECK_MS_MIN } from '../steps/storage/step-records.js';
 import { Operator } from './start-operator.js';
 
@@ -8,10 +10,23 @@ const BY = { actor: 'ada', role: 'admin' } as const;
 
 function setUp(script: Script) {
   const fixture = stepFixture(script, { steps: { maxAttempts: 1 } });
-  const { actions, views } = new Operator({ store: fixture.store, clock: fixture.clock, warn: expect.fail });
+  const { actions, views, bulkRunner, bulkOperations } = new Operator({
+    store: fixture.store,
+    clock: fixture.clock,
+    warn: expect.fail,
+  });
   const retryOnly = (id: string, step: string) =>
     actions.job.retryFrom(id, { step, only: true }, BY).finally(fixture.advance);
-  return { ...fixture, actions, jobs: views.jobs, retryOnly };
+  const deploy = (next: Script) => Object.assign(fixture, { script: next });
+  onTestFinished(() => bulkRunner.stop());
+  return { ...fixture, actions, bulkOperations, deploy, jobs: views.jobs, retryOnly };
+}
+
+async function editFirstStep(store, id: string, fields: object) {
+  const [namespace, key] = [STEPS_NAMESPACE, stepKeys.head(id)];
+  const head = JSON.parse((await store.entries({ namespace, keys: [key] })).entries[0]!.value);
+  Object.assign(head.steps[0], fields);
+  await store.commit({ writes: [{ namespace, key, value: JSON.stringify(head) }] });
 }
 
 const shipOrRefund = (step, ship = fail, refund = () => {}) =>
@@ -40,9 +55,43 @@ describe('a retry', () => {
     ['a nested failure', 'ship', (step) => step.run('order', () => shipOrRefund(step))],
     ['a failure that is not final', undefined, (step) => step.run('ship', fail)],
     ['a failed compensation', undefined, (step) => shipOrRefund(step, fail, fail)],
+    [
+      'a nested error that replaces the failure',
+      'ship',
+      (step) => step.run('order', () => shipOrRefund(step).catch(fail)),
+    ],
+    ['a timed-out receive', 'review', (step) => step.receive('review', { messages: ['ok'], timeoutMs: 0 }).then(fail)],
   ])('after %s reports %s', async (_, step, script) => {
     const { start, queue } = setUp(script);
     expect((await queue.redrive([await start()])).finalFailures?.sample[0]?.step).toBe(step);
+  });
+
+  it.each([
+    ['acted on', 'parcels'],
+    ['cancelled', 'parcels'],
+    ['deleted', 'parcels'],
+    ['blocked', 'parcels'],
+    ['dead', undefined],
+  ])('of a parent whose child is %s reports %s', async (fate, expected) => {
+    const { start, advance, queue } = setUp(async (step, { name }) => {
+      if (name === 'parcel' && fate === 'cancelled') throw new CancelJob();
+      if (name === 'parcel') return fate === 'blocked' ? shipOrRefund(step) : fail();
+      const [child] = await step.spawn('parcels', [queue.draft('parcel', null)]);
+      if (fate === 'acted on') await step.run('report', () => 'a page of its own '.repeat(500));
+      if (fate === 'deleted') await queue.remove([child.jobId]);
+      fail();
+    });
+    const id = await start();
+    await advance(5000);
+    const { done, finalFailures } = await queue.redrive([id]);
+    expect([done, finalFailures?.sample[0]?.step]).toEqual([1, expected]);
+  });
+
+  it('from a later step reports the failure that the handler will throw again', async () => {
+    const { start, actions } = setUp((step) => shipOrRefund(step));
+    const id = await start();
+    const from = (step: string) => actions.job.retryFrom(id, { step, preview: true }, BY);
+    expect([(await from('refund')).finalFailures?.total, (await from('ship')).finalFailures]).toEqual([1, undefined]);
   });
 
   it('continues the job once its handler catches the failure', async () => {
@@ -51,6 +100,135 @@ describe('a retry', () => {
     const id = await start();
     await redrive(id);
     expect(await queue.redrive([id])).toEqual({ matched: 1, done: 0, skipped: { completed: 1 } });
+  });
+});
+
+describe('resetFailedStep', () => {
+  const RESET = { resetFailedStep: true };
+  const ALL = { filter: { queue: 'work' } };
+  const failsOnce = () => vi.fn().mockImplementationOnce(fail);
+
+  async function runPlan({ actions, advance, bulkOperations }, plan) {
+    const { id } = await actions.bulk.start(plan, BY, { undoWindowMs: 0 });
+    await expect.poll(() => advance(100).then(() => bulkOperations.get(id))).toHaveProperty('status', 'done');
+  }
+
+  it.each(
+    Object.entries({
+      ids: ({ queue }, id) => queue.redrive([id], RESET),
+      allDead: ({ queue }) => queue.redrive('allDead', RESET),
+      job: ({ actions }, id) => actions.job.change(id, { kind: 'redrive', ...RESET }, BY),
+      redrives: ({ actions }) => actions.selection.redrive({ allDead: {} }, BY, RESET),
+      flow: ({ actions }, _, flowId) => actions.flow.change(flowId, 'retry', BY, RESET),
+      async command({ actions: { selection } }) {
+        const plan = await selection.plan('redrive', ALL, RESET);
+        await selection.apply(plan, BY);
+        return plan;
+      },
+      async bulk(fixture) {
+        const { plan, summary } = await fixture.actions.bulk.plan({
+          act: { kind: 'redrive', ...RESET },
+          selection: ALL,
+        });
+        await runPlan(fixture, plan);
+        return summary;
+      },
+    }),
+  )('repeats only that step, and names the later ones (%s)', async (_, retry) => {
+    const [ship, refund] = [failsOnce(), vi.fn()];
+    const fixture = setUp((step) => shipOrRefund(step, ship, refund));
+    const { store, queue, advance } = fixture;
+    const { id, jobs } = await new Flows({ store }).enqueue({ order: queue.draft('main', null) });
+    await advance(5000);
+    const { finalFailures, resettable } = await retry(fixture, jobs.order, id);
+    await advance();
+    expect([finalFailures, resettable]).toEqual([undefined, { total: 1, completedLater: ['refund'] }]);
+    expect(await store.jobStates([jobs.order])).toEqual(['completed']);
+    expect([ship.mock.calls.length, refund.mock.calls.length]).toEqual([2, 1]);
+  });
+
+  it('finds a wrapped failure among steps whose names are alike', async () => {
+    const [optional, ship] = [vi.fn(fail), failsOnce()];
+    const prefix = 'x'.repeat(190);
+    const { start, advance, store, queue } = setUp(async ({ run }) => {
+      await run(`${prefix}1`, optional).catch(() => {});
+      await run(`${prefix}2`, ship).catch(async (cause) => {
+        await run('report', () => {});
+        throw new Error('No order.', { cause });
+      });
+    });
+    const id = await start();
+    await queue.redrive([id], RESET).finally(advance);
+    expect([await store.jobStates([id]), optional.mock.calls.length]).toEqual([['completed'], 1]);
+  });
+
+  it('leaves a failure that the handler has since learned to catch, and reports it', async () => {
+    const ship = vi.fn(fail);
+    const fixture = setUp((step) => shipOrRefund(step, ship));
+    const id = await fixture.start();
+    fixture.deploy((step) => shipOrRefund(step, ship).catch(fail));
+    await fixture.redrive(id);
+    const { finalFailures, resettable } = await fixture.queue.redrive([id], RESET).finally(fixture.advance);
+    expect([finalFailures?.total, resettable, ship.mock.calls.length]).toEqual([1, undefined, 1]);
+  });
+
+  it('reports a parallel failure that remains', async () => {
+    const { start, queue } = setUp(async ({ run }) => {
+      const [first] = await Promise.allSettled([run('a', fail), run('b', fail)]);
+      await run('report', () => {});
+      throw first.reason;
+    });
+    expect((await queue.redrive([await start()], RESET)).finalFailures?.sample[0]?.step).toBe('b');
+  });
+
+  it('reaches the children that a parent retries', async () => {
+    const ship = failsOnce();
+    const { start, advance, queue } = setUp(async (step, { name }) => {
+      if (name === 'parcel') return step.run('order', () => shipOrRefund(step, ship));
+      const [{ state }] = await step.spawn('parcels', [queue.draft('parcel', null)]);
+      if (state !== 'completed') fail();
+    });
+    const id = await start();
+    await advance(5000);
+    expect(await queue.redrive([id], RESET)).not.toHaveProperty('finalFailures');
+    await advance(5000);
+    expect(await queue.counts()).toMatchObject({ completed: 2 });
+  });
+
+  it('works on the records of release 0.1.0', async () => {
+    const ship = failsOnce();
+    const { start, advance, store, queue } = setUp((step) => shipOrRefund(step, ship));
+    const id = await start();
+    await editFirstStep(store, id, { isRethrown: undefined });
+    await queue.redrive([id], RESET).finally(advance);
+    expect(await store.jobStates([id])).toEqual(['completed']);
+  });
+
+  it('keeps the failure of a job that is skipped', async () => {
+    const fixture = setUp((step) => shipOrRefund(step));
+    const dedupe = { key: 'k', onConflict: 'debounce' } as const;
+    const superseded = await fixture.start({ dedupe });
+    await fixture.start({ dedupe });
+    const { plan } = await fixture.actions.bulk.plan({ act: { kind: 'redrive', ...RESET }, selection: ALL });
+    const unplanned = await fixture.start();
+    await runPlan(fixture, plan);
+    for (const id of [superseded, unplanned])
+      expect((await fixture.jobs.steps(id, {})).steps[0]).toMatchObject({ state: 'failed', isFinal: true });
+  });
+
+  it('does not take the only dead job for one that was selected alone', async () => {
+    const ship = failsOnce();
+    const { start, queue } = setUp((step) => shipOrRefund(step, ship));
+    for (let count = 0; count < 2; count++) await start({ dedupe: { key: 'k', onConflict: 'debounce' } });
+    expect(await queue.redrive('allDead', RESET)).toMatchObject({ matched: 1, done: 0 });
+  });
+
+  it.each([{ resetFailedStep: 'no' }, { ...RESET, actor: '' }])('rejects %j before it writes', async (options) => {
+    const { start, store, queue } = setUp((step) => shipOrRefund(step));
+    const id = await start();
+    const commit = vi.spyOn(store, 'commit');
+    await expect(queue.redrive([id], options)).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
+    expect(commit).not.toHaveBeenCalled();
   });
 });
 
@@ -103,10 +281,7 @@ describe('retrying only one step', () => {
 it.each([true, false])('a step keeps its unknown outcome through a reset (only: %s)', async (only) => {
   const { start, advance, store, actions, jobs } = setUp((step) => shipOrRefund(step));
   const id = await start();
-  const [namespace, key] = [STEPS_NAMESPACE, stepKeys.head(id)];
-  const head = JSON.parse((await store.entries({ namespace, keys: [key] })).entries[0]!.value);
-  head.steps[0].outcomeUnknown = true;
-  await store.commit({ writes: [{ namespace, key, value: JSON.stringify(head) }] });
+  await editFirstStep(store, id, { outcomeUnknown: true });
   await actions.job.retryFrom(id, { step: 'ship', only }, BY);
   await advance();
   expect((await jobs.steps(id, {})).steps[0]).toMatchObject({ name: 'ship', state: 'failed', outcomeUnknown: true });

@@ -9,3 +9,6 @@ export function withDefaultActor(by: Partial<ActionOrigin> = {}, others: readonl
   if (typeof by === 'object') warnUnknownOptions('an action', { ...by }, ['actor', 'reason', ...others]);
   return typeof by === 'object' && by?.actor === undefined ? { ...by, actor: 'application' } : (by as ActionOrigin);
 }
+
+/** The keys of `RedriveOptions`, which a retry takes beside the actor. */
+export const REDRIVE_OPTIONS = ['skipUnneededChildren', 'resetFailedStep'];

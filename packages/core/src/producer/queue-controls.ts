@@ -12,6 +12,7 @@ import {
   type PauseOptions,
   type QueueLimitStatus,
   type QueuePause,
+  type RedriveOptions,
   type RedriveOutcome,
   type Selection,
 } from '@holdfast/contract';
@@ -20,9 +21,9 @@ import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../limits/limits.js';
 import { warnIfKey } from '../options/bull-leftovers.js';
-import { withDefaultActor } from '../options/default-actor.js';
+import { REDRIVE_OPTIONS, withDefaultActor } from '../options/default-actor.js';
 import { checkTransfer } from '../queue-rules/check-transfer.js';
-import { withFinalFailures } from '../steps/final-failures.js';
+import { JobRetry } from '../steps/retry/job-retry.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';
 import type { QueueStore } from './queue-options.js';
@@ -48,11 +49,15 @@ export abstract class QueueControls<Transaction> {
   /**
    * Retries dead jobs: they become ready, and their attempts restart at 0. Takes job ids, or `'allDead'` for all dead
    * jobs of this queue. `finalFailures` reports the jobs that ended at a step which a retry does not run again.
+   * @example
+   * await orders.redrive('allDead', { resetFailedStep: true, reason: 'The carrier is back.' });
    */
-  redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<RedriveOutcome> {
-    const [dead, origin] = [this.#dead(jobs), withDefaultActor(by)];
-    const redrive = () => new JobDependencies(this.store).redrive(dead, origin);
-    return this.#explainMissing(jobs, withFinalFailures(this.store, dead, redrive));
+  async redrive(
+    jobs: readonly JobId[] | 'allDead',
+    by?: Partial<ActionOrigin> & RedriveOptions,
+  ): Promise<RedriveOutcome> {
+    const retry = new JobRetry(this.store, { ...by });
+    return this.#explainMissing(jobs, retry.run(this.#dead(jobs), withDefaultActor(by, REDRIVE_OPTIONS)));
   }
 
   /**

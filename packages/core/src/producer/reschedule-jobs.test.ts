@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { stepFixture } from '../../test/steps/step-fixture.js';
-import { Flows } from '../flows/start-flows.js';
+import { Flows } from './start-flows.js';
 
 it('starts a job at its new time, and not at its old one', async () => {
   const f = stepFixture(() => f.clock.now());

@@ -129,7 +129,7 @@ it('does not record a late result once an operator has discarded its step', asyn
   const f = stepFixture(({ run }) => run('label', f.slowly(2000, 'outdated')), { steps: true });
   const id = await f.start({ timeoutMs: 100 });
   await f.advance(1000);
-  await replaceSteps(f.store, await readStored(f.store, id, identityOf(await f.store.job(id))), []);
+  await replaceSteps(f.store, (await readStored(f.store, id, identityOf(await f.store.job(id)))).head, []);
   await f.advance(1000);
   expect(await f.queue.steps(id)).toEqual([]);
 });

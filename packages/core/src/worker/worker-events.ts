@@ -129,6 +129,8 @@ export interface WorkerEvents {
     readonly job: JobFacts;
     readonly step: string;
     readonly failures: number;
+    /** The step's own limit, if it has one. */
+    readonly maxAttempts?: number;
     readonly error: unknown;
     readonly retryInMs?: number;
   };

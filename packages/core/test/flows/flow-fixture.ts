@@ -3,8 +3,8 @@ import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/test
 import { onTestFinished } from 'vitest';
 import type { Coordinator } from '../../src/coordinator/coordinator.js';
 import { createCoordinator } from '../../src/coordinator/start-coordinator.js';
-import { Flows } from '../../src/flows/start-flows.js';
 import { Queue } from '../../src/producer/queue.js';
+import { Flows } from '../../src/producer/start-flows.js';
 import { startWorker } from '../../src/start-worker.js';
 import type { FlowHandler } from '../../src/worker/handler.js';
 

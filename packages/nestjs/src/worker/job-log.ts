@@ -84,8 +84,16 @@ export function logUnhandled({ queue, name, handled }: UnhandledName, logger: Lo
   );
 }
 
-function nameOf({ id, queue, name, attempt, maxAttempts }: JobFacts): string {
-  return `Job ${id} (${queue}/${name}), attempt ${attempt}${maxAttempts === null ? '' : ` of ${maxAttempts}`},`;
+function nameOf(job: JobFacts): string {
+  return `${labelOf(job)}, ${attemptOf(job)},`;
+}
+
+function labelOf({ id, queue, name }: JobFacts): string {
+  return `Job ${id} (${queue}/${name})`;
+}
+
+function attemptOf({ attempt, maxAttempts }: { attempt: number; maxAttempts: number | null | undefined }): string {
+  return `attempt ${attempt}${maxAttempts ? ` of ${maxAttempts}` : ''}`;
 }
 
 function runawayName(step: string | undefined): string {
@@ -105,9 +113,10 @@ export function retryLine({ job, error, durationMs }: WorkerEvents['failed']): s
   return `${nameOf(job)} failed after ${Math.round(durationMs)} ms and will be retried: ${what}`;
 }
 
-function stepLine({ job, step, error, retryInMs }: WorkerEvents['stepFailed']): string {
+function stepLine({ job, step, failures, maxAttempts, error, retryInMs }: WorkerEvents['stepFailed']): string {
   const retry = retryInMs === undefined ? '' : `, which will be retried in ${retryInMs} ms`;
-  return `${nameOf(job)} failed in the step ${JSON.stringify(step)}${retry}: ${summaryOf(error)}${placeOf(error)}`;
+  const attempt = attemptOf({ attempt: failures, maxAttempts });
+  return `${labelOf(job)} failed in the step ${JSON.stringify(step)} (${attempt})${retry}: ${summaryOf(error)}${placeOf(error)}`;
 }
 
 /** The top stack frame outside Node. It locates the bug without logging a full stack for every attempt. */

@@ -64,6 +64,18 @@ it('logs failures in the context of around', async () => {
   expect(contexts).toEqual(Array(3).fill('order'));
 });
 
+it('logs the attempts of a step, not those of its job', async () => {
+  const { app, orders } = await setUp({ steps: true });
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => vi.restoreAllMocks());
+  await orders.enqueue('order', null);
+  await app.get(HoldfastTesting).advance(60_000);
+  expect(warn.mock.calls.flatMap(([line]) => line.match(/attempt \d of \d/g))).toEqual([
+    'attempt 1 of 2',
+    'attempt 2 of 2',
+  ]);
+});
+
 it('waits for onFailure at shutdown', async () => {
   const reported = vi.fn();
   const onFailure = vi.fn(() => sleep(200).then(reported));

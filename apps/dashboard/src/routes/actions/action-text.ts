@@ -129,9 +129,8 @@ export const actionText = {
     (finalFailure ? ` Nor does the failed step “${finalFailure}”.` : ''),
   diesAgain: (jobs: number) => `${formatNoun(jobs, 'job')} will probably die again`,
   finalFailure: (step: string, isExample: boolean) =>
-    `The failure of ${isExample ? 'a step such as' : 'the step'} “${step}” is final, because another step started after it. ` +
-    'A retry helps only if the handler catches that failure. To run the step again, an admin can select ' +
-    '“Retry only this step” on the job’s page.',
+    `The failure of ${isExample ? 'a step such as' : 'the step'} “${step}” is final, so a retry helps only if the handler copes with it. ` +
+    'An admin can run the step again from the job’s page.',
   retryAnyway: 'Retry anyway',
   cloneRepeatsSteps: 'The copy runs all steps again.',
   jobDone: (action: JobActionKind) => `1 job ${actionLabels[action].done}`,

@@ -67,6 +67,7 @@ export const activityText = {
   ids: (count: number) => formatNoun(count, 'job'),
   queue: (queue: string) => `queue ${queue}`,
   inQueue: (queue: string) => `in ${queue}`,
+  resetFailedStep: 'with failed steps reset',
   to: (destination: string) => `to ${destination}`,
   limitTarget: ({ act, target: { queue, group, limiter } }: ActivityEntry) =>
     [

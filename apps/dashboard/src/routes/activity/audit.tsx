@@ -91,6 +91,7 @@ function AuditTable({ entries }: { readonly entries: readonly ActivityEntry[] })
             <td className={styles.action}>{activityText.action(entry.act)}</td>
             <td className={styles.target}>
               {isAboutLimits(entry) ? <LimitTarget entry={entry} /> : <EntryTarget target={entry.target} />}
+              {entry.target.resetFailedStep && ` · ${activityText.resetFailedStep}`}
             </td>
             <td className={classNames(styles.outcome, entry.status === 'failed' && styles.wrong)}>
               {visibleText(activityText.outcome(entry))}

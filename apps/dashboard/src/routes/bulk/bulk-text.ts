@@ -22,6 +22,8 @@ export const bulkText = {
   unneededNote:
     'The parent will not use the result. It has finished, started a later step such as a refund, or been superseded.',
   includeUnneeded: (count: number) => `Retry ${count === 1 ? 'this job' : 'these jobs'} too`,
+  resettable: (count: number) => `${formatNoun(count, 'job')} ran other steps after the one that failed`,
+  resetFailedStep: 'Run the failed step again, and keep the later ones',
   title: ({ kind }: Pick<BulkOperation['act'], 'kind'>) => titles[kind] ?? `${actionLabels[kind].verb} jobs`,
   counting: 'Counting the affected jobs…',
   filter: 'Jobs',

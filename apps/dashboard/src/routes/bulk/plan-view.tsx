@@ -2,7 +2,9 @@ import type { BulkAction, BulkPlanResponse, BulkTarget, JobFilter } from '@holdf
 import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
+import { useDeniedReason } from '../actions/action-button.js';
 import { FinalFailuresBanner } from '../actions/final-failures-banner.js';
+import { stepsText } from '../job-detail/steps/steps-text.js';
 import { bulkText, filterConditions } from './bulk-text.js';
 import styles from './plan-view.module.css';
 
@@ -53,6 +55,7 @@ export function PlanView({ plan, action, onAction }: PlanViewProps) {
         {ineligible !== undefined && <span>{ineligible}</span>}
       </p>
       {plan.finalFailures && <FinalFailuresBanner {...plan.finalFailures} />}
+      <FailedSteps plan={plan} action={action} onAction={onAction} />
       {plan.halfDone && (
         <Banner tone="caution" title={bulkText.halfDone(plan.halfDone)}>
           {bulkText.halfDoneNote}
@@ -91,6 +94,28 @@ export function PlanView({ plan, action, onAction }: PlanViewProps) {
       </dl>
       <p className={styles.note}>{bulkText.asOf(plan.asOfMs)}</p>
     </div>
+  );
+}
+
+function FailedSteps({ plan: { resettable }, action, onAction }: PlanViewProps) {
+  const deniedReason = useDeniedReason('admin');
+  if (resettable === undefined || action.kind !== 'redrive') return null;
+  return (
+    <Banner tone="caution" title={bulkText.resettable(resettable.total)}>
+      {resettable.completedLater.length > 0 && (
+        <VisibleText text={stepsText.retryOnly.laterNote(resettable.completedLater)} />
+      )}
+      <label className={styles.choice}>
+        <input
+          type="checkbox"
+          checked={action.resetFailedStep ?? false}
+          disabled={deniedReason !== undefined}
+          onChange={(event) => onAction({ ...action, resetFailedStep: event.target.checked })}
+        />
+        {bulkText.resetFailedStep}
+      </label>
+      {deniedReason}
+    </Banner>
   );
 }
 

@@ -5,7 +5,7 @@ import { withCommit } from '../../../test/schedules/schedule-fixture.js';
 import { createCoordinator } from '../../coordinator/start-coordinator.js';
 import { Limits } from '../../limits/limits.js';
 import { Queue } from '../../producer/queue.js';
-import { Flows } from '../start-flows.js';
+import { Flows } from '../../producer/start-flows.js';
 
 async function setUp(callbackOptions = {}) {
   const f = new FlowFixture();

@@ -9,10 +9,9 @@ import {
   StoreFullError,
 } from '@holdfast/contract';
 import { checkTransfer } from '../../queue-rules/check-transfer.js';
-import { findFinalFailures } from '../../steps/final-failures.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';
-import { filterOf, makePlan, missingIds, type Plan, planRequest } from '../bulk/bulk-plan.js';
+import { countTarget, filterOf, missingIds, PLAN_VALID_MS, type Plan, planRequest } from '../bulk/bulk-plan.js';
 import type { BulkRunner } from '../bulk/bulk-runner.js';
 import type { RequestedState } from '../bulk/operation-record.js';
 import type { JobFilters } from '../checks/job-filters.js';
@@ -20,6 +19,8 @@ import { checkQueueName, rejectInternalTarget } from '../checks/queue-names.js';
 import { EmptyPlanError, OperatorError } from '../operator-error.js';
 
 const RATE_DEFAULT = 50;
+/** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
+const PLAN_SCAN_MAX = 1_000_000;
 
 interface BulkOptions extends Pick<BulkOperationBody, 'ratePerSecond' | 'requestId'> {
   /** How long a deletion waits before it starts. */
@@ -56,10 +57,10 @@ export class BulkActions {
       await checkTransfer(this.#store, planRequest(target), target.act.queue);
     }
     const nowMs = this.#clock.now();
-    const { plan, selection, ...eligibility } = await makePlan(this.#store, target, nowMs);
-    const failures = target.act.kind === 'redrive' ? await findFinalFailures(this.#store, planRequest(target)) : {};
-    const { asOf: _asOf, superseded: _superseded, ...counts } = selection;
-    return { plan, summary: { ...counts, ...eligibility, ...failures, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
+    const { selection, ...eligibility } = await countTarget(this.#store, target, { scanMax: PLAN_SCAN_MAX });
+    const { asOf, superseded: _superseded, ...counts } = selection;
+    const plan = { target, asOf, planned: eligibility.eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
+    return { plan, summary: { ...counts, ...eligibility, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
   }
 
   /** @throws OperatorError */

@@ -1,6 +1,8 @@
-import type { ActionOutcome, FlowId, JobStore } from '@holdfast/contract';
+import type { FlowId, JobStore, RedriveOptions, RedriveOutcome } from '@holdfast/contract';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
+import { countsOf } from '../audit/entry-parts.js';
+import { actionTarget } from '../bulk/bulk-plan.js';
 import { flowsOf } from '../checks/store-support.js';
 
 /** Actions on flows and batches. Each is also recorded in the history of the jobs that it changes. */
@@ -14,9 +16,15 @@ export class FlowActions {
   }
 
   /** Does not read the flow first, so that a damaged one can be removed. @throws FlowNotFoundError */
-  async change(id: FlowId, action: 'retry' | 'cancel' | 'remove', by: ActingPerson): Promise<ActionOutcome> {
+  async change(
+    id: FlowId,
+    action: 'retry' | 'cancel' | 'remove',
+    by: ActingPerson,
+    options?: RedriveOptions,
+  ): Promise<RedriveOutcome> {
     const flows = flowsOf(this.#store);
-    const run = () => flows[action](id, actionOrigin(by));
-    return this.#activity.record(by, `${action}Flow`, { flow: id }, run, (outcome) => ({ outcome }));
+    const run = () => flows[action](id, { ...actionOrigin(by), ...options });
+    const target = { flow: id, ...actionTarget({ kind: 'redrive', ...options }) };
+    return this.#activity.record(by, `${action}Flow`, target, run, countsOf);
   }
 }

@@ -7,16 +7,19 @@ import {
   type JobState,
   type JobStore,
   LIFECYCLE,
+  type RedriveOptions,
+  type RedriveOutcome,
   type RetryFromBody,
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { type RescheduleOutcome, rescheduleJobs, SKIP_REASONS } from '../../producer/reschedule-jobs.js';
 import { checkTransfer } from '../../queue-rules/check-transfer.js';
 import { readRules } from '../../queue-rules/rule-table.js';
-import { findFinalFailures } from '../../steps/final-failures.js';
+import { JobRetry } from '../../steps/retry/job-retry.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
+import { countsOf } from '../audit/entry-parts.js';
 import { actionTarget, checkSupported } from '../bulk/bulk-plan.js';
 import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
 import { noSuchJob, OperatorError } from '../operator-error.js';
@@ -26,7 +29,8 @@ import { type CloneRequest, JobCloner } from './job-cloner.js';
 
 /** Its kind is an event of `LIFECYCLE`. */
 export type JobChange =
-  | { readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' }
+  | ({ readonly kind: 'redrive' } & RedriveOptions)
+  | { readonly kind: 'runNow' | 'cancel' | 'remove' }
   | { readonly kind: 'reschedule'; readonly runAtMs: number }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | ({ readonly kind: 'transfer' } & NamedQueue);
@@ -62,10 +66,11 @@ export class JobActions {
     if (kind === 'redrive' && job.attempts === 0) throw neverStarted();
 
     const ids = [job.id];
-    const found = kind === 'redrive' ? await findFinalFailures(this.#store, { ids }) : {};
     const target = { ids, ...actionTarget(change) };
     const run = () => this.#apply(ids, change, actionOrigin(by));
-    const { done, reasons } = await this.#activity.record(by, kind, target, run, (outcome) => ({ outcome }));
+    const outcome = await this.#activity.record(by, kind, target, run, countsOf);
+    const { matched: _matched, skipped: _skipped, done, reasons, ...found } = outcome;
+    if (found.unneededChildren) throw stateConflict(kind, 'not needed by its parent');
     const reason = reasons?.[job.id];
     if (reason !== undefined)
       throw new OperatorError('JOB_STATE', `The job was not rescheduled, because ${SKIP_REASONS[reason]}.`);
@@ -93,8 +98,10 @@ export class JobActions {
     return copy;
   }
 
-  #apply(ids: readonly JobId[], change: JobChange, by: ActionOrigin): Promise<RescheduleOutcome> {
+  #apply(ids: readonly JobId[], change: JobChange, by: ActionOrigin): Promise<RescheduleOutcome & RedriveOutcome> {
     switch (change.kind) {
+      case 'redrive':
+        return new JobRetry(this.#store, change).run({ ids }, by);
       case 'remove':
         return new JobDependencies(this.#store).remove({ ids }, by);
       case 'reschedule':

@@ -12,3 +12,8 @@ export function selectionTarget(selection: BulkTarget['selection']): ActivityEnt
 export function createdOutcome(jobs: number): ActionOutcome {
   return { matched: jobs, done: jobs, skipped: {} };
 }
+
+/** The audit trail keeps the counts of an outcome, without what it says about single jobs. */
+export function countsOf({ matched, done, skipped }: ActionOutcome): { outcome: ActionOutcome } {
+  return { outcome: { matched, done, skipped } };
+}

@@ -13,14 +13,13 @@ import {
   type SelectionPlan,
   type Total,
 } from '@holdfast/contract';
+import type { RetryFindings } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { JobRetry } from '../../steps/retry/job-retry.js';
 import { unsupported } from '../operator-error.js';
 import { countHalfDone } from '../steps/step-counts.js';
-import { countUnneeded } from './unneeded-children.js';
 
-const PLAN_VALID_MS = 15 * 60_000;
-/** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
-const PLAN_SCAN_MAX = 1_000_000;
+export const PLAN_VALID_MS = 15 * 60_000;
 const DRAINED: readonly JobState[] = ['ready', 'scheduled'];
 
 /** The jobs that an operation may change: those that matched `target` at the store's position `asOf`. */
@@ -31,22 +30,23 @@ export interface Plan {
   readonly expiresAtMs: number;
 }
 
-/** A plan and the counts that it is based on. */
-export interface PlanResult {
-  readonly plan: Plan;
+interface TargetCounts extends RetryFindings {
   readonly selection: SelectionPlan;
   readonly eligible: number;
   readonly ineligible: SelectionPlan['states'];
   readonly suspendedMax?: number;
   readonly halfDone?: Total;
-  readonly unneededChildren?: number;
 }
 
 /** Counts the jobs that a bulk action would affect. Changes nothing. */
-export async function makePlan(store: JobStore, target: BulkTarget, nowMs: number): Promise<PlanResult> {
+export async function countTarget(
+  store: JobStore,
+  target: BulkTarget,
+  limit?: { readonly scanMax: number },
+): Promise<TargetCounts> {
   if (store.plan === undefined) throw unsupported('plans');
   checkSupported(store, target.act);
-  const selection = await store.plan(planRequest(target), { scanMax: PLAN_SCAN_MAX });
+  const selection = await store.plan(planRequest(target), limit);
   const states = eligibleStates(target);
   let eligible = 0;
   const ineligible: Partial<Record<JobState | 'missing', number>> = {};
@@ -54,13 +54,13 @@ export async function makePlan(store: JobStore, target: BulkTarget, nowMs: numbe
     if (states.some((fitting) => fitting === state)) eligible += count;
     else ineligible[state as JobState] = count;
   }
-  const counts = await countUnneeded(store, target, eligible);
-  const plan = { target, asOf: selection.asOf, planned: counts.eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
+  if (target.act.kind === 'redrive')
+    return { selection, ineligible, ...(await new JobRetry(store, target.act).preview(planRequest(target), eligible)) };
   const changesTime = target.act.kind === 'runNow' || target.act.kind === 'reschedule';
   const suspendedMax = changesTime ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
   const endsJobs = eventOf(target) === 'cancel' || eventOf(target) === 'remove';
   const halfDone = endsJobs ? await countHalfDone(store, planRequest(target), states) : {};
-  return { plan, selection, ...counts, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
+  return { selection, eligible, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
 }
 
 /** @throws OperatorError if the action needs an optional method that the store lacks */
@@ -71,6 +71,7 @@ export function checkSupported(store: JobStore, { kind }: BulkAction): void {
 
 /** The parameters of an action that the audit trail records. */
 export function actionTarget(action: BulkAction): ActivityEntry['target'] {
+  if (action.kind === 'redrive' && action.resetFailedStep) return { resetFailedStep: true };
   if (action.kind === 'reschedule') return { runAtMs: action.runAtMs };
   return action.kind === 'transfer' ? { toQueue: action.queue } : {};
 }

@@ -1,21 +1,23 @@
 import {
   type ActionOrigin,
   type ActionOutcome,
+  type BulkAction,
   type Clock,
   HoldfastError,
   InvalidArgumentError,
   JobAbortedError,
   type JobStore,
   type NamedJobs,
-  type Selection,
   Snooze,
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { JobDependencies, type Remover } from '../../flows/job-dependencies.js';
+import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
+import { JobDependencies } from '../../flows/job-dependencies.js';
 import { rescheduleJobs } from '../../producer/reschedule-jobs.js';
 import { pause } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
+import { JobRetry } from '../../steps/retry/job-retry.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import type { JobContext } from '../../worker/handler.js';
 import { actingPerson, actionOrigin } from '../audit/acting-person.js';
@@ -24,7 +26,6 @@ import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf } from './bulk-plan.js';
 import { isOver, type OperationRecord } from './operation-record.js';
 import type { RunName } from './operation-storage.js';
-import { childFilter } from './unneeded-children.js';
 
 /** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
 const BATCH_MS = 200;
@@ -37,7 +38,8 @@ const POLL_MS = 30_000;
 const LOG_POLL_MS = 1000;
 /** Errors that say nothing about the operation, which continues when the store is back or in another process. */
 const TRANSIENT_CODES: readonly string[] = ['STORE_CLOSED', 'STORE_FAILED'];
-const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
+
+type Change = (jobs: NamedJobs, by: ActionOrigin) => Promise<ActionOutcome>;
 
 interface BulkRunnerOptions {
   readonly clock: Clock;
@@ -125,8 +127,7 @@ export class BulkRunner {
     let record = await this.#operations.save({ ...resumed, status: 'running', runner: token });
     const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
     const nextBatch = await batchSource(this.#store, record, limit, signal);
-    const withoutSkipped = await childFilter(this.#store, record.act);
-    const remove = new JobDependencies(this.#store).remover();
+    const change = changeOf(this.#store, record.act);
     const { clock } = this.#options;
     let dueAtMs = clock.monotonicMs();
     for (;;) {
@@ -145,7 +146,7 @@ export class BulkRunner {
       }
       const batch = await nextBatch(record);
       if (batch === undefined) return this.#end(record, 'done');
-      const next = await this.#apply(record, { ...batch, ids: await withoutSkipped(batch.ids) }, remove);
+      const next = await this.#apply(record, batch, change);
       // Time lost to a slow store is not made up for.
       dueAtMs = Math.max(
         dueAtMs + ((next.done - record.done) * 1000) / record.ratePerSecond,
@@ -173,46 +174,38 @@ export class BulkRunner {
   }
 
   /** @returns the progress after the batch, which is saved with the next one */
-  async #apply(record: OperationRecord, { ids, next }: Batch, remove: Remover): Promise<OperationRecord> {
+  async #apply(record: OperationRecord, { ids, next }: Batch, change: Change): Promise<OperationRecord> {
     if (ids.length === 0) return { ...record, at: next };
     await this.#operations.save({ ...record, inFlight: ids });
-    const outcome = await this.#applyAction(record, { ids, asOf: record.asOf }, remove).finally(this.#options.onChange);
+    const by = actionOrigin(actingPerson(record, record.reason));
+    const outcome = await change({ ids, asOf: record.asOf }, by).finally(this.#options.onChange);
     // A filter also finds jobs outside the plan, so what was skipped of the plan is counted at the end.
-    const skipped = 'ids' in record.selection ? added(record.skipped, outcome.skipped) : record.skipped;
+    const { skipped } = 'ids' in record.selection ? sumOfOutcomes({ ...record, matched: 0 }, outcome) : record;
     return { ...record, at: next, done: record.done + outcome.done, skipped };
-  }
-
-  #applyAction(record: OperationRecord, selection: NamedJobs, remove: Remover): Promise<ActionOutcome> {
-    const by: ActionOrigin = actionOrigin(actingPerson(record, record.reason));
-    const { act } = record;
-    switch (act.kind) {
-      case 'transfer':
-        return this.#transfer(selection, act.queue, by);
-      case 'reschedule':
-        return rescheduleJobs(this.#store, selection, act.runAtMs, by);
-      case 'reprioritise':
-        return this.#store.reprioritise(selection, act.priority, by);
-      case 'remove':
-        return remove(selection, by);
-      case 'cancel':
-      case 'drain':
-        return this.#store.cancel(selection, by);
-      case 'redrive':
-      case 'runNow':
-        return this.#store[act.kind](selection, by);
-      default:
-        throw new InvalidArgumentError('act', act satisfies never, 'an action that this release supports');
-    }
-  }
-
-  /** A transfer can only be planned on a store that supports it. */
-  async #transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#store.transfer ? transferJobs(this.#store, selection, queue, by) : NOTHING;
   }
 }
 
-function added(one: OperationRecord['skipped'], other: ActionOutcome['skipped']): OperationRecord['skipped'] {
-  const sum: Record<string, number> = { ...one };
-  for (const [why, count] of Object.entries(other)) sum[why] = (sum[why] ?? 0) + count;
-  return sum;
+/** Returns the function that applies an action to each batch of one run. */
+function changeOf(store: JobStore, action: BulkAction): Change {
+  switch (action.kind) {
+    case 'redrive': {
+      const retry = new JobRetry(store, action);
+      return (jobs, by) => retry.runBatch(jobs, by);
+    }
+    case 'transfer':
+      return async (jobs, by) => (store.transfer ? transferJobs(store, jobs, action.queue, by) : NO_OUTCOME);
+    case 'reschedule':
+      return (jobs, by) => rescheduleJobs(store, jobs, action.runAtMs, by);
+    case 'reprioritise':
+      return (jobs, by) => store.reprioritise(jobs, action.priority, by);
+    case 'remove':
+      return new JobDependencies(store).remover();
+    case 'cancel':
+    case 'drain':
+      return (jobs, by) => store.cancel(jobs, by);
+    case 'runNow':
+      return (jobs, by) => store.runNow(jobs, by);
+    default:
+      throw new InvalidArgumentError('act', action satisfies never, 'an action that this release supports');
+  }
 }

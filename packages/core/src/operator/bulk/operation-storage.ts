@@ -15,9 +15,9 @@ export type RunName = 'run' | keyof typeof NAMESPACES;
 const NAMESPACES = { runEntry: 'holdfast.operations', runExtended: 'holdfast.operations.extended' } as const;
 const FIRST_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
 
-/** Release 0.1.0 runs any action that it does not know as a deletion, so it must never read such an operation. */
-export function isExtended({ kind }: OperationRecord['act']): boolean {
-  return !FIRST_ACTIONS.includes(kind);
+/** Release 0.1.0 runs an unknown action as a deletion and ignores unknown options, so it must never read these. */
+export function isExtended(action: OperationRecord['act']): boolean {
+  return !FIRST_ACTIONS.includes(action.kind) || (action.kind === 'redrive' && action.resetFailedStep === true);
 }
 
 /** Keeps the progress and the requested state of operations. Writing one never overwrites the other. */

@@ -77,3 +77,13 @@ it('counts only selected jobs, and can skip them while the caller waits', async 
   await f.advance();
   expect(shipped).toEqual(['died']);
 });
+
+it('skips them in queue.redrive on request', async () => {
+  const { f, shipped } = await afterOutage('died', 'refunded');
+  expect(await f.queue.redrive('allDead', { skipUnneededChildren: true })).toMatchObject({
+    done: 4,
+    unneededChildren: 2,
+  });
+  await f.advance(5000);
+  expect(shipped).toEqual(['died']);
+});

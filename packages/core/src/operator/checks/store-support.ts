@@ -1,7 +1,7 @@
 import type { EntryStore, JobStore, LimitStore } from '@holdfast/contract';
 import { supportsEntries, supportsFlows, supportsLimits } from '@holdfast/contract/rules';
-import { Flows } from '../../flows/start-flows.js';
 import { Limits } from '../../limits/limits.js';
+import { Flows } from '../../producer/start-flows.js';
 import { unsupported } from '../operator-error.js';
 
 export function hasLimits(store: JobStore): store is JobStore & EntryStore & LimitStore {

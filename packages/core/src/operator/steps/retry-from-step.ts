@@ -2,8 +2,9 @@ import type { ActionOutcome, JobDetail, JobStore, RetryFromBody, RetryFromRespon
 import { hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
 import { endSpawned } from '../../steps/coordinator/spawn-pass.js';
-import { failureChain } from '../../steps/final-failures.js';
-import { replaceSteps } from '../../steps/storage/journal.js';
+import { thrownSteps } from '../../steps/retry/final-failures.js';
+import { JobRetry } from '../../steps/retry/job-retry.js';
+import { completedAfter, resetSteps, withRestarted } from '../../steps/retry/reset-steps.js';
 import { inOrder, readStored } from '../../steps/storage/read-steps.js';
 import { isOutcomeUnknown, restarted, type StepRecord } from '../../steps/storage/step-records.js';
 import { supportsSteps } from '../../steps/storage/step-store.js';
@@ -20,11 +21,7 @@ interface Reset extends Pick<Preview, 'completedLater'> {
   readonly records: readonly StepRecord[];
 }
 
-/**
- * Resets one step of a dead job, or all from that step on, and retries the job. After a crash in between, the job is
- * still dead, and an ordinary retry starts from that step.
- * @throws OperatorError
- */
+/** Resets one step of a dead job, or all from that step on, and retries the job. @throws OperatorError */
 export async function retryFromStep(
   store: JobStore,
   activity: ActivityLog,
@@ -46,14 +43,19 @@ export async function retryFromStep(
   const spawn = repeated.find(({ flowId, state }) => flowId !== undefined && state === 'waiting');
   if (spawn) throw rejection(`The step ${describedValue(spawn.name)} still waits for its jobs. Use an ordinary retry.`);
   const kept = all.length - repeated.length;
-  const result = { repeated: repeated.map(({ name, kind, state }) => ({ name, kind, state })), kept, ...notes };
+  const final = thrownSteps(records, job.lastError).findLast(({ isFinal }) => isFinal);
+  const result = {
+    repeated: repeated.map(({ name, kind, state }) => ({ name, kind, state })),
+    kept,
+    ...notes,
+    ...(final && { finalFailures: { total: 1, sample: [{ jobId: job.id, step: final.name }] } }),
+  };
   if (preview) return result;
 
   const ids = [job.id];
   const run = async (): Promise<ActionOutcome> => {
-    const isDead = async (): Promise<boolean> => (await store.jobStates(ids))[0] === 'dead';
-    if (!(await isDead()) || !(await replaceSteps(store, stored, records)))
-      throw rejection('The job has been retried meanwhile.');
+    const undo = await resetSteps(store, { head: stored.head!, steps: all }, records);
+    if (undo === undefined) throw rejection('The job has been retried meanwhile.');
     const keys = repeated
       .filter(({ kind }) => kind === 'transaction')
       .map(({ name }) => stepKeys.transaction(hashOf(job.id, identity, name)));
@@ -64,9 +66,8 @@ export async function retryFromStep(
         essential: true,
       });
     for (const { flowId } of repeated) if (flowId !== undefined) await endSpawned(store, flowId, job.id);
-    const outcome = await store.redrive({ ids }, actionOrigin(by));
-    if (outcome.done > 0 || !(await isDead())) return outcome;
-    await replaceSteps(store, await readStored(store, job.id, identity), all);
+    const outcome = await new JobRetry(store).runBatch({ ids }, actionOrigin(by));
+    if (outcome.done > 0 || !(await undo())) return outcome;
     throw rejection('Another job with the same debounce key is unfinished or newer, so this one cannot be retried.');
   };
   await activity.record(by, 'retryFromStep', { ids, step }, run, (outcome) => ({ outcome }));
@@ -83,7 +84,7 @@ function resetFrom(all: readonly StepRecord[], first: StepRecord): Reset {
 
 /** Gives new attempts to a failed step, and to the steps inside it that made it fail. */
 function resetOnly(all: readonly StepRecord[], failed: StepRecord): Reset {
-  const repeated = withOuterSteps(all, [failed, ...failureChain(all, failed.error, failed.name)]);
+  const repeated = withOuterSteps(all, [failed, ...thrownSteps(all, failed.error, failed.name)]);
   const completed = all.filter(({ state }) => state === 'completed');
   const obstacle = failed.state === 'failed' ? repeated.find((step) => completed.includes(step)) : failed;
   if (obstacle !== undefined) {
@@ -93,11 +94,7 @@ function resetOnly(all: readonly StepRecord[], failed: StepRecord): Reset {
       `The step ${describedValue(failed.name)} ${problem}, so it cannot be retried alone. Retry from it instead.`,
     );
   }
-  return {
-    repeated,
-    records: all.map((step) => (repeated.includes(step) ? restarted(step, step.cursor) : step)),
-    completedLater: completed.filter(({ order }) => order > failed.order).map(({ name }) => name),
-  };
+  return { repeated, records: withRestarted(all, repeated), completedLater: completedAfter(all, failed) };
 }
 
 /** Adds the steps around these, whose callbacks must run to reach them. */

@@ -1,5 +1,5 @@
 import { type FlowDetail, type FlowId, FlowNotFoundError, type FlowsResponse, type JobStore } from '@holdfast/contract';
-import type { Flows } from '../../flows/start-flows.js';
+import type { Flows } from '../../producer/start-flows.js';
 import { flowsOf } from '../checks/store-support.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 

@@ -23,7 +23,8 @@ import { StoredFlow } from '../../flows/storage/stored-flow.js';
 import { readRunningSteps } from '../../history/current-work.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { exportJobs } from '../../job-files/export-jobs.js';
-import { findFinalFailures } from '../../steps/final-failures.js';
+import { findBlockedJobs } from '../../steps/retry/final-failures.js';
+import { supportsSteps } from '../../steps/storage/step-store.js';
 import { cancelledRunsOf } from '../../worker/cancelled-runs.js';
 import type { FilterQuery, JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
@@ -105,16 +106,15 @@ export class JobReader {
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
     const unreadMessages = await unreadMessagesOf(store, job, steps ?? []);
-    const { finalFailures } = steps?.some(({ isFinal }) => isFinal)
-      ? await findFinalFailures(store, { ids: [id] })
-      : {};
+    const [blocked] =
+      job.state === 'dead' && steps?.length && supportsSteps(store) ? await findBlockedJobs(store, [job.id]) : [];
     const cancelledRun = cancelledRunOf(store, job, redaction);
     return {
       job: { ...shown(safe), ...(isRetrying(job, steps) && { retrying: true }) },
       why,
       ...(flow && { flow }),
       ...(cancelledRun && { cancelledRun }),
-      ...summariseSteps(steps, finalFailures?.sample[0]?.step),
+      ...summariseSteps(steps, blocked?.step),
       ...stepTimes(steps ?? [], running),
       ...(unreadMessages.length > 0 && { unreadMessages }),
     };

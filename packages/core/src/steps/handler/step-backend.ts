@@ -41,6 +41,7 @@ export interface LiftedPin {
 
 export interface StepFailure {
   readonly failures: number;
+  readonly maxAttempts?: number | undefined;
   readonly error: JobError;
   /** See `errorProperties`. Default: those of the recorded error. */
   readonly properties?: string;
@@ -67,6 +68,8 @@ export interface StepBackend {
   warn(name: string, problem: string): void;
   /** Makes the failures of these steps permanent, because the handler is about to act on them. */
   finalize(names: readonly string[]): Promise<void>;
+  /** Records which of the failures that a handler or callback has seen are the sources of the error that it threw. */
+  recordRethrown(seen: readonly string[], sources: readonly string[]): Promise<void>;
   /** Starts the time limit of one call of a callback. @returns the function to call when the callback has ended */
   start(callback: CallbackStart, onTimeout: (timeout: CallbackTimeout) => void): () => void;
   /** Reports that a step inside `parent` begins (1) or ends (-1) the wait for its next attempt. */

@@ -207,6 +207,7 @@ class StepRunner {
 }
 
 function failureStateOf(step: StepRecord): SeenFailure['state'] {
-  if (hasEnded(step)) return step.isFinal ? 'final' : 'failed';
+  // A rethrown failure is finalized again, which records that the handler has now caught it.
+  if (hasEnded(step)) return step.isFinal && !step.isRethrown ? 'final' : 'failed';
   return step.pin === undefined ? 'retry' : 'pinned';
 }

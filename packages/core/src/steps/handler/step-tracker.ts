@@ -9,7 +9,7 @@ import { CallbackCall } from './callback-call.js';
 import type { HandlerCall } from './handler-call.js';
 import { liftPins } from './pins.js';
 import type { StepBackend } from './step-backend.js';
-import { type CalledStep, StepScope, scopesAround } from './step-scope.js';
+import { type CalledStep, type SeenFailure, StepScope, scopesAround } from './step-scope.js';
 
 export interface TrackerParts {
   readonly backend: StepBackend;
@@ -129,6 +129,8 @@ export class StepTracker {
       await this.#backend.unpin(lifted).catch(this.interrupt);
       await this.#untilIdle(scope);
     }
+    if (scope.failures.length > 0 && !isInterrupted)
+      await this.#backend.recordRethrown(namesOf(scope.failures), namesOf(scope.sources)).catch(this.interrupt);
     for (const [name, step] of this.#called) if (scopesAround(step).includes(scope)) this.#called.delete(name);
   }
 
@@ -275,6 +277,10 @@ export class StepTracker {
 /** The error of a callback that the step is nested in. Nothing waits for the step's next attempt then. */
 function failureAround(step: CalledStep): StepScope['thrown'] {
   return scopesAround(step).find(({ owner, thrown }) => owner !== undefined && thrown !== undefined)?.thrown;
+}
+
+function namesOf(failures: readonly SeenFailure[]): string[] {
+  return failures.map(({ step }) => step.name);
 }
 
 function nextTurn(): Promise<void> {

@@ -28,6 +28,10 @@ export function recordedError({ class: name, message }: JobError): JobError {
 }
 
 export function planFinal(step: StepRecord | undefined, nowMs: number): StepChange | undefined {
-  if (step === undefined || step.state === 'completed' || step.isFinal) return undefined;
-  return { step: { endedAtMs: nowMs, ...step, state: 'failed', isFinal: true } };
+  if (step === undefined || step.state === 'completed' || (step.isFinal && !step.isRethrown)) return undefined;
+  return { step: { endedAtMs: nowMs, ...step, state: 'failed', isFinal: true, isRethrown: false } };
+}
+
+export function planRethrown(step: StepRecord | undefined, isRethrown: boolean): StepChange | undefined {
+  return step?.isFinal && step.isRethrown !== isRethrown ? { step: { ...step, isRethrown } } : undefined;
 }

@@ -23,6 +23,7 @@ export interface StepParts {
     job: EventJob;
     step: string;
     failures: number;
+    maxAttempts?: number;
     error: Error;
     retryInMs?: number;
   }) => void;

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import {
   type Clock,
   type EntryStore,
@@ -11,7 +10,7 @@ import {
 import { hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import { stateOf } from '../../flows/storage/current-states.js';
-import { pageDeletions, readStored, type StoredSteps } from './read-steps.js';
+import { pageDeletions, readStored } from './read-steps.js';
 import {
   CHECK_MS_MIN,
   DAY_MS,
@@ -280,14 +279,16 @@ export class Journal {
 
 /**
  * Replaces the steps of a job that is not running.
- * @returns false if they have changed since they were read
+ * @returns the new head, or `undefined` if the stored one is not `head`
  */
 export async function replaceSteps(
   store: EntryStore,
-  { head, version }: StoredSteps,
+  head: Head,
   records: readonly StepRecord[],
-): Promise<boolean> {
-  const { run: _run, resets = 0, ...before } = head!;
+): Promise<Head | undefined> {
+  const { head: stored, version } = await readStored(store, head.jobId, head.identity);
+  if (JSON.stringify(stored) !== JSON.stringify(head)) return undefined;
+  const { run: _run, resets = 0, ...before } = head;
   const steps = byName(records);
   const pages = toPages(takeCompleted(steps));
   const after = {
@@ -306,10 +307,9 @@ export async function replaceSteps(
     })),
     ...pageDeletions(before).slice(pages.length),
   ];
-  if ((await store.commit({ writes, essential: true })).outcome === 'committed') return true;
+  if ((await store.commit({ writes, essential: true })).outcome === 'committed') return after;
   // A retention check gives the head a new version without changing its value.
-  const current = await readStored(store, before.jobId, before.identity);
-  return isDeepStrictEqual(current.head, head) && replaceSteps(store, current, records);
+  return replaceSteps(store, head, records);
 }
 
 /** Removes the completed steps if they fill a page. */

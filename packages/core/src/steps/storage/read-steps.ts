@@ -69,6 +69,7 @@ export async function readSteps<Value>(
       position: _position,
       errorProperties: _properties,
       pin: _pin,
+      isRethrown: _rethrown,
       jobTimedOut: _timedOut,
       result,
       cursor,

@@ -41,6 +41,8 @@ export interface StepRecord extends JobStep<StoredValue> {
   readonly errorProperties?: StoredValue | undefined;
   /** Present if the handler caught `error` and went on to the step `next`. Later runs get a copy of the error. */
   readonly pin?: { readonly next?: string | undefined } | undefined;
+  /** For a final failure: whether the code around the step last ended with its error, or with one that wraps it. */
+  readonly isRethrown?: boolean | undefined;
   /** The job's timeout ended the last attempt, so the next run decides whether the step has any left. */
   readonly jobTimedOut?: true | undefined;
 }

@@ -1,10 +1,4 @@
-import type {
-  AdminRole,
-  BulkOperationResponse,
-  BulkOperationsResponse,
-  BulkPlanResponse,
-  BulkTarget,
-} from '@holdfast/contract';
+import type { BulkOperationResponse, BulkOperationsResponse, BulkPlanResponse } from '@holdfast/contract';
 import type { Plan, RequestedState } from '@holdfast/core/internal/operator';
 import { Get, Post, Req, Res } from '@nestjs/common';
 import { undoWindowMs } from '../admin-options.js';
@@ -30,8 +24,7 @@ export class BulkController extends OperatorController {
   async create(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { planId: id, reason, ...options } = validate(BULK_OPERATION_BODY, request.body, 'body');
     const plan = planOf(id);
-    const by = this.sender(request, reason);
-    requireRoleFor(plan.target, by.role);
+    const by = this.senderOf(plan.target.act, request, reason);
     const operation = await this.operator.actions.bulk.start(plan, by, {
       ...options,
       undoWindowMs: undoWindowMs(this.options),
@@ -61,8 +54,7 @@ export class BulkController extends OperatorController {
   @NeedsRole('operator')
   async resume(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const operation = await this.operator.bulkOperations.get(String(request.params.id));
-    requireRoleFor(operation, this.sender(request).role);
-    return this.#setState(request, response, 'run');
+    return this.#setState(request, response, 'run', this.senderOf(operation.act, request));
   }
 
   @Post('operations/:id/abort')
@@ -71,17 +63,15 @@ export class BulkController extends OperatorController {
     return this.#setState(request, response, 'abort');
   }
 
-  async #setState(request: AdminRequest, response: unknown, requested: RequestedState): Promise<void> {
-    const by = this.sender(request);
+  async #setState(
+    request: AdminRequest,
+    response: unknown,
+    requested: RequestedState,
+    by = this.sender(request),
+  ): Promise<void> {
     const operation = await this.operator.actions.bulk.requestState(String(request.params.id), requested, by);
     this.reply.json<BulkOperationResponse>(response, { operation });
   }
-}
-
-/** Only admins may delete jobs. */
-function requireRoleFor({ act }: BulkTarget, role: AdminRole): void {
-  if (act.kind !== 'remove' || role === 'admin') return;
-  throw new ApiError(403, 'ROLE_TOO_LOW', `This request requires the admin role, but you have the ${role} role.`);
 }
 
 /** The id contains the whole plan, so the server stores nothing. */

@@ -4,7 +4,7 @@ import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { OperatorController } from '../http/operator-controller.js';
-import { FLOWS_QUERY, JOB_ACTION_BODY, validate } from '../http/request-schema.js';
+import { FLOWS_QUERY, JOB_ACTION_BODY, RETRY_BODY, validate } from '../http/request-schema.js';
 
 /** Flows and batches. */
 @ApiController('flows')
@@ -39,10 +39,15 @@ export class FlowsController extends OperatorController {
   }
 
   async #perform(action: 'retry' | 'cancel' | 'remove', request: AdminRequest, response: unknown): Promise<void> {
-    const { reason } = validate(JOB_ACTION_BODY, request.body ?? {}, 'body');
+    const { reason, ...options } = validate(
+      action === 'retry' ? RETRY_BODY : JOB_ACTION_BODY,
+      request.body ?? {},
+      'body',
+    );
+    const by = this.senderOf({ kind: action === 'retry' ? 'redrive' : action, ...options }, request, reason);
     // An unknown flow is rejected before it gets an audit entry.
     const { id } = await this.operator.views.flows.show(String(request.params.id));
-    const outcome = await this.operator.actions.flow.change(id, action, this.sender(request, reason));
+    const outcome = await this.operator.actions.flow.change(id, action, by, options);
     this.reply.json<FlowActionResponse>(response, { outcome });
   }
 }

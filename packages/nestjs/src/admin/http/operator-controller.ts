@@ -1,9 +1,11 @@
+import type { BulkAction } from '@holdfast/contract';
 import { type ActingPerson, actingPerson, Operator } from '@holdfast/core/internal/operator';
 import { Inject, Injectable } from '@nestjs/common';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
 import { AdminAccess } from '../auth/admin-access.js';
 import { AdminReply } from './admin-reply.js';
 import type { AdminRequest } from './admin-request.js';
+import { ApiError } from './api-error.js';
 
 /** The base of the API's controllers, which validate a request, call the operator layer and send the result. */
 @Injectable()
@@ -28,5 +30,13 @@ export class OperatorController {
   /** The authorized sender of a request. */
   protected sender(request: AdminRequest, reason?: string): ActingPerson {
     return actingPerson(this.#access.identityOf(request), reason);
+  }
+
+  /** Like `sender`, for an action whose role depends on the request. Only admins may delete jobs or reset steps. */
+  protected senderOf(action: BulkAction, request: AdminRequest, reason?: string): ActingPerson {
+    const by = this.sender(request, reason);
+    const needsAdmin = action.kind === 'remove' || (action.kind === 'redrive' && action.resetFailedStep);
+    if (!needsAdmin || by.role === 'admin') return by;
+    throw new ApiError(403, 'ROLE_TOO_LOW', `This request requires the admin role, but you have the ${by.role} role.`);
   }
 }

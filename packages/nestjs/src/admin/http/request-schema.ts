@@ -153,10 +153,14 @@ const ids = z
   .min(1, { error: IDS_ERROR })
   .max(IDS_MAX, { error: IDS_ERROR });
 
+const option = z.boolean('must be a boolean').exactOptional();
+const REDRIVE_OPTIONS = { skipUnneededChildren: option, resetFailedStep: option };
+
 export const REDRIVES_BODY = z
   .strictObject(
     {
       ids: ids.exactOptional(),
+      ...REDRIVE_OPTIONS,
       allDead: z
         .strictObject(
           { queue: text(NAME_LENGTH_MAX).exactOptional() },
@@ -177,6 +181,7 @@ export const queueName = text(NAME_LENGTH_MAX);
 export const allowNewQueue = z.boolean({ error: 'must be a boolean' }).exactOptional();
 
 export const JOB_ACTION_BODY = z.strictObject({ reason: reason.exactOptional() }, BODY_ERROR);
+export const RETRY_BODY = JOB_ACTION_BODY.extend(REDRIVE_OPTIONS);
 const runAtMs = integer(0, timeMsMax);
 export const RESCHEDULE_BODY = z.strictObject({ runAtMs, reason: reason.exactOptional() }, BODY_ERROR);
 export const REPRIORITISE_BODY = z.strictObject({ priority, reason: reason.exactOptional() }, BODY_ERROR);
@@ -196,11 +201,7 @@ export const SEND_MESSAGE_BODY = CLONE_BODY.extend({
   name: text(NAME_LENGTH_MAX),
   step: text(NAME_LENGTH_MAX).exactOptional(),
 });
-export const RETRY_FROM_BODY = JOB_ACTION_BODY.extend({
-  step: text(NAME_LENGTH_MAX),
-  only: z.boolean('must be a boolean').exactOptional(),
-  preview: z.boolean('must be a boolean').exactOptional(),
-});
+export const RETRY_FROM_BODY = JOB_ACTION_BODY.extend({ step: text(NAME_LENGTH_MAX), only: option, preview: option });
 export const ENQUEUE_BODY = z.strictObject(
   {
     queue: queueName,
@@ -277,7 +278,7 @@ const ACTION_ERROR =
 const bulkAction = z.union(
   [
     z.strictObject({ kind: z.enum(['redrive', 'runNow', 'cancel', 'remove', 'drain']) }),
-    z.strictObject({ kind: z.literal('redrive'), skipUnneededChildren: z.boolean() }),
+    z.strictObject({ kind: z.literal('redrive'), ...REDRIVE_OPTIONS }),
     z.strictObject({ kind: z.literal('reschedule'), runAtMs }),
     z.strictObject({ kind: z.literal('reprioritise'), priority }),
     z.strictObject({ kind: z.literal('transfer'), queue: queueName }),

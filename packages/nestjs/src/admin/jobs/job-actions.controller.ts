@@ -11,6 +11,7 @@ import {
   JOB_ACTION_BODY,
   REPRIORITISE_BODY,
   RESCHEDULE_BODY,
+  RETRY_BODY,
   TRANSFER_BODY,
   validate,
 } from '../http/request-schema.js';
@@ -24,7 +25,8 @@ export class JobActionsController extends OperatorController {
   @Post('redrive')
   @NeedsRole('operator')
   redrive(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    return this.#performSimple({ kind: 'redrive' }, request, response);
+    const { reason, ...options } = validate(RETRY_BODY, request.body ?? {}, 'body');
+    return this.#perform({ kind: 'redrive', ...options }, request, response, reason);
   }
 
   @Post('runNow')
@@ -88,7 +90,7 @@ export class JobActionsController extends OperatorController {
   }
 
   async #perform(change: JobChange, request: AdminRequest, response: unknown, reason?: string): Promise<void> {
-    const by = this.sender(request, reason);
+    const by = this.senderOf(change, request, reason);
     const result = await this.operator.actions.job.change(String(request.params.id), change, by);
     this.reply.json<JobActionResponse>(response, result);
   }

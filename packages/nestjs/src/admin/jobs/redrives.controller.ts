@@ -12,9 +12,10 @@ export class RedrivesController extends OperatorController {
   @Post()
   @NeedsRole('operator')
   async create(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { ids, allDead = {}, reason } = validate(REDRIVES_BODY, request.body, 'body');
+    const { ids, allDead = {}, reason, ...options } = validate(REDRIVES_BODY, request.body, 'body');
     const jobs = ids === undefined ? { allDead } : { ids };
-    const outcome = await this.operator.actions.selection.redrive(jobs, this.sender(request, reason));
+    const by = this.senderOf({ kind: 'redrive', ...options }, request, reason);
+    const outcome = await this.operator.actions.selection.redrive(jobs, by, options);
     this.reply.json<RedrivesResponse>(response, { outcome });
   }
 }

@@ -58,6 +58,22 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     expect(app.log.lines).toContainEqual(expect.stringMatching(/^warn POST .*ROLE_TOO_LOW/));
   });
 
+  it('requires the admin role for resetFailedStep on every route', async () => {
+    const settings = { authorize: () => ({ role: 'operator' as const, actor: 'olga' }) };
+    app = await startAdminApp(platform, { settings, store: faults.store });
+    const post = (path: string, body: object) =>
+      app.http.post(ROUTE.replace('redrives', path)).set(SAME_ORIGIN).send(body);
+    const reset = { resetFailedStep: true };
+    const plan = await post('bulk/plans', { act: { kind: 'redrive', ...reset }, selection: { filter: {} } }).expect(
+      200,
+    );
+    await post('bulk/operations', { planId: plan.body.planId }).expect(403, /admin role/);
+    await post('redrives', { allDead: {}, ...reset }).expect(403, /admin role/);
+    await post('jobs/a-1/actions/redrive', reset).expect(403, /admin role/);
+    await post('flows/f/actions/retry', reset).expect(403, /admin role/);
+    await post('redrives', { allDead: {}, resetFailedStep: false, skipUnneededChildren: true }).expect(200);
+  });
+
   it('rejects everyone when access is not configured', async () => {
     app = await startAdminApp(platform, { store: faults.store });
     await app.http.post(ROUTE).set(SAME_ORIGIN).send(BODY).expect(403);

@@ -95,13 +95,15 @@ class FinalFailures implements Feature {
     if (order === undefined) return;
     this.#cluster.log(`${process.name} retries one step of ${order.job.label}`);
     order.reset = 'started';
+    const namesStep = this.#cluster.random.chance(0.5);
     process.spawn(async () => {
       try {
-        await operatorOf(process).actions.job.retryFrom(
-          order.job.id,
-          { step: 'ship', only: true },
-          { ...BY, role: 'admin' },
-        );
+        const { job } = operatorOf(process).actions;
+        const admin = { ...BY, role: 'admin' } as const;
+        if (namesStep) await job.retryFrom(order.job.id, { step: 'ship', only: true }, admin);
+        // A job that was cancelled or had lost its lease when it threw has recorded nothing to reset.
+        else if (!(await job.change(order.job.id, { kind: 'redrive', resetFailedStep: true }, admin)).resettable)
+          return;
         order.reset = 'done';
       } catch (error) {
         // Another operator can retry or delete the job first.

@@ -49,7 +49,12 @@ function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
   const text = flowActionText[kind];
   const send = useSubmitAction({
     send: action.mutateAsync,
-    onSuccess: ({ outcome }) => showToast({ tone: 'done', text: text.done(outcome.done) }),
+    onSuccess: ({ outcome: { done, finalFailures } }) =>
+      showToast({
+        tone: 'done',
+        text: text.done(done),
+        ...(finalFailures && { detail: actionText.diesAgain(finalFailures.total) }),
+      }),
     onSuccessIfMounted: kind === 'remove' ? () => navigate('/flows', { replace: true }) : onClose,
   });
   return (

@@ -10,6 +10,7 @@ import { visibleText } from '../../../format/untrusted-text.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
+import { FinalFailuresBanner } from '../../actions/final-failures-banner.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
 import { stepsText } from './steps-text.js';
 
@@ -58,6 +59,7 @@ export function RetryFromDialog({ jobId, request, onClose }: RetryFromDialogProp
             <VisibleText text={stepsText.retryOnly.laterNote(later)} />
           </Banner>
         )}
+        {preview.data?.finalFailures && <FinalFailuresBanner {...preview.data.finalFailures} />}
         <ReasonField reason={reason} autoFocus={false} onReason={setReason} />
       </ActionForm>
     </Dialog>

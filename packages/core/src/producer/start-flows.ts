@@ -1,6 +1,7 @@
 import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { FlowClient, type FlowsOptions } from '../flows/flows.js';
 import { systemClock } from '../runtime/system-clock.js';
-import { FlowClient, type FlowsOptions } from './flows.js';
+import { JobRetry } from '../steps/retry/job-retry.js';
 
 /**
  * Enqueues and manages flows and batches: jobs that wait for other jobs, in any queues of one store. It holds no
@@ -17,6 +18,6 @@ export class Flows<Transaction = never> extends FlowClient<Transaction> {
   constructor(options: FlowsOptions<Transaction>) {
     warnUnknownOptions('new Flows()', options, ['store', 'clock']);
     const { store, clock = systemClock } = options;
-    super(store, clock);
+    super(store, clock, (retryOptions) => new JobRetry(store, retryOptions));
   }
 }

@@ -1,0 +1,90 @@
+/**
+ * Finds the dead jobs that a retry is unlikely to help. They are reported but still retried, because only a run shows
+ * whether the deployed handler catches the failure.
+ */
+
+import type { JobError, JobId } from '@holdfast/contract';
+import { identityOf } from '@holdfast/contract/internal';
+import { describedValue } from '@holdfast/contract/rules';
+import { statesOf } from '../../flows/storage/current-states.js';
+import { jobDetails } from '../../job-files/matching-jobs.js';
+import { needsChildren, stepsOfJobs } from '../spawn-records.js';
+import type { Head, StepRecord } from '../storage/step-records.js';
+import type { StepStore } from '../storage/step-store.js';
+
+/** A job whose handler has rethrown a final failure. */
+interface RethrownFailure {
+  readonly head: Head;
+  readonly steps: readonly StepRecord[];
+  /** See `thrownSteps`. */
+  readonly thrown: readonly StepRecord[];
+}
+
+export interface BlockedJob {
+  readonly jobId: JobId;
+  /** The step that a retry replays with the same failure. */
+  readonly step: string;
+  /** The failures that `resetFailedStep` resets, in this job or in those that it has spawned. */
+  readonly rethrown: readonly RethrownFailure[];
+  /** A step that still holds a failure after those resets. */
+  readonly remainingStep: string | undefined;
+}
+
+export async function findBlockedJobs(store: StepStore, ids: readonly JobId[]): Promise<BlockedJob[]> {
+  const candidates = new Map<JobId, Omit<RethrownFailure, 'thrown'>>();
+  for await (const stored of stepsOfJobs(store, [...new Set(ids)]))
+    if (stored.steps.some(holdsFailure)) candidates.set(stored.head.jobId, stored);
+  const blocked: BlockedJob[] = [];
+  for await (const job of jobDetails(store, [...candidates.keys()])) {
+    const { head, steps } = candidates.get(job.id)!;
+    if (job.state !== 'dead' || head.identity !== identityOf(job)) continue;
+    const cause = await findCause(store, { head, steps, thrown: thrownSteps(steps, job.lastError) });
+    if (cause !== undefined) blocked.push({ jobId: job.id, ...cause });
+  }
+  return blocked;
+}
+
+/** The failed steps whose errors ended a handler, or the callback of `parent`, each followed by those inside it. */
+export function thrownSteps(steps: readonly StepRecord[], error: JobError | undefined, parent?: string): StepRecord[] {
+  // Release 0.1.0 did not record `isRethrown`, so only the message identifies its steps.
+  const wasThrown = ({ name, isFinal, isRethrown }: StepRecord) =>
+    !isFinal || (isRethrown ?? error?.message.includes(`The step ${describedValue(name)} failed`));
+  return steps
+    .filter((step) => step.state === 'failed' && step.parent === parent && wasThrown(step))
+    .flatMap((step) => [step, ...thrownSteps(steps, step.error, step.name)]);
+}
+
+async function findCause(store: StepStore, job: RethrownFailure): Promise<Omit<BlockedJob, 'jobId'> | undefined> {
+  const { steps, thrown } = job;
+  const final = thrown.findLast(({ isFinal }) => isFinal);
+  if (final !== undefined) {
+    const remaining = steps.find((step) => step.isFinal && !thrown.includes(step));
+    return { step: final.name, rethrown: [job], remainingStep: remaining?.name };
+  }
+  const last = lastFailure(steps);
+  if (last === undefined) return undefined;
+  const step = last.name;
+  if (last.outcomes === undefined || !needsChildren(last, steps)) return { step, rethrown: [], remainingStep: step };
+
+  // The job passes its retry on to its children, so it is blocked only if one of them is.
+  const ids = last.outcomes.filter(({ state }) => state !== 'completed').map(({ jobId }) => jobId);
+  const isLost = (await statesOf(store, ids)).some((state) => state === 'cancelled' || state === 'missing');
+  const children = await findBlockedJobs(store, ids);
+  if (!isLost && children.length === 0) return undefined;
+  const remains = isLost || children.some(({ remainingStep }) => remainingStep !== undefined);
+  return { step, rethrown: children.flatMap(({ rethrown }) => rethrown), remainingStep: remains ? step : undefined };
+}
+
+/** For code that has thrown an error of its own: the last failure that it saw, if it has no step left to retry. */
+function lastFailure(all: readonly StepRecord[], parent?: string): StepRecord | undefined {
+  const steps = all.filter((step) => step.parent === parent);
+  const retried = steps.filter((step) => step.state !== 'completed' && !holdsFailure(step));
+  if (retried.length === 0) return steps.findLast(holdsFailure);
+  return retried.map(({ name }) => lastFailure(all, name)).find((step) => step !== undefined);
+}
+
+/** Whether a replay of the step throws, or returns a timeout or unsuccessful jobs. */
+function holdsFailure({ kind, state, isFinal, pin, message, outcomes = [] }: StepRecord): boolean {
+  if (state !== 'completed') return isFinal ?? pin !== undefined;
+  return kind === 'receive' ? message === undefined : outcomes.some((outcome) => outcome.state !== 'completed');
+}

@@ -1,0 +1,167 @@
+import type {
+  ActionOrigin,
+  ActionOutcome,
+  JobFilter,
+  JobId,
+  JobStore,
+  JobsInState,
+  NamedJobs,
+  PlanRequest,
+  RedriveOptions,
+  RedriveOutcome,
+} from '@holdfast/contract';
+import { checkBoolean, generalStep, type RetryFindings } from '@holdfast/contract/internal';
+import { checkedActor, checkedSelection, STORE_LIMITS } from '@holdfast/contract/rules';
+import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
+import { FEW_JOBS, JobDependencies } from '../../flows/job-dependencies.js';
+import { stateOf } from '../../flows/storage/current-states.js';
+import { matchingPages } from '../../job-files/matching-jobs.js';
+import { chunksOf } from '../../runtime/chunks.js';
+import { hasAnySteps } from '../read-heads.js';
+import { type StepStore, supportsSteps } from '../storage/step-store.js';
+import { type BlockedJob, findBlockedJobs } from './final-failures.js';
+import { completedAfter, resetSteps, type UndoReset, withRestarted } from './reset-steps.js';
+import { type Spawns, unneededAmong } from './unneeded-children.js';
+
+const SAMPLE_MAX = 10;
+const LATER_STEPS_MAX = 100;
+const CONCURRENT_RESETS = 20;
+
+type RetryStore = Pick<JobStore, 'job' | 'redrive'> & Partial<JobStore>;
+
+/** One retry of dead jobs. The application, the admin API, the CLI and the gateways all retry through this class. */
+export class JobRetry {
+  /** What is known of the jobs that have been previewed or retried so far. */
+  readonly findings: { -readonly [Key in keyof RetryFindings]: RetryFindings[Key] } = {};
+  readonly #store: RetryStore;
+  /** Absent if the store does not support steps. */
+  readonly #steps: StepStore | undefined;
+  readonly #dependencies: JobDependencies;
+  readonly #options: RedriveOptions;
+  #spawns: Spawns | undefined;
+
+  /** @throws InvalidArgumentError */
+  constructor(store: RetryStore, options: RedriveOptions = {}) {
+    checkBoolean('skipUnneededChildren', options.skipUnneededChildren);
+    checkBoolean('resetFailedStep', options.resetFailedStep);
+    this.#store = store;
+    this.#steps = supportsSteps(store) ? store : undefined;
+    // A store for flows may lack `remove`, which a retry never calls.
+    this.#dependencies = new JobDependencies(store as JobStore);
+    this.#options = options;
+  }
+
+  /** Changes nothing. @param dead The number of dead jobs in the selection. */
+  async preview(jobs: PlanRequest, dead: number): Promise<RetryFindings & { eligible: number }> {
+    if (dead === 0) return { eligible: 0 };
+    this.#spawns = await this.#dependencies.deadChildren();
+    await ('ids' in jobs ? this.#inspect(jobs.ids) : this.#inspectAll(jobs.all));
+    const { unneededChildren = 0 } = this.#options.skipUnneededChildren ? this.findings : {};
+    return { ...this.findings, eligible: Math.max(0, dead - unneededChildren) };
+  }
+
+  /** Like `JobStore.redrive`, with the options, and no job is retried before its dependencies. */
+  async run(jobs: NamedJobs | { readonly all: JobsInState }, by: ActionOrigin): Promise<RedriveOutcome> {
+    checkedSelection(jobs);
+    checkedActor(by);
+    let outcome = NO_OUTCOME;
+    if (await this.#needsBatches(jobs)) {
+      for await (const batch of this.runInBatches(jobs, by)) outcome = sumOfOutcomes(outcome, batch);
+    } else if ('ids' in jobs) outcome = await this.runBatch(jobs, by);
+    else {
+      await this.#inspectAll(jobs.all);
+      outcome = await this.#store.redrive(jobs, by);
+    }
+    return { ...outcome, ...this.findings };
+  }
+
+  /** Lists the jobs first, to retry them in order. @param asOf That of their plan. */
+  async *runInBatches(jobs: PlanRequest, by: ActionOrigin, asOf?: string): AsyncGenerator<ActionOutcome> {
+    if ('ids' in jobs && jobs.ids.length === 1) return yield this.runBatch(jobs, by);
+    const all = await this.#dependencies.retryOrder(
+      'ids' in jobs ? jobs : { filters: [{ ...jobs.all, state: 'dead' }] },
+    );
+    for (const ids of chunksOf(all, STORE_LIMITS.pieceJobsMax))
+      yield this.runBatch({ ids, ...(asOf && { asOf }) }, by, false);
+  }
+
+  /**
+   * Retries jobs in the given order, with one call of the store.
+   * @param isAlone Whether one job was selected on its own, which lets it finish even if it is superseded.
+   */
+  async runBatch(jobs: NamedJobs, by: ActionOrigin, isAlone = jobs.ids.length === 1): Promise<ActionOutcome> {
+    const { ids, blocked } = await this.#inspect(jobs.ids);
+    // A store recognizes a job that is not alone by its `asOf`.
+    const asOf = jobs.asOf ?? (ids.length === 1 && !isAlone ? (await this.#store.plan?.({ ids }))?.asOf : undefined);
+    const redrive = () => this.#store.redrive({ ids, ...(asOf && { asOf }) }, by);
+    return this.#steps && this.#options.resetFailedStep ? withResets(this.#steps, blocked, redrive) : redrive();
+  }
+
+  /** A store can retry any number of jobs in one call, but knows nothing of the options or of dependencies. */
+  async #needsBatches(jobs: PlanRequest): Promise<boolean> {
+    if ('ids' in jobs ? jobs.ids.length <= FEW_JOBS : this.#store.browse === undefined) return false;
+    const { skipUnneededChildren, resetFailedStep } = this.#options;
+    return skipUnneededChildren || resetFailedStep || this.#dependencies.needsRetryOrder();
+  }
+
+  async #inspectAll(filter: JobFilter): Promise<void> {
+    const browse = this.#store.browse?.bind(this.#store);
+    if (browse === undefined || !(this.#spawns?.size || (await hasAnySteps(this.#store)))) return;
+    for await (const rows of matchingPages({ browse }, { ...filter, state: 'dead' }))
+      await this.#inspect(rows.map(({ id }) => id));
+  }
+
+  /** Adds to the findings, and returns the jobs to retry. A parent can move on between two batches. */
+  async #inspect(selected: readonly JobId[]): Promise<{ ids: readonly JobId[]; blocked: BlockedJob[] }> {
+    if (this.#steps === undefined) return { ids: selected, blocked: [] };
+    const { skipUnneededChildren, resetFailedStep } = this.#options;
+    if (skipUnneededChildren) this.#spawns ??= await this.#dependencies.deadChildren();
+    const unneeded = this.#spawns ? await unneededAmong(this.#steps, this.#spawns, selected) : new Set();
+    if (unneeded.size > 0) this.findings.unneededChildren = (this.findings.unneededChildren ?? 0) + unneeded.size;
+    const ids = skipUnneededChildren ? selected.filter((id) => !unneeded.has(id)) : selected;
+    // A read that serves only a warning must not prevent the retry.
+    const blocked = await findBlockedJobs(this.#steps, ids).catch((error) =>
+      resetFailedStep ? Promise.reject(error) : [],
+    );
+    for (const job of blocked) this.#report(job);
+    return { ids, blocked };
+  }
+
+  #report({ jobId, rethrown, ...job }: BlockedJob): void {
+    const step = this.#options.resetFailedStep ? job.remainingStep : job.step;
+    if (step !== undefined) {
+      const { total = 0, sample = [] } = this.findings.finalFailures ?? {};
+      this.findings.finalFailures = { total: total + 1, sample: [...sample, { jobId, step }].slice(0, SAMPLE_MAX) };
+    }
+    if (rethrown.length > 0) {
+      const { total = 0, completedLater = [] } = this.findings.resettable ?? {};
+      const later = rethrown.flatMap(({ steps, thrown }) => completedAfter(steps, thrown[0]!).map(generalStep));
+      const names = [...new Set([...completedLater, ...later])];
+      this.findings.resettable = { total: total + 1, completedLater: names.slice(0, LATER_STEPS_MAX) };
+    }
+  }
+}
+
+/** Resets the rethrown failures before `redrive`, and restores those of the jobs that it does not retry. */
+async function withResets(
+  store: StepStore,
+  jobs: readonly BlockedJob[],
+  redrive: () => Promise<ActionOutcome>,
+): Promise<ActionOutcome> {
+  const undos: [selected: JobId, undo: UndoReset][] = [];
+  const reset = async ({ jobId, rethrown }: BlockedJob): Promise<void> => {
+    for (const job of rethrown) {
+      const undo = await resetSteps(store, job, withRestarted(job.steps, job.thrown));
+      if (undo !== undefined) undos.push([jobId, undo]);
+    }
+  };
+  let outcome: ActionOutcome | undefined;
+  try {
+    for (const some of chunksOf(jobs, CONCURRENT_RESETS)) await Promise.all(some.map(reset));
+    outcome = await redrive();
+    return outcome;
+  } finally {
+    if (outcome === undefined || outcome.skipped.dead)
+      for (const [id, undo] of undos) if ((await stateOf(store, id)) === 'dead') await undo();
+  }
+}
