@@ -87,6 +87,23 @@ describe('a retry', () => {
     expect([done, finalFailures?.sample[0]?.step]).toEqual([1, expected]);
   });
 
+  it.each(['run', 'spawn'])('repeats a %s once, although the history has dropped the redrive', async (kind) => {
+    const ship = vi.fn(fail);
+    const { start, advance, store, queue } = setUp(async ({ run, spawn }, { name }) => {
+      if (name === 'parcel') ship();
+      await Promise.allSettled([kind === 'run' ? run('ship', ship) : spawn('ship', [queue.draft('parcel', null)])]);
+      fail();
+    });
+    const read = store.job.bind(store);
+    vi.spyOn(store, 'job').mockImplementation(async (id) => ({ ...(await read(id)), acts: [] }));
+    const id = await start({ maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 10 } });
+    for (const calls of [1, 2, 3]) {
+      await advance(20_000);
+      expect(ship).toHaveBeenCalledTimes(calls);
+      await queue.redrive(kind === 'run' ? 'allDead' : [id]);
+    }
+  });
+
   it('from a later step reports the failure that the handler will throw again', async () => {
     const { start, actions } = setUp((step) => shipOrRefund(step));
     const id = await start();

@@ -4,6 +4,7 @@ import {
   type FlowId,
   type JobDetail,
   type JobId,
+  type JobStore,
   StepUsageError,
 } from '@holdfast/contract';
 import { DEAD_SPAWNS_NAMESPACE, SPAWNS_NAMESPACE, STEPS_ACTOR } from '@holdfast/contract/internal';
@@ -18,10 +19,19 @@ import { newFlowId } from '../../flows/storage/flow-keys.js';
 import { type Member, StoredFlow } from '../../flows/storage/stored-flow.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
+import { JobRetry } from '../retry/job-retry.js';
 import { SpawnCycles } from '../spawn-cycles.js';
 import { needsChildren } from '../spawn-records.js';
 import type { StepChange } from '../storage/journal.js';
-import { STEP_LIMITS, type StepRecord, type StoredValue, toStored, type Waiter } from '../storage/step-records.js';
+import {
+  isRetriedSince,
+  type LastRetry,
+  STEP_LIMITS,
+  type StepRecord,
+  type StoredValue,
+  toStored,
+  type Waiter,
+} from '../storage/step-records.js';
 import { type StepStore, supportsSteps } from '../storage/step-store.js';
 import { recordedError } from './failures.js';
 import type { WaitContext } from './waits.js';
@@ -54,28 +64,25 @@ export async function planSpawn(
     jobs.filter(({ group }) => group !== undefined),
     context,
   );
-  const [lineage, redrive] = await Promise.all([
-    lineageBelow(context.store, job, waiter.identity),
-    context.lastRedrive(),
-  ]);
+  const [lineage, retry] = await Promise.all([lineageBelow(context.store, job, waiter.identity), context.lastRetry()]);
   const writes = [...spawnedFlowWrites(flowId, step.name, spawned, lineage, nowMs), waiterWrite(flowId, waiter)];
-  return { step: { ...step, state: 'waiting', flowId, redrive }, writes, store };
+  return { step: { ...step, state: 'waiting', flowId, ...retry }, writes, store };
 }
 
 /** Passes each retry of the job on to its children, once. */
-async function retryChildren(step: StepRecord, { store, job, lastRedrive }: WaitContext): Promise<StepRecord> {
-  const redrive = await lastRedrive();
-  const ids = await childrenToRetry(step, redrive, store);
+async function retryChildren(step: StepRecord, { store, job, lastRetry }: WaitContext): Promise<StepRecord> {
+  const retry = await lastRetry();
+  const ids = await childrenToRetry(step, retry, store);
   const by = { actor: STEPS_ACTOR, reason: `Job ${job.id} spawned this job, and was retried.` };
-  if (ids.length > 0) await store.redrive?.({ ids }, by);
-  return { ...step, redrive };
+  if (ids.length > 0 && store.redrive) await new JobRetry(store as JobStore).runBatch({ ids }, by);
+  return { ...step, ...retry };
 }
 
 /** Those that died after the parent's redrive are left out, because they have had their attempts since. */
-async function childrenToRetry(step: StepRecord, redrive: string | undefined, store: StepStore): Promise<JobId[]> {
+async function childrenToRetry(step: StepRecord, retry: LastRetry, store: StepStore): Promise<JobId[]> {
   const ids: JobId[] = [];
-  if (redrive === undefined || redrive === step.redrive) return ids;
-  const redrivenAtMs = Number.parseInt(redrive, 10);
+  if (!isRetriedSince(step, retry)) return ids;
+  const redrivenAtMs = retry.redrive ? Number.parseInt(retry.redrive, 10) : Number.POSITIVE_INFINITY;
   for await (const jobs of storedJobs(store, step.flowId!)) {
     const dead = jobs.filter(isDead).map(({ id }) => id);
     for await (const { id, updatedAtMs } of jobDetails(store, dead))
@@ -117,13 +124,13 @@ async function planWait(step: StepRecord, id: FlowId, context: WaitContext): Pro
 export async function planRetry(
   step: StepRecord | undefined,
   steps: readonly StepRecord[],
-  { store, lastRedrive }: Pick<WaitContext, 'store' | 'lastRedrive'>,
+  { store, lastRetry }: Pick<WaitContext, 'store' | 'lastRetry'>,
 ): Promise<StepChange | undefined> {
   if (step?.state !== 'completed' || !step.outcomes?.some(isDead) || !needsChildren(step, steps)) return undefined;
-  const [id, redrive] = [step.flowId!, await lastRedrive()];
-  if (redrive === undefined) return undefined;
+  const [id, retry] = [step.flowId!, await lastRetry()];
+  if (!retry.retries && !retry.redrive) return undefined;
   const outcomes =
-    (await childrenToRetry(step, redrive, store)).length > 0 ? 'unfinished' : await currentOutcomes(step, id, store);
+    (await childrenToRetry(step, retry, store)).length > 0 ? 'unfinished' : await currentOutcomes(step, id, store);
   if (outcomes !== 'unfinished' && outcomes?.every(({ state }, index) => state === step.outcomes?.[index]?.state))
     return undefined;
   const reopened = { ...step, state: 'waiting', endedAtMs: undefined } as const;

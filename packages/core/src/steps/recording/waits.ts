@@ -4,7 +4,7 @@ import { guardedDeletion, STEPS_NAMESPACE, sortable, stepKeys } from '@holdfast/
 import { isOldMessage, unreadMessages } from '../mailboxes.js';
 import type { ReceiveOptions } from '../step.js';
 import type { StepChange } from '../storage/journal.js';
-import { type Message, recordWrite, type StepRecord, type Waiter } from '../storage/step-records.js';
+import { type LastRetry, type Message, recordWrite, type StepRecord, type Waiter } from '../storage/step-records.js';
 import type { StepStore } from '../storage/step-store.js';
 
 export interface WaitContext {
@@ -15,8 +15,7 @@ export interface WaitContext {
   readonly firstQueue: string;
   /** The store's time, read before anything else. */
   readonly nowMs: number;
-  /** Identifies the job's last redrive, and begins with its time. */
-  readonly lastRedrive: () => Promise<string | undefined>;
+  readonly lastRetry: () => Promise<LastRetry>;
   waiter(): Promise<Waiter>;
 }
 

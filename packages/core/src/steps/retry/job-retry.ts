@@ -19,6 +19,7 @@ import { matchingPages } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { hasAnySteps } from '../read-heads.js';
 import { type StepStore, supportsSteps } from '../storage/step-store.js';
+import { countRetries } from './count-retries.js';
 import { type BlockedJob, findBlockedJobs } from './final-failures.js';
 import { completedAfter, resetSteps, type UndoReset, withRestarted } from './reset-steps.js';
 import { type Spawns, unneededAmong } from './unneeded-children.js';
@@ -28,6 +29,11 @@ const LATER_STEPS_MAX = 100;
 const CONCURRENT_RESETS = 20;
 
 type RetryStore = Pick<JobStore, 'job' | 'redrive'> & Partial<JobStore>;
+
+interface InspectedJobs {
+  readonly ids: readonly JobId[];
+  readonly blocked: readonly BlockedJob[];
+}
 
 /** One retry of dead jobs. The application, the admin API, the CLI and the gateways all retry through this class. */
 export class JobRetry {
@@ -55,7 +61,7 @@ export class JobRetry {
   async preview(jobs: PlanRequest, dead: number): Promise<RetryFindings & { eligible: number }> {
     if (dead === 0) return { eligible: 0 };
     this.#spawns = await this.#dependencies.deadChildren();
-    await ('ids' in jobs ? this.#inspect(jobs.ids) : this.#inspectAll(jobs.all));
+    for await (const ids of 'ids' in jobs ? [jobs.ids] : this.#pagesToInspect(jobs.all)) await this.#inspect(ids);
     const { unneededChildren = 0 } = this.#options.skipUnneededChildren ? this.findings : {};
     return { ...this.findings, eligible: Math.max(0, dead - unneededChildren) };
   }
@@ -69,7 +75,7 @@ export class JobRetry {
       for await (const batch of this.runInBatches(jobs, by)) outcome = sumOfOutcomes(outcome, batch);
     } else if ('ids' in jobs) outcome = await this.runBatch(jobs, by);
     else {
-      await this.#inspectAll(jobs.all);
+      for await (const ids of this.#pagesToInspect(jobs.all)) await this.#prepare(ids);
       outcome = await this.#store.redrive(jobs, by);
     }
     return { ...outcome, ...this.findings };
@@ -90,7 +96,7 @@ export class JobRetry {
    * @param isAlone Whether one job was selected on its own, which lets it finish even if it is superseded.
    */
   async runBatch(jobs: NamedJobs, by: ActionOrigin, isAlone = jobs.ids.length === 1): Promise<ActionOutcome> {
-    const { ids, blocked } = await this.#inspect(jobs.ids);
+    const { ids, blocked } = await this.#prepare(jobs.ids);
     // A store recognizes a job that is not alone by its `asOf`.
     const asOf = jobs.asOf ?? (ids.length === 1 && !isAlone ? (await this.#store.plan?.({ ids }))?.asOf : undefined);
     const redrive = () => this.#store.redrive({ ids, ...(asOf && { asOf }) }, by);
@@ -104,15 +110,22 @@ export class JobRetry {
     return skipUnneededChildren || resetFailedStep || this.#dependencies.needsRetryOrder();
   }
 
-  async #inspectAll(filter: JobFilter): Promise<void> {
+  /** Yields nothing if no job of the store has steps or was spawned. */
+  async *#pagesToInspect(filter: JobFilter): AsyncGenerator<JobId[]> {
     const browse = this.#store.browse?.bind(this.#store);
     if (browse === undefined || !(this.#spawns?.size || (await hasAnySteps(this.#store)))) return;
-    for await (const rows of matchingPages({ browse }, { ...filter, state: 'dead' }))
-      await this.#inspect(rows.map(({ id }) => id));
+    for await (const rows of matchingPages({ browse }, { ...filter, state: 'dead' })) yield rows.map(({ id }) => id);
+  }
+
+  async #prepare(selected: readonly JobId[]): Promise<InspectedJobs> {
+    const jobs = await this.#inspect(selected);
+    // A full disk or a damaged head must not prevent the retry, which the job's history records too.
+    if (this.#steps) await countRetries(this.#steps, jobs.ids).catch(() => {});
+    return jobs;
   }
 
   /** Adds to the findings, and returns the jobs to retry. A parent can move on between two batches. */
-  async #inspect(selected: readonly JobId[]): Promise<{ ids: readonly JobId[]; blocked: BlockedJob[] }> {
+  async #inspect(selected: readonly JobId[]): Promise<InspectedJobs> {
     if (this.#steps === undefined) return { ids: selected, blocked: [] };
     const { skipUnneededChildren, resetFailedStep } = this.#options;
     if (skipUnneededChildren) this.#spawns ??= await this.#dependencies.deadChildren();

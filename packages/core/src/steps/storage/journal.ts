@@ -60,6 +60,8 @@ export class Journal {
   firstQueue: string;
   /** See `Head.workId`. */
   workId: string | undefined;
+  /** See `Head.retries`. */
+  retries: number | undefined;
   /** How long this attempt ran under earlier leases. */
   earlierRunMs = 0;
   readonly #store: StepStore;
@@ -125,6 +127,7 @@ export class Journal {
       return this.load();
     }
     this.workId = head.workId;
+    this.retries = head.retries;
     this.firstQueue = head.queue ?? this.firstQueue;
     if (head.token !== token && head.run?.[0] === this.#job.attempt) this.earlierRunMs = head.run[1];
     this.#inHead = byName(head.steps);
@@ -262,6 +265,7 @@ export class Journal {
       queue: this.firstQueue,
       token,
       resets: this.#resets || undefined,
+      retries: this.retries,
       atMs: this.nowMs,
       pages,
       steps,
@@ -287,8 +291,9 @@ export async function replaceSteps(
   records: readonly StepRecord[],
 ): Promise<Head | undefined> {
   const { head: stored, version } = await readStored(store, head.jobId, head.identity);
-  if (JSON.stringify(stored) !== JSON.stringify(head)) return undefined;
-  const { run: _run, resets = 0, ...before } = head;
+  const contentOf = ({ retries: _, ...content }: Head): string => JSON.stringify(content);
+  if (stored === undefined || contentOf(stored) !== contentOf(head)) return undefined;
+  const { run: _run, resets = 0, ...before } = stored;
   const steps = byName(records);
   const pages = toPages(takeCompleted(steps));
   const after = {

@@ -65,6 +65,7 @@ export async function readSteps<Value>(
       order: _order,
       parent: _parent,
       redrive: _redrive,
+      retries: _retries,
       runNow: _runNow,
       position: _position,
       errorProperties: _properties,

@@ -24,13 +24,19 @@ const CHECK_GROWTH = 3;
 /** An encoded value: `t` and its text, or `b` and its bytes in base64. */
 export type StoredValue = string;
 
-export interface StepRecord extends JobStep<StoredValue> {
+/** The job's last retry by an operator. A step keeps the one that preceded its failure, or that it has passed on. */
+export interface LastRetry {
+  /** See `Head.retries`. */
+  readonly retries?: number | undefined;
+  /** Identifies it in the job's history, and begins with its time. `JobStore.redrive` and 0.1.0 record nothing else. */
+  readonly redrive?: string | undefined;
+}
+
+export interface StepRecord extends JobStep<StoredValue>, LastRetry {
   /** Sorts a job's steps by their first start. */
   readonly order: number;
   /** The step whose callback started this one. */
   readonly parent?: string | undefined;
-  /** Identifies the job's last redrive before the step failed, or the last that a spawn has handled. */
-  readonly redrive?: string | undefined;
   /** Identifies the job's last "Run now" or redrive before the step's backoff began. */
   readonly runNow?: string | undefined;
   /**
@@ -66,6 +72,8 @@ export interface Head extends Lifetime {
   readonly token: LeaseToken;
   /** How often an operator has reset steps. A reset fences the runs that began before it. */
   readonly resets?: number | undefined;
+  /** How often a retry has found the job dead. Unlike the job's history, this is never truncated. */
+  readonly retries?: number | undefined;
   /** The number of pages, which hold the completed steps that are not in `steps`. */
   readonly pages: number;
   readonly steps: readonly StepRecord[];
@@ -149,6 +157,10 @@ export function restarted(step: StepRecord, cursor?: StoredValue): StepRecord {
   const { name, kind, parent, order, startedAtMs } = step;
   const outcomeUnknown = isOutcomeUnknown(step) || undefined;
   return { name, kind, parent, state: 'started', order, startedAtMs, cursor, outcomeUnknown };
+}
+
+export function isRetriedSince(seen: LastRetry, { retries = 0, redrive }: LastRetry): boolean {
+  return retries > (seen.retries ?? 0) || (redrive !== undefined && redrive !== seen.redrive);
 }
 
 export function isReplayed(step: StepRecord): boolean {

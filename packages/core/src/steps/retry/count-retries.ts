@@ -1,0 +1,30 @@
+import type { JobId } from '@holdfast/contract';
+import { readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { statesOf } from '../../flows/storage/current-states.js';
+import { chunksOf } from '../../runtime/chunks.js';
+import { type Head, recordWrite } from '../storage/step-records.js';
+import type { StepStore } from '../storage/step-store.js';
+
+/**
+ * Records a retry in the heads of those jobs that are dead. It precedes the redrive and is never undone, because a
+ * dead job can only run again through some retry. After a conflict, the job's history still shows the redrive.
+ */
+export async function countRetries(store: StepStore, all: readonly JobId[]): Promise<void> {
+  for (const ids of chunksOf([...new Set(all)], STORE_LIMITS.pageRowsMax)) {
+    const { entries, nowMs } = await readKeys(store, STEPS_NAMESPACE, ids.map(stepKeys.head));
+    const heads = entries.map(({ value }): Head => JSON.parse(value));
+    // The states are read last, so an unchanged head has no failure that is newer than the death.
+    const states = await statesOf(
+      store,
+      heads.map(({ jobId }) => jobId),
+    );
+    const commits = entries.map(({ key, version }, index) => {
+      const head = { ...heads[index]!, retries: (heads[index]!.retries ?? 0) + 1 };
+      return (
+        states[index] === 'dead' && store.commit({ writes: [{ ...recordWrite(key, head, nowMs), ifVersion: version }] })
+      );
+    });
+    await Promise.all(commits);
+  }
+}
