@@ -1,24 +1,12 @@
-import {
-  CursorInvalidError,
-  type DeadGroup,
-  type DeadGroupFilter,
-  type DeadGroupPage,
-  type PageRequest,
-} from '@holdfast/contract';
+import type { DeadGroup, DeadGroupFilter, DeadGroupPage, PageRequest } from '@holdfast/contract';
+import { largestCounts, pageOfGroups } from '@holdfast/contract/internal';
 import { containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { SqlDatabase } from '../statements.js';
 import type { DeadGroupRow } from './query-statements.js';
 
-const CURSOR = /^(\d{1,15})\.([0-9a-z-]{1,40})$/;
-
-interface Position {
-  readonly count: number;
-  readonly fingerprint: string;
-}
-
-interface Group extends Position {
+interface Group extends Pick<DeadGroup, 'count' | 'fingerprint'> {
   readonly rows: readonly DeadGroupRow[];
 }
 
@@ -35,31 +23,11 @@ export interface DeadGroupParts {
 export async function deadGroupList(
   parts: DeadGroupParts,
   filter: DeadGroupFilter,
-  { limit, cursor }: PageRequest,
+  request: PageRequest,
 ): Promise<DeadGroupPage> {
-  const after = cursor === undefined ? undefined : parseCursor(cursor);
-  const groups = (await groupsOf(parts, filter)).sort(inOrder);
-  const rest = after === undefined ? groups : groups.filter((group) => inOrder(group, after) > 0);
-  const page = rest.slice(0, limit);
-  const samples = await samplesOf(parts, page, filter.name);
-  const last = page.at(-1);
-  return {
-    groups: page.map((group) => toDeadGroup(group, samples.get(group.fingerprint) ?? [])),
-    ...(last === undefined || rest.length === page.length ? {} : { next: `${last.count}.${last.fingerprint}` }),
-    total: { value: groups.length, relation: 'exact' },
-  };
-}
-
-function parseCursor(cursor: string): Position {
-  const [, count, fingerprint] = cursor.match(CURSOR) ?? [];
-  if (count === undefined || fingerprint === undefined) throw new CursorInvalidError();
-  return { count: Number(count), fingerprint };
-}
-
-function inOrder(one: Position, other: Position): number {
-  if (one.count !== other.count) return other.count - one.count;
-  if (one.fingerprint === other.fingerprint) return 0;
-  return one.fingerprint < other.fingerprint ? -1 : 1;
+  const page = pageOfGroups(await groupsOf(parts, filter), request);
+  const samples = await samplesOf(parts, page.groups, filter.name);
+  return { ...page, groups: page.groups.map((group) => toDeadGroup(group, samples.get(group.fingerprint) ?? [])) };
 }
 
 async function groupsOf(parts: DeadGroupParts, filter: DeadGroupFilter): Promise<Group[]> {
@@ -100,8 +68,8 @@ function toDeadGroup({ fingerprint, rows, count }: Group, samples: readonly stri
     message: first?.message ?? '',
     ...(typeof first?.frame === 'string' ? { frame: first.frame } : {}),
     count,
-    queues: tally(rows, ({ queue }) => queue).map(([queue, count]) => ({ queue, count })),
-    names: tally(rows, ({ name }) => name).map(([name, count]) => ({ name, count })),
+    queues: largestCounts(rows, 'queue'),
+    names: largestCounts(rows, 'name'),
     firstDeadAtMs: Math.min(...rows.map(({ first_at_ms }) => first_at_ms)),
     lastDeadAtMs: Math.max(...rows.map(({ last_at_ms }) => last_at_ms)),
     samples,
@@ -114,13 +82,4 @@ function textOf({ error_class, message, frame }: DeadGroupRow): string {
 
 function sumOf(rows: readonly DeadGroupRow[]): number {
   return rows.reduce((sum, { count }) => sum + count, 0);
-}
-
-/** Counts jobs by queue or name, largest count first. */
-function tally(rows: readonly DeadGroupRow[], by: (row: DeadGroupRow) => string): [string, number][] {
-  const counts = new Map<string, number>();
-  for (const row of rows) counts.set(by(row), (counts.get(by(row)) ?? 0) + row.count);
-  return [...counts]
-    .sort(([one, count], [other, otherCount]) => otherCount - count || (one < other ? -1 : 1))
-    .slice(0, LIMITS.planQueuesMax);
 }

@@ -1,20 +1,18 @@
-import {
-  CursorInvalidError,
-  type DeadGroup,
-  type DeadGroupFilter,
-  type DeadGroupPage,
-  type JobDetail,
-  type JobError,
-  type JobId,
-  type JobStore,
-  type PageRequest,
-  type ShownDeadGroup,
+import type {
+  DeadGroup,
+  DeadGroupFilter,
+  DeadGroupPage,
+  JobDetail,
+  JobError,
+  JobId,
+  JobStore,
+  PageRequest,
+  ShownDeadGroup,
 } from '@holdfast/contract';
-import { errorSummary, stepsOfError, stepsSuffix } from '@holdfast/contract/internal';
+import { errorSummary, groupText, pageOfGroups, stepsOfError, stepsSuffix } from '@holdfast/contract/internal';
 import {
   codesOfStack,
   codesSuffix,
-  compareKeys,
   containsText,
   cutText,
   type ErrorKind,
@@ -31,12 +29,12 @@ import { searchableText } from './searchable-text.js';
 const EXAMPLE_BYTES_MAX = 500;
 /** A stored message is a first line. If that only introduces the problem, the store cannot search the shown summary. */
 const INTRODUCTION = /([:[{]| invocation in)( \([^()]*\)){0,2}$/;
+/** The fingerprints of a third-party store may have any form. */
 const SEARCH_CURSOR = /^(\d{1,10})\.(.+)$/;
 
 type Texts = Omit<ErrorKind, 'fingerprint'> &
   Required<Pick<ShownDeadGroup, 'example'>> &
   Pick<ShownDeadGroup, 'causedBy'>;
-type Position = Pick<DeadGroup, 'count' | 'fingerprint'>;
 
 interface ShownPage extends DeadGroupPage {
   readonly groups: readonly ShownDeadGroup[];
@@ -60,7 +58,7 @@ export class ErrorGroups {
   /** `undefined` if the store does not group dead jobs. @throws CursorInvalidError */
   async list(filter: DeadGroupFilter, request: PageRequest): Promise<ShownPage | undefined> {
     if (this.#store.deadGroups === undefined) return undefined;
-    if (this.#searchesShownText(filter)) return pageOf(await this.#search(filter), request);
+    if (this.#searchesShownText(filter)) return pageOfGroups(await this.#search(filter), request, SEARCH_CURSOR);
     const page = await this.#store.deadGroups(filter, request);
     return { ...page, groups: await mapInBatches(page.groups, (group) => this.#shown(group, filter)) };
   }
@@ -99,7 +97,7 @@ export class ErrorGroups {
     const hits = await mapInBatches([...distinct.values()], async (stored) => {
       const shown = await this.#shown(stored, filter);
       const { errorClass = shown.errorClass } = filter;
-      const searched = searchableText(textOf(shown), textOf(INTRODUCTION.test(stored.message) ? shown : stored));
+      const searched = searchableText(groupText(shown), groupText(INTRODUCTION.test(stored.message) ? shown : stored));
       return errorClass === shown.errorClass && containsText(searched, text) ? [shown] : [];
     });
     return hits.flat();
@@ -174,31 +172,6 @@ function isMixed({ fingerprint }: DeadGroup, kind: ErrorKind): boolean {
 /** Changes when a job joins or leaves the group. It saves a scan per poll for each group without samples. */
 function versionOf({ count, lastDeadAtMs }: DeadGroup, { queue, name }: DeadGroupFilter): string {
   return JSON.stringify([queue, name, count, lastDeadAtMs]);
-}
-
-function textOf({ errorClass, message, frame = '' }: DeadGroup): string {
-  return `${errorClass}: ${message} ${frame}`;
-}
-
-function pageOf(all: readonly ShownDeadGroup[], { limit, cursor }: PageRequest): ShownPage {
-  const after = cursor === undefined ? undefined : positionOf(cursor);
-  const rest = all.filter((group) => after === undefined || largestFirst(group, after) > 0).sort(largestFirst);
-  const last = rest.length > limit ? rest[limit - 1] : undefined;
-  return {
-    groups: rest.slice(0, limit),
-    ...(last && { next: `${last.count}.${last.fingerprint}` }),
-    total: { value: all.length, relation: 'exact' },
-  };
-}
-
-function positionOf(cursor: string): Position {
-  const [, count, fingerprint] = SEARCH_CURSOR.exec(cursor) ?? [];
-  if (fingerprint === undefined) throw new CursorInvalidError();
-  return { count: Number(count), fingerprint };
-}
-
-function largestFirst(one: Position, other: Position): number {
-  return other.count - one.count || compareKeys(one.fingerprint, other.fingerprint);
 }
 
 /** Prefers the last attempt, because only attempts have the full message and the stack. */

@@ -1,22 +1,9 @@
-import {
-  CursorInvalidError,
-  type DeadGroup,
-  type DeadGroupFilter,
-  type DeadGroupPage,
-  type PageRequest,
-} from '@holdfast/contract';
+import type { DeadGroup, DeadGroupFilter, DeadGroupPage, PageRequest } from '@holdfast/contract';
+import { groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
 import { containsText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatId } from '../../identity.js';
 import { addToLatest, type DeadCell, type DeadErrors, type Death } from '../../state/jobs/dead-groups.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-
-const CURSOR = /^(\d{1,10})\.([0-9a-z-]{1,40})$/;
-
-/** A page cursor: the sort key of the last group returned. */
-interface Place {
-  readonly count: number;
-  readonly fingerprint: string;
-}
 
 /**
  * Returns one page of dead jobs grouped by error, largest group first.
@@ -26,42 +13,22 @@ export function deadGroupList(
   table: JobTable,
   storeTag: string,
   filter: DeadGroupFilter,
-  { limit, cursor }: PageRequest,
+  request: PageRequest,
 ): DeadGroupPage {
-  const after = cursor === undefined ? undefined : placeIn(cursor);
   refreshDeadCells(table);
-  const found: { readonly place: Place; readonly cells: readonly DeadCell[]; readonly errors: DeadErrors }[] = [];
+  const found = [];
   for (const errors of table.deaths.groups) {
     const cells = newCells(matchingCells(errors, filter), filter);
     const count = cells.reduce((sum, cell) => sum + cell.count, 0);
-    if (count > 0) found.push({ place: { count, fingerprint: errors.kind.fingerprint }, cells, errors });
+    if (count > 0) found.push({ count, fingerprint: errors.kind.fingerprint, cells, errors });
   }
-  found.sort((one, other) => inOrder(one.place, other.place));
-  const rest = after === undefined ? found : found.filter(({ place }) => inOrder(place, after) > 0);
-  const groups = rest.slice(0, limit).map(({ errors, cells }) => shown(errors, cells, storeTag));
-  const last = rest[limit - 1];
-  return {
-    groups,
-    ...(last === undefined || rest.length === limit ? {} : { next: `${last.place.count}.${last.place.fingerprint}` }),
-    total: { value: found.length, relation: 'exact' },
-  };
-}
-
-function placeIn(cursor: string): Place {
-  const [, count, fingerprint] = cursor.match(CURSOR) ?? [];
-  if (count === undefined || fingerprint === undefined) throw new CursorInvalidError();
-  return { count: Number(count), fingerprint };
-}
-
-function inOrder(one: Place, other: Place): number {
-  if (one.count !== other.count) return other.count - one.count;
-  if (one.fingerprint === other.fingerprint) return 0;
-  return one.fingerprint < other.fingerprint ? -1 : 1;
+  const page = pageOfGroups(found, request);
+  return { ...page, groups: page.groups.map(({ errors, cells }) => shown(errors, cells, storeTag)) };
 }
 
 function matchingCells({ kind, cells }: DeadErrors, { queue, name, errorClass, text }: DeadGroupFilter): DeadCell[] {
   if (errorClass !== undefined && errorClass !== kind.errorClass) return [];
-  if (text !== undefined && !containsText(`${kind.errorClass}: ${kind.message} ${kind.frame ?? ''}`, text)) return [];
+  if (text !== undefined && !containsText(groupText(kind), text)) return [];
   return [...cells.values()].filter(
     (cell) =>
       (queue === undefined ? !isInternalQueue(cell.queue) : cell.queue === queue) &&
@@ -80,21 +47,12 @@ function shown({ kind }: DeadErrors, cells: readonly DeadCell[], storeTag: strin
   return {
     ...kind,
     count: cells.reduce((sum, cell) => sum + cell.count, 0),
-    queues: tally(cells, ({ queue }) => queue).map(([queue, count]) => ({ queue, count })),
-    names: tally(cells, ({ name }) => name).map(([name, count]) => ({ name, count })),
+    queues: largestCounts(cells, 'queue'),
+    names: largestCounts(cells, 'name'),
     firstDeadAtMs: firstDeathOf(cells).atMs,
     lastDeadAtMs: latest[0]!.atMs,
     samples: latest.map(({ id }) => formatId(storeTag, id)),
   };
-}
-
-/** Counts jobs by queue or name, largest count first, up to `planQueuesMax` entries. */
-function tally(cells: readonly DeadCell[], by: (cell: DeadCell) => string): [string, number][] {
-  const counts = new Map<string, number>();
-  for (const cell of cells) counts.set(by(cell), (counts.get(by(cell)) ?? 0) + cell.count);
-  return [...counts]
-    .sort(([one, count], [other, otherCount]) => otherCount - count || (one < other ? -1 : 1))
-    .slice(0, STORE_LIMITS.planQueuesMax);
 }
 
 function firstDeathOf(cells: readonly DeadCell[]): Death {
