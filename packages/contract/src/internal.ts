@@ -38,6 +38,7 @@ export { memoizeRecent } from './rules/memoize.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
 export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
+export { readPages } from './rules/read-pages.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';
 export { RecentEnds } from './rules/recent-ends.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';

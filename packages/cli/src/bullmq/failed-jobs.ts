@@ -3,6 +3,7 @@
  */
 
 import type { ActionOrigin, JobDetail, JobError, JobId, JobStore } from '@holdfast/contract';
+import { readPages } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { jobDetails } from '@holdfast/core/internal/operator';
 import { CommandError } from '../command-error.js';
@@ -36,9 +37,7 @@ export async function recoverFailedJobs(
   const unseen = new Set(digests);
   const imported: string[] = [];
   const incomplete: JobId[] = [];
-  let cursor: string | undefined;
-  do {
-    const page = await store.browse({ queue }, { limit: 200, ...(cursor && { cursor }) });
+  for await (const page of readPages((request) => store.browse({ queue }, request))) {
     const candidates = page.rows.filter(({ maxAttempts }) => maxAttempts === 1).map(({ id }) => id);
     for await (const job of jobDetails(store, candidates)) {
       const digest = digestOf(job.headers);
@@ -46,8 +45,8 @@ export async function recoverFailedJobs(
       if (isIncomplete(job)) incomplete.push(job.id);
       else imported.push(digest);
     }
-    cursor = page.next;
-  } while (cursor !== undefined && unseen.size > 0);
+    if (unseen.size === 0) break;
+  }
   await discard(store, incomplete, by);
   return imported;
 }

@@ -1,5 +1,5 @@
 import type { FlowCounts, FlowRow, FlowState, JobStore } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readPages } from '@holdfast/contract/internal';
 import { Flows } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { timeText } from '../jobs/job-text.js';
@@ -44,13 +44,10 @@ export async function listFlows(command: FlowsCommand, store: JobStore, { out, e
 
 /** Returns more than `limit` flows if there are more. */
 async function findFlows({ state, limit }: FlowsCommand, source: Flows): Promise<FlowRow[]> {
-  const request = { ...(state && { state }), limit: STORE_LIMITS.pageRowsMax };
   const flows: FlowRow[] = [];
-  let cursor: string | undefined;
-  do {
-    const page = await source.list(cursor === undefined ? request : { ...request, cursor });
+  for await (const page of readPages((request) => source.list({ ...request, ...(state && { state }) }))) {
     flows.push(...page.flows);
-    cursor = page.next;
-  } while (cursor !== undefined && flows.length <= limit);
+    if (flows.length > limit) break;
+  }
   return flows;
 }

@@ -1,5 +1,5 @@
 import type { JobStore, Schedule } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readPages } from '@holdfast/contract/internal';
 import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { timeText } from '../jobs/job-text.js';
@@ -46,16 +46,14 @@ export async function listSchedules(
 
 /** With --warnings it reads every page, because `Schedules.warnings` is bounded and could miss those of one queue. */
 async function findSchedules({ queue, keyPrefix, onlyWarnings, limit }: SchedulesCommand, source: Schedules) {
-  const request = { ...(queue && { queue }), ...(keyPrefix && { keyPrefix }), limit: STORE_LIMITS.pageRowsMax };
+  const filter = { ...(queue && { queue }), ...(keyPrefix && { keyPrefix }) };
   const schedules: Schedule[] = [];
   let total = 0;
-  let cursor: string | undefined;
-  do {
-    const page = await source.list(cursor === undefined ? request : { ...request, cursor });
+  for await (const page of readPages((request) => source.list({ ...filter, ...request }))) {
     const matching = page.schedules.filter(({ warnings }) => !onlyWarnings || warnings.length > 0);
     schedules.push(...matching.slice(0, limit - schedules.length));
     total = onlyWarnings ? total + matching.length : page.total;
-    cursor = page.next;
-  } while (cursor !== undefined && (onlyWarnings || schedules.length < limit));
+    if (!onlyWarnings && schedules.length >= limit) break;
+  }
   return { schedules, total };
 }

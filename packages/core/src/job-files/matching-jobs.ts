@@ -1,4 +1,5 @@
 import type { JobDetail, JobFilter, JobId, JobRow, JobStore } from '@holdfast/contract';
+import { readPages } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 
 /** Bounds the payloads in memory, and leaves database connections for the application. */
@@ -15,16 +16,11 @@ export async function* matchingPages(
   filter: JobFilter,
   signal?: AbortSignal,
 ): AsyncGenerator<readonly JobRow[]> {
-  let cursor: string | undefined;
-  do {
+  const pages = readPages((request) => {
     signal?.throwIfAborted();
-    const page = await store.browse(filter, {
-      limit: STORE_LIMITS.pageRowsMax,
-      ...(cursor === undefined ? {} : { cursor }),
-    });
-    if (page.rows.length > 0) yield page.rows;
-    cursor = page.next;
-  } while (cursor !== undefined);
+    return store.browse(filter, request);
+  });
+  for await (const { rows } of pages) if (rows.length > 0) yield rows;
 }
 
 /** The jobs with these ids, in order, without those that the store has deleted. Few bytes are read ahead. */

@@ -1,7 +1,7 @@
 import type { ActionOrigin, ActionOutcome, JobId, JobStore, Selection } from '@holdfast/contract';
 import { identityOf, readKeys, STEPS_ACTOR, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { statesOf } from '../flows/storage/current-states.js';
+import { matchingPages } from '../job-files/matching-jobs.js';
 import type { Head } from './storage/step-records.js';
 import { type StepStore, supportsSteps } from './storage/step-store.js';
 
@@ -23,15 +23,9 @@ export async function transferJobs(
 }
 
 async function* scheduledIn(store: StepStore, queue: string): AsyncGenerator<JobId[]> {
-  let cursor: string | undefined;
-  do {
-    const page = await store.browse?.(
-      { queue, state: 'scheduled' },
-      { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) },
-    );
-    yield page?.rows.map(({ id }) => id) ?? [];
-    cursor = page?.next;
-  } while (cursor !== undefined);
+  const browse = store.browse?.bind(store);
+  if (browse === undefined) return;
+  for await (const rows of matchingPages({ browse }, { queue, state: 'scheduled' })) yield rows.map(({ id }) => id);
 }
 
 async function wakeReceivers(store: StepStore, candidates: readonly JobId[]): Promise<void> {

@@ -8,7 +8,7 @@ import {
   type JobState,
   type NewJob,
 } from '@holdfast/contract';
-import { isGatewayClient } from '@holdfast/contract/internal';
+import { isGatewayClient, readPages } from '@holdfast/contract/internal';
 import { describedValue, formatId, parseId, STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies, JobRetry } from '@holdfast/core/internal';
 import { nextTurn } from '../next-turn.js';
@@ -168,13 +168,7 @@ export class Jobs {
     if (queue === undefined) return;
     for (const name of new Set(queue.options.names ?? [''])) {
       const filter = { queue: tube, state, ...(name && { name }) };
-      let cursor: string | undefined;
-      let pages = 0;
-      do {
-        const page = await store.browse(filter, { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) });
-        yield page.rows;
-        cursor = page.next;
-      } while (cursor !== undefined && ++pages < PAGES_MAX);
+      for await (const { rows } of readPages((request) => store.browse(filter, request), PAGES_MAX)) yield rows;
     }
   }
 }

@@ -1,7 +1,7 @@
 /** Stores leave the dead members of a flow to the coordinator, which deletes all of them or none. */
 import type { EntryStore, JobId, JobStore, Retention } from '@holdfast/contract';
-import { isFlowMemberTag } from '@holdfast/contract/internal';
-import { deadJobsHold, STORE_LIMITS as LIMITS, limitsInForce, retentionOf } from '@holdfast/contract/rules';
+import { isFlowMemberTag, readPages } from '@holdfast/contract/internal';
+import { deadJobsHold, limitsInForce, retentionOf } from '@holdfast/contract/rules';
 import { LimitTable } from '../../limits/limit-table.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { isQuiet } from '../coordinator/reconcile.js';
@@ -85,17 +85,14 @@ export async function deleteOrphans(store: SparingStore, retention: Retention, n
     const holdsGroups = (await holdingQueues(store, [queue])).has(queue);
     const filter = { queue, state: 'dead', updatedBeforeMs: Math.floor(nowMs - ageMs) } as const;
     const { asOf } = await store.plan({ all: { queue, state: 'dead' } });
-    let cursor: string | undefined;
-    do {
-      const page = await store.browse(filter, { limit: LIMITS.pageRowsMax, ...(cursor !== undefined && { cursor }) });
+    for await (const page of readPages((request) => store.browse(filter, request))) {
       const loader = new EntryLoader(store);
       const ids = [];
       for (const { id, group } of page.rows) {
         if (!(holdsGroups && group !== undefined) && (await isOrphan(store, loader, id))) ids.push(id);
       }
       if (ids.length > 0) await store.remove({ ids, asOf }, BY_RETENTION);
-      cursor = page.next;
-    } while (cursor !== undefined);
+    }
   }
 }
 

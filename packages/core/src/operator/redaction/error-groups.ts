@@ -9,7 +9,14 @@ import type {
   PageRequest,
   ShownDeadGroup,
 } from '@holdfast/contract';
-import { errorSummary, groupText, pageOfGroups, stepsOfError, stepsSuffix } from '@holdfast/contract/internal';
+import {
+  errorSummary,
+  groupText,
+  pageOfGroups,
+  readPages,
+  stepsOfError,
+  stepsSuffix,
+} from '@holdfast/contract/internal';
 import {
   codesOfStack,
   codesSuffix,
@@ -74,7 +81,7 @@ export class ErrorGroups {
 
   /** The class and message pattern of a group, or `undefined` if it has no jobs. */
   async label(fingerprint: string): Promise<string | undefined> {
-    for await (const groups of groupPages(this.#store)) {
+    for await (const { groups } of groupPages(this.#store)) {
       const group = groups.find((each) => each.fingerprint === fingerprint);
       if (group === undefined) continue;
       const { errorClass, message } = await this.#shown(group, {});
@@ -181,16 +188,11 @@ function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
 
 export async function allGroups(store: JobStore, filter: DeadGroupFilter = {}): Promise<DeadGroup[]> {
   const groups: DeadGroup[] = [];
-  for await (const page of groupPages(store, filter)) groups.push(...page);
+  for await (const page of groupPages(store, filter)) groups.push(...page.groups);
   return groups;
 }
 
-async function* groupPages(store: JobStore, filter: DeadGroupFilter = {}): AsyncGenerator<readonly DeadGroup[]> {
-  let cursor: string | undefined;
-  do {
-    const request = { limit: STORE_LIMITS.pageRowsMax, ...(cursor === undefined ? {} : { cursor }) };
-    const page = await store.deadGroups?.(filter, request);
-    yield page?.groups ?? [];
-    cursor = page?.next;
-  } while (cursor !== undefined);
+async function* groupPages(store: JobStore, filter: DeadGroupFilter = {}): AsyncGenerator<DeadGroupPage> {
+  const deadGroups = store.deadGroups?.bind(store);
+  if (deadGroups !== undefined) yield* readPages((request) => deadGroups(filter, request));
 }

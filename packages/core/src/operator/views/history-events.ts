@@ -1,4 +1,5 @@
 import type { Clock, HistoryEvent, HistoryEventsResponse, JobStore } from '@holdfast/contract';
+import { readPages } from '@holdfast/contract/internal';
 import { INCIDENT_KINDS, readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import type { Alerts } from '../alerts/alerts.js';
 import type { ActivityLog } from '../audit/activity-log.js';
@@ -68,12 +69,10 @@ export class HistoryEvents {
 
   async #actions({ fromMs = 0, toMs = Infinity }: EventsQuery, limit: number): Promise<HistoryEvent[]> {
     const events: HistoryEvent[] = [];
-    let cursor: string | undefined;
-    do {
-      const { entries, next } = await this.#activity.list(ACTIONS_PER_READ, cursor);
+    for await (const { entries } of readPages(({ cursor }) => this.#activity.list(ACTIONS_PER_READ, cursor))) {
       for (const action of entries) if (action.atMs <= toMs) events.push({ kind: 'action', atMs: action.atMs, action });
-      cursor = entries.some(({ atMs }) => atMs < fromMs) ? undefined : next;
-    } while (cursor !== undefined && events.length < limit);
+      if (events.length >= limit || entries.some(({ atMs }) => atMs < fromMs)) break;
+    }
     return events;
   }
 }

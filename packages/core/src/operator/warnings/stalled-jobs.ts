@@ -1,4 +1,5 @@
 import type { AttemptOutcome, JobDetail, JobFilter, JobId, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
+import { readPages } from '@holdfast/contract/internal';
 import { limitsInForce, STORE_LIMITS, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { LimitTable } from '../../limits/limit-table.js';
@@ -26,17 +27,14 @@ export async function findStalledJob(
   if (paused !== undefined || oldestReadyAtMs > oldAtMs) return undefined;
   const filter = { queue, state: 'ready', enqueuedBeforeMs: Math.floor(oldAtMs) + 1 } as const;
   const intended = new Set<string | undefined>();
-  let cursor: string | undefined;
-  for (let pages = 0; pages < PAGES_MAX; pages++) {
-    const page = await store.browse(filter, { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) });
+  for await (const page of readPages((request) => store.browse(filter, request), PAGES_MAX)) {
     const old = page.rows.filter(({ runAtMs, group }) => runAtMs <= oldAtMs && !intended.has(group)).reverse();
     const groups = [...new Set(old.flatMap(({ group }) => group ?? []))];
     for await (const group of waitingAsIntended(store, queue, groups, oldAtMs, skipHeldGroups)) intended.add(group);
     const first = old.find(({ group }) => !intended.has(group));
     // The groups after that of the first job have not been examined.
     if (first) return { jobs: old.filter(({ group }) => group === undefined || group === first.group) };
-    cursor = page.next;
-    if (cursor === undefined) return undefined;
+    if (page.next === undefined) return undefined;
   }
   return intended.size > 0 ? undefined : { jobs: [] };
 }
