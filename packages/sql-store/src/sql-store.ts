@@ -60,6 +60,7 @@ import {
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
+  ALL_CAPABILITIES,
   type BackgroundTasks,
   checkedEnding,
   checkedKeyLookup,
@@ -106,22 +107,6 @@ import type { SettleCall } from './leases/settlement.js';
 import type { SqlStoreParts } from './store-parts.js';
 import { StoreRuntime } from './store-runtime.js';
 
-/** The same in every dialect. */
-const SQL_CAPABILITIES: Omit<StoreCapabilities, 'kind'> = {
-  payloadBytesMax: STORE_LIMITS.payloadBytesMax,
-  enqueueJobsMax: STORE_LIMITS.enqueueJobsMax,
-  claimJobsMax: STORE_LIMITS.claimJobsMax,
-  endNotices: true,
-  deathNotices: true,
-  excludesNames: true,
-  jobMarks: true,
-  storedRetention: true,
-  fillsPages: true,
-  searchesText: true,
-  filtersRelations: true,
-  listsPayloads: true,
-};
-
 const PROVIDED_POOL = 'A thread would renew the leases if the store had a connectionString instead of your pool.';
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
@@ -145,7 +130,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     { kind, threadRenewal, warnings = [] }: SqlStoreParts<Transaction>,
     runtime: StoreRuntime<Transaction>,
   ) {
-    this.capabilities = { kind, ...SQL_CAPABILITIES };
+    this.capabilities = { kind, ...ALL_CAPABILITIES };
     this.#runtime = runtime;
     this.#threadRenewal = threadRenewal;
     this.#warnings = warnings;

@@ -1,10 +1,11 @@
 import type { Clock, EntryStore, FlowId } from '@holdfast/contract';
 import { type OptionKinds, RETENTION_NAMESPACE, readOptions } from '@holdfast/contract/internal';
-import { checkInteger, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { checkInteger, NOTICES_NAMESPACE, supportsFlows } from '@holdfast/contract/rules';
 import { runPass } from '../flows/coordinator/pass.js';
-import { type CoordinatorStore, checkFlowSupport } from '../flows/flow-support.js';
+import type { CoordinatorStore } from '../flows/flow-support.js';
 import { Sweeper } from '../flows/retention/sweeper.js';
 import { FLOWS_NAMESPACE } from '../flows/storage/flow-keys.js';
+import { storeFor } from '../runtime/checked-store.js';
 import { runInCurrentContext } from '../runtime/context-runner.js';
 import { endsWithin } from '../runtime/delays.js';
 import { Emitter, warn } from '../runtime/emitter.js';
@@ -61,12 +62,12 @@ export class Coordinator {
   /** @throws InvalidArgumentError if the store does not support flows */
   constructor(options: CoordinatorOptions, runInContext = runInCurrentContext) {
     const {
-      store,
+      store: given,
       clock,
       unref = false,
       maintenanceMs = MAINTENANCE_MS,
     } = readOptions('a coordinator', options, OPTIONS);
-    checkFlowSupport(store);
+    const store = storeFor('flows', given, supportsFlows);
     checkInteger('maintenanceMs', maintenanceMs, 1000, MAINTENANCE_MS_MAX);
     this.#events = new Emitter(runInContext);
     this.#sweeper = new Sweeper(store, clock, (error, flow) => this.#report({ error, flow }));

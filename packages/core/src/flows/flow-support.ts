@@ -1,6 +1,4 @@
-import { type EntryStore, InvalidArgumentError, type JobStore, type LimitStore } from '@holdfast/contract';
-import { supportsFlows } from '@holdfast/contract/rules';
-import { checkedStore } from '../runtime/checked-store.js';
+import type { EntryStore, JobStore, LimitStore } from '@holdfast/contract';
 
 /** The store members that a coordinator uses. */
 export type CoordinatorStore = Partial<EntryStore> & Pick<JobStore, 'capabilities'>;
@@ -11,16 +9,5 @@ export type FlowStore<Transaction = never> = Partial<EntryStore<Transaction>> &
   Pick<JobStore, 'capabilities' | 'job' | 'cancel' | 'redrive'> &
   Partial<Pick<JobStore, 'remove' | 'endJobs'>>;
 
-/** A store that has passed `checkFlowSupport`. */
+/** A store that is known to support flows. */
 export type CheckedFlowStore<Transaction = never> = FlowStore<Transaction> & EntryStore<Transaction>;
-
-/** @throws InvalidArgumentError */
-export function checkFlowSupport<Store extends CoordinatorStore>(store: Store): asserts store is Store & EntryStore {
-  if (store instanceof Promise || store === undefined || store === null) checkedStore(store, 'entries');
-  if (supportsFlows(store)) return;
-  throw new InvalidArgumentError(
-    'store',
-    'This store cannot run flows, because it does not have the capability endNotices. ' +
-      'Use the log, PostgreSQL, MySQL or memory store.',
-  );
-}

@@ -22,11 +22,13 @@ import {
   checkKeys,
   checkText,
   STORE_LIMITS as LIMITS,
+  supportsFlows,
 } from '@holdfast/contract/rules';
 import { REDRIVE_OPTIONS, withDefaultActor } from '../options/default-actor.js';
+import { storeFor } from '../runtime/checked-store.js';
 import { cancelFlow, type MemberRetry, retryFlow } from './flow-actions.js';
 import { listFlows } from './flow-list.js';
-import { type CheckedFlowStore, checkFlowSupport, type FlowStore } from './flow-support.js';
+import type { CheckedFlowStore, FlowStore } from './flow-support.js';
 import { toDetail, toJobFlow } from './flow-view.js';
 import { type FlowUpdate, FlowWatcher } from './flow-watcher.js';
 import { Batch, type OpenedBatch } from './producer/batch.js';
@@ -93,11 +95,10 @@ export class FlowClient<Transaction = never> {
 
   /** @throws InvalidArgumentError if the store does not support flows */
   constructor(store: FlowStore<Transaction>, clock: Clock, newRetry: (options?: RedriveOptions) => MemberRetry) {
-    checkFlowSupport(store);
-    this.#store = store as CheckedFlowStore<Transaction>;
+    this.#store = storeFor('flows', store, supportsFlows) as CheckedFlowStore<Transaction>;
     this.#clock = clock;
-    this.#batches = new BatchWriter(store);
-    this.#watcher = new FlowWatcher(store);
+    this.#batches = new BatchWriter(this.#store);
+    this.#watcher = new FlowWatcher(this.#store);
     this.#newRetry = newRetry;
   }
 

@@ -1,5 +1,6 @@
 /** Joins recorded minutes with the store's ten-second counts, which lack the records that a reopened log has freed. */
 import type { HistoryCounts, QueueSummary } from '@holdfast/contract';
+import { logReport } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readSlots } from './history-table.js';
 import type { HistorySource } from './read-intervals.js';
@@ -38,10 +39,9 @@ export async function withRecordedThroughput(
   { store, local }: HistorySource,
   queues: QueueSummary[],
 ): Promise<QueueSummary[]> {
-  const isRecorded = store.capabilities.kind === 'log' && local.recorder !== undefined;
-  if (!isRecorded || !supportsEntries(store) || queues[0] === undefined) return queues;
-  const { recovery } = await store.storage();
-  if (recovery.kind === 'new') return queues;
+  if (local.recorder === undefined || !supportsEntries(store) || queues[0] === undefined) return queues;
+  const recovery = (await logReport(store))?.recovery;
+  if (recovery === undefined || recovery.kind === 'new') return queues;
   const fromMs = floorTo(MINUTE_MS, queues[0].throughput.fromMs);
   const toMs = Math.min(recovery.atMs, fromMs + 11 * MINUTE_MS);
   const minutes = [...(await readSlots(store, ALL, { widthMs: MINUTE_MS, fromMs, toMs }))];

@@ -16,7 +16,7 @@ import {
   type QueueLimitStatus,
   type QueuePause,
 } from '@holdfast/contract';
-import { optionsOf } from '@holdfast/contract/internal';
+import { hasLimits, optionsOf } from '@holdfast/contract/internal';
 import {
   checkedActor,
   checkedGroupsRequest,
@@ -27,10 +27,8 @@ import {
   checkKeys,
   checkText,
   STORE_LIMITS as LIMITS,
-  supportsEntries,
-  supportsLimits,
 } from '@holdfast/contract/rules';
-import { checkedStore } from '../runtime/checked-store.js';
+import { storeFor } from '../runtime/checked-store.js';
 import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from './limit-declaration.js';
 import { readReasons } from './limit-reasons.js';
 import { readGroups, readQueueStatus } from './limit-status.js';
@@ -54,7 +52,7 @@ export class Limits {
 
   /** @throws InvalidArgumentError if the store does not support limits */
   constructor(store: Partial<LimitedStore>) {
-    this.#store = checkedLimitStore(store);
+    this.#store = storeFor('limits', store, hasLimits);
     this.#table = new LimitTable(this.#store);
   }
 
@@ -180,15 +178,4 @@ function groupTarget(queue: string, group: string): LimitTarget {
 
 function unlessEmpty<Fields extends object>(fields: Fields): Fields | undefined {
   return Object.keys(fields).length === 0 ? undefined : fields;
-}
-
-/** @throws InvalidArgumentError */
-function checkedLimitStore(store: Partial<LimitedStore>): LimitedStore {
-  if (store instanceof Promise || store === undefined || store === null) checkedStore(store, 'limitUsage');
-  if (supportsEntries(store) && supportsLimits(store)) return store;
-  throw new InvalidArgumentError(
-    'store',
-    'This store cannot enforce limits, because it does not implement LimitStore and EntryStore. ' +
-      'Use the log, PostgreSQL, MySQL or memory store.',
-  );
 }

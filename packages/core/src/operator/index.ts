@@ -9,7 +9,6 @@ export { RUNS_QUEUE } from './bulk/bulk-operations.js';
 export type { Plan } from './bulk/bulk-plan.js';
 export { isOver, type RequestedState } from './bulk/operation-record.js';
 export { checkQueueName } from './checks/queue-names.js';
-export { hasLimits } from './checks/store-support.js';
 export {
   EmptyPlanError,
   InternalQueueError,

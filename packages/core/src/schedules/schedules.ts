@@ -24,7 +24,7 @@ import {
   STORE_LIMITS as LIMITS,
   supportsEntries,
 } from '@holdfast/contract/rules';
-import { checkedStore } from '../runtime/checked-store.js';
+import { storeFor } from '../runtime/checked-store.js';
 import { warn } from '../runtime/emitter.js';
 import { backfillJobs, withBackfill, withoutScheduleId } from './backfill.js';
 import { type Origin, paused, resumed, runNow } from './changes.js';
@@ -42,17 +42,6 @@ export interface BackfillOptions extends ActionOrigin {
   readonly requestId?: string;
 }
 
-/** @throws InvalidArgumentError */
-export function checkedEntryStore<Store extends Partial<EntryStore>>(store: Store): Store & EntryStore {
-  if (store instanceof Promise || store === undefined || store === null) checkedStore(store, 'entries');
-  if (supportsEntries(store)) return store;
-  throw new InvalidArgumentError(
-    'store',
-    'This store cannot keep schedules, because it does not implement entries and commit. ' +
-      'Use the log, PostgreSQL, MySQL or memory store.',
-  );
-}
-
 /**
  * Reads and manages the schedules of all queues, with their payloads still encoded. It is meant for tools: applications
  * use the methods of `Queue`, which describe each call. It holds no resources and handles no ticks.
@@ -64,7 +53,7 @@ export class Schedules {
   /** @throws InvalidArgumentError if the store does not support schedules */
   constructor(store: ScheduleStore) {
     this.#store = store;
-    this.#table = new ScheduleTable(checkedEntryStore(store));
+    this.#table = new ScheduleTable(storeFor('schedules', store, supportsEntries));
   }
 
   /** @throws ScheduleDeclaredError */

@@ -1,6 +1,6 @@
 import type { MetaResponse } from '@holdfast/contract';
+import { hasLimits } from '@holdfast/contract/internal';
 import { supportsEntries, supportsFlows } from '@holdfast/contract/rules';
-import { hasLimits } from '@holdfast/core/internal/operator';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { optionalToken } from '../optional-dependency.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';

@@ -1,6 +1,13 @@
 import { InvalidArgumentError, type JobStore, type RetentionOptions } from '@holdfast/contract';
-import { checkQueueRetention, invalidValue, oneOf, optionOf } from '@holdfast/contract/internal';
-import { checkedLimits, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
+import {
+  checkQueueRetention,
+  hasLimits,
+  hasWritableEntries,
+  invalidValue,
+  oneOf,
+  optionOf,
+} from '@holdfast/contract/internal';
+import { checkedLimits } from '@holdfast/contract/rules';
 import { createDeclaredSettings, type DeclaredQueue, type DeclaredSettings, defaultCodec } from '@holdfast/core';
 import { declaredRules, declareRules, REGISTER, SettingTable, settingsOfQueue } from '@holdfast/core/internal';
 import { type Logger } from '@nestjs/common';
@@ -46,8 +53,7 @@ export class ConnectionSettings {
     this.#limiters = limiters;
     this.#retention = retention;
     this.#logger = logger;
-    const isWritable = supportsEntries(store) && store.capabilities.readOnly === undefined;
-    this.#declared = isWritable ? createDeclaredSettings({ store, logger }) : undefined;
+    this.#declared = hasWritableEntries(store) ? createDeclaredSettings({ store, logger }) : undefined;
   }
 
   /** @throws InvalidArgumentError if the store cannot enforce the limiters */
@@ -124,7 +130,7 @@ export class ConnectionSettings {
    */
   async warnOfUndeclared(queueNames: readonly string[]): Promise<void> {
     const store = this.#store;
-    if (!supportsLimits(store) || !supportsEntries(store)) return;
+    if (!hasLimits(store)) return;
     const undeclared = queueNames.flatMap((queue) =>
       Object.entries(settingsOfQueue(queue))
         .filter(([part]) => this.#storedQueues.get(queue)?.[part as keyof QueueDeclaration] === undefined)
@@ -145,12 +151,8 @@ export class ConnectionSettings {
     return { limiters: this.#limiters, retention: this.#retention };
   }
 
-  get #isSupported(): boolean {
-    return supportsLimits(this.#store) && supportsEntries(this.#store);
-  }
-
   #requireSupport(option: string, place: string): void {
-    if (this.#isSupported) return;
+    if (hasLimits(this.#store)) return;
     throw new InvalidArgumentError(
       option,
       `The store cannot enforce the ${option} of ${place}, because it does not implement LimitStore and EntryStore. ` +

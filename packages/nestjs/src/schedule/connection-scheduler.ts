@@ -1,5 +1,4 @@
-import { realTime } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
+import { hasWritableEntries, realTime } from '@holdfast/contract/internal';
 import { createScheduler, type Scheduler, type SchedulerEvents } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
 import { type SchedulePlan } from './schedule-plans.js';
@@ -23,7 +22,7 @@ export class ConnectionScheduler {
   /** Returns `undefined` if the connection runs no scheduler. */
   static of(connection: Connection): ConnectionScheduler | undefined {
     const { options, store } = connection;
-    const runs = options.scheduler !== false && supportsEntries(store) && store.capabilities.readOnly === undefined;
+    const runs = options.scheduler !== false && hasWritableEntries(store);
     return runs ? new ConnectionScheduler(connection) : undefined;
   }
 

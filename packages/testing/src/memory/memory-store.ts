@@ -60,6 +60,7 @@ import {
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
+  ALL_CAPABILITIES,
   checkedEnding,
   checkedKeyLookup,
   checkedRunAt,
@@ -80,7 +81,6 @@ import {
   rejectTransaction,
   requestFingerprint,
   requestIdBoundsOf,
-  STORE_LIMITS,
 } from '@holdfast/contract/rules';
 import { MemoryEntries } from './entries/memory-entries.js';
 import { enqueue } from './jobs/enqueueing.js';
@@ -108,21 +108,7 @@ export function memoryStore(options: MemoryStoreOptions): MemoryStore {
 }
 
 export class MemoryStore implements JobStore {
-  readonly capabilities: StoreCapabilities = {
-    kind: 'memory',
-    payloadBytesMax: STORE_LIMITS.payloadBytesMax,
-    enqueueJobsMax: STORE_LIMITS.enqueueJobsMax,
-    claimJobsMax: STORE_LIMITS.claimJobsMax,
-    fillsPages: true,
-    searchesText: true,
-    filtersRelations: true,
-    listsPayloads: true,
-    endNotices: true,
-    deathNotices: true,
-    excludesNames: true,
-    jobMarks: true,
-    storedRetention: true,
-  };
+  readonly capabilities: StoreCapabilities = { kind: 'memory', ...ALL_CAPABILITIES };
   readonly #clock: Clock;
   readonly #ignoresTransactions: boolean;
   readonly #table: JobTable;

@@ -9,7 +9,7 @@ import {
   type StorageReport,
   StoreFullError,
 } from '@holdfast/contract';
-import { HEARTBEATS, isAlive, readKeys } from '@holdfast/contract/internal';
+import { HEARTBEATS, isAlive, logReport, readKeys } from '@holdfast/contract/internal';
 import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../../runtime/chunks.js';
 import {
@@ -90,7 +90,7 @@ export class IncidentRecorder {
     const store = this.#store;
     const { entries, nowMs } = await store.entries({ namespace, prefix: PRESENCE, limit: STORE_LIMITS.entriesMax });
     // Read second, so that it lists every running process whose presence was read.
-    const log = store.capabilities.kind === 'log' ? await store.storage() : undefined;
+    const log = await logReport(store);
     const own = entries.find(({ key }) => key === PRESENCE + this.#options.id);
     return { nowMs: Math.floor(nowMs), own, others: entries.filter((entry) => entry !== own), log };
   }

@@ -1,6 +1,6 @@
 /** Each incident is an entry with the key `kind/time/subject`, so storing it again changes nothing. */
 import type { EntryStore, EntryWrite, Incident, JobStore, LeaseExpiry } from '@holdfast/contract';
-import { HEARTBEAT_NAMESPACES } from '@holdfast/contract/internal';
+import { HEARTBEAT_NAMESPACES, logReport } from '@holdfast/contract/internal';
 import { isInternalQueue, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 
 export const INCIDENTS_NAMESPACE = HEARTBEAT_NAMESPACES.incidents;
@@ -83,7 +83,7 @@ export async function trimIncidents(store: EntryStore, kind: Incident['kind'], b
 }
 
 async function interruptedLeases(store: JobStore): Promise<readonly LeaseExpiry[]> {
-  return store.capabilities.kind === 'log' ? ((await store.storage()).interruptedLeases ?? []) : [];
+  return (await logReport(store))?.interruptedLeases ?? [];
 }
 
 function keyAt(kind: Incident['kind'], atMs: number): string {

@@ -61,7 +61,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { BackgroundTasks, releaseHeldCalls, type ThreadRenewal } from '@holdfast/contract/internal';
+import { ALL_CAPABILITIES, BackgroundTasks, releaseHeldCalls, type ThreadRenewal } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedEvents,
@@ -78,7 +78,6 @@ import {
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import type { CompactionResult } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
-import { LIMITS } from '../limits.js';
 import { unpackQueues } from '../protocol/queue-columns.js';
 import { type CallName, QUEUES_PER_CALL } from '../protocol/store-calls.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
@@ -107,25 +106,9 @@ interface LogStoreClientOptions extends EngineConnectionOptions {
 /** Every call needs a public method of the same name, except these, which other methods send. */
 type PublicCalls = Record<Exclude<CallName, 'act' | 'namedQueues'>, unknown>;
 
-const LOG_CAPABILITIES: StoreCapabilities = {
-  kind: 'log',
-  payloadBytesMax: LIMITS.payloadBytesMax,
-  enqueueJobsMax: LIMITS.enqueueJobsMax,
-  claimJobsMax: LIMITS.claimJobsMax,
-  fillsPages: true,
-  searchesText: true,
-  filtersRelations: true,
-  listsPayloads: true,
-  endNotices: true,
-  deathNotices: true,
-  excludesNames: true,
-  jobMarks: true,
-  storedRetention: true,
-};
-
 /** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
 export class LogStoreClient implements LogStore, PublicCalls {
-  readonly capabilities: StoreCapabilities = { ...LOG_CAPABILITIES };
+  readonly capabilities: StoreCapabilities = { kind: 'log', ...ALL_CAPABILITIES };
   readonly backgroundTasks = new BackgroundTasks(() => this.#engine.supervisor.health.now);
   backup: { readonly health: BackupHealth; close(): Promise<void> } | undefined;
   readonly #engine: EngineConnection;

@@ -1,10 +1,10 @@
 import type { JobFilter, JobStore } from '@holdfast/contract';
 import { knownName, nearMiss } from '@holdfast/contract/filter';
+import { hasLimits } from '@holdfast/contract/internal';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { MisspelledGroupError } from '../operator-error.js';
 import type { LimitReader } from '../views/limit-reader.js';
 import type { Application } from './application.js';
-import { hasLimits } from './store-support.js';
 
 const limit = STORE_LIMITS.pageRowsMax;
 

@@ -1,12 +1,9 @@
-import type { EntryStore, JobStore, LimitStore } from '@holdfast/contract';
-import { supportsEntries, supportsFlows, supportsLimits } from '@holdfast/contract/rules';
+import type { EntryStore, JobStore } from '@holdfast/contract';
+import { hasLimits } from '@holdfast/contract/internal';
+import { supportsEntries, supportsFlows } from '@holdfast/contract/rules';
 import { Limits } from '../../limits/limits.js';
 import { Flows } from '../../producer/start-flows.js';
 import { unsupported } from '../operator-error.js';
-
-export function hasLimits(store: JobStore): store is JobStore & EntryStore & LimitStore {
-  return supportsEntries(store) && supportsLimits(store);
-}
 
 /** @throws OperatorError if the store does not support limits */
 export function limitsOf(store: JobStore): Limits {

@@ -7,6 +7,7 @@ import type {
   WorkerProcess,
   WorkerSummary,
 } from '@holdfast/contract';
+import { logReport } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { getOrAdd, MINUTE_MS } from '../../history/slots.js';
@@ -96,7 +97,7 @@ export class ProcessReader {
 
   /** A log pings its processes. The claim of a frozen one keeps waiting, so its workers seem healthy. */
   async #readFrozen(): Promise<string[]> {
-    const { sharing } = this.#store.capabilities.kind === 'log' ? await this.#store.storage() : {};
+    const sharing = (await logReport(this.#store))?.sharing;
     const frozen = sharing?.processes.filter(({ unresponsiveMs = 0 }) => unresponsiveMs >= FROZEN_MS) ?? [];
     return frozen.map((process) => nameOf({ process }));
   }

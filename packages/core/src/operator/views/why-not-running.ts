@@ -9,9 +9,10 @@ import type {
   WhyReason,
   WorkerSummary,
 } from '@holdfast/contract';
+import { hasLimits } from '@holdfast/contract/internal';
 import { readFullWorkers } from '../../history/current-work.js';
+import { Limits } from '../../limits/limits.js';
 import { handlesName, presentWorkers } from '../../worker/present-workers.js';
-import { hasLimits, limitsOf } from '../checks/store-support.js';
 import type { LimitReader } from './limit-reader.js';
 
 /** The state of the store, the queue and the workers that determines whether a job can run. */
@@ -36,7 +37,7 @@ export async function whyFacts(store: JobStore, reader: LimitReader, job: JobDet
     ? await Promise.all([
         store.queues([job.queue]),
         store.workers?.(),
-        hasLimits(store) ? limitsOf(store).explain(job) : [],
+        hasLimits(store) ? new Limits(store).explain(job) : [],
         hasLimits(store) && job.state === 'ready' && isAmongGroups(reader, job),
         job.state === 'ready' ? readFullWorkers(store, job, nowMs) : undefined,
       ])

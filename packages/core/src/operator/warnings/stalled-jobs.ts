@@ -1,6 +1,6 @@
 import type { AttemptOutcome, JobDetail, JobFilter, JobId, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
-import { readPages } from '@holdfast/contract/internal';
-import { limitsInForce, STORE_LIMITS, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
+import { hasLimits, readPages } from '@holdfast/contract/internal';
+import { limitsInForce, STORE_LIMITS } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { LimitTable } from '../../limits/limit-table.js';
 import { hasCallback } from '../../steps/storage/step-records.js';
@@ -47,7 +47,7 @@ async function* waitingAsIntended(
   oldAtMs: number,
   skipHeldGroups: boolean,
 ): AsyncGenerator<string> {
-  if (groups.length === 0 || !supportsLimits(store) || !supportsEntries(store)) return;
+  if (groups.length === 0 || !hasLimits(store)) return;
   const scopes = groups.map((group) => ({ kind: 'group', queue, group }) as const);
   const defaults = { kind: 'groups', queue } as const;
   const settings = await new LimitTable(store).read([defaults, ...scopes]);

@@ -1,6 +1,6 @@
 /** The groups that a pause or a dead job stops. No alert names a group, because its key may identify a customer. */
 import type { EntryStore, GroupDefaults, QueuePause } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
+import { hasLimits, readPrefix } from '@holdfast/contract/internal';
 import {
   deadJobsHold,
   LIMITS_NAMESPACE,
@@ -9,7 +9,6 @@ import {
   parseLimitEntry,
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
-import { hasLimits } from '../checks/store-support.js';
 import type { Facts } from './facts.js';
 import { lastErrorOf } from './failures.js';
 import type { Finding } from './finding.js';

@@ -1,12 +1,12 @@
 import type { Clock, EntryStore, JobStore, TickOutcome } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, type OptionKinds, readOptions } from '@holdfast/contract/internal';
-import { checkInteger, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkInteger, checkText, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+import { storeFor } from '../../runtime/checked-store.js';
 import { runInCurrentContext } from '../../runtime/context-runner.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { Emitter, warn } from '../../runtime/emitter.js';
 import { idleFor, PassLoop } from '../../runtime/pass-loop.js';
 import type { ScheduleDraft, ScheduleOptions } from '../schedule-options.js';
-import { checkedEntryStore } from '../schedules.js';
 import { dueAtMsOf, withJobIds } from '../storage/schedule-record.js';
 import { SCHEDULES_NAMESPACE, ScheduleTable, type StoredPage, type StoredSchedule } from '../storage/schedule-table.js';
 import { isDue } from '../ticks.js';
@@ -98,7 +98,7 @@ export class Scheduler {
     this.#events = new Emitter(runInContext);
     this.#clock = clock;
     this.#maintenanceMs = maintenanceMs;
-    this.#table = new ScheduleTable(checkedEntryStore(store));
+    this.#table = new ScheduleTable(storeFor('schedules', store, supportsEntries));
     this.#declarations = new Declarations(this.#table, id, maintenanceMs);
     this.#upkeep = backgroundTasksOf(store).create('schedule maintenance');
     this.#loop = new PassLoop(

@@ -1,5 +1,6 @@
-import { type EntryStore, InvalidArgumentError, type JobStore, type LimitStore } from '@holdfast/contract';
+import type { EntryStore, JobStore, LimitStore } from '@holdfast/contract';
 import { supportsFlows } from '@holdfast/contract/rules';
+import { storeFor } from '../../runtime/checked-store.js';
 
 /** The store members that steps use. */
 export type StepStore = EntryStore<unknown> &
@@ -15,10 +16,5 @@ export function supportsSteps(store: Partial<JobStore>): store is StepStore {
 
 /** @throws InvalidArgumentError */
 export function checkedStepStore(store: Partial<JobStore>): StepStore {
-  if (supportsSteps(store)) return store;
-  throw new InvalidArgumentError(
-    'store',
-    'This store cannot run steps, because it does not have the capability endNotices. ' +
-      'Use the log, PostgreSQL, MySQL or memory store.',
-  );
+  return storeFor('steps', store, supportsSteps);
 }
