@@ -45,14 +45,16 @@ export function groupText({ errorClass, message, frame = '' }: ErrorKind): strin
   return `${errorClass}: ${message} ${frame}`;
 }
 
-/** Adds up the counts for each value of a field, and returns the largest sums first. */
+/** Adds up the counts for each value of a field, and returns the largest sums first. Plans use this too. */
 export function largestCounts<Field extends 'queue' | 'name'>(
-  rows: readonly (Record<Field, string> & { count: number })[],
+  rows: readonly (Partial<Record<Field, string | undefined>> & { count: number })[],
   field: Field,
   limit: number = STORE_LIMITS.planQueuesMax,
 ) {
   const counts = new Map<string, number>();
-  for (const row of rows) counts.set(row[field], (counts.get(row[field]) ?? 0) + row.count);
+  for (const { [field]: value, count } of rows) {
+    if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + count);
+  }
   return [...counts]
     .sort(([one, count], [other, otherCount]) => otherCount - count || (one < other ? -1 : 1))
     .slice(0, limit)

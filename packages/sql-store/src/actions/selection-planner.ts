@@ -8,7 +8,8 @@ import {
   type PlanRequest,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { largestCounts } from '@holdfast/contract/internal';
+import { isSearch } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
@@ -158,19 +159,12 @@ export class SelectionPlanner {
   #toPlan(snapshot: string, counts: readonly Counted[], samples: readonly number[], isExact: boolean): SelectionPlan {
     const { prefix, jobIds } = this.#parts;
     const states: Partial<Record<JobState | 'missing', number>> = {};
-    const queues = new Map<string, number>();
-    for (const { state, queue, count } of counts) {
-      states[state] = (states[state] ?? 0) + count;
-      if (queue !== undefined) queues.set(queue, (queues.get(queue) ?? 0) + count);
-    }
+    for (const { state, count } of counts) states[state] = (states[state] ?? 0) + count;
     return {
       asOf: encodeAsOf(snapshot, prefix),
       matched: { value: counts.reduce((sum, { count }) => sum + count, 0), relation: isExact ? 'exact' : 'atLeast' },
       states,
-      queues: [...queues]
-        .map(([queue, count]) => ({ queue, count }))
-        .sort((one, other) => other.count - one.count || (one.queue < other.queue ? -1 : 1))
-        .slice(0, LIMITS.planQueuesMax),
+      queues: largestCounts(counts, 'queue'),
       samples: samples.map((number) => jobIds.id(number)),
     };
   }

@@ -1,14 +1,8 @@
 /** The groups that a pause or a dead job stops. No alert names a group, because its key may identify a customer. */
-import type { EntryStore, GroupDefaults, QueuePause } from '@holdfast/contract';
+import type { EntryStore, QueuePause } from '@holdfast/contract';
 import { hasLimits, readPrefix } from '@holdfast/contract/internal';
-import {
-  deadJobsHold,
-  LIMITS_NAMESPACE,
-  limitKey,
-  limitsInForce,
-  parseLimitEntry,
-  STORE_LIMITS,
-} from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, parseLimitEntry } from '@holdfast/contract/rules';
+import { holdingQueues } from '../../flows/retention/dead-members.js';
 import type { Facts } from './facts.js';
 import { lastErrorOf } from './failures.js';
 import type { Finding } from './finding.js';
@@ -21,8 +15,9 @@ type GroupPauses = Map<string, QueuePause[]>;
 export async function heldGroups(facts: Facts): Promise<Finding[]> {
   const { store, queues, views, redacted } = facts;
   const withDeadJobs = queues.filter(({ counts }) => counts.dead > 0).map(({ name }) => name);
+  if (withDeadJobs.length === 0 || !hasLimits(store)) return [];
   const findings: Finding[] = [];
-  for (const queue of hasLimits(store) ? await whereDeadJobsHold(store, withDeadJobs) : []) {
+  for (const queue of await holdingQueues(store, withDeadJobs)) {
     const { groups, total } = await views.limits.unredactedGroups({ queue, limit: 1, heldByDeadJob: true });
     const job = groups[0]?.head && (await store.job(groups[0].head.id));
     if (job === undefined) continue;
@@ -70,16 +65,4 @@ async function readGroupPauses(store: EntryStore): Promise<GroupPauses> {
     }
   }
   return byQueue;
-}
-
-async function whereDeadJobsHold(store: EntryStore, queues: readonly string[]): Promise<string[]> {
-  const found: string[] = [];
-  for (let from = 0; from < queues.length; from += STORE_LIMITS.entriesMax) {
-    const keys = queues.slice(from, from + STORE_LIMITS.entriesMax).map((queue) => limitKey({ kind: 'groups', queue }));
-    for (const { key, value } of (await store.entries({ namespace: LIMITS_NAMESPACE, keys })).entries) {
-      const { target, settings } = parseLimitEntry(key, value);
-      if (target.kind === 'groups' && deadJobsHold(limitsInForce<GroupDefaults>(settings))) found.push(target.queue);
-    }
-  }
-  return found;
 }

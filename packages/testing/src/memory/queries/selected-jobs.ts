@@ -7,8 +7,7 @@ import {
   type Selection,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { isSingleJob } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { isSingleJob, largestCounts } from '@holdfast/contract/internal';
 import { isBlockedByKey } from '../jobs/blocked-by-key.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
@@ -50,16 +49,14 @@ export function planOf(table: JobTable, planned: PlanRequest, scanMax = Number.P
   const jobs = 'ids' in planned ? scanned : scanned.filter((job) => job !== undefined && jobMatches(job, planned.all));
   const states = tally(jobs.map((job) => job?.state ?? ('missing' as const)));
   const known = jobs.filter((job) => job !== undefined);
-  const queues = [...tally(known.map(({ shape }) => shape.queue))].map(([queue, count]) => ({ queue, count }));
+  const queues = known.map(({ shape }) => ({ queue: shape.queue, count: 1 }));
   const isComplete = 'ids' in planned || scanned.length === newest.length;
   const blocked = 'ids' in planned ? known.filter((job) => job.state === 'dead' && isBlockedByKey(table, job)) : [];
   return {
     asOf: `change-${table.changes}`,
     matched: { value: jobs.length, relation: isComplete ? 'exact' : 'atLeast' },
     states: Object.fromEntries(states) as Partial<Record<JobState | 'missing', number>>,
-    queues: queues
-      .sort((one, other) => other.count - one.count || (one.queue < other.queue ? -1 : 1))
-      .slice(0, STORE_LIMITS.planQueuesMax),
+    queues: largestCounts(queues, 'queue'),
     samples: known.slice(0, SAMPLES_MAX).map(({ id }) => id),
     ...(blocked.length > 0 && { superseded: blocked.map(({ id }) => id) }),
   };
