@@ -10,7 +10,7 @@ import type { SourceQueue } from './source-queue.js';
 const NAMESPACE = 'holdfast.bullmq-import';
 const RECEIPT: NewJob = { queue: NAMESPACE, name: 'receipt', payload: 'null' };
 
-interface Batch {
+interface JournalRecord {
   readonly digests: readonly string[];
   /** Present until the outcome of the batch is recorded. Without `queue`, it went to the source's name. */
   readonly pending?: { readonly requestId: string; readonly failed: boolean; readonly queue?: string };
@@ -51,10 +51,10 @@ export class ImportJournal {
       const query = { namespace: NAMESPACE, prefix: this.#prefix, after: this.#key(this.#length), limit: 100 };
       const page = await this.#store.entries!(query);
       for (const entry of page.entries) {
-        const batch: Batch = JSON.parse(entry.value);
-        const digests = recover ? await this.#recover(entry, batch) : await this.#stored(batch);
+        const record: JournalRecord = JSON.parse(entry.value);
+        const digests = recover ? await this.#recover(entry, record) : await this.#stored(record);
         for (const digest of digests) this.digests.add(digest);
-        this.pauseImported ||= batch.pauseImported === true;
+        this.pauseImported ||= record.pauseImported === true;
         this.#length++;
       }
       more = page.more;
@@ -93,17 +93,17 @@ export class ImportJournal {
     return problems;
   }
 
-  async #stored({ digests, pending }: Batch): Promise<readonly string[]> {
+  async #stored({ digests, pending }: JournalRecord): Promise<readonly string[]> {
     return pending === undefined || (await this.#store.keyHolder!(RECEIPT.queue, pending.requestId)) ? digests : [];
   }
 
-  async #recover(entry: Entry, batch: Batch): Promise<readonly string[]> {
-    if (batch.pending === undefined) return batch.digests;
+  async #recover(entry: Entry, record: JournalRecord): Promise<readonly string[]> {
+    if (record.pending === undefined) return record.digests;
     // The batch may still be in flight. A new version blocks its final entry, and using its request id its enqueue.
-    const version = await this.#write(entry.key, entry.version, batch);
-    await this.#enqueue([RECEIPT], batch.pending.requestId);
-    let digests = await this.#stored(batch);
-    const { failed, queue = this.#queue } = batch.pending;
+    const version = await this.#write(entry.key, entry.version, record);
+    await this.#enqueue([RECEIPT], record.pending.requestId);
+    let digests = await this.#stored(record);
+    const { failed, queue = this.#queue } = record.pending;
     if (failed) digests = await recoverFailedJobs(this.#store, queue, digests, this.#by);
     await this.#finish(entry.key, version, digests);
     return digests;
@@ -122,8 +122,8 @@ export class ImportJournal {
     await this.#write(key, version, { digests });
   }
 
-  async #write(key: string, ifVersion: string | null, batch: Batch): Promise<string> {
-    const writes = [{ namespace: NAMESPACE, key, ifVersion, value: JSON.stringify(batch) }];
+  async #write(key: string, ifVersion: string | null, record: JournalRecord): Promise<string> {
+    const writes = [{ namespace: NAMESPACE, key, ifVersion, value: JSON.stringify(record) }];
     const result = await this.#store.commit!({ writes });
     if (result.outcome === 'conflict') throw this.#conflict();
     return result.written[0]!.version!;

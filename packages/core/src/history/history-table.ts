@@ -31,8 +31,8 @@ export interface Cursor {
   readonly syncs: { readonly epoch: number; readonly points: readonly HistogramPoint[] };
   /** The latest lease expiry, and the store's count of them, which also starts again with each epoch. */
   readonly expiries: { readonly latest?: Pick<LeaseExpiry, 'id' | 'atMs'>; readonly count: number };
-  /** The latest batch of each recent recorder, which tells it whether a commit with an unknown outcome was applied. */
-  readonly batches: readonly (readonly [recorder: string, batch: number])[];
+  /** Each recent recorder's latest increment, which shows whether its commit with an unknown outcome was applied. */
+  readonly batches: readonly (readonly [recorder: string, increment: number])[];
 }
 
 export interface StoredCursor {

@@ -28,7 +28,7 @@ import { addBacklog, readStoreChanges } from './store-changes.js';
 
 const IDLE_WRITE_MS = 10 * MINUTE_MS;
 /** While the store accepts no writes, older measurements are dropped. */
-const BATCHES_MAX = 120;
+const INCREMENTS_MAX = 120;
 const RECORDERS_MAX = 200;
 /** Each conflict means that another process has written, so this many processes can stop at the same moment. */
 const ATTEMPTS_MAX = 50;
@@ -41,14 +41,14 @@ interface RecorderOptions {
 }
 
 /** What one commit added to those before it. It never changes, because that commit may have been applied. */
-interface Batch {
+interface Increment {
   readonly number: number;
   readonly own: readonly Minute[];
   /** What the store's counters gained up to `next`. A later version of the cursor has counted these already. */
   readonly gains: readonly Minute[];
   readonly version: string | null;
   readonly next: Cursor;
-  /** What remains to be stored, of this batch and the earlier ones, if the commit was applied. */
+  /** What remains to be stored, of this increment and the earlier ones, if the commit was applied. */
   readonly rest: readonly Minute[];
 }
 
@@ -56,8 +56,8 @@ interface Batch {
 export class SeriesRecorder {
   readonly #options: RecorderOptions;
   #open = new Changes();
-  #sent: Batch[] = [];
-  #lastBatch = 0;
+  #sent: Increment[] = [];
+  #lastIncrement = 0;
   #hasAttempts = false;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
 
@@ -93,9 +93,9 @@ export class SeriesRecorder {
   /** What this process holds that the slots lack, and the cursor from which to read the store's further gains. */
   unstored({ cursor, version }: StoredCursor): { minutes: Minute[]; cursor: Cursor } {
     const applied = new Map(cursor.batches).get(this.#options.id) ?? 0;
-    const minutes = this.#sent.flatMap((batch) => {
-      if (batch.number <= applied) return batch.number === applied ? batch.rest : [];
-      return batch.version === version ? [...batch.own, ...batch.gains] : batch.own;
+    const minutes = this.#sent.flatMap((increment) => {
+      if (increment.number <= applied) return increment.number === applied ? increment.rest : [];
+      return increment.version === version ? [...increment.own, ...increment.gains] : increment.own;
     });
     const last = this.#sent.at(-1);
     return { minutes: [...minutes, ...this.#open.minutes], cursor: last?.version === version ? last.next : cursor };
@@ -121,17 +121,17 @@ export class SeriesRecorder {
 
     const gains = [...changes.minutes];
     const [minutes, rest] = splitForCommit([...this.unstored(stored).minutes, ...gains]);
-    const batch = { number: ++this.#lastBatch, own: [...this.#open.minutes], gains, version, next, rest };
-    this.#sent = [...this.#sent, batch].slice(-BATCHES_MAX);
+    const increment = { number: ++this.#lastIncrement, own: [...this.#open.minutes], gains, version, next, rest };
+    this.#sent = [...this.#sent, increment].slice(-INCREMENTS_MAX);
     this.#open = new Changes();
     this.#hasAttempts = false;
     const others = next.batches.filter(([other]) => other !== id);
-    const cursor = { ...next, batches: [...others, [id, batch.number] as const].slice(-RECORDERS_MAX) };
+    const cursor = { ...next, batches: [...others, [id, increment.number] as const].slice(-RECORDERS_MAX) };
     const writes = [cursorWrite(cursor, version), ...(await slotWrites(store, minutes, maxAgeMs))];
     const startMs = clock.monotonicMs();
     if ((await store.commit({ writes })).outcome === 'conflict') return false;
 
-    this.#sent = rest.length > 0 ? [batch] : [];
+    this.#sent = rest.length > 0 ? [increment] : [];
     this.#writtenAtMs = clock.monotonicMs();
     // A store that does not measure its syncs is sampled by these commits.
     if (!store.histograms) {

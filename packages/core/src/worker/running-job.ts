@@ -22,7 +22,7 @@ interface Leases {
 }
 
 /** Implemented by ChunkCall. */
-interface Chunk {
+interface StartedChunk {
   readonly runs: readonly RunningJob[];
   join(job: Job, run: RunningJob): Promise<unknown>;
   stopExpecting(run: RunningJob): void;
@@ -58,7 +58,7 @@ export class RunningJob implements StepContext {
   /** Why the run keeps its slot. */
   slotUse: 'handler' | 'hold' | 'none' = 'handler';
   /** Present once the job's chunk has started. */
-  chunk: Chunk | undefined;
+  chunk: StartedChunk | undefined;
   #state: 'working' | 'ending' | 'gone' = 'working';
   #aborted: JobAbortedError | undefined;
   #hasWarned = false;

@@ -60,9 +60,9 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
     name: 'backup-trusts-failed-upload',
     mistake: 'A failed upload counts as stored.',
     file: `${SOURCE}/copier.ts`,
-    text: 'await this.#parts.archive.saveChunk(name, bytes);',
-    replacement: 'this.#uploaded.set(range, name); await this.#parts.archive.saveChunk(name, bytes);',
-    caughtBy: { file: TESTS, title: 'uploads a chunk again after its upload failed' },
+    text: 'await this.#parts.archive.saveExtent(name, bytes);',
+    replacement: 'this.#uploaded.set(range, name); await this.#parts.archive.saveExtent(name, bytes);',
+    caughtBy: { file: TESTS, title: 'uploads an extent again after its upload failed' },
   },
   {
     name: 'backup-saves-points-rarely',

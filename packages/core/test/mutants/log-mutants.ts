@@ -27,7 +27,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'prefetch-not-summed',
     mistake: 'Neither thread verifies the checksum of prefetched frames.',
-    file: 'packages/core/src/log-store/log/prefetch/chunk-producer.ts',
+    file: 'packages/core/src/log-store/log/prefetch/block-producer.ts',
     text: 'if (crc32c(buffer, start, start + header.recordsBytes, 0, view) !== header.recordsCrc) break;',
     replacement: '',
     caughtBy: {

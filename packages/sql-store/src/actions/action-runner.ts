@@ -20,7 +20,7 @@ import { hasFailed, isSuspended } from '../rows/suspension.js';
 import type { ActionValues, AffectedRow, LocatedRow, Queries, SqlDatabase } from '../statements.js';
 import { endJobs } from './end-jobs.js';
 import { redrive } from './redrive.js';
-import type { Batch, SelectionPlanner } from './selection-planner.js';
+import type { SelectionPlanner, SelectionSlice } from './selection-planner.js';
 
 export type Action =
   | { readonly kind: 'redrive' }
@@ -30,7 +30,7 @@ export type Action =
   | { readonly kind: 'transfer'; readonly queue: string }
   | { readonly kind: 'end'; readonly ending: JobEnding };
 
-/** Jobs per statement. Short statements let claims run between batches. */
+/** Jobs per statement. Short statements let claims run between slices. */
 const SLICE = 500;
 /** A job that changes state during an action is retried, up to this many attempts. */
 const ATTEMPTS_MAX = 20;
@@ -39,7 +39,7 @@ const PLANNED_ATTEMPTS_MAX = 2;
 const RESCHEDULES_KEPT = 100;
 
 /** A `null` snapshot selects the jobs whether or not they have changed. */
-type Selected = Omit<Batch, 'snapshot'> & { readonly snapshot: string | null };
+type Selected = Omit<SelectionSlice, 'snapshot'> & { readonly snapshot: string | null };
 
 /** No queue has this id, so a transfer to it moves nothing. */
 const NO_QUEUE = 0;
@@ -92,8 +92,8 @@ export class ActionRunner {
     const skipped: Skipped = known.length < numbers.length ? { missing: numbers.length - known.length } : {};
     let done = 0;
     for (let from = 0; from < known.length; from += SLICE) {
-      const batch = { numbers: known.slice(from, from + SLICE), snapshot, isSingle: isSingleJob(selection) };
-      done += await this.#runBatch(action, batch, by, skipped);
+      const slice = { numbers: known.slice(from, from + SLICE), snapshot, isSingle: isSingleJob(selection) };
+      done += await this.#runSlice(action, slice, by, skipped);
     }
     if (done > 0 && RELEASING_KEYS.includes(action.kind)) await this.#listeners.keysReleased();
     return { matched: numbers.length, done, skipped, ...(next === undefined ? {} : { next }) };
@@ -116,8 +116,8 @@ export class ActionRunner {
     return cancellation;
   }
 
-  /** Applies the action to one batch, retrying the jobs that changed state in the meantime. */
-  async #runBatch(
+  /** Applies the action to one slice, retrying the jobs that changed state in the meantime. */
+  async #runSlice(
     action: Action,
     { numbers, snapshot, isSingle }: Selected & { readonly isSingle: boolean },
     by: ActionOrigin,
@@ -202,7 +202,7 @@ export class ActionRunner {
       const numbers = [...new Set(selection.ids)].map((id) => jobIds.number(id));
       return { numbers, snapshot: selection.asOf === undefined ? null : await planner.snapshotAt(selection.asOf) };
     }
-    if ('asOf' in selection) return planner.batch(selection);
+    if ('asOf' in selection) return planner.slice(selection);
     const snapshot = await planner.snapshot();
     return { numbers: await browser.numbers(selection.all, snapshot), snapshot };
   }

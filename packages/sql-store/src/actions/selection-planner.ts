@@ -20,13 +20,13 @@ import { decodeAsOf, encodeAsOf } from './as-of.js';
 import { blockedByKey } from './redrive.js';
 
 const SAMPLES_MAX = 5;
-/** A batch that has searched this long returns its cursor, even if it has found no jobs. */
-const BATCH_MS_MAX = 1000;
+/** A slice that has searched this long returns its cursor, even if it has found no jobs. */
+const SLICE_MS_MAX = 1000;
 
 type Counted = { readonly state: JobState | 'missing'; readonly queue?: string; readonly count: number };
 
 /** Jobs that an action applies to, unless they have changed since the snapshot. */
-export interface Batch {
+export interface SelectionSlice {
   readonly numbers: readonly number[];
   readonly snapshot: string;
   readonly next?: string;
@@ -42,7 +42,7 @@ export interface SelectionPlannerParts {
   readonly prefix: string;
 }
 
-/** Previews the jobs that a selection matches, and splits them into batches. */
+/** Previews the jobs that a selection matches, and splits them into slices. */
 export class SelectionPlanner {
   readonly #parts: SelectionPlannerParts;
 
@@ -98,12 +98,12 @@ export class SelectionPlanner {
   }
 
   /** @throws InvalidArgumentError, CursorInvalidError */
-  async batch({ all, asOf, limit, cursor }: PlannedBatch): Promise<Batch> {
+  async slice({ all, asOf, limit, cursor }: PlannedBatch): Promise<SelectionSlice> {
     const { jobIds, browser } = this.#parts;
     const snapshot = await this.snapshotAt(asOf);
     const below = cursor === undefined ? null : jobIds.cursor(cursor);
     const numbers: number[] = [];
-    const bounds = { limit, scanMax: Number.POSITIVE_INFINITY, longestMs: BATCH_MS_MAX };
+    const bounds = { limit, scanMax: Number.POSITIVE_INFINITY, longestMs: SLICE_MS_MAX };
     const { next } = await browser.find(all, snapshot, below, bounds, ({ number }) => numbers.push(number));
     return { numbers, snapshot, ...(next === undefined ? {} : { next: jobIds.id(next) }) };
   }
@@ -149,7 +149,7 @@ export class SelectionPlanner {
 
   async #planOf(filter: JobFilter, snapshot: string, counts: readonly Counted[]): Promise<SelectionPlan> {
     const samples: number[] = [];
-    const bounds = { limit: SAMPLES_MAX, scanMax: SAMPLES_MAX, longestMs: BATCH_MS_MAX };
+    const bounds = { limit: SAMPLES_MAX, scanMax: SAMPLES_MAX, longestMs: SLICE_MS_MAX };
     if (counts.length > 0) {
       await this.#parts.browser.find(filter, snapshot, null, bounds, ({ number }) => samples.push(number));
     }

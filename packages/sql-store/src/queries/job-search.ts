@@ -53,7 +53,7 @@ export async function searchJobs(
   let count = 0;
   let scanned = 0;
   let cursor = below;
-  for await (const { jobs, rows, isLast } of batchesOf(source, below, scanMax)) {
+  for await (const { jobs, rows, isLast } of scanJobs(source, below, scanMax)) {
     const matching = new Map(rows.filter(matches).map((row) => [row.number, row]));
     for (const { number } of jobs) {
       const row = matching.get(number);
@@ -70,7 +70,7 @@ export async function searchJobs(
   return { scanned, ...nextOf(cursor) };
 }
 
-interface Batch {
+interface ScannedJobs {
   readonly jobs: readonly { readonly number: number }[];
   /** Those of the jobs that may match. */
   readonly rows: readonly SearchRow[];
@@ -78,7 +78,7 @@ interface Batch {
   readonly isLast: boolean;
 }
 
-async function* batchesOf(source: SearchSource, below: number | null, scanMax: number): AsyncGenerator<Batch> {
+async function* scanJobs(source: SearchSource, below: number | null, scanMax: number): AsyncGenerator<ScannedJobs> {
   let { scan } = source;
   let [cursor, span] = [below, BATCH_ROWS];
   for (let left = scanMax; left > 0; ) {

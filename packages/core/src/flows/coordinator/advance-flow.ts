@@ -1,7 +1,7 @@
 import type { Decision, JobError } from '@holdfast/contract';
 import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { statesOf } from '../storage/current-states.js';
-import { chunkOf, moveInTally, type Outcome, totalOf } from '../storage/flow-records.js';
+import { moveInTally, type Outcome, sectionOf, totalOf } from '../storage/flow-records.js';
 import type { Member, StoredFlow } from '../storage/stored-flow.js';
 import { awaitsDecision, deriveDecisions, type MemberDecision, wantedFor } from './derive-decisions.js';
 import { type FlowChange, type MemberNotice, recordEnd, recordOutcome } from './flow-change.js';
@@ -92,7 +92,7 @@ function plainReleases(flow: StoredFlow, indexes: Iterable<number>): MemberDecis
 /** Records as many decisions as one commit allows. The others, and the jobs that are revived, need another pass. */
 function recordDecisions(flow: StoredFlow, decisions: readonly MemberDecision[]): Decision[] {
   const left = decisions.filter(({ to }, position) => to === 'suspend' || position >= LIMITS.entriesMax);
-  flow.head.undecided = left.length === 0 ? undefined : [...new Set(left.map(({ member }) => chunkOf(member.index)))];
+  flow.head.undecided = left.length === 0 ? undefined : [...new Set(left.map(({ member }) => sectionOf(member.index)))];
   return decisions.slice(0, LIMITS.entriesMax).map(({ member: { index, jobId: id }, to, cause }) => {
     flow.edit(index).decision = to;
     if (to !== 'fail') return { id, to };

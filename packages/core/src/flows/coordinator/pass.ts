@@ -22,7 +22,7 @@ import { commitAll, type FlowChange, type MemberNotice } from './flow-change.js'
 import { postponed, reconcile, requestReconciliations } from './reconcile.js';
 
 const DUE_PER_PASS = 50;
-/** Leaves enough of a commit's writes for a head and all chunks of progress. */
+/** Leaves enough of a commit's writes for a head and all sections of progress. */
 const NOTICE_WRITES_PER_FLOW = 890;
 /** A notice up to this length is certain to be recorded without an entry of its own. */
 const SHORT_NOTICE_LENGTH = 30;

@@ -7,11 +7,11 @@ import type { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowIdOfKey, flowKeys, HEAD_PREFIX, parseTag } from '../storage/flow-keys.js';
 import {
   AT_ONCE,
-  chunkOf,
   guardedWrite,
   lostEnding,
   moveInTally,
   type Outcome,
+  sectionOf,
   type Tally,
 } from '../storage/flow-records.js';
 import { type Member, StoredFlow } from '../storage/stored-flow.js';
@@ -129,7 +129,7 @@ function recountFlow(flow: StoredFlow, members: readonly Member[]): EntryWrite[]
     if (dead !== undefined) flow.edit(index).cause ??= dead;
   }
   flow.head.ended = tallyOf(members.keys());
-  flow.head.undecided = [...new Set(members.map(({ index }) => chunkOf(index)))];
+  flow.head.undecided = [...new Set(members.map(({ index }) => sectionOf(index)))];
   return flow.writes();
 }
 

@@ -17,12 +17,12 @@ import type { Lineage, SpawnedJob } from '../spawned-members.js';
 import { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys, memberTag, newFlowId } from '../storage/flow-keys.js';
 import {
-  CHUNK_MEMBERS,
   type FlowHead,
   type FlowRequest,
   guardedWrite,
   type Intake,
   type PlannedMember,
+  SECTION_MEMBERS,
 } from '../storage/flow-records.js';
 import { inKeyOrder, StoredFlow } from '../storage/stored-flow.js';
 import type { FlowGraph } from './flow-graph.js';
@@ -173,10 +173,10 @@ function planWrites(id: FlowId, { graph, intake, ...flow }: NewFlow<unknown>, or
       ? { ...job, noticeTag, suspended: true }
       : { ...job, noticeTag };
   });
-  const taggedChunks = chunksOf(tagged, CHUNK_MEMBERS);
-  return chunksOf(planned, CHUNK_MEMBERS).map((members, chunk) => ({
-    ...guardedWrite(flowKeys.plan(id, chunk), members, null),
-    jobs: taggedChunks[chunk]!,
+  const taggedSections = chunksOf(tagged, SECTION_MEMBERS);
+  return chunksOf(planned, SECTION_MEMBERS).map((members, section) => ({
+    ...guardedWrite(flowKeys.plan(id, section), members, null),
+    jobs: taggedSections[section]!,
   }));
 }
 

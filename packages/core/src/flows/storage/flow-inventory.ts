@@ -1,6 +1,6 @@
 import type { FlowId } from '@holdfast/contract';
 import { flowKeys, parseTag, REQUEST_PREFIX } from './flow-keys.js';
-import { CHUNK_MEMBERS, type FlowHead, type Intake } from './flow-records.js';
+import { type FlowHead, type Intake, SECTION_MEMBERS } from './flow-records.js';
 
 const KEY_OF_FLOW = /^[cfip]\/([0-9a-z]{24})/;
 
@@ -76,7 +76,8 @@ export class FlowInventory {
 function isComplete(id: FlowId, { keys, head = {}, added, lastAddedId, lastListedId }: Parts): boolean {
   if (head.deleting) return true;
   if (head.size === undefined) return false;
-  for (let chunk = 0; chunk * CHUNK_MEMBERS < head.size; chunk++) if (!keys.has(flowKeys.plan(id, chunk))) return false;
+  for (let section = 0; section * SECTION_MEMBERS < head.size; section++)
+    if (!keys.has(flowKeys.plan(id, section))) return false;
   if (head.kind !== 'batch') return true;
   let listed = 0;
   for (const [key, jobs] of keys) if (key.startsWith(flowKeys.additions(id))) listed += jobs;

@@ -22,8 +22,8 @@ export const flowKeys = {
   /** The prefix of all keys below. */
   parts: (id: FlowId): string => `p/${id}/`,
   plans: (id: FlowId): string => `p/${id}/m`,
-  plan: (id: FlowId, chunk: number): string => `p/${id}/m${chunk}`,
-  progress: (id: FlowId, chunk: number): string => `p/${id}/s${chunk}`,
+  plan: (id: FlowId, section: number): string => `p/${id}/m${section}`,
+  progress: (id: FlowId, section: number): string => `p/${id}/s${section}`,
   ending: (id: FlowId, index: number): string => `p/${id}/e${index}`,
   additions: (id: FlowId): string => `p/${id}/a`,
 };

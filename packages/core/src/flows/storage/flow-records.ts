@@ -4,8 +4,8 @@ import { flowBoundsOf } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION, type Notice } from '@holdfast/contract/rules';
 import { FLOWS_NAMESPACE } from './flow-keys.js';
 
-/** Members per entry. Recording one outcome rewrites a chunk, so its cost does not grow with the flow. */
-export const CHUNK_MEMBERS = 100;
+/** Members per entry. Recording one outcome rewrites a section, so its cost does not grow with the flow. */
+export const SECTION_MEMBERS = 100;
 /** A due time that has always passed. */
 export const AT_ONCE = 0;
 /** The key of a batch's callback, which is its only planned member. */
@@ -35,10 +35,10 @@ export interface FlowHead {
   readonly size: number;
   /** For a batch, the jobs that were added to it. */
   ended: Tally;
-  /** The first chunk, so that a small flow needs no further entry. */
-  readonly progress: ProgressChunk;
+  /** The first section, so that a small flow needs no further entry. */
+  readonly progress: ProgressSection;
   end?: FlowEnd | undefined;
-  /** The chunks that have members on which the next pass must decide. */
+  /** The sections that have members on which the next pass must decide. */
   undecided?: readonly number[] | undefined;
   /** All jobs have ended, unless the last decisions revived one. The next pass finds out. */
   mayHaveEnded?: true | undefined;
@@ -83,8 +83,8 @@ export type PlannedMember = readonly [
   workId?: string,
 ];
 
-/** By index within the chunk. A member is absent until something happens to it. */
-export type ProgressChunk = Record<number, MemberProgress>;
+/** By index within the section. A member is absent until something happens to it. */
+export type ProgressSection = Record<number, MemberProgress>;
 
 export interface MemberProgress {
   /** Absent while the job is unfinished. */
@@ -112,8 +112,8 @@ export interface Intake {
   readonly cancelled?: true;
 }
 
-export function chunkOf(index: number): number {
-  return Math.floor(index / CHUNK_MEMBERS);
+export function sectionOf(index: number): number {
+  return Math.floor(index / SECTION_MEMBERS);
 }
 
 export function totalOf({ completed = 0, dead = 0, cancelled = 0 }: Tally): number {

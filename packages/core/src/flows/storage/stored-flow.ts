@@ -12,19 +12,19 @@ import type { EntryLoader } from './entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from './flow-keys.js';
 import {
   AT_ONCE,
-  CHUNK_MEMBERS,
-  chunkOf,
   type FlowHead,
   guardedWrite,
   type Intake,
   lostEnding,
   type MemberProgress,
   type PlannedMember,
-  type ProgressChunk,
+  type ProgressSection,
   retentionDueAtMs,
+  SECTION_MEMBERS,
+  sectionOf,
 } from './flow-records.js';
 
-/** A longer result or error gets an entry of its own, instead of being rewritten with its chunk. */
+/** A longer result or error gets an entry of its own, instead of being rewritten with its section. */
 const INLINE_BYTES_MAX = 200;
 
 export interface Member {
@@ -47,9 +47,9 @@ export function inKeyOrder(members: readonly Member[]): Member[] {
   return members.toSorted((one, other) => one.keyIndex - other.keyIndex);
 }
 
-interface Chunk {
+interface Section {
   readonly members: readonly Member[];
-  readonly progress: ProgressChunk;
+  readonly progress: ProgressSection;
 }
 
 /** A flow or batch as it was read, with any changes made since. Members must be loaded before they are used. */
@@ -58,8 +58,8 @@ export class StoredFlow {
   readonly head: FlowHead;
   readonly #version: string;
   readonly #loader: EntryLoader;
-  readonly #chunks = new Map<number, Chunk>();
-  readonly #changedChunks = new Set<number>();
+  readonly #sections = new Map<number, Section>();
+  readonly #changedSections = new Set<number>();
   readonly #longEndings = new Map<number, string>();
 
   /** Includes a flow that is being deleted. */
@@ -106,11 +106,14 @@ export class StoredFlow {
   }
 
   load(indexes: Iterable<number>): Promise<void> {
-    const chunks = new Set<number>();
-    for (const index of indexes) chunks.add(chunkOf(index));
-    // The first chunk was read with the head.
-    chunks.delete(0);
-    const keys = [...chunks].flatMap((chunk) => [flowKeys.plan(this.id, chunk), flowKeys.progress(this.id, chunk)]);
+    const sections = new Set<number>();
+    for (const index of indexes) sections.add(sectionOf(index));
+    // The first section was read with the head.
+    sections.delete(0);
+    const keys = [...sections].flatMap((section) => [
+      flowKeys.plan(this.id, section),
+      flowKeys.progress(this.id, section),
+    ]);
     return this.#loader.load(keys);
   }
 
@@ -126,21 +129,21 @@ export class StoredFlow {
   }
 
   member(index: number): Member {
-    const member = this.#chunk(chunkOf(index)).members[index % CHUNK_MEMBERS];
+    const member = this.#section(sectionOf(index)).members[index % SECTION_MEMBERS];
     if (member === undefined) throw new Error(`The flow ${this.id} has no job with the index ${index}.`);
     return member;
   }
 
   progress(index: number): Readonly<MemberProgress> {
-    return this.#chunk(chunkOf(index)).progress[index % CHUNK_MEMBERS] ?? {};
+    return this.#section(sectionOf(index)).progress[index % SECTION_MEMBERS] ?? {};
   }
 
   /** Returns a member's progress for changing it. */
   edit(index: number): MemberProgress {
-    const { progress } = this.#chunk(chunkOf(index));
-    this.#changedChunks.add(chunkOf(index));
-    progress[index % CHUNK_MEMBERS] ??= {};
-    return progress[index % CHUNK_MEMBERS]!;
+    const { progress } = this.#section(sectionOf(index));
+    this.#changedSections.add(sectionOf(index));
+    progress[index % SECTION_MEMBERS] ??= {};
+    return progress[index % SECTION_MEMBERS]!;
   }
 
   /** Reads how each member last ended. A member without dependants keeps that only if it died. */
@@ -174,9 +177,13 @@ export class StoredFlow {
     const dueAtMs =
       head.undecided || head.mayHaveEnded || head.deleting ? AT_ONCE : head.end && retentionDueAtMs(head.end);
     const writes = [guardedWrite(flowKeys.head(id), head, this.#version, dueAtMs)];
-    for (const chunk of this.#changedChunks) {
-      if (chunk === 0) continue;
-      writes.push({ namespace, key: flowKeys.progress(id, chunk), value: JSON.stringify(this.#chunk(chunk).progress) });
+    for (const section of this.#changedSections) {
+      if (section === 0) continue;
+      writes.push({
+        namespace,
+        key: flowKeys.progress(id, section),
+        value: JSON.stringify(this.#section(section).progress),
+      });
     }
     for (const [index, value] of this.#longEndings) writes.push({ namespace, key: flowKeys.ending(id, index), value });
     return writes;
@@ -186,18 +193,18 @@ export class StoredFlow {
     return { namespace: FLOWS_NAMESPACE, key: flowKeys.head(this.id), value: null, ifVersion: this.#version };
   }
 
-  #chunk(number: number): Chunk {
-    const chunk = this.#chunks.get(number) ?? this.#decodeChunk(number);
-    this.#chunks.set(number, chunk);
-    return chunk;
+  #section(number: number): Section {
+    const section = this.#sections.get(number) ?? this.#decodeSection(number);
+    this.#sections.set(number, section);
+    return section;
   }
 
-  #decodeChunk(number: number): Chunk {
+  #decodeSection(number: number): Section {
     const { value, jobIds } = this.#entry(flowKeys.plan(this.id, number));
     const planned: PlannedMember[] = JSON.parse(value);
     const members = planned.map((fields, offset) => {
       const [key, queue, name, ifFailed, after, dependants, expiresInMs, keyIndex, workId] = fields;
-      const index = number * CHUNK_MEMBERS + offset;
+      const index = number * SECTION_MEMBERS + offset;
       return {
         index,
         keyIndex: keyIndex ?? index,

@@ -75,14 +75,14 @@ export class Archive {
     await this.target.put(`points/${digitsOf(head.atMs)}`, compress(encodeHead(head)));
   }
 
-  async chunk(name: string): Promise<Uint8Array> {
+  async extent(name: string): Promise<Uint8Array> {
     const bytes = this.#decompress(name, await this.#required(name));
-    if (name !== chunkName(timeOfObject(name), bytes)) throw this.damage(`${name} does not match its checksum`);
+    if (name !== extentName(timeOfObject(name), bytes)) throw this.damage(`${name} does not match its checksum`);
     return bytes;
   }
 
   /** The caller can reuse `bytes` as soon as this returns its promise. */
-  async saveChunk(name: string, bytes: Uint8Array): Promise<void> {
+  async saveExtent(name: string, bytes: Uint8Array): Promise<void> {
     await this.target.put(name, compress(bytes));
   }
 
@@ -143,13 +143,13 @@ export class Archive {
   }
 }
 
-export function chunkName(atMs: number, bytes: Uint8Array): string {
+export function extentName(atMs: number, bytes: Uint8Array): string {
   return `data/${digitsOf(atMs)}-${hash('sha256', bytes).slice(0, 32)}`;
 }
 
 export function timeOfObject(name: string): number {
-  const [, point, chunk] = OBJECT_NAME.exec(name)!;
-  return Number(point ?? chunk);
+  const [, point, extent] = OBJECT_NAME.exec(name)!;
+  return Number(point ?? extent);
 }
 
 /** Runs a few calls at a time. None is still running when it rejects. */

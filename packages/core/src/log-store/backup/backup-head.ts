@@ -8,8 +8,8 @@ export interface Boundary {
   readonly nextSeq: number;
 }
 
-/** An object that holds the part of a segment between the previous chunk and this boundary. */
-export interface Chunk extends Boundary {
+/** An object that holds the part of a segment between the previous extent and this boundary. */
+export interface Extent extends Boundary {
   readonly name: string;
 }
 
@@ -17,7 +17,7 @@ export interface SegmentCopy {
   readonly number: number;
   readonly salt: string;
   readonly isSealed: boolean;
-  readonly chunks: readonly Chunk[];
+  readonly extents: readonly Extent[];
 }
 
 /** Identifies a log, and says how far it has been written. */
@@ -40,22 +40,22 @@ export interface BackupHead extends LogPosition {
   readonly heartbeatMs: number;
   /** Whether the log's last process has stopped. */
   readonly closed: boolean;
-  /** The time of this state. It always increases, and is part of the names of the state's new chunks and its point. */
+  /** The time of this state. It always increases, and is part of the names of the state's new extents and its point. */
   readonly atMs: number;
   /** Empty until the first copy is complete. */
   readonly segments: readonly SegmentCopy[];
-  /** The frames after the last chunk, in base64. */
+  /** The frames after the last extent, in base64. */
   readonly tail: string;
 }
 
 /** Format 1 has other names for two fields. */
 interface StoredHead extends Omit<BackupHead, 'heartbeatMs' | 'segments'> {
   readonly beatMs: number;
-  readonly segments: readonly (Omit<SegmentCopy, 'chunks'> & { readonly pieces: readonly Chunk[] })[];
+  readonly segments: readonly (Omit<SegmentCopy, 'extents'> & { readonly pieces: readonly Extent[] })[];
 }
 
 export function encodeHead({ heartbeatMs, segments, ...head }: BackupHead): string {
-  const copies = segments.map(({ chunks, ...copy }) => ({ ...copy, pieces: chunks }));
+  const copies = segments.map(({ extents, ...copy }) => ({ ...copy, pieces: extents }));
   return JSON.stringify({ ...head, beatMs: heartbeatMs, segments: copies } satisfies StoredHead);
 }
 
@@ -64,16 +64,16 @@ export function decodeHead(text: string): BackupHead | undefined {
   const stored: StoredHead | null = JSON.parse(text);
   if (stored?.format !== BACKUP_FORMAT) return undefined;
   const { beatMs, segments, ...head } = stored;
-  const copies = segments.map(({ pieces, ...copy }) => ({ ...copy, chunks: pieces }));
+  const copies = segments.map(({ pieces, ...copy }) => ({ ...copy, extents: pieces }));
   return { ...head, heartbeatMs: beatMs, segments: copies };
 }
 
 /** The names of the objects that a restore of this state downloads. */
-export function chunkNamesOf({ segments }: BackupHead): string[] {
-  return segments.flatMap(({ chunks }) => chunks.map(({ name }) => name));
+export function extentNamesOf({ segments }: BackupHead): string[] {
+  return segments.flatMap(({ extents }) => extents.map(({ name }) => name));
 }
 
 /** The size of the log in this state. */
 export function bytesOf({ segments, tail }: BackupHead): number {
-  return segments.reduce((sum, { chunks }) => sum + (chunks.at(-1)?.end ?? 0), Buffer.byteLength(tail, 'base64'));
+  return segments.reduce((sum, { extents }) => sum + (extents.at(-1)?.end ?? 0), Buffer.byteLength(tail, 'base64'));
 }

@@ -13,7 +13,7 @@ import { UnreachableError } from './targets/target.js';
 const BOOT_MS_MAX = 5000;
 const LOCK_POLL_MS = 20;
 const PRUNINGS_PER_PERIOD = 12;
-/** Pruning also replaces unreadable chunks, without which nothing can be restored. */
+/** Pruning also replaces unreadable extents, without which nothing can be restored. */
 const HEARTBEATS_PER_PRUNING_MAX = 20;
 const PRUNING_FAILURES_MIN = 3;
 const PROBLEM_LENGTH_MAX = 1000;

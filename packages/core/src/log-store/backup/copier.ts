@@ -1,8 +1,8 @@
 import type { Clock } from '@holdfast/contract';
 import type { LogSnapshot } from '../log/reading/log-snapshot.js';
 import { ReadWindow } from '../log/reading/read-window.js';
-import { chunkName, inParallel, timeOfObject } from './archive.js';
-import type { BackupHead, Chunk, SegmentCopy } from './backup-head.js';
+import { extentName, inParallel, timeOfObject } from './archive.js';
+import type { BackupHead, Extent, SegmentCopy } from './backup-head.js';
 import type { BackupParts } from './backup-parts.js';
 import { HeadWriter } from './head-writer.js';
 import { readSegment, type ScannedSegment, scanLog, takeSnapshot } from './log-scan.js';
@@ -18,11 +18,11 @@ export function hasElapsed(clock: Clock, ms: number, sinceMs = 0): boolean {
 export class Copier {
   readonly #parts: BackupParts;
   /**
-   * The chunks that were uploaded by rounds which then failed, by byte range. The next round can reuse those that are
+   * The extents that were uploaded by rounds which then failed, by byte range. The next round can reuse those that are
    * newer than the head, because pruning never deletes them.
    */
   readonly #uploaded = new Map<string, string>();
-  /** One buffer serves all uploads, because a chunk is compressed before its upload first waits. */
+  /** One buffer serves all uploads, because an extent is compressed before its upload first waits. */
   readonly #window = new ReadWindow();
 
   constructor(parts: BackupParts) {
@@ -58,7 +58,7 @@ export class Copier {
     const { settings, archive, local, machine, clock } = this.#parts;
     const latest = await archive.latest();
     const writer = new HeadWriter(this.#parts, latest, (await scanLog(clock, snapshot, latest.head, true)).position);
-    // Write a head before any chunk, so that no other log can start to use the same location.
+    // Write a head before any extent, so that no other log can start to use the same location.
     if (!writer.exists) await writer.write();
     const before = writer.head;
     const { position, tail, isClosed, ...scan } = await writer.withHeartbeats(() => scanLog(clock, snapshot, before));
@@ -68,10 +68,10 @@ export class Copier {
     for (const [range, name] of this.#uploaded) if (timeOfObject(name) <= before.atMs) this.#uploaded.delete(range);
     const segments = await writer.withHeartbeats(() => this.#upload(snapshot, scan.segments, atMs));
     const closed = isLast && isClosed && !machine.isShared(settings.directory);
-    // New chunks need a point even on an idle log, because pruning deletes only chunks that are older than a point.
+    // New extents need a point even on an idle log, because pruning deletes only extents that are older than a point.
     if (hasChanges || scan.segments.some(({ additions }) => additions.length > 0)) local.update({ needsPoint: true });
     await writer.write({ ...position, atMs, segments, tail, closed });
-    // The head now lists these chunks. If the target is rolled back to an earlier head, they must be uploaded again.
+    // The head now lists these extents. If the target is rolled back to an earlier head, they must be uploaded again.
     this.#uploaded.clear();
     return writer.head;
   }
@@ -79,23 +79,23 @@ export class Copier {
   async #upload(snapshot: LogSnapshot, segments: readonly ScannedSegment[], atMs: number): Promise<SegmentCopy[]> {
     const uploads: (() => Promise<void>)[] = [];
     const copies = segments.map(({ additions, ...copy }) => {
-      const chunks: Chunk[] = [...copy.chunks];
+      const extents: Extent[] = [...copy.extents];
       for (const [index, boundary] of additions.entries()) {
-        const from = (additions[index - 1] ?? copy.chunks.at(-1))?.end ?? 0;
+        const from = (additions[index - 1] ?? copy.extents.at(-1))?.end ?? 0;
         uploads.push(async () => {
-          chunks[copy.chunks.length + index] = {
+          extents[copy.extents.length + index] = {
             ...boundary,
-            name: await this.#uploadChunk(snapshot, copy, from, boundary.end, atMs),
+            name: await this.#uploadExtent(snapshot, copy, from, boundary.end, atMs),
           };
         });
       }
-      return { ...copy, chunks };
+      return { ...copy, extents };
     });
     await inParallel(uploads, (upload) => upload());
     return copies;
   }
 
-  async #uploadChunk(
+  async #uploadExtent(
     snapshot: LogSnapshot,
     { number, salt }: SegmentCopy,
     from: number,
@@ -106,8 +106,8 @@ export class Copier {
     const known = this.#uploaded.get(range);
     if (known !== undefined) return known;
     const bytes = readSegment(snapshot, this.#window, number, from, end);
-    const name = chunkName(atMs, bytes);
-    await this.#parts.archive.saveChunk(name, bytes);
+    const name = extentName(atMs, bytes);
+    await this.#parts.archive.saveExtent(name, bytes);
     this.#uploaded.set(range, name);
     return name;
   }

@@ -26,7 +26,7 @@ export class HeadWriter {
     if (problem) throw archive.conflict(head, `${problem} ${settings.directory}. ${CONFLICT_REMEDY}`);
     this.#parts = parts;
     this.#version = version;
-    // Without a head, the whole log is copied again: pruning may be deleting the chunks that only a point uses.
+    // Without a head, the whole log is copied again: pruning may be deleting the extents that only a point uses.
     const blank = { ...position, format: BACKUP_FORMAT, id: 'none', atMs: head?.atMs ?? 0, segments: [], tail: '' };
     this.head = this.exists ? head! : { ...blank, ...this.#stamp() };
   }

@@ -1,6 +1,6 @@
 import { codeOf } from '../log/disk/system-error.js';
 import { type Archive, HEAD, inParallel } from './archive.js';
-import { type BackupHead, bytesOf, chunkNamesOf } from './backup-head.js';
+import { type BackupHead, bytesOf, extentNamesOf } from './backup-head.js';
 import type { ListedObject } from './targets/target.js';
 
 /** Three days have up to 4,320 points, and each takes a small request. */
@@ -8,30 +8,30 @@ const READS_AT_ONCE = 16;
 
 /** Judges from a listing which states of a backup can be restored, without downloading their data. */
 export class Inventory {
-  /** The names of all points and of all chunks, oldest first. */
+  /** The names of all points and of all extents, oldest first. */
   readonly points: readonly string[];
-  readonly chunks: readonly string[];
+  readonly extents: readonly string[];
   /** The objects that are known to be missing, empty, archived or corrupt. */
   readonly unreadable: Set<string>;
   readonly #archive: Archive;
   readonly #listed: Set<string>;
 
-  private constructor(archive: Archive, points: readonly ListedObject[], chunks: readonly ListedObject[]) {
+  private constructor(archive: Archive, points: readonly ListedObject[], extents: readonly ListedObject[]) {
     this.#archive = archive;
     this.points = points.map(({ name }) => name);
-    this.chunks = chunks.map(({ name }) => name);
-    this.unreadable = new Set([...points, ...chunks].filter(({ isReadable }) => !isReadable).map(({ name }) => name));
-    this.#listed = new Set(this.chunks);
+    this.extents = extents.map(({ name }) => name);
+    this.unreadable = new Set([...points, ...extents].filter(({ isReadable }) => !isReadable).map(({ name }) => name));
+    this.#listed = new Set(this.extents);
   }
 
-  /** Chunks are listed last, so the listing includes those of every listed point and of any head read earlier. */
+  /** Extents are listed last, so the listing includes those of every listed point and of any head read earlier. */
   static async take(archive: Archive): Promise<Inventory> {
     return new Inventory(archive, await archive.list('points'), await archive.list('data'));
   }
 
-  /** Also adds the state's missing chunks to `unreadable`. */
+  /** Also adds the state's missing extents to `unreadable`. */
   canRestore(state: BackupHead): boolean {
-    const names = chunkNamesOf(state);
+    const names = extentNamesOf(state);
     for (const name of names) if (!this.#listed.has(name)) this.unreadable.add(name);
     return state.segments.length > 0 && !names.some((name) => this.unreadable.has(name));
   }
@@ -46,9 +46,9 @@ export class Inventory {
     return state && this.canRestore(state) ? state : undefined;
   }
 
-  markUploaded(chunk: string): void {
-    this.#listed.add(chunk);
-    this.unreadable.delete(chunk);
+  markUploaded(extent: string): void {
+    this.#listed.add(extent);
+    this.unreadable.delete(extent);
   }
 }
 

@@ -1,4 +1,4 @@
-/** Validates the frames that were written to a log since a head, and divides them into chunks. */
+/** Validates the frames that were written to a log since a head, and divides them into extents. */
 
 import { join } from 'node:path';
 import { type Clock, LogCorruptError } from '@holdfast/contract';
@@ -15,16 +15,16 @@ import { ReadWindow } from '../log/reading/read-window.js';
 import { checkSegmentSequence, type FoundSegment, findSegments } from '../log/recovery/segment-chain.js';
 import { decodeEntryHead } from '../state/records/entry-record.js';
 import { RECORD } from '../state/records/record-kinds.js';
-import type { BackupHead, Boundary, Chunk, LogPosition, SegmentCopy } from './backup-head.js';
+import type { BackupHead, Boundary, Extent, LogPosition, SegmentCopy } from './backup-head.js';
 
-/** Small chunks are replaced by one when they reach this size together, or when their segment is sealed. */
-const CHUNK_BYTES = 4 * 1024 * 1024;
+/** Small extents are replaced by one when they reach this size together, or when their segment is sealed. */
+const EXTENT_BYTES = 4 * 1024 * 1024;
 /** Up to this many bytes of new frames are stored in the head itself, which saves a request. */
 const TAIL_BYTES_MAX = 32 * 1024;
 const IDLE_NAMESPACES = new Set<string>(Object.values(HEARTBEAT_NAMESPACES));
 
 export interface ScannedSegment extends SegmentCopy {
-  /** The ends of the chunks to upload, which follow `chunks`. */
+  /** The ends of the extents to upload, which follow `extents`. */
   readonly additions: readonly Boundary[];
 }
 
@@ -115,30 +115,30 @@ class SegmentScanner {
       ...found.header,
       dataEnd: isTail ? file.dataEnd() : undefined,
     });
-    const stored = copy?.chunks ?? [];
-    const isFull = ({ end }: Chunk, index: number): boolean => end - (stored[index - 1]?.end ?? 0) >= CHUNK_BYTES;
-    const full = stored.filter((chunk, index) => isFull(chunk, index) && chunk.end < reader.dataEnd);
+    const stored = copy?.extents ?? [];
+    const isFull = ({ end }: Extent, index: number): boolean => end - (stored[index - 1]?.end ?? 0) >= EXTENT_BYTES;
+    const full = stored.filter((extent, index) => isFull(extent, index) && extent.end < reader.dataEnd);
     const ends = this.#readFrames(found, reader, full.at(-1), isTail);
     const isSealed = reader.last?.type === FRAME_TYPE.seal;
     const last = { end: reader.position, nextSeq: reader.nextSeq };
-    // Small chunks are kept until their frames are uploaded again as part of a full chunk or a sealed segment.
+    // Small extents are kept until their frames are uploaded again as part of a full extent or a sealed segment.
     const kept = isSealed || ends.length > 0 ? full : stored.filter(({ end }) => end <= last.end);
     const restFrom = (ends.at(-1) ?? kept.at(-1))?.end ?? 0;
     if (isNewest && last.end - restFrom <= TAIL_BYTES_MAX) {
       this.tail = Buffer.from(readSegment(this.#snapshot, this.#window, number, restFrom, last.end)).toString('base64');
     } else if (restFrom < last.end) ends.push(last);
     const isStored = stored.length === kept.length + 1 && ends.length === 1 && stored.at(-1)!.end === ends[0]!.end;
-    return { number, salt: String(salt), isSealed, chunks: isStored ? stored : kept, additions: isStored ? [] : ends };
+    return { number, salt: String(salt), isSealed, extents: isStored ? stored : kept, additions: isStored ? [] : ends };
   }
 
-  /** Returns the ends of the full chunks after `start`. */
+  /** Returns the ends of the full extents after `start`. */
   #readFrames(found: FoundSegment, reader: FrameReader, start: Boundary | undefined, isTail: boolean): Boundary[] {
     const ends: Boundary[] = [];
     if (start !== undefined) [reader.position, reader.nextSeq] = [start.end, start.nextSeq];
     for (let frame = reader.next(); frame !== undefined; frame = reader.next()) {
       this.hasChanges ||= frame.header.seq > this.#copiedSeq && !this.#isIdleWrite(frame);
       this.durableSeq = frame.header.durableUpTo;
-      if (reader.position - ((ends.at(-1) ?? start)?.end ?? 0) >= CHUNK_BYTES)
+      if (reader.position - ((ends.at(-1) ?? start)?.end ?? 0) >= EXTENT_BYTES)
         ends.push({ end: reader.position, nextSeq: reader.nextSeq });
     }
     const { position, dataEnd, nextSeq: seq, last, problem } = reader;

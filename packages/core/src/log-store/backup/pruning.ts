@@ -1,7 +1,7 @@
 import { segmentName } from '../log/format/segment-name.js';
 import { ReadWindow } from '../log/reading/read-window.js';
-import { chunkName, inParallel, timeOfObject } from './archive.js';
-import { type BackupHead, chunkNamesOf } from './backup-head.js';
+import { extentName, inParallel, timeOfObject } from './archive.js';
+import { type BackupHead, extentNamesOf } from './backup-head.js';
 import type { BackupParts } from './backup-parts.js';
 import { Inventory } from './inventory.js';
 import { readSegment, takeSnapshot } from './log-scan.js';
@@ -16,8 +16,8 @@ export interface PruningResult {
 }
 
 /**
- * Replaces the head's unreadable chunks, and deletes what no restore within `keepMs` needs. This can run concurrently
- * with rounds, because a later head uses only the chunks of this head, and newer ones.
+ * Replaces the head's unreadable extents, and deletes what no restore within `keepMs` needs. This can run concurrently
+ * with rounds, because a later head uses only the extents of this head, and newer ones.
  */
 export async function prune(parts: BackupParts): Promise<PruningResult> {
   const { archive, local } = parts;
@@ -31,22 +31,22 @@ export async function prune(parts: BackupParts): Promise<PruningResult> {
   return { ...(oldestAtMs && { oldestAtMs }), lost: [...inventory.unreadable].filter((name) => !deleted.has(name)) };
 }
 
-/** A chunk keeps its name, so the points that use it are repaired too. */
+/** An extent keeps its name, so the points that use it are repaired too. */
 async function replaceUnreadable(parts: BackupParts, head: BackupHead, inventory: Inventory): Promise<void> {
   const { settings, archive, fileSystem, warn } = parts;
   const snapshot = takeSnapshot(fileSystem, settings.directory);
   const window = new ReadWindow();
   const replaced: string[] = [];
   try {
-    for (const { number, chunks } of head.segments) {
-      // If compaction has removed the segment, the next head will not need its chunks.
+    for (const { number, extents } of head.segments) {
+      // If compaction has removed the segment, the next head will not need its extents.
       if (!snapshot.segmentNames.includes(segmentName(number))) continue;
-      for (const [index, { name, end }] of chunks.entries()) {
+      for (const [index, { name, end }] of extents.entries()) {
         if (!inventory.unreadable.has(name)) continue;
-        const bytes = readSegment(snapshot, window, number, chunks[index - 1]?.end ?? 0, end);
-        if (chunkName(timeOfObject(name), bytes) !== name)
+        const bytes = readSegment(snapshot, window, number, extents[index - 1]?.end ?? 0, end);
+        if (extentName(timeOfObject(name), bytes) !== name)
           throw archive.damage(`${name} cannot be read, and the log no longer has its contents`);
-        await archive.saveChunk(name, bytes);
+        await archive.saveExtent(name, bytes);
         inventory.markUploaded(name);
         replaced.push(name);
       }
@@ -64,17 +64,17 @@ async function replaceUnreadable(parts: BackupParts, head: BackupHead, inventory
 /** Returns the names of the deleted objects. */
 async function deleteExpired(parts: BackupParts, head: BackupHead, inventory: Inventory): Promise<Set<string>> {
   const { settings, archive, clock } = parts;
-  const { points, chunks, unreadable } = inventory;
+  const { points, extents, unreadable } = inventory;
   // The last point before the retention period is kept, because it is the state at the start of that period.
   const first = points.findLast((name) => timeOfObject(name) <= clock.now() - settings.keepMs && !unreadable.has(name));
   if (first === undefined) return new Set();
   const oldest = await archive.point(first);
-  const used = new Set([oldest, head].flatMap(chunkNamesOf));
+  const used = new Set([oldest, head].flatMap(extentNamesOf));
   const expiredPoints = points.filter((name) => name < first);
-  const expiredChunks = chunks.filter((name) => timeOfObject(name) <= oldest.atMs && !used.has(name));
-  // Points go first, so that an interruption leaves no point without its chunks.
-  for (const names of [expiredPoints, expiredChunks]) await inParallel(names, (name) => archive.target.delete(name));
-  return new Set([...expiredPoints, ...expiredChunks]);
+  const expiredExtents = extents.filter((name) => timeOfObject(name) <= oldest.atMs && !used.has(name));
+  // Points go first, so that an interruption leaves no point without its extents.
+  for (const names of [expiredPoints, expiredExtents]) await inParallel(names, (name) => archive.target.delete(name));
+  return new Set([...expiredPoints, ...expiredExtents]);
 }
 
 /** Usually that is the first point. Otherwise a binary search is enough, because lifecycle rules go by age. */

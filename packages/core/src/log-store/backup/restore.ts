@@ -119,16 +119,16 @@ async function download(
   const allBytes = bytesOf(head);
   let doneBytes = tailBytes.length;
   await inParallel(
-    segments.flatMap(({ number, chunks }) => chunks.map((chunk) => ({ number, ...chunk }))),
+    segments.flatMap(({ number, extents }) => extents.map((extent) => ({ number, ...extent }))),
     async ({ number, name, end }) => {
-      const bytes = await archive.chunk(name);
+      const bytes = await archive.extent(name);
       write(number, bytes, end - bytes.length);
       doneBytes += bytes.length;
       onProgress?.(doneBytes, allBytes);
     },
   );
   const last = segments.at(-1)!;
-  write(last.number, tailBytes, last.chunks.at(-1)?.end ?? 0);
+  write(last.number, tailBytes, last.extents.at(-1)?.end ?? 0);
   return allBytes;
 }
 

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
-import { type PrefetchSource, produceChunks } from './prefetch/chunk-producer.js';
-import { ChunkRing, type RingMemory } from './prefetch/chunk-ring.js';
+import { type PrefetchSource, produceBlocks } from './prefetch/block-producer.js';
+import { BlockRing, type RingMemory } from './prefetch/block-ring.js';
 import { prefault } from './prefetch/prefault.js';
 
 export interface PrefetchThreadData extends Omit<PrefetchSource, 'open'> {
@@ -11,7 +11,7 @@ export interface PrefetchThreadData extends Omit<PrefetchSource, 'open'> {
 /** Entry point of the thread that reads ahead during replay. It has few imports so that it starts quickly. */
 const { memory, ...segments }: PrefetchThreadData = workerData;
 
-const ring = new ChunkRing(memory);
+const ring = new BlockRing(memory);
 
 /**
  * Prefaults only while this thread is ahead. When the disk is the bottleneck, the replay thread has time to take the
@@ -25,7 +25,7 @@ function prefaultWhatWasSent(): void {
   }
 }
 
-produceChunks(ring, {
+produceBlocks(ring, {
   ...segments,
   open(file) {
     const descriptor = openSync(file, 'r');

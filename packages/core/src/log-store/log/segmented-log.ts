@@ -8,7 +8,7 @@ import { locationOffset, locationSegment, makeLocation, OFFSETS_END, segmentName
 import { backupOfSealed, type LogBackup } from './log-backup.js';
 import type { LogOptions } from './log-options.js';
 import type { LogRecord, LogRecovery, LogReplay } from './log-record.js';
-import { FileChunk, ReadAhead } from './reading/read-ahead.js';
+import { FileBlock, ReadAhead } from './reading/read-ahead.js';
 import { checkedRecord, RecordReader, readRecord } from './reading/record-reader.js';
 import { type OpenedLog, openLog } from './recovery/open-log.js';
 import { missingSegment } from './recovery/segment-chain.js';
@@ -313,7 +313,7 @@ export class SegmentedLog {
     if (offset < writtenEnd) return readRecord(file, place, recordBytes, this.#ahead);
     const at = offset - writtenEnd;
     const pending = this.#frame.pending().slice(at, recordBytes === undefined ? undefined : at + recordBytes);
-    return checkedRecord(new FileChunk(offset, pending), recordBytes, place);
+    return checkedRecord(new FileBlock(offset, pending), recordBytes, place);
   }
 
   #append(frame: Uint8Array, isLast = false): void {

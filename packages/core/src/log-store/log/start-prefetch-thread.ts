@@ -2,15 +2,15 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { threadEntry } from '../../runtime/thread-entry.js';
 import { SEGMENT_HEADER_BYTES } from './format/segment-header.js';
-import { ChunkRing, ringMemory } from './prefetch/chunk-ring.js';
+import { BlockRing, ringMemory } from './prefetch/block-ring.js';
 import { Prefetch, type StartPrefetch } from './prefetch/prefetch.js';
 import type { PrefetchThreadData } from './prefetch-thread.js';
 
 const MIB = 1024 * 1024;
 /** For a smaller log, starting the thread costs more time than it saves. */
 const LOG_BYTES_MIN = 192 * MIB;
-const RING = { chunks: 8, chunkBytes: MIB };
-const CHUNK_TIMEOUT_MS = 2000;
+const RING = { blocks: 8, blockBytes: MIB };
+const BLOCK_TIMEOUT_MS = 2000;
 
 /** The thread exits when it is done. If it fails to start or dies, opening the log is merely slower. */
 export const startPrefetchThread: StartPrefetch = (segments) => {
@@ -26,7 +26,7 @@ export const startPrefetchThread: StartPrefetch = (segments) => {
       name: 'holdfast-prefetch',
     });
     thread.on('error', () => {}).unref();
-    return new Prefetch(new ChunkRing(memory), CHUNK_TIMEOUT_MS, (views) => thread.postMessage(views));
+    return new Prefetch(new BlockRing(memory), BLOCK_TIMEOUT_MS, (views) => thread.postMessage(views));
   } catch {
     return undefined;
   }

@@ -13,7 +13,7 @@ const PLANNING_MS_MAX = 50;
 const RECORD_BYTES_MAX = STORE_LIMITS.commitBytesMax / 2;
 const RETRY_MS = 60_000;
 
-export interface BatchOptions {
+export interface TickOptions {
   readonly nowMs: number;
   /** For each schedule, its previous job if that has not ended. */
   readonly liveJobs: readonly (LiveJob | undefined)[];
@@ -23,7 +23,7 @@ export interface BatchOptions {
 }
 
 /** Decides the ticks of as many schedules as fit in one commit, and at least one. The others stay due. */
-export function planBatch(schedules: readonly DueSchedule[], options: BatchOptions): PendingChange[] {
+export function planBatch(schedules: readonly DueSchedule[], options: TickOptions): PendingChange[] {
   const { clock } = options;
   const startedAtMs = clock.monotonicMs();
   const changes: PendingChange[] = [];
@@ -47,7 +47,7 @@ export function planBatch(schedules: readonly DueSchedule[], options: BatchOptio
   return changes;
 }
 
-function changeOf(schedule: DueSchedule, index: number, { nowMs, liveJobs, onError }: BatchOptions): ScheduleChange {
+function changeOf(schedule: DueSchedule, index: number, { nowMs, liveJobs, onError }: TickOptions): ScheduleChange {
   try {
     return handleDueTicks(schedule.record, nowMs, liveJobs[index]);
   } catch (error) {

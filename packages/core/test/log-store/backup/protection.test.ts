@@ -98,16 +98,16 @@ it('prunes old states from a directory, and keeps old jobs', async () => {
   for (let count = 0; count < 30; count++) await add(store, 'garbage', 70_000, 'other');
   await copied(store);
   await store.ack(await claim(store, 'other'));
-  const chunks = () => readdirSync(path('target/data'));
+  const extents = () => readdirSync(path('target/data'));
   const segments = () => readdirSync(path('log')).filter((name) => name.endsWith('.segment'));
   await expect.poll(() => segments().length, WITHIN).toBeLessThan(20);
-  await expect.poll(() => chunks().length - segments().length, WITHIN).toBeLessThanOrEqual(0);
+  await expect.poll(() => extents().length - segments().length, WITHIN).toBeLessThanOrEqual(0);
   await expect(backedUp(startMs)).rejects.toThrow('reaches back only to');
   expect(await backedUp()).toEqual(['old']);
   expect(store.health().backup.oldestAtMs).toBeGreaterThan(startMs);
 });
 
-it('replaces a deleted chunk at the next start, and warns a process that omits the option', async () => {
+it('replaces a deleted extent at the next start, and warns a process that omits the option', async () => {
   const { open, path, backedUp, warnings } = backupFixture();
   const store = await open('log', { intervalMs: 500 });
   await add(store, 'old', 40_000)

@@ -115,7 +115,7 @@ it("takes the age of an object from the bucket's clock", async () => {
   expect(await targetAt(to).ageMs('absent')).toBe(0);
 });
 
-it('replaces archived chunks, and reports the archived points that it cannot replace', async () => {
+it('replaces archived extents, and reports the archived points that it cannot replace', async () => {
   const { bucket, open, backedUp, warnings } = await onMock();
   const before = await open('log');
   await add(before, 'send', 70_000).then(() => before.close());

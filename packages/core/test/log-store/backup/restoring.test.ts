@@ -38,7 +38,7 @@ it('continues steps, flows and schedules on another machine after a clean stop',
   await next.stop();
 });
 
-it('restores one time twice with fresh ids and tokens, keeps later states, and reuses the chunks', async () => {
+it('restores one time twice with fresh ids and tokens, keeps later states, and reuses the extents', async () => {
   const { open, restore, backedUp, path } = backupFixture();
   const first = await open('first');
   for (let count = 0; count < 20; count++) await add(first, 'ballast', 70_000, 'other');
@@ -63,7 +63,7 @@ it('restores one time twice with fresh ids and tokens, keeps later states, and r
   expect(statSync(path('target/head')).mode & 0o777).toBe(0o600);
 });
 
-it('merges the small chunks of a large segment', async () => {
+it('merges the small extents of a large segment', async () => {
   const { open, backedUp } = backupFixture();
   const store = await open('log', {}, { segmentBytes: 2 ** 26 });
   for (let count = 0; count < 12; count++) await add(store, 'large', 900_000).then(() => copied(store));
@@ -76,13 +76,13 @@ it.each([
   ['is empty', (file) => writeFileSync(file, '')],
   ['cannot be decompressed', (file) => writeFileSync(file, 'noise')],
   ['does not match its checksum', (file) => writeFileSync(file, gzipSync('noise'))],
-])('creates no store from a chunk that %s', async (problem, damage) => {
+])('creates no store from an extent that %s', async (problem, damage) => {
   const { open, restore, path } = backupFixture();
   const store = await open('log', { intervalMs: 30_000 });
   await add(store, 'send', 40_000).then(() => store.close());
-  const [chunk] = readdirSync(path('target/data'));
-  damage(path('target/data', chunk));
-  await expect(restore('new')).rejects.toThrow(`${chunk} ${problem}`);
+  const [extent] = readdirSync(path('target/data'));
+  damage(path('target/data', extent));
+  await expect(restore('new')).rejects.toThrow(`${extent} ${problem}`);
   await expect(open('new', null)).rejects.toMatchObject({
     code: 'LOG_CORRUPT',
     message: expect.stringContaining('or empty the directory'),

@@ -65,7 +65,7 @@ describe('a replacement machine', () => {
 });
 
 describe('unreadable objects', () => {
-  /** Each job has a point and a chunk of its own. */
+  /** Each job has a point and an extent of its own. */
   async function withJobs(names: string[], options = {}) {
     const backup = new SimulatedBackup();
     const process = await backup.start(new SimDisk(), options);
@@ -75,7 +75,7 @@ describe('unreadable objects', () => {
   const listedTimes = async (backup: SimulatedBackup) => (await backup.states()).states.map(({ atMs }) => atMs);
   const timeOf = (point: string) => Number(point.split('/')[1]);
 
-  it.each(['deleted', 'emptied'])('replaces %s chunks within ten minutes, and warns', async (how) => {
+  it.each(['deleted', 'emptied'])('replaces %s extents within ten minutes, and warns', async (how) => {
     const { backup } = await withJobs(['old']);
     for (const name of backup.list('data')) how === 'deleted' ? backup.objects.delete(name) : backup.empty(name);
     await expect(backup.restore()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
@@ -109,15 +109,15 @@ describe('unreadable objects', () => {
     expect(status().newLoss).toBeUndefined();
   });
 
-  it('reports the points that a lifecycle rule has left without their chunks', async () => {
+  it('reports the points that a lifecycle rule has left without their extents', async () => {
     const { backup, store, status } = await withJobs(['one']);
-    const [[first, second], [chunk]] = [backup.list('points'), backup.list('data')];
+    const [[first, second], [extent]] = [backup.list('points'), backup.list('data')];
     await store.ack(await claim(store));
     for (const name of ['two', 'three']) await add(store, name, 70_000);
     await backup.clock.advance(MINUTE_MS);
-    for (const name of [first, chunk]) backup.objects.delete(name);
+    for (const name of [first, extent]) backup.objects.delete(name);
     await backup.clock.advance(10 * MINUTE_MS);
-    expect(status().newLoss).toContain(chunk);
+    expect(status().newLoss).toContain(extent);
     expect(status().oldestAtMs).toBeGreaterThan(timeOf(second));
     expect((await listedTimes(backup))[0]).toBe(status().oldestAtMs);
   });
@@ -132,7 +132,7 @@ describe('unreadable objects', () => {
   });
 });
 
-it('uploads a chunk again after the target was rolled back to an earlier state', async () => {
+it('uploads an extent again after the target was rolled back to an earlier state', async () => {
   const backup = new SimulatedBackup();
   const { store } = await backup.start(new SimDisk());
   await backup.clock.advance(MINUTE_MS);
@@ -145,7 +145,7 @@ it('uploads a chunk again after the target was rolled back to an earlier state',
   expect(await backedUp(backup)).toEqual(['send']);
 });
 
-it('uploads a chunk again after its upload failed', async () => {
+it('uploads an extent again after its upload failed', async () => {
   const backup = new SimulatedBackup();
   const { store } = await backup.start(new SimDisk());
   await backup.clock.advance(MINUTE_MS);

@@ -5,14 +5,14 @@ import { Worker } from 'node:worker_threads';
 
 const built = (/** @type {string} */ file) => new URL(`../../../dist/log-store/log/${file}`, import.meta.url);
 const { SEGMENT_HEADER_BYTES } = await import(built('index.js').href);
-const { ChunkRing, ringMemory } = await import(built('prefetch/chunk-ring.js').href);
+const { BlockRing, ringMemory } = await import(built('prefetch/block-ring.js').href);
 const { Prefetch } = await import(built('prefetch/prefetch.js').href);
 
 const WAIT_MS = 30_000;
-const memory = ringMemory({ chunks: 4, chunkBytes: 512 });
+const memory = ringMemory({ blocks: 4, blockBytes: 512 });
 const workerData = { memory, files: process.argv.slice(2), framesAt: SEGMENT_HEADER_BYTES };
 const worker = new Worker(built('prefetch-thread.js'), { workerData });
-const ring = new ChunkRing(memory);
+const ring = new BlockRing(memory);
 const prefetch = new Prefetch(ring, WAIT_MS, (/** @type {unknown} */ views) => worker.postMessage(views));
 
 ring.oldest(WAIT_MS);

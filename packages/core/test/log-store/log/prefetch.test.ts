@@ -16,23 +16,23 @@ import {
   SEGMENT_HEADER_BYTES,
   SegmentedLog,
 } from '../../../src/log-store/log/index.js';
-import { type PrefetchSource, produceChunks } from '../../../src/log-store/log/prefetch/chunk-producer.js';
-import { ChunkRing, ringMemory } from '../../../src/log-store/log/prefetch/chunk-ring.js';
+import { type PrefetchSource, produceBlocks } from '../../../src/log-store/log/prefetch/block-producer.js';
+import { BlockRing, ringMemory } from '../../../src/log-store/log/prefetch/block-ring.js';
 import { Prefetch, type StartPrefetch } from '../../../src/log-store/log/prefetch/prefetch.js';
 import type { PrefetchThreadData } from '../../../src/log-store/log/prefetch-thread.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';
 import { DIRECTORY, describeLog, diskOf, type LogSample } from './log-sample.js';
 
-const CHUNK_BYTES = 512;
+const BLOCK_BYTES = 512;
 
-/** Returns the log of a killed process. A chunk holds several frames, but frame number `oversize` fits in none. */
+/** Returns the log of a killed process. A block holds several frames, but frame number `oversize` fits in none. */
 function makeSample(frames: number, segmentBytes: number, oversize = -1): LogSample {
   const fileSystem = new SimFileSystem(new SimDisk(), new SeededRandom(7));
   const options = { directory: DIRECTORY, fileSystem, random: fileSystem.random, segmentBytes };
   const log = SegmentedLog.open({ ...options, now: () => 1, monotonicMs: () => 1 }, { record() {}, nextId: () => 1 });
   for (let index = 0; index < frames; index++) {
-    const { buffer, offset, bodyBytes } = log.reserve(1, index === oversize ? CHUNK_BYTES : 1 + ((index * 53) % 170));
+    const { buffer, offset, bodyBytes } = log.reserve(1, index === oversize ? BLOCK_BYTES : 1 + ((index * 53) % 170));
     buffer.fill(index + 1, offset, offset + bodyBytes);
     log.write(1);
     log.syncNow();
@@ -67,12 +67,12 @@ function examine(fileSystem: FileSystem, start?: StartPrefetch, directory = DIRE
 describe('a prefetched log', () => {
   const sample = makeSample(20, 1500, 12);
   const systemOf = (changed = {}) => new SimFileSystem(diskOf(sample, changed), new SeededRandom(1));
-  const newRing = () => new ChunkRing(ringMemory({ chunks: 24, chunkBytes: CHUNK_BYTES }));
+  const newRing = () => new BlockRing(ringMemory({ blocks: 24, blockBytes: BLOCK_BYTES }));
   const filled =
     (open: PrefetchSource['open']): StartPrefetch =>
     (segments) => {
       const ring = newRing();
-      produceChunks(ring, { files: segments.map(({ file }) => file), framesAt: SEGMENT_HEADER_BYTES, open });
+      produceBlocks(ring, { files: segments.map(({ file }) => file), framesAt: SEGMENT_HEADER_BYTES, open });
       return new Prefetch(ring, 0);
     };
 
@@ -82,7 +82,7 @@ describe('a prefetched log', () => {
     return prefetched;
   }
 
-  it('yields the same records, including after a frame that is larger than a chunk', () => {
+  it('yields the same records, including after a frame that is larger than a block', () => {
     const prefetched = expectSameVerdict(systemOf());
     expect(prefetched).toBeGreaterThan(12);
     expect(prefetched).toBeLessThan(sample.records);
@@ -139,16 +139,16 @@ describe('the prefetch thread', () => {
     return { directory, files };
   }
 
-  /** Uses only two chunks, so that the threads constantly wait for each other. */
+  /** Uses only two blocks, so that the threads constantly wait for each other. */
   function startWithThread(damagedAt?: number) {
     const { directory, files } = writeSample(damagedAt);
-    const memory = ringMemory({ chunks: 2, chunkBytes: CHUNK_BYTES });
+    const memory = ringMemory({ blocks: 2, blockBytes: BLOCK_BYTES });
     const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
     const exit = once(
       new Worker(new URL('../../../dist/log-store/log/prefetch-thread.js', import.meta.url), { workerData }),
       'exit',
     );
-    const ring = new ChunkRing(memory);
+    const ring = new BlockRing(memory);
     expect(ring.oldest(30_000)).toBeDefined();
     const ahead = examine(new NodeFileSystem(), () => new Prefetch(ring, 30_000), directory);
     return { ahead, alone: examine(new NodeFileSystem(), undefined, directory), exit };
@@ -169,7 +169,7 @@ describe('the prefetch thread', () => {
 
   it('receives only shared memory', () => {
     const sent: unknown[] = [];
-    const ring = new ChunkRing(ringMemory({ chunks: 2, chunkBytes: CHUNK_BYTES }));
+    const ring = new BlockRing(ringMemory({ blocks: 2, blockBytes: BLOCK_BYTES }));
     const shared = new Uint8Array(new SharedArrayBuffer(8));
     new Prefetch(ring, 0, (views) => sent.push(...views)).prefault([new Uint8Array(16), shared]);
     expect(sent).toEqual([shared]);
@@ -186,10 +186,10 @@ describe('the prefetch thread', () => {
     const [worker] = await started;
     await once(worker, 'exit');
     prefetch?.beginSegment();
-    expect(prefetch?.chunkAt(SEGMENT_HEADER_BYTES)?.end).toBe(sample.files[0]!.bytes.length);
+    expect(prefetch?.blockAt(SEGMENT_HEADER_BYTES)?.end).toBe(sample.files[0]!.bytes.length);
   });
 
-  it('exits when the log is rejected before all chunks are consumed', async () => {
+  it('exits when the log is rejected before all blocks are consumed', async () => {
     const { ahead, alone, exit } = startWithThread(3000);
     expect(ahead.verdict).toContain('0000000001.segment');
     expect(ahead.verdict).toBe(alone.verdict);

@@ -1,4 +1,4 @@
-import type { Chunk, ChunkRing } from './chunk-ring.js';
+import type { BlockRing, FrameBlock } from './block-ring.js';
 
 /**
  * Starts reading and checksumming the segments on another thread. Returns `undefined` if that is impossible or not
@@ -15,14 +15,14 @@ type SendMemory = (views: readonly ArrayBufferView[]) => void;
  * optimization: the caller reads and validates whatever that thread skips, for any reason.
  */
 export class Prefetch {
-  readonly #ring: ChunkRing;
+  readonly #ring: BlockRing;
   readonly #timeoutMs: number;
   readonly #send: SendMemory | undefined;
   #segments = 0;
-  #hasChunks = false;
+  #hasBlocks = false;
 
-  /** @param timeoutMs how long to wait for a chunk before assuming that the other thread has died */
-  constructor(ring: ChunkRing, timeoutMs: number, send?: SendMemory) {
+  /** @param timeoutMs how long to wait for a block before assuming that the other thread has died */
+  constructor(ring: BlockRing, timeoutMs: number, send?: SendMemory) {
     this.#ring = ring;
     this.#timeoutMs = timeoutMs;
     this.#send = send;
@@ -30,24 +30,24 @@ export class Prefetch {
 
   /** Call this once for each segment, in order. */
   beginSegment(): void {
-    this.#hasChunks = !this.#ring.claimSegment(this.#segments++);
+    this.#hasBlocks = !this.#ring.claimSegment(this.#segments++);
   }
 
-  /** Frees the segment's remaining chunks. */
+  /** Frees the segment's remaining blocks. */
   endSegment(): void {
-    this.chunkAt(Number.POSITIVE_INFINITY);
+    this.blockAt(Number.POSITIVE_INFINITY);
   }
 
-  /** Returns the chunk that contains `position`, if any. Earlier chunks are freed and must no longer be used. */
-  chunkAt(position: number): Chunk | undefined {
-    while (this.#hasChunks) {
-      const chunk = this.#ring.oldest(this.#timeoutMs);
-      if (chunk === undefined) {
+  /** Returns the block that contains `position`, if any. Earlier blocks are freed and must no longer be used. */
+  blockAt(position: number): FrameBlock | undefined {
+    while (this.#hasBlocks) {
+      const block = this.#ring.oldest(this.#timeoutMs);
+      if (block === undefined) {
         this.stop();
         break;
       }
-      if (position < chunk.end) return position >= chunk.start ? chunk : undefined;
-      this.#hasChunks = chunk.end > chunk.start;
+      if (position < block.end) return position >= block.start ? block : undefined;
+      this.#hasBlocks = block.end > block.start;
       this.#ring.free();
     }
     return undefined;
@@ -61,7 +61,7 @@ export class Prefetch {
   }
 
   stop(): void {
-    this.#hasChunks = false;
+    this.#hasBlocks = false;
     this.#ring.stop();
   }
 }

@@ -44,7 +44,7 @@ it('reads ahead only slightly for a short sequence, and not at all for distant r
   expect(requested).toEqual([100, 400, 100, 100]);
 });
 
-it('reads sequential records in chunks, even with gaps between them', () => {
+it('reads sequential records in blocks, even with gaps between them', () => {
   const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 0; offset + RECORD_BYTES <= CONTENTS.length; offset += 3 * RECORD_BYTES) {
@@ -54,7 +54,7 @@ it('reads sequential records in chunks, even with gaps between them', () => {
   expect(Math.max(...requested)).toBe(64 * 1024);
 });
 
-it('reads records in descending order in chunks, down to the start of the file', () => {
+it('reads records in descending order in blocks, down to the start of the file', () => {
   const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 999_900; offset >= 0; offset -= 3 * RECORD_BYTES) {
@@ -71,7 +71,7 @@ it('reads only the requested bytes for random access', () => {
   expect(requested).toEqual([50, 50, 50]);
 });
 
-it('serves an earlier record from the cached chunk', () => {
+it('serves an earlier record from the cached block', () => {
   const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (const offset of [0, 100, 400, 200]) expect(read(ahead, file, offset, 100)).toEqual(record(offset));
@@ -117,7 +117,7 @@ it('does not cache preallocated zeros past the written end', () => {
   expect(read(ahead, file, 200, 100, 300)).toEqual(new Uint8Array(100).fill(7));
 });
 
-it('reads a record that is larger than a chunk', () => {
+it('reads a record that is larger than a block', () => {
   const { file } = countingFile();
   const ahead = new ReadAhead();
   read(ahead, file, 0, 100);

@@ -5,10 +5,10 @@ import { readUpTo } from '../disk/read-up-to.js';
  * Each sequential read grows by a factor of GROWTH, up to this size. A larger read would exceed the time budget of a
  * compaction step.
  */
-const CHUNK_BYTES_MAX = 64 * 1024;
+const BLOCK_BYTES_MAX = 64 * 1024;
 const GROWTH = 4;
 /**
- * A record within this distance of a chunk still counts as sequential: reading the gap costs about as much as a system
+ * A record within this distance of a block still counts as sequential: reading the gap costs about as much as a system
  * call.
  */
 const GAP_BYTES_MAX = 8 * 1024;
@@ -16,7 +16,7 @@ const GAP_BYTES_MAX = 8 * 1024;
 const RUNS_MAX = 16;
 
 /** A range of a file, starting at `start`. The buffer is never reused, so views into it stay valid. */
-export class FileChunk {
+export class FileBlock {
   readonly start: number;
   readonly end: number;
   readonly buffer: Uint8Array<ArrayBuffer>;
@@ -30,14 +30,14 @@ export class FileChunk {
   }
 }
 
-/** A sequence of nearby reads in one file, with its most recent chunk. */
+/** A sequence of nearby reads in one file, with its most recent block. */
 interface Run {
   readonly file: LogFile;
-  chunk: FileChunk;
+  block: FileBlock;
 }
 
 /**
- * Batches sequential record reads into chunks, because one system call per record would dominate the cost of draining a
+ * Batches sequential record reads into blocks, because one system call per record would dominate the cost of draining a
  * backlog that is no longer in memory. Descending order, as used by searches, is batched too. Random reads fetch only
  * the record.
  *
@@ -48,51 +48,51 @@ export class ReadAhead {
   readonly #runs: Run[] = [];
 
   /**
-   * Returns a chunk that contains `bytes` bytes from `offset`, or fewer at the end of the file.
+   * Returns a block that contains `bytes` bytes from `offset`, or fewer at the end of the file.
    * @param writtenEnd the end of the immutable data; the preallocated zeros after it must not be cached
    */
-  read(file: LogFile, offset: number, bytes: number, writtenEnd = Number.POSITIVE_INFINITY): FileChunk {
-    if (bytes > CHUNK_BYTES_MAX) return readChunk(file, offset, bytes);
+  read(file: LogFile, offset: number, bytes: number, writtenEnd = Number.POSITIVE_INFINITY): FileBlock {
+    if (bytes > BLOCK_BYTES_MAX) return readBlock(file, offset, bytes);
     const run = this.#runOf(file, offset);
     if (run === undefined)
-      return this.#readBehind(file, offset, bytes) ?? this.#begin(file, readChunk(file, offset, bytes));
-    if (offset + bytes <= run.chunk.end) return run.chunk;
-    const wanted = Math.min(CHUNK_BYTES_MAX, GROWTH * (offset - run.chunk.start));
-    run.chunk = readChunk(file, offset, Math.max(bytes, Math.min(wanted, writtenEnd - offset)));
-    return run.chunk;
+      return this.#readBehind(file, offset, bytes) ?? this.#begin(file, readBlock(file, offset, bytes));
+    if (offset + bytes <= run.block.end) return run.block;
+    const wanted = Math.min(BLOCK_BYTES_MAX, GROWTH * (offset - run.block.start));
+    run.block = readBlock(file, offset, Math.max(bytes, Math.min(wanted, writtenEnd - offset)));
+    return run.block;
   }
 
-  /** Extends a descending run: if the record is just before a run's chunk, reads a chunk that ends with the record. */
-  #readBehind(file: LogFile, offset: number, bytes: number): FileChunk | undefined {
+  /** Extends a descending run: if the record is just before a run's block, reads a block that ends with the record. */
+  #readBehind(file: LogFile, offset: number, bytes: number): FileBlock | undefined {
     const end = offset + bytes;
     const run = this.#runs.find(
-      ({ file: other, chunk }) => other === file && offset < chunk.start && chunk.start <= end + GAP_BYTES_MAX,
+      ({ file: other, block }) => other === file && offset < block.start && block.start <= end + GAP_BYTES_MAX,
     );
     if (run === undefined) return undefined;
-    const wanted = Math.min(CHUNK_BYTES_MAX, GROWTH * (run.chunk.end - offset), end);
+    const wanted = Math.min(BLOCK_BYTES_MAX, GROWTH * (run.block.end - offset), end);
     const start = Math.min(offset, end - wanted);
-    run.chunk = readChunk(file, start, end - start);
-    return run.chunk;
+    run.block = readBlock(file, start, end - start);
+    return run.block;
   }
 
   #runOf(file: LogFile, offset: number): Run | undefined {
     const runs = this.#runs;
     for (let index = 0; index < runs.length; index++) {
       const run = runs[index]!;
-      if (run.file !== file || offset < run.chunk.start || offset > run.chunk.end + GAP_BYTES_MAX) continue;
+      if (run.file !== file || offset < run.block.start || offset > run.block.end + GAP_BYTES_MAX) continue;
       if (index > 0) runs.unshift(...runs.splice(index, 1));
       return run;
     }
     return undefined;
   }
 
-  #begin(file: LogFile, chunk: FileChunk): FileChunk {
-    if (this.#runs.unshift({ file, chunk }) > RUNS_MAX) this.#runs.pop();
-    return chunk;
+  #begin(file: LogFile, block: FileBlock): FileBlock {
+    if (this.#runs.unshift({ file, block }) > RUNS_MAX) this.#runs.pop();
+    return block;
   }
 }
 
 /** Reads `bytes` bytes from `offset`, or fewer at the end of the file. */
-export function readChunk(file: LogFile, offset: number, bytes: number): FileChunk {
-  return new FileChunk(offset, readUpTo(file, offset, bytes));
+export function readBlock(file: LogFile, offset: number, bytes: number): FileBlock {
+  return new FileBlock(offset, readUpTo(file, offset, bytes));
 }

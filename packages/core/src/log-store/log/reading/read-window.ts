@@ -1,5 +1,5 @@
 import type { LogFile } from '../disk/file-system.js';
-import type { Chunk } from '../prefetch/chunk-ring.js';
+import type { FrameBlock } from '../prefetch/block-ring.js';
 import type { Prefetch } from '../prefetch/prefetch.js';
 
 /** Small enough to stay in the CPU cache while it is read and checksummed. */
@@ -21,7 +21,7 @@ export class ReadWindow {
   #file: LogFile | undefined;
   #start = 0;
   #length = 0;
-  #usesPrefetchedChunk = false;
+  #usesPrefetchedBlock = false;
 
   constructor(prefetch?: Prefetch) {
     this.#prefetch = prefetch;
@@ -29,7 +29,7 @@ export class ReadWindow {
 
   /** Whether the prefetch thread has already verified the checksums of the frames in the window. */
   get isVerified(): boolean {
-    return this.#usesPrefetchedChunk;
+    return this.#usesPrefetchedBlock;
   }
 
   /** @deprecated Use `isVerified`. */
@@ -52,8 +52,8 @@ export class ReadWindow {
   load(position: number, bytes: number): number {
     const at = position - this.#start;
     if (at >= 0 && at + bytes <= this.#length) return at;
-    const chunk = this.#prefetch?.chunkAt(position);
-    if (chunk !== undefined && position + bytes <= chunk.end) return this.#useChunk(chunk, position);
+    const block = this.#prefetch?.blockAt(position);
+    if (block !== undefined && position + bytes <= block.end) return this.#useBlock(block, position);
     this.#moveTo(position, bytes);
     return bytes <= this.#length ? 0 : -1;
   }
@@ -70,14 +70,14 @@ export class ReadWindow {
     this.warmedBits = bits;
   }
 
-  #useChunk(chunk: Chunk, position: number): number {
-    this.bytesRead += chunk.end - Math.max(position, this.#start + this.#length);
-    this.#usesPrefetchedChunk = true;
-    this.buffer = chunk.buffer;
-    this.view = chunk.view;
-    this.#start = chunk.start;
-    this.#length = chunk.end - chunk.start;
-    return position - chunk.start;
+  #useBlock(block: FrameBlock, position: number): number {
+    this.bytesRead += block.end - Math.max(position, this.#start + this.#length);
+    this.#usesPrefetchedBlock = true;
+    this.buffer = block.buffer;
+    this.view = block.view;
+    this.#start = block.start;
+    this.#length = block.end - block.start;
+    return position - block.start;
   }
 
   #moveTo(position: number, bytes: number): void {
@@ -102,7 +102,7 @@ export class ReadWindow {
 
   #useOwnBuffer(bytes: number): void {
     if (bytes > this.#own.length) this.#own = new Uint8Array(Math.ceil(bytes / WINDOW_BYTES) * WINDOW_BYTES);
-    this.#usesPrefetchedChunk = false;
+    this.#usesPrefetchedBlock = false;
     this.buffer = this.#own;
     this.view = new DataView(this.buffer.buffer);
   }

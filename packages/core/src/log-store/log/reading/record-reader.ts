@@ -3,7 +3,7 @@ import { LIMITS } from '../../limits.js';
 import type { FileSystem, LogFile } from '../disk/file-system.js';
 import { RECORD_HEADER_BYTES, RecordCursor, recordMatches } from '../format/record-codec.js';
 import type { LogRecord } from '../log-record.js';
-import { type FileChunk, type ReadAhead, readChunk } from './read-ahead.js';
+import { type FileBlock, type ReadAhead, readBlock } from './read-ahead.js';
 
 /** Descriptors kept open for reading. */
 const OPEN_FILES_MAX = 32;
@@ -82,20 +82,20 @@ export function readRecord(
   if (recordBytes !== undefined) {
     return checkedRecord(ahead.read(file, place.offset, recordBytes, place.writtenEnd), recordBytes, place);
   }
-  const first = readChunk(file, place.offset, GUESS_BYTES);
+  const first = readBlock(file, place.offset, GUESS_BYTES);
   if (first.buffer.length < RECORD_HEADER_BYTES) return checkedRecord(first, undefined, place);
   const found = RECORD_HEADER_BYTES + first.view.getUint32(0, true);
   // A corrupt length must not cause a huge allocation.
   if (found <= first.buffer.length || found > LIMITS.frameBytesMax) return checkedRecord(first, undefined, place);
-  return checkedRecord(readChunk(file, place.offset, found), undefined, place);
+  return checkedRecord(readBlock(file, place.offset, found), undefined, place);
 }
 
 /**
- * Verifies and returns a record inside a chunk.
+ * Verifies and returns a record inside a block.
  * @throws LogCorruptError
  */
 export function checkedRecord(
-  { buffer: bytes, view, start }: FileChunk,
+  { buffer: bytes, view, start }: FileBlock,
   recordBytes: number | undefined,
   place: RecordPlace,
 ): LogRecord {

@@ -12,15 +12,15 @@ export interface RequestRow {
   bytes: number;
 }
 
-const CHUNK_BITS = 10;
-const CHUNK_ROWS = 1 << CHUNK_BITS;
+const BLOCK_BITS = 10;
+const BLOCK_ROWS = 1 << BLOCK_BITS;
 const DOUBLE = { order: 0, atMs: 1, location: 2, count: 3 } as const;
 const WORD = { hash: 0, recordBytes: 1, offset: 2, bytes: 3, count: 4 } as const;
 
-class Chunk {
-  readonly doubles = new Float64Array(CHUNK_ROWS * DOUBLE.count);
-  readonly words = new Int32Array(CHUNK_ROWS * WORD.count);
-  /** No row in this chunk has a lower location. */
+class RowBlock {
+  readonly doubles = new Float64Array(BLOCK_ROWS * DOUBLE.count);
+  readonly words = new Int32Array(BLOCK_ROWS * WORD.count);
+  /** No row in this block has a lower location. */
   locationMin = Number.POSITIVE_INFINITY;
 }
 
@@ -30,11 +30,11 @@ export function newRow(): RequestRow {
 
 /**
  * A queue of 40-byte rows, numbered from `first` to `end`. A row keeps its number. Memory is allocated and released in
- * chunks, so growth copies nothing and an empty queue holds at most one chunk.
+ * blocks, so growth copies nothing and an empty queue holds at most one block.
  */
 export class RequestRows {
-  readonly #chunks: Chunk[] = [];
-  /** The number of the first row of the first chunk. */
+  readonly #blocks: RowBlock[] = [];
+  /** The number of the first row of the first block. */
   #base: number;
   #first: number;
   #end: number;
@@ -59,23 +59,23 @@ export class RequestRows {
 
   /** @returns the number of the new row */
   push(fields: RequestRow): number {
-    if (this.#end - this.#base === this.#chunks.length * CHUNK_ROWS) this.#chunks.push(new Chunk());
+    if (this.#end - this.#base === this.#blocks.length * BLOCK_ROWS) this.#blocks.push(new RowBlock());
     this.write(this.#end, fields);
     return this.#end++;
   }
 
   shift(): void {
-    if (++this.#first - this.#base < CHUNK_ROWS) return;
-    this.#chunks.shift();
+    if (++this.#first - this.#base < BLOCK_ROWS) return;
+    this.#blocks.shift();
     this.#base = this.#first;
   }
 
   /** Fills and returns `into`. */
   read(row: number, into: RequestRow): RequestRow {
     const index = row - this.#base;
-    const { doubles, words } = this.#chunks[index >> CHUNK_BITS]!;
-    const double = (index & (CHUNK_ROWS - 1)) * DOUBLE.count;
-    const word = (index & (CHUNK_ROWS - 1)) * WORD.count;
+    const { doubles, words } = this.#blocks[index >> BLOCK_BITS]!;
+    const double = (index & (BLOCK_ROWS - 1)) * DOUBLE.count;
+    const word = (index & (BLOCK_ROWS - 1)) * WORD.count;
     into.order = doubles[double + DOUBLE.order]!;
     into.atMs = doubles[double + DOUBLE.atMs]!;
     into.location = doubles[double + DOUBLE.location]!;
@@ -88,10 +88,10 @@ export class RequestRows {
 
   write(row: number, fields: RequestRow): void {
     const index = row - this.#base;
-    const chunk = this.#chunks[index >> CHUNK_BITS]!;
-    const { doubles, words } = chunk;
-    const double = (index & (CHUNK_ROWS - 1)) * DOUBLE.count;
-    const word = (index & (CHUNK_ROWS - 1)) * WORD.count;
+    const block = this.#blocks[index >> BLOCK_BITS]!;
+    const { doubles, words } = block;
+    const double = (index & (BLOCK_ROWS - 1)) * DOUBLE.count;
+    const word = (index & (BLOCK_ROWS - 1)) * WORD.count;
     doubles[double + DOUBLE.order] = fields.order;
     doubles[double + DOUBLE.atMs] = fields.atMs;
     doubles[double + DOUBLE.location] = fields.location;
@@ -99,7 +99,7 @@ export class RequestRows {
     words[word + WORD.recordBytes] = fields.recordBytes;
     words[word + WORD.offset] = fields.offset;
     words[word + WORD.bytes] = fields.bytes;
-    if (fields.location < chunk.locationMin) chunk.locationMin = fields.location;
+    if (fields.location < block.locationMin) block.locationMin = fields.location;
   }
 
   /**
@@ -112,52 +112,52 @@ export class RequestRows {
       ['doubles', DOUBLE.count],
       ['words', WORD.count],
     ] as const) {
-      const arrays = this.#chunks.map((chunk) => chunk[kind]);
+      const arrays = this.#blocks.map((block) => block[kind]);
       for (let field = 0; field < fields; field++) {
         for (let index = 0; index < sources.length; index++) {
           const from = skipped + sources[index]!;
-          scratch[index] = arrays[from >> CHUNK_BITS]![(from & (CHUNK_ROWS - 1)) * fields + field]!;
+          scratch[index] = arrays[from >> BLOCK_BITS]![(from & (BLOCK_ROWS - 1)) * fields + field]!;
         }
         for (let index = 0, to = skipped; index < sources.length; index++, to++) {
-          arrays[to >> CHUNK_BITS]![(to & (CHUNK_ROWS - 1)) * fields + field] = scratch[index]!;
+          arrays[to >> BLOCK_BITS]![(to & (BLOCK_ROWS - 1)) * fields + field] = scratch[index]!;
         }
       }
     }
-    for (const [index, chunk] of this.#chunks.entries()) {
-      chunk.locationMin = lowestLocation(chunk, Math.min(CHUNK_ROWS, this.#end - this.#base - index * CHUNK_ROWS));
+    for (const [index, block] of this.#blocks.entries()) {
+      block.locationMin = lowestLocation(block, Math.min(BLOCK_ROWS, this.#end - this.#base - index * BLOCK_ROWS));
     }
   }
 
   /**
    * Returns the first row from `from` on that is not deleted and whose location is below `locationEnd`, or `end`. Skips
-   * chunks without such a row, so that compacting a segment does not read every row.
+   * blocks without such a row, so that compacting a segment does not read every row.
    */
   nextBelow(locationEnd: number, from: number): number {
     const end = this.#end - this.#base;
     let index = Math.max(from, this.#first) - this.#base;
     while (index < end) {
-      const chunk = this.#chunks[index >> CHUNK_BITS]!;
-      const start = index & ~(CHUNK_ROWS - 1);
-      if (chunk.locationMin < locationEnd) {
-        const rows = Math.min(CHUNK_ROWS, end - start);
+      const block = this.#blocks[index >> BLOCK_BITS]!;
+      const start = index & ~(BLOCK_ROWS - 1);
+      if (block.locationMin < locationEnd) {
+        const rows = Math.min(BLOCK_ROWS, end - start);
         for (let at = index - start; at < rows; at++)
-          if (locationAt(chunk, at) < locationEnd) return this.#base + start + at;
-        chunk.locationMin = lowestLocation(chunk, rows);
+          if (locationAt(block, at) < locationEnd) return this.#base + start + at;
+        block.locationMin = lowestLocation(block, rows);
       }
-      index = start + CHUNK_ROWS;
+      index = start + BLOCK_ROWS;
     }
     return this.#end;
   }
 }
 
-function lowestLocation(chunk: Chunk, rows: number): number {
+function lowestLocation(block: RowBlock, rows: number): number {
   let lowest = Number.POSITIVE_INFINITY;
-  for (let at = 0; at < rows; at++) lowest = Math.min(lowest, locationAt(chunk, at));
+  for (let at = 0; at < rows; at++) lowest = Math.min(lowest, locationAt(block, at));
   return lowest;
 }
 
 /** Infinity for a deleted row. */
-function locationAt({ doubles, words }: Chunk, at: number): number {
+function locationAt({ doubles, words }: RowBlock, at: number): number {
   const isDeleted = words[at * WORD.count + WORD.bytes] === 0;
   return isDeleted ? Number.POSITIVE_INFINITY : doubles[at * DOUBLE.count + DOUBLE.location]!;
 }

@@ -1,21 +1,21 @@
 /** Consecutive complete frames with verified checksums, starting at the beginning of `buffer`. */
-export interface Chunk {
+export interface FrameBlock {
   readonly buffer: Uint8Array;
   readonly view: DataView;
-  /** The frames' range in the file. An empty chunk marks the end of a segment. */
+  /** The frames' range in the file. An empty block marks the end of a segment. */
   start: number;
   end: number;
 }
 
 /**
- * Indexes of the 32-bit control cells that follow the chunks. From `bounds` on, each chunk has a start and an end cell.
+ * Indexes of the 32-bit control cells that follow the blocks. From `bounds` on, each block has a start and an end cell.
  */
 const CELL = { nextSegment: 0, filled: 1, freed: 2, stopped: 3, bounds: 4 } as const;
 
 interface RingSize {
-  readonly chunks: number;
+  readonly blocks: number;
   /** A multiple of 8. */
-  readonly chunkBytes: number;
+  readonly blockBytes: number;
 }
 
 /** The shared memory from which each thread constructs its side of the ring. */
@@ -24,26 +24,26 @@ export interface RingMemory extends RingSize {
 }
 
 export function ringMemory(size: RingSize): RingMemory {
-  const cellsBytes = (CELL.bounds + 2 * size.chunks) * Int32Array.BYTES_PER_ELEMENT;
-  return { ...size, shared: new SharedArrayBuffer(size.chunks * size.chunkBytes + cellsBytes) };
+  const cellsBytes = (CELL.bounds + 2 * size.blocks) * Int32Array.BYTES_PER_ELEMENT;
+  return { ...size, shared: new SharedArrayBuffer(size.blocks * size.blockBytes + cellsBytes) };
 }
 
 /**
- * A single-producer, single-consumer ring that passes chunks between threads without copying. One thread owns a chunk
+ * A single-producer, single-consumer ring that passes blocks between threads without copying. One thread owns a block
  * at a time.
  */
-export class ChunkRing {
+export class BlockRing {
   readonly #cells: Int32Array;
   readonly #bounds: Uint32Array;
-  readonly #chunks: readonly Chunk[];
+  readonly #blocks: readonly FrameBlock[];
 
-  constructor({ shared, chunks, chunkBytes }: RingMemory) {
-    this.#cells = new Int32Array(shared, chunks * chunkBytes, CELL.bounds);
+  constructor({ shared, blocks, blockBytes }: RingMemory) {
+    this.#cells = new Int32Array(shared, blocks * blockBytes, CELL.bounds);
     this.#bounds = new Uint32Array(shared, this.#cells.byteOffset + this.#cells.byteLength);
-    this.#chunks = Array.from({ length: chunks }, (_, index) => {
-      const at = index * chunkBytes;
-      const buffer = new Uint8Array(shared, at, chunkBytes);
-      return { buffer, view: new DataView(shared, at, chunkBytes), start: 0, end: 0 };
+    this.#blocks = Array.from({ length: blocks }, (_, index) => {
+      const at = index * blockBytes;
+      const buffer = new Uint8Array(shared, at, blockBytes);
+      return { buffer, view: new DataView(shared, at, blockBytes), start: 0, end: 0 };
     });
   }
 
@@ -57,39 +57,39 @@ export class ChunkRing {
     return Atomics.compareExchange(this.#cells, CELL.nextSegment, index, index + 1) === index;
   }
 
-  /** Producer: waits for a free chunk, and returns the same one until `publish`. Returns `undefined` once stopped. */
-  nextFree(): Chunk | undefined {
+  /** Producer: waits for a free block, and returns the same one until `publish`. Returns `undefined` once stopped. */
+  nextFree(): FrameBlock | undefined {
     const filled = Atomics.load(this.#cells, CELL.filled);
-    if (!this.isStopped) this.#waitWhile(CELL.freed, filled - this.#chunks.length, Number.POSITIVE_INFINITY);
-    return this.isStopped ? undefined : this.#chunks[filled % this.#chunks.length];
+    if (!this.isStopped) this.#waitWhile(CELL.freed, filled - this.#blocks.length, Number.POSITIVE_INFINITY);
+    return this.isStopped ? undefined : this.#blocks[filled % this.#blocks.length];
   }
 
-  /** Whether more than half of the chunks are waiting for the consumer. */
+  /** Whether more than half of the blocks are waiting for the consumer. */
   get isOverHalfFull(): boolean {
-    return Atomics.load(this.#cells, CELL.filled) - Atomics.load(this.#cells, CELL.freed) > this.#chunks.length / 2;
+    return Atomics.load(this.#cells, CELL.filled) - Atomics.load(this.#cells, CELL.freed) > this.#blocks.length / 2;
   }
 
   publish(start: number, end: number): void {
-    this.#bounds.set([start, end], 2 * (Atomics.load(this.#cells, CELL.filled) % this.#chunks.length));
+    this.#bounds.set([start, end], 2 * (Atomics.load(this.#cells, CELL.filled) % this.#blocks.length));
     this.#increment(CELL.filled);
   }
 
   /**
-   * Consumer: waits for a filled chunk, and returns the same one until `free`. Returns `undefined` on timeout or once
+   * Consumer: waits for a filled block, and returns the same one until `free`. Returns `undefined` on timeout or once
    * stopped.
    */
-  oldest(waitMs: number): Chunk | undefined {
+  oldest(waitMs: number): FrameBlock | undefined {
     const freed = Atomics.load(this.#cells, CELL.freed);
     if (this.isStopped || !this.#waitWhile(CELL.filled, freed, waitMs)) return undefined;
-    const index = freed % this.#chunks.length;
-    const chunk = this.#chunks[index]!;
-    chunk.start = this.#bounds[2 * index]!;
-    chunk.end = this.#bounds[2 * index + 1]!;
-    return chunk;
+    const index = freed % this.#blocks.length;
+    const block = this.#blocks[index]!;
+    block.start = this.#bounds[2 * index]!;
+    block.end = this.#bounds[2 * index + 1]!;
+    return block;
   }
 
   /**
-   * Consumer: frees the oldest chunk. Waking the producer is costly, so it is woken only once the ring is half empty.
+   * Consumer: frees the oldest block. Waking the producer is costly, so it is woken only once the ring is half empty.
    */
   free(): void {
     Atomics.add(this.#cells, CELL.freed, 1);

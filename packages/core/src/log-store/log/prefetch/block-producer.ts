@@ -1,7 +1,7 @@
 import type { LogFile } from '../disk/file-system.js';
 import { crc32c } from '../format/crc32c.js';
 import { decodeFrameHeader, FRAME_HEADER_BYTES, frameBytes } from '../format/frame-codec.js';
-import type { Chunk, ChunkRing } from './chunk-ring.js';
+import type { BlockRing, FrameBlock } from './block-ring.js';
 
 export interface PrefetchSource {
   readonly files: readonly string[];
@@ -14,7 +14,7 @@ export interface PrefetchSource {
  * The producer side of `Prefetch`: fills the ring with checksum-verified frames until every segment is claimed or the
  * ring is stopped.
  */
-export function produceChunks(ring: ChunkRing, { files, framesAt, open }: PrefetchSource): void {
+export function produceBlocks(ring: BlockRing, { files, framesAt, open }: PrefetchSource): void {
   for (let index = ring.beginNextSegment(); index < files.length; index = ring.beginNextSegment()) {
     if (ring.isStopped) return;
     try {
@@ -26,13 +26,13 @@ export function produceChunks(ring: ChunkRing, { files, framesAt, open }: Prefet
   }
 }
 
-/** Publishes frames up to the first one that is invalid or larger than a chunk, then closes the file. */
-function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring: ChunkRing): void {
+/** Publishes frames up to the first one that is invalid or larger than a block, then closes the file. */
+function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring: BlockRing): void {
   try {
     let position = framesAt;
-    for (let chunk = ring.nextFree(); chunk !== undefined; chunk = ring.nextFree()) {
-      const length = file.read(chunk.buffer, position);
-      const verified = verifiedBytes(chunk, length);
+    for (let block = ring.nextFree(); block !== undefined; block = ring.nextFree()) {
+      const length = file.read(block.buffer, position);
+      const verified = verifiedBytes(block, length);
       if (verified === 0) return;
       ring.publish(position, position + verified);
       position += verified;
@@ -42,8 +42,8 @@ function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring:
   }
 }
 
-/** Returns the length of the chunk's prefix that consists of complete frames with valid checksums. */
-function verifiedBytes({ buffer, view }: Chunk, length: number): number {
+/** Returns the length of the block's prefix that consists of complete frames with valid checksums. */
+function verifiedBytes({ buffer, view }: FrameBlock, length: number): number {
   let at = 0;
   while (at + FRAME_HEADER_BYTES <= length) {
     const header = decodeFrameHeader(buffer, view, at);
