@@ -6,7 +6,7 @@ import { eligibleStates, eventOf, filterOf } from './bulk-plan.js';
 import { type OperationRecord, RECORD_FORMAT } from './operation-record.js';
 
 /** The jobs of one store call, and where the operation continues after it. */
-export interface Batch {
+export interface OperationSlice {
   readonly ids: readonly JobId[];
   readonly next: OperationRecord['at'];
 }
@@ -20,7 +20,7 @@ export async function batchSource(
   operation: OperationRecord,
   limit: number,
   signal: AbortSignal,
-): Promise<(record: OperationRecord) => Promise<Batch | undefined>> {
+): Promise<(record: OperationRecord) => Promise<OperationSlice | undefined>> {
   const filter = eventOf(operation) === 'redrive' ? filterOf(operation) : undefined;
   if (filter === undefined) return (record) => nextBatch(store, record, limit);
   const left = (
@@ -30,7 +30,7 @@ export async function batchSource(
 }
 
 /** Up to `limit` candidates. The store skips those that changed after the plan. `undefined` when none are left. */
-async function nextBatch(store: JobStore, record: OperationRecord, limit: number): Promise<Batch | undefined> {
+async function nextBatch(store: JobStore, record: OperationRecord, limit: number): Promise<OperationSlice | undefined> {
   const { selection } = record;
   const batch =
     'ids' in selection
@@ -83,7 +83,7 @@ function batchOfIds(
   { at: { step }, missing }: OperationRecord,
   all: readonly JobId[],
   limit: number,
-): Batch | undefined {
+): OperationSlice | undefined {
   const unknown = new Set(missing);
   const ids = [...new Set(all)].filter((id) => !unknown.has(id)).slice(step, step + limit);
   return ids.length === 0 ? undefined : { ids, next: { step: step + ids.length } };
@@ -94,7 +94,7 @@ async function batchOfFilter(
   record: OperationRecord,
   planned: JobFilter,
   limit: number,
-): Promise<Batch | undefined> {
+): Promise<OperationSlice | undefined> {
   const { step } = record.at;
   const filter = stepFilters(record, planned)[step];
   if (filter === undefined) return undefined;

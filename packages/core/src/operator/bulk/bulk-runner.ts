@@ -21,7 +21,7 @@ import { JobRetry } from '../../steps/retry/job-retry.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import type { JobContext } from '../../worker/handler.js';
 import { actingPerson, actionOrigin } from '../audit/acting-person.js';
-import { type Batch, batchSource, resumedRecord } from './bulk-batches.js';
+import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf } from './bulk-plan.js';
 import { isOver, type OperationRecord } from './operation-record.js';
@@ -174,7 +174,7 @@ export class BulkRunner {
   }
 
   /** @returns the progress after the batch, which is saved with the next one */
-  async #apply(record: OperationRecord, { ids, next }: Batch, change: Change): Promise<OperationRecord> {
+  async #apply(record: OperationRecord, { ids, next }: OperationSlice, change: Change): Promise<OperationRecord> {
     if (ids.length === 0) return { ...record, at: next };
     await this.#operations.save({ ...record, inFlight: ids });
     const by = actionOrigin(actingPerson(record, record.reason));
