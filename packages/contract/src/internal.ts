@@ -37,6 +37,13 @@ export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
 export { memoizeRecent } from './rules/memoize.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
+export {
+  isExplicit,
+  OPTIONS_HEADER,
+  RECORDED_OPTIONS,
+  visibleHeaders,
+  withVisibleHeaders,
+} from './rules/options-header.js';
 export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { readPages } from './rules/read-pages.js';

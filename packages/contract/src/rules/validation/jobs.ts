@@ -3,6 +3,7 @@ import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { Backoff, BackoffOptions, Dedupe, JobHeaders, NewJob, Payload } from '../../job.js';
 import { integerRange, type JobLabel, jobLabel, mustBe, oneOf, unknownOption } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { OPTIONS_HEADER, OPTIONS_HEADER_LENGTH_MAX } from '../options-header.js';
 import { bytesBeyond, nameProblem, payloadProblem, textProblem, tooLarge } from './text.js';
 
 /** Defaults for the options of `NewJob`. */
@@ -80,8 +81,10 @@ function headerBytes(jobs: readonly NewJob[]): number {
   let bytes = 0;
   for (const job of jobs) {
     if (typeof job?.headers !== 'object' || job.headers === null) continue;
-    for (const [name, value] of Object.entries(job.headers))
-      bytes += 3 * (name.length + (typeof value === 'string' ? value.length : 0));
+    for (const [name, value] of Object.entries(job.headers)) {
+      const length = typeof value === 'string' ? value.length : 0;
+      if (name !== OPTIONS_HEADER || length > OPTIONS_HEADER_LENGTH_MAX) bytes += 3 * (name.length + length);
+    }
   }
   return bytes;
 }

@@ -4,6 +4,7 @@ import type { Backoff, NewJob } from '../../job.js';
 import type { AckOptions, EnqueueOptions, PassedJob } from '../../job-store.js';
 import { DEFAULT_COST } from '../limiting/limits-in-force.js';
 import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { visibleHeaders } from '../options-header.js';
 import { checkText } from './calls.js';
 import { checkedDedupe, checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from './jobs.js';
 
@@ -59,7 +60,7 @@ export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): 
 
 /**
  * Hashes the validated jobs of an enqueue call to 16 bytes, in hexadecimal. An omitted option hashes like its default,
- * and trace headers are ignored.
+ * and trace headers and the options header are ignored.
  *
  * Fingerprints are persisted, so a new job option must not change the hash of jobs that do not use it.
  * @param asPassed See `StoreEnqueueOptions`.
@@ -123,7 +124,8 @@ function isSameShape(one: GivenShape, other: GivenShape): boolean {
 
 /** The rest of the terms, up to the closing brace. `JSON.stringify` omits undefined values. */
 function ownTermsOf(job: NewJob, { timeoutMs }: PassedJob, index: number): string {
-  const { delayMs, runAtMs, expiresInMs, headers, group, cost } = job;
+  const { delayMs, runAtMs, expiresInMs, group, cost } = job;
+  const headers = visibleHeaders(job);
   const anyTerm = delayMs ?? runAtMs ?? expiresInMs ?? timeoutMs ?? headers ?? job.dedupe ?? group ?? cost;
   if (anyTerm === undefined) return NO_TERMS;
   const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
