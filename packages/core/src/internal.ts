@@ -5,6 +5,7 @@ export { JobDependencies } from './flows/job-dependencies.js';
 export { checkHistoryAge, startRecentWork } from './history/start-history.js';
 export { LimitTable } from './limits/limit-table.js';
 export { jobWith } from './options/job-options.js';
+export { completeJob, mergedDefaults } from './queue-rules/job-defaults.js';
 export { hasPublishedRules } from './queue-rules/published-rules.js';
 export { type DeclaredRules, QueueRules } from './queue-rules/queue-rules.js';
 export {

@@ -2,7 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openLogStore, Queue } from '@holdfast/core';
-import { beforeEach, expect, it } from 'vitest';
+import { Logger } from '@nestjs/common';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { getQueueToken, HoldfastModule, logStore, Process, Processor, richCodec, Scheduled } from '../src/index.js';
 import { startApp } from './start-app.js';
 
@@ -47,6 +48,26 @@ it.each([
   await start();
   const dashboard = await boot({}, ROOT);
   expect([await dashboard.add(), await addFromScript()]).toMatchObject([ONCE.defaults, ONCE.defaults]);
+});
+
+it('publishes which defaults the queue itself declares', async () => {
+  await (await boot({ defaults: { timeoutMs: 500 } }, ROOT, [Payouts])).close();
+  for (const job of [await addFromScript(), await (await boot({}, ROOT)).add()]) {
+    expect(job).toMatchObject({ maxAttempts: 7, timeoutMs: 500, headers: { 'holdfast-options': 'timeoutMs' } });
+  }
+});
+
+it.each([
+  [{}, ONCE, 1],
+  [{ defaults: { priority: 2 } }, ONCE, 1],
+  [{}, ROOT, 0],
+  [ROOT, ONCE, 0],
+])("warns if a worker's forRoot overrides a producer's: queue %j, producer %j", async (settings, root, count) => {
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  await (await boot(settings, ROOT, [Payouts])).close();
+  expect(await (await boot({}, root)).add()).toMatchObject(ROOT.defaults);
+  expect(warn.mock.calls.filter(([line]) => line.includes('defaults.maxAttempts'))).toHaveLength(count);
 });
 
 it("a worker without defaults keeps a running producer's", async () => {

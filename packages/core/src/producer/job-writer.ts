@@ -9,6 +9,7 @@ import { checkLimitSupport } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type JobDefaults, type JobOptions, jobWith } from '../options/job-options.js';
+import { completeJob } from '../queue-rules/job-defaults.js';
 import { comparablePayload, draftedForms } from '../queue-rules/passed-jobs.js';
 import type { RuleFollower } from '../queue-rules/rule-table.js';
 import { followRules } from '../queue-rules/start-rule-follower.js';
@@ -74,7 +75,7 @@ export class JobWriter<Transaction> {
     const payload = isEncoded
       ? job.payload
       : encodePayload(followedCodec, defaultCodec.decode(job.payload), index, path);
-    return changed(job, payload, this.#ownDefaults ?? defaults);
+    return completeJob(job, payload, this.#ownDefaults ?? defaults, this.ownCodec ?? followedCodec);
   }
 
   #passed(job: NewJob, value: unknown): NewJob {

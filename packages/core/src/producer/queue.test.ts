@@ -24,7 +24,8 @@ it("stores the payload as JSON, and lets job options override the queue's defaul
   const result = await queue.enqueue('send', { orderId: 'o-1' }, { maxAttempts: null, delayMs: 5 });
   expect(result).toEqual({ id: await harness.id(0), state: 'scheduled', outcome: 'created' });
   const stored = { queue: 'receipts', name: 'send', payload: '{"orderId":"o-1"}' };
-  expect(harness.submitted[0]).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5 });
+  const headers = { 'holdfast-options': 'maxAttempts' };
+  expect(harness.submitted[0]).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5, headers });
 });
 
 it('treats an undefined option as absent', async () => {

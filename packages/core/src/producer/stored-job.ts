@@ -1,4 +1,5 @@
 import type { JobDetail, ScheduleDefinition } from '@holdfast/contract';
+import { withVisibleHeaders } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
 import { withBullWarnings } from '../options/bull-leftovers.js';
@@ -22,7 +23,7 @@ export type NamedStoredJob<Jobs, Name extends keyof Jobs> = {
 
 /** @throws the codec's error if it cannot decode the payload or result */
 export function toStoredJob<T>(detail: JobDetail, codec: PayloadCodec, store: object): StoredJob<T> {
-  const { payload, result, progress, ...rest } = detail;
+  const { payload, result, progress, ...rest } = withVisibleHeaders(detail);
   const reported = progress === undefined ? {} : { progress: parseWithTypes(progress) };
   const stored = { ...rest, ...reported, payload: codec.decode(payload) as T };
   return withBullWarnings(result === undefined ? stored : { ...stored, result: codec.decode(result) }, store);
@@ -33,5 +34,8 @@ export function withDecodedPayload<T, Stored extends ScheduleDefinition>(
   schedule: Stored,
   codec: PayloadCodec,
 ): Omit<Stored, 'job'> & Pick<ScheduleDefinition<T>, 'job'> {
-  return { ...schedule, job: { ...schedule.job, payload: codec.decode(schedule.job.payload) as T } };
+  return {
+    ...schedule,
+    job: { ...withVisibleHeaders(schedule.job), payload: codec.decode(schedule.job.payload) as T },
+  };
 }

@@ -6,6 +6,7 @@ import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 import type { CodecProfile } from '../codecs/codec-profile.js';
 import type { JobDefaults } from '../options/job-options.js';
 import { chunksOf } from '../runtime/chunks.js';
+import { mergedDefaults, queuePartOf } from './job-defaults.js';
 
 export type RuleStore = Partial<Pick<JobStore, 'capabilities' | 'entries' | 'commit'>>;
 
@@ -49,11 +50,16 @@ export async function hasPublishedRules(store: RuleStore, queue: string): Promis
 }
 
 function parse(entry: Entry | undefined): PublishedRules {
-  const { format, id, readsJson, ...rest } = JSON.parse(entry?.value ?? '{}');
-  return { ...rest, codec: format && { format, id, readsJson } };
+  const { format, id, readsJson, defaults, queueDefaults, ...rest } = JSON.parse(entry?.value ?? '{}');
+  return {
+    ...rest,
+    codec: format && { format, id, readsJson },
+    defaults: defaults && mergedDefaults(defaults, queueDefaults),
+  };
 }
 
 function stringify({ codec, defaults, isProducerCodec, isProducerDefaults }: PublishedRules): string {
   const { format, id, readsJson } = codec ?? {};
-  return JSON.stringify({ format, id, readsJson, defaults, isProducerCodec, isProducerDefaults });
+  const queueDefaults = queuePartOf(defaults);
+  return JSON.stringify({ format, id, readsJson, defaults, queueDefaults, isProducerCodec, isProducerDefaults });
 }

@@ -13,6 +13,7 @@ import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { readOr } from '../errors/error-cause.js';
 import { type JobDefaults, jobWith } from '../options/job-options.js';
+import { completeJob, mergedDefaults } from './job-defaults.js';
 import type { PublishedRules } from './published-rules.js';
 
 /** What the workers and registrations of this process set. It takes precedence over what is published. */
@@ -55,7 +56,7 @@ export class QueueRules {
     this.localCodec = codec ?? (profile && BUILT_IN_CODECS[profile.format]);
     this.followedCodec = profile && convertsJson(profile) ? (this.localCodec ?? this.#substitute()) : defaultCodec;
     this.defaults =
-      declared.defaults ?? (rootDefaults ? { ...rootDefaults, ...published.defaults } : published.defaults);
+      declared.defaults ?? (rootDefaults ? mergedDefaults(rootDefaults, published.defaults) : published.defaults);
     this.declared = declared;
     this.#ownCodec = codec;
     this.#warn = warn;
@@ -74,11 +75,9 @@ export class QueueRules {
 
   /** Converts a job from outside the application. @throws the errors of `storedPayload` */
   async apply(job: NewJob, wasStored = false): Promise<NewJob> {
-    return this.withDefaults({ ...job, payload: await this.storedPayload(job.name, job.payload, wasStored) });
-  }
-
-  withDefaults({ queue, name, payload, ...options }: NewJob): NewJob {
-    return jobWith({ queue, name, payload }, options, this.defaults);
+    const { queue, name } = job;
+    const payload = await this.storedPayload(name, job.payload, wasStored);
+    return completeJob(jobWith({ queue, name, payload }, job), payload, this.defaults, this.localCodec, wasStored);
   }
 
   /**

@@ -1,9 +1,13 @@
 /** Decides which of the applications that register a queue publishes its codec and defaults. */
 
+import { isDeepStrictEqual } from 'node:util';
+import { describedValue } from '@holdfast/contract/rules';
 import { profileOf } from '../codecs/codec-profile.js';
 import type { JobDefaults } from '../options/job-options.js';
+import { queuePartOf } from '../queue-rules/job-defaults.js';
 import type { PublishedRules, RuleStore } from '../queue-rules/published-rules.js';
 import { declaredRules, syncRules } from '../queue-rules/rule-table.js';
+import { warnOnce } from '../runtime/warn-once.js';
 import { type Announcement, latestFirst } from './announcements.js';
 
 export interface QueueRegistration {
@@ -39,11 +43,24 @@ export function publishRegistrations(
       return claimed > precedence || (claimed === precedence && (isLater || defaults === undefined));
     });
     const setsCodec = codec && (isProcessed || stored.isProducerCodec !== false);
-    return {
-      ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }),
-      ...(!yields && defaultsChange(registration, stored)),
-    };
+    const change = yields ? {} : defaultsChange(registration, stored);
+    if (!('defaults' in change)) warnOfIgnoredRoot(store, queue, stored.defaults);
+    return { ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }), ...change };
   });
+}
+
+/** The published `forRoot` of another application takes precedence over that of one that only names the queue. */
+function warnOfIgnoredRoot(store: RuleStore, queue: string, published: JobDefaults = {}): void {
+  const { defaults, rootDefaults = {} } = declaredRules(store, queue);
+  if (defaults !== undefined) return;
+  for (const option of Object.keys(published) as (keyof JobDefaults)[]) {
+    const own = JSON.stringify(rootDefaults[option]);
+    if (!own || option in queuePartOf(published)! || isDeepStrictEqual(JSON.parse(own), published[option])) continue;
+    const message =
+      `forRoot sets defaults.${option} to ${own}, but jobs of the queue ${describedValue(queue)} get ` +
+      `${JSON.stringify(published[option])}, which another application has published. Set the option in registerQueue.`;
+    warnOnce(store, 'defaults', message);
+  }
 }
 
 function precedenceOf({ hasOwnDefaults, isProcessed }: QueueRegistration): number {
@@ -54,7 +71,7 @@ function precedenceOf({ hasOwnDefaults, isProcessed }: QueueRegistration): numbe
 function defaultsChange(registration: QueueRegistration, stored: PublishedRules): PublishedRules {
   const { defaults, hasOwnDefaults, isProcessed } = registration;
   if (isProcessed) return { defaults, isProducerDefaults: false };
-  if (JSON.stringify(defaults) === JSON.stringify(stored.defaults)) return {};
+  if (JSON.stringify(defaults) === JSON.stringify(stored.defaults)) return hasOwnDefaults ? { defaults } : {};
   const isReplaceable = stored.isProducerDefaults ?? stored.defaults === undefined;
   return hasOwnDefaults || isReplaceable ? { defaults, isProducerDefaults: true } : {};
 }

@@ -5,9 +5,10 @@ import {
   type BackoffOptions,
   InvalidArgumentError,
   InvalidJobError,
+  type LeasedJob,
   RetryAfter,
 } from '@holdfast/contract';
-import { hashOf } from '@holdfast/contract/internal';
+import { hashOf, isExplicit } from '@holdfast/contract/internal';
 import { backoffMs, checkInteger, checkKeys, type JobShape, STORE_LIMITS, shapeOfJob } from '@holdfast/contract/rules';
 import { isUnrecoverable } from '../errors/handler-errors.js';
 import type { StepOptions } from './step.js';
@@ -32,6 +33,8 @@ export interface StepPolicy {
   readonly retries: RetryPolicy | undefined;
   readonly timeoutMs: number | undefined;
   readonly isDefaultTimeout: boolean;
+  /** Whether the step has a backoff, but inherits a single attempt. */
+  readonly ignoresBackoff: boolean;
 }
 
 interface RetryPolicy {
@@ -48,23 +51,26 @@ export function policyOf(options: StepOptions, settings: StepSettings, jobAttemp
   const { defaults } = settings;
   const { maxAttempts = defaults?.maxAttempts, backoff = defaults?.backoff, timeoutMs = defaults?.timeoutMs } = options;
   const hasOwnAttempts = defaults !== undefined || maxAttempts !== undefined || backoff !== undefined;
-  const attempts = maxAttempts === undefined ? inherited('maxAttempts', jobAttempts, settings) : maxAttempts;
+  const attempts = maxAttempts === undefined ? jobAttempts : maxAttempts;
   const retryOnError = settings.retryOnError || maxAttempts !== undefined;
   return {
     retries: hasOwnAttempts ? { maxAttempts: attempts ?? Number.MAX_SAFE_INTEGER, retryOnError, backoff } : undefined,
     timeoutMs: timeoutMs ?? undefined,
     isDefaultTimeout: options.timeoutMs === undefined,
+    ignoresBackoff: backoff !== undefined && maxAttempts === undefined && attempts === 1,
   };
 }
 
-/** A job does not store where its options came from, so one that equals the root default counts as that default. */
+/** An option that equals the root default counts as that default, unless the job records it as explicit. */
 export function inherited<Option extends keyof Retries>(
   option: Option,
   ofJob: Retries[Option],
   { root }: StepSettings,
+  job: Pick<LeasedJob, 'headers'>,
 ): Retries[Option] {
   const ofSteps = root.steps[option] as Retries[Option] | undefined;
-  return ofSteps !== undefined && isDeepStrictEqual(ofJob, root.jobs[option]) ? ofSteps : ofJob;
+  if (ofSteps === undefined || isExplicit(job, option)) return ofJob;
+  return isDeepStrictEqual(ofJob, root.jobs[option]) ? ofSteps : ofJob;
 }
 
 export function afterFailure(thrown: unknown, failures: number, { retries }: StepPolicy): AfterFailure {

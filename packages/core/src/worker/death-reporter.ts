@@ -7,12 +7,12 @@ import {
   readDeathCopy,
 } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
-import { readPayload } from '../codecs/read-payload.js';
 import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from '../deaths/death-table.js';
 import { type DeathRecipient, DeathWatch } from '../deaths/death-watch.js';
 import { fromJobError } from '../errors/job-error.js';
 import { endsWithin, pause, retryPauseMs } from '../runtime/delays.js';
 import { type Membership, SharedServices } from '../runtime/shared-services.js';
+import { readPayload } from './read-payload.js';
 import type { EndParts } from './run-end.js';
 import { toEventJob, type WorkerEvent } from './worker-events.js';
 import type { WorkerPlan } from './worker-options.js';
@@ -170,7 +170,7 @@ async function eventOf(
   plan: Plan,
 ): Promise<WorkerEvent<'dead'>> {
   const { headers, timeoutMs } = stored ?? {};
-  const payload = stored && (await readPayload({ name: job.name, payload: stored.payload }, plan));
+  const payload = stored && (await readPayload({ ...job, ...stored }, plan));
   const failure = fromJobError(error);
   return {
     job: toEventJob(

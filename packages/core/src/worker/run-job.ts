@@ -7,7 +7,7 @@ import {
   type Payload,
   PayloadUnsupportedError,
 } from '@holdfast/contract';
-import { invalidArgument, payloadProblem, tooLarge } from '@holdfast/contract/internal';
+import { invalidArgument, payloadProblem, tooLarge, visibleHeaders } from '@holdfast/contract/internal';
 import { SCHEDULE_HEADER, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
@@ -23,6 +23,7 @@ import type { Job, StepHandler } from './handler.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseRenewer } from './lease-renewer.js';
 import { LostResult, type Outcome, outcomeOfThrow, type Timeout } from './outcome.js';
+import { decodePayload } from './read-payload.js';
 import type { RerunThrottle } from './rerun-throttle.js';
 import { type EndParts, RunEnd } from './run-end.js';
 import type { Runaways } from './runaways.js';
@@ -98,7 +99,7 @@ function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outco
   const { leased } = run;
   let job: Job;
   try {
-    job = toJob(leased, parts.codec.decode(leased.payload), parts.store);
+    job = toJob(leased, decodePayload(leased, parts.codec, parts.store), parts.store);
     if (parts.schemas === undefined) run.eventJob.payload = job.payload;
   } catch (thrown) {
     // A retry would fail to decode the same bytes.
@@ -214,7 +215,8 @@ class HandlerJob extends WithBullWarnings implements Job {
 }
 
 function toJob(leased: LeasedJob, payload: unknown, store: object): Job {
-  const { timeoutMs, headers, group } = leased;
+  const { timeoutMs, group } = leased;
+  const headers = visibleHeaders(leased);
   const job: Writable<Job> = new HandlerJob(leased, payload, store);
   // A spread would be slow: see `jobWith`.
   if (timeoutMs !== undefined) job.timeoutMs = timeoutMs;

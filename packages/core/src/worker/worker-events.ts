@@ -1,4 +1,5 @@
 import type { Hold, LeasedJob, SettleResult } from '@holdfast/contract';
+import { visibleHeaders } from '@holdfast/contract/internal';
 import { BULL_PROPERTIES, warnOfBullProperty } from '../options/bull-leftovers.js';
 import type { JobMap, JobName } from '../options/job-options.js';
 import type { Emitter } from '../runtime/emitter.js';
@@ -62,7 +63,8 @@ class Job {
 export function toEventJob(facts: JobFacts, payload: unknown, store: object): EventJob {
   const job: Writable<EventJob> = new Job(facts, payload, store);
   if (facts.timeoutMs !== undefined) job.timeoutMs = facts.timeoutMs;
-  if (facts.headers !== undefined) job.headers = facts.headers;
+  const headers = visibleHeaders(facts);
+  if (headers !== undefined) job.headers = headers;
   if (facts.backoffName !== undefined) job.backoffName = facts.backoffName;
   if (facts.noticeTag !== undefined) job.noticeTag = facts.noticeTag;
   if (facts.group !== undefined) job.group = facts.group;

@@ -7,7 +7,7 @@ import {
   type LimitStore,
   type WorkerName,
 } from '@holdfast/contract';
-import { checkBoolean } from '@holdfast/contract/internal';
+import { checkBoolean, isExplicit } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
@@ -162,7 +162,10 @@ export function planWorker<Jobs extends object>(
     onClose: options.onClose ?? (async () => {}),
     ...run,
     retryOnError,
-    timeoutMsOf: ({ timeoutMs }) => (timeoutMs === undefined || timeoutMs === overriddenMs ? run.timeoutMs : timeoutMs),
+    timeoutMsOf(job) {
+      const { timeoutMs = run.timeoutMs } = job;
+      return timeoutMs === overriddenMs && !isExplicit(job, 'timeoutMs') ? run.timeoutMs : timeoutMs;
+    },
     steps: planSteps(options.steps, retryOnError, root),
     graceMs: checkedGrace(graceMs),
   };

@@ -8,7 +8,6 @@ import {
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
-import { readPayload } from '../codecs/read-payload.js';
 import { asError } from '../errors/error-cause.js';
 import type { JobMap } from '../options/job-options.js';
 import { declaredRules } from '../queue-rules/rule-table.js';
@@ -30,6 +29,7 @@ import { Lanes } from './lanes.js';
 import { LeaseGuard } from './lease-guard.js';
 import { LeaseRenewer } from './lease-renewer.js';
 import { namedDelayMs } from './named-backoff.js';
+import { readPayload } from './read-payload.js';
 import { RerunThrottle } from './rerun-throttle.js';
 import { type RunParts, runJob } from './run-job.js';
 import { type Runaway, Runaways } from './runaways.js';

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { defaultCodec, type JobDefaults, type Queue } from '@holdfast/core';
-import { type DeclaredRules, declareRules } from '@holdfast/core/internal';
+import { type DeclaredRules, declareRules, mergedDefaults } from '@holdfast/core/internal';
 import { QueueConflictError } from '../holdfast.errors.js';
 import { type QueueSettings } from '../holdfast-options.js';
 import { ApplicationQueue } from './application-queue.js';
@@ -46,7 +46,7 @@ export class RegisteredQueue {
     const own: QueueSettings = Object.fromEntries([...this.#values].map(([setting, { value }]) => [setting, value]));
     if (this.#rootDefaults === undefined) return own;
     const overrides = Object.entries(own.defaults ?? {}).filter(([, value]) => value !== undefined);
-    return { ...own, defaults: { ...this.#rootDefaults, ...Object.fromEntries(overrides) } };
+    return { ...own, defaults: mergedDefaults(this.#rootDefaults, Object.fromEntries(overrides)) };
   }
 
   /** For a part that no registration sets, the queue follows what other applications have published. */

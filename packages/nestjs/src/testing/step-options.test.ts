@@ -37,6 +37,9 @@ it.each([
   [{ processor: { steps: false } }, [0, 50, 100, 150]],
   [{ queue: { defaults: { backoff: fixed(30) } } }, [0, 30, 60]],
   [{ job: { maxAttempts: 1 } }, [0]],
+  [{ job: { maxAttempts: 4 } }, [0, 100, 200, 300]],
+  [{ job: { backoff: fixed(50) } }, [0, 50, 100]],
+  [{ queue: { defaults: { maxAttempts: 4 } } }, [0, 100, 200, 300]],
 ])('retries a step by the nearest setting: %j', async (nearer, expected) => {
   const root = { defaults: { maxAttempts: 4, backoff: fixed(50) }, steps: { maxAttempts: 3, backoff: fixed(100) } };
   const times = [];
@@ -50,6 +53,9 @@ it.each([
   [{}, 100],
   [{ processor: { timeoutMs: 900 } }, 900],
   [{ processor: { timeoutMs: 900 }, job: { timeoutMs: 300 } }, 300],
+  [{ processor: { timeoutMs: 900 }, job: { timeoutMs: 100 } }, 100],
+  [{ processor: { timeoutMs: 900 }, queue: { defaults: { timeoutMs: 100 } } }, 100],
+  [{ processor: { timeoutMs: 900 }, queue: { defaults: { maxAttempts: 1 } } }, 900],
 ])('limits a job by the nearest timeout: %j', async (nearer, expectedMs) => {
   const root = { defaults: { timeoutMs: 100, maxAttempts: 1 } };
   const { jobs, job } = await start(untilAborted, { root, ...nearer });

@@ -14,7 +14,8 @@ export function warnOfDeprecatedForm(store: object, queue: string): void {
     store,
     `steps of ${queue}`,
     `The queue ${describedValue(queue)} uses steps without the steps option, which is deprecated: a step can run ` +
-      'again after the handler has compensated for its failure. Set steps: true on the processor or worker, or in forRoot.',
+      'again after the handler has compensated for its failure, and a deployment can repeat a step. ' +
+      'Set steps: true on the processor or worker, or in forRoot.',
   );
 }
 

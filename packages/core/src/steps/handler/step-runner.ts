@@ -23,6 +23,8 @@ import { StepOrder } from './step-order.js';
 import type { CalledStep, SeenFailure } from './step-scope.js';
 import { StepTracker, type TrackerParts } from './step-tracker.js';
 
+const IGNORED_BACKOFF = 'has a backoff, but inherits maxAttempts: 1 and is not retried. Set maxAttempts on the step.';
+
 type Drafts = readonly (JobDraft | PlainDraft)[];
 type Work = (called: CalledStep, opened: OpenedStep) => Promise<StepStatus>;
 
@@ -120,6 +122,7 @@ class StepRunner {
         return policyOf(options ?? {}, opened.settings, opened.jobAttempts);
       });
       const { name, jobTimedOut, failures = 0, error } = opened.step;
+      if (policy.ignoresBackoff) this.#backend.warn(name, IGNORED_BACKOFF);
       if (jobTimedOut && error && afterFailure(error, failures, policy) === 'fail') {
         return this.#backend.fail(name, { error, failures, next: 'fail' }).catch(this.#tracker.interrupt);
       }

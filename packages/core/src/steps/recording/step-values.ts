@@ -1,6 +1,7 @@
 import type { NewJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { completeJob } from '../../queue-rules/job-defaults.js';
 import type { RuleReader } from '../../queue-rules/rule-table.js';
 import { encodeValue, fromStored, type StoredValue } from '../storage/step-records.js';
 
@@ -21,9 +22,10 @@ export class StepValues {
 
   async encodeJob(job: NewJob, value: unknown, path: string): Promise<NewJob> {
     const rules = await this.#rulesOf(job.queue);
-    const payload = fromStored(encodeValue(rules.codec(this.#codec), value, path, STORE_LIMITS.payloadBytesMax));
+    const codec = rules.codec(this.#codec);
+    const payload = fromStored(encodeValue(codec, value, path, STORE_LIMITS.payloadBytesMax));
     await rules.checkSchema(job.name, value, path);
-    return rules.withDefaults({ ...job, payload });
+    return completeJob(job, payload, rules.defaults, codec);
   }
 
   decode(value: StoredValue, queue?: string): unknown {

@@ -41,8 +41,9 @@ export function codecs(cluster: Cluster): Feature {
     if (!hasRules && strict.includes(codec)) return assert.rejects(enqueue(), /custom codec/);
 
     const { id } = await enqueue();
-    const { payload, maxAttempts } = (await cluster.store.job(id))!;
+    const { payload, maxAttempts, headers } = (await cluster.store.job(id))!;
     assert.deepEqual([codec.decode(payload), maxAttempts], [value, defaults.maxAttempts]);
+    assert.deepEqual(headers, { 'holdfast-options': codec === richCodec ? 'maxAttempts,richCodec' : 'maxAttempts' });
     await deploy(name, codec);
     assert.equal((await enqueue()).id, id, `Repeating ${requestId} stored another job.`);
     await assert.rejects(enqueue('another'), RequestMismatchError);

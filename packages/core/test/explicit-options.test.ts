@@ -1,0 +1,140 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { defaultCodec, openLogStore, Queue, rawCodec, richCodec, startWorker } from '@holdfast/core';
+import { readRules, systemClock } from '@holdfast/core/internal';
+import { memoryStore, SeededRandom } from '@holdfast/testing';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+
+const OWN = { timeoutMs: 20_000 };
+const RECORD = { 'holdfast-options': 'timeoutMs' };
+const JOB = { queue: 'q', name: 'x', payload: '1' };
+
+let store: ReturnType<typeof memoryStore>;
+let queue: Queue;
+let warnings: string[];
+beforeEach(() => {
+  store = memoryStore({ clock: systemClock, random: new SeededRandom(1) });
+  queue = new Queue('q', { store });
+  warnings = [];
+  backgroundTasksOf(store).logger = { warn: (line) => warnings.push(line), error() {} };
+  onTestFinished(() => store.close());
+});
+
+function work(handler, options = {}) {
+  const worker = startWorker({ store, queue: 'q', handler, ...options });
+  onTestFinished(() => worker.close());
+  return worker;
+}
+
+const headersOf = async ({ id }) => (await store.job(id)).headers;
+
+describe('the record of explicit options', () => {
+  it('is absent from a job that sets none, even if it forwards the header', async () => {
+    expect(await headersOf(await queue.enqueue('x', 1, { priority: 1 }))).toBeUndefined();
+    expect(await headersOf(await queue.enqueue('x', 1, { headers: RECORD }))).toBeUndefined();
+  });
+
+  it('is written for drafts, schedules, spawned jobs and jobs from outside', async () => {
+    work((_, { step }) => step.spawn('s', [{ queue: 'child', name: 'x', payload: 1, ...OWN }]), { steps: true });
+    await queue.enqueue('x', 1);
+    const children = async () => (await store.browse({ queue: 'child' }, { limit: 1 })).rows;
+    await expect.poll(children).toHaveLength(1);
+    expect([
+      await headersOf((await children())[0]),
+      (await queue.draft('x', 1, OWN).toJob(0, 'payload')).headers,
+      (await queue.draftSchedule('x', { everyMs: 1000, ...OWN })).job.headers,
+      (await (await readRules(store, 'q')).apply({ ...JOB, ...OWN })).headers,
+    ]).toEqual(Array(4).fill(RECORD));
+  });
+
+  it.each([undefined, RECORD])('stays %j when an exported job is imported', async (headers) => {
+    const rules = await readRules(store, 'q');
+    expect((await rules.apply({ ...JOB, ...OWN, maxAttempts: 5, headers }, true)).headers).toEqual(headers);
+  });
+
+  it('survives a debounce, a restart and a clone', async () => {
+    const directory = await mkdtemp(join(tmpdir(), 'holdfast-options-'));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    let log = await openLogStore({ directory });
+    onTestFinished(() => log.close());
+    const dedupe = { key: 'k', onConflict: 'debounce' };
+    const { id } = await new Queue('q', { store: log }).enqueue('x', 1, { dedupe, maxAttempts: 2 });
+    await new Queue('q', { store: log }).enqueue('x', 1, { dedupe, ...OWN });
+    await log.close();
+    log = await openLogStore({ directory });
+    const clone = await log.clone(id, { actor: 'test' });
+    expect((await log.job(clone.id)).headers).toEqual(RECORD);
+  });
+
+  it.each([undefined, { tenant: 'a' }])('leaves the application with the headers %j', async (headers) => {
+    const seen = [];
+    work((job) => void seen.push(job)).on('started', ({ job }) => seen.push(job));
+    const { id } = await queue.enqueue('x', 1, { ...OWN, headers });
+    await queue.waitFor(id);
+    await queue.schedule('x', { cron: '0 0 1 1 *', ...OWN, headers });
+    seen.push(await queue.job(id), (await queue.getSchedule('x')).job);
+    expect(seen.map((job) => job.headers)).toEqual(Array(4).fill(headers));
+  });
+
+  it('does not change the fingerprint of a request that was stored without it', async () => {
+    const [{ id }] = await store.enqueue([{ ...JOB, ...OWN }], { requestId: 'r' });
+    expect(await queue.enqueue('x', 1, { ...OWN, requestId: 'r' })).toMatchObject({ id });
+  });
+
+  it('counts against neither the limit of headers nor that of a call', async () => {
+    const headers = { a: 'b'.repeat(STORE_LIMITS.headersBytesMax - 1) };
+    expect(await headersOf(await queue.enqueue('x', 1, { ...OWN, headers }))).toEqual(headers);
+    const jobs = Array(16).fill({ name: 'x', payload: 'a'.repeat(STORE_LIMITS.payloadBytesMax), ...OWN });
+    expect(await new Queue('raw', { store, codec: rawCodec }).enqueueMany(jobs)).toHaveLength(16);
+  });
+
+  it.each([['text'], [null], [['a']], [{ a: Symbol() }]])('does not hide the invalid headers %j', async (headers) => {
+    await expect(queue.enqueue('x', 1, { ...OWN, headers })).rejects.toMatchObject({ code: 'INVALID_JOB' });
+  });
+});
+
+describe('a worker without richCodec', () => {
+  async function receive(enqueue, codec = defaultCodec) {
+    const received = [];
+    work((job) => void received.push(job.payload), { codec });
+    await enqueue();
+    await expect.poll(() => received).toHaveLength(1);
+    return [received[0], warnings.some((line) => line.includes('richCodec'))];
+  }
+  const rich = (value) => () => new Queue('q', { store, codec: richCodec }).enqueue('x', value);
+
+  it.each([[{ userId: 7 }], [7], [undefined], [new Set([1])]])(
+    'reads the rich payload %o, and warns',
+    async (value) => {
+      expect(await receive(rich(value))).toEqual([value, true]);
+    },
+  );
+
+  it('leaves the payload to a codec that does not take it for JSON', async () => {
+    expect(await receive(rich(7), rawCodec)).toEqual([Buffer.from('[7]'), false]);
+  });
+
+  it.each([
+    ['[{"userId":1},7]', undefined, true],
+    ['[{"id":1},{"id":2}]', undefined, false],
+    ['[7]', undefined, false],
+    // A clone with an edited payload.
+    ['{"userId":8}', { 'holdfast-options': 'richCodec' }, false],
+  ])('reads %s with the headers %j as JSON; warning: %s', async (payload, headers, warns) => {
+    expect(await receive(() => store.enqueue([{ ...JOB, payload, headers }]))).toEqual([JSON.parse(payload), warns]);
+  });
+});
+
+it.each([
+  [true, { backoff: { kind: 'fixed', baseMs: 1 } }, [expect.stringContaining('has a backoff')]],
+  [true, { backoff: { kind: 'fixed', baseMs: 1 }, maxAttempts: 1 }, []],
+  [true, {}, []],
+  [false, {}, [expect.stringContaining('deployment')]],
+])('warns about a step in a job with one attempt: steps %j, options %j', async (steps, options, expected) => {
+  work((_, { step }) => step.run('ship', () => 1, options), { steps });
+  await queue.waitFor((await queue.enqueue('x', 1, { maxAttempts: 1 })).id);
+  expect(warnings).toEqual(expected);
+});
