@@ -15,7 +15,7 @@ export interface OpenedStep extends StepStatus {
   /** The idempotency key. */
   readonly key: string;
   readonly settings: StepSettings;
-  /** The job's `maxAttempts`. */
+  /** The `maxAttempts` of a step that sets none. */
   readonly jobAttempts: number | null;
 }
 
