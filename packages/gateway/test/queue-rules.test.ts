@@ -107,6 +107,9 @@ describe.for(
     const app = await application(context, richCodec);
     await write({ ...app, store: await app.open() });
     await expect.poll(() => app.received).toEqual([{ value: VALUE, maxAttempts: 3 }]);
+    for (const { id } of (await app.store.browse({ queue: 'q' }, { limit: 5 })).rows) {
+      expect((await app.store.job(id)).headers).toMatchObject({ 'holdfast-options': 'maxAttempts,richCodec' });
+    }
   });
 
   test('writes nothing for the custom codec of another process', async (context) => {

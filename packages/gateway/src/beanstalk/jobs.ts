@@ -81,7 +81,8 @@ export class Jobs {
   async put(tube: string, { numbers: [priority, delay, ttr], body }: Command): Promise<number> {
     const options = delay === 0 ? { priority } : { priority, delayMs: delayMsOf(delay) };
     let job = await this.requireQueue(tube).toJob(body, options);
-    if (ttrMsOf(job) !== ttr * 1000) job = { ...job, headers: { [TTR_HEADER]: String(Math.max(1, ttr)) } };
+    if (ttrMsOf(job) !== ttr * 1000)
+      job = { ...job, headers: { ...job.headers, [TTR_HEADER]: String(Math.max(1, ttr)) } };
     const [enqueued] = await this.#parts.store.enqueue([job]);
     return this.numberOf(enqueued!.id);
   }

@@ -2,7 +2,14 @@ import { isUtf8 } from 'node:buffer';
 import type { NewJob, Payload } from '@holdfast/contract';
 import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
 import type { JobDefaults, JobOptions } from '@holdfast/core';
-import { type DeclaredRules, GATEWAY_BACKOFF, jobWith, type RuleReader } from '@holdfast/core/internal';
+import {
+  completeJob,
+  type DeclaredRules,
+  GATEWAY_BACKOFF,
+  jobWith,
+  mergedDefaults,
+  type RuleReader,
+} from '@holdfast/core/internal';
 import type { GatewayOptions, GatewayQueueOptions } from '../gateway-options.js';
 import { openEnvelope, toEnvelope } from './envelope.js';
 
@@ -81,15 +88,12 @@ export class GatewayQueue {
     const { name, payload } = this.options.envelope
       ? openEnvelope(stored)
       : { name: jobName ?? this.options.name ?? DEFAULT_JOB_NAME, payload: stored };
-    const registration = this.#registration;
     const rules = await this.#publishedRulesOf(this.name);
+    const given = jobWith({ queue: this.name, name, payload: await rules.storedPayload(name, payload) }, options);
     // The handlers of a registered queue rely on its attempt limit.
-    const defaults = { ...(registration ? {} : BROKER_DEFAULTS), ...rules.defaults, ...this.options.defaults };
-    const job = jobWith(
-      { queue: this.name, name, payload: await rules.storedPayload(name, payload) },
-      options,
-      defaults,
-    );
+    const root = this.#registration ? undefined : BROKER_DEFAULTS;
+    const defaults = mergedDefaults(root, rules.defaults, this.options.defaults);
+    const job = completeJob(given, given.payload, defaults, rules.localCodec);
     checkNewJobs([job]);
     return job;
   }

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobId, type JobStore, type NewJob } from '@holdfast/contract';
+import { withVisibleHeaders } from '@holdfast/contract/internal';
 import { isInternalQueue, supportsFlows } from '@holdfast/contract/rules';
 import { type Coordinator, defaultCodec, Flows, type Queue, startCoordinator, toJobError } from '@holdfast/core';
 import {
@@ -168,6 +169,6 @@ export class TestOverrides implements RuntimeOverrides {
   #record({ payload, ...job }: NewJob, id: JobId, { queues }: Connection): void {
     const known = queues.registeredName(job.queue);
     const codec = queues.byStoreName().get(job.queue)?.queue.codec ?? defaultCodec;
-    this.enqueued.add({ ...job, id, queue: known ?? job.queue, payload: codec.decode(payload) });
+    this.enqueued.add({ ...withVisibleHeaders(job), id, queue: known ?? job.queue, payload: codec.decode(payload) });
   }
 }

@@ -12,6 +12,7 @@ import type {
   LeasesResponse,
   StepsResponse,
 } from '@holdfast/contract';
+import { withVisibleHeaders } from '@holdfast/contract/internal';
 import { isInternalQueue, retentionOf, STORE_LIMITS, scheduleOfHeaders, supportsFlows } from '@holdfast/contract/rules';
 import { chunkSizeOf } from '../../errors/job-error.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
@@ -163,7 +164,7 @@ export class JobReader {
 }
 
 function shown({ job, payloadRedacted, resultRedacted }: RedactedJob): JobResponse['job'] {
-  const { payload, result, ...rest } = job;
+  const { payload, result, ...rest } = withVisibleHeaders(job);
   const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
   return {
     ...rest,
