@@ -1,6 +1,7 @@
 import type { JobId } from '@holdfast/contract';
 import { readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { commitAll } from '../../flows/coordinator/flow-change.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { type Head, recordWrite } from '../storage/step-records.js';
@@ -11,6 +12,8 @@ import type { StepStore } from '../storage/step-store.js';
  * dead job can only run again through some retry. After a conflict, the job's history still shows the redrive.
  */
 export async function countRetries(store: StepStore, all: readonly JobId[]): Promise<void> {
+  // The reserve of a full disk is kept for the steps of running jobs.
+  if (store.health?.().status === 'full') return;
   for (const ids of chunksOf([...new Set(all)], STORE_LIMITS.pageRowsMax)) {
     const { entries, nowMs } = await readKeys(store, STEPS_NAMESPACE, ids.map(stepKeys.head));
     const heads = entries.map(({ value }): Head => JSON.parse(value));
@@ -19,12 +22,11 @@ export async function countRetries(store: StepStore, all: readonly JobId[]): Pro
       store,
       heads.map(({ jobId }) => jobId),
     );
-    const commits = entries.map(({ key, version }, index) => {
+    const changes = entries.flatMap(({ key, version }, index) => {
       const head = { ...heads[index]!, retries: (heads[index]!.retries ?? 0) + 1 };
-      return (
-        states[index] === 'dead' && store.commit({ writes: [{ ...recordWrite(key, head, nowMs), ifVersion: version }] })
-      );
+      const write = { ...recordWrite(key, head, nowMs), ifVersion: version };
+      return states[index] === 'dead' ? [{ writes: [write], decide: [] }] : [];
     });
-    await Promise.all(commits);
+    await commitAll(store, changes);
   }
 }

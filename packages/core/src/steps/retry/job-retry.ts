@@ -119,7 +119,7 @@ export class JobRetry {
 
   async #prepare(selected: readonly JobId[]): Promise<InspectedJobs> {
     const jobs = await this.#inspect(selected);
-    // A full disk or a damaged head must not prevent the retry, which the job's history records too.
+    // A failed write or a damaged head must not prevent the retry, which the job's history records too.
     if (this.#steps) await countRetries(this.#steps, jobs.ids).catch(() => {});
     return jobs;
   }
