@@ -3,7 +3,7 @@ import type { JobError } from '../job.js';
 import { memoizeRecent } from './memoize.js';
 
 const STEPS_MAX = 10;
-/** How the errors of steps name them, and how `stepLines` does. */
+/** Matches a step's name in the message of a step's error, or in a line from `stepLines`. */
 const NAMED_STEP = /(?:The|^in the) step "((?:[^"\\\n]|\\.){1,200})"/gm;
 /** A URL, an address or a UUID. An address stops at `-` and `_`, which usually join it to the fixed part of a name. */
 const COMPOUND_ID = /https?:\/\/\S+|[a-z\d.+]+@[a-z\d.-]+\.[a-z]+|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;

@@ -7,8 +7,8 @@ interface KeyHolder {
   readonly isLeased: boolean;
   readonly mark: JobMark['state'] | undefined;
   /**
-   * It has reached the new job's `delayMsMax`, is in the same ordered group, and is not a follower. A replacement in
-   * its position would overtake earlier calls, and one at the back could be put off indefinitely.
+   * Whether the holder has waited for the new job's `delayMsMax` in the same ordered group, and is not a follower.
+   * Replacing it in place would overtake earlier calls, and moving it to the back could postpone it indefinitely.
    */
   readonly isOverdueInGroup: boolean;
 }

@@ -19,7 +19,7 @@ export class RecentEnds<Key> {
   readonly #queues: string[] = [];
   readonly #timesMs: number[] = [];
   readonly #results: (Payload | undefined)[] = [];
-  /** The ends that a result alone does not describe. */
+  /** Holds the whole `JobEnd` of each job that did not end with an ordinary completion. */
   readonly #otherEnds: (JobEnd | undefined)[] = [];
   #oldest = 0;
   #size = 0;

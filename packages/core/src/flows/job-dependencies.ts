@@ -111,8 +111,8 @@ export class JobDependencies {
   }
 
   /**
-   * Returns a `JobStore.remove` for the batches of one operation, which has a coordinator end the dead children of dead
-   * jobs. The coordinator cannot tell a deleted parent from one that completed or expired, unless it has a waiter.
+   * Returns a `JobStore.remove` for the batches of one operation. After deleting a dead parent, it stores the parent's
+   * waiters again, so that a coordinator ends the dead children. Without a waiter, the parent would seem completed.
    */
   remover(): Remover {
     const store = this.#entries;

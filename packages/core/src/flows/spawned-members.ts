@@ -21,7 +21,7 @@ export interface SpawnedJob {
 export type Lineage = Pick<FlowHead, 'spawnedBy' | 'ancestors' | 'replaceable'>;
 
 interface SpawnedMember extends Pick<Lineage, 'replaceable'> {
-  /** Starts with its parent. */
+  /** The job's parent, then that job's parent, and so on. */
   readonly ancestors: readonly JobId[];
   /** Absent if an earlier release spawned it. */
   readonly workId: string | undefined;

@@ -13,9 +13,9 @@ const INTERVALS_MAX = 20;
 const PROGRESS_MAX = 30;
 const RUNS_MAX = 1000;
 const REPORTS_MAX = 100;
-/** A name that is still full is reported again within this time. */
+/** While a job name is at its concurrency limit, its worker reports that again within this time. */
 export const FULL_NAME_MS = 2 * HEARTBEATS.history.renewalMs;
-/** A series of snoozes has ended if none follows within this time after its example was due. */
+/** A series of snoozes has ended if no job snoozes within this time after its oldest job became due. */
 export const SNOOZE_GAP_MS = 15 * MINUTE_MS;
 
 /**
@@ -47,7 +47,7 @@ export interface Snoozes {
 
 export interface RecentWork {
   readonly tallies: Tally[];
-  /** For each minute in which jobs advanced, newest first: when one last did, and when the oldest was enqueued. */
+  /** For each minute with progress, newest first: the time of the last progress, and the oldest such job's enqueue. */
   readonly progress: [atMs: number, enqueuedAtMs: number][];
   /** When each long run last advanced or was within a timeout. In an addition, 0 means that the run has ended. */
   readonly runs: [LeaseToken, atMs: number][];
@@ -109,7 +109,7 @@ function addTally(tally: Tally, added: Tally): Tally {
   ]);
   return {
     ...((added.failure?.atMs ?? 0) >= (tally.failure?.atMs ?? 0) ? added : tally),
-    // Repeated failures of the same jobs count nothing, and must not displace their first ones.
+    // Intervals in which jobs only failed again are empty, and must not displace those with the first failures.
     intervals: intervals.filter(([, ...counts]) => counts.some(Boolean)).slice(0, INTERVALS_MAX),
     succeededAtMs: Math.max(tally.succeededAtMs ?? 0, added.succeededAtMs ?? 0),
     longestRunMs: Math.ceil(Math.max(tally.longestRunMs ?? 0, added.longestRunMs ?? 0)),

@@ -86,7 +86,7 @@ export class HandlerIsolate {
       throw error;
     } finally {
       if (this.#run?.steps?.endAll()) this.kill();
-      // Even if the handler obeyed: `exec` passes a signal on to its shell, but not to the programs below that.
+      // Programs can outlive a handler that stopped on the abort, because `exec` signals only its shell.
       if (signal.aborted && isolation === 'process') {
         this.#mayHaveLeftPrograms = true;
         this.end();

@@ -67,7 +67,7 @@ export class StepServer {
   readonly #signal: AbortSignal;
   /** Ends the stand-in for each callback that is running in the isolate. */
   readonly #entered = new Map<string, (thrown?: Thrown) => void>();
-  /** Ends the time limit of each of those callbacks. One that has timed out stays here until it returns. */
+  /** For each running callback, the function that ends its time limit. It stays here until the callback returns. */
   readonly #started = new Map<number, () => void>();
 
   constructor(backend: StepBackend, signal: AbortSignal) {

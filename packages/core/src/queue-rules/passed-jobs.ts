@@ -13,11 +13,11 @@ import { readOr } from '../errors/error-cause.js';
 /** The forms of a job that a stored fingerprint may have been computed from. */
 export interface JobForms {
   readonly passed: PassedJob;
-  /** With the codec and defaults that its own process sets, which is how earlier releases hashed it. */
+  /** The job with its process's codec and defaults applied, which is the form that earlier releases hashed. */
   readonly legacy: PassedJob;
 }
 
-/** For each job that a draft has returned. */
+/** The forms of each job that a draft has returned. */
 export const draftedForms = new WeakMap<NewJob, JobForms>();
 
 /** An encoding that is the same for equal values. A value that only its own codec supports is compared as `encoded`. */

@@ -4,11 +4,11 @@ import { type MessagePort, workerData } from 'node:worker_threads';
 import type { RenewLeases } from '@holdfast/contract/internal';
 import type { FromRenewalThread, LeaseReport, RenewalStatus, ToRenewalThread } from './renewal-thread.js';
 
-/** After a block of this many leases, a handler is probably in an endless loop. */
+/** If the event loop is blocked for this many lease periods, a handler is probably in an endless loop. */
 const BLOCKED_LEASES_MAX = 10;
 /** The first renewal starts when half of a lease is left, so a lease survives two that fail. */
 const RENEWALS_PER_LEASE = 6;
-/** With a short lease, a slow connection is still worth more than a new one. */
+/** Even with a short lease, waiting for a slow connection is quicker than opening a new one. */
 const TIMEOUT_MS_MIN = 5000;
 
 const port: MessagePort = workerData;

@@ -39,7 +39,7 @@ export function publishRegistrations(
     const precedence = precedenceOf(registration);
     const yields = rivals.some(({ claims, isLater }) => {
       const claimed = claims.get(queue) ?? -1;
-      // Having no defaults is not announced, so the rival would not know that it should yield.
+      // A process without defaults announces nothing, so in a tie it yields to the rival, which cannot see it.
       return claimed > precedence || (claimed === precedence && (isLater || defaults === undefined));
     });
     const setsCodec = codec && (isProcessed || stored.isProducerCodec !== false);

@@ -7,7 +7,7 @@ import { readSteps } from './storage/read-steps.js';
 import type { Waiter } from './storage/step-records.js';
 import type { StepStore } from './storage/step-store.js';
 
-/** A wait of this age is searched even if it spawned into no ordered queue, because a child may have been moved. */
+/** After this time, every waiting parent is checked, because a child may have been moved into an ordered queue. */
 const LONG_WAIT_MS = 60_000;
 
 /** Finds the parents that wait for themselves, because a job that they spawned is behind them in an ordered group. */

@@ -16,7 +16,7 @@ import type { PlainDraft } from './step.js';
 import { toStored } from './storage/step-records.js';
 import type { StepStore } from './storage/step-store.js';
 
-/** They differ in every run. Any other header may say what the work is, as that of a tenant does. */
+/** Work ids ignore these headers, which differ in every run. Others, such as a tenant id, can identify the work. */
 const TRACE_HEADERS = ['traceparent', 'tracestate', 'baggage'];
 
 /** Identical drafts are numbered, so that each is work of its own. @param stepKey That of the `spawn`. */

@@ -13,7 +13,7 @@ export function itemsOf(returned: unknown, count: number): ChunkItems | undefine
   if (returned === undefined || returned === null) return [];
   if (!Array.isArray(returned) || returned.length !== count) return undefined;
   const items = Array.from(returned.every(isSettled) ? returned.map(settledValue) : returned, resultOf);
-  // Some are awaited only later, or never.
+  // A result may be awaited late or never, and its failure must not become an unhandled rejection.
   for (const item of items) item.catch(() => {});
   return items;
 }

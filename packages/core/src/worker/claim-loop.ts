@@ -73,7 +73,7 @@ export class ClaimLoop {
     this.#parts.slots.wake();
   }
 
-  /** A pending claim ends first, so that its jobs can still join. They might have no slot afterwards. */
+  /** Ends a pending claim first, because its jobs may need the space in the chunks that are about to start. */
   startDueChunks(): void {
     if (this.#servingSinceMs !== undefined) this.restart();
     else this.#parts.lanes.scheduleChunks();

@@ -13,7 +13,10 @@ const TURN_MS_MAX = 600_000;
 /** Waiting suspects become due this far apart, because a crash during the claim of one costs it an attempt. */
 const SPACING_MS_MIN = 2000;
 const SPACING_MS_MAX = 30_000;
-/** The spacing grows with the length of the turn, so that releases do not push the crashes out of a job's history. */
+/**
+ * The spacing grows with the time that the current suspect has run. Otherwise frequent releases would push the crashes
+ * out of the histories of the waiting jobs.
+ */
 const SPACING_SHARE = 0.25;
 
 /** The one suspect that may run in this process, in any worker of the store. */

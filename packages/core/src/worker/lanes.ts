@@ -8,7 +8,7 @@ import type { Slots } from './slots.js';
 import { type ChunkParts, WaitingChunk } from './waiting-chunk.js';
 import type { WorkerPlan } from './worker-options.js';
 
-/** One call renews all leases. The margin is for a second claim that is pending. */
+/** A worker's leases must fit into one renewal call, including those that a pending claim may add. */
 const RUNS_MAX = STORE_LIMITS.settleItemsMax - STORE_LIMITS.claimJobsMax;
 
 /** Jobs that a worker counts together: those of a name with chunks or a concurrency, or those of all other names. */
@@ -18,7 +18,7 @@ export interface Lane {
   readonly chunk: ChunkPlan | undefined;
   /** The chunk that its next job joins, if that has space. */
   filling?: WaitingChunk;
-  /** Its latest claim had a job that runs alone. More may follow, so the next one asks for one job per slot. */
+  /** Set if the lane's last claim returned a job that must run alone. The next asks for only one job per slot. */
   claimsSingly?: boolean;
 }
 
@@ -160,7 +160,10 @@ export class Lanes {
     return name === undefined ? free : Math.min(free, concurrency - this.#slots.takenBy(name));
   }
 
-  /** The larger of the two kinds of space, not their sum, so that a pending claim still fits when a chunk starts. */
+  /**
+   * How many jobs a lane can take: enough for its free slots or for its waiting chunk, whichever is more. A claim for
+   * their sum would not fit if that chunk started meanwhile.
+   */
   #space(lane: Lane, free: number): number {
     const slots = this.#freeSlots(lane, free);
     if (lane.chunk === undefined || lane.claimsSingly) return slots;

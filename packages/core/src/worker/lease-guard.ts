@@ -32,9 +32,9 @@ export class LeaseGuard {
   #timer: TimerHandle | undefined;
   #isStopped = false;
   #renewedAtMs = Number.NEGATIVE_INFINITY;
-  /** Why the store offers nothing to the thread. */
+  /** Why the store does not let a thread renew its leases. */
   #storeProblem: string | undefined;
-  /** Since this time, no block was too long for twice as many jobs. */
+  /** Since this time, every block of the event loop was short enough for the job limit to double. */
   #calmSinceMs = 0;
 
   constructor(parts: LeaseGuardParts) {
@@ -96,7 +96,8 @@ export class LeaseGuard {
     const holders = this.#holders;
     const { problem, keptUntilMs = Number.NEGATIVE_INFINITY } = this.#status;
     const hasLapsed = holders.some(({ leaseEndsAtMs }) => Math.max(leaseEndsAtMs, keptUntilMs) <= nowMs);
-    // Without a problem the process was frozen, and without a block the store was unavailable. Neither is due to jobs.
+    // Fewer jobs help only if the event loop was blocked while the thread could not renew. Other lapses come from a
+    // frozen process or an unavailable store.
     if (hasLapsed && problem !== undefined && blockedMs >= leaseMs / 3) this.#limitToOne(problem, nowMs);
     else if (this.#isLimited) this.#raiseLimit(blockedMs, nowMs);
     if (holders.length === 0) this.#renewedAtMs = nowMs;

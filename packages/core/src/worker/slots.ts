@@ -66,7 +66,7 @@ export class Slots {
     if (slot.unsettled++ === 0) this.#unsettled++;
   }
 
-  /** A run with a hold keeps its slot until it ends, or the next claim could start a job that the hold is meant for. */
+  /** A rate-limited run keeps its slot until its hold is stored, or the next claim could bypass that hold. */
   handled(run: RunningJob, outcome: Outcome): void {
     if (outcome.kind === 'released' && outcome.hold !== undefined) run.slotUse = 'hold';
     else this.#vacate(run);

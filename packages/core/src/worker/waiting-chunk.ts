@@ -98,7 +98,7 @@ export class WaitingChunk {
     this.#isClosed = true;
     if (this.#timer !== undefined) this.#parts.clock.clearTimer(this.#timer);
     waitingChunksOf(this.#parts.store).delete(this);
-    // A pending claim may count on the space that was left.
+    // A pending claim may have asked for jobs to fill this chunk, so the claim loop must check its size again.
     this.#slots.wake();
   }
 

@@ -83,7 +83,7 @@ async function guardEachJob(call: Call, canActivate: (attempt: Call) => Promise<
     try {
       if (!(await canActivate([job, own]))) throw new ForbiddenException('Forbidden resource');
     } catch (error) {
-      // Filters expect a job, so the last one fails the call.
+      // Exception filters need a job, so the rejection of the last remaining job fails the whole call.
       if (jobs.length === 1) throw error;
       (context as CallContext).reject(job, error);
     }

@@ -29,7 +29,7 @@ export interface DynamicWorkerOptions<Jobs extends object = JobMap>
 export interface DynamicWorker<Jobs extends object = JobMap> {
   /**
    * The maximum number of handler calls at the same time. It can be changed while the worker runs.
-   * @throws InvalidArgumentError if the new value is not an integer from 1 to 1,000
+   * @throws InvalidArgumentError if the new value is not an integer from 0 to 1,000
    */
   concurrency: number;
   /** Adds an event listener, which runs like an `@OnJobEvent` method. Returns a function that removes it. */

@@ -86,7 +86,7 @@ export class ConnectionGate {
     return new Promise((admit, reject) => this.#waiting.splice(place, 0, { order, sinceMs, admit, reject }));
   }
 
-  /** Admits all waiting calls if none gets a connection in the meantime, or if they are more than a burst. */
+  /** Admits all waiting calls after a delay, if none got a connection meanwhile or more than a burst is waiting. */
   #growLater(): void {
     const before = this.#admitted;
     this.#growing = realTime.setTimeout(() => {

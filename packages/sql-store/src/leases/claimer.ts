@@ -101,7 +101,7 @@ export class Claimer {
     const heads = known.length > 1 ? await this.#database.run('queueHeads', [known, null]) : undefined;
     for (const id of heads?.map(({ queue_id }) => queue_id) ?? known) {
       const listed = await this.#database.run('readyNames', [id, READY_NAMES_MAX]);
-      // An incomplete list must not leave out the jobs that are next.
+      // If the list of names was truncated, add the names of the jobs that are next in the queue.
       const next = listed.length < READY_NAMES_MAX ? [] : await this.#database.run('nextNames', [id, 4 * limit]);
       for (const { name } of [...listed, ...next]) names.add(name);
     }

@@ -28,7 +28,7 @@ class WaitingGroup {
   polling: Promise<void> | undefined;
   again = false;
   poll: NodeJS.Timeout | undefined;
-  /** The notifications of other processes that the group has followed since it last found jobs. */
+  /** How many notifications from other processes have made the group poll without finding a job. */
   misses = 0;
   readonly notifications: PollLoop;
 

@@ -45,7 +45,7 @@ export class ClaimCursors {
     this.#options = options;
   }
 
-  /** If not, `take` runs exactly one query. */
+  /** Whether dead rows are slowing down claims. While they are not, `take` runs exactly one query. */
   get isBloated(): boolean {
     return this.#isBloated;
   }

@@ -26,7 +26,7 @@ export class VacuumWatch {
     const ageMs = horizon.age_ms ?? nowMs - this.#firstSeen.atMs;
     const heldRows = horizon.dead_rows - (ageMs < VACUUMED_MS ? this.#firstSeen.dead_rows : 0);
     if (heldRows < HELD_ROWS_MAX) return;
-    // A replica's horizon also stands still while nothing is written, so an unknown age counts from the harm.
+    // A replica reports no age, and its horizon stands still while idle, so count from when dead rows piled up.
     this.#firstSeen.harmfulAtMs ??= nowMs;
     if ((horizon.age_ms ?? nowMs - this.#firstSeen.harmfulAtMs) < LONG_MS) return;
     const age = ageMs < 120_000 ? `${Math.floor(ageMs / 1000)} s` : `${Math.floor(ageMs / 60_000)} min`;

@@ -24,7 +24,7 @@ function isHeld(key: string): string {
   return any(`from hf.limit_scope where scope_key = ${key} and held_until_ms > ${NOW}`);
 }
 
-/** The queue, unless it needs a decision that this statement cannot make. */
+/** Selects the queue, or nothing if it is paused or needs a check that only the general claim makes. */
 const ORDINARY_QUEUE = `
   select q.id, t.next_turn from hf.queue q
   cross join lateral (select * from hf.lane_turns where queue_id = q.id offset 0) t

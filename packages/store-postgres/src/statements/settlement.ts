@@ -73,7 +73,7 @@ export const ACK_WITH_RESULTS = ackText(true);
 
 const FAIL_NOTICE = `case when x.state = 'dead' then ${DEAD_NOTICE} else ${plainNotice('cancelled')} end`;
 
-/** Only a debounced job keeps a mark when it dies, and only `working`, which is even. */
+/** A dead job loses its mark, unless it is debounced and `working`. That mark is stored as an even position. */
 const DEAD_POSITION = `case when cloned_from = ${DEBOUNCED} and group_position & 1 = 0 then group_position
   else ${withoutMarkSql('group_position')} end`;
 

@@ -5,7 +5,7 @@ import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { AttentionLines } from '../overview/attention-list.js';
 import { overviewText } from '../overview/overview-text.js';
 
-/** The queue's warnings, and the alerts that outlast theirs, as during a backoff. */
+/** Shows the queue's warnings, and alerts that are still firing although their warning has gone, as in a backoff. */
 export function QueueProblems({ queue }: { readonly queue: string }) {
   const warnings = useQuery(attentionQuery(useRefresh(SLOW_REFRESH_MS), queue)).data?.items ?? [];
   const alerts = useFiringAlerts()

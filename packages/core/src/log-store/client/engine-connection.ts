@@ -3,7 +3,7 @@ import { realTime, type ThreadRenewal } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import { readLeases } from '../protocol/settle-batch.js';
 import { type CallName, checkedArgs, type MethodKind, STORE_CALLS, type StoreCalls } from '../protocol/store-calls.js';
-import type { EngineGreeting, EngineNotice } from '../protocol/store-messages.js';
+import type { EngineGreeting, EngineNotification } from '../protocol/store-messages.js';
 import { EntryListeners } from './entry-listeners.js';
 import { type AfterOverdueWork, type PendingCall, PortClient } from './port-client.js';
 import type { EngineProcess } from './supervisor/engine-process.js';
@@ -57,7 +57,7 @@ export class EngineConnection {
         // A lost engine may not have reported its last commits. Deferred until the supervisor accepts calls again.
         if (isReopen) realTime.queueMicrotask(() => this.changedEntries.emit('all'));
       },
-      readNotice: (notice) => this.#readNotice(notice as EngineNotice),
+      readNotice: (notice) => this.#readNotice(notice as EngineNotification),
       requestClose: () => this.send('close', undefined),
     });
   }
@@ -100,7 +100,7 @@ export class EngineConnection {
   }
 
   /** The owner of a shared log may run a later release, so unknown notices are ignored. */
-  #readNotice(notice: EngineNotice): Partial<EngineCondition> | undefined {
+  #readNotice(notice: EngineNotification): Partial<EngineCondition> | undefined {
     if ('full' in notice || 'unresponsive' in notice) return notice;
     if ('newOwner' in notice) this.hasLastingKeys = notice.newOwner.hasLastingKeys === true;
     if ('cancelled' in notice) this.cancelledLeases.emit(readLeases(notice.cancelled, this.#storeTag));

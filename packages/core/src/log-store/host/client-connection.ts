@@ -3,7 +3,7 @@ import { realTime } from '@holdfast/contract/internal';
 import type { HostMessage } from '../protocol/messages.js';
 import type { Port } from '../protocol/port.js';
 import type { StoreCalls } from '../protocol/store-calls.js';
-import type { EngineGreeting, EngineNotice } from '../protocol/store-messages.js';
+import type { EngineGreeting, EngineNotification } from '../protocol/store-messages.js';
 import { type ClaimServices, ClientClaims } from './client-claims.js';
 import { PortServer } from './port-server.js';
 import { type HostedEngine, type HostServices, storeCallHandlers } from './store-call-handlers.js';
@@ -90,7 +90,7 @@ export class ClientConnection {
     this.#server.flush();
   }
 
-  notify(notice: EngineNotice): void {
+  notify(notice: EngineNotification): void {
     this.post({ kind: 'notice', notice });
   }
 

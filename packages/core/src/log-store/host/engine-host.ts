@@ -5,7 +5,7 @@ import { toErrorData } from '../protocol/error-data.js';
 import type { Port } from '../protocol/port.js';
 import { writeLeases } from '../protocol/settle-batch.js';
 import type { Welcome } from '../protocol/socket/socket-messages.js';
-import type { EngineNotice } from '../protocol/store-messages.js';
+import type { EngineNotification } from '../protocol/store-messages.js';
 import { ClientConnection, type ConnectionHost } from './client-connection.js';
 import { ExpiryGate } from './expiry-gate.js';
 import type { Reply } from './port-server.js';
@@ -115,7 +115,7 @@ export class EngineHost<Engine extends HostedEngine = HostedEngine> {
     for (const namespace of namespaces) changed.add(namespace);
   }
 
-  #notify(notice: EngineNotice): void {
+  #notify(notice: EngineNotification): void {
     if (this.#ended) return;
     this.#application?.notify(notice);
     for (const connection of this.#sharing?.connections() ?? []) connection.notify(notice);

@@ -43,7 +43,7 @@ export type HostMessage =
   | { readonly kind: 'opened'; readonly greeting: unknown }
   /** The only message, if the engine could not be opened. */
   | { readonly kind: 'rejected'; readonly error: ErrorData }
-  /** An unsolicited notification (see `EngineNotice`). */
+  /** An unsolicited notification (see `EngineNotification`). */
   | { readonly kind: 'notice'; readonly notice: unknown }
   /** The last message after a graceful close. */
   | { readonly kind: 'ended' }

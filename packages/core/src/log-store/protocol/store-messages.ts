@@ -15,7 +15,7 @@ import type {
 import type { Welcome } from './socket/socket-messages.js';
 
 /** Notifications that the host sends without a request. */
-export type EngineNotice =
+export type EngineNotification =
   /** From this process's side of a shared log: the greeting of a new owner. */
   | { readonly newOwner: EngineGreeting }
   /** Why new jobs are now rejected; `undefined` when they are accepted again. */

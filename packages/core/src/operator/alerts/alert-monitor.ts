@@ -52,7 +52,7 @@ export class AlertMonitor {
   #unhealthyProbes = 0;
   #uncheckedProbes = 0;
   #checkError: unknown;
-  /** From the latest warnings. The disk may be too slow to store the alert about itself. */
+  /** The latest warning about slow syncs. It is kept in memory, because a slow disk may fail to store its alert. */
   #slowSyncText: string | undefined;
   /** By key: since when this process has observed each current warning, on the monotonic clock. */
   #observedSinceMs = new Map<string, number>();

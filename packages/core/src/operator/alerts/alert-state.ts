@@ -29,13 +29,13 @@ export interface Firing {
 interface SentToday {
   readonly key: string;
   readonly untilMs: number;
-  /** The alert is sent again at ten times either number. */
+  /** The counts that were last sent. The alert is sent again when either has grown tenfold. */
   deaths?: Deaths | undefined;
 }
 
-/** Lets another process end the alert that this one sends about the store, while it cannot write to it. */
+/** A monitor cannot store its alert about an unavailable store. This record lets another process end that alert. */
 export interface MonitorRecord {
-  /** The id that the monitor's current or next such alert has. */
+  /** The id of the monitor's alert about the store. It is chosen before that alert fires. */
   readonly alertId: string;
   readonly process: string;
   /** Present if the monitor has managed to store that the alert is firing. */

@@ -11,7 +11,7 @@ import { haveDeathsGrown, isWorse, subsided, updateBaseline } from './escalation
 const CLEAR_AFTER_MS = 25_000;
 /** A condition that returns within this time is flapping, and must then be absent for this long to clear. */
 const FLAPPING_MS = 600_000;
-/** Leaves the rest of the state to critical alerts. */
+/** Limits the open warnings, so that the stored state always has space for critical alerts. */
 const WARNINGS_MAX = 100;
 /** Errors that quote an id of an unknown form each count as a new error. */
 const ERRORS_PER_NAME_MAX = 10;
@@ -138,7 +138,7 @@ function lowerSentDeaths({ sentToday = [], firing }: AlertState, { conditions }:
     const isOpen = firing.some(({ alert }) => alert.key === sent.key);
     const deaths = conditions.find(({ key }) => key === sent.key)?.evidence?.deaths;
     if (!isOpen) sent.deaths = subsided(sent.deaths);
-    // Before then, a lower count comes from a process that read the store earlier than the sender did.
+    // Shortly after an alert was sent, a lower count is ignored, because it may come from an older read.
     else if (nowMs >= sent.untilMs - DAY_MS + RECENT_MS)
       sent.deaths = subsided(sent.deaths, deaths ?? { total: sent.deaths.total });
   }

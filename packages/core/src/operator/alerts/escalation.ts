@@ -3,7 +3,7 @@ import { OUTCOMES_MIN } from '../warnings/failure-level.js';
 import type { Deaths, FailureLevel } from '../warnings/finding.js';
 import { GROWTH_FACTOR } from '../warnings/thresholds.js';
 
-/** Ten times this number of jobs is the smallest mass failure. */
+/** Smaller counts are rounded up to this, so a failure must reach 100 jobs to count as grown tenfold. */
 const FEW_JOBS = 10;
 const SHARE_RISE_MIN = 0.25;
 /** A share is compared thousands of times a day, so chance must explain a rise only very rarely. */

@@ -14,9 +14,9 @@ export const STORE_ALERT = {
   path: '/storage',
 } as const;
 
-/** A running monitor has checked several times by then, and history has noticed a crash. */
+/** Within this time, a running monitor confirms its record several times, and the history records a crash. */
 const ORPHANED_AFTER_MS = 90_000;
-/** A process that wrote to the store this shortly before its successor did cannot have reported an outage. */
+/** If a process is replaced within this time of its last write, it had no time to report an outage. */
 const QUICK_RESTART_MS = 20_000;
 
 /** Stores a monitor's record. A new record makes the other monitors confirm theirs. */

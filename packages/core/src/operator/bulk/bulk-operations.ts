@@ -54,7 +54,7 @@ export class BulkOperations {
   readonly #jobs: JobOperationStorage;
   /** Where new operations are stored. */
   readonly #primary: OperationStorage;
-  /** Takes its place for the actions that `isExtended` selects. */
+  /** Replaces `#primary` for the actions that `isExtended` selects. */
   readonly #extended: OperationStorage;
   readonly #storages: readonly OperationStorage[];
   readonly #requests = new SerialQueue();

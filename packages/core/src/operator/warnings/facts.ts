@@ -26,7 +26,7 @@ import { ITEMS_PER_KIND_MAX, RECENT_MS } from './thresholds.js';
 
 /** Longer than the interval between server-sent events, so their snapshots are reused while a dashboard is open. */
 const SNAPSHOT_MAX_AGE_MS = 1500;
-/** Workers store their recent work this much later at most. */
+/** The longest delay with which a worker stores its recent work. */
 export const RECORDING_LAG_MS = 40_000;
 /** A search for evidence reads only this many of the newest jobs. */
 export const SCAN_MAX = 1000;
@@ -54,7 +54,7 @@ export interface Facts extends Sources {
   readonly queues: readonly QueueSummary[];
   readonly work: ReadonlyMap<string, RecentWork>;
   readonly leases: readonly LeaseRow[];
-  /** Those of the last hour, newest first. */
+  /** The lease expiries of the last hour, newest first. */
   readonly expiries: readonly LeaseExpiry[];
   /** The same for the leases that ended with their process, which only a log can distinguish. */
   readonly interruptions: readonly LeaseExpiry[];

@@ -1,4 +1,7 @@
-/** Measures a failure whose alert is open. A verdict cannot, because one of its many windows is often low by chance. */
+/**
+ * Measures how severe a failure is while its alert is open. A verdict is too noisy for that, because it tries many time
+ * windows, and one of them is often low by chance.
+ */
 import type { QueueSummary } from '@holdfast/contract';
 import { type Interval, type Tally, tallyKey } from '../../history/recent-work.js';
 import { MINUTE_MS } from '../../history/slots.js';

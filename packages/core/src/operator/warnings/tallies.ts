@@ -34,7 +34,7 @@ export async function talliesOf(facts: Facts, summary: QueueSummary): Promise<Ta
   return addWork(recorded ?? NO_WORK, { ...NO_WORK, tallies: [...all, ...successes] }).tallies;
 }
 
-/** Lists lack the cause of a cancellation, so a few jobs of each name stand for those between them. */
+/** Counts expired jobs by name. Lists do not say why a job was cancelled, so only a sample is read in full. */
 async function droppedJobs(facts: Facts, { name: queue, counts, paused }: QueueSummary): Promise<Tally[]> {
   const { store, nowMs } = facts;
   if (counts.cancelled === 0 || paused || oldAtMsOf(facts, queue) < 0) return [];
@@ -49,7 +49,7 @@ async function droppedJobs(facts: Facts, { name: queue, counts, paused }: QueueS
       if (!dropCauseOf(await store.job(own[next - 1]!.id))) break;
       count = next;
     }
-    // A flood fills the page within the grace period.
+    // A full page may hold only jobs within the grace period, which would never count, so they are backdated.
     const latestMs = nowMs - (rows.length === STORE_LIMITS.pageRowsMax ? RETRY_GRACE_MS : 0);
     const intervals: Interval[] = own.slice(0, count).map((row) => [Math.min(latestMs, row.updatedAtMs), 0, 1, 0]);
     if (count > 0) tallies.push({ name, intervals, failure: { atMs: own[0]!.updatedAtMs, jobId: own[0]!.id } });

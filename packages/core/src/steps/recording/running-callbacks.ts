@@ -99,7 +99,7 @@ export class RunningCallbacks {
     this.#updateLimits(outer);
   }
 
-  /** The worker's default limit is meant for one call, so it leaves out inner steps, which have it too. */
+  /** Pauses or resumes time limits. A default limit is paused during inner steps, because each has its own. */
   #updateLimits(innermost: RunningCallback | undefined): void {
     for (let call = innermost; call !== undefined; call = call.outer) {
       const isLeftToInner = call.start.policy.isDefaultTimeout && call.inner.size > 0;
@@ -124,7 +124,7 @@ export class RunningCallbacks {
     });
     await Promise.all([...call.inner].map(({ stopped }) => stopped));
     if (await endsWithin(this.#parts.clock, ABORT_MS, ended)) return;
-    // A replay would not show the handler the timeout of a step that leaves retries to its job.
+    // In the deprecated form, the isolate is not killed, because a replay would hide the timeout from the handler.
     if (!isIsolated || policy.retries === undefined)
       return this.#parts.runaways.add({ job: attempt.eventJob, step, timeoutMs }, call.startedAtMs, ended);
     if (attempt.aborted === undefined) {
@@ -137,7 +137,7 @@ export class RunningCallbacks {
   }
 }
 
-/** Whether all of its unfinished steps only wait for next attempts. */
+/** Whether all unfinished steps inside a callback are waiting for their next attempts. */
 function isInBackoff({ inner, backoffs }: Pick<RunningCallback, 'inner' | 'backoffs'>): boolean {
   for (const call of inner) if (!isInBackoff(call)) return false;
   return backoffs > 0 || inner.size > 0;

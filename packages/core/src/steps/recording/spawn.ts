@@ -137,7 +137,7 @@ export async function planRetry(
   const loader = new EntryLoader(store);
   const entry = (await loader.unlessDamaged(StoredFlow.require(loader, id))) && (await deadSpawnEntry(store, id));
   if (entry === undefined) return { step: reopened };
-  // The entry has kept the flow, so the outcomes need not count against the lower size limit of unfinished steps.
+  // The flow still has the outcomes. They are dropped here, because unfinished steps have a lower size limit.
   const writes = [waiterWrite(id, JSON.parse(entry.value)), { namespace: DEAD_SPAWNS_NAMESPACE, key: id, value: null }];
   return { step: { ...reopened, outcomes: undefined }, writes };
 }

@@ -66,7 +66,7 @@ export class LimitedClaimer {
   readonly #claimed = new Set<number>();
   readonly #inLine = new Set<number>();
   readonly #withLimitedGroups = new Set<string>();
-  /** The queues for which `isBusy` holds, each with the number of its latest claims that all needed a round. */
+  /** For each busy queue, the number of claims in a row that `claimInTurns` has not served. */
   readonly #busy = new Map<string, number>();
 
   constructor(parts: LimitedClaimerParts) {

@@ -1,17 +1,17 @@
 import { dropLapsedPlaces, LINE_PATIENCE_MS, LINE_RENEWAL_MS } from '@holdfast/contract/rules';
 import type { ScopeUse } from '../scope-use.js';
 
-/** How long a claim can be overtaken. A change of turn may leave capacity unused, so turns are not shorter. */
+/** How long other claims can overtake a waiting one. Shorter turns would waste more capacity between turns. */
 const TURN_MS = LINE_PATIENCE_MS;
 /** How long a group's last slot is left to claims with other names. */
 const OFFER_MS = LINE_RENEWAL_MS;
-/** How long the turn that follows an offer is kept, for claims that are busy elsewhere when the offer ends. */
+/** How long a claim keeps its turn if it is busy with other jobs when its offer of the slot ends. */
 const UNUSED_TURN_MS = 86_400_000;
 
 /**
- * The place of one claim among those that ask a limited queue for other job names. A process takes the slot that it
- * frees before others hear of it, so with a backlog it would keep their jobs waiting indefinitely. The places are in
- * the line of the queue's own scope, and are identified by job names.
+ * Makes claims for different job names take turns in a limited queue. A process takes the slot that it frees before
+ * others hear of it, so with a backlog it would keep their jobs waiting indefinitely. Each set of names therefore has a
+ * place in the line of the queue's own scope.
  */
 export class NameTurn {
   isWaiting = false;

@@ -36,12 +36,15 @@ export class QueueOffers {
   readonly places: QueuePlaces;
   /** A lane had no job for this claim. */
   hasPassedLane = false;
-  /** The claim has read a group with limits under which one job can overtake another. */
+  /**
+   * Whether the claim has seen an unordered group that has a limit. In such a group, jobs with one name can use up the
+   * limit while older jobs with another name wait.
+   */
   hasLimitedGroup = false;
   readonly #rules: LimitRules;
   readonly #table: ScopeTable;
   readonly #names: ClaimNames;
-  /** Only if the queue is contested, and limited as a whole. */
+  /** Present if the whole queue has a limit, and its processes handle different job names. */
   #turn: NameTurn | undefined;
   /** The queue's own scope, then those of the limiters that count it as a whole. */
   #scopes: Scopes = [];
@@ -90,11 +93,11 @@ export class QueueOffers {
 
   next(): LaneJobRow | 'unread' | undefined {
     if (this.lanes.queue.is_paused) return this.#stop(this.#scopes);
-    // A claim that takes turns must know whether it has a job to wait for.
+    // A claim that takes turns continues at a limit, because it joins the line only if it finds a job.
     if (this.#turn === undefined && this.#isStopped(undefined)) return undefined;
     for (;;) {
       const lane = this.lanes.first();
-      // A claim keeps its places during an offer, because it may still need them.
+      // Stopping would give up the claim's places in line, which it needs if no other claim takes the offered slot.
       if (lane === undefined) return Number.isFinite(this.#offerEndMs) ? undefined : this.#stop(this.#scopes);
       const view = lane === 'unread' ? undefined : this.#views.get(lane);
       if (lane === 'unread' || view === undefined) return 'unread';

@@ -36,7 +36,7 @@ export function timeRows({ job, stepTimes = [] }: JobResponse, nowMs: number) {
   const endMs = isFinished ? job.updatedAtMs : nowMs;
   const attempts = attemptRows(job, endMs);
   const rows = attempts.map((attempt, index) => [...waitRows(job, attempts[index - 1], attempt.fromMs), attempt]);
-  // A store may have dropped the earliest runs, and the time before the others was then no wait.
+  // If the store has dropped the earliest runs, the time before the first known run must not be shown as a wait.
   const first = job.attemptLog[0];
   if (first && (first.attempt > 1 || (stepTimes[0]?.endedAtMs ?? endMs) < first.startedAtMs)) rows[0] = [attempts[0]!];
   const runs = attempts.flatMap((attempt) => attempt.runs);

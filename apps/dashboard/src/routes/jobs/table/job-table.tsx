@@ -13,7 +13,7 @@ import { PayloadSummary, withDistinctValuesFirst } from './payload-summary.js';
 
 interface JobTableProps {
   readonly rows: JobsResponse['rows'];
-  /** What it searches for is highlighted. */
+  /** The rows highlight the text that this filter searches for. */
   readonly filter: JobFilter | undefined;
   /** IDs of jobs that have left the list but are still shown. */
   readonly removed: ReadonlySet<string>;

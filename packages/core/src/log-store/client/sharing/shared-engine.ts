@@ -5,7 +5,7 @@ import type { CallResult, CallsMessage, HostMessage } from '../../protocol/messa
 import type { Port } from '../../protocol/port.js';
 import type { Hello, Welcome } from '../../protocol/socket/socket-messages.js';
 import type { StoreCalls } from '../../protocol/store-calls.js';
-import type { EngineGreeting, EngineNotice } from '../../protocol/store-messages.js';
+import type { EngineGreeting, EngineNotification } from '../../protocol/store-messages.js';
 import type { EngineProcess } from '../supervisor/engine-process.js';
 import { errorDetail } from '../supervisor/engine-run.js';
 import { CallJournal } from './call-journal.js';
@@ -153,7 +153,7 @@ export class SharedEngine implements EngineProcess, Port {
   #takeRemote(message: HostMessage): void {
     if (message.kind === 'results') this.#journal.answered(message.results);
     else if (message.kind === 'ended') this.#isEnded = true;
-    else if (message.kind === 'notice') this.#noteFullness(message.notice as EngineNotice);
+    else if (message.kind === 'notice') this.#noteFullness(message.notice as EngineNotification);
     this.#deliver(message);
     if (this.#journal.hasQueued) this.#sendToOwner();
   }
@@ -175,7 +175,7 @@ export class SharedEngine implements EngineProcess, Port {
     if (this.#isFull) this.#takeRemote({ kind: 'notice', notice: { full: undefined } });
     this.#deliverResults(results);
     // Notices were lost while this process had no connection.
-    if (!isFirst) this.#deliver({ kind: 'notice', notice: { entriesChanged: 'all' } satisfies EngineNotice });
+    if (!isFirst) this.#deliver({ kind: 'notice', notice: { entriesChanged: 'all' } satisfies EngineNotification });
   }
 
   #becomeOwner(link: Extract<Link, { kind: 'thread' }>, { listenError }: Welcome): void {
@@ -207,7 +207,7 @@ export class SharedEngine implements EngineProcess, Port {
     if (results.length > 0) this.#deliver({ kind: 'results', results });
   }
 
-  #noteFullness(notice: EngineNotice): void {
+  #noteFullness(notice: EngineNotification): void {
     if ('full' in notice) this.#isFull = notice.full !== undefined;
   }
 
@@ -218,7 +218,7 @@ export class SharedEngine implements EngineProcess, Port {
         ? `The log has had no owner for more than ${SILENCE_MS_MAX} ms. Calls wait while a process takes it over.`
         : `Process ${owner?.pid} on ${owner?.host} owns the log, but has not responded for more than ` +
           `${SILENCE_MS_MAX} ms. Calls wait until it does. If it is stuck, kill it, and another process takes over.`;
-    const notice: EngineNotice = { unresponsive: isSilent ? detail : undefined };
+    const notice: EngineNotification = { unresponsive: isSilent ? detail : undefined };
     this.#deliver({ kind: 'notice', notice });
     if (isSilent && this.#journal.closeCall() !== undefined) this.#abandonSilentOwner();
   }

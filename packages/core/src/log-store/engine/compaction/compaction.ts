@@ -275,7 +275,7 @@ export class Compaction {
       return;
     }
     this.#stuck = undefined;
-    // A request must not be rejected for lack of the space that this file took.
+    // The deleted file has freed space, so a waiting `compact` call must not fail because of an earlier shortage.
     if (this.#requests.lastSegment > 0) this.#stop = undefined;
     this.#freedBytes += before - log.sealed.bytes;
     this.#lastAtMs = this.#parts.clock.now();

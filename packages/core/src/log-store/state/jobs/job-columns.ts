@@ -143,7 +143,10 @@ export class JobColumns {
     return this.updatedAtMs[slot]! < 0 ? 0 : this.#attempts[slot]!;
   }
 
-  /** See `LeasedJob.crashes`. The job must be leased. Its attempts limit what a redrive or an earlier job has left. */
+  /**
+   * See `LeasedJob.crashes`. The job must be leased. The stored count can predate a redrive or belong to the slot's
+   * previous job, so it is capped at the number of earlier attempts.
+   */
   crashesOf(slot: number): number {
     return Math.min(this.crashes.at(slot), this.#attempts[slot]! - 1);
   }
