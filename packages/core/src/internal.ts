@@ -10,6 +10,7 @@ export { hasPublishedRules } from './queue-rules/published-rules.js';
 export { type DeclaredRules, QueueRules } from './queue-rules/queue-rules.js';
 export {
   cachedRules,
+  declareAmbiguousOptions,
   declaredRules,
   declareRules,
   publishRules,
@@ -40,4 +41,4 @@ export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { type Receipt, RemoteWorkers } from './worker/remote-workers.js';
 export { handlerCallOf } from './worker/running-job.js';
 export { RETIRE } from './worker/worker.js';
-export { ROOT_DEFAULTS } from './worker/worker-options.js';
+export { ambiguousOptionsOf, ROOT_DEFAULTS } from './worker/worker-options.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { defaultCodec, openLogStore, Queue, rawCodec, richCodec, startWorker } from '@holdfast/core';
-import { readRules, systemClock } from '@holdfast/core/internal';
+import { declareAmbiguousOptions, readRules, systemClock } from '@holdfast/core/internal';
 import { memoryStore, SeededRandom } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 
@@ -17,6 +17,7 @@ let queue: Queue;
 let warnings: string[];
 beforeEach(() => {
   store = memoryStore({ clock: systemClock, random: new SeededRandom(1) });
+  declareAmbiguousOptions(store, ['timeoutMs']);
   queue = new Queue('q', { store });
   warnings = [];
   backgroundTasksOf(store).logger = { warn: (line) => warnings.push(line), error() {} };
@@ -32,8 +33,8 @@ function work(handler, options = {}) {
 const headersOf = async ({ id }) => (await store.job(id)).headers;
 
 describe('the record of explicit options', () => {
-  it('is absent from a job that sets none, even if it forwards the header', async () => {
-    expect(await headersOf(await queue.enqueue('x', 1, { priority: 1 }))).toBeUndefined();
+  it('is absent from a job that sets no ambiguous option, even if it forwards the header', async () => {
+    expect(await headersOf(await queue.enqueue('x', 1, { priority: 1, maxAttempts: 2 }))).toBeUndefined();
     expect(await headersOf(await queue.enqueue('x', 1, { headers: RECORD }))).toBeUndefined();
   });
 
@@ -59,6 +60,7 @@ describe('the record of explicit options', () => {
     const directory = await mkdtemp(join(tmpdir(), 'holdfast-options-'));
     onTestFinished(() => rm(directory, { recursive: true }));
     let log = await openLogStore({ directory });
+    declareAmbiguousOptions(log, ['maxAttempts', 'timeoutMs']);
     onTestFinished(() => log.close());
     const dedupe = { key: 'k', onConflict: 'debounce' };
     const { id } = await new Queue('q', { store: log }).enqueue('x', 1, { dedupe, maxAttempts: 2 });

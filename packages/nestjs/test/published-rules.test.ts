@@ -51,7 +51,8 @@ it.each([
 });
 
 it('publishes which defaults the queue itself declares', async () => {
-  await (await boot({ defaults: { timeoutMs: 500 } }, ROOT, [Payouts])).close();
+  const root = { defaults: { maxAttempts: 7, timeoutMs: 500 }, steps: { maxAttempts: 2 } };
+  await (await boot({ defaults: { timeoutMs: 500 } }, root, [Payouts])).close();
   for (const job of [await addFromScript(), await (await boot({}, ROOT)).add()]) {
     expect(job).toMatchObject({ maxAttempts: 7, timeoutMs: 500, headers: { 'holdfast-options': 'timeoutMs' } });
   }

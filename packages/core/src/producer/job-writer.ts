@@ -70,12 +70,13 @@ export class JobWriter<Transaction> {
   }
 
   #complete(job: NewJob, index: number, path = 'payload'): NewJob {
-    const { followedCodec, defaults } = this.rules.current;
+    const rules = this.rules.current;
+    const { followedCodec } = rules;
     const isEncoded = this.ownCodec !== undefined || followedCodec === defaultCodec;
     const payload = isEncoded
       ? job.payload
       : encodePayload(followedCodec, defaultCodec.decode(job.payload), index, path);
-    return completeJob(job, payload, this.#ownDefaults ?? defaults, this.ownCodec ?? followedCodec);
+    return completeJob(job, payload, rules, { defaults: this.#ownDefaults, codec: this.ownCodec ?? followedCodec });
   }
 
   #passed(job: NewJob, value: unknown): NewJob {

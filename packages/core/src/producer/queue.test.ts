@@ -24,8 +24,7 @@ it("stores the payload as JSON, and lets job options override the queue's defaul
   const result = await queue.enqueue('send', { orderId: 'o-1' }, { maxAttempts: null, delayMs: 5 });
   expect(result).toEqual({ id: await harness.id(0), state: 'scheduled', outcome: 'created' });
   const stored = { queue: 'receipts', name: 'send', payload: '{"orderId":"o-1"}' };
-  const headers = { 'holdfast-options': 'maxAttempts' };
-  expect(harness.submitted[0]).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5, headers });
+  expect(harness.submitted[0]).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5 });
 });
 
 it('treats an undefined option as absent', async () => {

@@ -25,30 +25,36 @@ export function queuePartOf(defaults: JobDefaults | undefined): JobDefaults | un
   return defaults && (queueParts.get(defaults) ?? defaults);
 }
 
+/** Implemented by `QueueRules`. */
+interface JobRules {
+  readonly defaults: JobDefaults | undefined;
+  readonly localCodec: PayloadCodec | undefined;
+  readonly ambiguousOptions: readonly string[];
+}
+
+/** What a route has in place of the queue's rules. */
+interface Route {
+  readonly defaults?: JobDefaults | undefined;
+  /** The codec that has written the payload. */
+  readonly codec?: PayloadCodec;
+  /** An exported job has values for all options, so only its header says which of them are explicit. */
+  readonly wasStored?: boolean;
+}
+
 /**
  * Every route that creates a job calls this to apply the defaults and to record the explicit options. Returns the same
  * object if there is nothing to do.
- * @param codec The codec that has written `payload`, if it is known.
- * @param wasStored An exported job has values for all options, so only its header says which of them are explicit.
  */
-export function completeJob(
-  job: NewJob,
-  payload: Payload,
-  defaults: JobDefaults | undefined,
-  codec: PayloadCodec | undefined,
-  wasStored = false,
-): NewJob {
-  const ofQueue = queuePartOf(defaults);
-  let explicit = '';
-  for (const option of RECORDED_OPTIONS) {
-    const isSet =
-      option === 'richCodec'
-        ? codec === richCodec
-        : job[option] === undefined
-          ? ofQueue?.[option] !== undefined
-          : !wasStored;
-    if (isSet || (wasStored && isExplicit(job, option))) explicit += explicit ? `,${option}` : option;
-  }
+export function completeJob(job: NewJob, payload: Payload, rules: JobRules, route: Route): NewJob {
+  const { defaults = rules.defaults, codec = rules.localCodec, wasStored = false } = route;
+  const isRecorded = (option: (typeof RECORDED_OPTIONS)[number]): boolean => {
+    if (wasStored && isExplicit(job, option)) return true;
+    if (option === 'richCodec') return codec === richCodec;
+    if (!rules.ambiguousOptions.includes(option)) return false;
+    return job[option] === undefined ? queuePartOf(defaults)?.[option] !== undefined : !wasStored;
+  };
+  const mayRecord = wasStored || codec === richCodec || rules.ambiguousOptions.length > 0;
+  const explicit = mayRecord ? RECORDED_OPTIONS.filter(isRecorded).join() : '';
   // The header may have been copied from another job.
   const given = withVisibleHeaders(job);
   if (!explicit && payload === job.payload && defaults === undefined) return given;

@@ -13,6 +13,8 @@ export type RuleStore = Partial<Pick<JobStore, 'capabilities' | 'entries' | 'com
 export interface PublishedRules {
   readonly codec?: CodecProfile | undefined;
   readonly defaults?: JobDefaults | undefined;
+  /** See `declareAmbiguousOptions`. */
+  readonly ambiguousOptions?: readonly string[];
   /** Whether each part comes from a process that does not run the queue's jobs. */
   readonly isProducerCodec?: boolean;
   readonly isProducerDefaults?: boolean;
@@ -58,8 +60,17 @@ function parse(entry: Entry | undefined): PublishedRules {
   };
 }
 
-function stringify({ codec, defaults, isProducerCodec, isProducerDefaults }: PublishedRules): string {
+function stringify({ codec, defaults, ambiguousOptions, isProducerCodec, isProducerDefaults }: PublishedRules): string {
   const { format, id, readsJson } = codec ?? {};
   const queueDefaults = queuePartOf(defaults);
-  return JSON.stringify({ format, id, readsJson, defaults, queueDefaults, isProducerCodec, isProducerDefaults });
+  return JSON.stringify({
+    format,
+    id,
+    readsJson,
+    defaults,
+    queueDefaults,
+    ambiguousOptions,
+    isProducerCodec,
+    isProducerDefaults,
+  });
 }

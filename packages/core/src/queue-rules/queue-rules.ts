@@ -37,6 +37,7 @@ export class QueueRules {
   /** For a `Queue` that was given no codec. It keeps to JSON unless the queue stores something else. */
   readonly followedCodec: PayloadCodec;
   readonly defaults: JobDefaults | undefined;
+  readonly ambiguousOptions: readonly string[];
   readonly declared: DeclaredRules;
   readonly #ownCodec: PayloadCodec | undefined;
   readonly #warn: ((message: string) => void) | undefined;
@@ -57,6 +58,7 @@ export class QueueRules {
     this.followedCodec = profile && convertsJson(profile) ? (this.localCodec ?? this.#substitute()) : defaultCodec;
     this.defaults =
       declared.defaults ?? (rootDefaults ? mergedDefaults(rootDefaults, published.defaults) : published.defaults);
+    this.ambiguousOptions = published.ambiguousOptions ?? [];
     this.declared = declared;
     this.#ownCodec = codec;
     this.#warn = warn;
@@ -77,7 +79,7 @@ export class QueueRules {
   async apply(job: NewJob, wasStored = false): Promise<NewJob> {
     const { queue, name } = job;
     const payload = await this.storedPayload(name, job.payload, wasStored);
-    return completeJob(jobWith({ queue, name, payload }, job), payload, this.defaults, this.localCodec, wasStored);
+    return completeJob(jobWith({ queue, name, payload }, job), payload, this, { wasStored });
   }
 
   /**

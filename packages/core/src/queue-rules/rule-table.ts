@@ -37,6 +37,21 @@ interface KnownRules {
 
 const declaredOn = perStore(() => new LruMap<string, DeclaredRules>(QUEUES_MAX));
 const knownOn = perStore(() => new LruMap<string, KnownRules>(QUEUES_MAX));
+const ambiguousOn = perStore(() => new Set<string>());
+
+/**
+ * Declares the options in which this application's workers could mistake a job's own value for a default. Producers
+ * record the origin of only these, because a header makes every job slower. Call it before any queue is used.
+ */
+export function declareAmbiguousOptions(store: object, options: readonly string[]): void {
+  for (const option of options) ambiguousOn(store).add(option);
+}
+
+/** Adds those options to the published ones. None is removed, because another worker may depend on it. */
+export function withAmbiguousOptions(store: object, published: PublishedRules = {}): PublishedRules {
+  const ambiguousOptions = [...new Set([...(published.ambiguousOptions ?? []), ...ambiguousOn(store)])];
+  return ambiguousOptions.length === 0 ? published : { ...published, ambiguousOptions };
+}
 
 /** Adds to the rules of a queue in this process. A part that is `undefined` stays as it is. */
 export function declareRules(store: object, queue: string, rules: DeclaredRules): void {
@@ -58,7 +73,8 @@ export async function syncRules(store: RuleStore, queues: readonly string[], cha
 
 /** Publishes the rules of a worker, which replace any others. */
 export function publishRules(store: RuleStore, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
-  return syncRules(store, [queue], () => ({
+  return syncRules(store, [queue], (stored) => ({
+    ...withAmbiguousOptions(store, stored),
     ...(codec && { codec: profileOf(codec), isProducerCodec: false }),
     ...(defaults && { defaults, isProducerDefaults: false }),
   }));
@@ -213,5 +229,6 @@ function knownRules(store: object, queue: string): KnownRules {
 }
 
 function rulesOf(store: object, queue: string, published: PublishedRules | undefined): QueueRules {
-  return new QueueRules(queue, declaredRules(store, queue), published, (message) => warnOnce(store, 'codec', message));
+  const warn = (message: string): void => warnOnce(store, 'codec', message);
+  return new QueueRules(queue, declaredRules(store, queue), withAmbiguousOptions(store, published), warn);
 }

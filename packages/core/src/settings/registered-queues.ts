@@ -6,7 +6,7 @@ import { profileOf } from '../codecs/codec-profile.js';
 import type { JobDefaults } from '../options/job-options.js';
 import { queuePartOf } from '../queue-rules/job-defaults.js';
 import type { PublishedRules, RuleStore } from '../queue-rules/published-rules.js';
-import { declaredRules, syncRules } from '../queue-rules/rule-table.js';
+import { declaredRules, syncRules, withAmbiguousOptions } from '../queue-rules/rule-table.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { type Announcement, latestFirst } from './announcements.js';
 
@@ -45,7 +45,11 @@ export function publishRegistrations(
     const setsCodec = codec && (isProcessed || stored.isProducerCodec !== false);
     const change = yields ? {} : defaultsChange(registration, stored);
     if (!('defaults' in change)) warnOfIgnoredRoot(store, queue, stored.defaults);
-    return { ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }), ...change };
+    return {
+      ...(isProcessed && withAmbiguousOptions(store, stored)),
+      ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }),
+      ...change,
+    };
   });
 }
 

@@ -98,6 +98,13 @@ export interface RootDefaults {
   readonly replayAfterEachStep?: boolean | undefined;
 }
 
+/** The options whose origin matters to a worker: it replaces an application's default, but not a job's own value. */
+export function ambiguousOptionsOf({ defaults, steps }: RootDefaults): string[] {
+  const { maxAttempts, backoff } = checkedStepDefaults(steps) ?? {};
+  const values = { maxAttempts, backoff, timeoutMs: defaults?.timeoutMs };
+  return Object.entries(values).flatMap(([option, value]) => (value === undefined ? [] : option));
+}
+
 /** Validated worker options, with defaults applied. */
 export interface WorkerPlan extends HandlerPlan {
   readonly store: WorkerStore;

@@ -93,7 +93,7 @@ export class GatewayQueue {
     // The handlers of a registered queue rely on its attempt limit.
     const root = this.#registration ? undefined : BROKER_DEFAULTS;
     const defaults = mergedDefaults(root, rules.defaults, this.options.defaults);
-    const job = completeJob(given, given.payload, defaults, rules.localCodec);
+    const job = completeJob(given, given.payload, rules, { defaults });
     checkNewJobs([job]);
     return job;
   }

@@ -1,7 +1,7 @@
 import type { Clock, JobStore } from '@holdfast/contract';
 import { backgroundTasksOf, realTime, storeView } from '@holdfast/contract/internal';
 import { type Flows, type HistoryRecording, type SchedulerOptions, startHistory } from '@holdfast/core';
-import { startRecentWork } from '@holdfast/core/internal';
+import { ambiguousOptionsOf, declareAmbiguousOptions, startRecentWork } from '@holdfast/core/internal';
 import { Logger } from '@nestjs/common';
 import { commitThrough } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
@@ -97,6 +97,7 @@ export class Connection {
     this.checks = new QueueChecks(this);
     this.applicationStore = intercepted(store, this.#intercept);
     backgroundTasksOf(store).logger = this.logger;
+    declareAmbiguousOptions(this.applicationStore, ambiguousOptionsOf(options));
     this.queues = new QueueRegistry(this.applicationStore, placeOf, this.settings, options.defaults);
   }
 

@@ -25,7 +25,7 @@ export class StepValues {
     const codec = rules.codec(this.#codec);
     const payload = fromStored(encodeValue(codec, value, path, STORE_LIMITS.payloadBytesMax));
     await rules.checkSchema(job.name, value, path);
-    return completeJob(job, payload, rules.defaults, codec);
+    return completeJob(job, payload, rules, { codec });
   }
 
   decode(value: StoredValue, queue?: string): unknown {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type JobStore, RequestMismatchError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { defaultCodec, type PayloadCodec, Queue, richCodec } from '@holdfast/core';
-import { followerTimeOf, publishRules } from '@holdfast/core/internal';
+import { declareAmbiguousOptions, followerTimeOf, publishRules } from '@holdfast/core/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import type { Process } from '../process.js';
@@ -58,6 +58,10 @@ export function codecs(cluster: Cluster): Feature {
 
   return {
     async setUp() {
+      // Only these queues get the header, through a process of their own.
+      const worker = newProcessOn({ connection: cluster.store, clock: cluster.clock });
+      declareAmbiguousOptions(worker, ['maxAttempts']);
+      for (const queue of QUEUES) await publishRules(worker, queue, {});
       for (const queue of QUEUES) await deploy(queue);
     },
     operations: [
@@ -83,7 +87,7 @@ function saltedCodec(id: string, fallback?: PayloadCodec): PayloadCodec {
 }
 
 /** A store that shares no state with the process, and whose calls are executed at once. */
-function newProcessOn({ connection, clock }: Process): JobStore {
+function newProcessOn({ connection, clock }: Pick<Process, 'connection' | 'clock'>): JobStore {
   const store = deferredStore(
     connection,
     (call) => call.respond(execute(connection, call).then(({ result }) => result)),
