@@ -53,7 +53,7 @@ it('shows the cause of a dead flow first, and retries the flow', async () => {
     err: 'Showing 1 of 3 jobs. Use --limit to see more.\n',
   });
   expect((await run('retry', jobs.notify)).out).toContain('died because a dependency did');
-  expect((await run('retry-flow', id)).out).toBe('Retried 1 job.\n');
+  expect((await run('retry-flow', id, '--reset-failed-step')).out).toBe('Retried 1 job.\n');
   await until('completed');
   expect(runs).toEqual(['fetch', 'resize', 'resize', 'notify']);
 });

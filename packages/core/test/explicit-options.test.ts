@@ -109,9 +109,14 @@ describe('a worker without richCodec', () => {
   const rich = (value) => () => new Queue('q', { store, codec: richCodec }).enqueue('x', value);
 
   it.each([[{ userId: 7 }], [7], [undefined], [new Set([1])]])(
-    'reads the rich payload %o, and warns',
+    'rejects the rich payload %o, which a retry with the codec then reads',
     async (value) => {
-      expect(await receive(rich(value))).toEqual([value, true]);
+      const worker = work(() => 'misread');
+      const { id } = await rich(value)();
+      const lastError = { message: expect.stringContaining('richCodec') };
+      await expect.poll(() => store.job(id)).toMatchObject({ state: 'dead', lastError });
+      await worker.close();
+      expect(await receive(() => queue.redrive([id]), richCodec)).toEqual([value, false]);
     },
   );
 

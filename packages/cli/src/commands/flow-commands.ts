@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
 import { FLOW_STATES } from '@holdfast/contract';
 import type { Runner } from './runner.js';
-import { LIMIT, READS, REASON, storeCommand, WRITES } from './shared.js';
+import { addRetryOptions, LIMIT, READS, REASON, storeCommand, WRITES } from './shared.js';
 import { parseChoice, parseLimit } from './values.js';
 
 const ID = 'the id of a flow or batch';
@@ -42,7 +42,7 @@ function defineChanges(program: Command, runner: Runner): void {
     ['remove-flow', 'Deletes a finished flow', 'Its jobs and results are deleted too.'],
   ] as const;
   for (const [name, summary, details] of changes) {
-    storeCommand(program, name)
+    const command = storeCommand(program, name)
       .summary(summary)
       .description(`${details} ${WRITES}`)
       .argument('<id>', ID)
@@ -51,5 +51,6 @@ function defineChanges(program: Command, runner: Runner): void {
         const { changeFlow } = await import('../flows/change-flow.js');
         await runner.onStore('write', changeFlow, { name, store, id, ...options });
       });
+    if (name === 'retry-flow') addRetryOptions(command);
   }
 }

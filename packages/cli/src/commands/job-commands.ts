@@ -3,7 +3,7 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { ImportCommand } from '../jobs/import-file.js';
 import { expandHome } from '../source/store-place.js';
 import type { Runner } from './runner.js';
-import { LIMIT, READS, REASON, storeCommand, WRITES } from './shared.js';
+import { addRetryOptions, LIMIT, READS, REASON, storeCommand, WRITES } from './shared.js';
 import { parseChoice, parseDuration, parseInteger, parseLimit, parsePayload, UsageError } from './values.js';
 
 const QUEUE = 'the name of the queue';
@@ -98,11 +98,7 @@ function defineChanges(program: Command, runner: Runner): void {
         const { changeJobs } = await import('../jobs/change-jobs.js');
         await runner.onStore(access, changeJobs, { name, store, filter, timeZone, ...options });
       });
-    if (name === 'retry') {
-      command
-        .option('--skip-unneeded-children', 'skips spawned jobs whose parent has moved on')
-        .option('--reset-failed-step', 'also runs a step again whose failure the handler caught and rethrew');
-    }
+    if (name === 'retry') addRetryOptions(command);
     if (name === 'reschedule') {
       command
         .option('--delay <duration>', 'starts the jobs this long from now, such as 30s or 2h')

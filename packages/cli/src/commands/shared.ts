@@ -24,3 +24,10 @@ export function storeCommand(program: Command, name: string) {
   });
   return command.argument('<store>', STORE, parseStore).addOption(SCHEMA).addOption(JSON_OUTPUT);
 }
+
+export function addRetryOptions(command: { addOption(option: Option<string>): unknown }): void {
+  command.addOption(new Option('--skip-unneeded-children', 'skips spawned jobs whose parent has moved on'));
+  command.addOption(
+    new Option('--reset-failed-step', 'also runs a step again whose failure the handler caught and rethrew'),
+  );
+}

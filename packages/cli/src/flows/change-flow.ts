@@ -1,10 +1,11 @@
-import type { FlowId, JobStore } from '@holdfast/contract';
+import type { FlowId, JobStore, RedriveOptions } from '@holdfast/contract';
 import type { CommandContext } from '../command-context.js';
+import { printFinalFailures, printResettable } from '../jobs/steps.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted } from '../terminal/format.js';
 
-interface FlowActionCommand extends StoreCommand<'retry-flow' | 'cancel-flow' | 'remove-flow'> {
+interface FlowActionCommand extends StoreCommand<'retry-flow' | 'cancel-flow' | 'remove-flow'>, RedriveOptions {
   readonly id: FlowId;
   readonly reason?: string;
 }
@@ -17,7 +18,11 @@ const ACTIONS = {
 
 export async function changeFlow(command: FlowActionCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { method, past } = ACTIONS[command.name];
-  const outcome = await actionsOn(store, context).flow.change(command.id, method, commandUser(context, command.reason));
-  if (command.json) context.out.jsonLines(outcome);
-  else context.out.line(`${past} ${counted(outcome.done, 'job')}.`);
+  const { id, reason, skipUnneededChildren = false, resetFailedStep = false } = command;
+  const options = method === 'retry' ? { skipUnneededChildren, resetFailedStep } : {};
+  const outcome = await actionsOn(store, context).flow.change(id, method, commandUser(context, reason), options);
+  if (command.json) return context.out.jsonLines(outcome);
+  context.out.line(`${past} ${counted(outcome.done, 'job')}.`);
+  if (outcome.finalFailures) printFinalFailures(outcome.finalFailures, context);
+  if (outcome.resettable) printResettable(outcome.resettable, command, context);
 }

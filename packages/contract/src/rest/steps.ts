@@ -84,9 +84,9 @@ export interface RedriveOptions {
 export interface RedriveOutcome extends ActionOutcome {
   /** Present if any of the selected jobs is likely to die again. These jobs are not skipped. */
   readonly finalFailures?: FinalFailures;
-  /** The jobs that `resetFailedStep` applies to, and up to 100 names of steps that completed after their failures. */
+  /** The jobs that `resetFailedStep` applies to, and up to 100 names of steps that ran after their failures. */
   readonly resettable?: { readonly total: number; readonly completedLater: readonly string[] };
-  /** The spawned jobs whose parent has moved on. A plan always counts them, and a retry only if it skips them. */
+  /** The spawned jobs whose parent has moved on. A plan always counts them, and a retry only with an option. */
   readonly unneededChildren?: number;
 }
 
@@ -107,7 +107,7 @@ export interface RetryFromResponse extends ServerTime {
   readonly repeated: readonly Pick<JobStep, 'name' | 'kind' | 'state'>[];
   /** The number of steps that keep their results. */
   readonly kept: number;
-  /** With `only`: the later steps that have completed, any of which may have compensated for the failure. */
+  /** With `only`: the later steps that have run, any of which may have compensated for the failure. */
   readonly completedLater?: readonly string[];
   /** Present if the handler has rethrown the failure of a step that this retry does not run again. */
   readonly finalFailures?: FinalFailures;

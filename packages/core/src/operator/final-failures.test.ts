@@ -189,6 +189,16 @@ describe('resetFailedStep', () => {
     expect([finalFailures?.total, resettable, ship.mock.calls.length]).toEqual([1, undefined, 1]);
   });
 
+  it('names a later step that may have had its effect, but no earlier one', async () => {
+    const { start, queue } = setUp(({ run }) =>
+      run('order', async () => {
+        await run('charge', () => {});
+        await run('ship', fail).finally(() => run('refund', fail).catch(() => {}));
+      }),
+    );
+    expect((await queue.redrive([await start()], RESET)).resettable?.completedLater).toEqual(['refund']);
+  });
+
   it('reports a parallel failure that remains', async () => {
     const { start, queue } = setUp(async ({ run }) => {
       const [first] = await Promise.allSettled([run('a', fail), run('b', fail)]);
@@ -214,7 +224,9 @@ describe('resetFailedStep', () => {
 
   it('works on the records of release 0.1.0', async () => {
     const ship = failsOnce();
-    const { start, advance, store, queue } = setUp((step) => shipOrRefund(step, ship));
+    const { start, advance, store, queue } = setUp((step) =>
+      shipOrRefund(step, ship).catch((cause) => Promise.reject(new Error('No order.', { cause }))),
+    );
     const id = await start();
     await editFirstStep(store, id, { isRethrown: undefined });
     await queue.redrive([id], RESET).finally(advance);

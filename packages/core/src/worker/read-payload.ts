@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { LeasedJob } from '@holdfast/contract';
+import { type LeasedJob, UnrecoverableError } from '@holdfast/contract';
 import { isExplicit } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
 import { isPlainJson } from '../codecs/codec-profile.js';
@@ -20,9 +20,9 @@ const RICH_OBJECT = /^\[\{"[^"]*":1[,}]/;
 
 /**
  * What `richCodec` writes is valid JSON, so another codec may return a wrong value for it instead of throwing. A job
- * that only resembles such a payload could also be plain JSON, and therefore gets just the warning.
+ * that only resembles such a payload could also be plain JSON, and therefore gets just a warning.
  * @param store Its logger receives the warning.
- * @throws the codec's error
+ * @throws the codec's error, or UnrecoverableError if the codec would misread the payload
  */
 export function decodePayload(job: EncodedJob, codec: PayloadCodec, store?: object): unknown {
   const { payload } = job;
@@ -33,12 +33,16 @@ export function decodePayload(job: EncodedJob, codec: PayloadCodec, store?: obje
   // A clone keeps the header even if its payload was replaced.
   if (isPlainJson({ format: 'rich' }, payload, true)) return value;
   if (!readOr(false, () => isDeepStrictEqual(value, defaultCodec.decode(payload)))) return value;
-  const problem = isRich
-    ? 'were written with richCodec, but their results and steps use the codec of this worker'
-    : 'appear to be written with richCodec, but this worker reads them as JSON';
-  const advice = 'Give producers and workers the same codec.';
-  if (store) warnOnce(store, 'codec', `Jobs of the queue ${describedValue(job.queue)} ${problem}. ${advice}`);
-  return isRich ? richCodec.decode(payload) : value;
+  const queue = describedValue(job.queue);
+  const advice = 'Give producers and workers the same codec';
+  // Decoding only the payload would still corrupt the job's result and messages.
+  if (isRich)
+    throw new UnrecoverableError(
+      `The payload was written with richCodec, but this worker of the queue ${queue} reads JSON. ${advice}, then retry the job.`,
+    );
+  const problem = `Jobs of the queue ${queue} appear to be written with richCodec, but this worker reads them as JSON.`;
+  if (store) warnOnce(store, 'codec', `${problem} ${advice}.`);
+  return value;
 }
 
 /** Returns the payload that a handler would receive, or `undefined` if it cannot be decoded or is invalid. */

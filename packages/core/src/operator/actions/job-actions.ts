@@ -70,7 +70,7 @@ export class JobActions {
     const run = () => this.#apply(ids, change, actionOrigin(by));
     const outcome = await this.#activity.record(by, kind, target, run, countsOf);
     const { matched: _matched, skipped: _skipped, done, reasons, ...found } = outcome;
-    if (found.unneededChildren) throw stateConflict(kind, 'not needed by its parent');
+    if (done === 0 && found.unneededChildren) throw stateConflict(kind, 'not needed by its parent');
     const reason = reasons?.[job.id];
     if (reason !== undefined)
       throw new OperatorError('JOB_STATE', `The job was not rescheduled, because ${SKIP_REASONS[reason]}.`);

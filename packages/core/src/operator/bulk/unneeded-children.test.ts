@@ -87,3 +87,8 @@ it('skips them in queue.redrive on request', async () => {
   await f.advance(5000);
   expect(shipped).toEqual(['died']);
 });
+
+it('reports them when it resets failed steps', async () => {
+  const { f } = await afterOutage('refunded');
+  expect(await f.queue.redrive('allDead', { resetFailedStep: true })).toMatchObject({ done: 3, unneededChildren: 2 });
+});

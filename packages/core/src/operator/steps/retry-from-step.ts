@@ -4,7 +4,7 @@ import { describedValue } from '@holdfast/contract/rules';
 import { endSpawned } from '../../steps/coordinator/spawn-pass.js';
 import { thrownSteps } from '../../steps/retry/final-failures.js';
 import { JobRetry } from '../../steps/retry/job-retry.js';
-import { completedAfter, resetSteps, withRestarted } from '../../steps/retry/reset-steps.js';
+import { resetSteps, stepsAfter, withRestarted } from '../../steps/retry/reset-steps.js';
 import { inOrder, readStored } from '../../steps/storage/read-steps.js';
 import { isOutcomeUnknown, restarted, type StepRecord } from '../../steps/storage/step-records.js';
 import { supportsSteps } from '../../steps/storage/step-store.js';
@@ -43,7 +43,7 @@ export async function retryFromStep(
   const spawn = repeated.find(({ flowId, state }) => flowId !== undefined && state === 'waiting');
   if (spawn) throw rejection(`The step ${describedValue(spawn.name)} still waits for its jobs. Use an ordinary retry.`);
   const kept = all.length - repeated.length;
-  const final = thrownSteps(records, job.lastError).findLast(({ isFinal }) => isFinal);
+  const final = thrownSteps(records, job.attemptLog.at(-1)?.error).findLast(({ isFinal }) => isFinal);
   const result = {
     repeated: repeated.map(({ name, kind, state }) => ({ name, kind, state })),
     kept,
@@ -94,7 +94,7 @@ function resetOnly(all: readonly StepRecord[], failed: StepRecord): Reset {
       `The step ${describedValue(failed.name)} ${problem}, so it cannot be retried alone. Retry from it instead.`,
     );
   }
-  return { repeated, records: withRestarted(all, repeated), completedLater: completedAfter(all, failed) };
+  return { repeated, records: withRestarted(all, repeated), completedLater: stepsAfter(all, repeated) };
 }
 
 /** Adds the steps around these, whose callbacks must run to reach them. */

@@ -38,7 +38,7 @@ export async function findBlockedJobs(store: StepStore, ids: readonly JobId[]): 
   for await (const job of jobDetails(store, [...candidates.keys()])) {
     const { head, steps } = candidates.get(job.id)!;
     if (job.state !== 'dead' || head.identity !== identityOf(job)) continue;
-    const cause = await findCause(store, { head, steps, thrown: thrownSteps(steps, job.lastError) });
+    const cause = await findCause(store, { head, steps, thrown: thrownSteps(steps, job.attemptLog.at(-1)?.error) });
     if (cause !== undefined) blocked.push({ jobId: job.id, ...cause });
   }
   return blocked;
@@ -46,9 +46,10 @@ export async function findBlockedJobs(store: StepStore, ids: readonly JobId[]): 
 
 /** The failed steps whose errors ended a handler, or the callback of `parent`, each followed by those inside it. */
 export function thrownSteps(steps: readonly StepRecord[], error: JobError | undefined, parent?: string): StepRecord[] {
-  // Release 0.1.0 did not record `isRethrown`, so only the message identifies its steps.
+  // Release 0.1.0 did not record `isRethrown`, so only the error's text identifies its steps.
+  const text = `${error?.message}\n${error?.stack}`;
   const wasThrown = ({ name, isFinal, isRethrown }: StepRecord) =>
-    !isFinal || (isRethrown ?? error?.message.includes(`The step ${describedValue(name)} failed`));
+    !isFinal || (isRethrown ?? text.includes(`The step ${describedValue(name)} failed`));
   return steps
     .filter((step) => step.state === 'failed' && step.parent === parent && wasThrown(step))
     .flatMap((step) => [step, ...thrownSteps(steps, step.error, step.name)]);

@@ -21,7 +21,7 @@ import { hasAnySteps } from '../read-heads.js';
 import { type StepStore, supportsSteps } from '../storage/step-store.js';
 import { countRetries } from './count-retries.js';
 import { type BlockedJob, findBlockedJobs } from './final-failures.js';
-import { completedAfter, resetSteps, type UndoReset, withRestarted } from './reset-steps.js';
+import { resetSteps, stepsAfter, type UndoReset, withRestarted } from './reset-steps.js';
 import { type Spawns, unneededAmong } from './unneeded-children.js';
 
 const SAMPLE_MAX = 10;
@@ -128,7 +128,7 @@ export class JobRetry {
   async #inspect(selected: readonly JobId[]): Promise<InspectedJobs> {
     if (this.#steps === undefined) return { ids: selected, blocked: [] };
     const { skipUnneededChildren, resetFailedStep } = this.#options;
-    if (skipUnneededChildren) this.#spawns ??= await this.#dependencies.deadChildren();
+    if (skipUnneededChildren || resetFailedStep) this.#spawns ??= await this.#dependencies.deadChildren();
     const unneeded = this.#spawns ? await unneededAmong(this.#steps, this.#spawns, selected) : new Set();
     if (unneeded.size > 0) this.findings.unneededChildren = (this.findings.unneededChildren ?? 0) + unneeded.size;
     const ids = skipUnneededChildren ? selected.filter((id) => !unneeded.has(id)) : selected;
@@ -148,7 +148,7 @@ export class JobRetry {
     }
     if (rethrown.length > 0) {
       const { total = 0, completedLater = [] } = this.findings.resettable ?? {};
-      const later = rethrown.flatMap(({ steps, thrown }) => completedAfter(steps, thrown[0]!).map(generalStep));
+      const later = rethrown.flatMap(({ steps, thrown }) => stepsAfter(steps, thrown).map(generalStep));
       const names = [...new Set([...completedLater, ...later])];
       this.findings.resettable = { total: total + 1, completedLater: names.slice(0, LATER_STEPS_MAX) };
     }

@@ -27,7 +27,9 @@ export function withRestarted(all: readonly StepRecord[], failed: readonly StepR
   return all.map((step) => (failed.includes(step) ? restarted(step, step.cursor) : step));
 }
 
-/** Names the steps that may have compensated for a failure. */
-export function completedAfter(all: readonly StepRecord[], failed: StepRecord): string[] {
-  return all.filter(({ state, order }) => state === 'completed' && order > failed.order).map(({ name }) => name);
+/** Names the steps that may have compensated for a failure. One that has failed too can still have had its effect. */
+export function stepsAfter(all: readonly StepRecord[], thrown: readonly StepRecord[]): string[] {
+  const first = thrown.find(({ name }) => !thrown.some(({ parent }) => parent === name))!;
+  const isSource = (step: StepRecord): boolean => step.isFinal === true && thrown.includes(step);
+  return all.filter((step) => step.order > first.order && !isSource(step)).map(({ name }) => name);
 }
