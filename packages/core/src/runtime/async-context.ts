@@ -1,4 +1,4 @@
-import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+import { AsyncLocalStorage, AsyncResource, createHook } from 'node:async_hooks';
 
 /** An `AsyncResource`, declared here so that users do not need Node's types. */
 interface Context {
@@ -21,9 +21,11 @@ export function runInFreshContext<Result>(work: () => Result, parent: Context = 
 
 /**
  * Before Node 24, all promises share one context until some `AsyncLocalStorage` is used. If a handler were the first to
- * use one, its value would reach the other running handlers.
+ * use one, its value would reach the other running handlers. An empty hook separates them too, and costs less for each
+ * promise than a storage does. Node 24 needs hooks only with `--no-async-context-frame`, and its storage knows that.
  */
 function trackPromises(): void {
   tracksPromises = true;
-  new AsyncLocalStorage().run(true, () => {});
+  if (Number.parseInt(process.versions.node, 10) < 24) createHook({ init() {} }).enable();
+  else new AsyncLocalStorage().run(true, () => {});
 }

@@ -54,10 +54,7 @@ export class CancelledRuns {
   }
 
   async #untilEnded(run: RunningJob, aborted: HandlerAfterCancel, clock: Clock): Promise<void> {
-    // `run.work` is not set yet if the handler cancelled its own job before its first `await`.
-    await undefined;
-    const outcome = await run.work;
-    if (outcome === undefined) return;
+    const outcome = await run.workFinished();
     const { id } = run.leased;
     this.#running.delete(id);
     this.#end(id, { ...aborted, ...endOf(run, outcome, clock.now()) });

@@ -146,7 +146,7 @@ export class Lanes {
     const slot = new Slot(lane.name);
     if (lane.chunk === undefined) {
       this.#slots.begin(run, slot);
-      void runJob(run, this.#parts.runParts);
+      runJob(run, this.#parts.runParts);
       return;
     }
     const plan = isAlone ? { ...lane.chunk, size: 1 } : lane.chunk;

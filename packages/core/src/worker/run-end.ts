@@ -65,7 +65,7 @@ function postponedError({ id }: EventJob): HoldfastError {
 }
 
 function report(
-  { eventJob: job, returned }: RunningJob,
+  { eventJob: job, leased, returned }: RunningJob,
   outcome: Outcome,
   result: SettleResult,
   durationMs: number,
@@ -81,11 +81,11 @@ function report(
   }
   switch (outcome.kind) {
     case 'completed':
-      scheduleResults?.add(job, 'completed');
+      scheduleResults?.add(leased, 'completed');
       events.emit('completed', new CompletedEvent(job, durationMs, returned));
       break;
     case 'cancelled':
-      scheduleResults?.add(job, 'cancelled');
+      scheduleResults?.add(leased, 'cancelled');
       events.emit('cancelled', { job, by: 'handler' });
       break;
     case 'released': {
@@ -95,7 +95,7 @@ function report(
     }
     case 'failed': {
       const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
-      if (last) scheduleResults?.add(job, 'dead');
+      if (last) scheduleResults?.add(leased, 'dead');
       const listeners: Promise<unknown>[] = [];
       const event = { job, durationMs, error: outcome.thrown, failure: asError(outcome.thrown) };
       events.emit(last ? 'dead' : 'failed', event, listeners);

@@ -1,28 +1,15 @@
-import {
-  HoldfastError,
-  InvalidArgumentError,
-  InvalidPayloadError,
-  JobTimeoutError,
-  type LeasedJob,
-  type Payload,
-  PayloadUnsupportedError,
-} from '@holdfast/contract';
-import { invalidArgument, payloadProblem, tooLarge, visibleHeaders } from '@holdfast/contract/internal';
-import { SCHEDULE_HEADER, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/contract/rules';
+import { HoldfastError, InvalidPayloadError, JobTimeoutError } from '@holdfast/contract';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
-import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
 import { readOr } from '../errors/error-cause.js';
-import { WithBullWarnings } from '../options/bull-leftovers.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
-import type { Writable } from '../runtime/writable.js';
-import { SCHEDULE_ID_HEADER } from '../schedules/ticks.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
-import { WRAPPED } from './chunk-results.js';
-import type { Job, StepHandler } from './handler.js';
+import type { StepHandler } from './handler.js';
+import { toHandlerJob } from './handler-job.js';
+import { outcomeOfReturn } from './handler-result.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseRenewer } from './lease-renewer.js';
-import { LostResult, type Outcome, outcomeOfThrow, type Timeout } from './outcome.js';
+import { type Outcome, outcomeOfThrow, type Timeout, timedOut } from './outcome.js';
 import { decodePayload } from './read-payload.js';
 import type { RerunThrottle } from './rerun-throttle.js';
 import { type EndParts, RunEnd } from './run-end.js';
@@ -50,33 +37,163 @@ export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 
 }
 
 /** Runs one attempt and sends its outcome to the store. RunEnd handles the store's response. Never throws. */
-export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
-  try {
-    parts.leases.watch();
-    const timeout = { job: run.eventJob, timeoutMs: parts.timeoutMsOf(run.leased) };
-    const working = work(run, timeout, parts);
-    run.work = working;
-    const isBounded = Number.isFinite(timeout.timeoutMs);
-    const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
-    run.chunk?.stopExpecting(run);
-    if (run.aborted?.reason === 'timeout') {
-      // The recorder attributes the error to the running steps, so it must get the one that is stored.
-      const stored = ending.kind === 'failed' && ending.thrown instanceof JobTimeoutError && ending.thrown;
-      await run.stepRecorder.recordTimeout(stored || new JobTimeoutError(run.leased.id, timeout.timeoutMs));
+export function runJob(run: RunningJob, parts: RunParts): void {
+  new Attempt(run, parts).start();
+}
+
+/**
+ * Takes a run from its payload to its outcome. Each stage waits only if it has something to wait for, because before
+ * Node 24, tracking async contexts makes promises the largest cost of a short job.
+ */
+class Attempt {
+  readonly #run: RunningJob;
+  readonly #parts: RunParts;
+  readonly #timeout: Timeout;
+  /** Whether the payload could not be decoded or is invalid, which a retry would not change. */
+  #hasBadPayload = false;
+  #hasEnded = false;
+
+  constructor(run: RunningJob, parts: RunParts) {
+    this.#run = run;
+    this.#parts = parts;
+    this.#timeout = { job: run.eventJob, timeoutMs: parts.timeoutMsOf(run.leased) };
+  }
+
+  start(): void {
+    this.#guarded(() => this.#begin());
+  }
+
+  #begin(): void {
+    const { leases, runaways, runInContext } = this.#parts;
+    const { timeoutMs } = this.#timeout;
+    leases.watch();
+    this.#run.call.start(
+      () => this.#prepareAndCall(),
+      (value) => this.#guarded(() => this.#handled(false, value)),
+      // A step that interrupts the handler does so in the handler's context.
+      (thrown) => runInContext(() => this.#guarded(() => this.#handled(true, thrown))),
+    );
+    if (!Number.isFinite(timeoutMs)) return;
+    const onRunaway = (): void => runInContext(() => this.#guarded(() => this.#end(timedOut(this.#timeout))));
+    runaways.enforceTimeout(this.#run, timeoutMs, onRunaway);
+  }
+
+  #prepareAndCall(): unknown {
+    const payload = this.#validate(this.#decode());
+    const mustWait = payload instanceof Promise || this.#run.flowReads?.needsPreparation;
+    return mustWait ? this.#callWhenPrepared(payload) : this.#callHandler(payload);
+  }
+
+  #decode(): unknown {
+    try {
+      return decodePayload(this.#run.leased, this.#parts.codec, this.#parts.store);
+    } catch (error) {
+      this.#hasBadPayload = true;
+      throw error;
     }
-    const cleanups = run.cleanUp();
-    if (cleanups !== undefined) await cleanups;
+  }
+
+  #validate(payload: unknown): unknown {
+    const { name } = this.#run.leased;
+    const schema = schemaOf(this.#parts.schemas, name);
+    try {
+      return schema === undefined ? payload : checkPayload(schema, name, payload, 'payload');
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  async #callWhenPrepared(payload: unknown): Promise<unknown> {
+    const { eventJob, flowReads, log } = this.#run;
+    try {
+      eventJob.payload = await payload;
+    } catch (error) {
+      // An error in the schema itself may be temporary.
+      this.#hasBadPayload = error instanceof InvalidPayloadError;
+      throw error;
+    }
+    if (flowReads?.needsPreparation) await flowReads.prepare(log);
+    return await this.#callHandler(eventJob.payload);
+  }
+
+  #callHandler(payload: unknown): unknown {
+    const run = this.#run;
+    const { events, handlerOf, runInContext, store } = this.#parts;
+    run.eventJob.payload = payload;
+    // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
+    if (run.aborted !== undefined) throw run.aborted;
+    const job = toHandlerJob(run.leased, payload, store);
+    events.emit('started', { job: run.eventJob });
+    return run.chunk?.join(job, run) ?? runInContext(() => handlerOf(job.name)(job, run));
+  }
+
+  #handled(hasThrown: boolean, value: unknown): void {
+    const run = this.#run;
+    run.timeLimit?.clear();
+    if (!hasThrown) run.warnIfAborted();
+    const outcome = hasThrown ? this.#outcomeOfThrow(value) : outcomeOfReturn(run, value, this.#parts);
+    run.finishWork(outcome);
+    this.#end(outcome);
+  }
+
+  #outcomeOfThrow(thrown: unknown): Outcome {
+    if (this.#hasBadPayload) return { kind: 'failed', thrown, next: 'dead' };
+    if (thrown !== undefined && thrown === this.#run.handover) return { kind: 'released' };
+    return outcomeOfThrow(thrown, this.#run.aborted, this.#timeout);
+  }
+
+  /** Only the first outcome counts: a runaway's own comes after its timeout. */
+  #end(ending: Outcome): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    const run = this.#run;
+    run.chunk?.stopExpecting(run);
+    const cleanups = run.aborted?.reason === 'timeout' ? this.#cleanUpAfterTimeout(ending) : run.cleanUp();
+    this.#after(cleanups, () => this.#settle(ending));
+  }
+
+  async #cleanUpAfterTimeout(ending: Outcome): Promise<void> {
+    const run = this.#run;
+    // The recorder attributes the error to the running steps, so it must get the one that is stored.
+    const stored = ending.kind === 'failed' && ending.thrown instanceof JobTimeoutError && ending.thrown;
+    await run.stepRecorder.recordTimeout(stored || new JobTimeoutError(run.leased.id, this.#timeout.timeoutMs));
+    await run.cleanUp();
+  }
+
+  #settle(ending: Outcome): void {
+    const run = this.#run;
+    const parts = this.#parts;
     const requested = withRetryPolicy(run.eventJob, ending, parts);
     const outcome = parts.throttle.apply(run.eventJob, requested, run.startedAtMs);
-    const ours = run.beginEnding();
+    const isOurs = run.beginEnding();
     parts.onHandled(run, outcome);
-    if (!ours) return parts.onEnded(run);
+    if (!isOurs) {
+      parts.onEnded(run);
+      return;
+    }
     // Notes go first, because the store discards them once the lease has ended.
-    if (run.hasNotes) await parts.notes.flush(run.chunk?.runs ?? [run]);
-    parts.settlement.settle(run.eventJob, outcome, new RunEnd(run, outcome, parts));
-  } catch (error) {
-    parts.reportError(error, 'settle', run.eventJob);
-    parts.onEnded(run);
+    const notes = run.hasNotes ? parts.notes.flush(run.chunk?.runs ?? [run]) : undefined;
+    this.#after(notes, () => parts.settlement.settle(run.eventJob, outcome, new RunEnd(run, outcome, parts)));
+  }
+
+  #after(pending: Promise<void> | undefined, next: () => void): void {
+    if (pending === undefined) next();
+    else pending.then(next).catch((error: unknown) => this.#giveUp(error));
+  }
+
+  /** Runs a stage whose caller could not handle an error. */
+  #guarded(next: () => void): void {
+    try {
+      next();
+    } catch (error) {
+      this.#giveUp(error);
+    }
+  }
+
+  /** The lease is not renewed after this, so the job runs again. */
+  #giveUp(error: unknown): void {
+    this.#parts.reportError(error, 'settle', this.#run.eventJob);
+    this.#parts.onEnded(this.#run);
   }
 }
 
@@ -92,143 +209,4 @@ function withRetryPolicy(job: EventJob, outcome: Outcome, parts: RunParts): Outc
 /** Whether the thread or process of an isolated handler has exited. */
 function isCrash(thrown: unknown): boolean {
   return readOr(false, () => thrown instanceof HoldfastError && thrown.code === 'HANDLER_ENDED');
-}
-
-/** Not async, because two more promises per attempt measurably slow down short jobs. */
-function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outcome> {
-  const { leased } = run;
-  let job: Job;
-  try {
-    job = toJob(leased, decodePayload(leased, parts.codec, parts.store), parts.store);
-    if (parts.schemas === undefined) run.eventJob.payload = job.payload;
-  } catch (thrown) {
-    // A retry would fail to decode the same bytes.
-    return Promise.resolve({ kind: 'failed', thrown, next: 'dead' });
-  }
-  const isReady = parts.schemas === undefined && !run.flowReads?.needsPreparation;
-  return (isReady ? callHandler : prepareAndCall)(job, run, timeout, parts);
-}
-
-async function prepareAndCall(
-  job: Writable<Job>,
-  run: RunningJob,
-  timeout: Timeout,
-  parts: RunParts,
-): Promise<Outcome> {
-  const { leased } = run;
-  try {
-    const schema = schemaOf(parts.schemas, leased.name);
-    if (schema !== undefined) job.payload = await checkPayload(schema, leased.name, job.payload, 'payload');
-    run.eventJob.payload = job.payload;
-    if (run.flowReads?.needsPreparation) await run.flowReads.prepare(run.log);
-  } catch (thrown) {
-    // An invalid payload stays invalid. An error in the schema itself may be temporary.
-    if (thrown instanceof InvalidPayloadError) return { kind: 'failed', thrown, next: 'dead' };
-    return outcomeOfThrow(thrown, run.aborted, timeout);
-  }
-  return await callHandler(job, run, timeout, parts);
-}
-
-function callHandler(job: Job, run: RunningJob, timeout: Timeout, parts: RunParts): Promise<Outcome> {
-  return run.call.runThen(
-    () => {
-      // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
-      if (run.aborted !== undefined) throw run.aborted;
-      parts.events.emit('started', { job: run.eventJob });
-      return run.chunk?.join(job, run) ?? parts.runInContext(() => parts.handlerOf(job.name)(job, run));
-    },
-    (hasThrown, value): Outcome => {
-      if (hasThrown && value !== undefined && value === run.handover) return { kind: 'released' };
-      if (hasThrown) return outcomeOfThrow(value, run.aborted, timeout);
-      run.warnIfAborted();
-      return value === undefined ? { kind: 'completed' } : complete(run, value, parts);
-    },
-  );
-}
-
-/** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
-function complete(run: RunningJob, returned: unknown, parts: RunParts): Outcome {
-  const job = run.eventJob;
-  try {
-    if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
-    if (returned === WRAPPED) throw wrappedResult();
-    if (returned !== OVERSIZED) run.returned = returned;
-    const bytesMax = STORE_LIMITS.resultBytesMax;
-    // An isolated handler's result may already have been found too large.
-    const result = returned === OVERSIZED ? OVERSIZED : encodeWithin(parts.codec, returned, 'result', bytesMax);
-    if (result === OVERSIZED) throw resultTooLarge(job, `more than ${OVERSIZE_FACTOR * bytesMax}`);
-    checkResult(job, result);
-    // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
-    return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
-  } catch (error) {
-    parts.reportError(error, 'result', job);
-    return { kind: 'completed', resultLost: true };
-  }
-}
-
-/** Checked here because one invalid result would make the store reject the acks of the whole batch. */
-function checkResult(job: EventJob, result: Payload): void {
-  const problem = payloadProblem(result, Number.POSITIVE_INFINITY);
-  if (problem !== undefined) throw invalidArgument({ argument: 'result', path: 'The encoded result' }, problem);
-  if (result.length * 3 > STORE_LIMITS.resultBytesMax && Buffer.byteLength(result) > STORE_LIMITS.resultBytesMax) {
-    throw resultTooLarge(job, Buffer.byteLength(result));
-  }
-}
-
-function wrappedResult(): InvalidArgumentError {
-  return new InvalidArgumentError(
-    'result',
-    'An interceptor or around changed the results of a chunk into another kind of value. Return an array with an item ' +
-      'for each job, or leave the results of chunks unchanged.',
-  );
-}
-
-function resultTooLarge({ id, queue, name }: EventJob, bytes: number | string): InvalidArgumentError {
-  return invalidArgument(
-    { argument: 'result', owner: `Job ${id} (${queue}/${name})`, path: 'result' },
-    tooLarge(STORE_LIMITS.resultBytesMax, bytes),
-    'Store it elsewhere and return a reference.',
-  );
-}
-
-class HandlerJob extends WithBullWarnings implements Job {
-  readonly id: Job['id'];
-  readonly queue: Job['queue'];
-  readonly name: Job['name'];
-  readonly payload: Job['payload'];
-  readonly priority: Job['priority'];
-  readonly attempt: Job['attempt'];
-  readonly maxAttempts: Job['maxAttempts'];
-  readonly enqueuedAtMs: Job['enqueuedAtMs'];
-
-  constructor(leased: LeasedJob, payload: unknown, store: object) {
-    super(store);
-    this.id = leased.id;
-    this.queue = leased.queue;
-    this.name = leased.name;
-    this.payload = payload;
-    this.priority = leased.priority;
-    this.attempt = leased.attempt;
-    this.maxAttempts = leased.maxAttempts;
-    this.enqueuedAtMs = leased.enqueuedAtMs;
-  }
-}
-
-function toJob(leased: LeasedJob, payload: unknown, store: object): Job {
-  const { timeoutMs, group } = leased;
-  const headers = visibleHeaders(leased);
-  const job: Writable<Job> = new HandlerJob(leased, payload, store);
-  // A spread would be slow: see `jobWith`.
-  if (timeoutMs !== undefined) job.timeoutMs = timeoutMs;
-  if (group !== undefined) job.group = group;
-  if (headers === undefined) return job;
-  const schedule = scheduleOfHeaders(headers);
-  if (schedule === undefined) job.headers = headers;
-  else {
-    // Removed, so that a handler that forwards its headers does not mark other jobs as scheduled.
-    const { [SCHEDULE_HEADER]: _tick, [SCHEDULE_ID_HEADER]: _id, ...own } = headers;
-    job.schedule = schedule;
-    if (Object.keys(own).length > 0) job.headers = own;
-  }
-  return job;
 }

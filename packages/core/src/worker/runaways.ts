@@ -1,7 +1,6 @@
 import type { Clock } from '@holdfast/contract';
 import { ABORT_MS } from '../runtime/delays.js';
 import { TimeLimit } from '../runtime/time-limit.js';
-import { type Outcome, timedOut } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 import type { JobFacts, WorkerEmitter, WorkerEvent } from './worker-events.js';
 
@@ -18,8 +17,8 @@ export class Runaways {
   readonly #clock: Clock;
   readonly #events: WorkerEmitter;
   readonly #startedAtMs = new Map<WorkerEvent<'runaway'>, number>();
-  /** The timers of attempts that have not timed out yet. */
-  readonly #limits = new Set<TimeLimit>();
+  /** The timers of handlers that have timed out, and may still react to the abort. */
+  readonly #graces = new Set<TimeLimit>();
 
   constructor(clock: Clock, events: WorkerEmitter) {
     this.#clock = clock;
@@ -31,14 +30,12 @@ export class Runaways {
     return [...this.#startedAtMs].map(([runaway, startedAtMs]) => ({ ...runaway, runningMs: nowMs - startedAtMs }));
   }
 
-  /** Returns the outcome of `work`, or a timeout failure if it takes too long. `work` must never reject. */
-  async enforceTimeout(run: RunningJob, timeout: WorkerEvent<'runaway'>, work: Promise<Outcome>): Promise<Outcome> {
-    const startedAtMs = this.#clock.monotonicMs();
-    if (await this.#endsWithin(timeout.timeoutMs, work, run)) return work;
-    run.abort('timeout');
-    if (await this.#endsWithin(ABORT_MS, work)) return work;
-    this.add(timeout, startedAtMs, work);
-    return timedOut(timeout);
+  /**
+   * Gives the run a `timeLimit`, which the caller must clear when the handler finishes. If it passes, the run is aborted.
+   * @param onRunaway Called if the handler keeps running after that.
+   */
+  enforceTimeout(run: RunningJob, timeoutMs: number, onRunaway: () => void): void {
+    run.timeLimit = new TimeLimit(this.#clock, timeoutMs, () => void this.#abort(run, timeoutMs, onRunaway));
   }
 
   /** Reports a runaway, and lists it until `ended` resolves. */
@@ -53,23 +50,24 @@ export class Runaways {
   }
 
   /** Clears all timers when the worker has closed, so that they do not keep the process alive. */
-  stop(): void {
-    for (const limit of this.#limits) limit.clear();
-    this.#limits.clear();
+  stop(runs: Iterable<RunningJob>): void {
+    for (const { timeLimit } of runs) timeLimit?.clear();
+    for (const grace of this.#graces) grace.clear();
   }
 
-  /** @param run Receives the limit, which its steps may pause. */
-  #endsWithin(ms: number, work: Promise<Outcome>, run?: RunningJob): Promise<boolean> {
-    return new Promise((resolve) => {
-      const end = (hasEnded: boolean): void => {
-        limit.clear();
-        this.#limits.delete(limit);
-        resolve(hasEnded);
-      };
-      const limit = new TimeLimit(this.#clock, ms, () => end(false));
-      this.#limits.add(limit);
-      if (run !== undefined) run.timeLimit = limit;
-      void work.then(() => end(true));
+  async #abort(run: RunningJob, timeoutMs: number, onRunaway: () => void): Promise<void> {
+    const finished = run.workFinished();
+    run.abort('timeout');
+    // Fake timers could otherwise pass the grace period in the same call, before the handler can react.
+    await undefined;
+    const grace = new TimeLimit(this.#clock, ABORT_MS, () => {
+      this.#graces.delete(grace);
+      this.add({ job: run.eventJob, timeoutMs }, run.startedAtMs, finished);
+      onRunaway();
     });
+    this.#graces.add(grace);
+    await finished;
+    grace.clear();
+    this.#graces.delete(grace);
   }
 }

@@ -68,8 +68,8 @@ export class RunningJob implements StepContext {
   hasNotes = false;
   /** Whether it has reported progress or recorded a step since `takeProgress` was last called. */
   hasProgress = false;
-  /** The handler's outcome, which is available even after the attempt was abandoned. Never rejects. */
-  work: Promise<Outcome> | undefined;
+  #outcome: Outcome | undefined;
+  #outcomeListeners: ((outcome: Outcome) => void)[] | undefined;
   /** What the handler has returned. */
   returned: unknown;
   /** Present if the job belongs to a flow or a batch. */
@@ -199,6 +199,19 @@ export class RunningJob implements StepContext {
     this.#cleanups ??= new Cleanups(this.#stepParts.clock, (error) => this.reportCleanupError(error));
     if (this.#isOver) void this.#cleanups.run();
     return this.#cleanups.defer;
+  }
+
+  /** Resolves with the handler's outcome, even if the attempt has been abandoned. */
+  workFinished(): Promise<Outcome> {
+    if (this.#outcome !== undefined) return Promise.resolve(this.#outcome);
+    return new Promise((resolve) => {
+      this.#outcomeListeners = [...(this.#outcomeListeners ?? []), resolve];
+    });
+  }
+
+  finishWork(outcome: Outcome): void {
+    this.#outcome = outcome;
+    if (this.#outcomeListeners !== undefined) for (const listener of this.#outcomeListeners) listener(outcome);
   }
 
   /** Runs what the handler has deferred. Returns `undefined` if there is nothing to wait for. */

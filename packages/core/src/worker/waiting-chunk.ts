@@ -112,7 +112,7 @@ export class WaitingChunk {
     for (const run of runs) {
       run.chunk = chunk;
       run.startedAtMs = nowMs;
-      void runJob(run, this.#parts);
+      runJob(run, this.#parts);
     }
   }
 }

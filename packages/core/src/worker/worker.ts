@@ -294,7 +294,7 @@ export class Worker<Jobs extends object = JobMap> {
     this.#guard?.stop();
     for (const { token } of this.#slots.runs) this.#suspects.ended(token);
     this.#notes.stop();
-    this.#runaways.stop();
+    this.#runaways.stop(this.#slots.runs);
     this.#noMoreRetries.abort();
     this.#unregister?.();
     if (this.#local !== undefined) localWorkersOf(this.#plan.store).delete(this.#local);
@@ -305,7 +305,7 @@ export class Worker<Jobs extends object = JobMap> {
   #releaseWaiting(): void {
     for (const run of this.#lanes.withdraw(() => true)) {
       run.abort('shutdown');
-      void runJob(run, this.#runParts);
+      runJob(run, this.#runParts);
     }
   }
 
@@ -324,7 +324,7 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   #lost(run: RunningJob, why: 'leaseLost' | 'cancelled'): void {
-    if (this.#lanes.withdraw((other) => other === run).length > 0) void runJob(run, this.#runParts);
+    if (this.#lanes.withdraw((other) => other === run).length > 0) runJob(run, this.#runParts);
     if (why === 'leaseLost') this.#events.emit('leaseLost', { job: run.eventJob });
     else {
       this.#runParts.scheduleResults?.add(run.eventJob, 'cancelled');

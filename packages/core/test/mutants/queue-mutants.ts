@@ -17,8 +17,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'late-result-settles',
     mistake: "A handler's result is sent to the store after its lease was lost.",
     file: 'packages/core/src/worker/run-job.ts',
-    text: 'if (!ours) return parts.onEnded(run);',
-    replacement: 'void ours;',
+    text: 'if (!isOurs) {',
+    replacement: 'if (false) {',
     caughtBy: {
       file: 'packages/core/src/worker/worker-leases.test.ts',
       title: 'that are lost abort the handler, and its result is not acked',

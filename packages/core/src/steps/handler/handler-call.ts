@@ -19,46 +19,36 @@ export class HandlerCall {
 
   /** Calls can nest. An interruption rejects the innermost one, so the wrappers around that see it as an error. */
   run(handler: () => unknown): Promise<unknown> {
-    return this.runThen(handler, returnOrThrow);
+    return new Promise((resolve, reject) => this.start(handler, resolve, reject));
   }
 
-  /** Like `run` followed by `then`, but with one promise fewer. Async context tracking makes each one costly. */
-  runThen<Result>(handler: () => unknown, toResult: (hasThrown: boolean, value: unknown) => Result): Promise<Result> {
-    return new Promise((resolve, reject) => {
-      const outer = this.#fail;
-      let hasEnded = false;
-      const settle = (hasThrown: boolean, value: unknown): void => {
-        if (this.#fail === fail || outer === undefined) this.#fail = outer;
-        this.hasReturned = !hasThrown && this.interruption === undefined;
-        try {
-          resolve(toResult(!this.hasReturned, this.interruption === undefined ? value : this.interruption.error));
-        } catch (error) {
-          reject(error);
-        }
-      };
-      const end = (hasThrown: boolean, value: unknown): void => {
-        if (hasEnded) return;
-        hasEnded = true;
-        if (this.awaitSteps === undefined) settle(hasThrown, value);
-        else void this.awaitSteps(hasThrown, value).then(() => settle(hasThrown, value));
-      };
-      const fail = (error: unknown): void => end(true, error);
-      this.#fail = fail;
-      try {
-        Promise.resolve(handler()).then((value) => end(false, value), fail);
-      } catch (error) {
-        fail(error);
-      }
-    });
+  /** Like `run`, but with one promise fewer. One of the callbacks is called, never synchronously. It must not throw. */
+  start(handler: () => unknown, onReturn: (value: unknown) => void, onThrow: (error: unknown) => void): void {
+    const outer = this.#fail;
+    let hasEnded = false;
+    const settle = (hasThrown: boolean, value: unknown): void => {
+      if (this.#fail === fail || outer === undefined) this.#fail = outer;
+      this.hasReturned = !hasThrown && this.interruption === undefined;
+      if (this.hasReturned) onReturn(value);
+      else onThrow(this.interruption === undefined ? value : this.interruption.error);
+    };
+    const end = (hasThrown: boolean, value: unknown): void => {
+      if (hasEnded) return;
+      hasEnded = true;
+      if (this.awaitSteps === undefined) settle(hasThrown, value);
+      else void this.awaitSteps(hasThrown, value).then(() => settle(hasThrown, value));
+    };
+    const fail = (error: unknown): void => end(true, error);
+    this.#fail = fail;
+    try {
+      Promise.resolve(handler()).then((value) => end(false, value), fail);
+    } catch (error) {
+      Promise.reject(error).catch(fail);
+    }
   }
 
   /** Stops waiting for the handler, once `interruption` is set. */
   abandon(): void {
     this.#fail?.(this.interruption?.error);
   }
-}
-
-function returnOrThrow(hasThrown: boolean, value: unknown): unknown {
-  if (hasThrown) throw value;
-  return value;
 }
