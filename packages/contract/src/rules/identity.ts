@@ -91,7 +91,8 @@ function parseDigits(text: string, from: number, to: number, radix: number): num
   return value;
 }
 
+/** Returns 36, which is a digit in no radix, for any other character. */
 function digitOf(code: number): number {
   if (code >= DIGIT_0 && code <= DIGIT_9) return code - DIGIT_0;
-  return code >= LETTER_A && code <= LETTER_Z ? code - LETTER_A + 10 : Number.POSITIVE_INFINITY;
+  return code >= LETTER_A && code <= LETTER_Z ? code - LETTER_A + 10 : 36;
 }

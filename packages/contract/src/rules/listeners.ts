@@ -18,6 +18,7 @@ export class Listeners<Event> {
 
   /** Calls every listener. An error thrown by one is rethrown as an uncaught exception, as `EventTarget` does. */
   emit(event: Event): void {
+    if (this.#listeners.size === 0) return;
     // Iterate over a copy. Otherwise a listener that resubscribes on each event would be called forever.
     for (const listener of [...this.#listeners]) {
       try {

@@ -40,21 +40,23 @@ export class SizeBudget {
   }
 }
 
+type BudgetedEncoder = (value: unknown, path: string, budget: SizeBudget) => string;
+
 /** Runs an encoder, and returns `OVERSIZED` if it stopped for exceeding `OVERSIZE_FACTOR` times `bytesMax`. */
-export function withSizeLimit<Encoded>(
+export function withSizeLimit(
+  encoder: BudgetedEncoder,
+  value: unknown,
+  path: string,
   bytesMax: number,
-  encode: (budget: SizeBudget) => Encoded,
-): Encoded | typeof OVERSIZED {
+): string | typeof OVERSIZED {
   const budget = new SizeBudget(OVERSIZE_FACTOR * bytesMax);
   try {
-    return encode(budget);
+    return encoder(value, path, budget);
   } catch (error) {
     if (budget.isExceeded) return OVERSIZED;
     throw error;
   }
 }
-
-type BudgetedEncoder = (value: unknown, path: string, budget: SizeBudget) => string;
 
 /**
  * The budget is not an argument of `PayloadCodec.encode`, because a custom codec that compresses the output of a
@@ -81,5 +83,5 @@ export function encodeWithin(
 ): Payload | typeof OVERSIZED {
   const encoder = budgetedEncoders.get(codec.encode);
   if (encoder === undefined) return codec.encode(value, path);
-  return withSizeLimit(bytesMax, (budget) => encoder(value, path, budget));
+  return withSizeLimit(encoder, value, path, bytesMax);
 }

@@ -39,14 +39,13 @@ export class JobWriter<Transaction> {
     return job;
   }
 
-  /** @param values The payloads before they were encoded. */
+  /**
+   * @param jobs The writer takes over this array.
+   * @param values The payloads before they were encoded.
+   */
   enqueue(jobs: NewJob[], values: unknown[], options: EnqueueOptions<Transaction> | undefined): Promise<Enqueued[]> {
-    const isReady = this.rules.prepare();
-    const given = isReady ? jobs : jobs.map(copyOf);
-    const passed = options?.requestId === undefined ? undefined : given.map((job, at) => this.#passed(job, values[at]));
-    if (isReady) return this.#enqueue(given, passed, options);
-    const copied = options && { ...options };
-    return this.rules.hold(() => this.#enqueue(given, passed, copied));
+    if (!this.rules.prepare()) return this.#hold(jobs.map(copyOf), values, options && { ...options });
+    return this.#enqueue(jobs, options?.requestId === undefined ? undefined : this.#allPassed(jobs, values), options);
   }
 
   /** Completes a job that its caller will store. */
@@ -59,9 +58,21 @@ export class JobWriter<Transaction> {
     });
   }
 
+  #hold(jobs: NewJob[], values: unknown[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
+    const passed = options?.requestId === undefined ? undefined : this.#allPassed(jobs, values);
+    return this.rules.hold(() => this.#enqueue(jobs, passed, options));
+  }
+
+  /** Has no closures and copies no array, because those would measurably slow down an enqueue of one job. */
   #enqueue(jobs: NewJob[], asPassed: NewJob[] | undefined, options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
+    if (asPassed !== undefined) return this.#enqueueRequest(jobs, asPassed, options);
+    for (let index = 0; index < jobs.length; index++) jobs[index] = this.#complete(jobs[index]!, index);
+    return this.#store.enqueue(jobs, options);
+  }
+
+  #enqueueRequest(jobs: NewJob[], asPassed: NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
     const complete = jobs.map((job, index) => this.#complete(job, index));
-    if (asPassed?.every((job, index) => job === complete[index]) ?? true) return this.#store.enqueue(complete, options);
+    if (asPassed.every((job, index) => job === complete[index])) return this.#store.enqueue(complete, options);
     // Adding a property to a spread would cost as much as the rest of the call.
     return this.#store.enqueue(complete, Object.assign({ asPassed }, options)).catch((error: unknown) => {
       if (!(error instanceof RequestMismatchError)) throw error;
@@ -77,6 +88,10 @@ export class JobWriter<Transaction> {
       ? job.payload
       : encodePayload(followedCodec, defaultCodec.decode(job.payload), index, path);
     return completeJob(job, payload, rules, { defaults: this.#ownDefaults, codec: this.ownCodec ?? followedCodec });
+  }
+
+  #allPassed(jobs: NewJob[], values: unknown[]): NewJob[] {
+    return jobs.map((job, index) => this.#passed(job, values[index]));
   }
 
   #passed(job: NewJob, value: unknown): NewJob {

@@ -36,7 +36,7 @@ interface JobRules {
 interface Route {
   readonly defaults?: JobDefaults | undefined;
   /** The codec that has written the payload. */
-  readonly codec?: PayloadCodec;
+  readonly codec?: PayloadCodec | undefined;
   /** An exported job has values for all options, so only its header says which of them are explicit. */
   readonly wasStored?: boolean;
 }
@@ -47,20 +47,24 @@ interface Route {
  */
 export function completeJob(job: NewJob, payload: Payload, rules: JobRules, route: Route): NewJob {
   const { defaults = rules.defaults, codec = rules.localCodec, wasStored = false } = route;
-  const isRecorded = (option: (typeof RECORDED_OPTIONS)[number]): boolean => {
-    if (wasStored && isExplicit(job, option)) return true;
-    if (option === 'richCodec') return codec === richCodec;
-    if (!rules.ambiguousOptions.includes(option)) return false;
-    return job[option] === undefined ? queuePartOf(defaults)?.[option] !== undefined : !wasStored;
-  };
   const mayRecord = wasStored || codec === richCodec || rules.ambiguousOptions.length > 0;
-  const explicit = mayRecord ? RECORDED_OPTIONS.filter(isRecorded).join() : '';
+  const explicit = mayRecord ? explicitOptions(job, rules, { defaults, codec, wasStored }) : '';
   // The header may have been copied from another job.
   const given = withVisibleHeaders(job);
   if (!explicit && payload === job.payload && defaults === undefined) return given;
   const complete: Writable<NewJob> = jobWith({ queue: job.queue, name: job.name, payload }, given, defaults);
   if (explicit && hasSpace(given.headers)) complete.headers = { [OPTIONS_HEADER]: explicit, ...given.headers };
   return complete;
+}
+
+/** Returns the value of the options header, which is empty if the job needs none. */
+function explicitOptions(job: NewJob, { ambiguousOptions }: JobRules, { defaults, codec, wasStored }: Route): string {
+  return RECORDED_OPTIONS.filter((option) => {
+    if (wasStored && isExplicit(job, option)) return true;
+    if (option === 'richCodec') return codec === richCodec;
+    if (!ambiguousOptions.includes(option)) return false;
+    return job[option] === undefined ? queuePartOf(defaults)?.[option] !== undefined : !wasStored;
+  }).join();
 }
 
 /** Returns false for invalid headers too, so that the store rejects them as they were passed. */

@@ -21,6 +21,10 @@ export class Emitter<Events extends object> {
     return () => void listeners.delete(own);
   }
 
+  hasListeners(name: keyof Events): boolean {
+    return Boolean(this.#listeners.get(name)?.size);
+  }
+
   /**
    * Returns whether there were any listeners.
    * @param pending receives a promise for each asynchronous listener, which resolves when that has settled

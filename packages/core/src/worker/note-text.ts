@@ -12,7 +12,12 @@ import { describeValue } from '../errors/error-cause.js';
 export function progressJson(value: unknown): string | undefined {
   if (value === undefined || (typeof value === 'number' && !Number.isFinite(value))) return undefined;
   const bytesMax = STORE_LIMITS.progressBytesMax;
-  const json = withSizeLimit(bytesMax, (budget) => writeJson(value, 'progress', { allowsNonFinite: true, budget }));
+  const json = withSizeLimit(
+    (part, path, budget) => writeJson(part, path, { allowsNonFinite: true, budget }),
+    value,
+    'progress',
+    bytesMax,
+  );
   if (json !== OVERSIZED && Buffer.byteLength(json) <= bytesMax) return json;
   const bytes = json === OVERSIZED ? `more than ${OVERSIZE_FACTOR * bytesMax}` : Buffer.byteLength(json);
   throw invalidArgument('progress', tooLarge(bytesMax, bytes));

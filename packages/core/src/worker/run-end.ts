@@ -45,7 +45,7 @@ export class RunEnd implements SettleListener {
     const isResultLost = result === 'okWithoutResult';
     if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull', run.leased), 'result', run.eventJob);
     if (result === 'ok' || isResultLost) onAccepted(run.eventJob, outcome, this.#runMs);
-    report(run, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, this.#parts);
+    report(run, outcome, isResultLost ? 'ok' : result, this.#parts);
     onEnded(run);
   }
 
@@ -65,11 +65,10 @@ function postponedError({ id }: EventJob): HoldfastError {
 }
 
 function report(
-  { eventJob: job, leased, returned }: RunningJob,
+  { eventJob: job, leased, returned, startedAtMs }: RunningJob,
   outcome: Outcome,
   result: SettleResult,
-  durationMs: number,
-  { events, scheduleResults, deadListeners }: EndParts,
+  { clock, events, scheduleResults, deadListeners }: EndParts,
 ): void {
   if (result !== 'ok') {
     // If a handler's cancel is retried after a lost response, the store reports the job as already cancelled.
@@ -82,7 +81,9 @@ function report(
   switch (outcome.kind) {
     case 'completed':
       scheduleResults?.add(leased, 'completed');
-      events.emit('completed', new CompletedEvent(job, durationMs, returned));
+      if (events.hasListeners('completed')) {
+        events.emit('completed', new CompletedEvent(job, clock.monotonicMs() - startedAtMs, returned));
+      }
       break;
     case 'cancelled':
       scheduleResults?.add(leased, 'cancelled');
@@ -97,6 +98,7 @@ function report(
       const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
       if (last) scheduleResults?.add(leased, 'dead');
       const listeners: Promise<unknown>[] = [];
+      const durationMs = clock.monotonicMs() - startedAtMs;
       const event = { job, durationMs, error: outcome.thrown, failure: asError(outcome.thrown) };
       events.emit(last ? 'dead' : 'failed', event, listeners);
       for (const listener of last ? listeners : []) {

@@ -60,7 +60,7 @@ interface CreatorParts {
 export function creatorInModule(creator: ExternalContextCreator, moduleKey: string): ExternalContextCreator {
   const own: ExternalContextCreator = Object.create(creator);
   own.getContextModuleKey = () => moduleKey;
-  own.transformToResult = lastValueOf;
+  own.transformToResult = async (result) => lastValueOf(result);
   const parts = creator as unknown as CreatorParts; // the fields are private only at compile time
   const intercept: CreatorParts['interceptorsConsumer']['intercept'] = (all, args, instance, method, next, type) =>
     parts.interceptorsConsumer.intercept(all, args, instance, method, () => innerCall(args as Call, next), type);

@@ -4,6 +4,6 @@ import { isObservable, lastValueFrom } from 'rxjs';
  * Resolves an Observable to its last value, as Nest does for routes, and returns other values unchanged. Unlike in
  * Nest, an empty Observable is not an error: it resolves to `undefined`.
  */
-export async function lastValueOf(result: unknown): Promise<unknown> {
+export function lastValueOf(result: unknown): unknown {
   return isObservable(result) ? lastValueFrom(result, { defaultValue: undefined }) : result;
 }
