@@ -2,12 +2,12 @@ import { BullModule, getQueueToken, InjectQueue, Processor, WorkerHost } from '@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Job, Queue } from 'bullmq';
 import type { Order } from '../../../load/order.js';
+import { orderSchema } from '../../../load/order-schema.js';
 import { ATTEMPTS_MAX, JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
 import { bullmqCounts } from '../../peers/queues/bullmq.js';
 import {
   CONCURRENCY,
   OrdersService,
-  orderSchema,
   overApplication,
   Payments,
   type Receipt,

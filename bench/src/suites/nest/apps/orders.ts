@@ -12,21 +12,13 @@ import {
   Post,
 } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
-import { z } from 'zod';
 import type { Order } from '../../../load/order.js';
+import { orderSchema } from '../../../load/order-schema.js';
 import type { ComparedQueue } from '../../peers/compared-queue.js';
 
 /* The parts that the two applications have in common. */
 
 export const CONCURRENCY = 100;
-
-export const orderSchema = z.object({
-  orderId: z.string().min(1),
-  customer: z.string().min(1),
-  totalCents: z.number().int().positive(),
-  currency: z.string().length(3),
-  placedAt: z.iso.datetime(),
-});
 
 /** Its processor always runs `CONCURRENCY` jobs at a time, whatever a workload passes to `work`. */
 export type RunningApplication = Omit<ComparedQueue, 'version'>;
