@@ -1,15 +1,17 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { chosenDatabases, DATABASE_OPTIONS } from '../../runner/databases.js';
+import { chosenDatabases, DATABASE_OPTIONS, type Database } from '../../runner/databases.js';
+import { formatCount } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { positiveNumber, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
+import { packageVersion } from '../peers/queues/package-version.js';
 import { postgresCommand, startPostgres } from '../peers/servers/postgres-server.js';
-import { MeasuredApplication } from './measured-application.js';
+import { type Fleet, MeasuredApplication } from './measured-application.js';
 
 export const suite = defineSuite({
-  summary: 'Statements per second that the processes of an idle Nest application send to their SQL database.',
+  summary: 'Statements per minute that an idle Nest application sends to its SQL database, beside BullMQ.',
   options: {
     processes: { default: '1,4', help: 'process counts to measure, separated by commas' },
     queues: { default: 1, help: 'queues that every process has a processor for' },
@@ -28,22 +30,23 @@ export const suite = defineSuite({
     const ownServer = options.postgres === '' ? await startPostgres(temporaryDirectory()) : undefined;
     const postgres = (await ownServer?.createDatabase())?.url ?? options.postgres;
     const applications = chosenDatabases({ postgres, mysql }).flatMap((server) =>
-      sizes.map((processes) => new MeasuredApplication(server, processes)),
+      fleetsOn(server, sizes, queues).map((fleet) => new MeasuredApplication(fleet)),
     );
     const each = <Result>(action: (application: MeasuredApplication) => Promise<Result>) =>
       Promise.all(applications.map(action));
     try {
-      await each((application) => application.open(queues));
+      await each((application) => application.open());
       await pause(options.settle * 1000);
-      const rates = await each((application) => application.statementsPerSecond(seconds));
-      const labels = await each(async ({ database, processes }) => `${await database.version()} × ${processes}`);
-      save({ seconds, queues, labels, rates });
-      const rows = [
-        ['Per process', ...applications.map(({ processes }, index) => (rates[index]! / processes).toFixed(1))],
-        ['Total', ...rates.map((rate) => rate.toFixed(1))],
-      ];
-      const note = `Counted for ${seconds} s. Queues in each process: ${queues}.`;
-      const report = [...markdownTable(['Statements/s', ...labels], rows), '', note];
+      const rates = await each((application) => application.statementsPerMinute(seconds));
+      const labels = await each(async ({ fleet }) => `${fleet.library}, ${await fleet.database.version()}`);
+      const rows = applications.map(({ fleet }, index) => [
+        labels[index]!,
+        ...[fleet.processes, fleet.queues, rates[index]!, rates[index]! / fleet.processes].map(formatCount),
+      ]);
+      const head = ['', 'Processes', 'Queues', 'Statements per minute', 'Per process'];
+      save({ seconds, head, rows });
+      const compared = postgres === 'none' ? '' : ` Compared with ${packageVersion('bullmq')}.`;
+      const report = [...markdownTable(head, rows), '', `Counted for ${seconds} s.${compared}`];
       if (options.publish) publish(BENCHMARK_PAGE, 'idle', [runLine(facts), '', ...report]);
       return report;
     } finally {
@@ -51,3 +54,13 @@ export const suite = defineSuite({
     }
   },
 });
+
+/** The libraries are compared with one worker only, because BullMQ opens separate connections for each queue. */
+function fleetsOn(database: Database, sizes: readonly number[], queues: number): Fleet[] {
+  const libraries: Fleet['library'][] = database.kind === 'postgres' ? ['BullMQ', 'Holdfast'] : ['Holdfast'];
+  const larger = sizes.filter((processes) => processes * queues > 1);
+  return [
+    ...libraries.map((library) => ({ library, database, processes: 1, queues: 1 })),
+    ...larger.map((processes): Fleet => ({ library: 'Holdfast', database, processes, queues })),
+  ];
+}

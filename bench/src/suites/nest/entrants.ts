@@ -27,15 +27,29 @@ const nestOnPostgres: Entrant = {
   },
 };
 
+const bullmqOnPostgres: Entrant = {
+  ...nestOnPostgres,
+  name: 'nest-bullmq-postgres',
+  title: 'BullMQ, PostgreSQL',
+  drainJobs: 2000,
+  async open({ server }) {
+    const { startBullmqApp } = await import('./apps/bullmq-app.js');
+    const { selectPostgresBackend } = await import('./apps/bullmq-postgres.js');
+    // It keeps every completed job, as by default. With a limit, this backend sorts the kept jobs on each completion.
+    const app = await startBullmqApp(selectPostgresBackend(server!.url!), false);
+    return { ...app, version: ['@nestjs/bullmq', 'bullmq', 'pg'].map(packageVersion).join(', ') };
+  },
+};
+
 export const ON_HOLDFAST = [nestOnLog, nestOnPostgres];
-export const NEST_ENTRANTS = [...ON_HOLDFAST, onBullmq(bullmqAlways), onBullmq(bullmqEverySecond)];
+export const NEST_ENTRANTS = [...ON_HOLDFAST, bullmqOnPostgres, onBullmq(bullmqAlways), onBullmq(bullmqEverySecond)];
 
 function onBullmq(plain: Entrant): Entrant {
   return {
     ...inNest(plain),
     async open({ server }) {
       const { startBullmqApp } = await import('./apps/bullmq-app.js');
-      const app = await startBullmqApp(server!.port);
+      const app = await startBullmqApp({ host: '127.0.0.1', port: server!.port });
       return { ...app, version: ['@nestjs/bullmq', 'bullmq', 'ioredis'].map(packageVersion).join(', ') };
     },
   };

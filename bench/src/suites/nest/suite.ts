@@ -41,7 +41,7 @@ export const suite = defineSuite({
       }
       return measure(prepared, workloads, plan, context);
     });
-    const versions = [...new Set(measured.map(({ version }) => version))].join(', ');
+    const versions = [...new Set(measured.flatMap(({ version }) => version.split(', ')))].join(', ');
     const note = `${reliabilityNote(plan)} Ranges are in parentheses.`;
     const table = [...nestTable(measured), '', `${note} Versions: ${versions}.`];
     const own = measured.filter((each) => ON_HOLDFAST.some(({ name }) => name === each.name));

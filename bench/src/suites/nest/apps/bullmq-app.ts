@@ -1,6 +1,6 @@
 import { BullModule, getQueueToken, InjectQueue, Processor, WorkerHost } from '@nestjs/bullmq';
 import { Inject, Injectable } from '@nestjs/common';
-import type { Job, Queue } from 'bullmq';
+import type { ConnectionOptions, Job, Queue } from 'bullmq';
 import type { Order } from '../../../load/order.js';
 import { orderSchema } from '../../../load/order-schema.js';
 import { ATTEMPTS_MAX, JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
@@ -44,13 +44,10 @@ class OrdersProcessor extends WorkerHost {
 }
 
 /** Follows https://docs.nestjs.com/techniques/queues. BullMQ has no schemas, so the application validates orders. */
-export async function startBullmqApp(redisPort: number): Promise<RunningApplication> {
-  const defaultJobOptions = { attempts: ATTEMPTS_MAX, removeOnComplete: RETENTION };
+export async function startBullmqApp(connection: ConnectionOptions, removeOnComplete: typeof RETENTION | false = RETENTION): Promise<RunningApplication> {
+  const defaultJobOptions = { attempts: ATTEMPTS_MAX, removeOnComplete };
   const app = await startApplication({
-    imports: [
-      BullModule.forRoot({ connection: { host: '127.0.0.1', port: redisPort } }),
-      BullModule.registerQueue({ name: QUEUE, defaultJobOptions }),
-    ],
+    imports: [BullModule.forRoot({ connection }), BullModule.registerQueue({ name: QUEUE, defaultJobOptions })],
     providers: [{ provide: OrdersService, useClass: BullmqOrders }, OrdersProcessor],
   });
   const queue = app.get<Queue<Order>>(getQueueToken(QUEUE));
