@@ -48,6 +48,12 @@ export async function queryPostgres(url: string, text: string, values?: unknown[
   }
 }
 
+/** Vacuums and analyzes a PostgreSQL database, so that a result does not depend on when autovacuum last ran. */
+export async function vacuum(url: string): Promise<void> {
+  const tables = await queryPostgres(url, 'select relid::regclass::text as name from pg_stat_user_tables');
+  await queryPostgres(url, `vacuum (analyze) ${tables.map(({ name }) => name).join(', ')}`);
+}
+
 async function queryMysql(uri: string, text: string, values?: string[]): Promise<Record<string, string>[]> {
   const connection = await mysql.createConnection({ uri });
   try {

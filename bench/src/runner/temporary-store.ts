@@ -36,11 +36,11 @@ export async function openTemporaryStore(location: StoreLocation): Promise<Tempo
 
 export async function withTemporaryStore<Result>(
   location: StoreLocation,
-  use: (store: JobStore) => Promise<Result>,
+  use: (store: JobStore, analyze: TemporaryStore['analyze']) => Promise<Result>,
 ): Promise<Result> {
-  const { store, drop } = await openTemporaryStore(location);
+  const { store, analyze, drop } = await openTemporaryStore(location);
   try {
-    return await use(store);
+    return await use(store, analyze);
   } finally {
     await store.close();
     await drop();

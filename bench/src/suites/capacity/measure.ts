@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import pg from 'pg';
 import { enqueueInBulk, enqueuePaced, IDLE_PER_SECOND } from '../../load/measure.js';
 import { Child } from '../../runner/child.js';
-import { queryPostgres } from '../../runner/databases.js';
+import { vacuum } from '../../runner/databases.js';
 import { serverMicroseconds } from '../../runner/process-usage.js';
 import { repeat, timed } from '../../runner/rounds.js';
 import { median } from '../../runner/statistics.js';
@@ -145,10 +145,4 @@ async function stopAndVerify(setup: Setup, jobs: number, reported: Handled): Pro
     throw new Error(`The workers handled ${distinct} of ${jobs} jobs, in ${handled.length} attempts.`);
   }
   await expectCounts(setup.producer, 0);
-}
-
-/** Keeps the result from depending on when autovacuum last ran. */
-async function vacuum(url: string): Promise<void> {
-  const tables = await queryPostgres(url, 'select relid::regclass::text as name from pg_stat_user_tables');
-  await queryPostgres(url, `vacuum (analyze) ${tables.map(({ name }) => name).join(', ')}`);
 }

@@ -1,24 +1,15 @@
-import { formatCount, formatRange } from '../../runner/format.js';
-import { markdownTable } from '../../runner/markdown-table.js';
 import { choose, namesOf, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { median } from '../../runner/statistics.js';
 import { defineSuite } from '../../runner/suite.js';
 import { ENTRANTS } from '../peers/entrants.js';
+import { holdfastPostgres } from '../peers/queues/holdfast.js';
 import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
-import { type Measured, measure, type Round } from './measure.js';
+import { type Measured, measure } from './measure.js';
+import { capacityTable } from './table.js';
 
 const ON_POSTGRES = ENTRANTS.filter(({ server }) => server?.kind === 'postgres');
-const HEAD = [
-  'Queue',
-  'Processes',
-  'Jobs/s (range)',
-  'Connections',
-  'Database CPU, µs/job',
-  'Round trip, ms',
-  'Enqueue to handler, p50 ms',
-];
 
 export const suite = defineSuite({
   summary: 'PostgreSQL behind 1 ms of latency, with 1, 4 and 16 worker processes, beside pg-boss and graphile-worker.',
@@ -41,25 +32,11 @@ export const suite = defineSuite({
         context.save({ rounds, scale, measured });
       }
     });
-    const rows = measured.flatMap(({ title, steps }) =>
-      steps.map((step) => [title, String(step.processes), ...cells(step.rounds), step.p50Ms.toFixed(1)]),
-    );
     const idleMs = median(measured.map(({ idleRoundTripMs }) => idleRoundTripMs)).toFixed(1);
     const versions = [...new Set(measured.flatMap(({ version }) => version.split(', ')))].join(', ');
     const note = `${reliabilityNote({ rounds, scale })} An idle round trip took ${idleMs} ms. Versions: ${versions}.`;
-    const report = [...markdownTable(HEAD, rows), '', note];
+    const report = [...capacityTable(measured, holdfastPostgres.title), '', note];
     if (options.publish) publish(BENCHMARK_PAGE, 'capacity', [runLine(context.facts), '', ...report]);
     return report;
   },
 });
-
-function cells(rounds: readonly Round[]): string[] {
-  const all = (figure: keyof Round) => rounds.flatMap((round) => round[figure] ?? []);
-  const cpu = all('serverMicroseconds');
-  return [
-    formatRange(all('jobsPerSecond'), formatCount),
-    formatCount(Math.max(...all('connections'))),
-    cpu.length === 0 ? '–' : formatCount(median(cpu)),
-    median(all('roundTripMs')).toFixed(1),
-  ];
-}

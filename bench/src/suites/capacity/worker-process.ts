@@ -13,6 +13,7 @@ const LOADERS = {
   'holdfast-postgres': async () => (await import('../peers/queues/holdfast.js')).holdfastPostgres,
   'pg-boss': async () => (await import('../peers/queues/pg-boss.js')).pgBoss,
   'graphile-worker': async () => (await import('../peers/queues/graphile-worker.js')).graphileWorker,
+  'graphile-worker-defaults': async () => (await import('../peers/queues/graphile-worker.js')).graphileWorkerDefaults,
 };
 
 const [entrant, storage] = JSON.parse(process.argv[2]!) as [keyof typeof LOADERS, QueueStorage];

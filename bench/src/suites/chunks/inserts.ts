@@ -16,6 +16,8 @@ export interface Row {
 /** The queue under test. */
 export interface RowQueue {
   enqueue(rows: readonly Row[]): Promise<unknown>;
+  /** Refreshes the query planner's statistics, which autovacuum has no time to do in a short run. */
+  analyze(): Promise<void>;
   /** Starts a worker, and returns a function that stops it. */
   work(insert: (rows: readonly Row[]) => Promise<void>): Promise<() => Promise<void>>;
   /** Whether the completion of every job is stored. */
@@ -41,6 +43,7 @@ export async function insertRate(url: string, queue: RowQueue, jobs: number): Pr
 async function drainMs(pool: pg.Pool, table: string, queue: RowQueue, jobs: number): Promise<number> {
   const all = Array.from({ length: jobs }, (_, id) => ({ id, title: `Page ${id}` }));
   for (let from = 0; from < jobs; from += ENQUEUE_JOBS) await queue.enqueue(all.slice(from, from + ENQUEUE_JOBS));
+  await queue.analyze();
   const one = { name: 'one', text: `insert into ${table} values ($1, $2)` };
   const many = { name: 'many', text: `insert into ${table} select * from unnest($1::int[], $2::text[])` };
   let inserted = 0;

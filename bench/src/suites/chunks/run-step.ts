@@ -10,9 +10,10 @@ import { CHUNK_SIZE, CONNECTIONS, insertRate, type Row, type RowQueue } from './
 const QUEUE = 'pages';
 
 function holdfastRate(url: string, jobs: number, concurrency: number, inChunks: boolean): Promise<number> {
-  return withTemporaryStore({ kind: 'postgres', url }, (store) => {
+  return withTemporaryStore({ kind: 'postgres', url }, (store, analyze) => {
     const queue = new Queue<{ index: Row }>(QUEUE, { store });
     const rows: RowQueue = {
+      analyze,
       enqueue: (payloads) => queue.enqueueMany(payloads.map((payload) => ({ name: 'index', payload }))),
       async work(insert) {
         const worker = startWorker<{ index: Row }>({
@@ -40,7 +41,7 @@ async function pgBossRate(url: string, jobs: number, concurrency: number): Promi
   const isDone = async (): Promise<boolean> => (await inspector.counts(active)).unfinished === 0;
   const { stop, ...queue } = await (isNodeAtLeast(22, 12) ? version12 : version10)(options, concurrency);
   try {
-    return await insertRate(url, { ...queue, isDone }, jobs);
+    return await insertRate(url, { ...queue, isDone, analyze: () => database('postgres', url).analyze(schema) }, jobs);
   } finally {
     await Promise.all([stop(), inspector.close()]);
     await database('postgres', url).drop(schema);
@@ -48,7 +49,7 @@ async function pgBossRate(url: string, jobs: number, concurrency: number): Promi
 }
 
 type BossOptions = { readonly connectionString: string; readonly max: number; readonly schema: string };
-type Boss = Omit<RowQueue, 'isDone'> & { stop(): Promise<void> };
+type Boss = Omit<RowQueue, 'isDone' | 'analyze'> & { stop(): Promise<void> };
 
 async function version12(options: BossOptions, localConcurrency: number): Promise<Boss> {
   const boss = new (await import('pg-boss-12')).PgBoss(options);

@@ -27,7 +27,7 @@ export const suite = defineSuite({
         measured.push(measure(subject, port, plan));
         context.save({ ...plan, measured });
       }
-      return port === null ? '' : ` Compared with ${packageVersion('bullmq')}.`;
+      return port === null ? '' : ` Compared with ${packageVersion('bullmq')} on Redis AOF always.`;
     });
     const report = [...flowsTable(measured, plan), '', reliabilityNote(plan) + compared];
     if (options.publish) publish(BENCHMARK_PAGE, 'flows', [runLine(context.facts), '', ...report]);

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
-import { choose, UsageError } from '../../runner/options.js';
+import { choose, namesOf, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress, type SuiteContext } from '../../runner/suite.js';
@@ -26,6 +26,7 @@ const BARE_SERVER = fileURLToPath(new URL('./bare-server.js', import.meta.url));
 const SIDES = ['gateway', 'peer'] as const;
 const CASES = [
   { name: 'beanstalk', title: 'Put, reserve, delete', flag: '--beanstalk', workload: putReserveDelete },
+  { name: 'beanstalk-50', title: 'Put, reserve, delete', flag: '--beanstalk', workload: putReserveDelete, syncMs: 50 },
   { name: 'sqs-send', title: 'SQS send', flag: '--sqs', workload: send },
   { name: 'sqs-cycle', title: 'SQS send, receive, delete', flag: '--sqs', workload: sendReceiveDelete },
 ];
@@ -35,20 +36,20 @@ export const suite = defineSuite({
   options: {
     rounds: { default: 3, help: 'runs of each measurement' },
     scale: { default: 1, help: 'multiplies the durations' },
-    only: { default: '', help: 'any of beanstalk, sqs-send and sqs-cycle, separated by commas' },
+    only: { default: '', help: `rows to run, separated by commas: ${namesOf(CASES)}` },
     profile: { default: '', help: "a directory for CPU profiles of the gateway's main thread" },
     ...PUBLISH_OPTION,
   },
   async run({ rounds, scale, only, profile, ...options }, context) {
     const serve = [...(profile ? ['--cpu-prof', `--cpu-prof-dir=${resolve(profile)}`] : []), CLI, 'serve', 'queue'];
     const measured = [];
-    for (const { title, flag, workload } of choose(CASES, only)) {
+    for (const { title, flag, workload, syncMs = 0 } of choose(CASES, only)) {
       progress(title);
       const gateway = await start(context, process.execPath, (port) => [...serve, flag, port]);
       const rates = { gateway: [] as number[], peer: [] as number[] };
       let peer: Peer | undefined;
       try {
-        peer = await (flag === '--sqs' ? startBareServer(context, gateway.port) : startBeanstalkd(context));
+        peer = await (flag === '--sqs' ? startBareServer(context, gateway.port) : startBeanstalkd(context, syncMs));
         for (const { port } of [gateway, peer]) await requestsPerSecond(workload, port, scale * WARM_UP_MS);
         for (let round = 0; round < rounds; round++) {
           for (const side of rotated(SIDES, round)) {
@@ -80,11 +81,11 @@ interface Peer extends RunningServer {
   readonly title: string;
 }
 
-async function startBeanstalkd(context: SuiteContext): Promise<Peer> {
+async function startBeanstalkd(context: SuiteContext, syncMs: number): Promise<Peer> {
   const command = findCommand('beanstalkd', 'BEANSTALKD');
   if (command === undefined) throw new UsageError('Cannot find beanstalkd. Install it, or set BEANSTALKD to its path.');
-  const server = await start(context, command, (port) => ['-l', '127.0.0.1', '-p', port, '-b', '.', '-f', '0']);
-  return { ...server, title: `${execFileSync(command, ['-v'], { encoding: 'utf8' }).trim()}, \`-f 0\`` };
+  const server = await start(context, command, (port) => ['-l', '127.0.0.1', '-p', port, '-b', '.', '-f', `${syncMs}`]);
+  return { ...server, title: `${execFileSync(command, ['-v'], { encoding: 'utf8' }).trim()}, \`-f ${syncMs}\`` };
 }
 
 async function startBareServer(context: SuiteContext, gatewayPort: number): Promise<Peer> {

@@ -38,7 +38,7 @@ export const suite = defineSuite({
 function peerSubjects(port: number | null, url: string): Subject<Location>[] {
   const peers: Subject<Location>[] = [];
   if (port !== null)
-    peers.push({ name: 'bullmq', title: packageVersion('bullmq'), location: { kind: 'bullmq', port } });
+    peers.push({ name: 'bullmq', title: `${packageVersion('bullmq')}, Redis`, location: { kind: 'bullmq', port } });
   if (url !== 'none')
     peers.push({ name: 'pg-boss', title: packageVersion('pg-boss-12'), location: { kind: 'pg-boss', url } });
   return peers;

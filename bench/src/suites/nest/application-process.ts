@@ -11,9 +11,10 @@ export interface ApplicationReply {
   readonly figures: Figures;
 }
 
-const [entrant, storage, plan] = JSON.parse(process.argv[2]!) as [string, QueueStorage, Plan];
-const queue = await NEST_ENTRANTS.find(({ name }) => name === entrant)!.open(storage);
-const workloads = new Workloads(queue, plan, JSON.stringify([entrant, storage]));
+const [entrantName, storage, plan] = JSON.parse(process.argv[2]!) as [string, QueueStorage, Plan];
+const entrant = NEST_ENTRANTS.find(({ name }) => name === entrantName)!;
+const queue = await entrant.open(storage);
+const workloads = new Workloads(queue, plan, entrant, storage);
 const reply = (figures: Figures = {}) => process.send?.({ version: queue.version, figures } satisfies ApplicationReply);
 
 process.on('disconnect', () => process.exit(1));

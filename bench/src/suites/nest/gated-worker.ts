@@ -24,8 +24,9 @@ export class GatedWorker {
   }
 
   /** Lets handlers run until `handled` reaches this total. The first call starts the worker. */
-  allow(total: number): void {
+  allow(total: number, concurrency = CONCURRENCY): void {
     if (this.#allowed === 0) this.#queue.work(CONCURRENCY, (order) => this.#handle(order));
+    this.#queue.setConcurrency!(concurrency);
     this.#allowed = total;
     for (const resume of this.#waiting.splice(0)) resume();
   }

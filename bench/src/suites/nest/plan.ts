@@ -5,7 +5,9 @@
 export const WORKLOADS = [
   { name: 'enqueue' },
   { name: 'enqueue-in-flight' },
+  { name: 'enqueue-bulk' },
   { name: 'drain' },
+  { name: 'drain-10' },
   { name: 'end-to-end' },
   { name: 'http-only' },
   { name: 'latency' },

@@ -29,7 +29,7 @@ it('gives both percentiles of a latency', () => {
 it('takes ratios within each round, also where Holdfast is slower', () => {
   const lines = unpadded(headline([own], [baseline]));
   expect(lines).toContain('| Enqueue, one at a time | 0.80× (0.50 – 3.0) |');
-  expect(lines).toContain('| Process a backlog | – |');
+  expect(lines).toContain('| Process a backlog, 10 at a time | – |');
 });
 
 it('counts half the latency as twice the speed', () => {

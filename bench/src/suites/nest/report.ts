@@ -10,7 +10,9 @@ const HEADLINE_ROWS: readonly Row[] = [
   ['End to end over HTTP', 'end-to-end', 'jobsPerSecond'],
   ['Enqueue, 1,000 in flight', 'enqueue-in-flight', 'jobsPerSecond'],
   ['Enqueue, one at a time', 'enqueue', 'jobsPerSecond'],
-  ['Process a backlog', 'drain', 'jobsPerSecond'],
+  ['Enqueue, 1,000 per call', 'enqueue-bulk', 'jobsPerSecond'],
+  ['Process a backlog, 100 at a time', 'drain', 'jobsPerSecond'],
+  ['Process a backlog, 10 at a time', 'drain-10', 'jobsPerSecond'],
   ['Enqueue to handler, one process', 'latency', 'p50Ms'],
   ['Enqueue to handler, two processes', 'two-process-latency', 'p50Ms'],
 ];

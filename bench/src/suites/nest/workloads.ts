@@ -2,8 +2,10 @@ import { deepStrictEqual } from 'node:assert';
 import { enqueuePaced, IDLE_PER_SECOND, latencyPercentiles, monotonicMs, type Pace } from '../../load/measure.js';
 import { makeOrder } from '../../load/order.js';
 import { Child } from '../../runner/child.js';
+import { vacuum } from '../../runner/databases.js';
 import { timed } from '../../runner/rounds.js';
-import type { ComparedQueue } from '../peers/compared-queue.js';
+import type { ComparedQueue, QueueStorage } from '../peers/compared-queue.js';
+import type { Entrant } from '../peers/entrant.js';
 import type { Figures } from '../peers/figures.js';
 import { numberOf } from '../peers/tally.js';
 import { GatedWorker } from './gated-worker.js';
@@ -12,7 +14,10 @@ import { type Plan, WARM_UP_ROUND, type WorkloadName } from './plan.js';
 import type { EnqueueTimesMs } from './web-process.js';
 
 const IN_FLIGHT = 1000;
-const DRAIN_JOBS_MIN = 5000;
+const PER_CALL = 1000;
+const DRAIN_JOBS_MIN = 1000;
+/** Each round of a drain processes at least this share of the queue's `drainJobs`. */
+const DRAIN_SHARE_MIN = 0.125;
 /** The JIT compiler needs about this many requests for the HTTP stack, however long they take. */
 const WARM_UP_REQUESTS = 8000;
 const PACED_PER_SECOND = 200;
@@ -25,28 +30,34 @@ export class Workloads {
   readonly #plan: Plan;
   readonly #worker: GatedWorker;
   readonly #client = new Child<LoadRequest, LoadReply>(new URL('./http-client.js', import.meta.url));
-  readonly #webArgument: string;
+  readonly #entrant: Entrant;
+  readonly #storage: QueueStorage;
   #web: Child<Pace, EnqueueTimesMs> | undefined;
   /** The number of orders enqueued so far, which is also the number of the next one. */
   #orders = 0;
 
-  constructor(queue: ComparedQueue, plan: Plan, webArgument: string) {
+  constructor(queue: ComparedQueue, plan: Plan, entrant: Entrant, storage: QueueStorage) {
     this.#queue = queue;
     this.#plan = plan;
-    this.#webArgument = webArgument;
+    this.#entrant = entrant;
+    this.#storage = storage;
     this.#worker = new GatedWorker(queue);
   }
 
   run(workload: WorkloadName, round: number): Promise<Figures> {
-    const { rounds, scale } = this.#plan;
+    const { scale } = this.#plan;
     const isWarmUp = round === WARM_UP_ROUND;
     switch (workload) {
       case 'enqueue':
         return this.#enqueueFor((isWarmUp ? 6000 : 200) * scale, 1);
       case 'enqueue-in-flight':
         return this.#enqueueFor(600 * scale, IN_FLIGHT);
+      case 'enqueue-bulk':
+        return this.#enqueueFor(400 * scale, 1, () => this.#enqueueMany());
       case 'drain':
-        return this.#drain(rounds - round + 1);
+        return this.#drain(round);
+      case 'drain-10':
+        return this.#drain(round, 10);
       case 'end-to-end':
         return this.#endToEnd(isWarmUp ? { ordersMax: WARM_UP_REQUESTS * scale } : { forMs: 800 * scale });
       case 'http-only':
@@ -68,25 +79,34 @@ export class Workloads {
     await this.#queue.close();
   }
 
-  async #enqueueFor(forMs: number, inFlight: number): Promise<Figures> {
+  async #enqueueFor(forMs: number, inFlight: number, enqueue = () => this.#enqueueOne()): Promise<Figures> {
     const [first, endMs] = [this.#orders, performance.now() + forMs];
-    const ms = await timed(() => this.#enqueueWhile(() => performance.now() < endMs, inFlight));
+    const produce = async () => {
+      while (performance.now() < endMs) await enqueue();
+    };
+    const ms = await timed(() => Promise.all(Array.from({ length: inFlight }, produce)));
     return rate(this.#orders - first, ms);
   }
 
-  async #enqueueWhile(condition: () => boolean, inFlight: number): Promise<void> {
-    const produce = async () => {
-      while (condition()) await this.#queue.enqueue(makeOrder(this.#orders++));
-    };
-    await Promise.all(Array.from({ length: inFlight }, produce));
+  #enqueueOne(): Promise<unknown> {
+    return this.#queue.enqueue(makeOrder(this.#orders++));
+  }
+
+  #enqueueMany(): Promise<unknown> {
+    return this.#queue.enqueueMany(Array.from({ length: PER_CALL }, () => makeOrder(this.#orders++)));
   }
 
   /** Processes an equal share of the backlog in each round. */
-  async #drain(roundsLeft: number): Promise<Figures> {
+  async #drain(round: number, concurrency?: number): Promise<Figures> {
     const { handled } = this.#worker;
-    await this.#enqueueWhile(() => this.#orders - handled < roundsLeft * DRAIN_JOBS_MIN * this.#plan.scale, IN_FLIGHT);
+    const roundsLeft = this.#plan.rounds - round + 1;
+    if (round === WARM_UP_ROUND) {
+      const jobsMin = Math.max(DRAIN_JOBS_MIN, this.#entrant.drainJobs * DRAIN_SHARE_MIN) * this.#plan.scale;
+      while (this.#orders - handled < roundsLeft * jobsMin) await this.#enqueueMany();
+      if (this.#entrant.server?.kind === 'postgres') await vacuum(this.#storage.server!.url!);
+    }
     const jobs = Math.ceil((this.#orders - handled) / roundsLeft);
-    this.#worker.allow(handled + jobs);
+    this.#worker.allow(handled + jobs, concurrency);
     return rate(jobs, await timed(() => this.#worker.until(handled + jobs)));
   }
 
@@ -138,7 +158,8 @@ export class Workloads {
   /** The first call starts the web process. */
   async #enqueueFromWeb(pace: Pace): Promise<EnqueueTimesMs> {
     if (this.#web === undefined) {
-      this.#web = new Child(new URL('./web-process.js', import.meta.url), this.#webArgument);
+      const argument = JSON.stringify([this.#entrant.name, this.#storage]);
+      this.#web = new Child(new URL('./web-process.js', import.meta.url), argument);
       await this.#web.request();
     }
     return this.#web.request(pace);

@@ -1,8 +1,10 @@
+import type { Entrant } from '../peers/entrant.js';
 import { bullmqAlways } from '../peers/queues/bullmq.js';
-import { graphileWorker } from '../peers/queues/graphile-worker.js';
+import { graphileWorker, graphileWorkerDefaults } from '../peers/queues/graphile-worker.js';
 import { holdfastMysql, holdfastPostgres } from '../peers/queues/holdfast.js';
 import { POSTGRES_ENQUEUES } from '../peers/queues/holdfast-enqueues.js';
 import { pgBoss } from '../peers/queues/pg-boss.js';
+import type { Workload } from '../peers/workload.js';
 import { drain } from '../peers/workloads/drain.js';
 import { enqueueInBulk, enqueueInFlight, enqueueSequentially } from '../peers/workloads/enqueue.js';
 import { drain as logDrain, sequentialEnqueue } from './embedded/cases.js';
@@ -17,32 +19,32 @@ export interface Path {
   readonly baseline: Run;
 }
 
+function onPostgres(name: string, title: string, workload: Workload, peer: Entrant, baselineTitle = peer.title): Path {
+  return {
+    name: `postgres-${name}`,
+    title: `PostgreSQL, ${title}`,
+    baselineTitle,
+    rate: { workload, entrant: holdfastPostgres },
+    baseline: { workload, entrant: peer },
+  };
+}
+
 export const PATHS: readonly Path[] = [
-  {
-    name: 'postgres-enqueue-graphile',
-    title: 'PostgreSQL, 1,000 enqueues in flight',
-    baselineTitle: 'graphile-worker',
-    rate: { workload: enqueueInFlight, entrant: holdfastPostgres },
-    baseline: { workload: enqueueInFlight, entrant: graphileWorker },
-  },
-  {
-    name: 'postgres-drain',
-    title: 'PostgreSQL, drain',
-    baselineTitle: 'graphile-worker',
-    rate: { workload: drain, entrant: holdfastPostgres },
-    baseline: { workload: drain, entrant: graphileWorker },
-  },
-  {
-    name: 'postgres-drain-boss',
-    title: 'PostgreSQL, drain',
-    baselineTitle: 'pg-boss',
-    rate: { workload: drain, entrant: holdfastPostgres },
-    baseline: { workload: drain, entrant: pgBoss },
-  },
+  onPostgres('bulk-graphile', '`enqueueMany` of 1,000', enqueueInBulk, graphileWorker, 'graphile-worker, `addJobs`'),
+  onPostgres(
+    'enqueue-graphile',
+    '1,000 enqueues in flight, batched automatically',
+    enqueueInFlight,
+    graphileWorker,
+    'graphile-worker, separate transactions',
+  ),
+  onPostgres('drain', 'drain', drain, graphileWorker),
+  onPostgres('drain-defaults', 'drain', drain, graphileWorkerDefaults),
+  onPostgres('drain-boss', 'drain', drain, pgBoss),
   ...Object.entries(POSTGRES_ENQUEUES).map(([title, entrant]) => ({
     name: entrant.name,
     title: `PostgreSQL, lone enqueue ${title}`,
-    baselineTitle: 'BullMQ',
+    baselineTitle: bullmqAlways.title,
     rate: { workload: enqueueSequentially, entrant },
     baseline: { workload: enqueueSequentially, entrant: bullmqAlways },
   })),

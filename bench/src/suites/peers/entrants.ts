@@ -1,6 +1,6 @@
 import type { Entrant } from './entrant.js';
 import { bullmqAlways, bullmqEverySecond } from './queues/bullmq.js';
-import { graphileWorker } from './queues/graphile-worker.js';
+import { graphileWorker, graphileWorkerDefaults } from './queues/graphile-worker.js';
 import { holdfastLog, holdfastMysql, holdfastPostgres } from './queues/holdfast.js';
 import { pgBoss } from './queues/pg-boss.js';
 
@@ -10,6 +10,7 @@ export const ENTRANTS: readonly Entrant[] = [
   holdfastPostgres,
   pgBoss,
   graphileWorker,
+  graphileWorkerDefaults,
   holdfastMysql,
   bullmqEverySecond,
   bullmqAlways,

@@ -21,7 +21,6 @@ process.on('disconnect', () => process.exit());
 process.send?.({ count: 0, atMs: monotonicMs() } satisfies MemberReply);
 
 async function open(target: MemberQueue): Promise<Omit<ComparedQueue, 'version'>> {
-  if (target.kind === 'bullmq') return (await import('../peers/queues/bullmq.js')).bullmqAlways.open(target);
   const store = await openLogStore({ directory: target.directory, shared: target.kind === 'shared' });
   return { ...overStore(store), close: () => store.close() };
 }

@@ -1,8 +1,8 @@
 import { Child } from '../../runner/child.js';
-import type { QueueStorage } from '../peers/compared-queue.js';
 
-export interface MemberQueue extends QueueStorage {
-  readonly kind: 'exclusive' | 'shared' | 'bullmq';
+export interface MemberQueue {
+  readonly kind: 'exclusive' | 'shared';
+  readonly directory: string;
 }
 
 export type MemberCommand =

@@ -1,5 +1,4 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { startRedis } from '../peers/servers/redis-server.js';
 import {
   expectUnfinished,
   type Member,
@@ -28,7 +27,6 @@ export const SETUPS = {
   owner: { title: 'One shared process (the owner)', kind: 'shared', processes: 1 },
   connected: { title: 'One connected process', kind: 'shared', processes: 1, hasIdleOwner: true },
   four: { title: 'Four shared processes', kind: 'shared', processes: 4 },
-  bullmq: { title: 'Four BullMQ processes, Redis AOF always', kind: 'bullmq', processes: 4 },
 } as const satisfies Record<string, Setup>;
 
 export type SetupName = keyof typeof SETUPS;
@@ -41,8 +39,7 @@ export interface Rates {
 
 /** Starts new processes on an empty directory, warms them up, and measures them. */
 export async function measureRates(setup: Setup, jobs: number, directory: string): Promise<Rates> {
-  const redis = setup.kind === 'bullmq' ? await startRedis(directory, 'always') : undefined;
-  const queue = { kind: setup.kind, directory, ...(redis === undefined ? {} : { server: { port: redis.port } }) };
+  const queue = { kind: setup.kind, directory };
   const idle = setup.hasIdleOwner ? [await startMember(queue)] : [];
   const members = await Promise.all(Array.from({ length: setup.processes }, () => startMember(queue)));
   try {
@@ -50,7 +47,6 @@ export async function measureRates(setup: Setup, jobs: number, directory: string
     return await enqueueAndDrain(members, jobs);
   } finally {
     await Promise.all([...members, ...idle].map((member) => member.end()));
-    await redis?.end();
   }
 }
 

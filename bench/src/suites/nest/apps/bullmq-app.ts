@@ -44,7 +44,10 @@ class OrdersProcessor extends WorkerHost {
 }
 
 /** Follows https://docs.nestjs.com/techniques/queues. BullMQ has no schemas, so the application validates orders. */
-export async function startBullmqApp(connection: ConnectionOptions, removeOnComplete: typeof RETENTION | false = RETENTION): Promise<RunningApplication> {
+export async function startBullmqApp(
+  connection: ConnectionOptions,
+  removeOnComplete: typeof RETENTION | false = RETENTION,
+): Promise<RunningApplication> {
   const defaultJobOptions = { attempts: ATTEMPTS_MAX, removeOnComplete };
   const app = await startApplication({
     imports: [BullModule.forRoot({ connection }), BullModule.registerQueue({ name: QUEUE, defaultJobOptions })],
@@ -54,6 +57,10 @@ export async function startBullmqApp(connection: ConnectionOptions, removeOnComp
   await queue.waitUntilReady();
   return {
     ...overApplication(app),
+    enqueueMany: (orders) => queue.addBulk(orders.map((order) => ({ name: JOB_NAME, data: orderSchema.parse(order) }))),
+    setConcurrency(concurrency) {
+      app.get(OrdersProcessor).worker.concurrency = concurrency;
+    },
     counts: () => bullmqCounts(queue),
     work(_concurrency, handler) {
       app.get(Payments).onCharge = handler;

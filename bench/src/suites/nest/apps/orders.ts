@@ -20,7 +20,7 @@ import type { ComparedQueue } from '../../peers/compared-queue.js';
 
 export const CONCURRENCY = 100;
 
-/** Its processor always runs `CONCURRENCY` jobs at a time, whatever a workload passes to `work`. */
+/** Its processor starts with `CONCURRENCY` jobs at a time, whatever a workload passes to `work`. */
 export type RunningApplication = Omit<ComparedQueue, 'version'>;
 
 export interface Receipt {
@@ -79,13 +79,11 @@ export async function startApplication({ imports = [], providers = [] }: ModuleM
 }
 
 /** Lets workloads enqueue through the application's service. */
-export function overApplication(app: INestApplication): Omit<RunningApplication, 'counts' | 'work'> {
+export function overApplication(app: INestApplication): Omit<RunningApplication, 'counts' | 'work' | 'enqueueMany'> {
   const orders = app.get(OrdersService);
   return {
     httpPort: (app.getHttpServer().address() as AddressInfo).port,
     enqueue: (order) => orders.place(order),
-    // Separate calls, so that every job has its own request id.
-    enqueueMany: (many) => Promise.all(many.map((order) => orders.place(order))),
     close: () => app.close(),
   };
 }

@@ -1,5 +1,5 @@
 import type { Order } from '../../../load/order.js';
-import { ATTEMPTS_MAX, JOB_NAME } from '../compared-queue.js';
+import { ATTEMPTS_MAX, type ComparedQueue, JOB_NAME } from '../compared-queue.js';
 import type { Entrant } from '../entrant.js';
 import { isNodeAtLeast } from './node-version.js';
 import { packageVersion } from './package-version.js';
@@ -7,7 +7,12 @@ import { PostgresDatabase } from './postgres-database.js';
 
 /** The settings from graphile-worker's performance page. */
 const CONCURRENT_JOBS_MAX = 24;
-const BATCHING = { localQueue: { size: 500 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 };
+const TUNING = {
+  maxPoolSize: CONCURRENT_JOBS_MAX + 1,
+  localQueue: { size: 500 },
+  completeJobBatchDelay: 0,
+  failJobBatchDelay: 0,
+};
 const PERFORMANCE_PAGE = 'https://worker.graphile.org/docs/performance';
 const COUNTS = `
   select count(*) filter (where attempts < max_attempts or locked_at is not null) as unfinished,
@@ -17,7 +22,7 @@ const COUNTS = `
 
 export const graphileWorker: Entrant = {
   name: 'graphile-worker',
-  title: 'graphile-worker',
+  title: 'graphile-worker, tuned',
   server: { kind: 'postgres' },
   afterPowerCut: 'every job',
   settings: [
@@ -43,36 +48,52 @@ export const graphileWorker: Entrant = {
     },
   ],
   drainJobs: 40_000,
-  async open({ server }) {
-    const connectionString = server!.url!;
-    const packageName = isNodeAtLeast(22, 18) ? 'graphile-worker-0.18' : 'graphile-worker';
-    // The specifier is a variable because both versions declare the same global types. Their APIs are the same.
-    const { Logger, makeWorkerUtils, run } = (await import(packageName)) as typeof import('graphile-worker');
-    const logger = new Logger(() => () => {});
-    const settings = { connectionString, logger, maxPoolSize: CONCURRENT_JOBS_MAX + 1 };
-    const utils = await makeWorkerUtils({ preset: { worker: settings } });
-    await utils.migrate();
-    const database = await PostgresDatabase.connect(connectionString);
-    return {
-      version: `${packageVersion(packageName)}, ${await database.serverVersion()}`,
-      async enqueue(order) {
-        await utils.addJob(JOB_NAME, order, { maxAttempts: ATTEMPTS_MAX });
-      },
-      async enqueueMany(orders) {
-        await utils.addJobs(orders.map((payload) => ({ identifier: JOB_NAME, payload, maxAttempts: ATTEMPTS_MAX })));
-      },
-      work(concurrency, handler) {
-        const concurrentJobs = Math.min(concurrency, CONCURRENT_JOBS_MAX);
-        const preset = { worker: { ...settings, ...BATCHING, concurrentJobs } };
-        const taskList = { [JOB_NAME]: (payload: unknown) => handler(payload as Order) };
-        const started = run({ preset, taskList, noHandleSignals: true });
-        return { close: async () => (await started).stop() };
-      },
-      counts: () => database.counts(COUNTS),
-      async close() {
-        await utils.release();
-        await database.close();
-      },
-    };
-  },
+  open: ({ server }) => open(server!.url!, TUNING),
 };
+
+export const graphileWorkerDefaults: Entrant = {
+  ...graphileWorker,
+  name: 'graphile-worker-defaults',
+  title: 'graphile-worker, defaults',
+  settings: [
+    {
+      setting: `defaults, but at most ${CONCURRENT_JOBS_MAX} concurrent jobs`,
+      why: 'it then prefetches no jobs, like Holdfast; the default concurrency is 1',
+      source: PERFORMANCE_PAGE,
+    },
+  ],
+  drainJobs: 6000,
+  open: ({ server }) => open(server!.url!, {}),
+};
+
+async function open(connectionString: string, tuning: Partial<typeof TUNING>): Promise<ComparedQueue> {
+  const packageName = isNodeAtLeast(22, 18) ? 'graphile-worker-0.18' : 'graphile-worker';
+  // The specifier is a variable because both versions declare the same global types. Their APIs are the same.
+  const { Logger, makeWorkerUtils, run } = (await import(packageName)) as typeof import('graphile-worker');
+  const logger = new Logger(() => () => {});
+  const settings = { connectionString, logger, ...tuning };
+  const utils = await makeWorkerUtils({ preset: { worker: settings } });
+  await utils.migrate();
+  const database = await PostgresDatabase.connect(connectionString);
+  return {
+    version: `${packageVersion(packageName)}, ${await database.serverVersion()}`,
+    async enqueue(order) {
+      await utils.addJob(JOB_NAME, order, { maxAttempts: ATTEMPTS_MAX });
+    },
+    async enqueueMany(orders) {
+      await utils.addJobs(orders.map((payload) => ({ identifier: JOB_NAME, payload, maxAttempts: ATTEMPTS_MAX })));
+    },
+    work(concurrency, handler) {
+      const concurrentJobs = Math.min(concurrency, CONCURRENT_JOBS_MAX);
+      const preset = { worker: { ...settings, concurrentJobs } };
+      const taskList = { [JOB_NAME]: (payload: unknown) => handler(payload as Order) };
+      const started = run({ preset, taskList, noHandleSignals: true });
+      return { close: async () => (await started).stop() };
+    },
+    counts: () => database.counts(COUNTS),
+    async close() {
+      await utils.release();
+      await database.close();
+    },
+  };
+}

@@ -1,4 +1,5 @@
 import { enqueueInBulk } from '../../../load/measure.js';
+import { vacuum } from '../../../runner/databases.js';
 import { Tally } from '../tally.js';
 import { expectCounts, meterProcessor, perJob, type Workload } from '../workload.js';
 
@@ -16,6 +17,7 @@ export const drain: Workload = {
     const total = jobs + 2 * margin;
     await enqueueInBulk(queue, total);
     await expectCounts(queue, total);
+    if (entrant.server?.kind === 'postgres') await vacuum(server!.url!);
     const tally = new Tally(total);
     const measured = { startMs: 0, endMs: 0, used: undefined as number | undefined };
     let processor = () => undefined as number | undefined;
