@@ -41,8 +41,17 @@ const bullmqOnPostgres: Entrant = {
   },
 };
 
-export const ON_HOLDFAST = [nestOnLog, nestOnPostgres];
-export const NEST_ENTRANTS = [...ON_HOLDFAST, bullmqOnPostgres, onBullmq(bullmqAlways), onBullmq(bullmqEverySecond)];
+const onAlways = onBullmq(bullmqAlways);
+const onEverySecond = onBullmq(bullmqEverySecond);
+
+export const NEST_ENTRANTS = [nestOnLog, nestOnPostgres, bullmqOnPostgres, onAlways, onEverySecond];
+
+/** Each store is compared with the BullMQ backend that its users would otherwise choose. */
+export const PAIRS = [
+  { title: 'Log ÷ Redis `always`', own: nestOnLog, peer: onAlways },
+  { title: 'Log ÷ Redis `everysec`', own: nestOnLog, peer: onEverySecond },
+  { title: 'Both on PostgreSQL', own: nestOnPostgres, peer: bullmqOnPostgres },
+];
 
 function onBullmq(plain: Entrant): Entrant {
   return {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Measured } from './measure.js';
-import { headline, nestTable } from './report.js';
+import { allRatios, headline, nestTable } from './report.js';
 
 const unpadded = (lines: readonly string[]) => lines.map((line) => line.replaceAll(/ +/g, ' '));
 
@@ -14,7 +14,7 @@ function measured(rates: number[], p50Ms: number): Measured {
 }
 
 const own = measured([1000, 3000, 2000], 1);
-const baseline = measured([2000, 1000, 2500], 2);
+const pair = { title: 'Pair', own, peer: measured([2000, 1000, 2500], 2) };
 
 it('gives the median and the range of each figure', () => {
   expect(unpadded(nestTable([own]))).toContain('| Enqueue, one at a time, jobs/s | 2,000 (1,000 – 3,000) |');
@@ -27,13 +27,23 @@ it('gives both percentiles of a latency', () => {
 });
 
 it('takes ratios within each round, also where Holdfast is slower', () => {
-  const lines = unpadded(headline([own], [baseline]));
+  const lines = unpadded(allRatios([pair]));
   expect(lines).toContain('| Enqueue, one at a time | 0.80× (0.50 – 3.0) |');
   expect(lines).toContain('| Process a backlog, 10 at a time | – |');
 });
 
 it('counts half the latency as twice the speed', () => {
-  const lines = unpadded(headline([own], [baseline]));
+  const lines = unpadded(allRatios([pair]));
   expect(lines).toContain('| Enqueue to handler, one process | 2.0× (2.0 – 2.0) |');
   expect(lines).toContain('| Enqueue to handler, two processes | 1.5× (1.5 – 1.5) |');
+});
+
+it('gives the README a few rounded ratios without ranges', () => {
+  const farAhead = { ...pair, peer: measured([120, 360, 240], 1.46) };
+  expect(unpadded(headline([pair, farAhead])).slice(2)).toEqual([
+    '| End to end over HTTP | – | – |',
+    '| Enqueue, one at a time | 0.8× | 8× |',
+    '| Process a backlog, 10 at a time | – | – |',
+    '| Enqueue to handler, two processes | 1.5× | 1.2× |',
+  ]);
 });

@@ -1,12 +1,19 @@
 import { formatRange, formatRatio } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
+import { median } from '../../runner/statistics.js';
 import { FIGURES, type FigureName, timesBetter } from '../peers/figures.js';
 import type { Measured } from './measure.js';
 import type { WorkloadName } from './plan.js';
 
+export interface Pair {
+  readonly title: string;
+  readonly own: Measured;
+  readonly peer: Measured;
+}
+
 type Row = readonly [title: string, workload: WorkloadName, figure: FigureName];
 
-const HEADLINE_ROWS: readonly Row[] = [
+const COMPARED_ROWS: readonly Row[] = [
   ['End to end over HTTP', 'end-to-end', 'jobsPerSecond'],
   ['Enqueue, 1,000 in flight', 'enqueue-in-flight', 'jobsPerSecond'],
   ['Enqueue, one at a time', 'enqueue', 'jobsPerSecond'],
@@ -17,9 +24,12 @@ const HEADLINE_ROWS: readonly Row[] = [
   ['Enqueue to handler, two processes', 'two-process-latency', 'p50Ms'],
 ];
 
+/** The README omits the workloads that gain most from Holdfast's batching, because few applications resemble them. */
+const HEADLINE: readonly WorkloadName[] = ['end-to-end', 'enqueue', 'drain-10', 'two-process-latency'];
+
 const ROWS: readonly Row[] = [
   ['HTTP without a queue', 'http-only', 'jobsPerSecond'],
-  ...HEADLINE_ROWS.flatMap((row): Row[] => (row[2] === 'p50Ms' ? [row, [row[0], row[1], 'p99Ms']] : [row])),
+  ...COMPARED_ROWS.flatMap((row): Row[] => (row[2] === 'p50Ms' ? [row, [row[0], row[1], 'p99Ms']] : [row])),
 ];
 
 export function nestTable(measured: readonly Measured[]): string[] {
@@ -34,21 +44,30 @@ export function nestTable(measured: readonly Measured[]): string[] {
   return markdownTable(['', ...measured.map(({ title }) => title)], [...rows, durability]);
 }
 
-/** Formats how many times as fast as each baseline each queue is. Ratios are taken within each round. */
-export function headline(queues: readonly Measured[], baselines: readonly Measured[]): string[] {
-  const pairs = queues.flatMap((queue) => baselines.map((baseline) => ({ queue, baseline })));
-  const rows = HEADLINE_ROWS.map(([title, workload, figure]) => [
+/** Formats how many times as fast as BullMQ Holdfast is in every workload, with ranges. */
+export function allRatios(pairs: readonly Pair[]): string[] {
+  return ratioTable(pairs, COMPARED_ROWS, (ratios) => formatRange(ratios, formatRatio, '×'));
+}
+
+/** Formats a few of those ratios for the README, rounded and without ranges. */
+export function headline(pairs: readonly Pair[]): string[] {
+  const rows = COMPARED_ROWS.filter(([, workload]) => HEADLINE.includes(workload));
+  return ratioTable(pairs, rows, (ratios) => {
+    const ratio = median(ratios);
+    return `${ratio.toFixed(ratio < 4.95 ? 1 : 0)}×`;
+  });
+}
+
+/** Ratios are taken within each round. */
+function ratioTable(pairs: readonly Pair[], rows: readonly Row[], format: (ratios: number[]) => string): string[] {
+  const cells = rows.map(([title, workload, figure]) => [
     title,
-    ...pairs.map(({ queue, baseline }) => {
-      const ratios = (queue.workloads[workload] ?? []).flatMap(
-        (figures, round) => timesBetter(figure, figures, baseline.workloads[workload]?.[round] ?? {}) ?? [],
+    ...pairs.map(({ own, peer }) => {
+      const ratios = (own.workloads[workload] ?? []).flatMap(
+        (figures, round) => timesBetter(figure, figures, peer.workloads[workload]?.[round] ?? {}) ?? [],
       );
-      return formatRange(ratios, formatRatio, '×');
+      return ratios.length === 0 ? '–' : format(ratios);
     }),
   ]);
-  const storeOf = ({ title }: Measured) => title.split(', ').at(-1);
-  return markdownTable(
-    ['Holdfast ÷ BullMQ', ...pairs.map(({ queue, baseline }) => `${storeOf(queue)} ÷ ${storeOf(baseline)}`)],
-    rows,
-  );
+  return markdownTable(['Speed, Holdfast ÷ BullMQ', ...pairs.map(({ title }) => title)], cells);
 }

@@ -4,10 +4,10 @@ import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
 import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
 import { compareBoots } from './boot.js';
-import { NEST_ENTRANTS, ON_HOLDFAST } from './entrants.js';
+import { NEST_ENTRANTS, PAIRS } from './entrants.js';
 import { measure } from './measure.js';
 import { WORKLOADS } from './plan.js';
-import { headline, nestTable } from './report.js';
+import { allRatios, headline, nestTable } from './report.js';
 
 const PUBLISHED_ROUNDS_MIN = 5;
 
@@ -44,13 +44,15 @@ export const suite = defineSuite({
     const versions = [...new Set(measured.flatMap(({ version }) => version.split(', ')))].join(', ');
     const note = `${reliabilityNote(plan)} Ranges are in parentheses.`;
     const table = [...nestTable(measured), '', `${note} Versions: ${versions}.`];
-    const own = measured.filter((each) => ON_HOLDFAST.some(({ name }) => name === each.name));
-    const baselines = measured.filter((each) => !own.includes(each));
-    const ratios = baselines.length === 0 ? [] : [...headline(own, baselines), ''];
+    const pairs = PAIRS.flatMap((pair) => {
+      const [own, peer] = [pair.own, pair.peer].map(({ name }) => measured.find((each) => each.name === name));
+      return own && peer ? [{ title: pair.title, own, peer }] : [];
+    });
+    const report = pairs.length === 0 ? table : [...allRatios(pairs), '', ...table];
     if (options.publish) {
-      publish(BENCHMARK_PAGE, 'nest', [runLine(context.facts), '', ...table]);
-      publish(README, 'nest', [...ratios, note]);
+      publish(BENCHMARK_PAGE, 'nest', [runLine(context.facts), '', ...report]);
+      publish(README, 'nest', headline(pairs));
     }
-    return [...ratios, ...table];
+    return report;
   },
 });
