@@ -5,7 +5,7 @@ import { holdfastMysql, holdfastPostgres } from '../peers/queues/holdfast.js';
 import { POSTGRES_ENQUEUES } from '../peers/queues/holdfast-enqueues.js';
 import { pgBoss } from '../peers/queues/pg-boss.js';
 import type { Workload } from '../peers/workload.js';
-import { drain } from '../peers/workloads/drain.js';
+import { drain, drainAtTen } from '../peers/workloads/drain.js';
 import { enqueueInBulk, enqueueInFlight, enqueueSequentially } from '../peers/workloads/enqueue.js';
 import { drain as logDrain, sequentialEnqueue } from './embedded/cases.js';
 import type { Run } from './rate.js';
@@ -40,6 +40,8 @@ export const PATHS: readonly Path[] = [
   ),
   onPostgres('drain', 'drain', drain, graphileWorker),
   onPostgres('drain-defaults', 'drain', drain, graphileWorkerDefaults),
+  onPostgres('drain-10', 'drain at concurrency 10', drainAtTen, graphileWorker),
+  onPostgres('drain-10-defaults', 'drain at concurrency 10', drainAtTen, graphileWorkerDefaults),
   onPostgres('drain-boss', 'drain', drain, pgBoss),
   ...Object.entries(POSTGRES_ENQUEUES).map(([title, entrant]) => ({
     name: entrant.name,

@@ -57,7 +57,7 @@ export const graphileWorkerDefaults: Entrant = {
   title: 'graphile-worker, defaults',
   settings: [
     {
-      setting: `defaults, but at most ${CONCURRENT_JOBS_MAX} concurrent jobs`,
+      setting: "defaults, but the workload's concurrency",
       why: 'it then prefetches no jobs, like Holdfast; the default concurrency is 1',
       source: PERFORMANCE_PAGE,
     },
@@ -84,7 +84,7 @@ async function open(connectionString: string, tuning: Partial<typeof TUNING>): P
       await utils.addJobs(orders.map((payload) => ({ identifier: JOB_NAME, payload, maxAttempts: ATTEMPTS_MAX })));
     },
     work(concurrency, handler) {
-      const concurrentJobs = Math.min(concurrency, CONCURRENT_JOBS_MAX);
+      const concurrentJobs = tuning.localQueue ? Math.min(concurrency, CONCURRENT_JOBS_MAX) : concurrency;
       const preset = { worker: { ...settings, concurrentJobs } };
       const taskList = { [JOB_NAME]: (payload: unknown) => handler(payload as Order) };
       const started = run({ preset, taskList, noHandleSignals: true });
