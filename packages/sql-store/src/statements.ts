@@ -3,7 +3,7 @@ import type { DecisionStatements } from './decisions/decision-statements.js';
 import type { EntryStatements, EntrySwap } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
-import type { MaintenanceStatements } from './maintenance/maintenance-statements.js';
+import type { DueWorkRow, MaintenanceStatements } from './maintenance/maintenance-statements.js';
 import type { BatchReads } from './queries/batch-reads.js';
 import type { QueryStatements } from './queries/query-statements.js';
 import type {
@@ -253,6 +253,13 @@ export interface SqlDatabase extends Queries {
   ): Promise<readonly [enqueued: readonly EnqueuedRow[], claimed: readonly Statements['claim']['row'][]]> | undefined;
   /** An optional shortcut: a whole commit. Resolves to false on a conflict, and returns `undefined` if unavailable. */
   swapEntry?(swap: EntrySwap): Promise<boolean> | undefined;
+  /** An optional shortcut: the periodic checks of an idle process, in one statement. */
+  pollIdle?(
+    queues: readonly string[],
+    namespaces: readonly string[],
+    readsDue: boolean,
+    readsLeader: boolean,
+  ): Promise<IdlePollRow>;
   /** Rejects with the cause if the database is kept from removing so many old row versions that claims slow down. */
   checkVacuum?(): Promise<void>;
   /**
@@ -271,6 +278,15 @@ export interface SqlDatabase extends Queries {
     limits: TurnLimits,
     values: [names: readonly string[] | null, limit: number, leaseMs: number, worker: string],
   ): Promise<readonly ClaimRow[]>;
+}
+
+/** A column that was not requested is null. */
+export interface IdlePollRow {
+  /** Those of the queues that have ready jobs and are not paused. */
+  readonly queues: readonly string[];
+  readonly commits: readonly Statements['entryCommits']['row'][];
+  readonly due: DueWorkRow | null;
+  readonly has_leader: boolean | null;
 }
 
 export interface TransactionOptions {

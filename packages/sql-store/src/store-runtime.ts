@@ -42,6 +42,7 @@ import { GroupedReads } from './entries/grouped-reads.js';
 import { EndWaits } from './events/end-waits.js';
 import { EventFeed } from './events/event-feed.js';
 import { resumeFollowers } from './followers/followers.js';
+import { IdlePoll } from './idle-poll.js';
 import { ClaimWaker } from './leases/claim-waker.js';
 import { Claimer } from './leases/claimer.js';
 import { checkedNotes, keepNotes, type NoteCall } from './leases/notes.js';
@@ -99,6 +100,7 @@ export class StoreRuntime<Transaction> {
   readonly #waker: ClaimWaker;
   readonly #session: Session | undefined;
   readonly #scheduler: SweepScheduler;
+  readonly #idlePoll: IdlePoll;
   readonly #stages: SweepStages;
   readonly #ends: EndWaits;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
@@ -189,6 +191,8 @@ export class StoreRuntime<Transaction> {
     this.callers = this.#newCallers();
     const leads = () => watch.check(this.#session !== undefined).then(() => this.#session?.leads() ?? true);
     this.#scheduler = new SweepScheduler({ sweepMs, sweep: this.sweep, retention, stages: this.#stages, leads });
+    const checks = { scheduler: this.#scheduler, entryWatch: this.entryWatch, session: this.#session };
+    this.#idlePoll = new IdlePoll({ ...parts, ...checks });
   }
 
   enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
@@ -336,6 +340,7 @@ export class StoreRuntime<Transaction> {
       tasks: this.condition.tasks,
       take: (request) => this.take(request),
       activeQueues: (queues) => this.#claimer.activeQueues(queues),
+      idlePoll: (queues) => (this.#claimer.isInLine(queues) ? undefined : this.#idlePoll.run(queues)),
       handBack: (jobs) => this.handBack(jobs),
     });
   }

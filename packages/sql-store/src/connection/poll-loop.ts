@@ -49,6 +49,11 @@ export class PollLoop {
     if (!keepsProcessAlive) this.#timer.unref();
   }
 
+  /** Whether the loop is waiting for a round that starts within `ms`. */
+  isDueWithin(ms: number): boolean {
+    return this.#running === undefined && this.#timerAtMs <= realTime.monotonicMs() + ms;
+  }
+
   /** Resolves when no round is running. */
   async idle(): Promise<void> {
     await this.#running;

@@ -91,6 +91,18 @@ export class Session {
     return this.#leads;
   }
 
+  get isFollower(): boolean {
+    return this.#connection !== undefined && !this.#leads;
+  }
+
+  /**
+   * Reports whether another query found the leader's lock held. That postpones the next attempt by less than the full
+   * interval, because the attempt also has to wait for a sweep.
+   */
+  leaderChecked(isHeld: boolean): void {
+    this.#triedAtMs = isHeld ? realTime.monotonicMs() - LEADER_RETRY_MS / 2 : Number.NEGATIVE_INFINITY;
+  }
+
   async close(): Promise<void> {
     this.#closed = true;
     realTime.clearTimeout(this.#retry);

@@ -84,3 +84,7 @@ export async function within(ms: number, work: Promise<unknown> | undefined): Pr
     realTime.clearTimeout(timer);
   }
 }
+
+export function nextTurn(): Promise<void> {
+  return new Promise((resolve) => realTime.setImmediate(resolve));
+}

@@ -1,7 +1,7 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 import { type DriverErrors, isStatementError } from '../connection/call-failure.js';
+import { nextTurn } from '../connection/timeouts.js';
 import type { Claimer } from '../leases/claimer.js';
 import type { WaitingClaims } from '../leases/waiting-claims.js';
 import type { EnqueuedRow, NewGroup } from '../rows/enqueue-rows.js';
@@ -40,8 +40,4 @@ export function handOver(
     return claims.take(request, claimed.finally(nextTurn));
   });
   return enqueued;
-}
-
-function nextTurn(): Promise<void> {
-  return new Promise((resolve) => realTime.setImmediate(resolve));
 }

@@ -1,7 +1,7 @@
 import type { BackgroundTask } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import { PollLoop } from '../connection/poll-loop.js';
-import type { Queries } from '../statements.js';
+import type { IdlePollRow, Queries } from '../statements.js';
 
 /** With notifications, polling only covers writers that have no session or died before they could notify. */
 const NOTIFIED_POLL_FACTOR = 5;
@@ -27,6 +27,7 @@ export class EntryWatch {
   readonly #options: EntryWatchOptions;
   readonly #watched = new Map<string, Watched>();
   readonly #loop = new PollLoop({ round: () => this.#poll() });
+  #polling: Promise<IdlePollRow['commits'] | undefined> | undefined;
 
   constructor(options: EntryWatchOptions) {
     this.#options = options;
@@ -65,6 +66,17 @@ export class EntryWatch {
     if (changed?.some((namespace) => this.#watched.has(namespace)) ?? true) this.#loop.wake();
   }
 
+  /** The watched namespaces if their next check is due within `ms`, and otherwise none. */
+  dueWithin(ms: number): string[] {
+    return this.#loop.isDueWithin(ms) ? [...this.#watched.keys()] : [];
+  }
+
+  /** Starts that check now, with the counts that another query is reading. */
+  checkWith(polling: Promise<IdlePollRow['commits'] | undefined>): void {
+    this.#polling = polling;
+    this.#loop.wake();
+  }
+
   stop(): void {
     this.#loop.stop();
     this.#watched.clear();
@@ -80,7 +92,9 @@ export class EntryWatch {
 
   async #compare(): Promise<void> {
     const namespaces = [...this.#watched.keys()];
-    const rows = await this.#options.database.run('entryCommits', [namespaces]);
+    const polled = this.#polling && (await this.#polling);
+    this.#polling = undefined;
+    const rows = polled ?? (await this.#options.database.run('entryCommits', [namespaces]));
     const counts = new Map(rows.map(({ namespace, commits }) => [namespace, commits]));
     for (const namespace of namespaces) {
       const [watched, commits] = [this.#watched.get(namespace), counts.get(namespace) ?? 0];

@@ -47,6 +47,11 @@ export class Claimer {
     return [...heads.map(({ queue_id }) => queue_id), ...inLine].map((id) => this.#queues.name(id));
   }
 
+  /** Whether one of the queues has such a place. */
+  isInLine(names: readonly string[]): boolean {
+    return names.flatMap((name) => this.#queues.cached.get(name) ?? []).some((id) => this.#limited.isInLine(id));
+  }
+
   async claim(request: CheckedClaim): Promise<readonly ClaimRow[]> {
     if (request.exceptNames !== undefined) {
       const names = await this.#readyNamesExcept(request.exceptNames, request);

@@ -62,6 +62,8 @@ export interface WaitingClaimsOptions {
   readonly take: (request: CheckedClaim) => Promise<LeasedJob[]>;
   /** Returns those of the queues in which a claim may have something to do. */
   readonly activeQueues: (queues: readonly string[]) => Promise<readonly string[]>;
+  /** Like `activeQueues`, but cheap enough for a single group. Resolves to `undefined` if it does not apply. */
+  readonly idlePoll?: (queues: readonly string[]) => Promise<readonly string[] | undefined> | undefined;
   readonly handBack: (jobs: readonly LeasedJob[]) => Promise<void>;
 }
 
@@ -204,11 +206,11 @@ export class WaitingClaims {
    * overloaded database slow after the cause has gone.
    */
   async #pollIdle(): Promise<number | undefined> {
-    const { activeQueues, pollMs } = this.#options;
+    const { activeQueues, idlePoll, pollMs } = this.#options;
     const groups = [...this.#idle];
     const pollActive = async () => {
       const queues = [...new Set(groups.flatMap((group) => [...group.queues]))];
-      const active = new Set(groups.length > 1 ? await activeQueues(queues) : queues);
+      const active = new Set((await idlePoll?.(queues)) ?? (groups.length > 1 ? await activeQueues(queues) : queues));
       for (const group of groups) {
         const mustPoll = group.task.hasFailed || [...group.queues].some((queue) => active.has(queue));
         if (mustPoll && this.#idle.delete(group)) this.#pollAndRepeat(group);

@@ -38,8 +38,9 @@ export class DueWork {
     this.#options = options;
   }
 
-  async check(): Promise<DueWorkRow> {
-    const [due] = await this.#options.database.run('look', []);
+  /** @param polled a result that another query has just read */
+  async check(polled?: DueWorkRow): Promise<DueWorkRow> {
+    const due = polled ?? (await this.#options.database.run('look', []))[0];
     if (due === undefined) throw new Error('The database returned no row for the due-work query.');
     this.#checkedAtMs = realTime.monotonicMs();
     this.nextInMs = nextOf(due);

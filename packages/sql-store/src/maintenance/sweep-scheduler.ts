@@ -1,5 +1,6 @@
 import { realTime } from '@holdfast/contract/internal';
 import { PollLoop } from '../connection/poll-loop.js';
+import type { DueWorkRow } from './maintenance-statements.js';
 import type { RetentionCache } from './retention-cache.js';
 import type { Sweep } from './sweep.js';
 import type { SweepStages } from './sweep-stages.js';
@@ -27,6 +28,8 @@ export class SweepScheduler {
   /** When the earliest job that this process scheduled is due. */
   #requestedAtMs = Number.POSITIVE_INFINITY;
   #standbyAtMs = realTime.monotonicMs() + STANDBY_MS;
+  #isLeader = false;
+  #polling: Promise<DueWorkRow | undefined> | undefined;
 
   constructor(options: SweepSchedulerOptions) {
     this.#options = options;
@@ -41,6 +44,21 @@ export class SweepScheduler {
     if (inMs > REQUEST_MS_MAX) return;
     this.#requestedAtMs = Math.min(this.#requestedAtMs, realTime.monotonicMs() + inMs);
     this.#loop.wakeIn(inMs);
+  }
+
+  isDueWithin(ms: number): boolean {
+    return this.#loop.isDueWithin(ms);
+  }
+
+  /** Whether this process would check for due work within `ms`. */
+  checksWithin(ms: number): boolean {
+    return this.isDueWithin(ms) && (this.#isLeader || this.#standbyAtMs <= realTime.monotonicMs() + ms);
+  }
+
+  /** Starts the next round now, with any due work that another query is reading. */
+  sweepWith(polling: Promise<DueWorkRow | undefined>): void {
+    this.#polling = polling;
+    this.#loop.wake();
   }
 
   stop(): Promise<void> {
@@ -58,14 +76,19 @@ export class SweepScheduler {
   /** @returns milliseconds until the next item is due, if there was a sweep */
   async #sweep(): Promise<number | undefined> {
     const { sweep, stages, leads, retention } = this.#options;
+    const row = await this.#polling;
+    this.#polling = undefined;
     await retention.refreshIfStale();
     const isRequested = this.#requestedAtMs <= realTime.monotonicMs();
     if (isRequested) this.#requestedAtMs = Number.POSITIVE_INFINITY;
-    if (await leads()) return sweep.runAll();
+    this.#isLeader = await leads();
+    // The poll may have read just before the requested job was due.
+    const polled = isRequested ? undefined : row;
+    if (this.#isLeader) return sweep.runAll(undefined, polled);
     stages.reset();
-    if (!isRequested && realTime.monotonicMs() < this.#standbyAtMs) return undefined;
+    if (!isRequested && !polled && realTime.monotonicMs() < this.#standbyAtMs) return undefined;
     this.#standbyAtMs = realTime.monotonicMs() + STANDBY_MS;
-    const dueInMs = await sweep.runDue();
+    const dueInMs = await sweep.runDue(polled);
     if (!isRequested) return undefined;
     // If nothing else is due, `dueInMs` is infinite and no sweep is requested.
     this.request(dueInMs);

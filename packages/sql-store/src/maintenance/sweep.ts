@@ -13,7 +13,7 @@ import { sweepWakeups } from '../limits/wakeup-sweep.js';
 import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import type { StatementName, Statements } from '../statements.js';
 import { DueWork, type DueWorkOptions, isOver } from './due-work.js';
-import type { BatchRow, OldestEndedRow } from './maintenance-statements.js';
+import type { BatchRow, DueWorkRow, OldestEndedRow } from './maintenance-statements.js';
 import type { RetentionCache } from './retention-cache.js';
 import type { StageName } from './sweep-stages.js';
 
@@ -65,14 +65,14 @@ export class Sweep {
    * Processes only due jobs and overdue leases.
    * @returns milliseconds until the next item is due
    */
-  async runDue(): Promise<number> {
-    await this.#due.process(await this.#due.check());
+  async runDue(polled?: DueWorkRow): Promise<number> {
+    await this.#due.process(await this.#due.check(polled));
     return this.#due.nextInMs;
   }
 
   /** Like `runDue`, followed by ledger folding, retention and cleanup. */
-  async runAll(minAgeMs: number | null = MIN_AGE_MS): Promise<number> {
-    const due = await this.#due.check();
+  async runAll(minAgeMs: number | null = MIN_AGE_MS, polled?: DueWorkRow): Promise<number> {
+    const due = await this.#due.check(polled);
     await this.#due.process(due);
     const isChanged = due.to_fold || [due.job_expires_in_ms, due.due_in_ms, due.lease_ends_in_ms].some(isOver);
     await this.#stage('job counting', isChanged, () => this.#finish('fold', []));

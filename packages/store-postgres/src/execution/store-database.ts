@@ -13,6 +13,7 @@ import {
   type BatchReads,
   type ConcurrencyLimits,
   type EntrySwap,
+  type IdlePollRow,
   LockTimeoutError,
   type NewGroup,
   type TurnLimits,
@@ -98,6 +99,11 @@ export class StoreDatabase implements SqlDatabase {
     return this.#database
       .run<{ is_written: boolean }>(this.#calls.statements.swapEntry, values)
       .then(([row]) => row!.is_written, rethrowLockTimeout);
+  }
+
+  async pollIdle(queues: readonly string[], namespaces: readonly string[], readsDue: boolean, readsLeader: boolean) {
+    const values = [namespaces, queues, readsDue, readsLeader];
+    return (await this.#database.run<IdlePollRow>(this.#calls.statements.pollIdle, values))[0]!;
   }
 
   async checkVacuum(): Promise<void> {

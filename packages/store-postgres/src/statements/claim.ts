@@ -7,11 +7,13 @@ import { nextNumber } from './id-protection.js';
 /** $2 names or null. The subquery is hashed, whereas `any` would compare each row with every name. */
 const IS_WANTED = `($2::text[] is null or name in (select unnest($2))) and (expires_at_ms is null or expires_at_ms > m.at_ms)`;
 
+export const IS_UNPAUSED = '(q.paused_since_ms is null or q.paused_until_ms <= m.at_ms)';
+
 /** Queue `q` is one of $1, and is not paused. */
-const IS_OPEN = 'q.id = any($1::int4[]) and (q.paused_since_ms is null or q.paused_until_ms <= m.at_ms)';
+const IS_OPEN = `q.id = any($1::int4[]) and ${IS_UNPAUSED}`;
 
 /** This and the next condition avoid `exists`, which the planner may turn into a scan of the whole table. */
-const HAS_READY = '(select true from hf.ready where queue_id = q.id order by priority, rank_ms, number limit 1)';
+export const HAS_READY = '(select true from hf.ready where queue_id = q.id order by priority, rank_ms, number limit 1)';
 
 /** The key is that of `limitKey`. */
 const HAS_SETTINGS = `select true from hf.entry where namespace = '${LIMITS_NAMESPACE}' and entry_key = 'queue/' || q.name`;

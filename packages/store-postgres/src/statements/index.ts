@@ -31,6 +31,7 @@ import {
 } from './followers.js';
 import { MARK, MOVE_TO_BACK } from './group-positions.js';
 import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from './id-protection.js';
+import { POLL_IDLE } from './idle-poll.js';
 import { DEAD_JOBS, DETAIL, DETAILS, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES, SIZES } from './job-queries.js';
 import * as keys from './keys-and-requests.js';
 import * as lanes from './lanes.js';
@@ -150,6 +151,7 @@ const TEXTS = {
   addQueues: queues.ADD_QUEUES,
   pause: queues.PAUSE,
   resume: queues.RESUME,
+  pollIdle: POLL_IDLE,
   look: sweep.DUE_WORK,
   promote: sweep.PROMOTE,
   overdueLeases: sweep.OVERDUE_LEASES,

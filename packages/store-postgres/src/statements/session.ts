@@ -19,7 +19,8 @@ where current_setting(v.name, true) is not null`;
 
 /** Held as long as the connection lives, so a registered process whose lock is free has crashed. */
 export const HOLD_PROCESS = `select pg_advisory_lock('hf.process'::regclass::oid::int4, $1::int4)`;
-export const LEAD = `select pg_try_advisory_lock('hf.queue'::regclass::oid::int4, 0) as leads`;
+export const LEADER_LOCK = "'hf.queue'::regclass::oid::int4, 0";
+export const LEAD = `select pg_try_advisory_lock(${LEADER_LOCK}) as leads`;
 export const CLOSED = 'delete from hf.process where id = $1';
 
 /** Only the first process to open the store gets `is_new`. */

@@ -103,3 +103,23 @@ databaseTest('the jobs of an unrelated queue cause one lookup and no claims', as
   expect(sent('claim')).toHaveLength(1);
   expect(sent('queueIds').filter(({ values }) => String(values[0]).includes('idle'))).toEqual([]);
 });
+
+databaseTest('an idle worker finds jobs, entries and a missing leader with one statement', async (harness) => {
+  const leader = await harness.open();
+  await expect.poll(() => harness.leaders()).toBe(1);
+  const [worker, silent] = [await harness.open({ pollMs: 20, sweepMs: 20 }), await harness.open({ session: false })];
+  await silent.pause('paused', { actor: 'ada' });
+  await silent.enqueue([{ ...JOB, queue: 'paused' }]);
+  const changed = vi.fn();
+  worker.onEntriesChanged('notes', changed);
+  const { jobs } = await waitOn(worker, { queues: ['mail', 'paused'] });
+  const sent = recordMessages(harness);
+  await silent.commit({ writes: [{ namespace: 'notes', key: 'one', value: '1' }] });
+  await vi.waitFor(() => expect(changed).toHaveBeenCalled());
+  await leader.close();
+  await expect.poll(() => sent('pollIdle').filter(({ values }) => values[3] === false).length).toBeGreaterThan(5);
+  expect([await harness.leaders(), sent('claim')]).toEqual([1, []]);
+  await silent.enqueue([{ ...JOB, delayMs: 200 }]);
+  await silent.close();
+  expect(await jobs).toHaveLength(1);
+});

@@ -26,6 +26,7 @@ const EXPLAIN = `load 'auto_explain'; ${[
 const READS_MORE = {
   // Deadlines have no index, so that an extension touches none. There are only as many leases as running handlers.
   look: ['lease'],
+  pollIdle: ['lease'],
   overdueLeases: ['lease'],
   leases: ['lease'],
   busyWorkers: ['lease'],
@@ -83,12 +84,16 @@ async function plansOf(harness, settings) {
     await client.query('begin');
     return { transaction: pgTransaction(client), commit: () => client.query('commit').finally(() => client.release()) };
   };
-  const open = () => harness.open({ connectionString: undefined, connectionsMax: undefined, pool });
+  const open = (options = {}) =>
+    harness.open({ ...options, connectionString: undefined, connectionsMax: undefined, pool });
   const store = await open();
   await makeEveryCall(store, { begin });
   await store.close();
   // Cleanup runs in a store's first sweep, and after that only if the workload happens to be slow.
-  const next = await open();
+  const next = await open({ pollMs: 10, sweepMs: 10 });
+  next.onEntriesChanged('idle', () => {});
+  void next.claim({ queues: ['idle'], limit: 1, leaseMs: 1000, waitMs: 60_000, worker: 'idle' });
+  await expect.poll(() => plans.filter(({ name }) => name === 'pollIdle').length).toBeGreaterThan(10);
   await next.sweepNow();
   await next.close();
   return plans;
