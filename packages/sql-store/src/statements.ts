@@ -251,6 +251,15 @@ export interface SqlDatabase extends Queries {
     group: NewGroup,
     values: Statements['claim']['values'],
   ): Promise<readonly [enqueued: readonly EnqueuedRow[], claimed: readonly Statements['claim']['row'][]]> | undefined;
+  /**
+   * An optional shortcut: `enqueueIfNew` and, after its commit, a broadcast, in one round trip. The result does not
+   * depend on the broadcast, whose outcome goes to `ended`. Returns `undefined` if it does not apply.
+   */
+  enqueueAndNotify?(
+    group: NewGroup,
+    message: string,
+    ended: (isSent: boolean) => void,
+  ): Promise<readonly EnqueuedRow[]> | undefined;
   /** An optional shortcut: a whole commit. Resolves to false on a conflict, and returns `undefined` if unavailable. */
   swapEntry?(swap: EntrySwap): Promise<boolean> | undefined;
   /** An optional shortcut: the periodic checks of an idle process, in one statement. */

@@ -59,6 +59,7 @@ import { pauseOf, StoreReader } from './queries/store-reader.js';
 import { StoreReports } from './queries/store-reports.js';
 import { QueueRegistry } from './queue-registry.js';
 import { payloadColumns, payloadOf } from './rows/columns.js';
+import type { EnqueuedRow, NewGroup } from './rows/enqueue-rows.js';
 import { JobIds, MISSING_STORE_ID, NO_MATCH, tokenText } from './rows/job-ids.js';
 import { headersOf, RowReader } from './rows/job-rows.js';
 import type { LeaseKey } from './rows/lease-rows.js';
@@ -174,8 +175,7 @@ export class StoreRuntime<Transaction> {
       ...common,
       retention,
       heldKeys,
-      handOver: (group) =>
-        handOver(group, this.#queues.name(group.jobs[0]!.queue_id), this, this.#claimer, parts.errors),
+      handOver: (group) => this.#handOver(group),
       committed: (starts) => this.#waker.starting(starts),
     });
     this.#claimer = new Claimer(database, this.#queues, this.limits.claimer);
@@ -318,6 +318,17 @@ export class StoreRuntime<Transaction> {
     await this.#scheduler.stop();
     this.condition.closed();
     await this.#parts.ends();
+  }
+
+  /** Lets an enqueue serve a claim of this process or, if none waits, notify the other processes. */
+  #handOver(group: NewGroup): Promise<readonly EnqueuedRow[]> | undefined {
+    const { database, errors } = this.#parts;
+    const { queue_id } = group.jobs[0]!;
+    const queue = this.#queues.name(queue_id);
+    if (this.waiting.waitsOn(queue)) return handOver(group, queue, this, this.#claimer, errors);
+    return this.#session?.announcer
+      .delegate(queue_id, (message, ended) => database.enqueueAndNotify?.(group, message, ended))
+      ?.then((rows) => rows.map((row) => ({ ...row, isAnnounced: true })));
   }
 
   #newCallers(): CallerCalls<Transaction> {

@@ -177,7 +177,7 @@ async function begin(
     // Notifications wake waiting claims, so faster polling gains nothing.
     pollMsMin: pollMs,
     sweepMs,
-    link: sessionPool && new PostgresLink({ pool: sessionPool, schema, location, callTimeoutMs, calls }),
+    link: sessionPool && new PostgresLink({ pool: sessionPool, location, callTimeoutMs, calls }),
     transactions: new PostgresTransactions(database, new Calls(schema, features.inTransactions)),
     threadRenewal: options.threadRenewal,
     truncatedError: () => damageError(options, 'truncated'),

@@ -60,6 +60,7 @@ export class Announcer {
   readonly #entries = new Outbox<string>(ENTRIES_PAUSE_MS, (namespaces) =>
     this.#send(fitting(`${ENTRIES}:${JSON.stringify(namespaces)}`) ?? `${ENTRIES}`),
   );
+  #isDelegated = false;
 
   constructor(processId: number, listeners: AnnouncerListeners, broadcast: (message: string) => Sending) {
     this.#processId = processId;
@@ -70,6 +71,25 @@ export class Announcer {
   /** Announces that these queues may have ready jobs. */
   queues(queueIds: Iterable<number>): void {
     this.#queues.add(queueIds);
+  }
+
+  /**
+   * Offers `send` the message about a queue, if it could go out at once. It declines by returning `undefined`. Other
+   * messages do not wait for it, because it may follow a slow statement.
+   */
+  delegate<Result>(
+    queueId: number,
+    send: (message: string, ended: (isSent: boolean) => void) => Result | undefined,
+  ): Result | undefined {
+    if (this.#isDelegated || this.#queues.loop.isRunning) return undefined;
+    const result = send(`${this.#processId}:${queueId}`, (isSent) => {
+      this.#isDelegated = false;
+      if (!isSent) this.queues([queueId]);
+    });
+    this.#isDelegated = result !== undefined;
+    // An empty round starts the pause.
+    if (this.#isDelegated) this.#queues.loop.wake();
+    return result;
   }
 
   /** Announces that these namespaces have changed. */
@@ -94,12 +114,12 @@ export class Announcer {
       this.#listeners.cancelled(
         leases.map((name) => ({ number: Number(name.split('.')[0]), token: Number(name.split('.')[1]) })),
       );
-    } else this.#hear(subject === '' ? undefined : subject.split(',').map(Number), namespacesOf(rest.join(':')));
+    } else this.#hear(subject === '' ? undefined : subject.split(',').map(Number), rest.join(':'));
   }
 
   /** Call this after a reconnect. It checks everything, because messages may have been missed. */
   resume(): void {
-    this.#hear(undefined, undefined);
+    this.#hear(undefined, '');
     this.#queues.loop.wake();
     this.#entries.loop.wake();
   }
@@ -115,10 +135,10 @@ export class Announcer {
     this.#entries.loop.stop();
   }
 
-  #hear(ids: readonly number[] | undefined, namespaces: readonly string[] | undefined): void {
+  #hear(ids: readonly number[] | undefined, namespacesJson: string): void {
     const queueIds = ids?.filter((id) => id !== ENTRIES && Number.isSafeInteger(id));
     if (queueIds?.length !== 0) this.#listeners.heard(queueIds);
-    if (ids?.includes(ENTRIES) ?? true) this.#listeners.entriesChanged?.(namespaces);
+    if (ids?.includes(ENTRIES) ?? true) this.#listeners.entriesChanged?.(namespacesOf(namespacesJson));
   }
 }
 

@@ -49,9 +49,14 @@ export class PollLoop {
     if (!keepsProcessAlive) this.#timer.unref();
   }
 
+  /** Whether a round or its pause is in progress. */
+  get isRunning(): boolean {
+    return this.#running !== undefined;
+  }
+
   /** Whether the loop is waiting for a round that starts within `ms`. */
   isDueWithin(ms: number): boolean {
-    return this.#running === undefined && this.#timerAtMs <= realTime.monotonicMs() + ms;
+    return !this.isRunning && this.#timerAtMs <= realTime.monotonicMs() + ms;
   }
 
   /** Resolves when no round is running. */

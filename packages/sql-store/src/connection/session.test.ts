@@ -108,6 +108,24 @@ it('sends the first announcement at once, and those that follow it together afte
   await session.close();
 });
 
+it('delegates one announcement at a time, holds up no other, and repeats it if it fails', async () => {
+  vi.useFakeTimers();
+  onTestFinished(followFakeTimers());
+  const link = new BroadcastLink();
+  const session = new Session({ notifying, link, heard: () => {}, cancelled: () => {}, reached: () => {} }, 1);
+  await session.connect();
+  const delegate = () => session.announcer.delegate(7, (message, ended) => ({ message, ended }));
+  const first = delegate();
+  expect(first.message).toBe('1:7');
+  session.announcer.queues([8]);
+  expect(link.messages).toEqual([]);
+  await vi.advanceTimersByTimeAsync(20);
+  expect([link.messages, delegate()]).toEqual([['1:8'], undefined]);
+  first.ended(false);
+  expect([link.messages, delegate()]).toEqual([['1:8', '1:7'], undefined]);
+  await session.close();
+});
+
 /** The first connection stops responding when `isSilent` is set. */
 class SilentLink implements SessionLink {
   readonly silenceMs = 30_000;

@@ -21,7 +21,7 @@ export interface EnqueuerOptions {
   readonly connectionsMax: number;
   readonly callTimeoutMs: number;
   readonly retention: { readonly cached: Retention };
-  /** Like `SqlDatabase.enqueueIfNew`, and serves a waiting claim in the same commit. `undefined` if it cannot. */
+  /** Like `SqlDatabase.enqueueIfNew`, and serves or wakes a claim in the same round trip. `undefined` if it cannot. */
   readonly handOver?: (group: NewGroup) => Promise<readonly EnqueuedRow[]> | undefined;
   /** Called after each of the store's own commits. */
   readonly committed: (starts: readonly EnqueuedRow[]) => void;

@@ -15,6 +15,8 @@ export interface Start {
   readonly number: number;
   readonly queue_id: number;
   readonly waits_ms: number | null;
+  /** Other processes need no further notification of the job. */
+  readonly isAnnounced?: boolean;
 }
 
 export interface ClaimWakerParts {
@@ -46,6 +48,7 @@ export class ClaimWaker {
     if (jobs.length === 0) return;
     const queueIds = [...new Set(jobs.map(({ queue_id }) => queue_id))];
     const polls = this.wakeHere(queueIds);
+    if (jobs.every(({ isAnnounced }) => isAnnounced)) return;
     if (polls.length === 0) {
       this.#parts.announce(queueIds);
       return;

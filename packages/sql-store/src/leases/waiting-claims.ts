@@ -143,6 +143,10 @@ export class WaitingClaims {
     for (const group of this.#woken(queues)) group.notifications.wake();
   }
 
+  waitsOn(queue: string): boolean {
+    return [...this.#groups.values()].some(({ queues }) => queues.has(queue));
+  }
+
   /** Offers `take` the next poll of a claim that waits on this queue alone. It declines by returning `undefined`. */
   pollWith(queue: string, take: (request: CheckedClaim) => Promise<LeasedJob[]> | undefined): void {
     for (const group of this.#groups.values()) {

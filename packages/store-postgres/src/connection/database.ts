@@ -29,6 +29,11 @@ export interface TransactionQueries extends Queries {
   commit(): void;
 }
 
+interface BoundStatement {
+  readonly statement: Statement | { readonly text: string };
+  readonly values: readonly unknown[];
+}
+
 interface PipelinedQuery extends PostgresQuery {
   /** The text may consist of several statements, which a batch cannot carry. */
   readonly isScript?: boolean;
@@ -54,6 +59,7 @@ export class Database implements Queries {
   readonly #options: DatabaseOptions;
   readonly #connections: IdleConnections<PostgresPoolClient>;
   readonly #gate: ConnectionGate;
+  #canBatch = true;
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
@@ -83,13 +89,51 @@ export class Database implements Queries {
    * Runs statements in one round trip and one commit, and returns the rows of each. A connection that cannot send
    * batches runs only the first.
    */
-  runTogether(...calls: readonly { statement: Statement | { readonly text: string }; values: readonly unknown[] }[]) {
+  runTogether(...calls: readonly BoundStatement[]) {
     const queries = calls.map(({ statement, values }) => this.#queryOf(statement, values));
     const send = async (client: PostgresPoolClient) =>
       canBatch(client)
         ? sendBatch(client, queries, this.#options.callTimeoutMs)
         : [await this.#send(client, queries[0]!)];
     return this.#withRetries(() => this.#connected('sent', 0, send)) as Promise<object[][]>;
+  }
+
+  /**
+   * Commits `call` and then runs `next` in a transaction of its own, in one round trip. The result neither waits for
+   * `next` nor fails with it. A connection that cannot send batches runs only `call`.
+   * @param ended is called last, with whether `next` succeeded
+   * @returns `undefined` once the pool is known to have such connections
+   */
+  runBefore(call: BoundStatement, next: BoundStatement, ended: (hasRun: boolean) => void) {
+    if (!this.#canBatch) return undefined;
+    return new Promise<object[]>((resolve, reject) => {
+      let isCommitted = false;
+      const committed = (rows: unknown) => {
+        isCommitted = true;
+        resolve(rows as object[]);
+      };
+      const send = async (client: PostgresPoolClient) => {
+        // The retry after a deadlock in `next` must not repeat `call`.
+        if (isCommitted) return false;
+        const query = this.#queryOf(call.statement, call.values);
+        this.#canBatch = canBatch(client);
+        if (!this.#canBatch) {
+          committed(await this.#send(client, query));
+          return false;
+        }
+        const queries = [{ text: 'begin' }, query, { text: 'commit' }, this.#queryOf(next.statement, next.values)];
+        try {
+          await sendBatch(client, queries, this.#options.callTimeoutMs, ([, rows]) => committed(rows));
+          return true;
+        } catch (error) {
+          if (!isCommitted && !isLost(error)) await this.#send(client, { text: 'rollback' });
+          throw error;
+        }
+      };
+      void this.#withRetries(() => this.#connected('sent', 0, send))
+        .catch(reject)
+        .then((hasRun) => ended(hasRun === true));
+    });
   }
 
   /** Runs `work` in a transaction, which is rolled back if it throws. An `idleMsMax` of 0 means no limit. */

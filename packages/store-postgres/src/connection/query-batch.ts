@@ -22,15 +22,21 @@ export function canBatch(client: PostgresPoolClient): boolean {
 /**
  * Sends two or more statements with a single Sync message. Each takes its own snapshot, and the server skips the rest
  * after an error.
+ * @param beforeLast receives the rows of the other statements without waiting for the last one
  * @returns the rows of each statement
  */
 export async function sendBatch(
   client: PostgresPoolClient,
   queries: readonly PostgresQuery[],
   timeoutMs: number,
+  beforeLast?: (rows: unknown[][]) => void,
 ): Promise<unknown[][]> {
   const results = new Promise<readonly RawResult[]>((resolve, reject) => {
-    const batch = submittable(queries, (error, received = []) => (error ? reject(error) : resolve(received)));
+    const batch = submittable(
+      queries,
+      (error, received = []) => (error ? reject(error) : resolve(received)),
+      beforeLast,
+    );
     Promise.resolve(client.query({ ...batch, query_timeout: driverTimeoutMs(timeoutMs) })).catch(reject);
   });
   return (await withTimeout(timeoutMs, results)).map(parseRows);
@@ -43,6 +49,7 @@ export async function sendBatch(
 function submittable(
   queries: readonly PostgresQuery[],
   callback: (error: Error | null, results?: readonly RawResult[]) => void,
+  beforeLast: ((rows: unknown[][]) => void) | undefined,
 ) {
   const results: RawResult[] = [];
   let current: RawResult = { fields: [], rows: [] };
@@ -50,13 +57,14 @@ function submittable(
   const endStatement = () => {
     results.push(current);
     current = { fields: [], rows: [] };
+    if (results.length === queries.length - 1) beforeLast?.(results.map(parseRows));
   };
   return {
     // The text is only for tracing tools.
     text: queries.map(({ text }) => text).join(';\n'),
     callback,
     submit(connection: Connection) {
-      stopListening = write(connection, queries);
+      stopListening = write(connection, queries, beforeLast !== undefined);
     },
     handleRowDescription({ fields }: Pick<RawResult, 'fields'>) {
       current.fields = fields;
@@ -94,10 +102,11 @@ function parseRows({ fields, rows }: RawResult): unknown[] {
 }
 
 /** @returns a function to call when the batch has ended */
-function write(connection: Connection, queries: readonly PostgresQuery[]): () => void {
+function write(connection: Connection, queries: readonly PostgresQuery[], flushesBeforeLast: boolean): () => void {
   const parsing: { readonly name: string; readonly text: string }[] = [];
   connection.stream.cork?.();
-  for (const { name = '', text, values = [] } of queries) {
+  for (const [index, { name = '', text, values = [] }] of queries.entries()) {
+    if (flushesBeforeLast && index === queries.length - 1) connection.flush();
     if (name === '' || !(name in connection.parsedStatements || parsing.some((other) => other.name === name))) {
       parsing.push({ name, text });
       connection.parse({ name, text, types: [] }, false);

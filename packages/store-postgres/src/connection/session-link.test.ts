@@ -27,7 +27,6 @@ it('sends one query at a time on the session connection, even after a failure', 
   const pool = { connect: async () => client, on: () => {} };
   const link = new PostgresLink({
     pool,
-    schema: 'holdfast',
     location: 'db',
     callTimeoutMs: 30_000,
     calls: new Calls('holdfast'),

@@ -17,7 +17,6 @@ import { sendQuery } from './send-query.js';
 
 export interface PostgresLinkOptions {
   readonly pool: PostgresPool;
-  readonly schema: string;
   readonly location: string;
   readonly callTimeoutMs: number;
   readonly calls: Calls;
@@ -74,8 +73,8 @@ export class PostgresLink implements SessionLink {
 
   async #begin(client: PostgresPoolClient, processId: number): Promise<SessionConnection> {
     const { callTimeoutMs, calls } = this.#options;
-    const { endWhenSilent, holdProcess, opened, lead, closed } = calls.statements;
-    const channel = `holdfast_${this.#options.schema}`;
+    const { endWhenSilent, holdProcess, opened, lead, notify, closed } = calls.statements;
+    const { channel } = calls;
     // `pg` warns about concurrent queries on one client, and rejects them from version 9.
     const queue = new SerialQueue();
     const runSql = <Row>({ text }: { readonly text: string }, values: unknown[] = []) =>
@@ -92,7 +91,7 @@ export class PostgresLink implements SessionLink {
         const [server] = await runSql<{ is_read_only: boolean }>(PING);
         if (server?.is_read_only === true) throw new Error('the server has become read-only');
       },
-      tell: (message) => runSql({ text: 'select pg_notify($1, $2)' }, [channel, message]),
+      tell: (message) => runSql(notify, [channel, message]),
       leave: () => runSql(closed, [processId]),
       end: () => client.release(true),
     };

@@ -107,6 +107,8 @@ type MatchRow = Omit<EntryPageRow, 'entries' | 'matched'> & {
 export class Calls {
   readonly statements: StoreStatements;
   readonly schema: string;
+  /** The channel of the store's notifications. */
+  readonly channel: string;
   readonly hasNameIndexes: boolean;
   readonly hasShortcuts: boolean;
 
@@ -114,6 +116,7 @@ export class Calls {
     this.hasShortcuts = hasShortcuts;
     this.hasNameIndexes = hasNameIndexes;
     this.schema = schema;
+    this.channel = `holdfast_${schema}`;
     this.statements = storeStatements(schema, hasIdProtection);
   }
 

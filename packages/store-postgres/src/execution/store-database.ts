@@ -92,6 +92,13 @@ export class StoreDatabase implements SqlDatabase {
     }).then((claimed) => [enqueue.read!(enqueued) as EnqueuedRow[], claimed]);
   }
 
+  enqueueAndNotify(group: NewGroup, message: string, ended: (isSent: boolean) => void) {
+    const enqueue = this.#calls.enqueueOneIfNew(group);
+    const notify = { statement: this.#calls.statements.notify, values: [this.#calls.channel, message] };
+    const rows = enqueue && this.#database.runBefore(enqueue, notify, ended)?.then(enqueue.read);
+    return rows as Promise<EnqueuedRow[]> | undefined;
+  }
+
   swapEntry({ entry, ifVersion, stripe, lockWaitMs, mark }: EntrySwap): Promise<boolean> | undefined {
     if (!this.#calls.hasShortcuts) return undefined;
     const lease = mark ? [mark.number, mark.token, mark.is_waiting] : [null, null, null];

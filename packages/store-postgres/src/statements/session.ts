@@ -21,6 +21,7 @@ where current_setting(v.name, true) is not null`;
 export const HOLD_PROCESS = `select pg_advisory_lock('hf.process'::regclass::oid::int4, $1::int4)`;
 export const LEADER_LOCK = "'hf.queue'::regclass::oid::int4, 0";
 export const LEAD = `select pg_try_advisory_lock(${LEADER_LOCK}) as leads`;
+export const NOTIFY = 'select pg_notify($1, $2)';
 export const CLOSED = 'delete from hf.process where id = $1';
 
 /** Only the first process to open the store gets `is_new`. */

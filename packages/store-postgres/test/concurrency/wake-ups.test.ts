@@ -123,3 +123,71 @@ databaseTest('an idle worker finds jobs, entries and a missing leader with one s
   await silent.close();
   expect(await jobs).toHaveLength(1);
 });
+
+for (const options of [{}, { requestId: 'one' }]) {
+  databaseTest(`a lone enqueue with ${JSON.stringify(options)} notifies in its own message`, async (harness) => {
+    const [producer, worker] = [await harness.open(), await harness.open()];
+    const { jobs } = await waitOn(worker);
+    const sent = recordMessages(harness);
+    const [{ id }] = await producer.enqueue([JOB], options);
+    expect(await jobs).toMatchObject([{ id }]);
+    await producer.close();
+    expect(sent('pg_notify')).toMatchObject([{ text: expect.stringMatching(/enqueue_one.*commit.*pg_notify/s) }]);
+  });
+}
+
+databaseTest('an enqueue neither waits for its notification nor fails with it', async (harness) => {
+  const { schema, url } = harness;
+  const worker = await harness.open();
+  // For the producer, this function replaces the built-in one, and blocks on its first call.
+  await harness.query(`create sequence ${schema}.calls;
+    create function ${schema}.pg_notify(text, text) returns void language sql
+    as 'select pg_sleep(60) where nextval(''calls'') = 1; select pg_catalog.pg_notify($1, $2)' set search_path = ${schema}`);
+  const connection = {
+    connectionString: url,
+    application_name: schema,
+    options: `-c search_path=${schema},pg_catalog`,
+  };
+  for (const end of ['pg_cancel_backend', 'pg_terminate_backend']) {
+    await harness.query(`alter sequence ${schema}.calls restart`);
+    const producer = await harness.open({ connectionString: undefined, connection });
+    const { jobs } = await waitOn(worker);
+    const [{ id }] = await producer.enqueue([JOB]);
+    const interrupt = `select ${end}(pid) from pg_stat_activity where application_name = $1 and wait_event = 'PgSleep'`;
+    await expect.poll(() => harness.query(interrupt, [schema])).toHaveLength(1);
+    expect(await jobs).toMatchObject([{ id }]);
+    await producer.close();
+  }
+  expect((await worker.queues())[0].counts).toMatchObject({ ready: 0, leased: 2 });
+});
+
+databaseTest('a rejected enqueue leaves its connection outside a transaction', async (harness) => {
+  const store = await harness.open({ connectionsMax: 2 });
+  await harness.query(`alter table ${harness.schema}.job add check (name <> 'bad')`);
+  await expect(store.enqueue([{ ...JOB, name: 'bad' }])).rejects.toMatchObject({ outcome: 'rejected' });
+  expect(await store.enqueue([JOB])).toMatchObject([{ outcome: 'created' }]);
+});
+
+databaseTest('a producer whose pool cannot send batches still notifies', async (harness) => {
+  const pool = new pg.Pool({ connectionString: harness.url, pipeline: true });
+  onTestFinished(() => pool.end());
+  const producer = await harness.open({ connectionString: undefined, connectionsMax: undefined, pool });
+  const worker = await harness.open();
+  for (let round = 0; round < 2; round++) {
+    const { jobs } = await waitOn(worker);
+    await producer.enqueue([JOB]);
+    expect(await jobs).toHaveLength(1);
+  }
+});
+
+databaseTest('a deadlock in its notification does not repeat an enqueue', async (harness) => {
+  const { schema, url } = harness;
+  const worker = await harness.open();
+  await harness.query(`create function ${schema}.pg_notify(text, text) returns void language plpgsql
+    as 'begin raise deadlock_detected; end'`);
+  const connection = { connectionString: url, options: `-c search_path=${schema},pg_catalog` };
+  const producer = await harness.open({ connectionString: undefined, connection });
+  await producer.enqueue([JOB]);
+  await producer.close();
+  expect((await worker.queues())[0].counts).toMatchObject({ ready: 1 });
+});
