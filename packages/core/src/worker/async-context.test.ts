@@ -72,3 +72,17 @@ it.each(Object.entries(ENDINGS))('the store is not called in the context of a ha
   await settled();
   expect(inherited).toEqual([undefined]);
 });
+
+it("a value that a schema enters reaches neither the next job's schema nor a handler", async () => {
+  const inherited: unknown[] = [];
+  const validate = (value: unknown) => {
+    inherited.push(tenant.getStore());
+    tenant.enterWith('schema');
+    return { value };
+  };
+  const schemas = { send: { '~standard': { version: 1, vendor: 'test', validate } } };
+  const { queue } = start(() => inherited.push(tenant.getStore()), { schemas });
+  await queue.enqueueMany(Array(5).fill({ name: 'send', payload: null }));
+  await settled();
+  expect(inherited).toEqual(Array(10).fill(undefined));
+});

@@ -96,8 +96,9 @@ class Attempt {
   #validate(payload: unknown): unknown {
     const { name } = this.#run.leased;
     const schema = schemaOf(this.#parts.schemas, name);
+    if (schema === undefined) return payload;
     try {
-      return schema === undefined ? payload : checkPayload(schema, name, payload, 'payload');
+      return this.#parts.runInContext(() => checkPayload(schema, name, payload, 'payload'));
     } catch (error) {
       return Promise.reject(error);
     }

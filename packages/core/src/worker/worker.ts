@@ -202,7 +202,7 @@ export class Worker<Jobs extends object = JobMap> {
       this.#warnAboutSettings();
       this.#runInContext(() => this.#guard?.renewed(this.#plan.clock.monotonicMs()));
     }
-    // Codecs, schemas and backoff functions run in the context of this loop.
+    // Codecs run in the context of this loop.
     this.#claiming ??= this.#runInContext(() => this.#claimLoop.run());
     if (this.#plan.runsScheduler) {
       const onError = (error: unknown) => this.#reportError(error, 'schedule');
