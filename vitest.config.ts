@@ -17,7 +17,7 @@ const mutant = MUTANTS.find(({ name }) => name === process.env.HOLDFAST_MUTANT);
 const SQL_PROJECT = { plugins: mutant === undefined ? [] : [mutantPlugin(() => mutant), sqlStoreSource()] };
 
 const OVERRIDES: Readonly<Record<string, ViteUserConfig>> = {
-  'apps/dashboard': { test: { environment: 'happy-dom', setupFiles: ['src/testing/block-fetch.ts'] } },
+  'apps/dashboard': { test: { environment: 'happy-dom', setupFiles: ['src/testing/setup.ts'] } },
   'packages/core': {
     plugins: [mutantPlugin(() => mutant), constantImports()],
     test: { setupFiles: ['test/seed-properties.ts'] },
