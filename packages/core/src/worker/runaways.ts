@@ -31,8 +31,8 @@ export class Runaways {
   }
 
   /**
-   * Gives the run a `timeLimit`, which the caller must clear when the handler finishes. If it passes, the run is aborted.
-   * @param onRunaway Called if the handler keeps running after that.
+   * Aborts the run after `timeoutMs`. The caller must clear `run.timeLimit` when the handler finishes.
+   * @param onRunaway Called if the handler keeps running after the abort.
    */
   enforceTimeout(run: RunningJob, timeoutMs: number, onRunaway: () => void): void {
     run.timeLimit = new TimeLimit(this.#clock, timeoutMs, () => void this.#abort(run, timeoutMs, onRunaway));
