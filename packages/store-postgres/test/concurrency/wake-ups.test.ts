@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { startWaitingClaim } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect, onTestFinished, vi } from 'vitest';
 import { storeStatements } from '../../src/statements/index.js';
@@ -9,13 +10,9 @@ const databaseTest = databaseTests({ pollMs: 60_000, sweepMs: 60_000 });
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 let workers = 0;
 
-/** Starts a claim, and resolves when it has found nothing and waits. */
-async function waitOn(store, more = {}) {
+function waitOn(store, more = {}) {
   const worker = `worker ${workers++}`;
-  const jobs = store.claim({ queues: ['mail'], limit: 5, leaseMs: 60_000, waitMs: 45_000, worker, ...more });
-  const isWaiting = async () => (await store.workers()).find(({ name }) => name === worker)?.waiting;
-  await expect.poll(isWaiting, { timeout: 30_000 }).toBe(true);
-  return { jobs };
+  return startWaitingClaim(store, { queues: ['mail'], limit: 5, leaseMs: 60_000, waitMs: 45_000, worker, ...more });
 }
 
 /** Returns a function that lists the messages from now on which contain a statement, or else a text. */

@@ -4,6 +4,7 @@ import { TcpProxy } from '../network/tcp-proxy.js';
 import { closeUnresponsive } from '../skipping-timers.js';
 import type { ReadableHarness } from './concurrent-calls.js';
 import type { SqlStoreHarness } from './harness.js';
+import { startWaitingClaim } from './waiting-claim.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -115,9 +116,7 @@ async function expectNothingLeft(
 async function expectReconnected(harness: SqlStoreHarness<unknown>, url: string, proxy: TcpProxy): Promise<void> {
   const store = await harness.open({ connectionString: url, pollMs: 500 });
   await store.enqueue([{ ...JOB, queue: 'other' }]);
-  const waiting = store.claim({ ...CLAIM, waitMs: 30_000 });
-  // After two round trips, the claim has queried once and is waiting.
-  for (let result = 0; result < 2; result++) await store.queues();
+  const waiting = await startWaitingClaim(store, { ...CLAIM, waitMs: 30_000 });
   proxy.down();
   await vi.waitFor(() => expect(store.health().status).toBe('failed'), WITHIN);
   expect(store.health().detail).toContain('reconnects automatically');
@@ -128,7 +127,7 @@ async function expectReconnected(harness: SqlStoreHarness<unknown>, url: string,
   await vi.waitFor(() => expect(store.health().status).toBe('open'), WITHIN);
   expect(store.health().reopened).toBeGreaterThan(0);
   const [enqueued] = await store.enqueue([JOB]);
-  expect(await waiting).toMatchObject([{ id: enqueued?.id, attempt: 1 }]);
+  expect(await waiting.jobs).toMatchObject([{ id: enqueued?.id, attempt: 1 }]);
   await store.close();
 }
 
@@ -156,10 +155,9 @@ async function expectSilenceEnded(
   await vi.waitFor(() => expect(silent.health()).toMatchObject({ status: 'open' }), WITHIN);
   await silent.enqueue([{ ...JOB, queue: 'print' }]);
   expect(await silent.claim({ ...CLAIM, queues: ['print'] })).toHaveLength(1);
-  const waiting = silent.claim({ ...CLAIM, queues: ['scan'], waitMs: 30_000 });
-  await silent.queues();
+  const waiting = await startWaitingClaim(silent, { ...CLAIM, queues: ['scan'], waitMs: 30_000 });
   await other.enqueue([{ ...JOB, queue: 'scan' }]);
-  expect(await waiting).toHaveLength(1);
+  expect(await waiting.jobs).toHaveLength(1);
   await silent.close();
 }
 

@@ -5,6 +5,7 @@ import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
+import { startWaitingClaim } from './waiting-claim.js';
 
 const namespace = 'things';
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -102,9 +103,9 @@ const TESTS: Readonly<Record<string, Test>> = {
     const called = listenTo(one);
     const cancelled: LeaseRef[] = [];
     one.onLeasesCancelled((leases) => cancelled.push(...leases));
-    const waiting = one.claim({ ...CLAIM, waitMs: 30_000 });
+    const waiting = await startWaitingClaim(one, { ...CLAIM, waitMs: 30_000 });
     await other.commit(put('key', { jobs: [JOB] }));
-    const leases = (await waiting).map(({ id, token }) => ({ id, token }));
+    const leases = (await waiting.jobs).map(({ id, token }) => ({ id, token }));
     expect(leases).toHaveLength(1);
     await called();
     await other.commit({ ...put('key', { value: null }), cancel: { ids: leases.map(({ id }) => id), by: BY } });

@@ -36,3 +36,4 @@ export { exerciseStoredSettings } from './stored-settings.js';
 export { exerciseTracing } from './tracing.js';
 export { exerciseTransactions, type InTransaction, type Library, type TransactionSuite } from './transactions.js';
 export { exerciseWaits } from './wait-for.js';
+export { startWaitingClaim } from './waiting-claim.js';

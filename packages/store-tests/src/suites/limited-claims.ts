@@ -6,6 +6,7 @@ import { expect, onTestFinished } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import { findInconsistencies } from '../table-checks.js';
 import type { ReadableHarness } from './concurrent-calls.js';
+import { startWaitingClaim } from './waiting-claim.js';
 
 type Store = Pick<SqlStore<never>, 'commit' | 'claim' | 'ack'>;
 type Test = <Transaction>(harness: ReadableHarness<Transaction>, suite: LimitedClaimsSuite) => Promise<void>;
@@ -20,6 +21,7 @@ export interface LimitedClaimsSuite {
 const BY = { actor: 'operator' };
 /** Only `sweepNow()` sweeps, and nothing polls. */
 const MANUAL = { sweepMs: 60_000, pollMs: 60_000 };
+const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'worker' };
 const MAIL = { kind: 'queue', queue: 'mail' } as const;
 const CRM = { kind: 'limiter', limiter: 'crm' } as const;
 
@@ -44,7 +46,7 @@ function limitGroups(store: Store, defaults: GroupDefaults): Promise<void> {
 }
 
 function claim(store: Store, request: Partial<ClaimRequest> = {}): Promise<LeasedJob[]> {
-  return store.claim({ queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'worker', ...request });
+  return store.claim({ ...CLAIM, ...request });
 }
 
 function labelsOf(jobs: readonly LeasedJob[]): string {
@@ -126,10 +128,10 @@ const wakesAfterCommittedAck: Test = async (harness) => {
   await store.enqueue(jobsOf('j1 j2'));
   const { transaction, commit } = await harness.begin();
   await store.ack(await claim(store), { transaction });
-  const waiting = claim(store, { waitMs: 20_000 });
+  const waiting = await startWaitingClaim(store, { ...CLAIM, waitMs: 20_000 });
   expect(await claim(store)).toEqual([]);
   await commit();
-  expect(labelsOf(await waiting)).toBe('j2');
+  expect(labelsOf(await waiting.jobs)).toBe('j2');
 };
 
 const wakesOtherProcess: Test = async (harness, { notifies }) => {

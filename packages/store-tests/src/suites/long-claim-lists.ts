@@ -2,6 +2,7 @@ import type { JobStore, NewJob } from '@holdfast/contract';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect } from 'vitest';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
+import { startWaitingClaim } from './waiting-claim.js';
 
 type Harness = SqlStoreHarness<unknown>;
 
@@ -53,9 +54,9 @@ async function findOthers(harness: Harness): Promise<void> {
   expect(await store.claim(CLAIM)).toEqual([]);
   await other.enqueue([JOB]);
   expect(await store.claim(CLAIM)).toHaveLength(1);
-  const waiting = store.claim({ ...CLAIM, waitMs: 20_000 });
+  const waiting = await startWaitingClaim(store, { ...CLAIM, waitMs: 20_000 });
   await other.enqueue([{ ...JOB, queue: 'queue 7' }]);
-  expect(await waiting).toMatchObject([{ queue: 'queue 7' }]);
+  expect(await waiting.jobs).toMatchObject([{ queue: 'queue 7' }]);
 }
 
 async function followPauses(harness: Harness): Promise<void> {

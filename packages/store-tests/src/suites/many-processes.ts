@@ -1,5 +1,6 @@
 import { expect, vi } from 'vitest';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
+import { startWaitingClaim } from './waiting-claim.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -22,9 +23,9 @@ const TESTS: Readonly<Record<string, (harness: SqlStoreHarness<unknown>, notifie
       },
     ]) {
       await one.enqueue([{ ...JOB, queue: 'known' }]);
-      const waiting = one.claim({ ...CLAIM, waitMs: 30_000 });
+      const waiting = await startWaitingClaim(one, { ...CLAIM, waitMs: 30_000 });
       await make();
-      const jobs = await waiting;
+      const jobs = await waiting.jobs;
       expect(jobs).toHaveLength(1);
       await one.ack(jobs.map(({ id, token }) => ({ id, token })));
     }
