@@ -51,8 +51,8 @@ export class MutantRunner {
 
   /** Runs the tests without a mutant, loading each file once. */
   async runClean(tests: readonly CatchingTest[]): Promise<Map<CatchingTest, RunResult>> {
-    const modules = await this.#run(tests);
-    return new Map(tests.map((test) => [test, resultOf(test, modules.get(test.file))]));
+    const resultFor = await this.#runInTime(tests);
+    return new Map(tests.map((test) => [test, resultFor(test)]));
   }
 
   async run(test: CatchingTest, mutant: Mutant): Promise<RunResult> {
@@ -60,7 +60,7 @@ export class MutantRunner {
     this.#applyMutant(mutant);
     this.#vitest.invalidateFile(file);
     try {
-      return resultOf(test, (await this.#run([test])).get(test.file));
+      return (await this.#runInTime([test]))(test);
     } finally {
       this.#applyMutant(undefined);
       this.#vitest.invalidateFile(file);
@@ -69,6 +69,23 @@ export class MutantRunner {
 
   async close(): Promise<void> {
     await this.#vitest.close();
+  }
+
+  /**
+   * Vitest's timeouts cover neither the loading of a file nor a synchronous loop, so this kills a run that takes too
+   * long.
+   * @returns a function that gives the result of each test
+   */
+  async #runInTime(tests: readonly CatchingTest[]): Promise<(test: CatchingTest) => RunResult> {
+    let isKilled = false;
+    const timer = setTimeout(() => {
+      isKilled = true;
+      // The first request waits for the worker, and the second kills it.
+      void Promise.allSettled([1, 2].map(() => this.#vitest.cancelCurrentRun('keyboard-input')));
+    }, TEST_MS_MAX);
+    const modules = await this.#run(tests).finally(() => clearTimeout(timer));
+    const killed = { passed: 0, problems: [{ kind: 'Error', message: `the run timed out after ${TEST_MS_MAX} ms` }] };
+    return (test) => (isKilled ? killed : resultOf(test, modules.get(test.file)));
   }
 
   async #run(tests: readonly CatchingTest[]): Promise<ReadonlyMap<string, TestModule>> {
