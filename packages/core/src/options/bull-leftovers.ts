@@ -12,7 +12,7 @@ export function warnOfBullProperty(store: object, queue: string): void {
     'BullMQ properties',
     `Code read data, opts or attemptsMade from a job of the queue ${JSON.stringify(queue)}. These BullMQ properties ` +
       'are undefined. Use job.payload instead of job.data, and job.maxAttempts instead of job.opts.attempts. Instead ' +
-      'of job.attemptsMade, use job.attempt, which starts at 1, or job.attempts on a stored job.',
+      'of job.attemptsMade, use job.attempt, which starts at 1.',
   );
 }
 
@@ -21,7 +21,7 @@ const prototypes = new WeakMap<object, object>();
 /**
  * Makes a job warn when one of `BULL_PROPERTIES` is read. Its prototype becomes a proxy of `Object.prototype`, which
  * only reads of missing properties reach. With getters, `'data' in job` would be true, and codecs would reject the job
- * as a class instance.
+ * as a class instance. Use it only for a handler's job: programs compare stored jobs, and rely on their prototype.
  */
 export function withBullWarnings<Job extends { readonly queue: string }>(job: Job, store: object): Job {
   return Object.setPrototypeOf(job, prototypes.get(store) ?? createPrototype(store));

@@ -62,7 +62,7 @@ export async function* listJobs(
       if (!matches(detail)) continue;
       let job: StoredJob;
       try {
-        job = toStoredJob(detail, await readCodec(), store);
+        job = toStoredJob(detail, await readCodec());
       } catch (error) {
         await onUndecodable(detail, error);
         continue;

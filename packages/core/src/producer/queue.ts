@@ -178,7 +178,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   async job(id: JobId): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
     const detail = await this.store.job(id);
     if (detail === undefined) await warnIfKey(this.store, this.name, id);
-    return detail?.queue === this.name ? toStoredJob(detail, await this.#readCodec(), this.store) : undefined;
+    return detail?.queue === this.name ? toStoredJob(detail, await this.#readCodec()) : undefined;
   }
 
   /**

@@ -2,7 +2,6 @@ import type { JobDetail, ScheduleDefinition } from '@holdfast/contract';
 import { withVisibleHeaders } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
-import { withBullWarnings } from '../options/bull-leftovers.js';
 
 /** A job as returned by `Queue.job`, with its payload, result and progress decoded. */
 export interface StoredJob<T = unknown> extends Omit<JobDetail, 'payload' | 'result' | 'progress'> {
@@ -22,11 +21,11 @@ export type NamedStoredJob<Jobs, Name extends keyof Jobs> = {
 }[Name];
 
 /** @throws the codec's error if it cannot decode the payload or result */
-export function toStoredJob<T>(detail: JobDetail, codec: PayloadCodec, store: object): StoredJob<T> {
+export function toStoredJob<T>(detail: JobDetail, codec: PayloadCodec): StoredJob<T> {
   const { payload, result, progress, ...rest } = withVisibleHeaders(detail);
   const reported = progress === undefined ? {} : { progress: parseWithTypes(progress) };
   const stored = { ...rest, ...reported, payload: codec.decode(payload) as T };
-  return withBullWarnings(result === undefined ? stored : { ...stored, result: codec.decode(result) }, store);
+  return result === undefined ? stored : { ...stored, result: codec.decode(result) };
 }
 
 /** @throws the codec's error if it cannot decode the payload of the schedule's job */

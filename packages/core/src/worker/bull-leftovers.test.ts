@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { inspect } from 'node:util';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
@@ -35,7 +36,6 @@ it.each([
   ['handler', 'data', {}],
   ['handler', 'opts', { schemas: { send: SCHEMA } }],
   ['event', 'attemptsMade', {}],
-  ['stored', 'data', {}],
 ])('the %s job warns of %s, once for its queue', async (form, property, options) => {
   const { jobs, warn } = await runOne(options);
   expect(warn).not.toHaveBeenCalled();
@@ -59,6 +59,12 @@ it('a job can be tested, logged, encoded and extended like a plain object, witho
     expect(Object.assign(job, { data: 1 }).data).toBe(1);
   }
   expect(warn).not.toHaveBeenCalled();
+});
+
+it('stored jobs and the completed event are plain objects', async () => {
+  const { queue, jobs, event } = await runOne();
+  const { value: listed } = await queue.jobs({ states: ['completed'] }).next();
+  for (const value of [jobs.stored, listed, event]) deepStrictEqual(value, { ...value });
 });
 
 it('the completed event has the result of a job that is not retained, and keeps it out of logs', async () => {

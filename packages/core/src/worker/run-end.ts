@@ -5,7 +5,7 @@ import type { CancelledRuns } from './cancelled-runs.js';
 import type { Outcome } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 import type { SettleListener } from './settle-batch.js';
-import { CompletedEvent, type EventJob, type WorkerActivity, type WorkerEmitter } from './worker-events.js';
+import type { EventJob, WorkerActivity, WorkerEmitter } from './worker-events.js';
 
 /** The parts of the worker that RunEnd uses. */
 export interface EndParts {
@@ -82,7 +82,10 @@ function report(
     case 'completed':
       scheduleResults?.add(leased, 'completed');
       if (events.hasListeners('completed')) {
-        events.emit('completed', new CompletedEvent(job, clock.monotonicMs() - startedAtMs, returned));
+        const event = { job, durationMs: clock.monotonicMs() - startedAtMs };
+        // The result is not enumerable, which keeps it out of logs.
+        if (returned !== undefined) Object.defineProperty(event, 'result', { value: returned });
+        events.emit('completed', event);
       }
       break;
     case 'cancelled':

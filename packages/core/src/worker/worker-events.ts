@@ -71,23 +71,6 @@ export function toEventJob(facts: JobFacts, payload: unknown, store: object): Ev
   return job;
 }
 
-/** Keeps the result out of logs, as `Job` does the payload. */
-export class CompletedEvent {
-  readonly job: EventJob;
-  readonly durationMs: number;
-  readonly #result: unknown;
-
-  constructor(job: EventJob, durationMs: number, result: unknown) {
-    this.job = job;
-    this.durationMs = durationMs;
-    this.#result = result;
-  }
-
-  get result(): unknown {
-    return this.#result;
-  }
-}
-
 /**
  * What a listener receives: the fields in `WorkerEvents`, the job's payload as its handler gets it, and `failure` if
  * there is an `error`. `Jobs` maps job names to payload types, and `job.name` narrows the payload.
