@@ -1,11 +1,15 @@
+# Tests each change on one Node version and one MySQL image. The nightly run tests the others.
 name: CI
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "47 1 * * *"
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  # The event is part of the name, so that a push does not cancel the nightly run.
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 permissions:
@@ -14,11 +18,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24]
+        node: ${{ fromJSON(github.event_name == 'schedule' && '[22, 24]' || '[20]') }}
     steps:
       # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
@@ -28,7 +32,7 @@ jobs:
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: ${{ matrix.node }}
-      # Installs MySQL 8.4, Python and the other Node versions with the runner's conda.
+      # Installs MySQL 8.4, promtool, Python and the other Node versions with the runner's conda.
       - run: .ci/run
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
@@ -47,7 +51,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        image: ["mysql:8.0.19", "mysql:8.4", "mysql:9.6", "mariadb:10.11"]
+        # Each change uses MariaDB, because the job above runs the conformance tests on MySQL 8.4.
+        image: >-
+          ${{ fromJSON(github.event_name == 'schedule'
+          && '["mysql:8.0.19", "mysql:8.4", "mysql:9.6"]' || '["mariadb:10.11"]') }}
     services:
       database:
         image: ${{ matrix.image }}
