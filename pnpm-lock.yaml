@@ -1380,6 +1380,9 @@ importers:
 
   tools/tidy:
     devDependencies:
+      '@changesets/get-release-plan':
+        specifier: 4.0.16
+        version: 4.0.16
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

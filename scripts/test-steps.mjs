@@ -99,6 +99,7 @@ async function lint(context) {
     biome: localCommand('biome', ['check', '--error-on-warnings', '.']),
     'dependency-cruiser': localCommand('depcruise', ['.'], 'tools/tidy'),
     knip: localCommand('knip', []),
+    changesets: { file: process.execPath, args: [join(root, 'tools', 'tidy', 'check-changesets.mjs'), root] },
   };
   const failed = [];
   for (const [name, command] of Object.entries(linters)) {

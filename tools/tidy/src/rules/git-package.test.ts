@@ -22,6 +22,13 @@ it("requires the CLI's dependencies, except those that the application provides"
   ]);
 });
 
+it('requires the version of the published packages', () => {
+  const members = [{ folder: 'packages/core', manifest: { name: '@holdfast/core', version: '1.1.0' } }];
+  const check = (version: string) => gitPackageFindings({ name: 'root', version }, members, catalog);
+  expect(check('1.1.0-git')).toEqual([]);
+  expect(check('1.0.0-git')).toMatchObject([{ message: 'must have the version 1.1.0-git' }]);
+});
+
 it.each([
   [{}, '"zod": "4.0.0" in dependencies'],
   [{ dependencies: { zod: '3.0.0' } }, '"zod": "4.0.0" in dependencies'],

@@ -20,7 +20,10 @@ export function gitPackageFindings(
       .filter(([name, range]) => !range.startsWith('workspace:') && !isProvided(name))
       .map(([name, range]) => [name, range === 'catalog:' ? catalog.get(name) : range]),
   );
+  const release = members.find(isPublished)?.manifest.version;
   const problems = [
+    // Changesets does not version the root.
+    ...(release === undefined || root.version === `${release}-git` ? [] : [`must have the version ${release}-git`]),
     ...typeFallbackProblems(root),
     ...[...needed]
       .filter(([name, version]) => root.dependencies?.[name] !== version)
