@@ -19,7 +19,7 @@ export default defineConfig({
   cleanUrls: false,
   // The tutorial links to the reader's own application.
   ignoreDeadLinks: 'localhostLinks',
-  srcExclude: ['**/CHANGELOG.md', '.changeset/**', 'site/reference/_media/**', '**/.test-results/**', '**/dist/**'],
+  srcExclude: ['.changeset/**', 'site/reference/_media/**', '**/.test-results/**', '**/dist/**'],
   rewrites: (page) => page.replace(/^site\/reference\//, 'reference/').replace(/README\.md$/, 'index.md'),
   markdown: {
     config: (markdown) => markdown.use(linksToPages, root).use(linksToNames, root).use(diagrams),
