@@ -622,7 +622,7 @@ importers:
   examples/crash-demo:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
@@ -635,7 +635,7 @@ importers:
   examples/nest-mail:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -666,10 +666,10 @@ importers:
   examples/nest-python:
     dependencies:
       '@holdfast/gateway':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/gateway
       '@holdfast/nestjs':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -697,7 +697,7 @@ importers:
   examples/nest-webhooks:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -725,10 +725,10 @@ importers:
   examples/postgres-outbox:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/core
       '@holdfast/store-postgres':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/store-postgres
       pg:
         specifier: 8.23.1
@@ -747,7 +747,7 @@ importers:
   examples/quick-start:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
