@@ -32,7 +32,9 @@ jobs:
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: ${{ matrix.node }}
-      # Installs MySQL 8.4, promtool, Python and the other Node versions with the runner's conda.
+      - name: Install promtool
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus
+      # Installs MySQL 8.4, Python and the other Node versions with the runner's conda.
       - run: .ci/run
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.

@@ -38,6 +38,8 @@ jobs:
       - run: node scripts/release-check.mjs "$TAG" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
         env:
           TAG: ${{ github.ref_name }}
+      - name: Install promtool
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus
       - run: .ci/run && .ci/run release
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
