@@ -203,6 +203,16 @@ describe('the outcomes', () => {
     expect(await stored(ids)).toMatchObject(Array(3).fill({ lastError: { class: 'JobTimeoutError' } }));
   });
 
+  it('include a failure for a job that times out before the handler is called', async () => {
+    const validate = (value: unknown) => (value === 'slow' ? sleep(200).then(() => ({ value })) : { value });
+    await start(undefined, { schemas: { index: { '~standard': { version: 1, vendor: 'test', validate } } } });
+    const ids = await add([1], { timeoutMs: 100 });
+    await add(['slow', 3]);
+    await clock.advance(200);
+    expect(calls).toEqual([['slow', 3]]);
+    expect(await stored(ids)).toMatchObject([{ state: 'scheduled', lastError: { class: 'JobTimeoutError' } }]);
+  });
+
   it.each<ChunkHandler>([
     (_, context) => Reflect.get(context, 'step'),
     ([job], { of }) => Reflect.get(of(job!), 'step'),
@@ -210,6 +220,37 @@ describe('the outcomes', () => {
     await start(handler);
     const [job] = await stored(await add([1, 2, 3]));
     expect(job!.lastError!.message).toContain('run in chunks, so their handler cannot use steps');
+  });
+});
+
+describe('a hold', () => {
+  /** The first three jobs throw `error` after 20 ms, while the others wait in a chunk that is due after 50. */
+  async function hold(error: RateLimited, payloads: string[]): Promise<Worker> {
+    const handler = () => (calls.length === 1 ? sleep(20).then(() => Promise.reject(error)) : sleep(1000));
+    const worker = await start(handler, { concurrency: 2 });
+    for (const payload of payloads) await add([payload], { group: payload[0]! });
+    await clock.advance(50);
+    return worker;
+  }
+
+  it('of a group does not delay the waiting jobs of other groups', async () => {
+    await hold(new RateLimited(5000), ['a1', 'a2', 'a3', 'a4', 'b1']);
+    expect(calls).toEqual([['a1', 'a2', 'a3'], ['b1']]);
+  });
+
+  it('of a limiter stops the waiting jobs of all groups', async () => {
+    await new Limits(store).declare({ limiters: { api: {} }, queues: { search: { limits: { limiters: ['api'] } } } });
+    await hold(new RateLimited(5000, { limiter: 'api' }), ['a1', 'a2', 'a3', 'b1']);
+    await clock.advance(4900);
+    expect(calls).toEqual([['a1', 'a2', 'a3']]);
+    await clock.advance(2000);
+    expect(await queue.counts()).toMatchObject({ completed: 4 });
+  });
+
+  it('frees the slot of a chunk that it empties', async () => {
+    const worker = await hold(new RateLimited(5000), ['a1', 'a2', 'a3', 'a4']);
+    await add([1, 2, 3, 4, 5, 6], { group: 'b' });
+    expect(worker.running).toBe(2);
   });
 });
 

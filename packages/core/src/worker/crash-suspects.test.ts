@@ -95,6 +95,20 @@ it('runs one suspect for all workers of a store, and the next when its worker ha
   expect(running.has(other)).toBe(true);
 });
 
+it('lets another worker run a suspect whose worker was paused during the claim', async () => {
+  const [id] = await add(1, ['crash', 'crash']);
+  let respond = () => {};
+  const responded = new Promise((resolve) => (respond = resolve));
+  const claim = (request) => store.claim(request).finally(() => responded);
+  const paused = await start({ store: storeView(store, { claim }) });
+  paused.concurrency = 0;
+  respond();
+  await settled();
+  expect(running.size).toBe(0);
+  await start();
+  expect([...running.keys()]).toEqual([id]);
+});
+
 it('does not let a suspect that never ends hold up the others for long, or fill their history', async () => {
   const [, second] = await add(2, ['crash', 'crash']);
   await start();

@@ -85,6 +85,23 @@ describe('the thread', () => {
     expect(thread.latest.claimingSinceMs).toBe(thread.latest.atMs);
   });
 
+  it('keeps the lease of a finished job until its outcome is stored', async () => {
+    await start(MODULE, { ack: () => new Promise(() => {}) });
+    await add(1);
+    const [{ context }] = running;
+    await nextRound();
+    await clock.advance(LEASE_MS);
+    expect(thread.latest.tokens).toEqual([parseToken(context.token)]);
+  });
+
+  it('becomes due if renewals fail', async () => {
+    const extend = () => Promise.reject(new StoreFailedError('rejected', 'The connection was closed.'));
+    (await start(MODULE, { extend })).on('error', () => {});
+    await add(1);
+    await clock.advance(LEASE_MS / 2);
+    expect(clock.monotonicMs() - thread.latest.renewedAtMs).toBe(LEASE_MS / 2);
+  });
+
   it('becomes due if renewals hang', async () => {
     await start(MODULE, { extend: () => new Promise(() => {}) });
     await add(1);

@@ -1,11 +1,13 @@
 import { ALERT_MUTANTS } from './alert-mutants.js';
 import { BACKUP_MUTANTS } from './backup-mutants.js';
+import { CHUNK_MUTANTS } from './chunk-mutants.js';
 import { CLIENT_MUTANTS } from './client-mutants.js';
 import { COMPACTION_MUTANTS } from './compaction-mutants.js';
 import { DEBOUNCE_MUTANTS } from './debounce-mutants.js';
 import { DISK_MUTANTS } from './disk-mutants.js';
 import { ENGINE_MUTANTS } from './engine-mutants.js';
 import { ENTRY_MUTANTS } from './entry-mutants.js';
+import { LEASE_MUTANTS } from './lease-mutants.js';
 import { LIMIT_MUTANTS } from './limit-mutants.js';
 import { LOG_MUTANTS } from './log-mutants.js';
 import type { Mutant } from './mutant.js';
@@ -25,6 +27,8 @@ export const MUTANTS: readonly Mutant[] = [
   ...COMPACTION_MUTANTS,
   ...CLIENT_MUTANTS,
   ...QUEUE_MUTANTS,
+  ...CHUNK_MUTANTS,
+  ...LEASE_MUTANTS,
   ...STEP_MUTANTS,
   ...ALERT_MUTANTS,
   ...BACKUP_MUTANTS,
