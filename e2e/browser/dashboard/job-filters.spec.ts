@@ -5,6 +5,16 @@ const REMOVED = { class: 'UnrecoverableError', message: 'The hook was removed', 
 
 test.use({ expectedErrors: [/ 400 /], timezoneId: 'Asia/Tokyo' });
 
+test('the column headings fit above short names', async ({ page, app }) => {
+  await app.createDeadJobs('q', [REMOVED], { name: 'a' });
+  await page.goto(`${app.url}jobs`);
+  await expect(page.locator('tr[data-row]')).toHaveCount(1);
+  const cut = await page
+    .getByRole('columnheader')
+    .evaluateAll((all) => all.filter((head) => head.scrollWidth > head.clientWidth).map((head) => head.textContent));
+  expect(cut).toEqual([]);
+});
+
 test('a filter applies as it is typed, and an invalid one shows no list', async ({ page, app }) => {
   const payload = JSON.stringify({ orderId: 'o-1', token: 'hunter2' });
   await app.createDeadJobs('webhooks', [REMOVED, REMOVED], { name: 'deliver-subscription-renewal-notice', payload });
