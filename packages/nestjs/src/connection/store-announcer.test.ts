@@ -32,6 +32,9 @@ it('reports the number of records read', () => {
 
 it('omits the record count if nothing was read, as with a database', () => {
   expect(describeOpening(reportOf({ ...clean, recordsReplayed: 0 }))).toBe('Opened the job store in /data/queue.');
+  expect(describeOpening(reportOf({ ...clean, kind: 'unclean', recordsReplayed: 0 }))).toBe(
+    'Recovered the job store in /data/queue after an unclean shutdown.',
+  );
 });
 
 it('reports a read-only store', () => {

@@ -35,12 +35,11 @@ export function describeOpening({ location, recovery, sharing }: StorageReport):
   const { kind, recordsReplayed, tookMs } = recovery;
   if (kind === 'new') return `Created a new job store in ${location}.`;
   // A database replays nothing when it is opened.
-  if (recordsReplayed === 0 && kind === 'clean') return `Opened the job store in ${location}.`;
-  const read = `${recordsReplayed} records read in ${Math.round(tookMs)} ms`;
-  if (kind === 'read') return `Opened the job store in ${location} read-only: ${read}.`;
-  if (kind === 'clean') return `Opened the job store in ${location}: ${read}.`;
+  const read = recordsReplayed === 0 ? '' : `: ${recordsReplayed} records read in ${Math.round(tookMs)} ms`;
+  if (kind === 'read') return `Opened the job store in ${location} read-only${read}.`;
+  if (kind === 'clean') return `Opened the job store in ${location}${read}.`;
   return [
-    `Recovered the job store in ${location} after an unclean shutdown: ${read}.`,
+    `Recovered the job store in ${location} after an unclean shutdown${read}.`,
     ...describeRecovery(recovery),
   ].join(' ');
 }
