@@ -92,7 +92,8 @@ export class SelectionPlanner {
     const moment = decodeAsOf(asOf, prefix);
     const [row] = moment === undefined ? [] : await database.run('hasBeen', [moment.end]);
     if (moment === undefined || row?.has_been !== true) {
-      throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
+      const hint = 'If the database was restored or moved to another server, plan the action again.';
+      throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()', hint);
     }
     return moment.text;
   }
