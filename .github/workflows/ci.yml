@@ -1,4 +1,4 @@
-# Tests each change on one Node version and one MySQL image. The nightly run tests the others.
+# Tests each change on one Node version and one database image. The nightly run tests the others.
 name: CI
 on:
   push:
@@ -23,6 +23,13 @@ jobs:
       fail-fast: false
       matrix:
         node: ${{ fromJSON(github.event_name == 'schedule' && '[22, 24]' || '[20]') }}
+    services:
+      database:
+        image: mariadb:10.11
+        env:
+          MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
+        ports: ["3307:3306"]
+        options: --health-cmd "mysqladmin ping --host=127.0.0.1" --health-interval 5s --health-retries 30
     steps:
       # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
@@ -39,6 +46,7 @@ jobs:
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
+          HOLDFAST_TEST_MYSQL_URL: mysql://root@127.0.0.1:3307/
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
@@ -48,15 +56,13 @@ jobs:
           include-hidden-files: true
 
   mysql:
+    if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        # Each change uses MariaDB, because the job above runs the conformance tests on MySQL 8.4.
-        image: >-
-          ${{ fromJSON(github.event_name == 'schedule'
-          && '["mysql:8.0.19", "mysql:8.4", "mysql:9.6"]' || '["mariadb:10.11"]') }}
+        image: ["mysql:8.0.19", "mysql:8.4", "mysql:9.6"]
     services:
       database:
         image: ${{ matrix.image }}

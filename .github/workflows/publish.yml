@@ -25,6 +25,13 @@ jobs:
     permissions:
       contents: read
       id-token: write
+    services:
+      database:
+        image: mariadb:10.11
+        env:
+          MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
+        ports: ["3307:3306"]
+        options: --health-cmd "mysqladmin ping --host=127.0.0.1" --health-interval 5s --health-retries 30
     steps:
       # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
@@ -44,5 +51,6 @@ jobs:
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
+          HOLDFAST_TEST_MYSQL_URL: mysql://root@127.0.0.1:3307/
       # pnpm publishes in dependency order and skips versions that are already on npm, so a failed run can be repeated.
       - run: node scripts/pnpm.mjs publish --recursive --access public --provenance --no-git-checks

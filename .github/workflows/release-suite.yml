@@ -15,6 +15,13 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 120
+    services:
+      database:
+        image: mariadb:10.11
+        env:
+          MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
+        ports: ["3307:3306"]
+        options: --health-cmd "mysqladmin ping --host=127.0.0.1" --health-interval 5s --health-retries 30
     steps:
       # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
@@ -29,6 +36,7 @@ jobs:
           HOLDFAST_SEED: ${{ inputs.seed }}
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
+          HOLDFAST_TEST_MYSQL_URL: mysql://root@127.0.0.1:3307/
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
