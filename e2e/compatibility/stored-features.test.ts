@@ -13,20 +13,17 @@ let expected: ExpectedFeatures;
 let store: JobStore;
 let flows: Flows;
 
-// The tests share one copy. The first reads everything, and each of the others changes its own queue.
+// The tests share one store. The first reads everything, and each of the others changes its own queue.
 describe.each(sources)('schedules, limits and flows in the $name', ({ unavailable, restore }) => {
+  beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable));
+
   beforeAll(async () => {
     if (unavailable !== undefined) return;
     copy = await restore();
     expected = copy.expected as ExpectedFeatures;
-    return copy.remove;
-  });
-
-  beforeEach(async ({ skip }) => {
-    skip(unavailable !== undefined, unavailable);
     store = await copy.open();
-    onTestFinished(() => store.close());
     flows = new Flows({ store, clock: copy.clock });
+    return () => store.close().finally(copy.remove);
   });
 
   it.each(AGES)('%s: returns what the release returned', async (age) => {
