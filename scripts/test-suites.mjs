@@ -74,6 +74,7 @@ export const RELEASE_TESTS = [
 /** These tests have more cases when HOLDFAST_TEST_FULL is set, so the release suite runs them again. */
 export const EXTENDED_TESTS = [
   'e2e/packages/quick-start.test.ts',
+  'e2e/sharing/older-owner.test.ts',
   'e2e/sharing/previous-release.test.ts',
   'e2e/upgrades/',
   'packages/core/test/log-store/backup/s3.test.ts',
