@@ -91,11 +91,13 @@ interface RecordedSteps {
 }
 
 /** The expected data of a release that has job marks, queue rules and lasting SQS holds. */
-export interface ExpectedRules extends ExpectedSteps {
+interface ExpectedRules extends ExpectedSteps {
   readonly rules: Readonly<Record<Age, RecordedRules>>;
   readonly alerts: {
     readonly undelivered: AlertNotification;
     readonly firing: Pick<Alert, 'id' | 'key' | 'firedAtMs'>;
+    /** Present if the release's alerts have a severity, a job name and a step. */
+    readonly critical?: Partial<Alert>;
     readonly silence: object;
   };
 }
@@ -104,6 +106,22 @@ interface RecordedRules {
   /** Job ids and SQS receipt handles by label. */
   readonly jobs: Readonly<Record<string, string>>;
   readonly handles: Readonly<Record<'held' | 'returned', string>>;
+}
+
+/** The expected data of a release that has codec ids, and idempotency keys that outlast a job. */
+export interface ExpectedWork extends ExpectedRules {
+  readonly work: Readonly<Record<Age, RecordedWork>>;
+}
+
+interface RecordedWork {
+  /** Job ids by label. */
+  readonly jobs: Readonly<Record<string, string>>;
+  /** Sorted idempotency keys, by job name and step name. */
+  readonly keys: Readonly<Record<'parcel ship' | 'tick send', readonly string[]>>;
+  /** The tick that was completed and then backfilled. */
+  readonly tickAtMs: number;
+  /** The id of the paused bulk retry. */
+  readonly operation: string;
 }
 
 /** The options with which to open a copy. A saved retention must apply without being passed again. */

@@ -16,7 +16,7 @@ import {
   Worker,
 } from '@holdfast/core';
 import { HoldfastGatewayModule } from '@holdfast/gateway';
-import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
+import { HoldfastAdminModule, HoldfastModule, HoldfastWorkers } from '@holdfast/nestjs';
 import { SqlStore } from '@holdfast/sql-store';
 import { MemoryStore } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -55,6 +55,7 @@ const OWNERS: Readonly<Record<string, () => object | Promise<object>>> = {
   HoldfastModule: () => HoldfastModule,
   HoldfastAdminModule: () => HoldfastAdminModule,
   HoldfastGatewayModule: () => HoldfastGatewayModule,
+  HoldfastWorkers: () => HoldfastWorkers.prototype,
   MemoryStore: () => MemoryStore.prototype,
   'SqlStore (PostgreSQL, MySQL)': () => SqlStore.prototype,
 };

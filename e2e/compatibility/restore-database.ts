@@ -11,6 +11,8 @@ import type { Release } from './release.js';
 import { clockFor, type RestoredStore } from './restored-store.js';
 
 const CONNECT_TIMEOUT_MS = 5000;
+/** The `asOf` of a stored plan: the store's id, then the server's id and a transaction number in base 36. */
+const AS_OF = /("asOf":"[0-9a-f]{32})\w+\.(\w+)/g;
 
 interface OpenOptions {
   readonly connectionString: string;
@@ -24,6 +26,8 @@ export interface Database {
   readonly urlVariable: string;
   readonly localUrl: string;
   run(url: string, script: string): Promise<void>;
+  /** Replaces what ties a dump to the server that wrote it. */
+  adaptDump?(url: string, dump: string): Promise<string>;
   drop(schema: string): string;
   open(options: OpenOptions): Promise<JobStore>;
   /** Opens an existing schema, whose statements then add this offset to the server's time. */
@@ -35,10 +39,9 @@ export const POSTGRES: Database = {
   urlVariable: 'HOLDFAST_TEST_POSTGRES_URL',
   localUrl: 'postgres://postgres@127.0.0.1:5432/test',
   async run(url, script) {
-    const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
-    await client.connect();
-    await client.query(script).finally(() => client.end());
+    await queryPostgres(url, script);
   },
+  adaptDump: adoptPlans,
   drop: (schema) => `drop schema if exists ${schema} cascade`,
   open: openPostgresStore,
   async openWithOffset(options, offsetMs) {
@@ -94,7 +97,8 @@ export async function restoreDatabase(database: Database, release: Release): Pro
   const expected = release.json<ExpectedData>(`${database.name}.expected.json`);
   const remove = () => database.run(url, database.drop(schema));
   try {
-    await database.run(url, release.text(`${database.name}.sql.gz`).replaceAll('holdfast_released', schema));
+    const dump = release.text(`${database.name}.sql.gz`).replaceAll('holdfast_released', schema);
+    await database.run(url, (await database.adaptDump?.(url, dump)) ?? dump);
   } catch (error) {
     await remove();
     throw error;
@@ -102,4 +106,26 @@ export async function restoreDatabase(database: Database, release: Release): Pro
   const clock = clockFor(expected);
   const options = { connectionString: url, schema, ...retentionOf(expected) };
   return { expected, clock, remove, open: () => database.openWithOffset(options, clock.now() - Date.now()) };
+}
+
+/**
+ * The plan of a bulk operation is valid only on the PostgreSQL server that made it. To test an upgrade on the same
+ * server, this gives each plan the test server's id, and advances a new server to the plan's transaction number.
+ */
+async function adoptPlans(url: string, dump: string): Promise<string> {
+  const transactions = Array.from(dump.matchAll(AS_OF), (match) => Number.parseInt(match[2]!, 36));
+  if (transactions.length === 0) return dump;
+  await queryPostgres(
+    url,
+    `do $$ begin while pg_current_xact_id() < '${Math.max(...transactions)}' loop commit; end loop; end $$`,
+  );
+  const { rows } = await queryPostgres(url, 'select system_identifier::text as id from pg_control_system()');
+  const serverId = BigInt(rows[0].id).toString(36);
+  return dump.replace(AS_OF, (_, start, transaction) => `${start}${serverId}.${transaction}`);
+}
+
+async function queryPostgres(url: string, script: string): Promise<pg.QueryResult> {
+  const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
+  await client.connect();
+  return client.query(script).finally(() => client.end());
 }

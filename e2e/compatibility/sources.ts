@@ -1,4 +1,4 @@
-import { RELEASES } from './release.js';
+import { RELEASES, type Release } from './release.js';
 import { MARIADB, POSTGRES, restoreDatabase, skipReason } from './restore-database.js';
 import { restoreBackup, restoreLog } from './restore-log.js';
 import type { RestoredStore } from './restored-store.js';
@@ -6,21 +6,23 @@ import type { RestoredStore } from './restored-store.js';
 /** What one release stored in one kind of store. */
 export interface Source {
   readonly name: string;
+  readonly release: Release;
   /** Why its tests must be skipped, if they must. */
   readonly unavailable: string | undefined;
   restore(): Promise<RestoredStore>;
 }
 
 /** Every store and backup of the releases whose expected data has this section. */
-export function sourcesWith(section: 'jobs' | 'features' | 'durable' | 'rules'): Promise<Source[]> {
+export function sourcesWith(section: 'jobs' | 'features' | 'durable'): Promise<Source[]> {
   const releases = RELEASES.filter((release) => release.has(section));
   return Promise.all(
     releases.flatMap((release) => [
-      { name: `log data of ${release.name}`, unavailable: undefined, restore: () => restoreLog(release) },
+      { name: `log data of ${release.name}`, release, unavailable: undefined, restore: () => restoreLog(release) },
       ...(release.has('backupPointMs')
         ? [
             {
               name: `restored backup of ${release.name}`,
+              release,
               unavailable: undefined,
               restore: () => restoreBackup(release),
             },
@@ -28,6 +30,7 @@ export function sourcesWith(section: 'jobs' | 'features' | 'durable' | 'rules'):
         : []),
       ...[POSTGRES, MARIADB].map(async (database) => ({
         name: `${database.name} data of ${release.name}`,
+        release,
         unavailable: await skipReason(database),
         restore: () => restoreDatabase(database, release),
       })),

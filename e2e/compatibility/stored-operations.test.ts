@@ -1,9 +1,18 @@
-import type { JobStore } from '@holdfast/contract';
-import { Queue, richCodec, type StartWorkerOptions, type Step, startWorker } from '@holdfast/core';
+import { hash, randomUUID } from 'node:crypto';
+import { type JobStore, UnrecoverableError } from '@holdfast/contract';
+import {
+  defaultCodec,
+  type PayloadCodec,
+  Queue,
+  richCodec,
+  type StartWorkerOptions,
+  type Step,
+  startWorker,
+} from '@holdfast/core';
 import { Operator } from '@holdfast/core/internal/operator';
 import { startGateway } from '@holdfast/gateway/internal';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { AGES, type Age, type ExpectedRules, recorded, TYPED } from './expected-data.js';
+import { AGES, type Age, type ExpectedWork, recorded, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
 import { type Source, sourcesWith } from './sources.js';
 
@@ -12,14 +21,27 @@ const HOUR_MS = 3_600_000;
 const ADMIN = { actor: 'test', role: 'admin' } as const;
 const GO = { messages: ['go'], timeoutMs: WAIT_MS };
 
+/** The codec of the `locked` queues. Like a cipher, it never writes the same output twice. */
+const SEALING_CODEC: PayloadCodec = {
+  id: 'key-1',
+  encode: (value, path) =>
+    JSON.stringify({ nonce: randomUUID(), sealed: Buffer.from(defaultCodec.encode(value, path)).toString('base64') }),
+  decode: (payload) => defaultCodec.decode(Buffer.from(JSON.parse(payload as string).sealed, 'base64').toString()),
+};
+
 let copy: RestoredStore;
-let expected: ExpectedRules;
+let expected: ExpectedWork;
 let store: JobStore;
 let operator: Operator;
 
-describe.each(await sourcesWith('durable'))('history, deaths and SQS queues in the $name', (source) => {
+describe.each(await sourcesWith('durable'))('the $name', (source) => {
   shareStore(source);
+  describe('history, deaths and SQS queues', () => testOperations());
+  if (source.release.has('rules')) describe('alerts, marks, replays and queue rules', () => testRules());
+  if (source.release.has('work')) describe('codec ids, retries and idempotency keys', () => testWork(source));
+});
 
+function testOperations(): void {
   it.each(AGES)('%s: shows the history, incidents, alerts and audit trail', async (age) => {
     for (const [label, actual] of Object.entries(await readOperations(age))) {
       const shown = expected[`${age}Operations`][label];
@@ -48,25 +70,21 @@ describe.each(await sourcesWith('durable'))('history, deaths and SQS queues in t
       { job: { id, name }, error: { name: errorClass }, outsideHandler: true },
     ]);
   });
-});
+}
 
-describe.each(await sourcesWith('rules'))('alerts, marks, replays and queue rules in the $name', (source) => {
-  shareStore(source);
-
-  it('delivers the pending alert message, and keeps the firing alert and the silence', async () => {
-    const { undelivered, firing, silence } = expected.alerts;
+function testRules(): void {
+  it('delivers the pending alert message, and keeps the firing alerts and the silence', async () => {
+    const { undelivered, firing, critical, silence } = expected.alerts;
     const deliver = vi.fn();
     const monitor = operator.alerts.monitor({ label: 'Holdfast', clock: copy.clock, deliver });
     await vi.waitFor(() => expect(deliver).toHaveBeenCalled(), WAIT_MS).finally(() => monitor.stop());
     expect(recorded(deliver.mock.calls[0]![2], undelivered)).toEqual(undelivered);
 
     const { alerts, silences } = await operator.alerts.list({ limit: 1000 });
-    expect(
-      recorded(
-        alerts.filter(({ key }) => key === firing.key),
-        [firing],
-      ),
-    ).toEqual([firing]);
+    for (const alert of critical ? [firing, critical] : [firing]) {
+      const withKey = alerts.filter(({ key }) => key === alert.key);
+      expect(recorded(withKey, [alert])).toEqual([alert]);
+    }
     expect(silences).toContainEqual(silence);
   });
 
@@ -145,7 +163,128 @@ describe.each(await sourcesWith('rules'))('alerts, marks, replays and queue rule
     expect(await store.job(id)).toBeUndefined();
     expect(await reportedDeaths(`${age}-unkept`)).toMatchObject([{ job: { id, payload: TYPED } }]);
   });
-});
+}
+
+function testWork({ unavailable }: Source): void {
+  // The recorded bulk retries handle one job per second, so they run during the other tests.
+  beforeAll(async () => {
+    if (unavailable !== undefined) return;
+    for (const age of AGES) {
+      const { operation } = expected.work[age];
+      expect(await operator.bulkOperations.get(operation)).toMatchObject({ status: 'paused', done: 0 });
+      await operator.actions.bulk.requestState(operation, 'run', ADMIN);
+    }
+    return () => operator.bulkRunner.stop();
+  });
+
+  it('shows the step failures that completed jobs caught in the Overview', async () => {
+    const { items } = await operator.warnings.list();
+    for (const age of AGES) {
+      expect(items.filter(({ queue }) => queue === `${age}-failing`)).toMatchObject([
+        { kind: 'failingSteps', severity: 'critical', text: expect.stringContaining('12 of the last 12') },
+      ]);
+    }
+    // The recorded alert would clear after a while if no item had its key.
+    expect(items.map(({ id }) => id)).toContain(expected.alerts.critical!.key);
+  });
+
+  it.each(AGES)('%s: without the codecs, accepts JSON only for the one that reads it', async (age) => {
+    const enqueue = (queue: string) => queueOf(age, queue).enqueue('plain', { order: 7 });
+    for (const [queue, id] of Object.entries({ locked: 'key-1', twin: 'key-1', other: 'key-2' })) {
+      await expect(enqueue(queue), queue).rejects.toThrow(new RegExp(`custom codec .${id}`));
+    }
+    expect(await store.job((await enqueue('lenient')).id)).toMatchObject({ payload: '{"order":7}' });
+  });
+
+  it.each(AGES)('%s: without the codecs, moves a job only to a queue with the same codec id', async (age) => {
+    const id = expected.work[age].jobs.locked!;
+    const { payload } = (await store.job(id))!;
+    await expect(queueOf(age, 'locked').transfer([id], `${age}-other`)).rejects.toThrow('different codecs');
+    await queueOf(age, 'locked').transfer([id], `${age}-twin`);
+    expect(await store.job(id)).toMatchObject({ queue: `${age}-twin`, payload });
+  });
+
+  // This gives the process the codec, so it follows the tests that must not have it.
+  it.each(AGES)('%s: recognizes a repeated request with another ciphertext and other defaults', async (age) => {
+    const queue = new Queue(`${age}-locked`, { store, codec: SEALING_CODEC, defaults: { maxAttempts: 2 } });
+    const repeat = (payload: unknown) => queue.enqueue('locked', payload, { requestId: `${age}-locked` });
+    expect(await repeat(TYPED)).toMatchObject({ id: expected.work[age].jobs.locked });
+    await expect(repeat('different')).rejects.toMatchObject({ code: 'REQUEST_MISMATCH' });
+  });
+
+  it.each(AGES)('%s: applies the defaults of a producer that has ended', async (age) => {
+    const { id } = await queueOf(age, 'offered').enqueue('send', null);
+    expect(await store.job(id)).toMatchObject({ priority: 4, maxAttempts: 9, timeoutMs: 70_000 });
+  });
+
+  it.each(AGES)('%s: replays the error of a step that once timed out with outcomeUnknown', async (age) => {
+    const id = expected.work[age].jobs.unknown!;
+    await queueOf(age, 'work').send(id, 'go');
+    workOn(age, 'work', 'unknown', async (step) => {
+      const caught = await step
+        .run('ship', () => 'repeated')
+        .catch(({ outcomeUnknown, cause }) => ({ outcomeUnknown, cause: cause.message }));
+      await step.receive('wait', GO);
+      return caught;
+    });
+    expect(await resultOf(age, id)).toEqual({ outcomeUnknown: true, cause: 'no route' });
+  });
+
+  it.each(AGES)('%s: debounces behind a retried job that has completed a step', async (age) => {
+    const id = expected.work[age].jobs.halfDone!;
+    const queue = queueOf(age, 'work');
+    await queue.redrive([id]);
+    const follower = await queue.enqueue('halfDone', 1, { dedupe: { key: 'half', onConflict: 'debounce' } });
+    expect(follower).toMatchObject({ outcome: 'created', state: 'scheduled' });
+    expect(await queue.job(id)).toMatchObject({ state: 'ready', payload: 0 });
+  });
+
+  it.each(AGES)('%s: retries the dead children with their parent, and keeps their keys', async (age) => {
+    const { jobs, keys } = expected.work[age];
+    await queueOf(age, 'work').redrive([jobs.delivery!]);
+    workOn(age, 'parcels', 'parcel', (step) => step.run('ship', ({ key }) => key));
+    workOn(age, 'work', 'delivery', (step) => spawnThree(step, queueOf(age, 'parcels'), 'parcel'));
+    expect(await resultOf(age, jobs.delivery!)).toEqual(keys['parcel ship']);
+    expect(await queueOf(age, 'parcels').counts()).toMatchObject({ completed: 3, dead: 0 });
+  });
+
+  it.each(AGES)('%s: gives the children of a repeated spawn the keys of those that never ran', async (age) => {
+    const id = expected.work[age].jobs.unstarted!;
+    const [spawn] = (await queueOf(age, 'work').steps(id))!;
+    const keys = await releasedKeys(spawn!.flowId!, 'post');
+    // Only a dead job can be retried from a step, and this one dies once its children are cancelled.
+    const { rows } = await store.browse({ queue: `${age}-letters` }, { limit: 3 });
+    await queueOf(age, 'letters').cancel(rows.map((row) => row.id));
+    workOn(age, 'work', 'unstarted', (step) => spawnThree(step, queueOf(age, 'letters'), 'letter'));
+    await expect(resultOf(age, id)).rejects.toThrow('A child is cancelled.');
+
+    await operator.actions.job.retryFrom(id, { step: 'children' }, ADMIN);
+    workOn(age, 'letters', 'letter', (step) => step.run('post', ({ key }) => key));
+    expect(await resultOf(age, id)).toEqual(keys);
+    expect(await queueOf(age, 'letters').counts()).toMatchObject({ completed: 3, cancelled: 3 });
+  });
+
+  it.each(AGES)('%s: gives a waiting backfill and a new one the key of the completed tick', async (age) => {
+    const { tickAtMs, keys } = expected.work[age];
+    const queue = queueOf(age, 'work');
+    const used: string[] = [];
+    workOn(age, 'work', 'tick', (step) => step.run('send', ({ key }) => used.push(key)));
+    await vi.waitFor(() => expect(used).toEqual(keys['tick send']), WAIT_MS);
+    await queue.backfill('tick', tickAtMs, tickAtMs + 1);
+    await vi.waitFor(() => expect(used).toEqual([...keys['tick send'], ...keys['tick send']]), WAIT_MS);
+  });
+
+  it.each(AGES)('%s: finishes the paused bulk retry, and leaves the unneeded child dead', async (age) => {
+    const { jobs, operation } = expected.work[age];
+    await expect
+      .poll(() => operator.bulkOperations.get(operation), { timeout: WAIT_MS })
+      .toMatchObject({ status: 'done', done: 4 });
+    const retried = [jobs.plain1!, jobs.plain2!, jobs.plain3!, jobs.plain4!];
+    expect(await store.jobStates?.(retried)).toEqual(retried.map(() => 'ready'));
+    const { rows } = await store.browse({ queue: `${age}-bulk`, name: 'unneeded' }, { limit: 2 });
+    expect(rows).toMatchObject([{ state: 'dead' }]);
+  });
+}
 
 /** Opens one copy for the tests of a suite. Those that only read come before those that change the same jobs. */
 function shareStore({ unavailable, restore }: Source): void {
@@ -154,7 +293,7 @@ function shareStore({ unavailable, restore }: Source): void {
   beforeAll(async () => {
     if (unavailable !== undefined) return;
     copy = await restore();
-    expected = copy.expected as ExpectedRules;
+    expected = copy.expected as ExpectedWork;
     store = await copy.open();
     operator = new Operator({ store, clock: copy.clock, warn: expect.unreachable });
     return () => store.close().finally(copy.remove);
@@ -223,6 +362,36 @@ function work(queue: string, handler: StartWorkerOptions['handler']) {
   const worker = startWorker({ store, clock: copy.clock, queue, handler, scheduler: false });
   onTestFinished(() => worker.close());
   return worker;
+}
+
+function queueOf(age: Age, name: string): Queue {
+  return new Queue(`${age}-${name}`, { store });
+}
+
+/** Starts a worker that leaves the jobs with other names to their own tests. */
+function workOn(age: Age, queue: string, name: string, handle: (step: Step) => Promise<unknown>): void {
+  const handlers = { [name]: (_, { step }) => handle(step) };
+  const worker = startWorker({ store, clock: copy.clock, queue: `${age}-${queue}`, handlers, scheduler: false });
+  onTestFinished(() => worker.close());
+}
+
+function resultOf(age: Age, id: string): Promise<unknown> {
+  return queueOf(age, 'work').waitFor(id, { signal: AbortSignal.timeout(WAIT_MS) });
+}
+
+/** Spawns the children that the recorded parents spawned. @returns their sorted results */
+async function spawnThree(step: Step, queue: Queue, name: string): Promise<unknown[]> {
+  const drafts = [TYPED, TYPED, 2].map((payload) => queue.draft(name, payload));
+  const outcomes = await step.spawn('children', drafts);
+  for (const { state } of outcomes) if (state !== 'completed') throw new UnrecoverableError(`A child is ${state}.`);
+  return outcomes.map(({ result }) => result).sort();
+}
+
+/** The sorted keys that the release would give a step of these children, from the work ids that it stored. */
+async function releasedKeys(flowId: string, step: string): Promise<string[]> {
+  const { entries } = await store.entries!({ namespace: 'holdfast.flows', keys: [`p/${flowId}/m0`] });
+  const workIds: string[] = JSON.parse(entries[0]!.value).map((member: unknown[]) => member.at(-1));
+  return workIds.map((workId) => hash('sha256', JSON.stringify([workId, step])).slice(0, 32)).sort();
 }
 
 /** The `dead` events that a worker emits until the store has no death of the queue left to report. */
