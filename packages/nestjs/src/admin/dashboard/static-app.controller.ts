@@ -1,4 +1,4 @@
-import { Controller, Get, Inject, Req, Res, SetMetadata, UseFilters, UseGuards } from '@nestjs/common';
+import { Controller, Get, Inject, Req, Res, UseFilters, UseGuards } from '@nestjs/common';
 import { ADMIN_OPTIONS, type AdminEnvironment, type HoldfastAdminOptions } from '../admin-options.js';
 import { AdminAccessGuard } from '../auth/admin-access.guard.js';
 import { AdminReply } from '../http/admin-reply.js';
@@ -19,17 +19,14 @@ interface DashboardConfig {
   readonly environment?: AdminEnvironment;
 }
 
-/** The metadata of `@SkipThrottle()`. A throttler counts all files as one route, and one page needs a dozen of them. */
-const SKIP_THROTTLE = 'THROTTLER:SKIPdefault';
-
 const HEAD = /<head[^>]*>/i;
 
 /**
  * Serves the dashboard's files by exact name, and its HTML page for every other path, because routing happens in the
- * browser. `placeCatchAll` sets the controller's path.
+ * browser. `placeCatchAll` sets the controller's path. Requests for files check credentials too, so they must not skip
+ * the application's throttler.
  */
 @Controller()
-@SetMetadata(SKIP_THROTTLE, true)
 @UseGuards(AdminAccessGuard)
 @UseFilters(PageFilter)
 export class StaticAppController {

@@ -114,7 +114,7 @@ const HINTS: Partial<Record<OperatorErrorCode, string>> = {
   GROUP_MISSPELLED: 'If it is a new group, add "allowNewGroup": true to the API request. Nothing was changed.',
 };
 const THROTTLED =
-  "The application's rate limiter rejected this request. To exempt the dashboard, pass decorators: [SkipThrottle()] to HoldfastAdminModule.";
+  "The application's rate limiter rejected this request. In the decorators option of HoldfastAdminModule, raise the limit with Throttle(), or use SkipThrottle() if your guards and authorize check no password.";
 const UNEXPECTED = 'Internal server error. Search the server log for this request id to find the cause.';
 
 export type Explanation = Pick<Problem, 'status' | 'code' | 'detail' | 'field' | 'retryAfterMs'>;

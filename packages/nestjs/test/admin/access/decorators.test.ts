@@ -9,7 +9,7 @@ import {
 } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { ApiExcludeController, DocumentBuilder, SwaggerModule } from '@nestjs/swagger';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HoldfastAdminModule } from '../../../src/admin/admin.module.js';
 import { type AdminAppSetup, PLATFORMS, type Platform, startAdminApp, viewer } from '../admin-app.js';
 
@@ -137,18 +137,18 @@ describe('decorators', () => {
   });
 });
 
-it('serves its files under a global throttler, and says how to exempt the API', async () => {
+it('checks no credentials past a global throttler, and says how to exempt the dashboard', async () => {
   const SKIP = 'THROTTLER:SKIPdefault';
   function canActivate(context) {
-    if (Reflect.getMetadata(SKIP, context.getClass())) return true;
+    if ([context.getHandler(), context.getClass()].some((target) => Reflect.getMetadata(SKIP, target))) return true;
     throw new HttpException('Too Many Requests', 429);
   }
   const providers = [{ provide: APP_GUARD, useValue: { canActivate } }];
-  const { http } = await start({ module: dashboard(), providers });
-  await http.get(`${path}/assets/app-1a2b3c.js`).expect(200);
-  await http.get(META).expect(429, /SkipThrottle/);
+  const urls = [`${path}/`, `${path}/jobs`, `${path}/assets/app-1a2b3c.js`, META];
+  const authorize = vi.fn(() => null);
+  const { http } = await start({ module: HoldfastAdminModule.forRoot({ path, authorize }), providers });
+  for (const url of urls) await http.get(url).expect(429, /SkipThrottle/);
+  expect(authorize).not.toHaveBeenCalled();
   const exempt = await start({ module: dashboard(SetMetadata(SKIP, true)), providers });
-  await exempt.http.get(META).expect(200);
-  const strict = await start({ module: dashboard(SetMetadata(SKIP, false)), providers });
-  await strict.http.get(path).expect(429);
+  for (const url of urls) await exempt.http.get(url).expect(200);
 });
