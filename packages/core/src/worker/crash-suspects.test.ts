@@ -1,9 +1,10 @@
 import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { pause } from '../runtime/delays.js';
 import { Worker } from './worker.js';
 
-const JOB = { queue: 'pdf', name: 'render', payload: 'null', backoff: { kind: 'fixed', baseMs: 0 } };
+const JOB = { queue: 'pdf', name: 'render', payload: 'null', maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 0 } };
 
 let clock: VirtualClock;
 let store: MemoryStore;
@@ -45,13 +46,15 @@ async function start(options = {}) {
 const stored = (ids) => Promise.all(ids.map((id) => store.job(id)));
 
 it.each([
-  [['crash', 'crash'], 5, 1],
+  [['crash', 'crash'], 3, 1],
+  [['crash', 'crash'], 5, 3],
+  [['crash', 'crash', 'crash'], null, 3],
   [['failure', 'crash'], 3, 1],
   [['crash'], 2, 1],
   [['crash'], 5, 3],
   [['crash', 'failure', 'crash'], 5, 3],
   [['crash', 'crash', 'failure'], 4, 3],
-])('after %j with %i attempts, runs %i of 3 jobs at once', async (endings, maxAttempts, count) => {
+])('after %j with %j attempts, runs %i of 3 jobs at once', async (endings, maxAttempts, count) => {
   await add(3, endings, { maxAttempts });
   await start();
   expect(running.size).toBe(count);
@@ -65,6 +68,7 @@ it('lets suspects wait in the store without using an attempt, while other jobs g
   expect([...running.keys()]).toEqual([first, ...ordinary]);
   expect(await stored(others)).toMatchObject(Array(2).fill({ state: 'scheduled', attempts: 2 }));
   expect(warnings).toEqual([expect.stringContaining(`Job ${first} (pdf/render) starts attempt 3`)]);
+  expect(warnings[0]).not.toContain('likely cause');
   for (let left = 3; left > 0; left--) {
     expect(running.size).toBe(3);
     [...running].find(([id]) => !ordinary.includes(id))[1]();
@@ -144,4 +148,93 @@ it('leaves no claim waiting in a log while a suspect runs', async () => {
   running.get(id)();
   await clock.advance(50);
   expect(waiting.size).toBe(2);
+});
+
+describe('waiting suspects', () => {
+  const BY = { actor: 'ada' };
+  const statesOf = async (ids) => (await stored(ids)).map(({ state }) => state);
+  const brief = () => pause(clock, 5);
+
+  async function finish(id) {
+    running.get(id)();
+    await settled();
+  }
+
+  it('start in order as soon as the one before them ends, and leave no timer', async () => {
+    const ids = await add(30, ['crash', 'crash']);
+    const worker = await start();
+    for (const id of ids) {
+      expect([...running.keys()]).toEqual([id]);
+      await finish(id);
+    }
+    await worker.close();
+    await store.close();
+    expect(clock.timers).toBe(0);
+  });
+
+  it('keep being woken if another process claims them', async () => {
+    const ids = await add(30, ['crash', 'crash']);
+    await start({ handler: brief });
+    const methods = ['claim', 'ack', 'release', 'job', 'runNow'].map((name) => [name, store[name].bind(store)]);
+    const elsewhere = vi.fn(brief);
+    const other = { capabilities: store.capabilities, ...Object.fromEntries(methods) };
+    Object.assign(backgroundTasksOf(other).logger, { warn() {} });
+    await start({ store: other, handler: elsewhere });
+    await clock.advance(1000);
+    expect(elsewhere).toHaveBeenCalled();
+    expect(await statesOf(ids)).toEqual(Array(30).fill('completed'));
+  });
+
+  it('do not wait for long behind one whose queue is paused', async () => {
+    const [first] = await add(2, ['crash', 'crash']);
+    const [other] = await add(1, ['crash', 'crash'], { queue: 'mail' });
+    await start();
+    await start({ queue: 'mail' });
+    await store.pause('pdf', BY);
+    await finish(first);
+    await clock.advance(2000);
+    expect([...running.keys()]).toEqual([other]);
+  });
+
+  it('keep their times and their order after "Run now"', async () => {
+    const [first, ...others] = await add(20, ['crash', 'crash']);
+    await start();
+    const times = async () => (await stored(others)).map(({ runAtMs }) => runAtMs);
+    const before = await times();
+    await clock.advance(500);
+    await store.runNow({ ids: others.toReversed() }, BY);
+    await settled();
+    expect(await times()).toEqual(before);
+    await finish(first);
+    expect([...running.keys()]).toEqual([others[0]]);
+  });
+
+  it('are skipped if an operator has rescheduled, cancelled or deleted them', async () => {
+    const [first, postponed, cancelled, deleted, last] = await add(5, ['crash', 'crash']);
+    await start();
+    await store.reschedule({ ids: [postponed] }, clock.now() + 3_600_000, BY);
+    await store.cancel({ ids: [cancelled] }, BY);
+    await store.remove({ ids: [deleted] }, BY);
+    await finish(first);
+    expect([...running.keys()]).toEqual([last]);
+    expect(await statesOf([postponed])).toEqual(['scheduled']);
+  });
+
+  it('keep a time that an operator sets while they are being woken', async () => {
+    const [first, second] = await add(2, ['crash', 'crash']);
+    async function runNow(...call) {
+      await store.reschedule({ ids: [second] }, clock.now() + 3_600_000, BY);
+      return store.runNow(...call);
+    }
+    await start({ store: storeView(store, { runNow }) });
+    await finish(first);
+    expect(await store.job(second)).toMatchObject({ state: 'scheduled', runAtMs: clock.now() + 3_600_000 });
+  });
+
+  it('start at their times if they cannot be woken', async () => {
+    const ids = await add(3, ['crash', 'crash']);
+    await start({ store: storeView(store, { runNow: () => Promise.reject(new Error('no')) }), handler: brief });
+    await clock.advance(4005);
+    expect(await statesOf(ids)).toEqual(Array(3).fill('completed'));
+  });
 });

@@ -172,6 +172,6 @@ export class Lanes {
 }
 
 /** Another job in the chunk may have caused the earlier failures. Unlimited attempts count as the default number. */
-export function runsAlone({ attempt, maxAttempts }: LeasedJob): boolean {
+function runsAlone({ attempt, maxAttempts }: LeasedJob): boolean {
   return attempt > 1 && attempt >= (maxAttempts ?? DEFAULT_MAX_ATTEMPTS);
 }

@@ -3,12 +3,11 @@ import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { describe, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
-import { CHUNKED_NAME } from '../scenario.js';
 
 /** A worker stops waiting for such a job after ten minutes. The margin is for the time between its claim and start. */
 const TURN_MS = 300_000;
 
-/** A claim reports the crashes since a job's last failure, and a process runs one job with two of them at a time. */
+/** A claim reports the crashes since a job's last failure, and a process runs one last attempt after a crash at a time. */
 export function crashes({ model }: Cluster): Feature {
   const lastFailure = new Map<ModelJob, number>();
   const suspectClaimedAtMs = new Map<string, number>();
@@ -23,12 +22,12 @@ export function crashes({ model }: Cluster): Feature {
         for (const job of failed) lastFailure.set(job, job.attempts);
       }
       if (method !== 'claim') return;
-      for (const { id, token, name, attempt, crashes = 0 } of result) {
+      for (const { id, token, attempt, maxAttempts, crashes = 0 } of result) {
         const job = model.job(id);
         if (attempt === 1) lastFailure.delete(job);
         const expected = attempt - 1 - (lastFailure.get(job) ?? 0);
         assert(crashes === expected, `${job.label} was claimed with ${crashes} crashes instead of ${expected}.`);
-        if (crashes >= 2 && name !== CHUNKED_NAME) suspectClaimedAtMs.set(token, job.changedAtMs);
+        if (crashes > 0 && attempt === maxAttempts) suspectClaimedAtMs.set(token, job.changedAtMs);
       }
     },
     onHandlerCall([first], process) {
@@ -37,7 +36,7 @@ export function crashes({ model }: Cluster): Feature {
       if (!isInTurn(token, process)) return;
       const other = running.get(process);
       const overlaps = other !== undefined && process.handlerCalls.has(other.token) && isInTurn(other.token, process);
-      assert(!overlaps, `${describe(job, other?.job ?? job)} run together after two crashes each.`);
+      assert(!overlaps, `${describe(job, other?.job ?? job)} run their last attempts together after a crash.`);
       running.set(process, { job, token });
     },
   };
