@@ -2,6 +2,7 @@ import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
 import { type BackgroundTask, CLAIM_REPLACED, realTime } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../runtime/delays.js';
 import type { CrashSuspects } from './crash-suspects.js';
+import type { HandlerStarts } from './handler-starts.js';
 import type { Demand, Lanes } from './lanes.js';
 import type { Slots } from './slots.js';
 import { usesParallelClaims, type WorkerPlan } from './worker-options.js';
@@ -18,6 +19,7 @@ export interface ClaimLoopParts {
   readonly plan: WorkerPlan;
   readonly slots: Slots;
   readonly lanes: Lanes;
+  readonly starts: HandlerStarts;
   readonly suspects: CrashSuspects;
   /** Releases jobs that arrive after the loop was stopped. */
   readonly release: (jobs: readonly LeasedJob[]) => Promise<void>;
@@ -47,7 +49,7 @@ export class ClaimLoop {
     parts.stopped.addEventListener('abort', () => this.#waiting.abort());
   }
 
-  /** When the long-polling claim began, until its jobs have started. */
+  /** When the long-polling claim began, until its jobs have their slots. */
   get servingSinceMs(): number | undefined {
     return this.#servingSinceMs;
   }
@@ -80,9 +82,14 @@ export class ClaimLoop {
   }
 
   async #claimUntilStopped(): Promise<void> {
-    const { plan, slots, stopped, onError, task } = this.#parts;
+    const { plan, slots, starts, stopped, onError, task } = this.#parts;
     let failures = 0;
     while (!stopped.aborted) {
+      // Further jobs could only wait here, whereas another process may be free to run them.
+      if (starts.pending !== undefined) {
+        await starts.pending;
+        continue;
+      }
       const demand = this.#demand();
       if (demand.limit <= 0) {
         await (slots.concurrency === 0 ? this.#waitWhilePaused() : slots.changed());
@@ -171,11 +178,12 @@ export class ClaimLoop {
   }
 
   async #claimWhileJobsWait(): Promise<void> {
-    const { slots, stopped, onError } = this.#parts;
+    const { slots, starts, stopped, onError } = this.#parts;
     try {
       while (!stopped.aborted) {
         const demand = this.#demand();
-        if (demand.limit <= 0) await slots.changed();
+        if (starts.pending !== undefined) await starts.pending;
+        else if (demand.limit <= 0) await slots.changed();
         else if ((await this.#claim(demand)).length < demand.limit) return;
       }
     } catch (error) {

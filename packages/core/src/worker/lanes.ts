@@ -29,7 +29,7 @@ export interface Demand {
 }
 
 interface LaneParts extends ChunkParts {
-  readonly createRun: (job: LeasedJob) => RunningJob;
+  readonly createRun: (job: LeasedJob, nowMs: number) => RunningJob;
 }
 
 type ClaimNames = Pick<ClaimRequest, 'names' | 'exceptNames'>;
@@ -109,24 +109,25 @@ export class Lanes {
   }
 
   /**
-   * Starts the jobs, or adds them to chunks. Call `scheduleChunks` afterwards.
+   * Queues the jobs to start, or adds them to chunks. Call `scheduleChunks` afterwards.
    * @returns the jobs for which there is no slot
    */
   admit(jobs: readonly LeasedJob[]): LeasedJob[] {
     const excess: LeasedJob[] = [];
     let { free } = this.#slots;
+    const nowMs = this.#plan.clock.monotonicMs();
     if (!this.isUniform) for (const job of jobs) this.of(job).claimsSingly = false;
     for (const job of jobs) {
       const lane = this.of(job);
       const isAlone = lane.chunk === undefined || runsAlone(job);
       lane.claimsSingly ||= isAlone;
-      // The handler of an earlier job may have paused the worker.
+      // The worker may have been paused during the claim.
       if (this.#slots.concurrency === 0) excess.push(job);
-      else if (!isAlone && lane.filling?.space) lane.filling.add(this.#parts.createRun(job));
+      else if (!isAlone && lane.filling?.space) lane.filling.add(this.#parts.createRun(job, nowMs));
       else if (this.#freeSlots(lane, free) <= 0) excess.push(job);
       else {
         free--;
-        this.#takeSlot(lane, this.#parts.createRun(job), isAlone);
+        this.#takeSlot(lane, this.#parts.createRun(job, nowMs), isAlone);
       }
     }
     return excess;
@@ -137,16 +138,18 @@ export class Lanes {
     for (const chunk of this.#waiting) chunk.schedule();
   }
 
-  /** Takes the matching runs out of the chunks that have not started. The caller must end them. */
+  /** Takes out the matching runs whose handlers have not started. The caller must end them. */
   withdraw(matches: (run: RunningJob) => boolean): RunningJob[] {
-    return [...this.#waiting].flatMap((chunk) => chunk.withdraw(matches));
+    const ofChunks = [...this.#waiting].flatMap((chunk) => chunk.withdraw(matches));
+    return [...this.#parts.starts.withdraw(matches), ...ofChunks];
   }
 
   #takeSlot(lane: Lane, run: RunningJob, isAlone: boolean): void {
     const slot = new Slot(lane.name);
     if (lane.chunk === undefined) {
       this.#slots.begin(run, slot);
-      runJob(run, this.#parts.runParts);
+      this.#parts.runParts.leases.watch();
+      this.#parts.starts.add({ name: run.leased.name, run, call: (nowMs) => this.#start(run, nowMs) });
       return;
     }
     const plan = isAlone ? { ...lane.chunk, size: 1 } : lane.chunk;
@@ -154,6 +157,12 @@ export class Lanes {
     this.#waiting.add(chunk);
     if (!isAlone) lane.filling = chunk;
     chunk.add(run);
+  }
+
+  #start(run: RunningJob, nowMs: number): void {
+    run.slot.isWaiting = false;
+    run.startedAtMs = nowMs;
+    runJob(run, this.#parts.runParts);
   }
 
   #freeSlots({ name, concurrency }: Lane, free: number): number {

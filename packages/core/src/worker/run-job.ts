@@ -64,9 +64,8 @@ class Attempt {
   }
 
   #begin(): void {
-    const { leases, runaways, runInContext } = this.#parts;
+    const { runaways, runInContext } = this.#parts;
     const { timeoutMs } = this.#timeout;
-    leases.watch();
     this.#run.call.start(
       () => this.#prepareAndCall(),
       (value) => this.#guarded(() => this.#handled(false, value)),

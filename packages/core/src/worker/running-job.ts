@@ -45,7 +45,7 @@ export class RunningJob implements StepContext {
   readonly leased: LeasedJob;
   readonly eventJob: Writable<EventJob>;
   readonly worker: string;
-  /** Monotonic time. It excludes the wait for a chunk to fill. */
+  /** Monotonic time. It excludes the wait for a chunk to fill, or for other handlers to start. */
   startedAtMs: number;
   /** The last known end of the lease, in monotonic time. */
   leaseEndsAtMs: number;

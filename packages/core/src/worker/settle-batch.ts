@@ -1,6 +1,5 @@
 import { type Clock, type SettleResult, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
 import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
-import { realTime } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { pause, retryPauseMs } from '../runtime/delays.js';
 import { invariant } from '../runtime/invariant.js';
@@ -14,6 +13,8 @@ export interface SettleBatchOptions<Item> {
   readonly workerName: string;
   /** Maximum number of concurrent calls. */
   readonly callsMax: number;
+  /** Delays a call until the other items of this event loop turn have been added. */
+  readonly schedule: (send: () => void) => void;
   /** Stops the retries when aborted. */
   readonly stopped: AbortSignal;
   readonly onRetry: (error: unknown) => void;
@@ -50,7 +51,7 @@ export class SettleBatch<Item> {
     this.#listeners.push(listener);
     if (this.#senders === this.#options.callsMax) return;
     this.#senders++;
-    realTime.queueMicrotask(() => void this.#sendAll());
+    this.#options.schedule(() => void this.#sendAll());
   }
 
   async #sendAll(): Promise<void> {

@@ -12,6 +12,8 @@ export interface SettlementOptions {
   readonly workerName: string;
   /** Maximum number of concurrent calls of each kind. */
   readonly callsMax: number;
+  /** See `SettleBatchOptions`. */
+  readonly schedule: (send: () => void) => void;
   readonly stopped: AbortSignal;
   readonly onRetry: (error: unknown) => void;
 }

@@ -2,8 +2,8 @@
 export class Slot {
   /** The job name, if the worker counts it separately. */
   readonly name: string | undefined;
-  /** Whether its chunk has yet to start. */
-  isWaiting = false;
+  /** Whether the call has yet to start. */
+  isWaiting = true;
   /** The number of runs that keep the slot from being used again. */
   holders = 0;
   /** The number of runs whose outcomes are not stored yet. */

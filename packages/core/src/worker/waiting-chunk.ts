@@ -2,6 +2,7 @@ import type { Clock, LeaseToken } from '@holdfast/contract';
 import { waitingChunksOf } from '@holdfast/contract/internal';
 import { ChunkCall } from './chunk-call.js';
 import type { ChunkPlan } from './handler-plan.js';
+import type { HandlerStarts } from './handler-starts.js';
 import { type RunParts, runJob } from './run-job.js';
 import type { RunningJob } from './running-job.js';
 import type { Slot } from './slot.js';
@@ -12,6 +13,7 @@ const UNCHECKED_WAIT_MS = 100;
 
 export interface ChunkParts {
   readonly slots: Slots;
+  readonly starts: HandlerStarts;
   readonly runParts: RunParts;
   /** Called when a chunk has waited long enough. It must lead to a call of `schedule`. */
   readonly onDue: () => void;
@@ -22,6 +24,7 @@ export class WaitingChunk {
   readonly slot: Slot;
   readonly #plan: ChunkPlan;
   readonly #slots: Slots;
+  readonly #starts: HandlerStarts;
   readonly #parts: RunParts;
   readonly #onDue: () => void;
   readonly #onEnded: () => void;
@@ -32,15 +35,15 @@ export class WaitingChunk {
   #isClosed = false;
 
   /** @param onEnded called when no job waits any more */
-  constructor(plan: ChunkPlan, slot: Slot, { slots, runParts, onDue }: ChunkParts, onEnded: () => void) {
+  constructor(plan: ChunkPlan, slot: Slot, { slots, starts, runParts, onDue }: ChunkParts, onEnded: () => void) {
     this.slot = slot;
     this.#plan = plan;
     this.#slots = slots;
+    this.#starts = starts;
     this.#parts = runParts;
     this.#onDue = onDue;
     this.#onEnded = onEnded;
     this.#createdAtMs = runParts.clock.monotonicMs();
-    slot.isWaiting = true;
   }
 
   /** How many more jobs can join. */
@@ -74,7 +77,7 @@ export class WaitingChunk {
   start(): void {
     if (this.#isClosed) return;
     this.#close();
-    const call = (): void => this.#call();
+    const call = (): void => this.#starts.add({ name: this.slot.name!, call: (nowMs) => this.#call(nowMs) });
     if (this.#waitedMs <= UNCHECKED_WAIT_MS) call();
     // The periodic renewal reports a failure of the store.
     else void this.#parts.leases.extend([...this.#runs]).then(call, call);
@@ -102,13 +105,12 @@ export class WaitingChunk {
     this.#slots.wake();
   }
 
-  #call(): void {
+  #call(nowMs: number): void {
     const runs = [...this.#runs];
     this.#runs.clear();
     this.#onEnded();
     this.slot.isWaiting = false;
     const chunk = new ChunkCall(runs, this.#plan.handler, this.#parts);
-    const nowMs = this.#parts.clock.monotonicMs();
     for (const run of runs) {
       run.chunk = chunk;
       run.startedAtMs = nowMs;

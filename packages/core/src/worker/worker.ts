@@ -24,6 +24,7 @@ import { CrashSuspects } from './crash-suspects.js';
 import { DeathReporter } from './death-reporter.js';
 import { endedAttemptsOf, type LocalWorker, localWorkersOf } from './ended-attempts.js';
 import { checkedNewConcurrency, planWarnings } from './handler-plan.js';
+import { HandlerStarts } from './handler-starts.js';
 import { JobNotes } from './job-notes.js';
 import { Lanes } from './lanes.js';
 import { LeaseGuard } from './lease-guard.js';
@@ -116,11 +117,13 @@ export class Worker<Jobs extends object = JobMap> {
       onLost: (run, result) => this.#leases.lost(run, result),
       onError: (error, job) => this.#reportError(error, 'note', job),
     });
+    const starts = new HandlerStarts(clock, this.#slots.runs);
     this.#settlement = new Settlement({
       store,
       clock,
       workerName: name,
       callsMax: usesParallelClaims(store, this.#plan.concurrency) ? 2 : 1,
+      schedule: starts.afterStarts,
       stopped: this.#noMoreRetries.signal,
       onRetry: (error) => this.#reportError(error, 'settle'),
     });
@@ -128,14 +131,16 @@ export class Worker<Jobs extends object = JobMap> {
     this.#runParts = this.#createRunParts();
     this.#lanes = new Lanes(this.#plan, {
       slots: this.#slots,
+      starts,
       runParts: this.#runParts,
-      createRun: (job) => this.#createRun(job),
+      createRun: (job, nowMs) => this.#createRun(job, nowMs),
       onDue: () => this.#claimLoop.startDueChunks(),
     });
     this.#claimLoop = new ClaimLoop({
       plan: this.#plan,
       slots: this.#slots,
       lanes: this.#lanes,
+      starts,
       suspects: this.#suspects,
       release: (jobs) => this.#releaseUnstarted(jobs),
       handBack: (job, delayMs) => this.#handBack(job, delayMs),
@@ -266,7 +271,7 @@ export class Worker<Jobs extends object = JobMap> {
     // The claim loop may be waiting for a slot that a retired worker holds.
     this.#slots.wake();
     this.#leaveScheduler?.();
-    // Deferred, because a handler may call `close` while the other jobs of its claim are being added to chunks.
+    // Deferred, because a handler may call `close` while the other jobs of its claim are being started.
     void Promise.resolve().then(() => this.#releaseWaiting());
     const reported = this.#slots.emptied().then(() => Promise.all(this.#deadListeners));
     const allDone = Promise.all([this.#claiming, reported, this.#deaths?.close()]);
@@ -309,7 +314,7 @@ export class Worker<Jobs extends object = JobMap> {
     }
   }
 
-  /** Returns the jobs that wait in a chunk to the store, if a new hold may cover them. */
+  /** Returns the jobs that have not started to the store, if a new hold may cover them. */
   #applyHold({ queue, group }: JobFacts, { limiter }: Hold): void {
     const isHeld = ({ leased }: RunningJob): boolean =>
       limiter !== undefined || (leased.queue === queue && (group === undefined || leased.group === group));
@@ -375,15 +380,8 @@ export class Worker<Jobs extends object = JobMap> {
     });
   }
 
-  #createRun(job: LeasedJob): RunningJob {
-    const run = new RunningJob(
-      job,
-      this.#plan,
-      this.#leases,
-      this.#notes,
-      this.#plan.clock.monotonicMs(),
-      this.#runInContext,
-    );
+  #createRun(job: LeasedJob, nowMs: number): RunningJob {
+    const run = new RunningJob(job, this.#plan, this.#leases, this.#notes, nowMs, this.#runInContext);
     if (job.noticeTag !== undefined) run.flowReads = this.#flows.begin(job.noticeTag);
     run.stepParts = this.#runParts;
     return run;
