@@ -3,8 +3,8 @@ import { OVERSIZED } from '../codecs/size-limit.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
 import { NO_FLOW } from '../flows/flow-context.js';
 import type { FlowContext, Job } from '../worker/handler.js';
+import { runOf } from '../worker/handler-context.js';
 import { LostResult } from '../worker/outcome.js';
-import { RunningJob } from '../worker/running-job.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { IsolateEndedError } from './isolate-ended-error.js';
 import type { FromIsolate, Notes } from './isolate-messages.js';
@@ -145,11 +145,12 @@ export class HandlerIsolate {
         note(run.context, message);
         break;
       case 'cleanupFailed':
-        if (run.context instanceof RunningJob) run.context.reportCleanupError(fromThrown(message.thrown, undefined));
+        runOf(run.context)?.reportCleanupError(fromThrown(message.thrown, undefined));
         break;
       case 'interrupted': {
         const error = fromThrown(message.thrown, run.context.signal.reason);
-        if (run.context instanceof RunningJob) run.context.call.interruption ??= { error };
+        const attempt = runOf(run.context);
+        if (attempt !== undefined) attempt.call.interruption ??= { error };
         run.reject(error);
         break;
       }
@@ -186,7 +187,7 @@ export class HandlerIsolate {
 function serve(run: Run, message: Call): unknown {
   const { context } = run;
   if (message.kind === 'extend') return context.extend(message.leaseMs);
-  const attempt = context instanceof RunningJob ? context : undefined;
+  const attempt = runOf(context);
   if (message.kind === 'readFlow') return (attempt?.flowReads ?? NO_FLOW)[message.method](message.from);
   if (attempt === undefined) throw new Error("Steps need the worker's context. Pass it on unchanged in wrapIsolated.");
   run.steps ??= new StepServer(attempt.stepRecorder, context.signal);
@@ -195,9 +196,7 @@ function serve(run: Run, message: Call): unknown {
 
 function note(context: FlowContext, { progress, progressError, lines, droppedLines }: Notes): void {
   if (progress !== undefined) context.progress(parseWithTypes(progress));
-  if (progressError !== undefined && context instanceof RunningJob) {
-    context.rejectProgress(fromThrown(progressError, undefined));
-  }
-  if (droppedLines > 0 && context instanceof RunningJob) context.countDroppedLines(droppedLines);
+  if (progressError !== undefined) runOf(context)?.rejectProgress(fromThrown(progressError, undefined));
+  if (droppedLines > 0) runOf(context)?.countDroppedLines(droppedLines);
   for (const line of lines) context.log(line);
 }

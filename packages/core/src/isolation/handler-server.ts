@@ -5,7 +5,7 @@ import { defaultCodec } from '../codecs/default-codec.js';
 import { encodeWithin, OVERSIZED } from '../codecs/size-limit.js';
 import { toJobError } from '../errors/job-error.js';
 import { flowMethods } from '../flows/flow-context.js';
-import { withBullWarnings } from '../options/bull-leftovers.js';
+import { readsBullProperty, warnOfBullProperty } from '../options/bull-leftovers.js';
 import { runInFreshContext } from '../runtime/async-context.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
@@ -18,6 +18,8 @@ import { fromThrown, toThrown } from './thrown-errors.js';
 
 /** Leaves the cleanups of a handler that ignores its signal 100 ms before the isolate is killed. */
 const CLEAN_UP_AFTER_MS = 300;
+
+const checkedHandlers = new WeakSet<StepHandler>();
 
 /** The exports of a handler file. */
 interface HandlerModule {
@@ -109,6 +111,9 @@ class Attempt {
       this.#send({ kind: 'threw', run, thrown: toThrown(error), broken: true });
       return;
     }
+    // An isolate has no store, so its warnings are process warnings.
+    if (!checkedHandlers.has(handler) && readsBullProperty(handler)) warnOfBullProperty(process, job.queue);
+    checkedHandlers.add(handler);
     try {
       this.#return(await this.#work(handler));
     } catch (error) {
@@ -133,9 +138,7 @@ class Attempt {
 
   async #work(handler: StepHandler): Promise<unknown> {
     try {
-      // An isolate has no store, so its warnings are process warnings.
-      const job = withBullWarnings(this.#given.job, process);
-      return await this.#call.run(() => runInFreshContext(() => handler(job, this.#context())));
+      return await this.#call.run(() => runInFreshContext(() => handler(this.#given.job, this.#context())));
     } finally {
       await this.#cleanups.run();
       // An unhandled rejection ends the isolate in this event loop turn. Wait for it, so that it fails this attempt and

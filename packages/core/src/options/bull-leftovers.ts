@@ -1,49 +1,35 @@
 /** Warnings for code that was ported from BullMQ, and would otherwise get `undefined` without an error. */
 
-import { inspect } from 'node:util';
 import type { JobId, JobStore } from '@holdfast/contract';
 import { warnOnce } from '../runtime/warn-once.js';
 
 export const BULL_PROPERTIES: ReadonlySet<PropertyKey> = new Set(['data', 'opts', 'attemptsMade']);
 
+export const BULL_PROPERTY_HINT =
+  'These BullMQ properties are undefined. Use job.payload instead of job.data, and job.maxAttempts instead of ' +
+  'job.opts.attempts. Instead of job.attemptsMade, use job.attempt, which starts at 1.';
+
+const PROPERTY = `(?:${[...BULL_PROPERTIES].join('|')})\\b`;
+/** A destructuring pattern, up to one of the properties at its top level. */
+const PATTERN = `\\{(?:[^{}]*,)?\\s*${PROPERTY}`;
+const COMMENT = /\/\*[\s\S]*?\*\/|\s\/\/.*/g;
+const FIRST_PARAMETER = /^(?:async\s+)?([\w$]+)\s*=>|^[^(]*\(\s*([\w$]+)/;
+
 export function warnOfBullProperty(store: object, queue: string): void {
-  warnOnce(
-    store,
-    'BullMQ properties',
-    `Code read data, opts or attemptsMade from a job of the queue ${JSON.stringify(queue)}. These BullMQ properties ` +
-      'are undefined. Use job.payload instead of job.data, and job.maxAttempts instead of job.opts.attempts. Instead ' +
-      'of job.attemptsMade, use job.attempt, which starts at 1.',
-  );
+  const problem = `Code reads data, opts or attemptsMade from a job of the queue ${JSON.stringify(queue)}.`;
+  warnOnce(store, 'BullMQ properties', `${problem} ${BULL_PROPERTY_HINT}`);
 }
 
-const prototypes = new WeakMap<object, object>();
-
-/**
- * Makes a job warn when one of `BULL_PROPERTIES` is read. Its prototype becomes a proxy of `Object.prototype`, which
- * only reads of missing properties reach. With getters, `'data' in job` would be true, and codecs would reject the job
- * as a class instance. Use it only for a handler's job: programs compare stored jobs, and rely on their prototype.
- */
-export function withBullWarnings<Job extends { readonly queue: string }>(job: Job, store: object): Job {
-  return Object.setPrototypeOf(job, prototypes.get(store) ?? createPrototype(store));
-}
-
-/** Like `withBullWarnings`, for the hot path: a subclass defines its fields on an object that has the prototype. */
-export class WithBullWarnings {
-  constructor(store: object) {
-    // biome-ignore lint/correctness/noConstructorReturn: changing the prototype afterwards slows down short jobs.
-    return Object.create(prototypes.get(store) ?? createPrototype(store));
-  }
-}
-
-function createPrototype(store: object): object {
-  const prototype = new Proxy(Object.prototype, {
-    get(target, property, job) {
-      if (BULL_PROPERTIES.has(property)) warnOfBullProperty(store, job.queue);
-      return property === inspect.custom ? () => ({ ...job }) : Reflect.get(target, property, job);
-    },
-  });
-  prototypes.set(store, prototype);
-  return prototype;
+/** Whether the source of a handler reads one of `BULL_PROPERTIES` from its first parameter. */
+export function readsBullProperty(handler: unknown): boolean {
+  if (typeof handler !== 'function') return false;
+  const source = Function.prototype.toString.call(handler).replace(COMMENT, '');
+  const [, bare, inParentheses] = FIRST_PARAMETER.exec(source) ?? [];
+  const job = (bare ?? inParentheses)?.replaceAll('$', '\\$');
+  if (job === undefined) return new RegExp(`^[^(]*\\(\\s*${PATTERN}`).test(source);
+  const member = `(?<![\\w$]|[^.]\\.)${job}\\??\\.${PROPERTY}`;
+  const destructured = `${PATTERN}[^{}]*\\}\\s*=\\s*${job}[;,\\r\\n]`;
+  return new RegExp(`${member}|${destructured}`).test(source);
 }
 
 /** Call with an id that matched no job. The warning omits the key, which may be personal data. Never rejects. */

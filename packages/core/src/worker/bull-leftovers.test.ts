@@ -1,5 +1,6 @@
 import { deepStrictEqual } from 'node:assert';
 import { inspect } from 'node:util';
+import { runInNewContext } from 'node:vm';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -8,8 +9,6 @@ import { jsonCodec } from '../codecs/json-codec.js';
 import { richCodec } from '../codecs/rich-codec.js';
 import { Queue } from '../producer/queue.js';
 import { Worker } from './worker.js';
-
-const SCHEMA = { '~standard': { version: 1, vendor: 'test', validate: (value) => ({ value }) } };
 
 /** Completes one job, and returns it in each form that an application can get. */
 async function runOne(options = {}, retention = {}) {
@@ -32,17 +31,30 @@ async function runOne(options = {}, retention = {}) {
   };
 }
 
-it.each([
-  ['handler', 'data', {}],
-  ['handler', 'opts', { schemas: { send: SCHEMA } }],
-  ['event', 'attemptsMade', {}],
-])('the %s job warns of %s, once for its queue', async (form, property, options) => {
-  const { jobs, warn } = await runOne(options);
+it('the job of an event warns of a BullMQ property, once for its queue', async () => {
+  const { jobs, warn } = await runOne();
   expect(warn).not.toHaveBeenCalled();
-  expect(jobs[form][property]).toBeUndefined();
+  expect(jobs.event.attemptsMade).toBeUndefined();
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/"mail".*job\.payload/)]]);
   for (const job of Object.values(jobs)) expect(job.data ?? job.opts ?? job.payload).toEqual({ to: 'ada' });
   expect(warn).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ['(job) => send(job.data)', 1],
+  ['async mail => mail?.opts.attempts', 1],
+  ['async function send($job, context) { return { ...$job.data } }', 1],
+  ['({ id, attemptsMade }) => id', 1],
+  ['(job) => { const { id, data: mail } = job; }', 1],
+  ['(job) => { const { data } = job.payload; }', 0],
+  ['(job) => job.payload.data ?? job.payload.job.data ?? job.database ?? myjob.data', 0],
+  ['({ payload: data }) => data', 0],
+  ['({ payload: { id, data } }) => data', 0],
+  ['() => legacy.getJob().then((job) => job.data)', 0],
+  ['(job) => { /* job.opts */ send(job.payload); // was job.data\n }', 0],
+])('a worker with the handler %j gives %i warnings when it starts', async (source, count) => {
+  const { warn } = await runOne({ handlers: { other: runInNewContext(`(${source})`) } });
+  expect(warn.mock.calls).toEqual(Array(count).fill([expect.stringMatching(/"mail".*job\.payload/)]));
 });
 
 it('a job can be tested, logged, encoded and extended like a plain object, without a warning', async () => {
@@ -61,10 +73,10 @@ it('a job can be tested, logged, encoded and extended like a plain object, witho
   expect(warn).not.toHaveBeenCalled();
 });
 
-it('stored jobs and the completed event are plain objects', async () => {
+it("a handler's job, stored jobs and the completed event are plain objects", async () => {
   const { queue, jobs, event } = await runOne();
   const { value: listed } = await queue.jobs({ states: ['completed'] }).next();
-  for (const value of [jobs.stored, listed, event]) deepStrictEqual(value, { ...value });
+  for (const value of [jobs.handler, jobs.stored, listed, event]) deepStrictEqual(value, { ...value });
 });
 
 it('the completed event has the result of a job that is not retained, and keeps it out of logs', async () => {

@@ -1,10 +1,15 @@
-import { CancelJob } from '@holdfast/contract';
+import { CancelJob, type Clock } from '@holdfast/contract';
+import { SerialQueue } from '@holdfast/contract/internal';
 import { isError } from '../errors/error-cause.js';
 import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
 import { attributeToChunk, toJobError } from '../errors/job-error.js';
+import { orAborted } from '../runtime/abort-listener.js';
+import { ABORT_MS, endsWithin } from '../runtime/delays.js';
 import { CallContext } from './chunk-context.js';
 import { finalItems } from './chunk-results.js';
 import type { ChunkHandler, Job } from './handler.js';
+import { contextOf } from './handler-context.js';
+import { isFailure } from './outcome.js';
 import type { RunParts } from './run-job.js';
 import type { RunningJob } from './running-job.js';
 
@@ -16,14 +21,17 @@ type Results = ReadonlyMap<Job, unknown>;
  */
 export class ChunkCall {
   readonly runs: readonly RunningJob[];
+  readonly #clock: Clock;
   readonly #expected: Set<RunningJob>;
   readonly #jobs = new Map<RunningJob, Job>();
   readonly #results: Promise<Results>;
+  readonly #reports = new SerialQueue();
   #begin!: () => void;
   #context: CallContext | undefined;
 
   constructor(runs: readonly RunningJob[], handler: ChunkHandler, parts: RunParts) {
     this.runs = runs;
+    this.#clock = parts.clock;
     this.#expected = new Set(runs);
     this.#results = new Promise((resolve) => {
       this.#begin = () => resolve(this.#call(handler, parts));
@@ -41,13 +49,25 @@ export class ChunkCall {
     } catch (thrown) {
       // The shared signal has the reason of only one job.
       const error = run.aborted !== undefined && isCausedByAbort(thrown, this.#context?.aborted) ? run.aborted : thrown;
-      await this.#context?.onJobError?.(job, run, error);
+      await this.#reportFailure(job, run, error);
       throw error;
     }
   }
 
   stopExpecting(run: RunningJob): void {
     if (this.#expected.delete(run) && this.#expected.size === 0) this.#begin();
+  }
+
+  /** Jobs are reported one at a time, because the wrapper may hold a resource such as a connection. */
+  async #reportFailure(job: Job, run: RunningJob, error: unknown): Promise<void> {
+    const report = this.#context?.onJobError;
+    if (report === undefined || !isFailure(error, run.aborted)) return;
+    const reported = this.#reports.take(async () => {
+      if (run.working) await report(job, contextOf(run), error);
+    });
+    // The wait must neither turn the job's error into a timeout, nor make a job that has timed out a runaway.
+    if (run.aborted === undefined) await orAborted(reported, run.signal).catch(() => {});
+    else await endsWithin(this.#clock, ABORT_MS / 2, reported);
   }
 
   async #call(handler: ChunkHandler, { leases, runInContext }: RunParts): Promise<Results> {

@@ -1,15 +1,18 @@
 import { InvalidArgumentError, type JobAbortedError, type JobId } from '@holdfast/contract';
+import { withLazySignal } from '../runtime/lazy-signal.js';
 import { type ChunkItems, itemsOf } from './chunk-results.js';
 import type { ChunkContext, FlowContext, Job, JobContext } from './handler.js';
+import { contextOf } from './handler-context.js';
 import type { LeaseRenewer } from './lease-renewer.js';
 import type { RunningJob } from './running-job.js';
 
 /** The context of a handler of chunks. For wrappers it is also a `JobContext`, with the token of the first job. */
 export class CallContext implements ChunkContext, JobContext {
+  declare readonly signal: AbortSignal;
   readonly worker: string;
   readonly token: string;
   readonly attempt: number;
-  /** Set by a wrapper of the handler. It is awaited after the call for each job that has an error. Never rejects. */
+  /** Set by a wrapper of the handler. It is awaited after the call for each job that has failed. Never rejects. */
   onJobError: ((job: Job, context: JobContext, error: unknown) => Promise<void>) | undefined;
   /** See `recordItems`. */
   ownItems: ChunkItems | undefined;
@@ -29,6 +32,7 @@ export class CallContext implements ChunkContext, JobContext {
     this.#leases = leases;
     this.#jobs = jobs;
     this.#passed = [...jobs];
+    withLazySignal(this, () => this.#controller ?? this.#createController());
   }
 
   /** The handler's first argument, which it may change. */
@@ -69,8 +73,7 @@ export class CallContext implements ChunkContext, JobContext {
     return this.#controller?.signal.reason ?? this.#runs.find((run) => run.aborted !== undefined)?.aborted;
   }
 
-  get signal(): AbortSignal {
-    if (this.#controller !== undefined) return this.#controller.signal;
+  #createController(): AbortController {
     const controller = new AbortController();
     this.#controller = controller;
     const follow = (reason: JobAbortedError | undefined): void => {
@@ -78,10 +81,10 @@ export class CallContext implements ChunkContext, JobContext {
     };
     for (const run of this.#runs) run.signal.addEventListener('abort', () => follow(run.aborted));
     follow(this.aborted);
-    return controller.signal;
+    return controller;
   }
 
-  // The methods are properties, so that handlers can destructure them.
+  // The methods are properties, so that handlers can destructure or copy the context.
   readonly extend = async (leaseMs?: number): Promise<void> => {
     await this.#leases.extend(this.#runs, leaseMs);
     if (this.aborted !== undefined && !this.#runs.some((run) => run.working)) throw this.aborted;
@@ -99,7 +102,7 @@ export class CallContext implements ChunkContext, JobContext {
     this.#byId ??= new Map(this.#runs.map((run) => [run.leased.id, run]));
     const run = this.#byId.get(job?.id);
     if (run === undefined) throw new InvalidArgumentError('job.id', job?.id, 'the id of a job in this chunk');
-    return run;
+    return contextOf(run);
   };
 
   /** Throws the error that says why a chunk has no steps. */

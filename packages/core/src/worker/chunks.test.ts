@@ -1,7 +1,7 @@
 import { CancelJob, type ClaimRequest, RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { storeView } from '@holdfast/contract/internal';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Limits } from '../limits/limits.js';
 import type { JobOptions } from '../options/job-options.js';
 import { Queue } from '../producer/queue.js';
@@ -352,4 +352,35 @@ it.each<[Partial<WorkerOptions> & { size?: unknown; waitMs?: unknown }, string]>
   [{ chunks: { index: { size: 1 } as never } }, 'chunks.index.handler'],
 ])('rejects the options %j', (options, message) => {
   expect(() => create(undefined, options as never)).toThrow(message);
+});
+
+describe("a wrapper's report of a job's error", () => {
+  const reporting = (onJobError, handler) => (jobs, context) => handler(jobs, Object.assign(context, { onJobError }));
+
+  it.each([
+    ['a shutdown', close],
+    ['a cancellation', (_, ids) => queue.cancel(ids).then(settled)],
+  ])('is left out after %s', async (_, abort) => {
+    const report = vi.fn(async () => {});
+    await abort(await start(reporting(report, untilAborted)), await add([1, 2, 3]));
+    expect([calls.length, report.mock.calls]).toEqual([1, []]);
+  });
+
+  it('does not make runaways of the jobs that have timed out', async () => {
+    const [report, onRunaway] = [vi.fn(() => sleep(200)), vi.fn()];
+    (await start(reporting(report, untilAborted), { timeoutMs: 1000 })).on('runaway', onRunaway);
+    await add([1, 2, 3]);
+    await clock.advance(2000);
+    expect([report.mock.calls.length, onRunaway.mock.calls]).toEqual([2, []]);
+  });
+
+  it('does not turn the errors of the jobs that wait for it into timeouts', async () => {
+    const report = vi.fn(() => sleep(600));
+    const handler = (jobs) => jobs.map(() => new UnrecoverableError('bad'));
+    await start(reporting(report, handler), { timeoutMs: 1000 });
+    const ids = await add([1, 2, 3]);
+    await clock.advance(2000);
+    expect(await stored(ids)).toMatchObject(Array(3).fill({ state: 'dead', lastError: { message: 'bad' } }));
+    expect(report).toHaveBeenCalledTimes(2);
+  });
 });

@@ -1,6 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { readsBullProperty } from '../options/bull-leftovers.js';
 import type { JobName } from '../options/job-options.js';
 import type { ChunkHandler, ChunkHandlers, ChunkOptions, StepHandler, StepHandlers } from './handler.js';
 
@@ -26,6 +27,8 @@ export interface HandlerPlan {
   readonly handlerOf: (name: string) => StepHandler;
   readonly chunks: ReadonlyMap<string, ChunkPlan>;
   readonly concurrencyByName: ReadonlyMap<string, number>;
+  /** Whether a handler expects a job from BullMQ. */
+  readonly hasBullHandler: boolean;
 }
 
 /** @throws InvalidArgumentError if an option is invalid */
@@ -64,7 +67,13 @@ export function planHandlers<Jobs extends object>(
     if (names?.includes(name) !== false) return checkedConcurrency(limit, option);
     throw new InvalidArgumentError(option, `${option} is set, but that job name has no handler. Check its spelling.`);
   });
-  return { names, handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName, chunks, concurrencyByName };
+  return {
+    names,
+    handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName,
+    chunks,
+    concurrencyByName,
+    hasBullHandler: [...byName.values(), fallback].some(readsBullProperty),
+  };
 }
 
 /**

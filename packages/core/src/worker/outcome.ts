@@ -29,6 +29,12 @@ export function outcomeOfThrow(thrown: unknown, aborted: JobAbortedError | undef
   return readOr({ kind: 'failed', thrown, next: 'backoff' }, () => outcomeOfClass(thrown));
 }
 
+/** Whether what a handler threw is a failure, unlike a snooze, a cancellation, a lost lease or a shutdown. */
+export function isFailure(thrown: unknown, aborted: JobAbortedError | undefined): boolean {
+  if (aborted !== undefined && isCausedByAbort(thrown, aborted)) return aborted.reason === 'timeout';
+  return readOr(true, () => outcomeOfClass(thrown).kind === 'failed');
+}
+
 export interface Timeout {
   readonly job: { readonly id: JobId };
   /** Infinity means no limit. */

@@ -5,6 +5,7 @@ import { readOr } from '../errors/error-cause.js';
 import type { ContextRunner } from '../runtime/context-runner.js';
 import type { StepParts } from '../steps/recording/step-parts.js';
 import type { StepHandler } from './handler.js';
+import { contextOf } from './handler-context.js';
 import { toHandlerJob } from './handler-job.js';
 import { outcomeOfReturn } from './handler-result.js';
 import type { JobNotes } from './job-notes.js';
@@ -104,7 +105,7 @@ class Attempt {
   }
 
   async #callWhenPrepared(payload: unknown): Promise<unknown> {
-    const { eventJob, flowReads, log } = this.#run;
+    const { eventJob, flowReads } = this.#run;
     try {
       eventJob.payload = await payload;
     } catch (error) {
@@ -112,25 +113,25 @@ class Attempt {
       this.#hasBadPayload = error instanceof InvalidPayloadError;
       throw error;
     }
-    if (flowReads?.needsPreparation) await flowReads.prepare(log);
+    if (flowReads?.needsPreparation) await flowReads.prepare((line) => this.#run.log(line));
     return await this.#callHandler(eventJob.payload);
   }
 
   #callHandler(payload: unknown): unknown {
     const run = this.#run;
-    const { events, handlerOf, runInContext, store } = this.#parts;
+    const { events, handlerOf, runInContext } = this.#parts;
     run.eventJob.payload = payload;
     // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
     if (run.aborted !== undefined) throw run.aborted;
-    const job = toHandlerJob(run.leased, payload, store);
+    const job = toHandlerJob(run.leased, payload);
     events.emit('started', { job: run.eventJob });
-    return run.chunk?.join(job, run) ?? runInContext(() => handlerOf(job.name)(job, run));
+    return run.chunk?.join(job, run) ?? runInContext(() => handlerOf(job.name)(job, contextOf(run)));
   }
 
   #handled(hasThrown: boolean, value: unknown): void {
     const run = this.#run;
     run.timeLimit?.clear();
-    if (!hasThrown) run.warnIfAborted();
+    if (!hasThrown && !this.#hasEnded) run.warnIfAborted();
     const outcome = hasThrown ? this.#outcomeOfThrow(value) : outcomeOfReturn(run, value, this.#parts);
     run.finishWork(outcome);
     this.#end(outcome);

@@ -1,6 +1,6 @@
 import { type AbortReason, InvalidArgumentError, JobAbortedError, type LeasedJob } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/rules';
-import { flowMethods, type MemberReads, NO_FLOW } from '../flows/flow-context.js';
+import type { MemberReads } from '../flows/flow-context.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
 import type { TimeLimit } from '../runtime/time-limit.js';
 import { warnOnce } from '../runtime/warn-once.js';
@@ -37,11 +37,11 @@ interface Notes {
 }
 
 /**
- * One attempt of a leased job. It is the context that the handler receives, and it decides whether this worker may
- * still settle the attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the
- * lease is lost or the job is released first.
+ * One attempt of a leased job. It serves the handler's context, and decides whether this worker may still settle the
+ * attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the lease is lost or the
+ * job is released first.
  */
-export class RunningJob implements StepContext {
+export class RunningJob {
   readonly leased: LeasedJob;
   readonly eventJob: Writable<EventJob>;
   readonly worker: string;
@@ -79,7 +79,10 @@ export class RunningJob implements StepContext {
   /** Present if the attempt has a `timeoutMs`. */
   timeLimit: TimeLimit | undefined;
   readonly call = new HandlerCall();
-  #stepParts!: StepParts;
+  /** Created by `contextOf`. */
+  context: StepContext | undefined;
+  /** Set before the handler is called. */
+  stepParts!: StepParts;
   #stepRecorder: StepRecorder | undefined;
   #step: StepContext['step'] | undefined;
   #cleanups: Cleanups | undefined;
@@ -135,45 +138,21 @@ export class RunningJob implements StepContext {
     return this.#state !== 'gone';
   }
 
-  // The methods of the context are getters that return bound functions, so that handlers can destructure them.
-  get extend(): StepContext['extend'] {
-    return async (leaseMs) => {
-      await this.#leases.extend([this], leaseMs);
-      if (!this.working && this.#aborted !== undefined) throw this.#aborted;
-    };
+  async extend(leaseMs?: number): Promise<void> {
+    await this.#leases.extend([this], leaseMs);
+    if (!this.working && this.#aborted !== undefined) throw this.#aborted;
   }
 
-  get progress(): StepContext['progress'] {
-    return (value) => this.#notes.progress(this, value);
+  progress(value: unknown): void {
+    this.#notes.progress(this, value);
   }
 
-  get log(): StepContext['log'] {
-    return (line) => this.#notes.log(this, line);
-  }
-
-  get flow(): StepContext['flow'] {
-    return this.flowReads?.flow;
-  }
-
-  get dependencies(): StepContext['dependencies'] {
-    return flowMethods(this.flowReads ?? NO_FLOW).dependencies;
-  }
-
-  get eachDependency(): StepContext['eachDependency'] {
-    return flowMethods(this.flowReads ?? NO_FLOW).eachDependency;
-  }
-
-  get batch(): StepContext['batch'] {
-    return flowMethods(this.flowReads ?? NO_FLOW).batch;
-  }
-
-  /** Set before the handler is called. It is not readable, so that logging the context does not print the store. */
-  set stepParts(parts: StepParts) {
-    this.#stepParts = parts;
+  log(line: string): void {
+    this.#notes.log(this, line);
   }
 
   get stepRecorder(): StepRecorder {
-    this.#stepRecorder ??= new StepRecorder(this, this.#stepParts);
+    this.#stepRecorder ??= new StepRecorder(this, this.stepParts);
     return this.#stepRecorder;
   }
 
@@ -189,16 +168,16 @@ export class RunningJob implements StepContext {
     this.#step ??= createStep({
       backend: this.stepRecorder,
       call: this.call,
-      clock: this.#stepParts.clock,
+      clock: this.stepParts.clock,
       context: this,
     });
     return this.#step;
   }
 
-  get defer(): StepContext['defer'] {
-    this.#cleanups ??= new Cleanups(this.#stepParts.clock, (error) => this.reportCleanupError(error));
+  defer(cleanup: () => unknown): void {
+    this.#cleanups ??= new Cleanups(this.stepParts.clock, (error) => this.reportCleanupError(error));
     if (this.#isOver) void this.#cleanups.run();
-    return this.#cleanups.defer;
+    this.#cleanups.defer(cleanup);
   }
 
   /** Resolves with the handler's outcome, even if the attempt has been abandoned. */
@@ -221,7 +200,7 @@ export class RunningJob implements StepContext {
   }
 
   reportCleanupError(error: unknown): void {
-    this.#stepParts.reportError(error, 'cleanup', this.eventJob);
+    this.stepParts.reportError(error, 'cleanup', this.eventJob);
   }
 
   /** Counts log lines that an isolated handler dropped before sending, because of the log limit. */
@@ -263,7 +242,7 @@ export class RunningJob implements StepContext {
       `The ${step === undefined ? 'handler' : `step ${describedValue(step)}`} returned after its signal was aborted ` +
       `(${reason}), and counts as completed. To leave work unfinished, call signal.throwIfAborted() instead.`;
     this.log(warning);
-    warnOnce(this.#stepParts.store, reason, `Job ${id} (${queue}/${name}): ${warning}`);
+    warnOnce(this.stepParts.store, reason, `Job ${id} (${queue}/${name}): ${warning}`);
   }
 
   /** Marks the handler as finished. Returns false if this worker may no longer settle the attempt. */
@@ -286,9 +265,4 @@ export class RunningJob implements StepContext {
     this.abort(why);
     return this.abandon();
   }
-}
-
-/** Returns `undefined` for a context that no worker created. */
-export function handlerCallOf(context: unknown): HandlerCall | undefined {
-  return context instanceof RunningJob ? context.call : undefined;
 }

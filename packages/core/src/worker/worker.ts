@@ -9,6 +9,7 @@ import {
 import { type BackgroundTask, backgroundTasksOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { asError } from '../errors/error-cause.js';
+import { warnOfBullProperty } from '../options/bull-leftovers.js';
 import type { JobMap } from '../options/job-options.js';
 import { declaredRules } from '../queue-rules/rule-table.js';
 import { type ContextRunner, runInCurrentContext } from '../runtime/context-runner.js';
@@ -262,6 +263,7 @@ export class Worker<Jobs extends object = JobMap> {
     for (const queue of queues) {
       const maxAttempts = declaredRules(store, queue)?.defaults?.maxAttempts;
       for (const warning of planWarnings(plan, queue, maxAttempts)) warnOnce(store, 'worker settings', warning);
+      if (plan.hasBullHandler) warnOfBullProperty(store, queue);
     }
   }
 

@@ -9,7 +9,16 @@ import { Test } from '@nestjs/testing';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { storeIn } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
-import { HoldfastHealth, HoldfastModule, JobContext, OnJobEvent, Process, Processor } from '../index.js';
+import {
+  HoldfastHealth,
+  HoldfastModule,
+  JobContext,
+  OnJobEvent,
+  Payload,
+  Process,
+  Processor,
+  WorkerHost,
+} from '../index.js';
 import { HoldfastTestingModule } from '../testing/index.js';
 
 let logged: string[];
@@ -176,6 +185,29 @@ describe('decorators', () => {
       expect.stringContaining('Ported.send takes a callback'),
       expect.stringContaining('Ported.failed takes 2 parameters'),
       expect.stringContaining('Ported.completed has a parameter named job'),
+    ]);
+  });
+
+  it("report a handler that reads BullMQ's properties from its job, but not from its payload", async () => {
+    @Processor('mail')
+    class Ported extends WorkerHost {
+      process(job) {
+        return job.data;
+      }
+
+      @Process('send')
+      send({ attemptsMade }) {
+        return attemptsMade;
+      }
+
+      @Process('forward')
+      forward(@Payload() event) {
+        return event.data;
+      }
+    }
+    expect(await warningsOf([Ported])).toEqual([
+      expect.stringMatching(/^Ported\.process reads data.*job\.payload/),
+      expect.stringMatching(/^Ported\.send reads data/),
     ]);
   });
 

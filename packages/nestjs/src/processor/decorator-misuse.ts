@@ -1,6 +1,8 @@
 import { inspect } from 'node:util';
 import { oneOf } from '@holdfast/contract/internal';
+import { BULL_PROPERTY_HINT, readsBullProperty } from '@holdfast/core/internal';
 import { type Type } from '@nestjs/common';
+import { PARAMETERS } from '../nest-metadata.js';
 import { WORKER_EVENTS } from '../worker/job-scopes.js';
 import { type Methods } from './processor-class.js';
 import {
@@ -9,6 +11,7 @@ import {
   PROCESSOR_METADATA,
   type ProcessorMetadata,
 } from './processor-metadata.js';
+import { WorkerHost } from './worker-host.js';
 
 const EVENTS: readonly string[] = [...WORKER_EVENTS, 'unhandled'];
 
@@ -47,6 +50,12 @@ function* ofHandler({ prototype }: Type<Methods>, name: string): Iterable<string
       yield `has @Process(${shown(job)}), but a job name must be a string. ` +
         "Use @Process('name') for each name, or @Process('name', { concurrency }).";
     }
+  }
+  const isHandler = jobs.length > 0 || (name === 'process' && prototype instanceof WorkerHost);
+  // With parameter decorators, the first parameter may be a payload that has these properties.
+  const takesJob = isHandler && !Reflect.hasMetadata(PARAMETERS, prototype.constructor, name);
+  if (takesJob && readsBullProperty(prototype[name])) {
+    yield `reads data, opts or attemptsMade from its job. ${BULL_PROPERTY_HINT}`;
   }
   if (jobs.length > 0 && TAKES_DONE.test(String(prototype[name]))) {
     yield 'takes a callback, but a handler receives (job, context). Return the result or throw an error instead.';

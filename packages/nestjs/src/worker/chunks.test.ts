@@ -1,5 +1,7 @@
 import 'reflect-metadata';
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { setImmediate } from 'node:timers/promises';
+import { CancelJob, RateLimited, Snooze } from '@holdfast/contract';
 import { Inject, Logger, Scope, UseGuards, UseInterceptors } from '@nestjs/common';
 import { LazyModuleLoader, REQUEST } from '@nestjs/core';
 import { map } from 'rxjs';
@@ -117,6 +119,27 @@ describe('a handler of chunks', () => {
     await add('index', 'abc');
     await jobs.drain();
     expect(seen).toEqual([...failed].map((payload) => [payload, payload]));
+  });
+
+  it.each([
+    ['fail', () => new Error('bad'), ['a', 'end', 'b', 'end', 'c', 'end']],
+    ['snooze', () => new Snooze(60_000), []],
+    ['are rate limited', () => new RateLimited(60_000), []],
+    ['cancel themselves', () => new CancelJob('obsolete'), []],
+  ])('repeats around only for failures, one at a time, if its jobs %s', async (_, errorOf, expected) => {
+    const seen = [];
+    async function around(job, _context, work, jobs) {
+      if (jobs !== undefined) return work();
+      seen.push(job.payload);
+      await setImmediate();
+      return work().finally(() => seen.push('end'));
+    }
+    const { add, jobs, workers } = await start([], { around });
+    const handler = vi.fn((all) => all.map(errorOf));
+    workers.create({ queue: 'search', chunks: { index: { ...chunk, handler } } });
+    await add('index', 'abc');
+    await jobs.advance(1);
+    expect([handler.mock.calls.length, seen]).toEqual([1, expected]);
   });
 
   describe.each(['an interceptor', 'around'])('whose result %s changes', (wrapper) => {

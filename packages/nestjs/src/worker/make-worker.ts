@@ -9,7 +9,7 @@ import {
   type WorkerEvent,
   type WorkerEvents,
 } from '@holdfast/core';
-import { type CallContext, ROOT_DEFAULTS } from '@holdfast/core/internal';
+import { type CallContext, ROOT_DEFAULTS, readsBullProperty, warnOfBullProperty } from '@holdfast/core/internal';
 import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { ProcessorOptionError } from '../holdfast.errors.js';
@@ -88,7 +88,10 @@ function handlersOf(plan: QueueWorkerPlan, calls: ProcessorCalls, scopes: JobSco
   const begin = scopeMaker(plan.connection, scopes);
   const wrap = (handler: ProcessorMethod | Handler): Handler => {
     if (typeof handler !== 'function') return calls.handler(handler, globalEnhancers, begin);
-    return begin === undefined ? handler : (job, context) => begin(job, context, () => handler(job, context));
+    if (begin === undefined) return handler;
+    // The worker can read only the source of the wrapper.
+    if (readsBullProperty(handler)) warnOfBullProperty(plan.connection.store, plan.queueName);
+    return (job, context) => begin(job, context, () => handler(job, context));
   };
   const all = [...plan.handlers].map(([job, handler]) => [job, wrap(handler)] as const);
   const forTheRest = all.find(([job]) => job === ANY_JOB)?.[1];

@@ -2,6 +2,7 @@ import { CancelJob, RateLimited, Snooze, StepUsageError } from '@holdfast/contra
 import { describedValue } from '@holdfast/contract/rules';
 import { isCausedByAbort } from '../../errors/handler-errors.js';
 import { toJobError } from '../../errors/job-error.js';
+import { withLazySignal } from '../../runtime/lazy-signal.js';
 import type { StepRun, StepTransaction } from '../step.js';
 import { afterFailure, type StepPolicy } from '../step-policy.js';
 import { hasEnded, type StepRecord, type StoredValue } from '../storage/step-records.js';
@@ -20,25 +21,6 @@ export interface CallbackStep {
   readonly called: CalledStep;
   readonly key: string;
   readonly policy: StepPolicy;
-}
-
-/** A class, because an object literal with a getter is slow to create. */
-class CallbackArgument implements StepRun {
-  readonly key: string;
-  readonly cursor: unknown;
-  readonly checkpoint: StepRun['checkpoint'];
-  readonly #call: CallbackCall;
-
-  constructor(call: CallbackCall, key: string, cursor: unknown, checkpoint: StepRun['checkpoint']) {
-    this.#call = call;
-    this.key = key;
-    this.cursor = cursor;
-    this.checkpoint = checkpoint;
-  }
-
-  get signal(): AbortSignal {
-    return this.#call.signal;
-  }
 }
 
 /** Makes one attempt of a `run` or a `transaction`, and records how it ended. */
@@ -67,7 +49,7 @@ export class CallbackAttempts {
       await this.#backend.checkpoint(name, encoded).catch(this.#tracker.interrupt);
       this.#tracker.throwIfAborted();
     };
-    const run = new CallbackArgument(call, target.key, cursor, checkpoint);
+    const run: StepRun = withLazySignal({ key: target.key, cursor, checkpoint }, () => call);
     let result: unknown;
     try {
       result = await this.#call(target, step, call, () => callback(run));
