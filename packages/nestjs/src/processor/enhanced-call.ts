@@ -10,6 +10,7 @@ import {
   NestContainer,
 } from '@nestjs/core';
 import { BODY, type Enhancers, PARAMETERS } from '../nest-metadata.js';
+import { untilAbandoned, withoutAbortedRetries } from './aborted-observables.js';
 import { awaitedFilters, type FiltersCreator } from './awaited-filters.js';
 import { attemptsOfCall, type Call, HOLDFAST_CONTEXT } from './job-arguments.js';
 import { lastValueOf } from './last-value.js';
@@ -62,8 +63,14 @@ export function creatorInModule(creator: ExternalContextCreator, moduleKey: stri
   own.getContextModuleKey = () => moduleKey;
   own.transformToResult = async (result) => lastValueOf(result);
   const parts = creator as unknown as CreatorParts; // the fields are private only at compile time
-  const intercept: CreatorParts['interceptorsConsumer']['intercept'] = (all, args, instance, method, next, type) =>
-    parts.interceptorsConsumer.intercept(all, args, instance, method, () => innerCall(args as Call, next), type);
+  const intercept: CreatorParts['interceptorsConsumer']['intercept'] = (all, args, instance, method, next, type) => {
+    const call = args as Call;
+    const handle = (): unknown => innerCall(call, async () => untilAbandoned(await next(), ...call));
+    if (all.length === 0) return handle();
+    return withoutAbortedRetries(call[1], handle, (guarded) =>
+      parts.interceptorsConsumer.intercept(all, args, instance, method, guarded, type),
+    );
+  };
   const tryActivate: CreatorParts['guardsConsumer']['tryActivate'] = (guards, args, ...rest) =>
     guardEachJob(args, (attempt) => parts.guardsConsumer.tryActivate(guards, attempt, ...rest));
   return Object.assign(own, {

@@ -4,6 +4,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../connection/connection.js';
 import { type Enhancers, enhancerClassesOf, enhancersOf } from '../nest-metadata.js';
+import { untilAbandoned } from './aborted-observables.js';
 import { creatorInModule, creatorOfOwnEnhancers, enhancedCall } from './enhanced-call.js';
 import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';
@@ -75,13 +76,15 @@ export class ProcessorCalls {
       withGlobals ? this.#withGlobals : creatorOfOwnEnhancers(this.#modules),
       processor.moduleKey,
     );
+    const plainCall = async (target: Methods, job: Job, context: JobContext): Promise<unknown> =>
+      lastValueOf(untilAbandoned(await methodOf(target).call(target, job, context), job, context));
     if (instance !== undefined) {
       if (!isPlain) return enhancedCall(creator, instance, name, methodOf(instance), enhancers, id);
-      return async (job, context) => lastValueOf(await methodOf(instance).call(instance, job, context));
+      return (job, context) => plainCall(instance, job, context);
     }
     return async (job, context, scope) => {
       const created = await processor.instanceFor(scope);
-      if (isPlain) return lastValueOf(await methodOf(created).call(created, job, context));
+      if (isPlain) return plainCall(created, job, context);
       return enhancedCall(
         creator,
         created,

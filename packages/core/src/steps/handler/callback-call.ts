@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { StepTimeoutError } from '@holdfast/contract';
 import { withoutFrames } from '../../errors/job-error.js';
+import { listenForAbort } from '../../runtime/abort-listener.js';
 import type { StepPolicy } from '../step-policy.js';
 import type { CallbackTimeout, StepBackend } from './step-backend.js';
 import { type CalledStep, StepScope } from './step-scope.js';
@@ -12,7 +13,10 @@ interface JobContext {
 /** What RxJS itself checks to recognize an Observable. */
 interface Observable {
   lift(): unknown;
-  subscribe(observer: Record<'next' | 'error' | 'complete', (value: unknown) => void>): { unsubscribe(): void };
+  subscribe(observer: Record<'next' | 'error' | 'complete', (value: unknown) => void>): {
+    add(teardown: () => void): void;
+    unsubscribe(): void;
+  };
 }
 
 const currentCall = new AsyncLocalStorage<CallbackCall>();
@@ -91,14 +95,25 @@ export class CallbackCall extends StepScope {
     for (const listener of this.#onTimeout.splice(0)) listener(this.timeout);
   }
 
+  /** Unsubscribes at the step's timeout or the job's cancellation. After other aborts, a late result is recorded. */
   #lastValueOf(observable: Observable): Promise<unknown> {
     this.throwIfTimedOut();
+    const { signal } = this.#context;
+    const isCancelled = (): boolean => signal.reason?.reason === 'cancelled';
+    if (isCancelled()) throw signal.reason;
     return new Promise((resolve, reject) => {
       let last: unknown;
       const next = (value: unknown): void => {
         last = value;
       };
       const subscription = observable.subscribe({ next, error: reject, complete: () => resolve(last) });
+      const onAbort = (): void => {
+        if (!isCancelled()) return;
+        reject(signal.reason);
+        subscription.unsubscribe();
+      };
+      // Any number of parallel steps can listen to their own signals without a warning from Node.
+      subscription.add(listenForAbort(this.signal, onAbort));
       this.#onTimeout.push(() => subscription.unsubscribe());
     });
   }

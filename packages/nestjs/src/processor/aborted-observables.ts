@@ -1,0 +1,54 @@
+import { type JobAbortedError } from '@holdfast/contract';
+import { type JobContext, type StepContext } from '@holdfast/core';
+import { type CallContext, listenForAbort } from '@holdfast/core/internal';
+import { combineLatest, isObservable, mergeMap, NEVER, Observable, Subject, takeUntil, throwError } from 'rxjs';
+import { attemptsOfCall, type Call } from './job-arguments.js';
+
+/** An interceptor that retries an aborted call more often than this is taken to retry without limit. */
+const ABORTED_RETRIES_MAX = 10;
+
+/**
+ * Unsubscribes from a handler's Observable once its result cannot count for any of its jobs, and fails it with the
+ * reason of the abort. Returns other values unchanged.
+ */
+export function untilAbandoned(result: unknown, jobs: Call[0], context: JobContext): unknown {
+  if (!isObservable(result)) return result;
+  // The handler of a chunk may have taken jobs out of its array.
+  const all = Array.isArray(jobs) ? [...(context as CallContext).jobsInOrder()] : jobs;
+  const reasons = combineLatest(attemptsOfCall(all, context).map(([, own]) => abandoned(own as StepContext)));
+  return result.pipe(takeUntil(reasons.pipe(mergeMap(([reason]) => throwError(() => reason)))));
+}
+
+/**
+ * Keeps an interceptor's `retry()` from calling an aborted handler again. The first retries fail, so that outer
+ * interceptors still see the error. Then the interceptors are unsubscribed, which frees the slot.
+ */
+export async function withoutAbortedRetries(
+  context: JobContext,
+  handle: () => unknown,
+  intercept: (handle: () => unknown) => unknown,
+): Promise<unknown> {
+  const stop = new Subject<never>();
+  let calls = 0;
+  let abortedRetries = 0;
+  const result = await intercept(() => {
+    if (calls++ === 0 || !context.signal.aborted) return handle();
+    if (++abortedRetries <= ABORTED_RETRIES_MAX) return Promise.reject(context.signal.reason);
+    stop.error(context.signal.reason);
+    return Promise.resolve(NEVER);
+  });
+  return isObservable(result) ? result.pipe(takeUntil(stop)) : result;
+}
+
+function abandoned({ signal, defer }: StepContext): Observable<JobAbortedError> {
+  return new Observable((subscriber) => {
+    const onAbort = (): void => {
+      const error: JobAbortedError = signal.reason;
+      // After these, a result counts until the run ends. An earlier error would let `catchError` complete the job.
+      if (error.reason === 'timeout' || error.reason === 'shutdown') defer(() => subscriber.next(error));
+      else subscriber.next(error);
+    };
+    if (signal.aborted) onAbort();
+    return listenForAbort(signal, onAbort);
+  });
+}
