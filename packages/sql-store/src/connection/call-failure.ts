@@ -33,8 +33,9 @@ export class LockTimeoutError extends StoreFailedError {
 }
 
 const SERVER_FULL_CODES: readonly unknown[] = ['53300', 'ER_CON_COUNT_ERROR'];
-/** The limits of a MySQL user and of PgBouncer have no specific code. */
-const SERVER_FULL_MESSAGE = /'max_user_connections'|^no more connections allowed|^client connections exceeded/;
+/** The limits of a MySQL user, of PgBouncer and of Supabase's pooler have no specific code. */
+const SERVER_FULL_MESSAGE =
+  /'max_user_connections'|^no more connections allowed|^client connections exceeded|max client(s| connections) reached/i;
 
 /** Whether a driver failed to connect because of a limit on connections. */
 export function isServerFull(error: unknown): boolean {
