@@ -30,6 +30,8 @@ export interface SqlStoreParts<Transaction> {
   readonly truncatedError?: () => Error;
   /** Mistakes in the setup, which `health()` reports. */
   readonly warnings?: readonly string[];
+  /** Called first when the store closes, so that calls stop waiting for a full server. */
+  readonly beginClosing?: () => void;
   /** Resolves when no query is in flight on the pool. */
   readonly idle: () => Promise<void>;
   readonly ends: () => Promise<void>;

@@ -291,6 +291,7 @@ export class StoreRuntime<Transaction> {
    * @param calls waits for the calls in flight
    */
   async close(calls: () => Promise<unknown>): Promise<void> {
+    this.#parts.beginClosing?.();
     const waits = this.waiting.endAll();
     this.events.end();
     this.callers.stop();

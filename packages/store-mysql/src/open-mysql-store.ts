@@ -156,6 +156,7 @@ async function openChecked(options: CheckedOptions, environment: Environment): P
         threadRenewal: () => options.threadRenewal(schema.qualify('hf.lease'), schema.qualify(environment.now.text)),
         truncatedError: () => damageError(plan, 'truncated'),
         warnings: warning === undefined ? [] : [warning],
+        beginClosing: () => database.beginClosing(),
         idle: () => database.idle(),
         ends,
       });

@@ -181,6 +181,7 @@ async function begin(
     transactions: new PostgresTransactions(database, new Calls(schema, features.inTransactions)),
     threadRenewal: options.threadRenewal,
     truncatedError: () => damageError(options, 'truncated'),
+    beginClosing: () => database.beginClosing(),
     idle: () => database.idle(),
     ends,
   });

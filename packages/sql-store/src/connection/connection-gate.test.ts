@@ -85,3 +85,27 @@ it('waits for a first connection until callTimeoutMs, and then fails all calls t
   await later;
   expect(await peakOf(gate, 8, 1000)).toBe(8);
 });
+
+it.each([0, 700])('stops waiting at close for a server that takes %i ms to reject a connection', async (rejectMs) => {
+  const [gate, { call }, failed] = [newGate(), fullServer(0), vi.fn()];
+  const connect = () => new Promise((resolve) => setTimeout(resolve, rejectMs)).then(call(0));
+  for (let index = 0; index < 10; index++) gate.run(connect).catch(failed);
+  await vi.advanceTimersByTimeAsync(1000);
+  gate.beginClosing();
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(failed).toHaveBeenCalledTimes(10);
+  await expect(gate.run(connect)).rejects.toThrow('Too many connections');
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+it('serves all calls at close if a full server soon allows one connection', async () => {
+  const [gate, { server, call }] = [newGate(), fullServer(0)];
+  const all = Promise.all(Array.from({ length: 80 }, (_, index) => gate.run(call(index))));
+  await vi.advanceTimersByTimeAsync(4000);
+  gate.beginClosing();
+  await vi.advanceTimersByTimeAsync(1000);
+  server.free = 1;
+  await vi.advanceTimersByTimeAsync(9000);
+  expect(server.served).toHaveLength(80);
+  await all;
+});

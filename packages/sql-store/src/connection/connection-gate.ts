@@ -12,6 +12,8 @@ const BURST_CALLS = 20;
 const SHRINK_AFTER_MS = 10_000;
 /** After the server has rejected a connection, the store makes do with the open ones for this long. */
 const FULL_MS = 5000;
+/** A closing store stops waiting for a full server once no call has been served for this long. */
+const CLOSING_WAIT_MS = 2000;
 const WARNING_INTERVAL_MS = 600_000;
 const IDLE_CHECK_MS = 2;
 
@@ -47,6 +49,8 @@ export class ConnectionGate {
   #admitted = 0;
   #shrinkAtMs = 0;
   #warnAtMs = 0;
+  /** Finite once the store is closing. */
+  #giveUpAtMs = Number.POSITIVE_INFINITY;
   #full: { readonly error: StoreFailedError; readonly untilMs: number } | undefined;
   #growing: NodeJS.Timeout | undefined;
 
@@ -60,9 +64,12 @@ export class ConnectionGate {
     this.#shrinkIfDue(sinceMs);
     for (const order = this.#calls++; ; ) {
       if (this.#inUse < this.#limit) this.#peak = Math.max(this.#peak, ++this.#inUse);
+      else if (this.#full !== undefined && this.#hasGivenUp) throw this.#full.error;
       else await this.#wait(order, sinceMs);
       try {
-        return await call();
+        const result = await call();
+        if (Number.isFinite(this.#giveUpAtMs)) this.beginClosing();
+        return result;
       } catch (error) {
         if (!(error instanceof StoreFailedError && error.outcome === 'rejected' && isServerFull(error.cause)))
           throw error;
@@ -74,9 +81,18 @@ export class ConnectionGate {
     }
   }
 
+  /** Shortens the wait for a full server. Calls still wait for a connection that another call is using. */
+  beginClosing(): void {
+    this.#giveUpAtMs = realTime.monotonicMs() + CLOSING_WAIT_MS;
+  }
+
   /** Resolves when no call is in flight. It checks from a timer, so it also waits for a call that follows another. */
   async idle(): Promise<void> {
     while (this.#inUse > 0) await new Promise((resolve) => realTime.setTimeout(resolve, IDLE_CHECK_MS).unref());
+  }
+
+  get #hasGivenUp(): boolean {
+    return this.#inUse === 0 && realTime.monotonicMs() >= this.#giveUpAtMs;
   }
 
   /** A call that is repeated keeps its place. */
@@ -95,7 +111,7 @@ export class ConnectionGate {
       if (this.#full !== undefined && nowMs < this.#full.untilMs) {
         this.#rejectOverdue(nowMs, this.#full.error);
         // Other clients need the server's free connections more than a store whose calls are being served.
-        if (!isMoving || this.#limit < CONNECTIONS_MIN) this.#limit++;
+        if (nowMs < this.#giveUpAtMs && (!isMoving || this.#limit < CONNECTIONS_MIN)) this.#limit++;
       } else if (!isMoving || this.#admitted + this.#waiting.length >= BURST_CALLS) {
         this.#limit = this.#inUse + this.#waiting.length;
       }
@@ -117,7 +133,8 @@ export class ConnectionGate {
 
   #rejectOverdue(nowMs: number, error: StoreFailedError): void {
     const { callTimeoutMs, reached } = this.#options;
-    const overdue = this.#waiting.findLastIndex(({ sinceMs }) => nowMs - sinceMs >= callTimeoutMs) + 1;
+    const waitMs = this.#hasGivenUp ? 0 : callTimeoutMs;
+    const overdue = this.#waiting.findLastIndex(({ sinceMs }) => nowMs - sinceMs >= waitMs) + 1;
     if (overdue > 0) reached(error.cause);
     for (const { reject } of this.#waiting.splice(0, overdue)) reject(error);
   }

@@ -183,6 +183,10 @@ export class Database implements SqlDatabase {
     return { now, random, rows: (query) => this.runSql(query) };
   }
 
+  beginClosing(): void {
+    this.#gate.beginClosing();
+  }
+
   idle(): Promise<void> {
     return this.#gate.idle();
   }

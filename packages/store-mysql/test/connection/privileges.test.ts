@@ -90,6 +90,6 @@ databaseTest('calls wait for the open connections of a user with a limit', async
   await asUser(harness, async (user, connectionString) => {
     await harness.query(`grant all on ${harness.schema}.* to ${user}`);
     await harness.query(`alter user ${user} with max_user_connections ${USER_CONNECTIONS}`);
-    await checkFullServer(harness, Object.assign(new URL(connectionString), { pathname: '/' }).href);
+    await checkFullServer(harness, Object.assign(new URL(connectionString), { pathname: '/' }).href, 3306);
   });
 });

@@ -161,6 +161,10 @@ export class Database implements Queries {
     );
   }
 
+  beginClosing(): void {
+    this.#gate.beginClosing();
+  }
+
   idle(): Promise<void> {
     return this.#gate.idle();
   }

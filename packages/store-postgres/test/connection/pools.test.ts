@@ -28,7 +28,7 @@ databaseTest('calls wait for the open connections of a full server', async (harn
   await harness.query(`create role ${schema} login password 'secret' connection limit ${USER_CONNECTIONS};
     create schema ${schema} authorization ${schema}`);
   const url = Object.assign(new URL(harness.url), { username: schema, password: 'secret' });
-  await checkFullServer(harness, url.href).finally(() =>
+  await checkFullServer(harness, url.href, 5432).finally(() =>
     harness.query(`drop owned by ${schema} cascade; drop role ${schema}`),
   );
 });

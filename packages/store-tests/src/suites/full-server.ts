@@ -1,4 +1,5 @@
 import { expect, vi } from 'vitest';
+import { TcpProxy } from '../network/tcp-proxy.js';
 import type { SqlStoreHarness } from './harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -10,6 +11,7 @@ export const USER_CONNECTIONS = 3;
 export async function checkFullServer<Transaction>(
   harness: SqlStoreHarness<Transaction>,
   connectionString: string,
+  usualPort: number,
 ): Promise<void> {
   const logger = { log: vi.fn(), warn: vi.fn() };
   const store = await harness.open({ connectionString, connectionsMax: 10, logger });
@@ -22,4 +24,25 @@ export async function checkFullServer<Transaction>(
   expect(store.health()).toMatchObject({ status: 'open', reopened: 0 });
   expect(logger.warn.mock.calls.filter(([line]) => line.includes('connectionsMax'))).toHaveLength(1);
   await store.close();
+  await checkClosing(harness, connectionString, usualPort);
+}
+
+/** A store that has lost its connections to other processes fails its waiting calls when it closes. */
+async function checkClosing(harness: SqlStoreHarness<unknown>, connectionString: string, port: number): Promise<void> {
+  const { proxy, url } = await TcpProxy.before(connectionString, port);
+  const options = { connectionString, connectionsMax: 1, session: false, logger: { log() {}, warn() {} } };
+  try {
+    const store = await harness.open({ ...options, connectionString: url });
+    proxy.down();
+    const others = await Promise.all(Array.from({ length: USER_CONNECTIONS }, () => harness.open(options)));
+    proxy.up();
+    const failed = vi.fn();
+    store.enqueue([JOB]).catch(failed);
+    await store.close();
+    await Promise.all(others.map((other) => other.close()));
+    const message = expect.stringMatching(/too many connections|max_user_connections/);
+    expect(failed.mock.calls).toMatchObject([[{ outcome: 'rejected', message }]]);
+  } finally {
+    await proxy.close();
+  }
 }
