@@ -32,8 +32,9 @@ export class IdleConnections<Connection> {
   async take(): Promise<Connection> {
     const { take, close } = this.#options;
     for (;;) {
+      const startedAtMs = realTime.monotonicMs();
       const connection = await retryIfBlocked(take);
-      if (await this.#responds(connection)) return connection;
+      if (await this.#responds(connection, startedAtMs)) return connection;
       close(connection);
     }
   }
@@ -43,11 +44,18 @@ export class IdleConnections<Connection> {
     this.#usedAtMs.set(this.#options.sameOf(connection), atMs);
   }
 
+  /** When the latest handshake, ping or statement began. A blocked process may have read its response much later. */
+  usedAtMs(connection: Connection): number | undefined {
+    return this.#usedAtMs.get(this.#options.sameOf(connection));
+  }
+
   /** A new connection needs no ping, because it has just completed its handshake. */
-  async #responds(connection: Connection): Promise<boolean> {
-    const { sameOf, ask, pingAfterMs = PING_AFTER_MS } = this.#options;
-    const usedAtMs = this.#usedAtMs.get(sameOf(connection));
+  async #responds(connection: Connection, requestedAtMs: number): Promise<boolean> {
+    const { ask, pingAfterMs = PING_AFTER_MS } = this.#options;
+    const usedAtMs = this.usedAtMs(connection);
+    if (usedAtMs === undefined) this.used(connection, requestedAtMs);
     if (usedAtMs === undefined || realTime.monotonicMs() - usedAtMs < pingAfterMs) return true;
+    this.used(connection);
     return withTimeout(PING_TIMEOUT_MS, ask(connection)).then(
       () => true,
       () => false,

@@ -9,7 +9,7 @@ const LATE_MS = 20;
 const EXTENSION_MS = 1000;
 const SAMPLE_MS = 100;
 /** Limits extensions and retries, so that a process that is always blocked still notices an outage. */
-const BLOCKS_MAX = 3;
+export const BLOCKS_MAX = 3;
 
 /**
  * Rejects if `query` does not settle within `ms`. A driver's own timeout starts only when a query is sent, so one that

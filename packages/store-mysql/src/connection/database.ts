@@ -86,7 +86,7 @@ export class Database implements SqlDatabase {
     scan: (...values) => this.connected((rows) => scanJobs({ ...this.#options.environment, rows }, ...values)),
     sizes: (numbers) => jobSizes(this.latest, numbers),
     details: (numbers) =>
-      this.begun(BEGIN.snapshot, (rows) => jobDetails({ ...this.#options.environment, rows }, numbers)),
+      this.begun(BEGIN.snapshot, (rows) => jobDetails({ ...this.#options.environment, rows }, numbers), this.#idleMs),
   };
 
   constructor(options: DatabaseOptions) {
@@ -167,14 +167,18 @@ export class Database implements SqlDatabase {
     });
   }
 
-  /** Runs `work` in a transaction that is started by the statements in `begin`, which also set its timeouts. */
+  /**
+   * Runs `work` in a transaction that is started by the statements in `begin`, which also set its timeouts.
+   * @param idleMs `work` is repeated if the connection is lost after a block of this length; 0 means never
+   */
   begun<Result>(
     begin: readonly string[],
     work: (runSql: StatementContext['rows']) => Promise<Result>,
+    idleMs = 0,
   ): Promise<Result> {
     const run = (checkout: Checkout) =>
       this.#inTransaction(checkout, begin, (pipeline) => work((query) => pipeline.run(query)));
-    return this.#withRetries(() => this.#connected('open', run, 0));
+    return this.#withRetries(() => this.#connected('open', run, idleMs));
   }
 
   /** Reads the latest committed data on a pool connection, outside any transaction's snapshot. */
@@ -288,7 +292,8 @@ export class Database implements SqlDatabase {
       throw callFailure(error, 'unsent', location, mysqlErrors);
     }
     const ping = () => this.#send(connection, 'select 1');
-    const progress = new CallProgress(phase, { idleMs, callTimeoutMs, ping, isLost });
+    const idleSinceMs = this.#connections.usedAtMs(connection);
+    const progress = new CallProgress(phase, { idleMs, idleSinceMs, callTimeoutMs, ping, isLost });
     try {
       const result = await work({ connection, progress });
       this.#connections.used(connection, progress.sentAtMs);

@@ -1,5 +1,5 @@
 import { followFakeTimers } from '@holdfast/contract/internal';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Database } from '../../src/connection/database.js';
 import { MysqlLink } from '../../src/connection/session-link.js';
 import { REAL_ENVIRONMENT } from '../../src/open-mysql-store.js';
@@ -53,6 +53,31 @@ it('replaces a connection that died while idle', async () => {
   await call;
   expect(server.closed).toBe(1);
   expect(server.sent.filter((sql) => sql === 'select 1')).toHaveLength(1);
+});
+
+const CALLS = {
+  statement: (database: Database) => database.run('time', []),
+  transaction: (database: Database) => database.transaction((queries) => queries.run('time', [])),
+  snapshot: (database: Database) => database.batchReads.details([1]),
+};
+
+describe.each(['handshake', 'ping'])('if the server closes a connection during a block after its %s', (step) => {
+  it.each(Object.entries(CALLS))('a %s uses another', async (_, call) => {
+    const server = new SilentServer();
+    const database = new Database({ ...COMMON, pool: server, isOwnPool: true, reached: () => {} });
+    if (step === 'ping') await call(database);
+    vi.advanceTimersByTime(60_000);
+    const query = vi.fn().mockRejectedValue(new Error('read ECONNRESET'));
+    const connection = { ...(await server.getConnection()), query };
+    const block = async () => vi.advanceTimersByTime(60_000);
+    if (step === 'ping') query.mockImplementationOnce(block);
+    vi.spyOn(server, 'getConnection').mockImplementationOnce(async () => {
+      if (step === 'handshake') await block();
+      return connection;
+    });
+    await call(database);
+    expect(server.closed).toBe(1);
+  });
 });
 
 it('an unresponsive session connection is reported lost, and all its queries are rejected', async () => {
