@@ -12,10 +12,11 @@ import {
   type SqlConnectionOptions,
   type SqlStoreOptions,
   withFakeTicksRunning,
+  withTimeout,
 } from '@holdfast/sql-store';
 import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-store/internal';
 import mysql from 'mysql2/promise';
-import { isTlsUnsupported } from './connection/database-errors.js';
+import { isTlsUnsupported, mysqlErrors } from './connection/database-errors.js';
 import { sessionTimeouts } from './connection/idle-timeouts.js';
 import type { MysqlPool } from './connection/pool.js';
 import { type PoolConfig, poolConfig, renewalModule } from './connection/pool-config.js';
@@ -144,17 +145,35 @@ function driverPool(
   const own = { connectionLimit, charset: 'utf8mb4_unicode_ci', enableKeepAlive: true };
   const pool = mysql.createPool({ connectTimeout: connectTimeoutMs, multipleStatements: true, ...config, ...own });
   const sockets = new PoolSockets();
+  const unconfigured = new WeakSet<object>();
   pool.pool.on('connection', (connection) => {
     // The pool listens only for the first error of a connection. A second one without a listener would end the process.
     connection.on('error', () => {});
     if ('stream' in connection) sockets.add(connection.stream as Duplex);
     // Set per connection, because in the pool options the URL would override a `false`.
     Object.assign(connection.config, DRIVER_OPTIONS);
-    // These are queued ahead of the connection's first query, which reports any connection error.
-    for (const setting of [...SETTINGS, sessionTimeouts(callTimeoutMs)]) connection.query(setting, () => {});
+    unconfigured.add(connection);
   });
-  const getConnection = () => acquireWithTimeout(Math.max(connectTimeoutMs, callTimeoutMs), pool.getConnection());
+  const getConnection = async () => {
+    const connection = await acquireWithTimeout(Math.max(connectTimeoutMs, callTimeoutMs), pool.getConnection());
+    if (unconfigured.delete(connection.connection)) await configure(connection, callTimeoutMs);
+    return connection;
+  };
   return { pool: { getConnection }, end: () => sockets.closeAfter(pool.end()) };
+}
+
+/** Calls wait for this. The driver would send a statement that is queued behind it even after a long block. */
+async function configure(connection: mysql.PoolConnection, callTimeoutMs: number): Promise<void> {
+  for (const setting of [...SETTINGS, sessionTimeouts(callTimeoutMs)]) {
+    try {
+      await withTimeout(callTimeoutMs, connection.query(setting));
+    } catch (error) {
+      // A proxy may not support every setting.
+      if (mysqlErrors.isRefusal(error)) continue;
+      connection.destroy();
+      throw error;
+    }
+  }
 }
 
 function providedPool(pool: MysqlPool, waitMs: number) {
