@@ -107,7 +107,8 @@ import type { SettleCall } from './leases/settlement.js';
 import type { SqlStoreParts } from './store-parts.js';
 import { StoreRuntime } from './store-runtime.js';
 
-const PROVIDED_POOL = 'A thread would renew the leases if the store had a connectionString instead of your pool.';
+const CUSTOM_CONNECTION =
+  'A thread would renew the leases if the store had a connectionString, or a pool without a wrapper, custom client or stream.';
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
 export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<Transaction>, LimitStore {
@@ -380,7 +381,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   threadRenewal(): ThreadRenewal | undefined {
     if (this.#closing !== undefined) return undefined;
     try {
-      return this.#threadRenewal?.() ?? { problem: PROVIDED_POOL };
+      return this.#threadRenewal?.() ?? { problem: CUSTOM_CONNECTION };
     } catch (error) {
       // For example, a certificate file is missing.
       return { problem: `No thread can connect to renew the leases (${reasonOf(error)}).` };

@@ -24,7 +24,7 @@ export interface SqlStoreParts<Transaction> {
   /** `undefined` with `session: false`. */
   readonly link: SessionLink | undefined;
   readonly transactions: CallerTransactions<Transaction>;
-  /** How a thread renews leases. Returns `undefined` if the store uses the application's pool. */
+  /** How a thread renews leases. Returns `undefined` if only the application's own code can connect. */
   readonly threadRenewal?: () => RenewalModule | undefined;
   /** The error for a store without its id, which only truncating the tables removes. */
   readonly truncatedError?: () => Error;

@@ -19,7 +19,7 @@ import mysql from 'mysql2/promise';
 import { isTlsUnsupported, mysqlErrors } from './connection/database-errors.js';
 import { sessionTimeouts } from './connection/idle-timeouts.js';
 import type { MysqlPool } from './connection/pool.js';
-import { type PoolConfig, poolConfig, renewalModule } from './connection/pool-config.js';
+import { optionsOf, type PoolConfig, poolConfig, renewalModule } from './connection/pool-config.js';
 
 /** How to reach the server: a URL, `mysql2` options or a `mysql2/promise` pool. `schema` names a database on it. */
 export type MysqlConnection = SqlConnectionOptions<MysqlPool>;
@@ -95,7 +95,10 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
     location: pool === undefined ? config.location : '(provided pool)',
     logger: loggerOf(options),
     isOwnPool: pool === undefined,
-    threadRenewal: (table, now) => (pool === undefined ? renewalModule({ ...config, table, now }) : undefined),
+    threadRenewal: (table, now) => {
+      const driverOptions = pool === undefined ? config.options : optionsOf(pool);
+      return driverOptions && renewalModule({ ...config, options: driverOptions, table, now });
+    },
     pool: (connectionsMax) =>
       withFakeTicksRunning<MysqlPool>(
         pool === undefined ? ownPool(config, connectionsMax, checked) : providedPool(pool, checked.callTimeoutMs),

@@ -15,7 +15,7 @@ import { loggerOf, SQL_OPTION_KINDS, type StoreLogger } from '@holdfast/sql-stor
 import pg from 'pg';
 import { ignoreErrorEvents } from './connection/error-events.js';
 import type { PostgresPool } from './connection/pool.js';
-import { poolConfig, renewalModule } from './connection/pool-config.js';
+import { poolConfig, poolRenewal, renewalModule } from './connection/pool-config.js';
 
 /** How to reach the database: a URL, `pg` options or an existing pool. */
 export type PostgresConnection = SqlConnectionOptions<PostgresPool>;
@@ -74,7 +74,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
     waitForDatabaseMs,
     logger: loggerOf(options),
     isOwnPool: pool === undefined,
-    threadRenewal: () => (pool === undefined ? renewalModule(config(), schema) : undefined),
+    threadRenewal: pool === undefined ? () => renewalModule(config(), schema) : poolRenewal(pool, schema),
     pool: (connectionsMax, isSession) =>
       withFakeTicksRunning<PostgresPool>(
         pool === undefined

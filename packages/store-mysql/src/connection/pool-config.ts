@@ -4,6 +4,7 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { inWords, type RenewalModule } from '@holdfast/contract/internal';
 import { type SqlConnectionOptions, TlsRequest, URL_HINT } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
+import type { MysqlPool } from './pool.js';
 import type { RenewalData } from './renew-leases.js';
 
 export interface PoolConfig {
@@ -15,6 +16,12 @@ export interface PoolConfig {
 }
 
 const LOOPBACK = ['127.0.0.1', '::1'];
+/** The options that a thread needs to connect. Others can be functions, or fields that the driver would warn about. */
+const CONNECT_OPTIONS = new Set([
+  ...['uri', 'host', 'port', 'socketPath', 'localAddress', 'database', 'ssl', 'flags', 'compress', 'connectAttributes'],
+  ...['user', 'password', 'password1', 'password2', 'password3', 'passwordSha1', 'charset', 'charsetNumber'],
+  ...['authPlugins', 'authSwitchHandler', 'insecureAuth', 'enableCleartextPlugin'],
+]);
 
 /**
  * Builds the `mysql2` options, with TLS in the only form that the driver understands.
@@ -40,7 +47,16 @@ export function poolConfig(given: SqlConnectionOptions<unknown>): PoolConfig {
   };
 }
 
-export function renewalModule(data: RenewalData): RenewalModule {
+/** Returns the options of a pool as the driver has parsed them, or `undefined` for a wrapper that hides them. */
+export function optionsOf({ pool }: MysqlPool): mysql.PoolOptions | undefined {
+  return (pool?.config as { connectionConfig?: mysql.PoolOptions } | undefined)?.connectionConfig;
+}
+
+/** Returns `undefined` if a custom stream decides how to connect. */
+export function renewalModule(given: RenewalData): RenewalModule | undefined {
+  if (given.options.stream) return undefined;
+  const options = Object.fromEntries(Object.entries(given.options).filter(([name]) => CONNECT_OPTIONS.has(name)));
+  const data: RenewalData = { ...given, options };
   // The path is the same from the source, the build and the CommonJS bundle.
   return { base: import.meta.url, path: '../../dist/connection/renew-leases.js', data };
 }
@@ -61,8 +77,7 @@ function sslOf(tls: TlsRequest, { uri, host }: mysql.PoolOptions): mysql.SslOpti
 /** `mysql2` has one profile, and expands it when a pool is created. A pool opens no connection until it is used. */
 function profile(name: string): ConnectionOptions | undefined {
   if (name !== 'Amazon RDS') return undefined;
-  const { config } = mysql.createPool({ ssl: name }).pool;
-  return (config as { connectionConfig?: { ssl: ConnectionOptions } }).connectionConfig?.ssl;
+  return optionsOf(mysql.createPool({ ssl: name }))?.ssl as ConnectionOptions | undefined;
 }
 
 function locationOf({ uri, host = '127.0.0.1', port = 3306, database = '', socketPath }: mysql.PoolOptions): string {

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests';
-import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases } from '@holdfast/store-tests/leases';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases, checkThreadCanRenew } from '@holdfast/store-tests/leases';
+import mysql from 'mysql2/promise';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { type MysqlConnection, migrateMysqlStore, openMysqlStore } from '../../src/index.js';
 import { movableMysqlStore } from '../../src/moving.js';
 import { NO_SERVER, PrivateServer } from '../harness/private-server.js';
@@ -84,6 +85,13 @@ describe('a server with a certificate for its host name', () => {
   it('renews leases from a thread', { timeout: COMPUTING_TIMEOUT_MS }, () =>
     checkThreadRenewal('ssl-mode=VERIFY_IDENTITY&ssl-ca=DIR/server.crt'),
   );
+
+  it("renews leases with the CA of the application's pool", async () => {
+    const pool = mysql.createPool({ uri: url(''), ssl: { ca: readFileSync(path('server.crt')) } });
+    onTestFinished(() => pool.end());
+    const store = await openMysqlStore({ pool, schema: 'computing' });
+    await checkThreadCanRenew(store).finally(() => store.close());
+  });
 
   it('sends a client certificate', async () => {
     await server?.query('create user client@localhost require x509; grant all on *.* to client@localhost');

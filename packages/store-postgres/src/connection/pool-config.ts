@@ -1,6 +1,7 @@
+import { EventEmitter } from 'node:events';
 import type { RenewalModule } from '@holdfast/contract/internal';
 import { type SqlConnectionOptions, type TlsParameters, TlsRequest } from '@holdfast/sql-store';
-import type pg from 'pg';
+import pg from 'pg';
 import { type RenewalData, skipHostCheck } from './renew-leases.js';
 
 const PARAMETERS: TlsParameters = {
@@ -24,10 +25,47 @@ export function poolConfig(options: SqlConnectionOptions<unknown>): () => pg.Cli
   return () => ({ ...config, ...tlsConfig(tls) });
 }
 
-export function renewalModule(config: pg.ClientConfig, schema: string): RenewalModule {
-  const { checkServerIdentity, ...ssl } = typeof config.ssl === 'object' ? config.ssl : {};
-  const skipsHostCheck = checkServerIdentity === skipHostCheck;
-  const data: RenewalData = { schema, config: skipsHostCheck ? { ...config, ssl } : config, skipsHostCheck };
+/** What a `pg.Pool` connects with. A wrapper may have none of it. */
+interface PoolSettings {
+  readonly options?: pg.PoolConfig;
+  /** It can belong to another copy of `pg`. */
+  readonly Client?: new (
+    config: pg.ClientConfig,
+  ) => object;
+  readonly totalCount?: number;
+}
+
+/** Returns a function that describes how a thread connects like the application's pool, if it can. */
+export function poolRenewal(pool: PoolSettings, schema: string): () => RenewalModule | undefined {
+  let hasConnected = false;
+  return () => {
+    const { options = {}, Client, totalCount } = pool;
+    // Without an address, `pg` uses its defaults. They are right only for a pool that opens its own connections.
+    hasConnected ||= Client !== undefined && Boolean(totalCount);
+    const hasAddress = options.connectionString || (options.host && options.database);
+    return hasAddress || hasConnected ? renewalModule(options, schema, Client) : undefined;
+  };
+}
+
+/** Returns `undefined` if a custom stream or a subclass of the driver's client decides how to connect. */
+export function renewalModule(
+  options: pg.PoolConfig,
+  schema: string,
+  Client: PoolSettings['Client'] = options.Client ?? pg.Client,
+): RenewalModule | undefined {
+  if (options.stream || Object.getPrototypeOf(Client.prototype) !== EventEmitter.prototype) return undefined;
+  // A client applies the environment and `pg.defaults`, and omits functions such as `types`. It does not connect yet.
+  const { connectionParameters: resolved }: { connectionParameters?: pg.ClientConfig } = new Client(options);
+  if (resolved === undefined) return undefined;
+  // `pg` hides the password and the key from a spread.
+  const { password, ssl, application_name = 'holdfast' } = resolved;
+  const tls = ssl && typeof ssl === 'object' ? { ...ssl, key: ssl.key } : undefined;
+  const skipsHostCheck = tls?.checkServerIdentity === skipHostCheck;
+  if (skipsHostCheck) delete tls.checkServerIdentity;
+  const { enableChannelBinding, scramMaxIterations } = options as pg.PoolConfig & { scramMaxIterations?: number };
+  const authentication = { password, enableChannelBinding, scramMaxIterations };
+  const config = { ...resolved, ...authentication, ssl: tls ?? Boolean(ssl), application_name };
+  const data: RenewalData = { schema, config, skipsHostCheck };
   // The path is the same from the source, the build and the CommonJS bundle.
   return { base: import.meta.url, path: '../../dist/connection/renew-leases.js', data };
 }

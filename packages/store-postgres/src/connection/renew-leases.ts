@@ -25,7 +25,6 @@ export function skipHostCheck(): undefined {
 
 export const renewLeases: RenewLeases<RenewalData> = async ({ schema, config, skipsHostCheck }, held, timeoutMs) => {
   const client = new pg.Client({
-    application_name: 'holdfast',
     ...config,
     // A copy, because `pg` hides the key in the object that it is given.
     ...(typeof config.ssl === 'object' && {

@@ -3,8 +3,9 @@ import { chown, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StoreOpenError } from '@holdfast/contract';
 import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests';
-import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases } from '@holdfast/store-tests/leases';
-import { afterAll, beforeEach, expect, it } from 'vitest';
+import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases, checkThreadCanRenew } from '@holdfast/store-tests/leases';
+import pg from 'pg';
+import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { migratePostgresStore, openPostgresStore, type PostgresConnection } from '../../src/index.js';
 import { movablePostgresStore } from '../../src/moving.js';
 import { type Identity, NO_CLUSTER, PrivateCluster } from '../harness/private-cluster.js';
@@ -104,6 +105,14 @@ it('renews leases from a thread with verify-ca and a client certificate', {
   const options = { connectionString, ssl: { cert: pem('client.crt'), key: pem('client.key') }, sweepMs: 100 };
   const store = await openPostgresStore(options);
   await checkComputingKeepsLeases(store, workerOpening(options)).finally(() => store.close());
+});
+
+it("renews leases with the client certificate of the application's pool", async () => {
+  const ssl = { ca: pem('server.crt'), cert: pem('client.crt'), key: readFileSync(path('client.key')) };
+  const pool = new pg.Pool({ connectionString: url('', 'localhost', 'template1'), ssl });
+  onTestFinished(() => pool.end());
+  const store = await openPostgresStore({ pool });
+  await checkThreadCanRenew(store).finally(() => store.close());
 });
 
 it.for(['', 'sslmode=disable', 'ssl=false'])('connects in plain text with ?%s', async (query) => {

@@ -1,2 +1,2 @@
 export { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases } from './computing-worker.js';
-export { exerciseThreadRenewal } from './sql-leases.js';
+export { checkThreadCanRenew, exerciseThreadRenewal } from './sql-leases.js';

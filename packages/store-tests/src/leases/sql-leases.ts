@@ -1,3 +1,4 @@
+import type { JobStore } from '@holdfast/contract';
 import { type HeldLeases, type RenewalModule, type RenewLeases, threadRenewalOf } from '@holdfast/contract/internal';
 import { parseToken } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
@@ -53,10 +54,8 @@ async function checkRenewal<Transaction>(harness: SqlStoreHarness<Transaction>):
     await lease(worker.toUpperCase()),
   ] as const;
   const [known, long, locked] = jobs;
-  const { path, base, data } = threadRenewalOf(store) as RenewalModule;
-  const { renewLeases }: { renewLeases: RenewLeases<unknown> } = await import(new URL(path, base).href);
   const minutesAfter = async (held: Pick<HeldLeases, 'tokens' | 'claimedWithinMs'>) => {
-    await renewLeases(structuredClone(data), [{ worker, leaseMs: 10 * MINUTE_MS, ...held }], 10_000);
+    await renewLikeThread(store, { worker, leaseMs: 10 * MINUTE_MS, ...held });
     const details = await Promise.all(jobs.map(({ id }) => store.job(id)));
     return details.map((job) => Math.round((job?.lease?.remainingMs ?? 0) / MINUTE_MS));
   };
@@ -70,4 +69,25 @@ async function checkRenewal<Transaction>(harness: SqlStoreHarness<Transaction>):
     await rollback();
   }
   expect(await minutesAfter({ tokens: [], claimedWithinMs: MINUTE_MS })).toEqual([10, 60, 10, 10, 1]);
+}
+
+/** Checks that the options which the store passes to a thread are enough to renew a lease. */
+export async function checkThreadCanRenew(store: JobStore): Promise<void> {
+  await store.enqueue([JOB]);
+  const { id, token } = (await store.claim({ queues: [JOB.queue], limit: 1, leaseMs: MINUTE_MS, worker: 'one' }))[0]!;
+  await renewLikeThread(store, {
+    worker: 'one',
+    leaseMs: 10 * MINUTE_MS,
+    tokens: [parseToken(token)],
+    claimedWithinMs: 0,
+  });
+  expect((await store.job(id))?.lease?.remainingMs).toBeGreaterThan(MINUTE_MS);
+}
+
+async function renewLikeThread(store: object, held: HeldLeases): Promise<void> {
+  const renewal = threadRenewalOf(store);
+  expect(renewal).not.toHaveProperty('problem');
+  const { path, base, data } = renewal as RenewalModule;
+  const { renewLeases }: { renewLeases: RenewLeases<unknown> } = await import(new URL(path, base).href);
+  await renewLeases(structuredClone(data), [held], 10_000);
 }
