@@ -34,7 +34,9 @@ export class HandlerStarts {
   readonly #clock: Clock;
   readonly #runs: Iterable<RunningJob>;
   readonly #quickNames = new Set<string>();
-  #waiting: Start[] = [];
+  #queue: Start[] = [];
+  /** The position of the first item that has not started. `shift` would measurably slow down short jobs. */
+  #next = 0;
   #starting: Promise<void> | undefined;
   /** Present if the handlers that started last have blocked the event loop. Monotonic time. */
   #block: { readonly fromMs: number; readonly toMs: number } | undefined;
@@ -45,15 +47,16 @@ export class HandlerStarts {
   }
 
   add(start: Start): void {
-    this.#waiting.push(start);
+    this.#queue.push(start);
     // Deferred, so that the other jobs of the claim are added first.
     this.pending ??= Promise.resolve().then(() => this.#startAll());
   }
 
   /** Takes out the matching runs that have not started. */
   withdraw(matches: (run: RunningJob) => boolean): RunningJob[] {
-    const withdrawn = new Set(this.#waiting.flatMap(({ run }) => run ?? []).filter(matches));
-    this.#waiting = this.#waiting.filter(({ run }) => run === undefined || !withdrawn.has(run));
+    const waiting = this.#queue.splice(this.#next);
+    const withdrawn = new Set(waiting.flatMap(({ run }) => run ?? []).filter(matches));
+    this.#queue.push(...waiting.filter(({ run }) => run === undefined || !withdrawn.has(run)));
     return [...withdrawn];
   }
 
@@ -63,19 +66,25 @@ export class HandlerStarts {
     else void this.#starting.then(callback);
   };
 
+  get #hasWaiting(): boolean {
+    return this.#next < this.#queue.length;
+  }
+
   async #startAll(): Promise<void> {
-    while (this.#waiting.length > 0) {
+    while (this.#hasWaiting) {
       if (!this.#mustWait()) this.#starting = this.#startUntilBlocked();
       await (this.#starting ?? pause(this.#clock, 1));
       this.#starting = undefined;
     }
+    this.#queue = [];
+    this.#next = 0;
     this.pending = undefined;
   }
 
   async #startUntilBlocked(): Promise<void> {
     const fromMs = this.#clock.monotonicMs();
     let toMs = fromMs;
-    while (this.#waiting.length > 0 && toMs - fromMs < BLOCK_MS) {
+    while (this.#hasWaiting && toMs - fromMs < BLOCK_MS) {
       const batchAtMs = toMs;
       const { count, lastName } = this.#startBatch(batchAtMs, fromMs + BLOCK_MS);
       await afterMicrotasks();
@@ -90,10 +99,10 @@ export class HandlerStarts {
   /** Starts handlers until the time is up, or one is not known to be quick. At least one must be waiting. */
   #startBatch(fromMs: number, untilMs: number): { count: number; lastName: string } {
     for (let count = 1, nowMs = fromMs; ; count++) {
-      const { name, call } = this.#waiting.shift()!;
+      const { name, call } = this.#queue[this.#next++]!;
       call(nowMs);
       nowMs = this.#clock.monotonicMs();
-      const isLast = this.#waiting.length === 0 || nowMs >= untilMs || !this.#quickNames.has(name);
+      const isLast = !this.#hasWaiting || nowMs >= untilMs || !this.#quickNames.has(name);
       if (isLast) return { count, lastName: name };
     }
   }
