@@ -53,7 +53,9 @@ export function renewalModule(
   schema: string,
   Client: PoolSettings['Client'] = options.Client ?? pg.Client,
 ): RenewalModule | undefined {
-  if (options.stream || Object.getPrototypeOf(Client.prototype) !== EventEmitter.prototype) return undefined;
+  // A tracer may have replaced `pg.Client` itself with a subclass.
+  const isCustom = Client !== pg.Client && Object.getPrototypeOf(Client.prototype) !== EventEmitter.prototype;
+  if (options.stream || isCustom) return undefined;
   // A client applies the environment and `pg.defaults`, and omits functions such as `types`. It does not connect yet.
   const { connectionParameters: resolved }: { connectionParameters?: pg.ClientConfig } = new Client(options);
   if (resolved === undefined) return undefined;
