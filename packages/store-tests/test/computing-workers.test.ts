@@ -9,6 +9,7 @@ import {
   checkComputingKeepsLeases,
   checkStoppedLosesLeases,
 } from '../src/leases/computing-worker.js';
+import { checkDeploymentsDelayNoJob } from '../src/leases/deployments.js';
 
 function sharedLog({ onTestFinished }) {
   const root = mkdtempSync(join(tmpdir(), 'holdfast-leases-'));
@@ -42,6 +43,11 @@ describe.concurrent('a process that computes, and does not own the log,', { time
   it('loses its leases on time once it is frozen', async (context) => {
     const { open, opening } = sharedLog(context);
     await checkStoppedLosesLeases(await open(), opening, (worker) => worker.process.kill('SIGSTOP'));
+  });
+
+  it('delays no healthy job if two deployments end it without shutdown hooks', async (context) => {
+    const { open, opening } = sharedLog(context);
+    await checkDeploymentsDelayNoJob(await open(), opening);
   });
 
   it('loses its leases in an endless loop', async (context) => {

@@ -7,12 +7,12 @@ import type { WorkerOpening } from '../proof/proof.js';
 import { WorkerProcess } from '../proof/worker-process.js';
 
 /** The built file, even if this module runs from its source. */
-const PROGRAM = new URL('../../dist/leases/computing-program.js', import.meta.url);
+export const PROGRAM = new URL('../../dist/leases/computing-program.js', import.meta.url);
 const JOB = { queue: 'reports', name: 'render', payload: '{}', maxAttempts: 1 };
 const JOBS = 3;
 /** Half of it is enough for a thread to load a driver and connect on a busy machine. */
 const LEASE_MS = 6000;
-const WITHIN = { timeout: 30_000, interval: 50 };
+export const WITHIN = { timeout: 30_000, interval: 50 };
 
 export const COMPUTING_TIMEOUT_MS = 3 * WITHIN.timeout;
 

@@ -6,6 +6,7 @@ import { TcpProxy } from '../network/tcp-proxy.js';
 import type { WorkerOpening } from '../proof/proof.js';
 import type { SqlStoreHarness } from '../suites/harness.js';
 import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases, checkStoppedLosesLeases } from './computing-worker.js';
+import { checkDeploymentsDelayNoJob } from './deployments.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const MINUTE_MS = 60_000;
@@ -34,6 +35,10 @@ export function exerciseThreadRenewal<Transaction, Harness extends SqlStoreHarne
     await checkStoppedLosesLeases(store, suite.opening(harness, url), () => proxy.swallow()).finally(() =>
       proxy.close(),
     );
+  });
+
+  test('two deployments without shutdown hooks delay no healthy job', async (harness) => {
+    await checkDeploymentsDelayNoJob(await harness.open({ sweepMs: 100 }), suite.opening(harness, harness.url));
   });
 
   test("a renewal takes only the worker's own leases, waits for no lock and shortens nothing", checkRenewal);

@@ -73,7 +73,8 @@ export class Process {
     };
     const handler = async (job: Job, context: StepContext) => {
       await begin([job], () => context).catch(onError);
-      await handle(context).catch((error) => {
+      // Applications pass copies of the context to their services.
+      await handle({ ...context }).catch((error) => {
         if (error instanceof AssertionError) onError(error);
         throw error;
       });
