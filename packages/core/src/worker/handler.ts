@@ -55,7 +55,7 @@ export interface JobContext {
   /**
    * Extends the lease to at least `leaseMs` milliseconds from now (default: the worker's `leaseMs`), and never shortens
    * it. The worker renews leases automatically, also while the event loop is blocked. Await this only before a block
-   * of more than ten leases, or of more than one if the store uses your own pool.
+   * of more than ten leases, or of more than one if no thread can connect to the store, as with a password function.
    * @throws JobAbortedError if the attempt is over, for example because the lease was lost or the closing worker
    *   released the job
    */
