@@ -196,7 +196,7 @@ export class ClaimLoop {
    * process that is about to run out of memory.
    */
   get #mustPoll(): boolean {
-    return this.#parts.suspects.isOneRunning && this.#parts.plan.store.capabilities.kind === 'log';
+    return this.#parts.suspects.isTurnTaken && this.#parts.plan.store.capabilities.kind === 'log';
   }
 
   get #half(): number {
@@ -231,7 +231,7 @@ export class ClaimLoop {
         signal,
         ...lanes.namesOf(demand),
       });
-      startable = jobs.some(suspects.isSuspect) && !stopped.aborted ? await suspects.screen(jobs, handBack) : jobs;
+      startable = jobs.some(suspects.needsScreening) && !stopped.aborted ? await suspects.screen(jobs, handBack) : jobs;
     } finally {
       this.#requested -= limit;
     }

@@ -1,3 +1,4 @@
+import { Snooze } from '@holdfast/contract';
 import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -236,5 +237,34 @@ describe('waiting suspects', () => {
     await start({ store: storeView(store, { runNow: () => Promise.reject(new Error('no')) }), handler: brief });
     await clock.advance(4005);
     expect(await statesOf(ids)).toEqual(Array(3).fill('completed'));
+  });
+});
+
+describe('beside jobs that have crashed twice and have attempts left, a suspect', () => {
+  async function startAll(options = {}) {
+    const [suspect] = await add(1, ['crash', 'crash']);
+    const others = await add(2, ['crash', 'crash'], { queue: 'mail', maxAttempts: 5 });
+    await start({ queue: ['pdf', 'mail'], ...options });
+    return { suspect, others };
+  }
+
+  it('starts as soon as they have ended', async () => {
+    const { suspect, others } = await startAll();
+    expect([...running.keys()]).toEqual(others);
+    for (const id of others) {
+      expect(running.has(suspect)).toBe(false);
+      running.get(id)();
+      await settled();
+    }
+    expect([...running.keys()]).toEqual([suspect]);
+  });
+
+  it.each([
+    ['run for long', handler],
+    ['keep snoozing', () => pause(clock, 700).then(() => Promise.reject(new Snooze(0)))],
+  ])('waits for less than 40 seconds if they %s', async (_, other) => {
+    const { suspect } = await startAll({ handler: (job) => (job.queue === 'mail' ? other(job) : handler(job)) });
+    await clock.advance(40_000);
+    expect(running.has(suspect)).toBe(true);
   });
 });

@@ -8,6 +8,12 @@ import type { WorkerPlan } from './worker-options.js';
 
 /** A suspect that runs this long lets the next one start, because it may run for days or wait for that very job. */
 const TURN_MS_MAX = 600_000;
+/**
+ * A job with attempts left never waits, but after this many crashes it may be their cause. Suspects give such jobs a
+ * head start, at most once in `TURN_MS_MAX`.
+ */
+const CRASHES_MIN = 2;
+const HEAD_START_MS = 30_000;
 /** Waiting suspects become due this far apart, because a crash during the claim of one costs it an attempt. */
 const SPACING_MS_MIN = 2000;
 const SPACING_MS_MAX = 30_000;
@@ -30,10 +36,12 @@ interface Wait {
   readonly stored: Promise<unknown>;
 }
 
-/** The one suspect that may run in this process, in any worker of the store. */
+/** Shared by all of the store's workers in this process. */
 const turnOf = perStore(() => ({
-  token: undefined as LeaseToken | undefined,
+  /** The running jobs that suspects wait for, and until when. */
+  holders: new Map<LeaseToken, number>(),
   takenAtMs: 0,
+  headStartAtMs: Number.NEGATIVE_INFINITY,
   /** The suspects that this process has released, in the order in which they first had to wait. */
   waiting: new Map<JobId, Wait>(),
   /** When the last of them is due. */
@@ -56,25 +64,26 @@ export class CrashSuspects {
     this.#turn = turnOf(plan.store);
   }
 
-  get isOneRunning(): boolean {
-    const { token, takenAtMs } = this.#turn;
-    return token !== undefined && this.#plan.clock.monotonicMs() - takenAtMs < TURN_MS_MAX;
+  /** Whether a suspect would have to wait. */
+  get isTurnTaken(): boolean {
+    for (const untilMs of this.#turn.holders.values()) if (this.#plan.clock.monotonicMs() < untilMs) return true;
+    return false;
   }
 
-  /** Calls the listener before a suspect starts in any worker of the store. @returns a function that removes it */
+  /** Calls the listener before a job takes the turn in any worker of the store. @returns a function that removes it */
   onStart(listener: () => void): () => void {
     return this.#turn.taken.add(listener);
   }
 
-  /** Most crashes are deployments, so a job waits for others only if one more crash would make it dead. */
-  readonly isSuspect = (job: LeasedJob): boolean => job.crashes !== undefined && job.attempt === job.maxAttempts;
+  readonly needsScreening = (job: LeasedJob): boolean => isSuspect(job) || mayCauseCrashes(job);
 
   /** Releases the suspects that must wait, and returns the jobs that may start. Never rejects. */
   async screen(jobs: readonly LeasedJob[], handBack: HandBack): Promise<LeasedJob[]> {
     const { store, clock, leaseMs } = this.#plan;
-    const next = this.isOneRunning ? undefined : jobs.find(this.isSuspect);
-    if (next !== undefined) this.#takeTurn(next);
-    const waits = (job: LeasedJob): boolean => job !== next && this.isSuspect(job);
+    this.#giveHeadStart(jobs.filter(mayCauseCrashes));
+    const next = this.isTurnTaken ? undefined : jobs.find(isSuspect);
+    if (next !== undefined) this.#start(next);
+    const waits = (job: LeasedJob): boolean => job !== next && isSuspect(job);
     const calls = jobs.filter(waits).map((job) => this.#postpone(job, handBack));
     // The response shows that the store has also received what the listeners of `onStart` sent.
     if (next !== undefined) calls.push(Promise.resolve(store.job?.(next.id)));
@@ -85,17 +94,31 @@ export class CrashSuspects {
 
   /** Call this when any job leaves the worker. */
   ended(token: LeaseToken): void {
-    if (token !== this.#turn.token) return;
-    this.#turn.token = undefined;
-    void this.#wakeUntilOneStarts();
+    const { holders } = this.#turn;
+    if (holders.size > 0 && holders.delete(token) && !this.isTurnTaken) void this.#wakeUntilOneStarts();
   }
 
-  #takeTurn({ id, queue, name, token, attempt }: LeasedJob): void {
+  #giveHeadStart(jobs: readonly LeasedJob[]): void {
+    if (jobs.length === 0) return;
     const turn = this.#turn;
-    turn.token = token;
-    turn.takenAtMs = this.#plan.clock.monotonicMs();
-    turn.waiting.delete(id);
+    const nowMs = this.#plan.clock.monotonicMs();
+    if (nowMs - turn.headStartAtMs >= TURN_MS_MAX) turn.headStartAtMs = nowMs;
+    const restMs = turn.headStartAtMs + HEAD_START_MS - nowMs;
+    if (restMs > 0) this.#takeTurn(jobs, restMs);
+  }
+
+  #takeTurn(jobs: readonly LeasedJob[], forMs: number): void {
+    const turn = this.#turn;
+    const nowMs = this.#plan.clock.monotonicMs();
+    if (!this.isTurnTaken) turn.takenAtMs = nowMs;
+    for (const { token } of jobs) turn.holders.set(token, nowMs + forMs);
     turn.taken.emit();
+  }
+
+  #start(suspect: LeasedJob): void {
+    const { id, queue, name, attempt } = suspect;
+    this.#turn.waiting.delete(id);
+    this.#takeTurn([suspect], TURN_MS_MAX);
     warnOnce(
       this.#plan.store,
       'crash suspects',
@@ -163,4 +186,13 @@ export class CrashSuspects {
     const outcome = await store.runNow?.({ ids: [id], ...(plan && { asOf: plan.asOf }) }, { actor: STEPS_ACTOR });
     return outcome?.done === 1;
   }
+}
+
+/** Most crashes are deployments, so a job waits for others only if one more crash would make it dead. */
+function isSuspect({ crashes, attempt, maxAttempts }: LeasedJob): boolean {
+  return crashes !== undefined && attempt === maxAttempts;
+}
+
+function mayCauseCrashes(job: LeasedJob): boolean {
+  return (job.crashes ?? 0) >= CRASHES_MIN && !isSuspect(job);
 }
