@@ -36,7 +36,7 @@ export type { AroundStep } from './steps/handler/step-backend.js';
 export { JobRetry } from './steps/retry/job-retry.js';
 export { stepRuns } from './steps/step-runs.js';
 export type { CallContext } from './worker/chunk-context.js';
-export { handlerCallOf } from './worker/handler-context.js';
+export { handlerCallOf, runOf } from './worker/handler-context.js';
 export { checkedChunk, checkedConcurrency, checkedNewConcurrency } from './worker/handler-plan.js';
 export { GATEWAY_BACKOFF } from './worker/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';

@@ -1,6 +1,6 @@
 import 'reflect-metadata';
 import { Scope, UseInterceptors } from '@nestjs/common';
-import { catchError, finalize, of, retry, Subject } from 'rxjs';
+import { catchError, defer, finalize, firstValueFrom, of, retry, Subject } from 'rxjs';
 import { describe, expect, it, vi } from 'vitest';
 import { startApp } from '../../test/start-app.js';
 import { getQueueToken, HoldfastModule, OnJobEvent, Process, Processor } from '../index.js';
@@ -86,4 +86,14 @@ describe('an interceptor cannot complete a job whose Observable is unsubscribed'
     await app.close();
     expect([source.observed, events]).toEqual([false, ['released']]);
   });
+});
+
+it('an Observable that a handler returns after its attempt has ended is not subscribed to', async () => {
+  const effect = vi.fn(() => of(1));
+  const through = (source) => firstValueFrom(source).then(() => defer(effect));
+  const { ids, source, reaches, runNext } = await start({ processor: { timeoutMs: 50 }, through });
+  await reaches(ids[0], 'dead');
+  source.next(0);
+  await runNext();
+  expect(effect).not.toHaveBeenCalled();
 });

@@ -1,6 +1,6 @@
 import { type JobAbortedError } from '@holdfast/contract';
 import { type JobContext, type StepContext } from '@holdfast/core';
-import { type CallContext, listenForAbort } from '@holdfast/core/internal';
+import { type CallContext, listenForAbort, runOf } from '@holdfast/core/internal';
 import { combineLatest, isObservable, mergeMap, NEVER, Observable, Subject, takeUntil, throwError } from 'rxjs';
 import { attemptsOfCall, type Call } from './job-arguments.js';
 
@@ -40,12 +40,14 @@ export async function withoutAbortedRetries(
   return isObservable(result) ? result.pipe(takeUntil(stop)) : result;
 }
 
-function abandoned({ signal, defer }: StepContext): Observable<JobAbortedError> {
+function abandoned(context: StepContext): Observable<JobAbortedError> {
+  const { signal, defer } = context;
   return new Observable((subscriber) => {
     const onAbort = (): void => {
       const error: JobAbortedError = signal.reason;
       // After these, a result counts until the run ends. An earlier error would let `catchError` complete the job.
-      if (error.reason === 'timeout' || error.reason === 'shutdown') defer(() => subscriber.next(error));
+      const isGraceful = error.reason === 'timeout' || error.reason === 'shutdown';
+      if (isGraceful && runOf(context)?.working) defer(() => subscriber.next(error));
       else subscriber.next(error);
     };
     if (signal.aborted) onAbort();
