@@ -12,7 +12,7 @@ export const BULL_PROPERTY_HINT =
 const PROPERTY = `(?:${[...BULL_PROPERTIES].join('|')})\\b`;
 /** A destructuring pattern, up to one of the properties at its top level. */
 const PATTERN = `\\{(?:[^{}]*,)?\\s*${PROPERTY}`;
-const COMMENT = /\/\*[\s\S]*?\*\/|\s\/\/.*/g;
+const COMMENT_OR_STRING = /\/\*[\s\S]*?\*\/|\s\/\/.*|'[^'\n]*'|"[^"\n]*"/g;
 const FIRST_PARAMETER = /^(?:async\s+)?([\w$]+)\s*=>|^[^(]*\(\s*([\w$]+)/;
 
 export function warnOfBullProperty(store: object, queue: string): void {
@@ -20,12 +20,12 @@ export function warnOfBullProperty(store: object, queue: string): void {
   warnOnce(store, 'BullMQ properties', `${problem} ${BULL_PROPERTY_HINT}`);
 }
 
-/** Whether the source of a handler reads one of `BULL_PROPERTIES` from its first parameter. */
-export function readsBullProperty(handler: unknown): boolean {
+/** Whether the source of a handler reads one of `BULL_PROPERTIES` from `parameter`, by default its first. */
+export function readsBullProperty(handler: unknown, parameter?: string): boolean {
   if (typeof handler !== 'function') return false;
-  const source = Function.prototype.toString.call(handler).replace(COMMENT, '');
+  const source = Function.prototype.toString.call(handler).replace(COMMENT_OR_STRING, '');
   const [, bare, inParentheses] = FIRST_PARAMETER.exec(source) ?? [];
-  const job = (bare ?? inParentheses)?.replaceAll('$', '\\$');
+  const job = (parameter ?? bare ?? inParentheses)?.replaceAll('$', '\\$');
   if (job === undefined) return new RegExp(`^[^(]*\\(\\s*${PATTERN}`).test(source);
   const member = `(?<![\\w$]|[^.]\\.)${job}\\??\\.${PROPERTY}`;
   const destructured = `${PATTERN}[^{}]*\\}\\s*=\\s*${job}[;,\\r\\n]`;

@@ -48,6 +48,7 @@ it.each([
   ['(job) => { const { id, data: mail } = job; }', 1],
   ['(job) => { const { data } = job.payload; }', 0],
   ['(job) => job.payload.data ?? job.payload.job.data ?? job.database ?? myjob.data', 0],
+  ['(job) => log("job.data")', 0],
   ['({ payload: data }) => data', 0],
   ['({ payload: { id, data } }) => data', 0],
   ['() => legacy.getJob().then((job) => job.data)', 0],

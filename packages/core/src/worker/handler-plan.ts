@@ -72,7 +72,7 @@ export function planHandlers<Jobs extends object>(
     handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName,
     chunks,
     concurrencyByName,
-    hasBullHandler: [...byName.values(), fallback].some(readsBullProperty),
+    hasBullHandler: [...byName.values(), fallback].some((handler) => readsBullProperty(handler)),
   };
 }
 

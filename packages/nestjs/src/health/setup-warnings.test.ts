@@ -10,6 +10,7 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { storeIn } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
 import {
+  CurrentJob,
   HoldfastHealth,
   HoldfastModule,
   JobContext,
@@ -204,10 +205,16 @@ describe('decorators', () => {
       forward(@Payload() event) {
         return event.data;
       }
+
+      @Process('retry')
+      retry(@Payload() _, @CurrentJob() job) {
+        return job.opts;
+      }
     }
     expect(await warningsOf([Ported])).toEqual([
       expect.stringMatching(/^Ported\.process reads data.*job\.payload/),
       expect.stringMatching(/^Ported\.send reads data/),
+      expect.stringMatching(/^Ported\.retry reads data/),
     ]);
   });
 

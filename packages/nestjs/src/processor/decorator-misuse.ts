@@ -53,8 +53,8 @@ function* ofHandler({ prototype }: Type<Methods>, name: string): Iterable<string
   }
   const isHandler = jobs.length > 0 || (name === 'process' && prototype instanceof WorkerHost);
   // With parameter decorators, the first parameter may be a payload that has these properties.
-  const takesJob = isHandler && !Reflect.hasMetadata(PARAMETERS, prototype.constructor, name);
-  if (takesJob && readsBullProperty(prototype[name])) {
+  const parameter = Reflect.hasMetadata(PARAMETERS, prototype.constructor, name) ? 'job' : undefined;
+  if (isHandler && readsBullProperty(prototype[name], parameter)) {
     yield `reads data, opts or attemptsMade from its job. ${BULL_PROPERTY_HINT}`;
   }
   if (jobs.length > 0 && TAKES_DONE.test(String(prototype[name]))) {
