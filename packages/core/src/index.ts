@@ -63,7 +63,8 @@ export type { DeclaredSettings } from './settings/declared-settings.js';
 export { createDeclaredSettings } from './settings/start-settings.js';
 export { createWorker, type StartWorkerOptions, startWorker, Worker } from './start-worker.js';
 export type { Step, StepOptions, StepRun, StepTransaction } from './steps/step.js';
-export { cancelledRunsOf } from './worker/cancelled-runs.js';
+export { cancelledRunsOf } from './worker/attempts/cancelled-runs.js';
+export type { Runaway } from './worker/attempts/runaways.js';
 export type {
   ChunkContext,
   ChunkHandler,
@@ -78,8 +79,7 @@ export type {
   JobContext,
   StepContext,
   StepHandler,
-} from './worker/handler.js';
-export type { BackoffFunction, Backoffs } from './worker/named-backoff.js';
-export type { Runaway } from './worker/runaways.js';
+} from './worker/handlers/handler.js';
+export type { BackoffFunction, Backoffs } from './worker/outcomes/named-backoff.js';
 export type { JobFacts, WorkerActivity, WorkerEvent, WorkerEvents } from './worker/worker-events.js';
 export { checkedRun, type WorkerOptions } from './worker/worker-options.js';

@@ -10,7 +10,7 @@ import { runInFreshContext } from './runtime/async-context.js';
 import { callAwaited, stopWaitingForCaller } from './runtime/awaited-listeners.js';
 import { applicationClock, systemClock } from './runtime/system-clock.js';
 import { renewalThreadOf } from './runtime/system-renewal-thread.js';
-import type { Handler, StepHandlers } from './worker/handler.js';
+import type { Handler, StepHandlers } from './worker/handlers/handler.js';
 import { Worker as BaseWorker } from './worker/worker.js';
 import type { WorkerEvent, WorkerEvents } from './worker/worker-events.js';
 import type { WorkerOptions } from './worker/worker-options.js';

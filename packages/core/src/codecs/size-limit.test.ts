@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toJobError } from '../errors/job-error.js';
 import { newRow } from '../outbox/new-row.js';
 import { Queue } from '../producer/queue.js';
-import { logLineText, progressJson } from '../worker/note-text.js';
+import { logLineText, progressJson } from '../worker/attempts/note-text.js';
 import { Worker } from '../worker/worker.js';
 import { defaultCodec } from './default-codec.js';
 import { jsonCodec } from './json-codec.js';

@@ -1,7 +1,7 @@
 /** What only a worker knows. Workers of this process are asked, and others report it with their recent work. */
 import type { JobRow, JobStore, WorkerName } from '@holdfast/contract';
 import type { RunningStep } from '../steps/step-runs.js';
-import { localWorkersOf } from '../worker/ended-attempts.js';
+import { localWorkersOf } from '../worker/attempts/ended-attempts.js';
 import { FULL_NAME_MS, readRecentWork } from './recent-work.js';
 
 /** The steps of a job that have started, but may not be recorded yet. */

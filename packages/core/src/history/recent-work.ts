@@ -3,7 +3,7 @@ import type { JobError, JobId, JobStore, LeaseToken } from '@holdfast/contract';
 import { generalStep, HEARTBEATS, HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import type { RunningStep } from '../steps/step-runs.js';
-import type { FullName } from '../worker/ended-attempts.js';
+import type { FullName } from '../worker/attempts/ended-attempts.js';
 import { MINUTE_MS } from './slots.js';
 
 export const RECENT_WORK_PREFIX = 'recent/';

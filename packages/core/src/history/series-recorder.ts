@@ -2,7 +2,7 @@ import type { Clock, EntryStore, JobStore, LeasedJob } from '@holdfast/contract'
 import { expireEntries, HISTORY_NAMESPACE } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { stepRuns } from '../steps/step-runs.js';
-import type { Outcome } from '../worker/outcome.js';
+import type { Outcome } from '../worker/outcomes/outcome.js';
 import { addValue, newDistribution } from './distribution.js';
 import {
   type Cursor,

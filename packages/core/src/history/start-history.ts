@@ -13,7 +13,7 @@ import { checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { endsWithin } from '../runtime/delays.js';
 import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
 import { systemClock } from '../runtime/system-clock.js';
-import { endedAttemptsOf } from '../worker/ended-attempts.js';
+import { endedAttemptsOf } from '../worker/attempts/ended-attempts.js';
 import { publishMaxAge, readMaxAge } from './history-table.js';
 import { IncidentRecorder } from './incidents/incident-recorder.js';
 import type { LocalHistory } from './read-intervals.js';

@@ -1,7 +1,7 @@
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import type { Job, JobContext } from '../worker/handler.js';
-import { LostResult } from '../worker/outcome.js';
+import type { Job, JobContext } from '../worker/handlers/handler.js';
+import { LostResult } from '../worker/outcomes/outcome.js';
 import { HandlerIsolate } from './handler-isolate.js';
 import type { FromIsolate, ToIsolate } from './isolate-messages.js';
 

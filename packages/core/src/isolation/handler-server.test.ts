@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import type { Job } from '../worker/handler.js';
+import type { Job } from '../worker/handlers/handler.js';
 import { serveHandlers } from './handler-server.js';
 
 const MODULE = 'data:text/javascript,export default (_, { signal, extend }) => ({ signal, extending: extend() })';

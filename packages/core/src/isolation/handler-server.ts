@@ -9,8 +9,8 @@ import { readsBullProperty, warnOfBullProperty } from '../options/bull-leftovers
 import { runInFreshContext } from '../runtime/async-context.js';
 import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
-import { Cleanups } from '../worker/cleanups.js';
-import type { StepContext, StepHandler } from '../worker/handler.js';
+import { Cleanups } from '../worker/attempts/cleanups.js';
+import type { StepContext, StepHandler } from '../worker/handlers/handler.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
 import { IsolateNotes } from './isolate-notes.js';
 import { remoteBackend } from './isolated-steps.js';

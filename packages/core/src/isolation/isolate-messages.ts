@@ -2,7 +2,7 @@ import type { AbortReason, Hold, JobError } from '@holdfast/contract';
 import type { Codes } from '../errors/job-error.js';
 import type { FlowReads } from '../flows/flow-context.js';
 import type { StepBackend } from '../steps/handler/step-backend.js';
-import type { Job, JobContext } from '../worker/handler.js';
+import type { Job, JobContext } from '../worker/handlers/handler.js';
 
 /** The startup data of an isolate. */
 export interface IsolateStart {

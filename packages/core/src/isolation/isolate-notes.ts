@@ -1,6 +1,6 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { logLineText, progressJson } from '../worker/note-text.js';
+import { logLineText, progressJson } from '../worker/attempts/note-text.js';
 import type { Notes, Thrown } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';
 

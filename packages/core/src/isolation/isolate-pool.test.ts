@@ -1,6 +1,6 @@
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import type { Job, JobContext } from '../worker/handler.js';
+import type { Job, JobContext } from '../worker/handlers/handler.js';
 import type { FromIsolate, ToIsolate } from './isolate-messages.js';
 import { IsolatePool } from './isolate-pool.js';
 

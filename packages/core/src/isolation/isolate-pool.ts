@@ -1,5 +1,5 @@
 import { endsWithin } from '../runtime/delays.js';
-import type { FlowContext, Handler, Job } from '../worker/handler.js';
+import type { FlowContext, Handler, Job } from '../worker/handlers/handler.js';
 import { HandlerIsolate, type HandlerIsolateOptions } from './handler-isolate.js';
 
 /** An isolate is stopped after being idle for this long. */

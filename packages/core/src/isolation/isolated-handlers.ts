@@ -4,7 +4,7 @@ import { type Clock, InvalidArgumentError } from '@holdfast/contract';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { threadEntry } from '../runtime/thread-entry.js';
-import type { Handler } from '../worker/handler.js';
+import type { Handler } from '../worker/handlers/handler.js';
 import { IsolatePool } from './isolate-pool.js';
 import { processIsolates } from './process-isolate.js';
 import { threadIsolates } from './thread-isolate.js';

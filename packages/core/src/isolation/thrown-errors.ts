@@ -9,7 +9,7 @@ import {
 import { readOr } from '../errors/error-cause.js';
 import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
 import { codesOf, fromJobError, toJobError } from '../errors/job-error.js';
-import { holdOf } from '../worker/outcome.js';
+import { holdOf } from '../worker/outcomes/outcome.js';
 import type { Thrown, ThrownClass } from './isolate-messages.js';
 
 /** Converts any thrown value to plain data. Never throws. */

@@ -22,9 +22,9 @@ import { Emitter } from '../runtime/emitter.js';
 import { LruMap } from '../runtime/lru-map.js';
 import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
-import { DeathReporter } from './death-reporter.js';
-import { endedAttemptsOf } from './ended-attempts.js';
-import { type Outcome, outcomeOfThrow } from './outcome.js';
+import { endedAttemptsOf } from './attempts/ended-attempts.js';
+import { DeathReporter } from './outcomes/death-reporter.js';
+import { type Outcome, outcomeOfThrow } from './outcomes/outcome.js';
 import type { WorkerEmitter } from './worker-events.js';
 import { WorkerFlows } from './worker-flows.js';
 

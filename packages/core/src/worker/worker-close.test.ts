@@ -4,7 +4,7 @@ import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, expect, it } from 'vitest';
 import { StoreHarness } from '../../test/store-harness.js';
 import { Queue } from '../producer/queue.js';
-import type { Handler } from './handler.js';
+import type { Handler } from './handlers/handler.js';
 import { Worker } from './worker.js';
 
 let clock: VirtualClock;

@@ -4,7 +4,7 @@ import { BULL_PROPERTIES, warnOfBullProperty } from '../options/bull-leftovers.j
 import type { JobMap, JobName } from '../options/job-options.js';
 import type { Emitter } from '../runtime/emitter.js';
 import type { Writable } from '../runtime/writable.js';
-import type { Outcome } from './outcome.js';
+import type { Outcome } from './outcomes/outcome.js';
 
 /** A leased job without its payload. */
 export type JobFacts = Omit<LeasedJob, 'payload' | 'crashes'>;

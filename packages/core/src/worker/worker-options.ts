@@ -16,8 +16,8 @@ import type { JobDefaults, JobMap } from '../options/job-options.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import type { StepOptions } from '../steps/step.js';
 import { checkedRetries, checkedStepDefaults, type StepSettings } from '../steps/step-policy.js';
-import { checkedConcurrency, type HandlerOptions, type HandlerPlan, planHandlers } from './handler-plan.js';
-import type { Backoffs } from './named-backoff.js';
+import { checkedConcurrency, type HandlerOptions, type HandlerPlan, planHandlers } from './handlers/handler-plan.js';
+import type { Backoffs } from './outcomes/named-backoff.js';
 
 /** The store methods that a worker uses. */
 export type WorkerStore = Pick<

@@ -6,7 +6,7 @@ import { createCoordinator } from '../../src/coordinator/start-coordinator.js';
 import { Queue } from '../../src/producer/queue.js';
 import { Flows } from '../../src/producer/start-flows.js';
 import { startWorker } from '../../src/start-worker.js';
-import type { FlowHandler } from '../../src/worker/handler.js';
+import type { FlowHandler } from '../../src/worker/handlers/handler.js';
 
 export const BY = { actor: 'olga' };
 export const HOUR_MS = 3_600_000;

@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.js';
 
 const WORKER = 'packages/core/src/worker';
-const TESTS = `${WORKER}/chunks.test.ts`;
+const TESTS = `${WORKER}/chunks/chunks.test.ts`;
 
 export const CHUNK_MUTANTS: readonly Mutant[] = [
   {
@@ -31,7 +31,7 @@ export const CHUNK_MUTANTS: readonly Mutant[] = [
   {
     name: 'waiting-chunk-not-renewed',
     mistake: 'Leases are not renewed while a chunk fills.',
-    file: `${WORKER}/waiting-chunk.ts`,
+    file: `${WORKER}/chunks/waiting-chunk.ts`,
     text: 'this.#parts.leases.watch();',
     replacement: '',
     caughtBy: { file: TESTS, title: 'keeps its leases while it waits' },
@@ -39,7 +39,7 @@ export const CHUNK_MUTANTS: readonly Mutant[] = [
   {
     name: 'chunk-completes-omitted-job',
     mistake: 'A job that was left out of the call is completed.',
-    file: `${WORKER}/chunk-call.ts`,
+    file: `${WORKER}/chunks/chunk-call.ts`,
     text: 'if (!results.has(job)) throw run.aborted;',
     replacement: '',
     caughtBy: { file: TESTS, title: 'include a failure for a job that times out before the handler is called' },
@@ -47,7 +47,7 @@ export const CHUNK_MUTANTS: readonly Mutant[] = [
   {
     name: 'chunk-results-in-claim-order',
     mistake: 'A handler that sorts its jobs gives them the wrong outcomes.',
-    file: `${WORKER}/chunk-call.ts`,
+    file: `${WORKER}/chunks/chunk-call.ts`,
     text: 'const jobs = context.jobsInOrder();',
     replacement: 'const jobs = joined;',
     caughtBy: { file: TESTS, title: 'are separate for each job: a sorted array' },
@@ -55,7 +55,7 @@ export const CHUNK_MUTANTS: readonly Mutant[] = [
   {
     name: 'chunk-aborted-by-one-job',
     mistake: 'One cancelled job aborts its whole chunk.',
-    file: `${WORKER}/chunk-context.ts`,
+    file: `${WORKER}/chunks/chunk-context.ts`,
     text: 'this.#runs.every(',
     replacement: 'this.#runs.some(',
     caughtBy: { file: TESTS, title: 'aborts the signal of a running chunk only if it is the last one' },
@@ -63,7 +63,7 @@ export const CHUNK_MUTANTS: readonly Mutant[] = [
   {
     name: 'last-attempt-shares-chunk',
     mistake: 'A bad job uses up the last attempts of its whole chunk.',
-    file: `${WORKER}/lanes.ts`,
+    file: `${WORKER}/claiming/lanes.ts`,
     text: 'attempt >= (maxAttempts',
     replacement: 'attempt > (maxAttempts',
     caughtBy: { file: TESTS, title: 'dies alone' },

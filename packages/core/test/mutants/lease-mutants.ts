@@ -3,8 +3,8 @@ import type { Mutant } from './mutant.js';
 const WORKER = 'packages/core/src/worker';
 const THREAD = 'packages/core/src/runtime/system-renewal-entry.ts';
 const THREAD_TESTS = 'packages/core/src/runtime/system-renewal-entry.test.ts';
-const GUARD_TESTS = `${WORKER}/lease-guard.test.ts`;
-const SUSPECT_TESTS = `${WORKER}/crash-suspects.test.ts`;
+const GUARD_TESTS = `${WORKER}/leases/lease-guard.test.ts`;
+const SUSPECT_TESTS = `${WORKER}/leases/crash-suspects.test.ts`;
 
 export const LEASE_MUTANTS: readonly Mutant[] = [
   {
@@ -26,7 +26,7 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
   {
     name: 'thread-omits-finished-jobs',
     mistake: 'The thread does not renew a job whose ack is pending.',
-    file: `${WORKER}/lease-guard.ts`,
+    file: `${WORKER}/leases/lease-guard.ts`,
     text: 'run.holdsLease',
     replacement: 'run.working',
     caughtBy: { file: GUARD_TESTS, title: 'keeps the lease of a finished job until its outcome is stored' },
@@ -34,7 +34,7 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
   {
     name: 'thread-omits-unread-claim',
     mistake: 'The thread does not renew the jobs of an unread claim.',
-    file: `${WORKER}/lease-guard.ts`,
+    file: `${WORKER}/leases/lease-guard.ts`,
     text: 'claimingSinceMs() ?? atMs',
     replacement: 'atMs',
     caughtBy: { file: GUARD_TESTS, title: 'learns of each lease from its token or from the time of its claim' },
@@ -42,7 +42,7 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
   {
     name: 'failed-renewal-delays-thread',
     mistake: 'A failed renewal is reported to the thread as confirmed.',
-    file: `${WORKER}/lease-renewer.ts`,
+    file: `${WORKER}/leases/lease-renewer.ts`,
     text: 'this.#options.onError(error);',
     replacement: 'this.#options.onError(error);\n          this.#options.guard?.renewed(sentAtMs);',
     caughtBy: { file: GUARD_TESTS, title: 'becomes due if renewals fail' },
@@ -50,7 +50,7 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
   {
     name: 'thread-renewal-ignored',
     mistake: 'A job is aborted although the thread has kept its lease.',
-    file: `${WORKER}/lease-renewer.ts`,
+    file: `${WORKER}/leases/lease-renewer.ts`,
     text: 'if (guard !== undefined && guard.keptUntilMs > nowMs) return;',
     replacement: '',
     caughtBy: { file: GUARD_TESTS, title: 'keeps a job running although the store rejects a renewal' },
@@ -58,7 +58,7 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
   {
     name: 'suspect-starts-before-releases',
     mistake: 'A suspect starts while the others are still leased.',
-    file: `${WORKER}/crash-suspects.ts`,
+    file: `${WORKER}/leases/crash-suspects.ts`,
     text: 'await endsWithin(',
     replacement: 'void endsWithin(',
     caughtBy: { file: SUSPECT_TESTS, title: 'stores the releases before any job of the claim starts' },

@@ -5,29 +5,29 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lease-dropped-before-ack',
     mistake: 'Lease renewal stops when the handler returns, before the ack is stored.',
-    file: 'packages/core/src/worker/lease-renewer.ts',
+    file: 'packages/core/src/worker/leases/lease-renewer.ts',
     text: '.filter((run) => run.holdsLease)',
     replacement: '.filter((run) => run.working)',
     caughtBy: {
-      file: 'packages/core/src/worker/lease-renewer.test.ts',
+      file: 'packages/core/src/worker/leases/lease-renewer.test.ts',
       title: 'is renewed while the ack is pending',
     },
   },
   {
     name: 'late-result-settles',
     mistake: "A handler's result is sent to the store after its lease was lost.",
-    file: 'packages/core/src/worker/run-job.ts',
+    file: 'packages/core/src/worker/attempts/run-job.ts',
     text: 'if (!isOurs) {',
     replacement: 'if (false) {',
     caughtBy: {
-      file: 'packages/core/src/worker/worker-leases.test.ts',
+      file: 'packages/core/src/worker/leases/worker-leases.test.ts',
       title: 'that are lost abort the handler, and its result is not acked',
     },
   },
   {
     name: 'concurrency-exceeded',
     mistake: 'A worker claims its full concurrency regardless of the jobs already running.',
-    file: 'packages/core/src/worker/slots.ts',
+    file: 'packages/core/src/worker/claiming/slots.ts',
     text: 'this.limit) - taken,',
     replacement: 'this.limit),',
     caughtBy: {
@@ -38,7 +38,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'pending-acks-unbounded',
     mistake: 'A worker keeps claiming while the store accepts no acks.',
-    file: 'packages/core/src/worker/slots.ts',
+    file: 'packages/core/src/worker/claiming/slots.ts',
     text: '2 * this.concurrency - this.#unsettled',
     replacement: '2 * this.concurrency',
     caughtBy: {
@@ -49,44 +49,44 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lease-not-extended',
     mistake: 'A lease is never extended.',
-    file: 'packages/core/src/worker/lease-renewer.ts',
+    file: 'packages/core/src/worker/leases/lease-renewer.ts',
     text: 'if (this.#timerSet || this.#stopped) return;',
     replacement: 'if (this.#options) return;',
     caughtBy: {
-      file: 'packages/core/src/worker/worker-leases.test.ts',
+      file: 'packages/core/src/worker/leases/worker-leases.test.ts',
       title: 'are renewed in one call every third of leaseMs, however long the handler runs',
     },
   },
   {
     name: 'lease-extended-once',
     mistake: 'A lease is extended only once.',
-    file: 'packages/core/src/worker/lease-renewer.ts',
+    file: 'packages/core/src/worker/leases/lease-renewer.ts',
     text: 'this.#setTimer();\n    // Only one renewal',
     replacement: '// Only one renewal',
     caughtBy: {
-      file: 'packages/core/src/worker/worker-leases.test.ts',
+      file: 'packages/core/src/worker/leases/worker-leases.test.ts',
       title: 'are renewed in one call every third of leaseMs, however long the handler runs',
     },
   },
   {
     name: 'missed-extension',
     mistake: 'A renewal that falls due during another renewal is skipped.',
-    file: 'packages/core/src/worker/lease-renewer.ts',
+    file: 'packages/core/src/worker/leases/lease-renewer.ts',
     text: 'if (missed) this.#extendAll();',
     replacement: 'void missed;',
     caughtBy: {
-      file: 'packages/core/src/worker/worker-leases.test.ts',
+      file: 'packages/core/src/worker/leases/worker-leases.test.ts',
       title: 'are renewed again immediately if a renewal came due during the previous one',
     },
   },
   {
     name: 'lease-made-shorter',
     mistake: 'Renewal shortens a lease that the handler had extended.',
-    file: 'packages/core/src/worker/lease-renewer.ts',
+    file: 'packages/core/src/worker/leases/lease-renewer.ts',
     text: 'Math.max(this.#options.leaseMs, keptUntilMs - nowMs)',
     replacement: 'Math.max(this.#options.leaseMs, Math.min(keptUntilMs - nowMs, 0))',
     caughtBy: {
-      file: 'packages/core/src/worker/worker-leases.test.ts',
+      file: 'packages/core/src/worker/leases/worker-leases.test.ts',
       title: 'can be extended by the handler, and renewals do not shorten them',
     },
   },
@@ -104,7 +104,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'claimed-after-close',
     mistake: 'Jobs claimed during close are run.',
-    file: 'packages/core/src/worker/claim-loop.ts',
+    file: 'packages/core/src/worker/claiming/claim-loop.ts',
     text: 'if (stopped.aborted) await release(startable);\n    else {',
     replacement: 'void release;\n    {',
     caughtBy: {
@@ -115,7 +115,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'shutdown-is-failure',
     mistake: 'A handler that stops for shutdown counts as failed.',
-    file: 'packages/core/src/worker/outcome.ts',
+    file: 'packages/core/src/worker/outcomes/outcome.ts',
     text: "if (aborted.reason === 'shutdown') return { kind: 'released' };",
     replacement: '',
     caughtBy: {
@@ -126,7 +126,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'unrecoverable-retried',
     mistake: 'A job is retried after an UnrecoverableError.',
-    file: 'packages/core/src/worker/outcome.ts',
+    file: 'packages/core/src/worker/outcomes/outcome.ts',
     text: "next: isUnrecoverable(thrown) ? 'dead' : 'backoff'",
     replacement: "next: isUnrecoverable(thrown) ? 'backoff' : 'backoff'",
     caughtBy: {
@@ -148,7 +148,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'ack-not-retried',
     mistake: 'An ack that fails because the store is unavailable is not retried.',
-    file: 'packages/core/src/worker/settle-batch.ts',
+    file: 'packages/core/src/worker/outcomes/settle-batch.ts',
     text: 'if (!(error instanceof StoreFailedError)) throw error;',
     replacement: 'if (error !== StoreFailedError) throw error;',
     caughtBy: {
@@ -159,11 +159,11 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'acks-too-large-for-one-call',
     mistake: "Acks are batched beyond the store's size limit, so the whole batch is rejected.",
-    file: 'packages/core/src/worker/settle-batch.ts',
+    file: 'packages/core/src/worker/outcomes/settle-batch.ts',
     text: 'if (count > 0 && bytes > STORE_LIMITS.settleBytesMax) return count;',
     replacement: 'void bytes;',
     caughtBy: {
-      file: 'packages/core/src/worker/results.test.ts',
+      file: 'packages/core/src/worker/outcomes/results.test.ts',
       title: 'of jobs that finish together are all stored, even if they exceed the size of one call',
     },
   },

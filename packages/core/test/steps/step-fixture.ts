@@ -6,7 +6,7 @@ import type { JobOptions } from '../../src/options/job-options.js';
 import { Queue } from '../../src/producer/queue.js';
 import { type StartWorkerOptions, startWorker } from '../../src/start-worker.js';
 import type { Step } from '../../src/steps/step.js';
-import type { Job, StepContext } from '../../src/worker/handler.js';
+import type { Job, StepContext } from '../../src/worker/handlers/handler.js';
 
 export type Script = (step: Step, job: Job, context: StepContext) => unknown;
 

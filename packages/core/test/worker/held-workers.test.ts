@@ -1,7 +1,7 @@
 import { HeldWorkers, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { createWorker, Queue } from '../../src/index.js';
-import type { Handlers } from '../../src/worker/handler.js';
+import type { Handlers } from '../../src/worker/handlers/handler.js';
 
 function start(handlers: Handlers<Record<string, string>>) {
   const clock = new VirtualClock();

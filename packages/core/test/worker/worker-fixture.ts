@@ -1,7 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
 import { VirtualClock } from '@holdfast/testing';
 import { Queue } from '../../src/producer/queue.js';
-import type { Handler } from '../../src/worker/handler.js';
+import type { Handler } from '../../src/worker/handlers/handler.js';
 import { Worker } from '../../src/worker/worker.js';
 import type { WorkerEvents } from '../../src/worker/worker-events.js';
 import type { WorkerOptions } from '../../src/worker/worker-options.js';

@@ -2,7 +2,7 @@ import { SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import { openInThreadStore } from '../../src/log-store/open-in-thread-store.js';
 import { Queue } from '../../src/producer/queue.js';
-import type { Handler } from '../../src/worker/handler.js';
+import type { Handler } from '../../src/worker/handlers/handler.js';
 import { Worker } from '../../src/worker/worker.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { type FaultPlan, SimFileSystem } from '../sim/sim-file-system.js';

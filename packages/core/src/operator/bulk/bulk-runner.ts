@@ -19,7 +19,7 @@ import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
 import { JobRetry } from '../../steps/retry/job-retry.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
-import type { JobContext } from '../../worker/handler.js';
+import type { JobContext } from '../../worker/handlers/handler.js';
 import { actingPerson, actionOrigin } from '../audit/acting-person.js';
 import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';

@@ -26,7 +26,7 @@ import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/i
 import { exportJobs } from '../../job-files/export-jobs.js';
 import { findBlockedJobs } from '../../steps/retry/final-failures.js';
 import { supportsSteps } from '../../steps/storage/step-store.js';
-import { cancelledRunsOf } from '../../worker/cancelled-runs.js';
+import { cancelledRunsOf } from '../../worker/attempts/cancelled-runs.js';
 import type { FilterQuery, JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
 import { flowsOf } from '../checks/store-support.js';

@@ -1,0 +1,158 @@
+import {
+  type Clock,
+  type JobStore,
+  type LogLine,
+  type NoteItem,
+  type SettleResult,
+  StoreFullError,
+  type TimerHandle,
+} from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { EventJob, WorkerEmitter } from '../worker-events.js';
+import { logLineText, progressJson } from './note-text.js';
+import type { RunningJob } from './running-job.js';
+
+/** Progress and log lines are buffered for this long and then sent in one call. */
+export const NOTE_EVERY_MS = 250;
+
+export interface JobNotesOptions {
+  readonly store: Pick<JobStore, 'note'>;
+  readonly clock: Clock;
+  readonly events: WorkerEmitter;
+  /** Called when the store reports that the lease has ended. */
+  readonly onLost: (run: RunningJob, result: SettleResult) => void;
+  readonly onError: (error: unknown, job?: EventJob) => void;
+}
+
+/** Notes that have not been sent yet. */
+interface Pending {
+  progress: { readonly value: unknown; readonly json: string } | undefined;
+  lines: LogLine[];
+  dropped: number;
+}
+
+/** Buffers the progress and log lines of a worker's handlers, and writes them to the store in batches. */
+export class JobNotes {
+  readonly #options: JobNotesOptions;
+  readonly #pending = new Map<RunningJob, Pending>();
+  readonly #rejected = new WeakSet<RunningJob>();
+  #timer: TimerHandle | undefined;
+  /** Resolves when all calls made so far have finished. Never rejects. */
+  #sent: Promise<void> = Promise.resolve();
+
+  constructor(options: JobNotesOptions) {
+    this.#options = options;
+  }
+
+  /** Never throws: a value that cannot be stored must not fail the work that it describes. */
+  progress(run: RunningJob, value: unknown): void {
+    if (!run.working) return;
+    run.hasProgress = true;
+    try {
+      const json = progressJson(value);
+      if (json !== undefined) this.#pendingOf(run).progress = { value, json };
+    } catch (error) {
+      this.rejectProgress(run, error);
+    }
+  }
+
+  /** Reports the first rejected progress value of an attempt; a loop would repeat the same mistake. */
+  rejectProgress(run: RunningJob, error: unknown): void {
+    if (this.#rejected.has(run)) return;
+    this.#rejected.add(run);
+    this.#options.onError(error, run.eventJob);
+  }
+
+  log(run: RunningJob, line: string): void {
+    if (!run.working) return;
+    const pending = this.#pendingOf(run);
+    pending.lines.push({ atMs: this.#options.clock.now(), text: logLineText(line) });
+    if (pending.lines.length <= STORE_LIMITS.logLinesMax) return;
+    pending.lines.shift();
+    pending.dropped++;
+  }
+
+  countDroppedLines(run: RunningJob, count: number): void {
+    if (run.working) this.#pendingOf(run).dropped += count;
+  }
+
+  /** Resolves when the store has accepted or rejected all notes of these runs. Never rejects. */
+  async flush(runs: readonly RunningJob[]): Promise<void> {
+    if (!runs.some((run) => run.hasNotes)) return;
+    // Keeps notes in order.
+    await this.#sent;
+    await this.#send(runs);
+  }
+
+  /** Discards unsent notes. Their leases have ended, and the store may be about to close. */
+  stop(): void {
+    this.#pending.clear();
+    this.#clearTimer();
+  }
+
+  #pendingOf(run: RunningJob): Pending {
+    let pending = this.#pending.get(run);
+    if (pending === undefined) {
+      pending = { progress: undefined, lines: [], dropped: 0 };
+      this.#pending.set(run, pending);
+      run.hasNotes = true;
+      this.#setTimer();
+    }
+    return pending;
+  }
+
+  #setTimer(): void {
+    this.#timer ??= this.#options.clock.setTimer(NOTE_EVERY_MS, () => void this.#sendDue(), true);
+  }
+
+  #clearTimer(): void {
+    if (this.#timer !== undefined) this.#options.clock.clearTimer(this.#timer);
+    this.#timer = undefined;
+  }
+
+  /** Waits for the previous call, so that a slow store gets larger batches rather than more calls. */
+  async #sendDue(): Promise<void> {
+    this.#timer = undefined;
+    await this.#sent;
+    await this.#send([...this.#pending.keys()]);
+  }
+
+  #send(runs: readonly RunningJob[]): Promise<void> {
+    const batch = runs.flatMap((run) => {
+      const pending = this.#pending.get(run);
+      this.#pending.delete(run);
+      return pending === undefined ? [] : [{ run, pending }];
+    });
+    const before = this.#sent;
+    if (batch.length > 0) this.#sent = this.#write(batch).then(() => before);
+    if (this.#pending.size === 0) this.#clearTimer();
+    return this.#sent;
+  }
+
+  async #write(batch: readonly { readonly run: RunningJob; readonly pending: Pending }[]): Promise<void> {
+    const { store, events, onLost, onError } = this.#options;
+    try {
+      const results = await store.note?.(batch.map(({ run, pending }) => toItem(run, pending)));
+      for (const [index, { run, pending }] of batch.entries()) {
+        const result = results?.[index] ?? 'ok';
+        if (result !== 'ok') onLost(run, result);
+        else if (pending.progress !== undefined) {
+          events.emit('progress', { job: run.eventJob, progress: pending.progress.value });
+        }
+      }
+    } catch (error) {
+      // Notes are informational, so they are not retried. A full disk is already reported elsewhere.
+      if (!(error instanceof StoreFullError)) onError(error);
+    }
+  }
+}
+
+function toItem({ leased: { id, token } }: RunningJob, { progress, lines, dropped }: Pending): NoteItem {
+  return {
+    id,
+    token,
+    ...(progress === undefined ? {} : { progress: progress.json }),
+    ...(lines.length === 0 ? {} : { lines }),
+    ...(dropped === 0 ? {} : { droppedLines: dropped }),
+  };
+}

@@ -1,0 +1,213 @@
+import { HoldfastError, InvalidPayloadError, JobTimeoutError } from '@holdfast/contract';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
+import { readOr } from '../../errors/error-cause.js';
+import type { ContextRunner } from '../../runtime/context-runner.js';
+import type { StepParts } from '../../steps/recording/step-parts.js';
+import type { StepHandler } from '../handlers/handler.js';
+import { contextOf } from '../handlers/handler-context.js';
+import { toHandlerJob } from '../handlers/handler-job.js';
+import type { LeaseRenewer } from '../leases/lease-renewer.js';
+import { outcomeOfReturn } from '../outcomes/handler-result.js';
+import { type Outcome, outcomeOfThrow, type Timeout, timedOut } from '../outcomes/outcome.js';
+import type { RerunThrottle } from '../outcomes/rerun-throttle.js';
+import { type EndParts, RunEnd } from '../outcomes/run-end.js';
+import type { Settlement } from '../outcomes/settlement.js';
+import type { EventJob } from '../worker-events.js';
+import type { WorkerPlan } from '../worker-options.js';
+import type { JobNotes } from './job-notes.js';
+import { decodePayload } from './read-payload.js';
+import type { Runaways } from './runaways.js';
+import type { RunningJob } from './running-job.js';
+
+/** The parts of the worker that an attempt uses. */
+export interface RunParts extends EndParts, Pick<StepParts, 'store' | 'steps' | 'namedDelayMs' | 'onStepFailed'> {
+  readonly codec: PayloadCodec;
+  readonly schemas: AnySchemas | undefined;
+  readonly leases: LeaseRenewer;
+  readonly notes: JobNotes;
+  readonly settlement: Settlement;
+  readonly handlerOf: (name: string) => StepHandler;
+  readonly runInContext: ContextRunner;
+  readonly timeoutMsOf: WorkerPlan['timeoutMsOf'];
+  readonly runaways: Runaways;
+  readonly retryOnError: boolean;
+  readonly throttle: RerunThrottle;
+  /** Called when the handler has finished. The outcome may not be stored yet. */
+  readonly onHandled: (run: RunningJob, outcome: Outcome) => void;
+}
+
+/** Runs one attempt and sends its outcome to the store. RunEnd handles the store's response. Never throws. */
+export function runJob(run: RunningJob, parts: RunParts): void {
+  new Attempt(run, parts).start();
+}
+
+/**
+ * Takes a run from its payload to its outcome. Each stage waits only if it has something to wait for, because before
+ * Node 24, tracking async contexts makes promises the largest cost of a short job.
+ */
+class Attempt {
+  readonly #run: RunningJob;
+  readonly #parts: RunParts;
+  readonly #timeout: Timeout;
+  /** Whether the payload could not be decoded or is invalid, which a retry would not change. */
+  #hasBadPayload = false;
+  #hasEnded = false;
+
+  constructor(run: RunningJob, parts: RunParts) {
+    this.#run = run;
+    this.#parts = parts;
+    this.#timeout = { job: run.eventJob, timeoutMs: parts.timeoutMsOf(run.leased) };
+  }
+
+  start(): void {
+    this.#guarded(() => this.#begin());
+  }
+
+  #begin(): void {
+    const { runaways, runInContext } = this.#parts;
+    const { timeoutMs } = this.#timeout;
+    this.#run.call.start(
+      () => this.#prepareAndCall(),
+      (value) => this.#guarded(() => this.#handled(false, value)),
+      // A step that interrupts the handler does so in the handler's context.
+      (thrown) => runInContext(() => this.#guarded(() => this.#handled(true, thrown))),
+    );
+    if (!Number.isFinite(timeoutMs)) return;
+    const onRunaway = (): void => runInContext(() => this.#guarded(() => this.#end(timedOut(this.#timeout))));
+    runaways.enforceTimeout(this.#run, timeoutMs, onRunaway);
+  }
+
+  #prepareAndCall(): unknown {
+    const payload = this.#validate(this.#decode());
+    const mustWait = payload instanceof Promise || this.#run.flowReads?.needsPreparation;
+    return mustWait ? this.#callWhenPrepared(payload) : this.#callHandler(payload);
+  }
+
+  #decode(): unknown {
+    try {
+      return decodePayload(this.#run.leased, this.#parts.codec, this.#parts.store);
+    } catch (error) {
+      this.#hasBadPayload = true;
+      throw error;
+    }
+  }
+
+  #validate(payload: unknown): unknown {
+    const { name } = this.#run.leased;
+    const schema = schemaOf(this.#parts.schemas, name);
+    if (schema === undefined) return payload;
+    try {
+      return this.#parts.runInContext(() => checkPayload(schema, name, payload, 'payload'));
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  async #callWhenPrepared(payload: unknown): Promise<unknown> {
+    const { eventJob, flowReads } = this.#run;
+    try {
+      eventJob.payload = await payload;
+    } catch (error) {
+      // An error in the schema itself may be temporary.
+      this.#hasBadPayload = error instanceof InvalidPayloadError;
+      throw error;
+    }
+    if (flowReads?.needsPreparation) await flowReads.prepare((line) => this.#run.log(line));
+    return await this.#callHandler(eventJob.payload);
+  }
+
+  #callHandler(payload: unknown): unknown {
+    const run = this.#run;
+    const { events, handlerOf, runInContext } = this.#parts;
+    run.eventJob.payload = payload;
+    // The attempt may have been aborted while it was prepared, and the job may be running elsewhere.
+    if (run.aborted !== undefined) throw run.aborted;
+    const job = toHandlerJob(run.leased, payload);
+    events.emit('started', { job: run.eventJob });
+    return run.chunk?.join(job, run) ?? runInContext(() => handlerOf(job.name)(job, contextOf(run)));
+  }
+
+  #handled(hasThrown: boolean, value: unknown): void {
+    const run = this.#run;
+    run.timeLimit?.clear();
+    if (!hasThrown && !this.#hasEnded) run.warnIfAborted();
+    const outcome = hasThrown ? this.#outcomeOfThrow(value) : outcomeOfReturn(run, value, this.#parts);
+    run.finishWork(outcome);
+    this.#end(outcome);
+  }
+
+  #outcomeOfThrow(thrown: unknown): Outcome {
+    if (this.#hasBadPayload) return { kind: 'failed', thrown, next: 'dead' };
+    if (thrown !== undefined && thrown === this.#run.handover) return { kind: 'released' };
+    return outcomeOfThrow(thrown, this.#run.aborted, this.#timeout);
+  }
+
+  /** Only the first outcome counts: a runaway's own comes after its timeout. */
+  #end(ending: Outcome): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    const run = this.#run;
+    run.chunk?.stopExpecting(run);
+    const cleanups = run.aborted?.reason === 'timeout' ? this.#cleanUpAfterTimeout(ending) : run.cleanUp();
+    this.#after(cleanups, () => this.#settle(ending));
+  }
+
+  async #cleanUpAfterTimeout(ending: Outcome): Promise<void> {
+    const run = this.#run;
+    // The recorder attributes the error to the running steps, so it must get the one that is stored.
+    const stored = ending.kind === 'failed' && ending.thrown instanceof JobTimeoutError && ending.thrown;
+    await run.stepRecorder.recordTimeout(stored || new JobTimeoutError(run.leased.id, this.#timeout.timeoutMs));
+    await run.cleanUp();
+  }
+
+  #settle(ending: Outcome): void {
+    const run = this.#run;
+    const parts = this.#parts;
+    const requested = withRetryPolicy(run.eventJob, ending, parts);
+    const outcome = parts.throttle.apply(run.eventJob, requested, run.startedAtMs);
+    const isOurs = run.beginEnding();
+    parts.onHandled(run, outcome);
+    if (!isOurs) {
+      parts.onEnded(run);
+      return;
+    }
+    // Notes go first, because the store discards them once the lease has ended.
+    const notes = run.hasNotes ? parts.notes.flush(run.chunk?.runs ?? [run]) : undefined;
+    this.#after(notes, () => parts.settlement.settle(run.eventJob, outcome, new RunEnd(run, outcome, parts)));
+  }
+
+  #after(pending: Promise<void> | undefined, next: () => void): void {
+    if (pending === undefined) next();
+    else pending.then(next).catch((error: unknown) => this.#giveUp(error));
+  }
+
+  /** Runs a stage whose caller could not handle an error. */
+  #guarded(next: () => void): void {
+    try {
+      next();
+    } catch (error) {
+      this.#giveUp(error);
+    }
+  }
+
+  /** The lease is not renewed after this, so the job runs again. */
+  #giveUp(error: unknown): void {
+    this.#parts.reportError(error, 'settle', this.#run.eventJob);
+    this.#parts.onEnded(this.#run);
+  }
+}
+
+/** Applies `retryOnError` and the job's named backoff function. If that fails, the store computes the delay. */
+function withRetryPolicy(job: EventJob, outcome: Outcome, parts: RunParts): Outcome {
+  if (outcome.kind !== 'failed' || outcome.next !== 'backoff') return outcome;
+  if (!parts.retryOnError && !isCrash(outcome.thrown)) return { ...outcome, next: 'dead' };
+  if (job.backoffName === undefined) return outcome;
+  const retryInMs = parts.namedDelayMs(job.backoffName, job.attempt, outcome.thrown, job);
+  return retryInMs === undefined ? outcome : { ...outcome, next: { retryInMs } };
+}
+
+/** Whether the thread or process of an isolated handler has exited. */
+function isCrash(thrown: unknown): boolean {
+  return readOr(false, () => thrown instanceof HoldfastError && thrown.code === 'HANDLER_ENDED');
+}

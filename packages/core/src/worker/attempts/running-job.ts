@@ -1,0 +1,268 @@
+import { type AbortReason, InvalidArgumentError, JobAbortedError, type LeasedJob } from '@holdfast/contract';
+import { describedValue } from '@holdfast/contract/rules';
+import type { MemberReads } from '../../flows/flow-context.js';
+import { type ContextRunner, runInCurrentContext } from '../../runtime/context-runner.js';
+import type { TimeLimit } from '../../runtime/time-limit.js';
+import { warnOnce } from '../../runtime/warn-once.js';
+import type { Writable } from '../../runtime/writable.js';
+import { HandlerCall } from '../../steps/handler/handler-call.js';
+import { createStep } from '../../steps/handler/step-runner.js';
+import type { StepParts } from '../../steps/recording/step-parts.js';
+import { StepRecorder } from '../../steps/recording/step-recorder.js';
+import type { RunningStep } from '../../steps/step-runs.js';
+import type { Slot } from '../claiming/slot.js';
+import type { Job, StepContext } from '../handlers/handler.js';
+import type { Outcome } from '../outcomes/outcome.js';
+import { type EventJob, toEventJob } from '../worker-events.js';
+import { Cleanups } from './cleanups.js';
+
+/** Implemented by LeaseRenewer. */
+interface Leases {
+  extend(runs: readonly RunningJob[], leaseMs?: number): Promise<void>;
+}
+
+/** Implemented by ChunkCall. */
+interface StartedChunk {
+  readonly runs: readonly RunningJob[];
+  join(job: Job, run: RunningJob): Promise<unknown>;
+  stopExpecting(run: RunningJob): void;
+}
+
+/** Implemented by JobNotes. */
+interface Notes {
+  progress(run: RunningJob, value: unknown): void;
+  log(run: RunningJob, line: string): void;
+  countDroppedLines(run: RunningJob, count: number): void;
+  rejectProgress(run: RunningJob, error: unknown): void;
+}
+
+/**
+ * One attempt of a leased job. It serves the handler's context, and decides whether this worker may still settle the
+ * attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the lease is lost or the
+ * job is released first.
+ */
+export class RunningJob {
+  readonly leased: LeasedJob;
+  readonly eventJob: Writable<EventJob>;
+  readonly worker: string;
+  /** Monotonic time. It excludes the wait for a chunk to fill, or for other handlers to start. */
+  startedAtMs: number;
+  /** The last known end of the lease, in monotonic time. */
+  leaseEndsAtMs: number;
+  /** The monotonic time until which the handler asked to keep the lease. */
+  keptUntilMs = Number.NEGATIVE_INFINITY;
+  /** The position in the RunList, which maintains it. */
+  index = -1;
+  /** Maintained by Slots, like `slotUse`. */
+  slot!: Slot;
+  /** Why the run keeps its slot. */
+  slotUse: 'handler' | 'hold' | 'none' = 'handler';
+  /** Present once the job's chunk has started. */
+  chunk: StartedChunk | undefined;
+  #state: 'working' | 'ending' | 'gone' = 'working';
+  #aborted: JobAbortedError | undefined;
+  #hasWarned = false;
+  /** Created lazily, because most handlers never read `signal`. */
+  #controller: AbortController | undefined;
+  /** Whether the handler has reported progress or logged a line. */
+  hasNotes = false;
+  /** Whether it has reported progress or recorded a step since `takeProgress` was last called. */
+  hasProgress = false;
+  #outcome: Outcome | undefined;
+  #outcomeListeners: ((outcome: Outcome) => void)[] | undefined;
+  /** What the handler has returned. */
+  returned: unknown;
+  /** Present if the job belongs to a flow or a batch. */
+  flowReads: MemberReads | undefined;
+  /** Set while the worker is closing. The next step throws it, because that step might not end in time. */
+  handover: JobAbortedError | undefined;
+  /** Present if the attempt has a `timeoutMs`. */
+  timeLimit: TimeLimit | undefined;
+  readonly call = new HandlerCall();
+  /** Created by `contextOf`. */
+  context: StepContext | undefined;
+  /** Set before the handler is called. */
+  stepParts!: StepParts;
+  #stepRecorder: StepRecorder | undefined;
+  #step: StepContext['step'] | undefined;
+  #cleanups: Cleanups | undefined;
+  #isOver = false;
+  readonly #leases: Leases;
+  readonly #notes: Notes;
+  readonly #runInContext: ContextRunner;
+
+  constructor(
+    leased: LeasedJob,
+    worker: { readonly name: string; readonly store: object },
+    leases: Leases,
+    notes: Notes,
+    nowMs: number,
+    runInContext = runInCurrentContext,
+  ) {
+    this.leased = leased;
+    this.eventJob = toEventJob(leased, undefined, worker.store);
+    this.worker = worker.name;
+    this.startedAtMs = nowMs;
+    this.leaseEndsAtMs = nowMs + leased.leaseMs;
+    this.#leases = leases;
+    this.#notes = notes;
+    this.#runInContext = runInContext;
+  }
+
+  get token(): string {
+    return this.leased.token;
+  }
+
+  get attempt(): number {
+    return this.leased.attempt;
+  }
+
+  get signal(): AbortSignal {
+    if (this.#controller === undefined) {
+      this.#controller = new AbortController();
+      if (this.#aborted !== undefined) this.#controller.abort(this.#aborted);
+    }
+    return this.#controller.signal;
+  }
+
+  get aborted(): JobAbortedError | undefined {
+    return this.#aborted;
+  }
+
+  get working(): boolean {
+    return this.#state === 'working';
+  }
+
+  /** True until the worker learns otherwise. */
+  get holdsLease(): boolean {
+    return this.#state !== 'gone';
+  }
+
+  async extend(leaseMs?: number): Promise<void> {
+    await this.#leases.extend([this], leaseMs);
+    if (!this.working && this.#aborted !== undefined) throw this.#aborted;
+  }
+
+  progress(value: unknown): void {
+    this.#notes.progress(this, value);
+  }
+
+  log(line: string): void {
+    this.#notes.log(this, line);
+  }
+
+  get stepRecorder(): StepRecorder {
+    this.#stepRecorder ??= new StepRecorder(this, this.stepParts);
+    return this.#stepRecorder;
+  }
+
+  runningSteps(): RunningStep[] {
+    return this.#stepRecorder?.runningSteps() ?? [];
+  }
+
+  get step(): StepContext['step'] {
+    if (this.chunk !== undefined) {
+      const problem = `Jobs named ${describedValue(this.leased.name)} run in chunks, so their handler cannot use steps.`;
+      throw new InvalidArgumentError('step', `${problem} Remove the steps, or handle one job at a time.`);
+    }
+    this.#step ??= createStep({
+      backend: this.stepRecorder,
+      call: this.call,
+      clock: this.stepParts.clock,
+      context: this,
+    });
+    return this.#step;
+  }
+
+  defer(cleanup: () => unknown): void {
+    this.#cleanups ??= new Cleanups(this.stepParts.clock, (error) => this.reportCleanupError(error));
+    if (this.#isOver) void this.#cleanups.run();
+    this.#cleanups.defer(cleanup);
+  }
+
+  /** Resolves with the handler's outcome, even if the attempt has been abandoned. */
+  workFinished(): Promise<Outcome> {
+    if (this.#outcome !== undefined) return Promise.resolve(this.#outcome);
+    return new Promise((resolve) => {
+      this.#outcomeListeners = [...(this.#outcomeListeners ?? []), resolve];
+    });
+  }
+
+  finishWork(outcome: Outcome): void {
+    this.#outcome = outcome;
+    if (this.#outcomeListeners !== undefined) for (const listener of this.#outcomeListeners) listener(outcome);
+  }
+
+  /** Runs what the handler has deferred. Returns `undefined` if there is nothing to wait for. */
+  cleanUp(): Promise<void> | undefined {
+    this.#isOver = true;
+    return this.#cleanups?.run();
+  }
+
+  reportCleanupError(error: unknown): void {
+    this.stepParts.reportError(error, 'cleanup', this.eventJob);
+  }
+
+  /** Counts log lines that an isolated handler dropped before sending, because of the log limit. */
+  countDroppedLines(count: number): void {
+    this.#notes.countDroppedLines(this, count);
+  }
+
+  /** Reports a progress value that a handler in another thread or process could not encode. */
+  rejectProgress(error: unknown): void {
+    this.#notes.rejectProgress(this, error);
+  }
+
+  /** Whether the attempt has advanced since the last call, or runs under a timeout that will end it if it hangs. */
+  takeProgress(): boolean {
+    const { hasProgress } = this;
+    this.hasProgress = false;
+    return hasProgress || this.timeLimit !== undefined || this.#stepRecorder?.hasTimeLimit === true;
+  }
+
+  keepUntil(atMs: number): void {
+    this.keptUntilMs = Math.max(this.keptUntilMs, atMs);
+  }
+
+  /** Asks the handler to stop. Only the first reason is kept. */
+  abort(reason: AbortReason): void {
+    if (this.#aborted !== undefined || !this.working) return;
+    this.#aborted = new JobAbortedError(this.leased.id, reason);
+    // Abort listeners run synchronously, and the caller may be another job.
+    this.#runInContext(() => this.#controller?.abort(this.#aborted));
+  }
+
+  /** Call when the handler or a step has returned. That counts as success, even if it only gave up after an abort. */
+  warnIfAborted(step?: string): void {
+    if (this.#aborted === undefined || !this.working || this.#hasWarned) return;
+    this.#hasWarned = true;
+    const { id, queue, name } = this.leased;
+    const { reason } = this.#aborted;
+    const warning =
+      `The ${step === undefined ? 'handler' : `step ${describedValue(step)}`} returned after its signal was aborted ` +
+      `(${reason}), and counts as completed. To leave work unfinished, call signal.throwIfAborted() instead.`;
+    this.log(warning);
+    warnOnce(this.stepParts.store, reason, `Job ${id} (${queue}/${name}): ${warning}`);
+  }
+
+  /** Marks the handler as finished. Returns false if this worker may no longer settle the attempt. */
+  beginEnding(): boolean {
+    if (!this.working) return false;
+    this.#state = 'ending';
+    return true;
+  }
+
+  /** Abandons the attempt while the handler is still running. Returns false if it had already ended. */
+  abandon(): boolean {
+    if (!this.working) return false;
+    this.#state = 'gone';
+    return true;
+  }
+
+  /** Aborts the handler and abandons the attempt. Returns false if it had already ended. */
+  loseLease(why: 'leaseLost' | 'cancelled'): boolean {
+    if (!this.working) return false;
+    this.abort(why);
+    return this.abandon();
+  }
+}

@@ -1,0 +1,186 @@
+import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
+import { DEFAULT_MAX_ATTEMPTS, STORE_LIMITS } from '@holdfast/contract/rules';
+import { runJob } from '../attempts/run-job.js';
+import type { RunningJob } from '../attempts/running-job.js';
+import { type ChunkParts, WaitingChunk } from '../chunks/waiting-chunk.js';
+import type { ChunkPlan } from '../handlers/handler-plan.js';
+import type { WorkerPlan } from '../worker-options.js';
+import { Slot } from './slot.js';
+import type { Slots } from './slots.js';
+
+/** A worker's leases must fit into one renewal call, including those that a pending claim may add. */
+const RUNS_MAX = STORE_LIMITS.settleItemsMax - STORE_LIMITS.claimJobsMax;
+
+/** Jobs that a worker counts together: those of a name with chunks or a concurrency, or those of all other names. */
+export interface Lane {
+  readonly name: string | undefined;
+  readonly concurrency: number;
+  readonly chunk: ChunkPlan | undefined;
+  /** The chunk that its next job joins, if that has space. */
+  filling?: WaitingChunk;
+  /** Set if the lane's last claim returned a job that must run alone. The next asks for only one job per slot. */
+  claimsSingly?: boolean;
+}
+
+/** What one claim asks for. Any mix of `limit` jobs from these lanes can start. */
+export interface Demand {
+  readonly lanes: readonly Lane[];
+  readonly limit: number;
+}
+
+interface LaneParts extends ChunkParts {
+  readonly createRun: (job: LeasedJob, nowMs: number) => RunningJob;
+}
+
+type ClaimNames = Pick<ClaimRequest, 'names' | 'exceptNames'>;
+
+/** Decides how many jobs of which names a worker can take, and gives each claimed job a slot. */
+export class Lanes {
+  readonly all: readonly Lane[];
+  readonly #plan: WorkerPlan;
+  readonly #slots: Slots;
+  readonly #parts: LaneParts;
+  readonly #named = new Map<string, Lane>();
+  readonly #others: Lane = { name: undefined, concurrency: Number.POSITIVE_INFINITY, chunk: undefined };
+  readonly #waiting = new Set<WaitingChunk>();
+
+  constructor(plan: WorkerPlan, parts: LaneParts) {
+    this.#plan = plan;
+    this.#slots = parts.slots;
+    this.#parts = parts;
+    for (const name of [...plan.chunks.keys(), ...plan.concurrencyByName.keys()]) {
+      const concurrency = plan.concurrencyByName.get(name) ?? Number.POSITIVE_INFINITY;
+      this.#named.set(name, { name, concurrency, chunk: plan.chunks.get(name) });
+    }
+    this.all = [...this.#named.values(), ...(plan.names?.length === this.#named.size ? [] : [this.#others])];
+  }
+
+  /** Whether every job takes one slot, whatever its name. */
+  get isUniform(): boolean {
+    return this.#named.size === 0;
+  }
+
+  /** The number of jobs that the worker can run at once. */
+  get capacity(): number {
+    const { concurrency } = this.#slots;
+    const inChunks = this.all.map((lane) => Math.min(lane.concurrency, concurrency) * ((lane.chunk?.size ?? 1) - 1));
+    return concurrency + Math.max(...inChunks);
+  }
+
+  of({ name }: LeasedJob): Lane {
+    return this.#named.get(name) ?? this.#others;
+  }
+
+  /** The largest claim for those of the lanes that can take a job, given `free` slots. Its limit is 0 if none can. */
+  demand(free: number, from = this.all): Demand {
+    const lanes = from.filter((lane) => this.#space(lane, free) > 0);
+    if (lanes.length === 0) return { lanes, limit: 0 };
+    // Each job of a mixed claim may need its own slot.
+    const mixed = lanes.length > 1 && free > 0 ? [free] : [];
+    const renewable = RUNS_MAX - this.#slots.runs.size;
+    const spaces = lanes.map((lane) => this.#space(lane, free));
+    return { lanes, limit: Math.min(this.#plan.store.capabilities.claimJobsMax, renewable, ...mixed, ...spaces) };
+  }
+
+  /** Whether a pending claim still asks for the right lanes, and for no more jobs than can start. */
+  isCurrent({ lanes, limit }: Demand): boolean {
+    const now = this.demand(this.#slots.free);
+    return now.limit >= limit && now.lanes.length === lanes.length && now.lanes.every((lane) => lanes.includes(lane));
+  }
+
+  /**
+   * A claim for several lanes is only as large as the smallest allows. If it comes back full, each lane that received a
+   * job takes more. The remaining lanes follow if the backlog of a limited name may be hiding their jobs.
+   * @returns the lanes of each further claim
+   */
+  followUps({ lanes, limit }: Demand, jobs: readonly LeasedJob[]): (readonly Lane[])[] {
+    if (lanes.length === 1 || jobs.length < limit) return [];
+    const served = [...new Set(jobs.map((job) => this.of(job)))];
+    const hidden = served.some(({ concurrency }) => Number.isFinite(concurrency)) ? lanes : [];
+    return [...served.map((lane) => [lane]), hidden.filter((lane) => !served.includes(lane))];
+  }
+
+  namesOf({ lanes }: Demand): ClaimNames {
+    const { names } = this.#plan;
+    if (lanes.length === this.all.length) return names === undefined ? {} : { names };
+    if (!lanes.includes(this.#others)) return { names: lanes.map(({ name }) => name!) };
+    const exceptNames = this.all.filter((lane) => !lanes.includes(lane)).map(({ name }) => name!);
+    return names === undefined ? { exceptNames } : { names: names.filter((name) => !exceptNames.includes(name)) };
+  }
+
+  /**
+   * Queues the jobs to start, or adds them to chunks. Call `scheduleChunks` afterwards.
+   * @returns the jobs for which there is no slot
+   */
+  admit(jobs: readonly LeasedJob[]): LeasedJob[] {
+    const excess: LeasedJob[] = [];
+    let { free } = this.#slots;
+    const nowMs = this.#plan.clock.monotonicMs();
+    if (!this.isUniform) for (const job of jobs) this.of(job).claimsSingly = false;
+    for (const job of jobs) {
+      const lane = this.of(job);
+      const isAlone = lane.chunk === undefined || runsAlone(job);
+      lane.claimsSingly ||= isAlone;
+      // The worker may have been paused during the claim.
+      if (this.#slots.concurrency === 0) excess.push(job);
+      else if (!isAlone && lane.filling?.space) lane.filling.add(this.#parts.createRun(job, nowMs));
+      else if (this.#freeSlots(lane, free) <= 0) excess.push(job);
+      else {
+        free--;
+        this.#takeSlot(lane, this.#parts.createRun(job, nowMs), isAlone);
+      }
+    }
+    return excess;
+  }
+
+  /** Starts the chunks that are full or due, and sets the timers of the others. */
+  scheduleChunks(): void {
+    for (const chunk of this.#waiting) chunk.schedule();
+  }
+
+  /** Takes out the matching runs whose handlers have not started. The caller must end them. */
+  withdraw(matches: (run: RunningJob) => boolean): RunningJob[] {
+    const ofChunks = [...this.#waiting].flatMap((chunk) => chunk.withdraw(matches));
+    return [...this.#parts.starts.withdraw(matches), ...ofChunks];
+  }
+
+  #takeSlot(lane: Lane, run: RunningJob, isAlone: boolean): void {
+    const slot = new Slot(lane.name);
+    if (lane.chunk === undefined) {
+      this.#slots.begin(run, slot);
+      this.#parts.runParts.leases.watch();
+      this.#parts.starts.add({ name: run.leased.name, run, call: (nowMs) => this.#start(run, nowMs) });
+      return;
+    }
+    const plan = isAlone ? { ...lane.chunk, size: 1 } : lane.chunk;
+    const chunk = new WaitingChunk(plan, slot, this.#parts, () => this.#waiting.delete(chunk));
+    this.#waiting.add(chunk);
+    if (!isAlone) lane.filling = chunk;
+    chunk.add(run);
+  }
+
+  #start(run: RunningJob, nowMs: number): void {
+    run.slot.isWaiting = false;
+    run.startedAtMs = nowMs;
+    runJob(run, this.#parts.runParts);
+  }
+
+  #freeSlots({ name, concurrency }: Lane, free: number): number {
+    return name === undefined ? free : Math.min(free, concurrency - this.#slots.takenBy(name));
+  }
+
+  /**
+   * How many jobs a lane can take: enough for its free slots or for its waiting chunk, whichever is more. A claim for
+   * their sum would not fit if that chunk started meanwhile.
+   */
+  #space(lane: Lane, free: number): number {
+    const slots = this.#freeSlots(lane, free);
+    if (lane.chunk === undefined || lane.claimsSingly) return slots;
+    return Math.max(slots * lane.chunk.size, lane.filling?.space ?? 0);
+  }
+}
+
+/** Another job in the chunk may have caused the earlier failures. Unlimited attempts count as the default number. */
+function runsAlone({ attempt, maxAttempts }: LeasedJob): boolean {
+  return attempt > 1 && attempt >= (maxAttempts ?? DEFAULT_MAX_ATTEMPTS);
+}

@@ -1,0 +1,150 @@
+import { InvalidArgumentError } from '@holdfast/contract';
+import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { readsBullProperty } from '../../options/bull-leftovers.js';
+import type { JobName } from '../../options/job-options.js';
+import type { ChunkHandler, ChunkHandlers, ChunkOptions, StepHandler, StepHandlers } from './handler.js';
+
+/** The options of a worker that say which handler runs each job name, and how. */
+export interface HandlerOptions<Jobs extends object> {
+  /** Handlers by job name. Unless `handler` is also set, jobs with other names are left for other workers. */
+  readonly handlers?: StepHandlers<Jobs>;
+  /** Handlers that receive many jobs in one call, by job name. */
+  readonly chunks?: ChunkHandlers<Jobs>;
+  /** The handler for all job names that are not in `handlers` or `chunks`. */
+  readonly handler?: StepHandler<never>;
+  /** Limits how much of the worker's `concurrency` each of these job names can use. */
+  readonly concurrencyByName?: { readonly [Name in JobName<Jobs>]?: number };
+}
+
+export interface ChunkPlan extends Required<ChunkOptions> {
+  readonly handler: ChunkHandler;
+}
+
+export interface HandlerPlan {
+  /** `undefined` means all names. */
+  readonly names: readonly string[] | undefined;
+  readonly handlerOf: (name: string) => StepHandler;
+  readonly chunks: ReadonlyMap<string, ChunkPlan>;
+  readonly concurrencyByName: ReadonlyMap<string, number>;
+  /** Whether a handler expects a job from BullMQ. */
+  readonly hasBullHandler: boolean;
+}
+
+/** @throws InvalidArgumentError if an option is invalid */
+export function planHandlers<Jobs extends object>(
+  options: HandlerOptions<Jobs> & { readonly steps?: unknown },
+): HandlerPlan {
+  const byName = new Map(Object.entries(options.handlers ?? {}) as [string, StepHandler][]);
+  for (const [name, handler] of byName) {
+    checkText('a key of handlers', name, STORE_LIMITS.jobNameBytesMax);
+    checkHandler(`handlers.${name}`, handler);
+  }
+  const fallback = options.handler as StepHandler | undefined;
+  if (fallback !== undefined) checkHandler('handler', fallback);
+  const chunks = mapByName('chunks', options.chunks, (option, chunk: ChunkPlan, name) => {
+    if (byName.has(name)) {
+      throw new InvalidArgumentError(
+        option,
+        `${option} is set, but handlers or file also handles that name. Remove one.`,
+      );
+    }
+    checkKeys(option, chunk);
+    const { handler, ...settings } = chunk;
+    checkHandler(`${option}.handler`, handler);
+    return { ...checkedChunk(option, settings), handler };
+  });
+  if (byName.size === 0 && fallback === undefined) {
+    if (chunks.size === 0) {
+      throw new InvalidArgumentError('handlers', 'handlers is empty. Add a handler, or set the handler option.');
+    }
+    if (options.steps) {
+      throw new InvalidArgumentError('steps', 'A handler of chunks cannot use steps. Remove the steps option.');
+    }
+  }
+  const names = fallback === undefined ? Object.freeze([...byName.keys(), ...chunks.keys()]) : undefined;
+  const concurrencyByName = mapByName('concurrencyByName', options.concurrencyByName, (option, limit: number, name) => {
+    if (names?.includes(name) !== false) return checkedConcurrency(limit, option);
+    throw new InvalidArgumentError(option, `${option} is set, but that job name has no handler. Check its spelling.`);
+  });
+  return {
+    names,
+    handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName,
+    chunks,
+    concurrencyByName,
+    hasBullHandler: [...byName.values(), fallback].some((handler) => readsBullProperty(handler)),
+  };
+}
+
+/**
+ * Lists the settings that are valid but probably mistakes.
+ * @param maxAttempts the queue's default
+ */
+export function planWarnings(
+  plan: HandlerPlan & { readonly concurrency: number; readonly retryOnError: boolean },
+  queue: string,
+  maxAttempts: number | null | undefined,
+): string[] {
+  const noRetries = plan.retryOnError ? maxAttempts === 1 && 'maxAttempts: 1' : 'retryOnError: false';
+  const warnings: string[] = [];
+  for (const [name, { size }] of plan.chunks) {
+    if (!noRetries || size === 1) continue;
+    warnings.push(
+      `Jobs of ${queue}/${name} run in chunks with ${noRetries}, so one bad job that makes the handler throw makes ` +
+        `up to ${size} jobs dead. Allow retries, or return an Error in the position of the bad job.`,
+    );
+  }
+  for (const [name, limit] of plan.concurrencyByName) {
+    if (limit <= plan.concurrency) continue;
+    warnings.push(
+      `The concurrency of ${queue}/${name} is ${limit}, but its worker runs at most ${plan.concurrency} calls at ` +
+        `once. Raise the concurrency of the processor or worker to ${limit} or more.`,
+    );
+  }
+  return warnings;
+}
+
+/** @throws InvalidArgumentError */
+export function checkedConcurrency(concurrency: number, option = 'concurrency'): number {
+  checkInteger(option, concurrency, 1, STORE_LIMITS.claimJobsMax);
+  return concurrency;
+}
+
+/** A change at run time also accepts 0, which as an option is more likely an unset variable. */
+export function checkedNewConcurrency(concurrency: number): number {
+  checkInteger('concurrency', concurrency, 0, STORE_LIMITS.claimJobsMax);
+  return concurrency;
+}
+
+/** Applies the default. @throws InvalidArgumentError */
+export function checkedChunk(option: string, chunk: ChunkOptions): Required<ChunkOptions> {
+  checkKeys(option, chunk);
+  warnUnknownOptions(option, chunk, ['size', 'waitMs']);
+  const { size, waitMs = 50 } = chunk;
+  checkInteger(`${option}.size`, size, 1, STORE_LIMITS.claimJobsMax);
+  checkInteger(`${option}.waitMs`, waitMs, 0, STORE_LIMITS.leaseMsMax);
+  return { size, waitMs };
+}
+
+function mapByName<Given, Checked>(
+  option: string,
+  given: object = {},
+  check: (option: string, value: Given, name: string) => Checked,
+): Map<string, Checked> {
+  checkKeys(option, given);
+  const entries = Object.entries(given).filter(([, value]) => value !== undefined);
+  for (const [name] of entries) checkText(`a key of ${option}`, name, STORE_LIMITS.jobNameBytesMax);
+  return new Map(entries.map(([name, value]) => [name, check(`${option}.${name}`, value, name)]));
+}
+
+/** Fails early, because the worker would otherwise claim the handler's jobs and fail them until they are dead. */
+function checkHandler(option: string, handler: unknown): void {
+  if (typeof handler === 'function') return;
+  const hint = 'Check that it is exported, and that there is no circular import.';
+  throw new InvalidArgumentError(option, handler, 'a function', hint);
+}
+
+/** Fails the attempt if a store returns a job name that the worker did not ask for. */
+function unknownJobName(job: { readonly name: string }): never {
+  throw new InvalidArgumentError('job name', job.name, 'one that this worker handles');
+}

@@ -1,0 +1,270 @@
+import { Snooze } from '@holdfast/contract';
+import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
+import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { pause } from '../../runtime/delays.js';
+import { Worker } from '../worker.js';
+
+const JOB = { queue: 'pdf', name: 'render', payload: 'null', maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 0 } };
+
+let clock: VirtualClock;
+let store: MemoryStore;
+let warnings: string[];
+/** Functions that finish the running handlers, by job id. */
+let running: Map<string, () => void>;
+
+beforeEach(() => {
+  clock = new VirtualClock();
+  store = memoryStore({ clock, random: new SeededRandom(1) });
+  warnings = [];
+  running = new Map();
+  Object.assign(backgroundTasksOf(store).logger, { warn: (line) => warnings.push(line) });
+});
+
+/** Enqueues jobs whose attempts have ended in these ways. No other job of their queue may be ready. */
+async function add(count, endings, fields = {}) {
+  const job = { ...JOB, ...fields };
+  const ids = (await store.enqueue(Array(count).fill(job))).map(({ id }) => id);
+  for (const ending of endings) {
+    const leases = await store.claim({ queues: [job.queue], limit: count, leaseMs: 100, worker: 'earlier' });
+    const error = { class: 'Error', message: 'no' };
+    // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+    if (ending === 'failure') await store.fail(leases.map(({ id, token }) => ({ id, token, error, then: 'backoff' })));
+    await clock.advance(1000);
+  }
+  return ids;
+}
+
+const handler = ({ id }) => new Promise((finish) => running.set(id, finish)).finally(() => running.delete(id));
+
+async function start(options = {}) {
+  const worker = new Worker({ store, queue: 'pdf', name: 'w', clock, handler, graceMs: 0, ...options }).start();
+  onTestFinished(() => Promise.all([worker.close(), clock.advance(3000)]));
+  await settled();
+  return worker;
+}
+
+const stored = (ids) => Promise.all(ids.map((id) => store.job(id)));
+
+it.each([
+  [['crash', 'crash'], 3, 1],
+  [['crash', 'crash'], 5, 3],
+  [['crash', 'crash', 'crash'], null, 3],
+  [['failure', 'crash'], 3, 1],
+  [['crash'], 2, 1],
+  [['crash'], 5, 3],
+  [['crash', 'failure', 'crash'], 5, 3],
+  [['crash', 'crash', 'failure'], 4, 3],
+])('after %j with %j attempts, runs %i of 3 jobs at once', async (endings, maxAttempts, count) => {
+  await add(3, endings, { maxAttempts });
+  await start();
+  expect(running.size).toBe(count);
+});
+
+it('lets suspects wait in the store without using an attempt, while other jobs go on', async () => {
+  const [first, ...others] = await add(3, ['crash', 'crash']);
+  const ordinary = await add(2, []);
+  await start();
+  await clock.advance(60_000);
+  expect([...running.keys()]).toEqual([first, ...ordinary]);
+  expect(await stored(others)).toMatchObject(Array(2).fill({ state: 'scheduled', attempts: 2 }));
+  expect(warnings).toEqual([expect.stringContaining(`Job ${first} (pdf/render) starts attempt 3`)]);
+  expect(warnings[0]).not.toContain('likely cause');
+  for (let left = 3; left > 0; left--) {
+    expect(running.size).toBe(3);
+    [...running].find(([id]) => !ordinary.includes(id))[1]();
+    await clock.advance(60_000);
+  }
+  expect(await stored(others)).toMatchObject(Array(2).fill({ state: 'completed', attempts: 3 }));
+});
+
+it('stores the releases before any job of the claim starts', async () => {
+  await add(2, ['crash', 'crash']);
+  await add(1, []);
+  let respond = () => {};
+  const release = (items) => new Promise((resolve) => (respond = () => resolve(store.release(items))));
+  await start({ store: storeView(store, { release }) });
+  expect(running.size).toBe(0);
+  respond();
+  await settled();
+  expect(running.size).toBe(2);
+});
+
+it('runs one suspect for all workers of a store, and the next when its worker has closed', async () => {
+  await add(1, ['crash', 'crash']);
+  const [other] = await add(1, ['crash', 'crash'], { queue: 'mail' });
+  const worker = await start();
+  await start({ queue: 'mail' });
+  expect(running.has(other)).toBe(false);
+  await Promise.all([worker.close(), clock.advance(3000)]);
+  expect(running.has(other)).toBe(true);
+});
+
+it('lets another worker run a suspect whose worker was paused during the claim', async () => {
+  const [id] = await add(1, ['crash', 'crash']);
+  let respond = () => {};
+  const responded = new Promise((resolve) => (respond = resolve));
+  const claim = (request) => store.claim(request).finally(() => responded);
+  const paused = await start({ store: storeView(store, { claim }) });
+  paused.concurrency = 0;
+  respond();
+  await settled();
+  expect(running.size).toBe(0);
+  await start();
+  expect([...running.keys()]).toEqual([id]);
+});
+
+it('does not let a suspect that never ends hold up the others for long, or fill their history', async () => {
+  const [, second] = await add(2, ['crash', 'crash']);
+  await start();
+  await clock.advance(599_000);
+  expect(running.size).toBe(1);
+  await clock.advance(31_000);
+  expect(running.size).toBe(2);
+  expect((await store.job(second)).attemptLog.length).toBeLessThan(45);
+});
+
+it.each([
+  [5, 3],
+  [3, 1],
+])('keeps chunks together until the last of %i attempts', async (maxAttempts, count) => {
+  await add(3, ['crash', 'crash'], { maxAttempts });
+  await start({ chunks: { render: { size: 3, handler: (jobs) => jobs.map(handler) } } });
+  expect(running.size).toBe(count);
+});
+
+it('leaves no claim waiting in a log while a suspect runs', async () => {
+  const [id] = await add(1, ['crash', 'crash']);
+  Object.assign(store.capabilities, { kind: 'log' });
+  const waiting = new Set();
+  const claim = (request) => {
+    if (request.waitMs > 0) waiting.add(request);
+    return store.claim(request).finally(() => waiting.delete(request));
+  };
+  await start({ store: storeView(store, { claim }), queue: 'mail' });
+  await start({ store: storeView(store, { claim }) });
+  await add(1, [], { queue: 'mail' });
+  await clock.advance(50);
+  expect([running.size, waiting.size]).toEqual([2, 0]);
+  running.get(id)();
+  await clock.advance(50);
+  expect(waiting.size).toBe(2);
+});
+
+describe('waiting suspects', () => {
+  const BY = { actor: 'ada' };
+  const statesOf = async (ids) => (await stored(ids)).map(({ state }) => state);
+  const brief = () => pause(clock, 5);
+
+  async function finish(id) {
+    running.get(id)();
+    await settled();
+  }
+
+  it('start in order as soon as the one before them ends, and leave no timer', async () => {
+    const ids = await add(30, ['crash', 'crash']);
+    const worker = await start();
+    for (const id of ids) {
+      expect([...running.keys()]).toEqual([id]);
+      await finish(id);
+    }
+    await worker.close();
+    await store.close();
+    expect(clock.timers).toBe(0);
+  });
+
+  it('keep being woken if another process claims them', async () => {
+    const ids = await add(30, ['crash', 'crash']);
+    await start({ handler: brief });
+    const methods = ['claim', 'ack', 'release', 'job', 'runNow'].map((name) => [name, store[name].bind(store)]);
+    const elsewhere = vi.fn(brief);
+    const other = { capabilities: store.capabilities, ...Object.fromEntries(methods) };
+    Object.assign(backgroundTasksOf(other).logger, { warn() {} });
+    await start({ store: other, handler: elsewhere });
+    await clock.advance(1000);
+    expect(elsewhere).toHaveBeenCalled();
+    expect(await statesOf(ids)).toEqual(Array(30).fill('completed'));
+  });
+
+  it('do not wait for long behind one whose queue is paused', async () => {
+    const [first] = await add(2, ['crash', 'crash']);
+    const [other] = await add(1, ['crash', 'crash'], { queue: 'mail' });
+    await start();
+    await start({ queue: 'mail' });
+    await store.pause('pdf', BY);
+    await finish(first);
+    await clock.advance(2000);
+    expect([...running.keys()]).toEqual([other]);
+  });
+
+  it('keep their times and their order after "Run now"', async () => {
+    const [first, ...others] = await add(20, ['crash', 'crash']);
+    await start();
+    const times = async () => (await stored(others)).map(({ runAtMs }) => runAtMs);
+    const before = await times();
+    await clock.advance(500);
+    await store.runNow({ ids: others.toReversed() }, BY);
+    await settled();
+    expect(await times()).toEqual(before);
+    await finish(first);
+    expect([...running.keys()]).toEqual([others[0]]);
+  });
+
+  it('are skipped if an operator has rescheduled, cancelled or deleted them', async () => {
+    const [first, postponed, cancelled, deleted, last] = await add(5, ['crash', 'crash']);
+    await start();
+    await store.reschedule({ ids: [postponed] }, clock.now() + 3_600_000, BY);
+    await store.cancel({ ids: [cancelled] }, BY);
+    await store.remove({ ids: [deleted] }, BY);
+    await finish(first);
+    expect([...running.keys()]).toEqual([last]);
+    expect(await statesOf([postponed])).toEqual(['scheduled']);
+  });
+
+  it('keep a time that an operator sets while they are being woken', async () => {
+    const [first, second] = await add(2, ['crash', 'crash']);
+    async function runNow(...call) {
+      await store.reschedule({ ids: [second] }, clock.now() + 3_600_000, BY);
+      return store.runNow(...call);
+    }
+    await start({ store: storeView(store, { runNow }) });
+    await finish(first);
+    expect(await store.job(second)).toMatchObject({ state: 'scheduled', runAtMs: clock.now() + 3_600_000 });
+  });
+
+  it('start at their times if they cannot be woken', async () => {
+    const ids = await add(3, ['crash', 'crash']);
+    await start({ store: storeView(store, { runNow: () => Promise.reject(new Error('no')) }), handler: brief });
+    await clock.advance(4005);
+    expect(await statesOf(ids)).toEqual(Array(3).fill('completed'));
+  });
+});
+
+describe('beside jobs that have crashed twice and have attempts left, a suspect', () => {
+  async function startAll(options = {}) {
+    const [suspect] = await add(1, ['crash', 'crash']);
+    const others = await add(2, ['crash', 'crash'], { queue: 'mail', maxAttempts: 5 });
+    await start({ queue: ['pdf', 'mail'], ...options });
+    return { suspect, others };
+  }
+
+  it('starts as soon as they have ended', async () => {
+    const { suspect, others } = await startAll();
+    expect([...running.keys()]).toEqual(others);
+    for (const id of others) {
+      expect(running.has(suspect)).toBe(false);
+      running.get(id)();
+      await settled();
+    }
+    expect([...running.keys()]).toEqual([suspect]);
+  });
+
+  it.each([
+    ['run for long', handler],
+    ['keep snoozing', () => pause(clock, 700).then(() => Promise.reject(new Snooze(0)))],
+  ])('waits for less than 40 seconds if they %s', async (_, other) => {
+    const { suspect } = await startAll({ handler: (job) => (job.queue === 'mail' ? other(job) : handler(job)) });
+    await clock.advance(40_000);
+    expect(running.has(suspect)).toBe(true);
+  });
+});

@@ -1,0 +1,58 @@
+import { InvalidArgumentError, type Payload, PayloadUnsupportedError } from '@holdfast/contract';
+import { invalidArgument, payloadProblem, tooLarge } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../../codecs/size-limit.js';
+import type { RunningJob } from '../attempts/running-job.js';
+import { WRAPPED } from '../chunks/chunk-results.js';
+import type { EventJob } from '../worker-events.js';
+import { LostResult, type Outcome } from './outcome.js';
+import type { EndParts } from './run-end.js';
+
+type ResultParts = Pick<EndParts, 'reportError'> & { readonly codec: PayloadCodec };
+
+/** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
+export function outcomeOfReturn(run: RunningJob, returned: unknown, parts: ResultParts): Outcome {
+  if (returned === undefined) return { kind: 'completed' };
+  const job = run.eventJob;
+  try {
+    if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
+    if (returned === WRAPPED) throw wrappedResult();
+    if (returned !== OVERSIZED) run.returned = returned;
+    const bytesMax = STORE_LIMITS.resultBytesMax;
+    // An isolated handler's result may already have been found too large.
+    const result = returned === OVERSIZED ? OVERSIZED : encodeWithin(parts.codec, returned, 'result', bytesMax);
+    if (result === OVERSIZED) throw resultTooLarge(job, `more than ${OVERSIZE_FACTOR * bytesMax}`);
+    checkResult(job, result);
+    // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
+    return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
+  } catch (error) {
+    parts.reportError(error, 'result', job);
+    return { kind: 'completed', resultLost: true };
+  }
+}
+
+/** Checked here because one invalid result would make the store reject the acks of the whole batch. */
+function checkResult(job: EventJob, result: Payload): void {
+  const problem = payloadProblem(result, Number.POSITIVE_INFINITY);
+  if (problem !== undefined) throw invalidArgument({ argument: 'result', path: 'The encoded result' }, problem);
+  if (result.length * 3 > STORE_LIMITS.resultBytesMax && Buffer.byteLength(result) > STORE_LIMITS.resultBytesMax) {
+    throw resultTooLarge(job, Buffer.byteLength(result));
+  }
+}
+
+function wrappedResult(): InvalidArgumentError {
+  return new InvalidArgumentError(
+    'result',
+    'An interceptor or around changed the results of a chunk into another kind of value. Return an array with an item ' +
+      'for each job, or leave the results of chunks unchanged.',
+  );
+}
+
+function resultTooLarge({ id, queue, name }: EventJob, bytes: number | string): InvalidArgumentError {
+  return invalidArgument(
+    { argument: 'result', owner: `Job ${id} (${queue}/${name})`, path: 'result' },
+    tooLarge(STORE_LIMITS.resultBytesMax, bytes),
+    'Store it elsewhere and return a reference.',
+  );
+}
