@@ -38,8 +38,8 @@ interface Notes {
 
 /**
  * One attempt of a leased job. It serves the handler's context, and decides whether this worker may still settle the
- * attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the lease is lost or the
- * job is released first.
+ * attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the lease is lost or
+ * the job is released first.
  */
 export class RunningJob {
   readonly leased: LeasedJob;

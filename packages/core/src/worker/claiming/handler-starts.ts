@@ -23,7 +23,7 @@ interface Start {
 
 /**
  * Starts a worker's handlers in order. After some have blocked the event loop, it lets their outcomes reach the store
- * before it starts more. Otherwise a kill would repeat those jobs, and the next block would count toward their timeouts.
+ * before it starts more. Otherwise a kill would repeat those jobs, and the next block would use up their timeouts.
  *
  * A handler behind an interceptor begins in a microtask, so the microtasks of one handler run before the next starts.
  * That would slow down short jobs, so names that have proved quick start together.

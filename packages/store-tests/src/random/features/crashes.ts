@@ -7,7 +7,7 @@ import type { Process } from '../process.js';
 /** A worker stops waiting for such a job after ten minutes. The margin is for the time between its claim and start. */
 const TURN_MS = 300_000;
 
-/** A claim reports the crashes since a job's last failure, and a process runs one last attempt after a crash at a time. */
+/** A claim reports the crashes since a job's last failure, and a process runs one suspect at a time. */
 export function crashes({ model }: Cluster): Feature {
   const lastFailure = new Map<ModelJob, number>();
   const suspectClaimedAtMs = new Map<string, number>();
