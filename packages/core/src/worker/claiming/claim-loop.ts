@@ -1,6 +1,6 @@
 import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
 import { type BackgroundTask, CLAIM_REPLACED, realTime } from '@holdfast/contract/internal';
-import { pause, retryPauseMs } from '../../runtime/delays.js';
+import { endsWithin, pause, retryPauseMs } from '../../runtime/delays.js';
 import type { CrashSuspects } from '../leases/crash-suspects.js';
 import { usesParallelClaims, type WorkerPlan } from '../worker-options.js';
 import type { HandlerStarts } from './handler-starts.js';
@@ -103,7 +103,9 @@ export class ClaimLoop {
           continue;
         }
         if (this.#mustPoll) {
-          if ((await this.#serve(demand, 0)) === 0) await pause(plan.clock, POLL_MS, stopped);
+          const isIdle = (await this.#serve(demand, 0)) === 0 && !stopped.aborted;
+          // The end of a suspect cuts the pause short, so that the next one does not wait for a poll.
+          if (isIdle && this.#mustPoll) await endsWithin(plan.clock, POLL_MS, slots.changed());
           continue;
         }
         const requestedAtMs = plan.clock.monotonicMs();

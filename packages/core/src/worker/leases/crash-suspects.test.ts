@@ -161,7 +161,8 @@ describe('waiting suspects', () => {
     await settled();
   }
 
-  it('start in order as soon as the one before them ends, and leave no timer', async () => {
+  it.each(['memory', 'log'])('start as soon as the one before them ends, and leave no timer: %s', async (kind) => {
+    Object.assign(store.capabilities, { kind });
     const ids = await add(30, ['crash', 'crash']);
     const worker = await start();
     for (const id of ids) {
