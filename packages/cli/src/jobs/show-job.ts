@@ -87,7 +87,10 @@ function reasonText(reason: WhyReason): string {
       return `It is due at ${timeText(reason.dueAtMs)}.`;
     case 'retry':
       return `Its next attempt is due at ${timeText(reason.dueAtMs)}.`;
+    case 'workersPaused':
+      return 'All its workers are paused, with a concurrency of 0.';
     case 'noHandler':
+      if (reason.pausedWorkers) return reasonText({ kind: 'workersPaused', workers: reason.pausedWorkers });
       return reason.queueWorkers === 0 ? 'No worker processes its queue.' : 'No worker of its queue handles its name.';
     case 'workersBusy':
       return `All its workers are busy, with ${counted(reason.busy, 'job')}.`;

@@ -8,8 +8,10 @@ export interface WorkerProcess extends Pick<WorkerSummary, 'busy' | 'free' | 'la
   /** An `unresponsive` process has stopped responding or renewing its leases, and its end has not been recorded. */
   readonly status: 'crashed' | 'unresponsive' | 'running' | 'stopped';
   readonly workerCount: number;
-  /** Up to 20, busiest first. */
-  readonly workers: readonly WorkerSummary[];
+  /** How many of its workers have a concurrency of 0. Absent if none has. */
+  readonly pausedWorkers?: number;
+  /** Up to 20: the paused ones first, then the busiest. */
+  readonly workers: readonly (WorkerSummary & { readonly isPaused?: true })[];
 }
 
 /** GET workers/processes?queue, problems first */

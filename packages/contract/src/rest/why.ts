@@ -39,9 +39,11 @@ export type WhyReason =
     }
   /**
    * No recently active worker claims this queue and job name. `queueWorkers` counts those that claim other names in the
-   * queue.
+   * queue. `pausedWorkers` counts those that could run the job, but are inactive because they are paused.
    */
-  | { readonly kind: 'noHandler'; readonly queueWorkers: number }
+  | { readonly kind: 'noHandler'; readonly queueWorkers: number; readonly pausedWorkers?: number }
+  /** All workers that could run the job have a concurrency of 0. Once none is recently active, see `noHandler`. */
+  | { readonly kind: 'workersPaused'; readonly workers: number }
   /** All workers that could run the job were at full concurrency at their last claim. */
   | { readonly kind: 'workersBusy'; readonly workers: number; readonly busy: number }
   /** These workers have reached their `concurrency` for the job's name, which is given in total. Others are busy. */

@@ -1,8 +1,12 @@
-/** What only a worker knows. Workers of this process are asked, and others report it with their recent work. */
+/** What only a worker knows. Workers of this process are asked, and others report it with their history. */
 import type { JobRow, JobStore, WorkerName } from '@holdfast/contract';
+import { HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
+import { supportsEntries } from '@holdfast/contract/rules';
 import type { RunningStep } from '../steps/step-runs.js';
 import { localWorkersOf } from '../worker/attempts/ended-attempts.js';
-import { FULL_NAME_MS, readRecentWork } from './recent-work.js';
+import { handlesName } from '../worker/present-workers.js';
+import { PAUSED_WORKERS_KEY, type PausedWorker, pausedWorkersOf } from './paused-workers.js';
+import { FULL_NAME_MS, NO_WORK, RECENT_WORK_PREFIX, type RecentWork, readRecentWork } from './recent-work.js';
 
 /** The steps of a job that have started, but may not be recorded yet. */
 export async function readRunningSteps(store: JobStore, { queue, lease }: JobRow): Promise<readonly RunningStep[]> {
@@ -14,17 +18,31 @@ export async function readRunningSteps(store: JobStore, { queue, lease }: JobRow
   return steps.filter(({ token }) => token === lease.token);
 }
 
-/** The workers that have reached their limit for the job's name, each with that limit. */
-export async function readFullWorkers(
+/** The workers that handle a job, but do not claim it now. */
+export interface UnavailableWorkers {
+  /** Those that have reached their limit for the job's name, each with that limit. */
+  readonly fullWorkers: ReadonlyMap<WorkerName, number>;
+  readonly pausedWorkers: readonly PausedWorker[];
+}
+
+export async function readUnavailableWorkers(
   store: JobStore,
   { queue, name }: JobRow,
   nowMs: number,
-): Promise<Map<WorkerName, number>> {
+): Promise<UnavailableWorkers> {
+  const keys = [RECENT_WORK_PREFIX + queue, PAUSED_WORKERS_KEY];
+  const entries = supportsEntries(store) ? (await readKeys(store, HISTORY_NAMESPACE, keys)).entries : [];
+  const [work, paused] = keys.map((key) => entries.find((entry) => entry.key === key));
   const local = [...localWorkersOf(store)].filter(({ queues }) => queues.includes(queue));
-  const { fullNames = [] } = (await readRecentWork(store, [queue])).get(queue) ?? {};
+  const { fullNames = [] }: RecentWork = work ? JSON.parse(work.value) : NO_WORK;
   const remote = fullNames.filter(
     ({ worker, atMs }) => nowMs - atMs < FULL_NAME_MS && !local.some((one) => one.name === worker),
   );
   const full = [...remote, ...local.flatMap((worker) => worker.fullNames())].filter((one) => one.name === name);
-  return new Map(full.map(({ worker, concurrency }) => [worker, concurrency]));
+  return {
+    fullWorkers: new Map(full.map(({ worker, concurrency }) => [worker, concurrency])),
+    pausedWorkers: pausedWorkersOf(store, paused, nowMs).filter(
+      (worker) => worker.queues.includes(queue) && handlesName(worker, name),
+    ),
+  };
 }

@@ -262,10 +262,14 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   #describe(): LocalWorker {
-    const { name: worker, queues, concurrencyByName } = this.#plan;
+    const { name: worker, queues, names, concurrencyByName } = this.#plan;
     const limits = Array.from(concurrencyByName, ([name, concurrency]) => ({ worker, name, concurrency }));
     const fullNames = () => limits.filter(({ name, concurrency }) => this.#slots.takenBy(name) >= concurrency);
-    return { name: worker, queues, runs: this.#slots.runs, fullNames };
+    const state = () => {
+      if (this.#noMoreClaims.signal.aborted) return 'closing';
+      return this.concurrency === 0 ? 'paused' : 'claiming';
+    };
+    return { name: worker, queues, names, runs: this.#slots.runs, state, fullNames };
   }
 
   #warnAboutSettings(): void {

@@ -13,7 +13,7 @@ const STORE_EVENTS = exactly<StoreEventKind>()(
   'enqueued completed cancelled retried dead leaseExpired redriven removed paused resumed clockJumped gap',
 );
 const REASONS = exactly<WhyReason['kind']>()(
-  'storeDown queuePaused groupPaused concurrencyFull rateLimited behindInGroup followsJob waitsForDependencies waitsInStep notDue retry noHandler workersBusy nameConcurrencyFull behind next awaitsTurn leased',
+  'storeDown queuePaused groupPaused concurrencyFull rateLimited behindInGroup followsJob waitsForDependencies waitsInStep notDue retry noHandler workersPaused workersBusy nameConcurrencyFull behind next awaitsTurn leased',
 );
 
 it.each([

@@ -48,6 +48,8 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
     /^Attempt 2 of 5 failed with TimeoutError: slow\. The next attempt is due now\.$/,
   ],
   [{ kind: 'noHandler', queueWorkers: 0 }, /^No worker is polling this queue/],
+  [{ kind: 'noHandler', queueWorkers: 0, pausedWorkers: 1 }, /^The only worker that can run it is paused/],
+  [{ kind: 'workersPaused', workers: 2 }, /^All 2 workers that can run it are paused/],
   [{ kind: 'noHandler', queueWorkers: 2 }, /^This queue has 2 workers, but no handler for this job name\.$/],
   [{ kind: 'workersBusy', workers: 1, busy: 10 }, /^The only worker that can run it is busy with 10 jobs\.$/],
   [{ kind: 'behind', jobs: { value: 312, relation: 'atLeast' } }, /^It is waiting behind at least 312 ready jobs\.$/],

@@ -47,12 +47,15 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
       return `It is due ${moment(reason.dueAtMs, nowMs)}.`;
     case 'retry':
       return retrySentence(reason, nowMs);
+    case 'workersPaused':
+      return `${capableWorkersAre(reason.workers)} paused. A worker resumes when the application raises its concurrency above 0.`;
     case 'noHandler':
+      if (reason.pausedWorkers) return explainReason({ kind: 'workersPaused', workers: reason.pausedWorkers }, nowMs);
       return reason.queueWorkers === 0
         ? 'No worker is polling this queue. Check that one is running.'
         : `This queue has ${formatNoun(reason.queueWorkers, 'worker')}, but no handler for this job name.`;
     case 'workersBusy':
-      return `${reason.workers === 1 ? 'The only worker' : `All ${formatCount(reason.workers)} workers`} that can run it ${reason.workers === 1 ? 'is' : 'are'} busy with ${formatNoun(reason.busy, 'job')}.`;
+      return `${capableWorkersAre(reason.workers)} busy with ${formatNoun(reason.busy, 'job')}.`;
     case 'nameConcurrencyFull':
       return `Jobs with this name have reached their own concurrency limit: ${formatCount(reason.concurrency)} at once, on ${formatNoun(reason.workers, 'worker')}. Jobs with other names can pass it.`;
     case 'behind':
@@ -73,6 +76,10 @@ export function explainFailure(job: Pick<JobRow, 'state' | 'lastError'>, place: 
   if (place?.cause !== undefined) return `It depends on ${cause}, which is dead. Retry that job to resume the flow.`;
   const { class: errorClass = 'Error', message = '' } = job.lastError ?? {};
   return visibleText(`${errorClass}: ${message}`);
+}
+
+function capableWorkersAre(count: number): string {
+  return count === 1 ? 'The only worker that can run it is' : `All ${formatCount(count)} workers that can run it are`;
 }
 
 type Reason<Kind extends WhyReason['kind']> = Extract<WhyReason, { readonly kind: Kind }>;

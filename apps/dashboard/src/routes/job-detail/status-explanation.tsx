@@ -132,6 +132,7 @@ const ICONS: Readonly<Record<WhyReason['kind'], IconName>> = {
   notDue: 'scheduled',
   retry: 'retrying',
   noHandler: 'warning',
+  workersPaused: 'pause',
   workersBusy: 'leased',
   nameConcurrencyFull: 'limit',
   behind: 'jobs',

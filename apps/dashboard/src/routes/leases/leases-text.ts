@@ -44,6 +44,8 @@ export const leasesText = {
       : `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
   workerColumns: { process: 'Process', status: 'Status', queues: 'Queues', busy: 'Busy', seen: 'Last seen' },
   status: { running: 'Running', stopped: 'Stopped', unresponsive: 'Unresponsive', crashed: 'Crashed' },
+  paused: 'Paused',
+  somePaused: (count: number) => `${formatCount(count)} paused`,
   workerCount: (count: number) => formatNoun(count, 'worker'),
   moreWorkers: (count: number) => `${formatCount(count)} more. The page of a queue lists its own.`,
   slots: (busy: string, all: string) => `${busy} of ${all}`,

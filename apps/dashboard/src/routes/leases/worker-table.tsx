@@ -60,7 +60,7 @@ function ProcessRows({ process, isShort }: { readonly process: WorkerProcess; re
           )}
         </td>
         <td>
-          <StatusBadge tone={TONES[status]} label={leasesText.status[status]} />
+          <ProcessStatus {...process} />
         </td>
         <LoadCells
           queues={only ? describeQueues(only) : summariseQueues(process)}
@@ -70,11 +70,12 @@ function ProcessRows({ process, isShort }: { readonly process: WorkerProcess; re
       </tr>
       {listed.map((worker) => (
         <tr key={worker.name} className={styles.member}>
-          <td colSpan={2} className={table.mono} title={visibleText(worker.name)}>
+          <td colSpan={worker.isPaused ? 1 : 2} className={table.mono} title={visibleText(worker.name)}>
             <Link href={workerJobsHref(worker.name)}>
               <MiddleEllipsis text={worker.name} />
             </Link>
           </td>
+          {worker.isPaused && <td>{status === 'running' && <PausedBadge label={leasesText.paused} />}</td>}
           <LoadCells queues={describeQueues(worker)} load={worker} status={status} />
         </tr>
       ))}
@@ -89,6 +90,18 @@ function ProcessRows({ process, isShort }: { readonly process: WorkerProcess; re
   );
 }
 
+function ProcessStatus({ status, workerCount, pausedWorkers }: WorkerProcess) {
+  if (status !== 'running' || !pausedWorkers)
+    return <StatusBadge tone={TONES[status]} label={leasesText.status[status]} />;
+  return (
+    <PausedBadge label={pausedWorkers === workerCount ? leasesText.paused : leasesText.somePaused(pausedWorkers)} />
+  );
+}
+
+function PausedBadge({ label }: { readonly label: string }) {
+  return <StatusBadge tone="notice" icon="pause" label={label} />;
+}
+
 interface LoadCellsProps extends Pick<WorkerProcess, 'status'> {
   readonly queues: string;
   readonly load: Omit<WorkerSummary, 'queues'>;
@@ -101,7 +114,7 @@ function LoadCells({ queues, load, status }: LoadCellsProps) {
       <td className={classNames(styles.queues, table.muted)} title={visibleText(queues)}>
         <VisibleText text={queues} />
       </td>
-      <td className={styles.busy}>{isRunning || load.busy > 0 ? <Slots {...load} /> : '–'}</td>
+      <td className={styles.busy}>{(isRunning && load.free > 0) || load.busy > 0 ? <Slots {...load} /> : '–'}</td>
       <td className={classNames(styles.seen, table.muted)}>
         {isRunning && load.waiting ? (
           leasesText.waiting

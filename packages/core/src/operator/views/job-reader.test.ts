@@ -1,6 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { fail, stepFixture } from '../../../test/steps/step-fixture.js';
+import { readRecentWork } from '../../history/recent-work.js';
 import { startHistory } from '../../history/start-history.js';
+import { startWorker } from '../../start-worker.js';
 import { Operator } from '../start-operator.js';
 
 const MINUTE_MS = 60_000;
@@ -20,7 +22,7 @@ describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
     const f = setUp(...args);
     const history = where === 'remote' ? startHistory({ store: f.faults.store, clock: f.clock }) : undefined;
     onTestFinished(() => history?.close());
-    return { ...f, jobs: f[where].views.jobs };
+    return { ...f, ...f[where].views };
   }
 
   it("says that a job waits for its name's limit", async () => {
@@ -33,6 +35,37 @@ describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
     const workers = [...(await f.store.workers()), stopped];
     f.store.workers = async () => workers;
     expect((await f.jobs.show(third)).why).toEqual([{ kind: 'nameConcurrencyFull', workers: 1, concurrency: 2 }]);
+  });
+
+  it.each(['resumes', 'closes'])('says that the worker is paused until it %s', async (end) => {
+    const f = start(() => {});
+    const lagMs = where === 'remote' ? 20_000 : 0;
+    await f.advance();
+    f.worker.concurrency = 0;
+    const id = await f.start();
+    const paused = [{ status: 'running', free: 0, pausedWorkers: 1, workers: [{ queues: ['work'], isPaused: true }] }];
+    await f.advance(lagMs);
+    expect((await f.jobs.show(id)).why).toEqual([{ kind: 'workersPaused', workers: 1 }]);
+    expect(await f.processes.list()).toMatchObject(paused);
+    await f.advance(15 * MINUTE_MS);
+    expect((await f.jobs.show(id)).why).toEqual([{ kind: 'noHandler', queueWorkers: 0, pausedWorkers: 1 }]);
+    expect(await f.processes.list('work')).toMatchObject(paused);
+    // Alerts judge a queue differently once it has recent work.
+    expect((await readRecentWork(f.store, ['work'])).size).toBe(0);
+    if (end === 'resumes') f.worker.concurrency = 1;
+    else await f.worker.close();
+    await f.advance(lagMs);
+    expect(JSON.stringify([(await f.jobs.show(id)).why, await f.processes.list()])).not.toMatch(/paused/i);
+  });
+
+  it.each(['one', 'other'])('does not blame the paused worker "one" while "%s" is busy', async (name) => {
+    const f = start(() => {}, { name: 'one' });
+    f.worker.concurrency = 0;
+    const handler = f.slowly(MINUTE_MS);
+    startWorker({ store: f.faults.store, clock: f.clock, queue: 'work', name, concurrency: 1, handler });
+    const [, second] = [await f.start(), await f.start()];
+    await f.advance(20_000);
+    expect((await f.jobs.show(second)).why).toEqual([{ kind: 'workersBusy', workers: 1, busy: 1 }]);
   });
 
   it('shows the running step until it is recorded', async () => {
@@ -50,6 +83,16 @@ describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
     await f.advance(2 * MINUTE_MS);
     expect((await f.jobs.show(id)).stepTimes).toMatchObject([{ state: 'completed' }, { name: 'ship' }]);
   });
+});
+
+it('forgets a paused worker whose process no longer reports it', async () => {
+  const f = setUp(() => {});
+  f.worker.concurrency = 0;
+  const id = await f.start();
+  await startHistory({ store: f.faults.store, clock: f.clock }).close();
+  expect((await f.remote.views.jobs.show(id)).why).toMatchObject([{ kind: 'workersPaused' }]);
+  await f.advance(2 * MINUTE_MS);
+  expect((await f.remote.views.jobs.show(id)).why).toEqual([{ kind: 'noHandler', queueWorkers: 0 }]);
 });
 
 it('keeps the longest of many steps, however long the sleeps are', async () => {

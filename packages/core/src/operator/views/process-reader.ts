@@ -10,6 +10,7 @@ import type {
 import { logReport } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
+import { type PausedWorker, readPausedWorkers, stillPaused } from '../../history/paused-workers.js';
 import { getOrAdd, MINUTE_MS } from '../../history/slots.js';
 import { isSilent, isUnresponsive } from '../../worker/present-workers.js';
 import { unsupported } from '../operator-error.js';
@@ -22,6 +23,8 @@ const FROZEN_MS = 10_000;
 const WORKERS_SHOWN_MAX = 20;
 /** An SQL store derives a worker's last call from a heartbeat, which takes a moment to arrive. */
 const LAST_SEEN_TOLERANCE_MS = 1000;
+
+type ListedWorker = WorkerProcess['workers'][number];
 
 /** The recorded end of a process. */
 interface ProcessEnd {
@@ -49,13 +52,15 @@ export class ProcessReader {
     if (store.workers === undefined) throw unsupported('listing workers');
     const nowMs = this.#clock.now();
     const recent = { fromMs: nowMs - RECENT_MS };
-    const [all, frozen, ends, ...lost] = await Promise.all([
-      store.workers().then(visibleWorkers),
+    const [active, paused, frozen, ends, ...lost] = await Promise.all([
+      store.workers(),
+      readPausedWorkers(store, nowMs),
       this.#readFrozen(),
       this.#readEnds(recent.fromMs),
       readLeaseExpiries(store, recent),
       readLeaseExpiries(store, recent, 'leaseInterrupted'),
     ]);
+    const all = visibleWorkers(withPaused(active, paused));
     const hasSuspects = all.some((worker) => isUnresponsive(worker, [], nowMs));
     const leases = hasSuspects ? await store.leases(STORE_LIMITS.settleItemsMax) : [];
     const expiries = lost.flat();
@@ -123,6 +128,15 @@ export class ProcessReader {
   }
 }
 
+/** Marks the paused workers, and adds those that the store has forgotten. */
+function withPaused(workers: readonly WorkerSummary[], paused: readonly PausedWorker[]): ListedWorker[] {
+  const byName = new Map<string, ListedWorker>(workers.map((worker) => [worker.name, worker]));
+  for (const [name, report] of stillPaused(paused, workers)) {
+    byName.set(name, { ...report, busy: byName.get(name)?.busy ?? 0, free: 0, waiting: false, isPaused: true });
+  }
+  return [...byName.values()];
+}
+
 function nameOf({ process }: { readonly process: ProcessIdentity }): string {
   return `${process.host}:${process.pid}`;
 }
@@ -145,8 +159,9 @@ function hasEnded(workers: readonly WorkerSummary[], { recordedAtMs }: ProcessEn
 
 function summarise(
   { name, status, lastSeenAtMs = 0 }: Pick<WorkerProcess, 'name' | 'status'> & { readonly lastSeenAtMs?: number },
-  workers: readonly WorkerSummary[],
+  workers: readonly ListedWorker[],
 ): WorkerProcess {
+  const pausedWorkers = workers.filter(({ isPaused }) => isPaused).length;
   return {
     name,
     status,
@@ -154,6 +169,9 @@ function summarise(
     busy: workers.reduce((sum, { busy }) => sum + busy, 0),
     free: workers.reduce((sum, { free }) => sum + free, 0),
     workerCount: workers.length,
-    workers: workers.toSorted((one, other) => other.busy - one.busy).slice(0, WORKERS_SHOWN_MAX),
+    ...(pausedWorkers > 0 && { pausedWorkers }),
+    workers: workers
+      .toSorted((one, other) => Number(!one.isPaused) - Number(!other.isPaused) || other.busy - one.busy)
+      .slice(0, WORKERS_SHOWN_MAX),
   };
 }

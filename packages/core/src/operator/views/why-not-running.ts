@@ -10,7 +10,8 @@ import type {
   WorkerSummary,
 } from '@holdfast/contract';
 import { hasLimits } from '@holdfast/contract/internal';
-import { readFullWorkers } from '../../history/current-work.js';
+import { readUnavailableWorkers, type UnavailableWorkers } from '../../history/current-work.js';
+import { stillPaused } from '../../history/paused-workers.js';
 import { Limits } from '../../limits/limits.js';
 import { handlesName, presentWorkers } from '../../worker/present-workers.js';
 import type { LimitReader } from './limit-reader.js';
@@ -22,8 +23,8 @@ export interface WhyFacts {
   readonly queue: QueueSummary | undefined;
   /** `undefined` if the store does not track workers. */
   readonly workers: readonly WorkerSummary[] | undefined;
-  /** See `readFullWorkers`. Read only for a ready job. */
-  readonly fullWorkers?: ReadonlyMap<string, number> | undefined;
+  /** Read only for a ready job. */
+  readonly unavailable?: UnavailableWorkers | undefined;
   readonly limits: readonly LimitReason[];
   /** Whether the job or others in its queue have groups. Read only for a ready job. */
   readonly hasGroups: boolean;
@@ -33,16 +34,16 @@ export interface WhyFacts {
 
 export async function whyFacts(store: JobStore, reader: LimitReader, job: JobDetail, nowMs: number): Promise<WhyFacts> {
   const isWaiting = job.state === 'scheduled' || job.state === 'ready';
-  const [[queue], workers, limits = [], hasGroups = false, fullWorkers] = isWaiting
+  const [[queue], workers, limits = [], hasGroups = false, unavailable] = isWaiting
     ? await Promise.all([
         store.queues([job.queue]),
         store.workers?.(),
         hasLimits(store) ? new Limits(store).explain(job) : [],
         hasLimits(store) && job.state === 'ready' && isAmongGroups(reader, job),
-        job.state === 'ready' ? readFullWorkers(store, job, nowMs) : undefined,
+        job.state === 'ready' ? readUnavailableWorkers(store, job, nowMs) : undefined,
       ])
     : [[]];
-  return { nowMs, health: store.health(), queue, workers, limits, hasGroups, fullWorkers };
+  return { nowMs, health: store.health(), queue, workers, limits, hasGroups, unavailable };
 }
 
 async function isAmongGroups(reader: LimitReader, { queue, group }: JobDetail): Promise<boolean> {
@@ -115,11 +116,19 @@ function due({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyReaso
   return { kind: 'retry', attempts, maxAttempts, dueAtMs: runAtMs, ...error };
 }
 
-function workerReasons({ queue, name }: JobDetail, { workers, fullWorkers, nowMs }: WhyFacts): WhyReason[] {
+function workerReasons({ queue, name }: JobDetail, { workers, unavailable, nowMs }: WhyFacts): WhyReason[] {
   if (workers === undefined) return [];
   const present = presentWorkers(workers, queue, nowMs);
-  const capable = present.filter((worker) => handlesName(worker, name));
-  if (capable.length === 0) return [{ kind: 'noHandler', queueWorkers: present.length }];
+  const { fullWorkers, pausedWorkers = [] } = unavailable ?? {};
+  const paused = stillPaused(pausedWorkers, workers);
+  const handling = present.filter((worker) => handlesName(worker, name));
+  // Alerts rely on this reason, so a long pause adds to it instead of replacing it.
+  if (handling.length === 0)
+    return [
+      { kind: 'noHandler', queueWorkers: present.length, ...(paused.size > 0 && { pausedWorkers: paused.size }) },
+    ];
+  const capable = handling.filter((worker) => !paused.has(worker.name));
+  if (capable.length === 0) return [{ kind: 'workersPaused', workers: paused.size }];
   // The claim of a worker at its limit for this name waits only for other names.
   if (capable.some((worker) => worker.waiting && !fullWorkers?.has(worker.name))) return [];
   const limits = capable.flatMap((worker) => (worker.busy > 0 && fullWorkers?.get(worker.name)) || []);

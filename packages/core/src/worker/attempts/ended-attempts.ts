@@ -24,7 +24,10 @@ export interface FullName {
 export interface LocalWorker {
   readonly name: string;
   readonly queues: readonly string[];
+  /** `undefined` means all job names. */
+  readonly names: readonly string[] | undefined;
   readonly runs: Iterable<RunningJob>;
+  state(): 'claiming' | 'paused' | 'closing';
   fullNames(): FullName[];
 }
 
