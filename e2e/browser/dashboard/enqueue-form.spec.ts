@@ -68,3 +68,10 @@ test('an admin logs in, corrects a payload that the schema rejects, and enqueues
   expect(job).toMatchObject({ group: 'acme', cost: 3 });
   expect(await app.mail.counts()).toMatchObject({ scheduled: 1, ready: 0 });
 });
+
+test('a registered queue is listed and has a page before its first job', async ({ page, app }) => {
+  await page.goto(app.url);
+  await expect(page.getByText('No jobs yet')).toBeVisible();
+  await page.getByRole('link', { name: 'reports', exact: true }).click();
+  await expect(page.getByText('This queue has no jobs.')).toBeVisible();
+});

@@ -6,13 +6,13 @@ import { Operator } from './start-operator.js';
 
 const BY = { actor: 'olga' };
 
-function setUp(options = {}) {
+function setUp({ registered = [], ...options } = {}) {
   const clock = new VirtualClock();
   const store = memoryStore({ clock, random: new SeededRandom(1), ...options });
-  const application = { queues: () => new Map([['registered', {}]]), handledNames: () => [] };
-  const { queueList, warnings } = new Operator({ store, clock, application, warn: expect.unreachable });
+  const application = { queues: () => new Map(registered.map((name) => [name, {}])), handledNames: () => [] };
+  const { queueList, warnings, views, actions } = new Operator({ store, clock, application, warn: expect.unreachable });
   return {
-    ...{ clock, store, queueList, warnings },
+    ...{ clock, store, queueList, warnings, views, actions },
     add: (queue, length = 1) => store.enqueue(Array.from({ length }, () => ({ queue, name: 'sync', payload: '1' }))),
     claim: (queue) => store.claim({ queues: [queue], limit: 1, leaseMs: 60_000, worker: queue }),
     names: async (query = {}) => (await queueList.page(query)).queues.map(({ name }) => name),
@@ -45,6 +45,7 @@ it('filters, sorts and pages, even if the warnings cannot be read', async () => 
 
 it('lists an empty queue only while it has a registration, a worker or settings', async () => {
   const { clock, store, add, claim, names, queueList } = setUp({
+    registered: ['registered'],
     retention: { queues: { retained: { dead: { count: 5 } } } },
   });
   const kept = ['limited', 'paused', 'registered', 'retained'];
@@ -56,6 +57,17 @@ it('lists an empty queue only while it has a registration, a worker or settings'
   await clock.advance(11 * 60_000);
   await add('departed');
   expect((await queueList.names()).map(({ name }) => name)).toEqual(['departed', ...kept]);
+});
+
+it('lists a queue before its first job if it is registered or has a worker', async () => {
+  const { store, add, claim, names, queueList, views, actions } = setUp({ registered: ['registered'] });
+  await Promise.all([add('reports'), claim('report')]);
+  expect(await names()).toEqual(['reports', 'registered', 'report']);
+  expect((await queueList.page({})).queues.map(({ isNew }) => isNew)).toEqual([undefined, true, true]);
+  expect(await views.statistics.of('registered')).toMatchObject({ sample: { newest: 0 } });
+  expect(await store.queues()).toMatchObject([{ name: 'reports' }]);
+  // A listed queue is not a misspelling of another.
+  await actions.queue.pause({ queue: 'report' }, BY);
 });
 
 it('has the history of a busy queue, although hundreds of others were active before it', async () => {

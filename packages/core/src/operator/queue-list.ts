@@ -1,11 +1,20 @@
-import type { Clock, JobStore, QueueNamesResponse, QueueRow, QueuesQuery, QueuesResponse } from '@holdfast/contract';
+import type {
+  Clock,
+  JobStore,
+  QueueNamesResponse,
+  QueueRow,
+  QueueSummary,
+  QueuesQuery,
+  QueuesResponse,
+} from '@holdfast/contract';
+import { readPausedWorkers } from '../history/paused-workers.js';
 import { MINUTE_MS, QUEUES_MAX } from '../history/slots.js';
 import { queuesInUse, readConfiguredQueues } from '../settings/queues-in-use.js';
 import type { Application } from './checks/application.js';
 import type { HistoryReader } from './views/history-reader.js';
 import type { QueueSnapshots } from './views/queue-snapshots.js';
 import { SharedQueries } from './views/shared-queries.js';
-import type { VisibleQueues } from './views/visible-queues.js';
+import { type VisibleQueues, visibleQueues } from './views/visible-queues.js';
 import type { Warnings } from './warnings/warnings.js';
 
 const DEFAULT_LIMIT = 50;
@@ -14,11 +23,12 @@ const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 /** Each order compares these numbers in turn, largest first, and then the names. */
 const SORT_KEYS: Record<NonNullable<QueuesQuery['sort']>, (queue: QueueRow, urgency: number) => number[]> = {
-  status: ({ paused, counts, retrying, rates }, urgency) => [
+  status: ({ paused, counts, retrying, rates, isNew }, urgency) => [
     urgency,
     Number(paused !== undefined || counts.dead > 0),
     // Only the order of magnitude counts, so that healthy queues keep their places between refreshes.
     Math.ceil(Math.log10(1 + counts.ready + counts.leased + retrying + 60 * rates.completedPerSecond)),
+    Number(!isNew),
   ],
   name: () => [],
   ready: ({ counts }) => [counts.ready],
@@ -33,6 +43,8 @@ const SORT_KEYS: Record<NonNullable<QueuesQuery['sort']>, (queue: QueueRow, urge
 
 export const QUEUE_SORTS = Object.keys(SORT_KEYS) as (keyof typeof SORT_KEYS)[];
 
+type ListedQueue = VisibleQueues['queues'][number] & Pick<QueueRow, 'isNew'>;
+
 interface QueueListSources {
   readonly store: JobStore;
   readonly application: Application;
@@ -44,11 +56,13 @@ interface QueueListSources {
 /** Joins each queue's counts with its worst problem and its history, so that a client needs only one page of them. */
 export class QueueList {
   readonly #sources: QueueListSources;
+  readonly #clock: Pick<Clock, 'now'>;
   readonly #configured: SharedQueries<Set<string>>;
 
-  constructor(sources: QueueListSources, clock: Pick<Clock, 'monotonicMs'>) {
+  constructor(sources: QueueListSources, clock: Pick<Clock, 'now' | 'monotonicMs'>) {
     this.#configured = new SharedQueries(clock, CONFIGURED_QUEUES_SHARED_MS);
     this.#sources = sources;
+    this.#clock = clock;
   }
 
   async page(query: QueuesQuery): Promise<Omit<QueuesResponse, 'serverTimeMs'>> {
@@ -74,19 +88,41 @@ export class QueueList {
   }
 
   async names(): Promise<QueueNamesResponse['queues']> {
-    return (await this.#readQueues()).map(({ name, paused, counts }) => ({
+    const queues = (await this.#readQueues()).sort((one, other) => (one.name < other.name ? -1 : 1));
+    return queues.map(({ name, paused, counts }) => ({
       name,
       ...(paused && { isPaused: true }),
       ...(counts.dead > 0 && { hasDeadJobs: true }),
     }));
   }
 
-  async #readQueues(): Promise<VisibleQueues['queues']> {
+  /** Also finds a queue that is no longer in use. */
+  async find(queue: string): Promise<ListedQueue | undefined> {
+    const stored = (await this.#sources.queues.shared()).shown.queues.find(({ name }) => name === queue);
+    return stored ?? (await this.#readQueues()).find(({ name }) => name === queue);
+  }
+
+  async #readQueues(): Promise<ListedQueue[]> {
     const { store, application, queues } = this.#sources;
-    return queuesInUse(store, (await queues.shared()).shown.queues, {
-      registered: application.queues(),
+    const [{ shown }, ofWorkers] = await Promise.all([
+      queues.shared(),
+      this.#configured.get('workers', () => this.#readWorkerQueues()).catch(() => []),
+    ]);
+    const expected = new Set([...application.queues().keys(), ...ofWorkers]);
+    const inUse = await queuesInUse(store, shown.queues, {
+      registered: expected,
       readConfigured: () => this.#configured.get(String(queues.generation), () => readConfiguredQueues(store)),
     });
+    // A store does not know a queue before its first job.
+    for (const { name } of inUse) expected.delete(name);
+    const added = visibleQueues([...expected].map((name) => emptyQueue(name, this.#clock.now())));
+    return [...inUse, ...added.queues.map((queue): ListedQueue => ({ ...queue, isNew: true }))];
+  }
+
+  async #readWorkerQueues(): Promise<Set<string>> {
+    const { store } = this.#sources;
+    const [active = [], paused] = await Promise.all([store.workers?.(), readPausedWorkers(store, this.#clock.now())]);
+    return new Set([...active, ...paused].flatMap(({ queues }) => queues));
   }
 
   async #readHistory({ fromMs, toMs }: QueuesQuery): Promise<(queue: string) => QueueRow['history']> {
@@ -100,6 +136,15 @@ export class QueueList {
     return (queue) =>
       recorded.get(queue) ?? (isComplete ? { queue, enqueued: 0, completed: 0, failed: 0, trend: [] } : undefined);
   }
+}
+
+function emptyQueue(name: string, nowMs: number): QueueSummary {
+  return {
+    name,
+    counts: { scheduled: 0, ready: 0, leased: 0, completed: 0, dead: 0, cancelled: 0 },
+    retrying: 0,
+    throughput: { fromMs: nowMs, stepMs: MINUTE_MS, enqueued: [], completed: [], failed: [] },
+  };
 }
 
 function largestFirst(one: readonly number[], other: readonly number[]): number {

@@ -113,7 +113,7 @@ export class Operator {
       jobs: new JobReader({ store: monitored, searchable, filters, redaction, redacted, limits, names, clock }),
       errors,
       queues,
-      statistics: new QueueStatistics(history, redacted, clock),
+      statistics: new QueueStatistics(history, redacted, clock, (queue) => this.queueList.find(queue)),
       processes: new ProcessReader(monitored, clock),
       limits,
       schedules: new ScheduleReader(monitored, redaction),

@@ -60,6 +60,11 @@ export function declareRules(store: object, queue: string, rules: DeclaredRules)
   knownRules(store, queue).rules = undefined;
 }
 
+/** Whether this process has declared the queue, as registering it or starting its worker does. */
+export function isDeclared(store: object, queue: string): boolean {
+  return declaredOn(store).get(queue) !== undefined;
+}
+
 export function declaredRules(store: object, queue: string): DeclaredRules {
   return declaredOn(store).get(queue) ?? NONE_DECLARED;
 }

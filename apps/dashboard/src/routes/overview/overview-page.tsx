@@ -42,15 +42,19 @@ export function OverviewPage() {
 function Overview({ response }: { readonly response: OverviewResponse }) {
   const attention = useQuery(attentionQuery(useRefresh(SLOW_REFRESH_MS)));
   const queues = useRangeQuery<QueuesResponse>(['queues'], { limit: QUEUES_SHOWN }, useRefresh(FAST_REFRESH_MS));
-  const hasNoQueues = queues.data?.total.value === 0;
+  // New queues are sorted last, so the first page shows whether there are any others.
+  const isFirstVisit = queues.data?.queues.every(({ isNew }) => isNew);
   return (
     <>
       {response.totals && <OverviewStats totals={response.totals} />}
-      {(!hasNoQueues || Boolean(attention.data?.total)) && (
+      {(!isFirstVisit || Boolean(attention.data?.total)) && (
         <AttentionList response={attention.data} failed={attention.isError} />
       )}
-      {hasNoQueues ? (
-        <FirstJob />
+      {queues.data && isFirstVisit ? (
+        <div className={styles.sections}>
+          {queues.data.total.value > 0 && <TopQueues response={queues.data} />}
+          <FirstJob {...(queues.data.total.value > 0 ? overviewText.noJobs : overviewText.noQueues)} />
+        </div>
       ) : (
         <div className={styles.sections}>
           <ThroughputChart />
@@ -81,10 +85,10 @@ function TopQueues({ response }: { readonly response: QueuesResponse }) {
   );
 }
 
-function FirstJob() {
+function FirstJob({ title, note }: { readonly title: string; readonly note: string }) {
   return (
     <div className={styles.first}>
-      <EmptyState title={overviewText.emptyTitle}>{overviewText.emptyNote}</EmptyState>
+      <EmptyState title={title}>{note}</EmptyState>
       <pre className={styles.code}>{firstJobCode}</pre>
     </div>
   );

@@ -20,11 +20,11 @@ export const overviewText = {
   attentionUnknown: 'Could not check for problems.',
   attentionNotListed: (count: number) => `${formatCount(count)} more not shown.`,
   moreAttention: (count: number) => `Show ${formatCount(count)} more`,
-  emptyTitle: 'No queues yet',
-  emptyNote: 'A queue appears here when it receives its first job. To enqueue one:',
+  noQueues: { title: 'No queues yet', note: 'Register a queue and enqueue its first job:' },
+  noJobs: { title: 'No jobs yet', note: 'To enqueue the first job, follow this example with the name of your queue:' },
 } as const;
 
-/** Shown while there is no queue. */
+/** Shown until a queue has had a job. */
 export const firstJobCode = `// in a module
 HoldfastModule.registerQueue({ name: 'receipts' })
 

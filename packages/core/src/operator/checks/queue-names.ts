@@ -2,6 +2,7 @@ import type { BulkTarget, JobId, JobStore } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
 import { checkText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { jobDetails } from '../../job-files/matching-jobs.js';
+import { isDeclared } from '../../queue-rules/rule-table.js';
 import { InternalQueueError, MisspelledQueueError } from '../operator-error.js';
 
 export interface NamedQueue {
@@ -24,11 +25,12 @@ export async function checkQueueName(
   checkText(field, queue, STORE_LIMITS.queueNameBytesMax);
   // Listing every queue is expensive, and only needed for a suggestion.
   if ((await store.queues([queue]))[0]?.name === queue) return { isNew: false };
-  if (allowNewQueue === true) return { isNew: true };
+  if (allowNewQueue === true || isDeclared(store, queue)) return { isNew: true };
   const names = (await store.queues()).map(({ name }) => name).filter((name) => !isInternalQueue(name));
   const similar = nearMiss(queue, names);
-  if (similar !== undefined) throw new MisspelledQueueError(queue, similar, field);
-  return { isNew: true };
+  if (similar === undefined || (await store.workers?.())?.some(({ queues }) => queues.includes(queue)))
+    return { isNew: true };
+  throw new MisspelledQueueError(queue, similar, field);
 }
 
 /** Without this check, an admin could delete their own audit trail. @throws InternalQueueError */

@@ -1,4 +1,4 @@
-import type { Clock, DurationPercentiles, QueueStatisticsResponse } from '@holdfast/contract';
+import type { Clock, DurationPercentiles, QueueStatisticsResponse, QueueSummary } from '@holdfast/contract';
 import { type History, readHistory } from '../../history/read-history.js';
 import type { HistorySource } from '../../history/read-intervals.js';
 import { HOUR_MS } from '../../history/slots.js';
@@ -12,18 +12,27 @@ import { summariseSample } from './summarise-sample.js';
 const SAMPLE_SHARED_MS = 5000;
 
 type Statistics = Omit<QueueStatisticsResponse, 'serverTimeMs'>;
+/** Finds a queue that is listed although the store does not know it yet. */
+type FindQueue = (queue: string) => Promise<QueueSummary | undefined>;
 
 /** Estimates a queue's timings, job names and errors from its newest jobs. */
 export class QueueStatistics {
   readonly #source: HistorySource;
   readonly #redacted: RedactedJobs;
   readonly #clock: Pick<Clock, 'now'>;
+  readonly #findQueue: FindQueue;
   readonly #samples: SharedQueries<Statistics>;
 
-  constructor(source: HistorySource, redacted: RedactedJobs, clock: Pick<Clock, 'now' | 'monotonicMs'>) {
+  constructor(
+    source: HistorySource,
+    redacted: RedactedJobs,
+    clock: Pick<Clock, 'now' | 'monotonicMs'>,
+    findQueue: FindQueue,
+  ) {
     this.#source = source;
     this.#redacted = redacted;
     this.#clock = clock;
+    this.#findQueue = findQueue;
     this.#samples = new SharedQueries(clock, SAMPLE_SHARED_MS);
   }
 
@@ -34,7 +43,7 @@ export class QueueStatistics {
 
   async #compute(queue: string): Promise<Statistics> {
     const sampledAtMs = this.#clock.now();
-    const [summary] = await this.#source.store.queues([queue]);
+    const summary = (await this.#source.store.queues([queue]))[0] ?? (await this.#findQueue(queue));
     if (summary === undefined) {
       const detail = `There is no queue named ${JSON.stringify(queue)}. Queue names are case-sensitive.`;
       throw new OperatorError('QUEUE_NOT_FOUND', detail, 'queue');

@@ -12,9 +12,8 @@ export class OverviewController extends OperatorController {
     const { queue, queues = true } = validate(OVERVIEW_QUERY, request.query, 'query');
     const { shown, json } = await this.operator.views.queues.shared();
     const isWhole = queues && queue === undefined;
-    const text = isWhole
-      ? json
-      : JSON.stringify({ ...shown, queues: shown.queues.filter(({ name }) => name === queue) });
+    const found = queue === undefined ? undefined : await this.operator.queueList.find(queue);
+    const text = isWhole ? json : JSON.stringify({ ...shown, queues: found ? [found] : [] });
     this.reply.overview(response, this.operator.store.health(), text);
   }
 }
