@@ -78,6 +78,12 @@ export interface PageRequest {
   readonly withPayload?: boolean;
   /** With `withPayload`: leaves out larger payloads, which bounds the size of a page. A store may ignore it. */
   readonly payloadBytesMax?: number;
+  /**
+   * Asks only for examples, in a search of one queue and state. A store may then end the search after `scanMax` jobs,
+   * taking ready jobs from the front of the queue. It may also leave out the jobs with a `runAtMs` after `dueByMs`, and
+   * those of up to 10,000 `exceptGroups`.
+   */
+  readonly examples?: { readonly dueByMs?: number; readonly exceptGroups?: readonly string[] };
 }
 
 export interface Page<Row> {
@@ -89,7 +95,7 @@ export interface Page<Row> {
   readonly next?: string;
   /** The number of matches across all pages. */
   readonly total: Total;
-  /** Present if the filter uses more than state, queue and name. */
+  /** Present if the filter uses more than state, queue and name. A page of `examples` may lack it. */
   readonly scan?: PageScan;
 }
 

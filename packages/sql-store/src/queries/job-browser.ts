@@ -49,19 +49,33 @@ export class JobBrowser {
       const total = { value: 0, relation: 'exact' } as const;
       return { rows: [], total, ...(isSearch(filter) ? { scan: { scanned: 0, exhausted: true } } : {}) };
     }
+    const examples = this.#parts.database.batchReads && examplesOf(filter, page);
+    if (examples !== undefined) {
+      const listed = await this.#list(filter, { ...scope, examples }, below, page);
+      return { ...listed, total: { value: listed.rows.length, relation: 'atLeast' } };
+    }
     if (isSearch(filter)) return this.#search(filter, scope, below, page);
-    const [rows, [counted]] = await Promise.all([
-      this.#rowsOf(filter, page, page.payloadBytesMax)(scope)(page.limit + 1, below),
+    const [listed, [counted]] = await Promise.all([
+      this.#list(filter, scope, below, page),
       this.#parts.database.run('count', [scope, COUNTED_MAX + 1]),
     ]);
-    const shown = await this.#shown(rows.slice(0, page.limit), page);
-    const next = rows.length > page.limit ? shown.at(-1)?.id : undefined;
     const count = counted?.count ?? 0;
     return {
-      rows: shown,
-      ...(next === undefined ? {} : { next }),
+      ...listed,
       total: { value: Math.min(count, COUNTED_MAX), relation: count > COUNTED_MAX ? 'atLeast' : 'exact' },
     };
+  }
+
+  async #list(
+    filter: JobFilter,
+    scope: JobScope,
+    below: number | null,
+    page: PageRequest,
+  ): Promise<Omit<Page<JobRow>, 'total'>> {
+    const rows = await this.#rowsOf(filter, page, page.payloadBytesMax)(scope)(page.limit + 1, below);
+    const shown = await this.#shown(rows.slice(0, page.limit), page);
+    const next = rows.length > page.limit ? shown.at(-1)?.id : undefined;
+    return { rows: shown, ...(next === undefined ? {} : { next }) };
   }
 
   /** Visits the jobs that match the filter, have not changed since the snapshot, and are numbered below `below`. */
@@ -184,6 +198,17 @@ export class JobBrowser {
     const scope = await this.#parts.queues.scopeOf(filter);
     return scope && { ...scope, since: snapshot };
   }
+}
+
+/** The conditions of a search for examples, if one statement can evaluate all of them. */
+function examplesOf(
+  filter: JobFilter,
+  { examples, scanMax = LIMITS.pageScanDefault }: PageRequest,
+): JobScope['examples'] {
+  const { queue, state, attemptsMin = 0, enqueuedBeforeMs = Number.MAX_SAFE_INTEGER, ...others } = filter;
+  if (!examples || !queue || !state || Object.keys(others).length > 0) return undefined;
+  const { dueByMs = Number.MAX_SAFE_INTEGER, exceptGroups = [] } = examples;
+  return { scanMax, exceptGroups, dueByMs, attemptsMin, enqueuedBeforeMs };
 }
 
 function searchesPayloads({ payload, text }: JobFilter): boolean {

@@ -66,6 +66,18 @@ export interface JobScope {
   readonly among?: readonly number[];
   /** Only jobs of this flow. Ignoring it makes a search slower, but not wrong. */
   readonly flow?: string;
+  /**
+   * Only the jobs that meet these conditions, among the first `scanMax` outside `exceptGroups`. Ready jobs are taken in
+   * the order of claims, and others newest first. Set only for `page`, with a queue and a state, in a dialect with
+   * `BatchReads`.
+   */
+  readonly examples?: {
+    readonly scanMax: number;
+    readonly exceptGroups: readonly string[];
+    readonly dueByMs: number;
+    readonly enqueuedBeforeMs: number;
+    readonly attemptsMin: number;
+  };
 }
 
 /** If at most this many jobs have a name, a page looks up all of them instead of scanning for them. */

@@ -237,10 +237,31 @@ async function selectNewest(
   const payloads = sql`left join hf.job p force index (primary) on p.number = if(j.payload_size <= ${payloadBytesMax}, j.number, null)`;
   const number = new SqlText(`${scope.state === undefined ? 'j' : STATE_TABLES[scope.state].alias}.number`);
   const isBelow = below === null ? sql`` : sql`and ${number} < ${below}`;
+  if (scope.examples !== undefined) {
+    const { dueByMs, attemptsMin, enqueuedBeforeMs } = scope.examples;
+    return sql`
+      select straight_join ${columns} from (${await candidates(db, scope, scope.examples)}) c join ${joins(scope)} ${payloads}
+      where ${number} = c.number and ${wanted(scope)} and c.run_at_ms <= ${dueByMs} and c.attempts >= ${attemptsMin}
+        and j.enqueued_at_ms < ${enqueuedBeforeMs} ${isBelow} order by c.number desc ${atMost(limit)}`;
+  }
   const jobs = scope.among
     ? sql`from ${joins(scope)} ${payloads} where ${number} in (${scope.among}) and ${wanted(scope)}`
     : await matching(db, scope, async () => tables ?? joins(scope, await areFewInQueue(db, scope)), payloads);
   return sql`select straight_join ${columns} ${jobs} ${isBelow} order by ${number} desc ${atMost(limit)}`;
+}
+
+/** The jobs among which examples are sought. */
+async function candidates(
+  db: StatementContext,
+  scope: JobScope,
+  { exceptGroups, scanMax }: NonNullable<JobScope['examples']>,
+): Promise<SqlText> {
+  const isReady = scope.state === 'ready';
+  const table = stateTable(scope.state!, isReady || (await areFewInQueue(db, scope)));
+  const isExcepted = exceptGroups.length > 0 && sql`coalesce(group_key in (${exceptGroups}), false)`;
+  return sql`
+    select number, run_at_ms, attempts from ${table} where ${wanted(scope)} and not ${isExcepted}
+    order by ${isReady ? sql`priority, rank_ms, number` : sql`number desc`} ${atMost(scanMax)}`;
 }
 
 export const count: Statement<'count'> = {

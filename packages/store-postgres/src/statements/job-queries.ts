@@ -157,9 +157,31 @@ function passesSieve({ inJob, inErrors }: Sieve, patterns: string): string {
 
 /** Defines `p`, which has the numbers and queues of the newest jobs in scope. */
 function newestNumbers(scope: JobScope, bounds: Bounds): BoundSql {
+  if (scope.examples !== undefined) return exampleNumbers(scope, scope.examples, bounds);
   const { where, values } = wanted(scope);
   const isDivided = !isLookedUp(scope) && scope.queueId !== undefined && stateOf(scope) !== undefined;
   return { text: (isDivided ? numbersInQueueState : numbersBelow)(scope, where, bounds), values };
+}
+
+/** The candidates are sorted before their jobs are looked up, so that the lookups end when the page is full. */
+function exampleNumbers(
+  scope: JobScope,
+  examples: NonNullable<JobScope['examples']>,
+  { below, limit }: Bounds,
+): BoundSql {
+  const { where, values } = wanted(scope);
+  const add = (value: unknown): string => `$${values.push(value)}`;
+  const isExcepted = `coalesce(group_key = any(${add(examples.exceptGroups)}::text[]), false)`;
+  const text = `
+p as materialized (
+  select c.number, c.queue_id from (
+    select * from (
+      select number, queue_id, run_at_ms, attempts ${source(scope).from} where ${where} and not ${isExcepted}
+      order by ${scope.state === 'ready' ? 'priority, rank_ms, number' : 'number desc'} limit ${examples.scanMax}) x
+    where run_at_ms <= ${add(examples.dueByMs)}::int8 and attempts >= ${add(examples.attemptsMin)}::int8
+      ${below === null ? '' : `and number < ${below}`} order by number desc offset 0) c ${jobOf('c')}
+  where j.enqueued_at_ms < ${add(examples.enqueuedBeforeMs)}::int8 order by c.number desc limit ${limit})`;
+  return { text, values };
 }
 
 /** Whether the numbers of the jobs are known first, and each is then looked up in the table of its state. */

@@ -50,7 +50,17 @@ export function checkedPage(page: PageRequest): PageRequest {
     ...(page.scanMax === undefined ? {} : { scanMax: page.scanMax }),
     ...(page.withPayload === true ? { withPayload: true } : {}),
     ...(payloadBytesMax === undefined ? {} : { payloadBytesMax }),
+    ...(page.examples && { examples: checkedExamples(page.examples) }),
   };
+}
+
+type Examples = NonNullable<PageRequest['examples']>;
+
+function checkedExamples({ dueByMs = Number.MAX_SAFE_INTEGER, exceptGroups = [] }: Examples): Examples {
+  checkInteger('page.examples.dueByMs', dueByMs, 0, Number.MAX_SAFE_INTEGER);
+  checkItems('page.examples.exceptGroups', exceptGroups);
+  for (const group of exceptGroups) checkText('page.examples.exceptGroups', group, LIMITS.groupBytesMax);
+  return { dueByMs, exceptGroups: [...exceptGroups] };
 }
 
 /** Whether a row of the page includes a payload of this size. */

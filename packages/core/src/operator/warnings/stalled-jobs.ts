@@ -1,4 +1,14 @@
-import type { AttemptOutcome, JobDetail, JobFilter, JobId, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
+import type {
+  AttemptOutcome,
+  JobDetail,
+  JobFilter,
+  JobId,
+  JobRow,
+  JobStore,
+  Page,
+  PageRequest,
+  QueueSummary,
+} from '@holdfast/contract';
 import { hasLimits, readPages } from '@holdfast/contract/internal';
 import { limitsInForce, STORE_LIMITS } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
@@ -27,7 +37,12 @@ export async function findStalledJob(
   if (paused !== undefined || oldestReadyAtMs > oldAtMs) return undefined;
   const filter = { queue, state: 'ready', enqueuedBeforeMs: Math.floor(oldAtMs) + 1 } as const;
   const intended = new Set<string | undefined>();
-  for await (const page of readPages((request) => store.browse(filter, request), PAGES_MAX)) {
+  const read = (request: PageRequest): Promise<Page<JobRow>> => {
+    // The groups of the last page are the likeliest to fill the next one.
+    const exceptGroups = [...intended].slice(-request.limit).filter((group) => group !== undefined);
+    return store.browse(filter, { ...request, examples: { dueByMs: Math.ceil(oldAtMs), exceptGroups } });
+  };
+  for await (const page of readPages(read, PAGES_MAX)) {
     const old = page.rows.filter(({ runAtMs, group }) => runAtMs <= oldAtMs && !intended.has(group)).reverse();
     const groups = [...new Set(old.flatMap(({ group }) => group ?? []))];
     for await (const group of waitingAsIntended(store, queue, groups, oldAtMs, skipHeldGroups)) intended.add(group);
@@ -94,7 +109,7 @@ export async function findRepeating(
   if (oldAtMs < 0) return [];
   const { rows } = await store.browse(
     { ...filter, enqueuedBeforeMs: oldAtMs + 1 },
-    { limit: STORE_LIMITS.pageRowsMax },
+    { limit: STORE_LIMITS.pageRowsMax, examples: {} },
   );
   const candidates = rows.toSorted((one, other) => one.attempts - other.attempts).reverse();
   const found: { job: JobDetail; sinceMs: number }[] = [];

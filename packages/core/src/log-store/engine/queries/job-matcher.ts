@@ -1,4 +1,4 @@
-import type { Clock, JobError, JobFilter, Payload, PayloadField } from '@holdfast/contract';
+import type { Clock, JobError, JobFilter, PageRequest, Payload, PayloadField } from '@holdfast/contract';
 import { matchesRelations, relationIn } from '@holdfast/contract/internal';
 import { type IdMatch, idRanges, OTHER_ERRORS, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { parseId } from '../../identity.js';
@@ -28,6 +28,7 @@ interface MatchOptions {
   readonly asOf?: AsOf;
   /** The payload of each match will be read, which counts against the slice. */
   readonly withPayload?: boolean | undefined;
+  readonly examples?: PageRequest['examples'];
 }
 
 /** Turns a filter into tests on the job table and, where necessary, on records. Meters what a slice reads. */
@@ -42,12 +43,13 @@ export class JobMatcher {
     this.#parts = parts;
   }
 
-  scanFilter(filter: JobFilter, { asOf, withPayload }: MatchOptions): ScanFilter {
+  scanFilter(filter: JobFilter, { asOf, withPayload, examples }: MatchOptions): ScanFilter {
     const { table, storeTag } = this.#parts;
     const { id, queue, name, errorFingerprint } = filter;
     const state = filter.state ?? (errorFingerprint === undefined ? undefined : 'dead');
     const tests = [...this.#columnTests(filter), ...this.#errorTests(filter)];
     if (asOf !== undefined) tests.push(unchangedSince(table, asOf));
+    if (examples !== undefined) tests.push(this.#exampleTest(examples));
     const readingTests = this.#readingTests(filter);
     if (withPayload) readingTests.push((slot) => this.#countListed(slot));
     return {
@@ -106,6 +108,12 @@ export class JobMatcher {
     if (updatedFromMs !== undefined) tests.push((slot) => columns.updatedAtMsOf(slot) >= updatedFromMs);
     if (updatedBeforeMs !== undefined) tests.push((slot) => columns.updatedAtMsOf(slot) < updatedBeforeMs);
     return tests;
+  }
+
+  #exampleTest({ dueByMs = Infinity, exceptGroups }: NonNullable<PageRequest['examples']>): Test {
+    const { columns, groups } = this.#parts.table;
+    const excepted = new Set<string | undefined>(exceptGroups);
+    return (slot) => columns.runAtMs[slot]! <= dueByMs && (excepted.size === 0 || !excepted.has(groups.keyOfJob(slot)));
   }
 
   #errorTests({ errorClass, errorText, errorFingerprint }: JobFilter): Test[] {

@@ -66,8 +66,8 @@ export class JobSearch {
    * @throws CursorInvalidError
    */
   browse(filter: JobFilter, page: PageRequest): Page<JobRow> {
-    const { cursor, limit, withPayload, scanMax = LIMITS.pageScanDefault } = page;
-    const wanted = this.#matcher.scanFilter(filter, { withPayload });
+    const { cursor, limit, withPayload, examples, scanMax = LIMITS.pageScanDefault } = page;
+    const wanted = this.#matcher.scanFilter(filter, { withPayload, examples });
     const searching = isSearch(filter);
     const budget = this.#slice(searching ? scanMax : Number.POSITIVE_INFINITY);
     const { slots, nextBelowId, scanned, candidates } = scanJobs(

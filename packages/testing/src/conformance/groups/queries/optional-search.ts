@@ -1,4 +1,5 @@
-import type { JobFilter, NewJob } from '@holdfast/contract';
+import type { JobFilter, NewJob, PageRequest } from '@holdfast/contract';
+import { readPages } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import type { TestGroup } from '../../fixture.js';
 import { type Fixture, present } from '../../fixture.js';
@@ -121,6 +122,27 @@ export const optionalSearchRules: TestGroup = {
       if (rows.every(({ payload }) => payload !== undefined)) return fixture.skip('ignores payloadBytesMax');
       expect(rows.map(({ payload }) => payload)).toEqual([undefined, undefined, '"é"']);
     }
+  },
+
+  async 'lists every wanted example, and only jobs that match the filter'(fixture) {
+    const { store } = fixture;
+    const jobs = await fixture.enqueue({}, {}, {}, {}, { delayMs: 60_000 });
+    const { queue, enqueuedAtMs } = (await store.job(jobs[4]!.id))!;
+    await store.claim({ queues: [queue], limit: 1, leaseMs: 60_000, worker: 'one' });
+    const examples = { dueByMs: Math.ceil(enqueuedAtMs) + 60_000, exceptGroups: ['other'] };
+    const list = async (filter: JobFilter): Promise<number[]> => {
+      const found: number[] = [];
+      const read = (page: PageRequest) => store.browse({ queue, ...filter }, { ...page, limit: 2, examples });
+      for await (const { rows } of readPages(read))
+        found.push(...rows.map((row) => jobs.findIndex(({ id }) => id === row.id)));
+      return found;
+    };
+    expect(await list({ state: 'ready', enqueuedBeforeMs: examples.dueByMs })).toEqual([3, 2, 1]);
+    expect(await list({ state: 'ready', enqueuedBeforeMs: 1 })).toEqual([]);
+    expect(await list({ state: 'ready', errorClass: 'None' })).toEqual([]);
+    expect(await list({ state: 'scheduled', attemptsMin: 0 })).toEqual([4]);
+    expect(await list({ state: 'scheduled', attemptsMin: 1 })).toEqual([]);
+    expect(await list({ state: 'leased', attemptsMin: 1 })).toEqual([0]);
   },
 
   async 'reads several jobs as it reads each one'(fixture) {
