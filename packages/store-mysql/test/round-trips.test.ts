@@ -1,4 +1,9 @@
-import { countRoundTrips, exerciseAging, exerciseOtherNames } from '@holdfast/store-tests/suites';
+import {
+  countRoundTrips,
+  exerciseAging,
+  exerciseMonitoringCost,
+  exerciseOtherNames,
+} from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
 import { migrateMysqlStore } from '../src/index.js';
 import { databaseTests, findTestDatabase } from './harness/test-database.js';
@@ -6,6 +11,7 @@ import { databaseTests, findTestDatabase } from './harness/test-database.js';
 const databaseTest = databaseTests();
 
 exerciseOtherNames(databaseTest, 3306);
+exerciseMonitoringCost(databaseTest, 3306);
 exerciseAging(databaseTest, 3306);
 
 databaseTest('enqueues and claims take few round trips', async (harness) => {

@@ -1,5 +1,10 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
-import { countRoundTrips, exerciseAging, exerciseOtherNames } from '@holdfast/store-tests/suites';
+import {
+  countRoundTrips,
+  exerciseAging,
+  exerciseMonitoringCost,
+  exerciseOtherNames,
+} from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect } from 'vitest';
 import { openPostgresStore } from '../src/index.js';
@@ -8,6 +13,7 @@ import { databaseTests } from './harness/test-database.js';
 const databaseTest = databaseTests();
 
 exerciseOtherNames(databaseTest, 5432);
+exerciseMonitoringCost(databaseTest, 5432);
 exerciseAging(databaseTest, 5432);
 
 databaseTest('enqueues and claims take few round trips', async (harness) => {

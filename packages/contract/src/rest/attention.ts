@@ -17,6 +17,8 @@ export type AttentionItem = AttentionFact & {
   /** Present if the problem concerns one job name, or one of its steps. */
   readonly jobName?: string | undefined;
   readonly step?: string | undefined;
+  /** The `id` of an earlier item that stands for the same problem. Skip such items to list each problem once. */
+  readonly partOf?: string;
 };
 
 /** Schedules that have the same warning. GET schedules?warnings=true lists them. */
@@ -96,7 +98,7 @@ export type AttentionFact =
   | { readonly kind: 'deadJobs'; readonly jobs: number; readonly queues: number; readonly queue?: string }
   /** A worker holds leases but has been inactive for 90 seconds. */
   | { readonly kind: 'silentWorker'; readonly worker: string; readonly busy: number; readonly lastSeenAtMs: number }
-  /** Jobs have been ready for over a minute, and no job in the queue is leased. */
+  /** Jobs have been ready for over a minute, and either no job in the queue is leased or their name has no handler. */
   | { readonly kind: 'nobodyWorks'; readonly queue: string; readonly ready: number; readonly oldestReadyAtMs: number }
   /** Request ids were dropped before they expired, so recently that they would still be remembered. */
   | { readonly kind: 'droppedRequestIds'; readonly dropped: DroppedRequestIds }
@@ -113,5 +115,7 @@ export type AttentionFact =
   | { readonly kind: 'pausedQueue'; readonly queue: string; readonly paused: QueuePause; readonly forgotten?: true }
   /** Leases that expired in the last hour. */
   | { readonly kind: 'leaseExpiries'; readonly expiries: number; readonly latestAtMs: number }
+  /** An alert that has not cleared, although no other item describes its problem, as during a backoff or a recovery. */
+  | { readonly kind: 'firingAlert'; readonly alertKind: AttentionFact['kind']; readonly queue?: string }
   /** The store was reopened since the application started. */
   | { readonly kind: 'reopened'; readonly times: number };

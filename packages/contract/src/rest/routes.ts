@@ -185,6 +185,10 @@ export interface AttentionResponse extends ServerTime {
   readonly items: readonly AttentionItem[];
   /** The total number of items, including those not listed. */
   readonly total: number;
+  /** The number of items with each severity and without `partOf`, including those not listed. Absent if none exists. */
+  readonly problems?: { readonly critical: number; readonly warning: number };
+  /** The number of queues that may have further problems. Later requests examine them. Absent if none is left. */
+  readonly unexaminedQueues?: number;
 }
 
 /** GET leases */

@@ -12,6 +12,9 @@ const INTERVAL_MS = 30_000;
 const INTERVALS_MAX = 20;
 const PROGRESS_MAX = 30;
 const RUNS_MAX = 1000;
+const HOLDS_MAX = 500;
+/** Holds that end within the same interval of this length are stored as one. */
+const HOLD_INTERVAL_MS = 10_000;
 const REPORTS_MAX = 100;
 /** While a job name is at its concurrency limit, its worker reports that again within this time. */
 export const FULL_NAME_MS = 2 * HEARTBEATS.history.renewalMs;
@@ -53,6 +56,8 @@ export interface RecentWork {
   readonly runs: [LeaseToken, atMs: number][];
   /** When a job was last handed back without having advanced, as at a shutdown. */
   releasedAtMs?: number;
+  /** The long waits that handlers have asked for with `RateLimited`, latest end first. */
+  readonly holds?: [untilMs: number, fromMs: number][];
   /** The running steps of long runs, latest report last. A report outlasts its step, so check the lease. */
   readonly steps?: (RunningStep & { readonly token: LeaseToken })[];
   readonly fullNames?: (FullName & { readonly atMs: number })[];
@@ -80,17 +85,18 @@ export function addWork(work: RecentWork, added: RecentWork): RecentWork {
     const key = tallyKey(tally.name, tally.step);
     tallies.set(key, addTally(tallies.get(key) ?? { intervals: [] }, tally));
   }
-  const progress = merged([...work.progress, ...added.progress], MINUTE_MS, (later, earlier) => [
-    later[0],
-    Math.min(later[1], earlier[1]),
-  ]);
+  const progress = merged([...work.progress, ...added.progress], MINUTE_MS, widest);
   const runs = [...new Map([...work.runs, ...added.runs])].filter(([, atMs]) => atMs > 0);
   const reported = new Set(added.steps?.map(({ token }) => token));
   const steps = [...(work.steps ?? []).filter(({ token }) => !reported.has(token)), ...(added.steps ?? [])];
   const reports = [...(work.fullNames ?? []), ...(added.fullNames ?? [])];
   const latestMs = Math.max(progress[0]?.[0] ?? 0, reports.at(-1)?.atMs ?? 0);
   const fullNames = reports.filter(({ atMs }) => latestMs - atMs < FULL_NAME_MS);
+  const holds = merged([...(work.holds ?? []), ...(added.holds ?? [])], HOLD_INTERVAL_MS, widest).filter(
+    ([untilMs]) => untilMs > latestMs,
+  );
   return {
+    ...(holds.length > 0 && { holds: holds.slice(0, HOLDS_MAX) }),
     ...(steps.length > 0 && { steps: steps.slice(-REPORTS_MAX) }),
     ...(fullNames.length > 0 && { fullNames: fullNames.slice(-REPORTS_MAX) }),
     tallies: [...tallies.values()].sort((one, other) => relevance(other) - relevance(one)).slice(0, TALLIES_MAX),
@@ -138,6 +144,11 @@ function merged<Point extends [number, ...number[]]>(
     byTime.set(time, later === undefined ? point : join(later, point));
   }
   return [...byTime.values()];
+}
+
+/** Joins two periods, each of which is given as its end and its start. */
+function widest(later: [number, number], earlier: [number, number]): [number, number] {
+  return [later[0], Math.min(later[1], earlier[1])];
 }
 
 /** The queue's own tally is always kept. Many healthy names cannot displace one that has failed in the last hour. */

@@ -79,3 +79,14 @@ it('has the history of a busy queue, although hundreds of others were active bef
   await clock.advance(60_000);
   expect((await queueList.page({ search: 'webhooks' })).queues[0].history).toMatchObject({ enqueued: 50 });
 });
+
+it('does not wait for a slow check, and shows the problems of the last one while that is recent', async () => {
+  const { clock, store, add, queueList, warnings } = setUp();
+  await add('mail');
+  await clock.advance(120_000);
+  await warnings.list();
+  vi.spyOn(store, 'metrics').mockReturnValue(new Promise(() => {}));
+  expect((await queueList.page({})).queues[0]).toMatchObject({ name: 'mail', problem: { kind: 'nobodyWorks' } });
+  await clock.advance(120_000);
+  expect((await queueList.page({})).queues[0]).not.toHaveProperty('problem');
+});

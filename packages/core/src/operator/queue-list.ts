@@ -70,16 +70,16 @@ export class QueueList {
     // The counts are still listed if the rest cannot be read. Its own routes report the error.
     const [queues, problems, historyOf] = await Promise.all([
       this.#readQueues(),
-      this.#sources.warnings.worstByQueue().catch(() => undefined),
+      this.#sources.warnings.worstByQueue(),
       this.#readHistory(query).catch(() => undefined),
     ]);
-    const urgency = new Map([...(problems?.keys() ?? [])].reverse().map((name, index) => [name, index + 1]));
+    const urgency = new Map([...problems.keys()].reverse().map((name, index) => [name, index + 1]));
     const keysOf = (row: QueueRow): number[] => SORT_KEYS[sort](row, urgency.get(row.name) ?? 0);
     const text = search.trim().toLowerCase();
     const rows = queues
       .filter(({ name }) => name.toLowerCase().includes(text))
       .map(({ throughput: _throughput, ...queue }): QueueRow => {
-        const [problem, history] = [problems?.get(queue.name), historyOf?.(queue.name)];
+        const [problem, history] = [problems.get(queue.name), historyOf?.(queue.name)];
         return { ...queue, ...(problem && { problem }), ...(history && { history }) };
       })
       .sort((one, other) => largestFirst(keysOf(one), keysOf(other)) || byName(one.name, other.name));

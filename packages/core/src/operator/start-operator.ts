@@ -124,7 +124,7 @@ export class Operator {
     const processName = `${hostname()}:${process.pid}`;
     const { thresholds } = options;
     const sources = { store: monitored, views: this.views, processName, redaction, redacted, thresholds, clock };
-    this.warnings = new Warnings(sources, () => this.alerts.open());
+    this.warnings = new Warnings(sources, () => this.alerts.open(), systemClock);
     this.queueList = new QueueList({ ...this.views, warnings: this.warnings, store: monitored, application }, clock);
     const onChange = () => queues.invalidate();
     const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });

@@ -18,7 +18,11 @@ export function isUnresponsive(worker: WorkerSummary, leases: readonly LeaseRow[
 
 /** The workers that still claim from a queue, or hold its leases. */
 export function presentWorkers(workers: readonly WorkerSummary[], queue: string, nowMs: number): WorkerSummary[] {
-  return workers.filter((worker) => worker.queues.includes(queue) && (worker.busy > 0 || !isSilent(worker, nowMs)));
+  return workers.filter((worker) => worker.queues.includes(queue) && isPresent(worker, nowMs));
+}
+
+export function isPresent(worker: WorkerSummary, nowMs: number): boolean {
+  return worker.busy > 0 || !isSilent(worker, nowMs);
 }
 
 /** Whether the queue's oldest ready job has waited over a minute while none of its jobs is running. */

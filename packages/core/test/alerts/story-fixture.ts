@@ -51,7 +51,7 @@ export class App {
   readonly #workers = new Map<object, Worker>();
   #alerts: { stop(): Promise<void> };
   #workersStarted = 0;
-  #stopMonitoring: () => Promise<unknown>;
+  #stopMonitoring: () => Promise<unknown> = async () => {};
 
   constructor({ thresholds, retention }: AppOptions) {
     this.store = new MemoryStore({ clock: this.clock, random: new SeededRandom(1), retention });

@@ -22,6 +22,7 @@ export { exerciseLimitedClaims, type LimitedClaimsSuite } from './limited-claims
 export { exerciseLockedRows } from './locked-rows.js';
 export { exerciseLongClaimLists } from './long-claim-lists.js';
 export { exerciseManyProcesses } from './many-processes.js';
+export { exerciseMonitoringCost } from './monitoring-cost.js';
 export { exerciseMoving, type MovingHarness, type MovingSuite } from './moving.js';
 export { exerciseNestModule } from './nest-module.js';
 export { exercisePlans } from './plans.js';

@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import type { AttentionItem, Clock, EntryStore, JobStore } from '@holdfast/contract';
 import { backgroundTasksOf, HEARTBEATS } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
@@ -6,7 +6,8 @@ import { toJobError } from '../../errors/job-error.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { idleFor, PassLoop, type PassResult, periodicPass } from '../../runtime/pass-loop.js';
 import type { Redaction } from '../redaction/redaction.js';
-import type { Warning, Warnings } from '../warnings/warnings.js';
+import { alertKey, EARLY_SUFFIX, queueOf, type Warning } from '../warnings/finding.js';
+import type { Warnings } from '../warnings/warnings.js';
 import { AlertSender, type Deliver } from './alert-sender.js';
 import type { MonitorRecord, StoredAlert } from './alert-state.js';
 import { ALERTS_NAMESPACE, type Draft, MemoryAlerts, StoredAlerts } from './alert-storage.js';
@@ -23,7 +24,6 @@ const UNHEALTHY_PROBES_MIN = 4;
 const UNCHECKED_PROBES_MIN = 10;
 const STOP_WAIT_MS = 2000;
 const TEXT_BYTES_MAX = 500;
-const KEY_BYTES_MAX = 150;
 const DELIVERY_TASK = 'alert delivery';
 const CHECK_TASK = 'alert checks';
 
@@ -146,17 +146,22 @@ export class AlertMonitor {
     this.#slowSyncText = warnings.find(({ kind }) => kind === 'slowSync')?.text;
     const earlier = this.#observedSinceMs;
     this.#observedSinceMs = new Map(warnings.map(({ id }) => [id, earlier.get(id) ?? nowMs]));
-    const conditions = warnings.flatMap((warning) => {
+    const conditions: Condition[] = [];
+    const unverified: Condition[] = [];
+    for (const warning of warnings) {
       const condition = conditionOf(warning);
-      if (condition === undefined) return [];
+      if (condition === undefined) continue;
       const storable = this.#storable(condition);
       const isConfirmed = nowMs - (earlier.get(warning.id) ?? nowMs) >= (warning.alert?.confirmMs ?? 0);
-      return isConfirmed || open.some((alert) => covers(alert, storable)) ? [storable] : [];
-    });
+      if (warning.isUnverified) unverified.push(storable);
+      else if (isConfirmed || open.some((alert) => covers(alert, storable))) conditions.push(storable);
+    }
     const unrecovered: string[] = [];
     for (const alert of open.filter((each) => !conditions.some((condition) => covers(each, condition)))) {
-      if (warnings.some((warning) => hasWorsened(alert, warning)) || !(await hasRecovered(alert)))
-        unrecovered.push(alert.key);
+      const persists =
+        unverified.some((condition) => covers(alert, condition)) ||
+        warnings.some((warning) => hasWorsened(alert, warning));
+      if (persists || !(await hasRecovered(alert))) unrecovered.push(alert.key);
     }
     return { conditions, unrecovered, levels };
   }
@@ -191,7 +196,7 @@ export class AlertMonitor {
 
   #storable({ key, text, ...rest }: Condition): Condition {
     return {
-      key: cutText(key, KEY_BYTES_MAX) === key ? key : `${rest.kind}:${createHash('sha256').update(key).digest('hex')}`,
+      key: alertKey(rest.kind, key),
       ...rest,
       text: this.#safeText(text),
       ...(rest.step && { step: this.#safeText(rest.step) }),
@@ -225,13 +230,10 @@ function conditionOf(warning: Warning): Condition | undefined {
 }
 
 /** A warning must not be reported as over because a critical state of the same jobs has replaced it. */
-function hasWorsened({ severity, queue, jobName }: StoredAlert, warning: Warning): boolean {
-  if (severity === 'critical' || warning.severity !== 'critical' || jobName === undefined) return false;
-  return queueOf(warning) === queue && (warning.jobName ?? jobName) === jobName;
-}
-
-function queueOf(warning: Warning): string | undefined {
-  return 'queue' in warning ? warning.queue : undefined;
+function hasWorsened({ severity, queue, jobName, incident }: StoredAlert, warning: Warning): boolean {
+  if (severity === 'critical' || warning.severity !== 'critical' || queueOf(warning) !== queue) return false;
+  if (incident === warning.alert?.incident + EARLY_SUFFIX) return true;
+  return jobName !== undefined && (warning.jobName ?? jobName) === jobName;
 }
 
 /** The probes report the store and the checks. An alert about failing delivery would arrive only once it is over. */

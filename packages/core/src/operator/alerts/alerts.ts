@@ -8,8 +8,16 @@ import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { OperatorError, unsupported } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
+import type { FiringAlert } from '../warnings/problem-list.js';
 import { AlertMonitor, type MonitorOptions } from './alert-monitor.js';
-import { ALERTS_MAX, type AlertState, publicAlert, type StoredAlert, type TestOutcome } from './alert-state.js';
+import {
+  ALERTS_MAX,
+  type AlertState,
+  type Firing,
+  publicAlert,
+  type StoredAlert,
+  type TestOutcome,
+} from './alert-state.js';
 import { StoredAlerts } from './alert-storage.js';
 import { STORE_ALERT } from './store-alert.js';
 
@@ -69,11 +77,15 @@ export class Alerts {
     };
   }
 
-  /** The alerts that a running monitor keeps open. They are not redacted for this process. */
-  async open(): Promise<StoredAlert[]> {
+  /** The alerts that a running monitor keeps open, with their evidence. */
+  async open(): Promise<FiringAlert[]> {
     if (!supportsEntries(this.#store)) return [];
     const { state, nowMs } = await new StoredAlerts(monitoringView(this.#store)).read();
-    return hasSender(state, nowMs) ? state.firing.map(({ alert }) => alert) : [];
+    if (!hasSender(state, nowMs)) return [];
+    const all: Partial<Firing>[] = [...state.firing, ...(state.monitors ?? [])];
+    return all.flatMap(({ alert, absentSinceMs }) =>
+      alert ? { ...alert, ...shown(alert, this.#parts.redaction), isRecovering: absentSinceMs !== undefined } : [],
+    );
   }
 
   /** @returns when the silence ends */

@@ -17,7 +17,7 @@ export async function crashes(facts: Facts): Promise<Finding[]> {
   const { pid, host } = recent[0].process;
   const total = recent.length === 1 ? '' : ` ${recent.length} processes did so in ${duration(RECENT_MS)}.`;
   const text = `Process ${pid} on ${host} ended without shutting down.${total}`;
-  const warning = { kind: 'crash', text, path: '/leases' } as const;
+  const warning = { kind: 'crash', cause: 'crash', text, path: '/leases' } as const;
   if (!(await isCrashLoop(facts, recent))) return [warning];
   return [warning, { ...warning, severity: 'critical', text: `A worker keeps crashing soon after it starts. ${text}` }];
 }

@@ -11,18 +11,22 @@ import type {
   Retention,
   StorageReport,
   StoreMetrics,
+  WorkerSummary,
 } from '@holdfast/contract';
-import { logReport } from '@holdfast/contract/internal';
+import { hasLimits, logReport, storeView } from '@holdfast/contract/internal';
 import { retentionOf, STORE_LIMITS } from '@holdfast/contract/rules';
+import { holdingQueues } from '../../flows/retention/dead-members.js';
 import { readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { type RecentWork, readRecentWork, type Tally, tallyKey } from '../../history/recent-work.js';
 import { HOUR_MS } from '../../history/slots.js';
+import { isPresent } from '../../worker/present-workers.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { LimitReader } from '../views/limit-reader.js';
 import type { QueueSnapshots } from '../views/queue-snapshots.js';
 import type { FailingSchedule, ScheduleReader, ScheduleWarnings } from '../views/schedule-reader.js';
+import { visibleWorkers } from '../views/visible-queues.js';
 import type { OpenAlert } from './finding.js';
 import { ITEMS_PER_KIND_MAX, RECENT_MS } from './thresholds.js';
 
@@ -54,6 +58,12 @@ export interface Facts extends Sources {
   readonly nowMs: number;
   readonly openAlerts: readonly OpenAlert[];
   readonly queues: readonly QueueSummary[];
+  /** `undefined` if the store does not track workers. */
+  readonly workers: readonly WorkerSummary[] | undefined;
+  /** The number of queues with ready jobs if no worker at all is running, and otherwise 0. */
+  readonly abandonedQueues: number;
+  /** The queues that have dead jobs, and whose ordered groups wait for those. */
+  readonly holdingQueues: ReadonlySet<string>;
   readonly work: ReadonlyMap<string, RecentWork>;
   readonly leases: readonly LeaseRow[];
   /** The lease expiries of the last hour, newest first. */
@@ -74,8 +84,19 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
   const { queues } = (await views.queues.shared(SNAPSHOT_MAX_AGE_MS)).shown;
   const names = queues.map(({ name }) => name);
   const lastHour = { fromMs: nowMs - HOUR_MS };
+  const workers = await store.workers?.().then(visibleWorkers);
+  const withDeadJobs = queues.filter(({ counts }) => counts.dead > 0).map(({ name }) => name);
+  const isAbandoned = workers?.every((worker) => !isPresent(worker, nowMs));
   return {
     ...sources,
+    // The explanation of each job asks for these again.
+    store: storeView(store, {
+      queues: async (wanted = names) => queues.filter(({ name }) => wanted.includes(name)),
+      workers: async () => workers ?? [],
+    }),
+    workers,
+    abandonedQueues: isAbandoned ? queues.filter(({ counts, paused }) => counts.ready > 0 && !paused).length : 0,
+    holdingQueues: withDeadJobs.length > 0 && hasLimits(store) ? await holdingQueues(store, withDeadJobs) : new Set(),
     nowMs,
     openAlerts,
     queues,

@@ -1,22 +1,73 @@
-import type { QueueSummary } from '@holdfast/contract';
+import type { JobRow, QueueSummary } from '@holdfast/contract';
 import { MINUTE_MS } from '../../history/slots.js';
-import type { Facts } from './facts.js';
+import { handlesName, presentWorkers } from '../../worker/present-workers.js';
+import { type Facts, findTally } from './facts.js';
 import { EARLY_SUFFIX, type Finding } from './finding.js';
+import { counted, duration } from './phrases.js';
 import { advancedAtMs } from './progress.js';
 import { configured, LASTING_MS, threshold } from './thresholds.js';
 import { describeBacklog, lacksHandler, stalled, type Waiting, waitingSince } from './waiting-jobs.js';
 
 /** A queue that is idle again within this time has not recovered. Its worker is probably in a crash loop. */
 const RELAPSE_MS = 3 * MINUTE_MS;
+/** With more queues than this, an outage of all workers is listed as one problem, so that it hides no other. */
+const SEPARATE_QUEUES_MAX = 5;
 
 /** Jobs are ready and none runs, although no limit holds them. */
 export async function idleQueue(facts: Facts, summary: QueueSummary): Promise<Finding[]> {
-  const idleAtMs = facts.nowMs - threshold(facts, 'idleMs', summary.name);
-  if (summary.counts.leased > 0 || advancedAtMs(facts, summary) > idleAtMs) return [];
-  const runnable = (await waitingSince(facts, summary, idleAtMs))?.filter((each) => !isHeld(each)) ?? [];
+  if (isBusy(facts, summary)) return [];
+  const runnable =
+    (await waitingSince(facts, summary, idleAtMs(facts, summary)))?.filter((each) => !isHeld(each)) ?? [];
   return runnable.every(lacksHandler)
     ? Promise.all(runnable.map((each) => idleFinding(facts, summary, [each], each.job.name)))
     : [await idleFinding(facts, summary, runnable)];
+}
+
+/** The same for the names of a busy queue that none of its workers handles. */
+export async function idleNames(facts: Facts, summary: QueueSummary): Promise<Finding[]> {
+  const workers = presentWorkers(facts.workers ?? [], summary.name, facts.nowMs);
+  if (!isBusy(facts, summary) || workers.length === 0 || workers.some(({ names }) => names === undefined)) return [];
+  const atMs = idleAtMs(facts, summary);
+  const isIdle = ({ name }: JobRow): boolean =>
+    !workers.some((worker) => handlesName(worker, name)) && handledAtMs(facts, summary.name, name) <= atMs;
+  const examples = (await waitingSince(facts, summary, atMs, isIdle))?.filter(lacksHandler) ?? [];
+  return Promise.all(examples.map((each) => idleFinding(facts, summary, [each], each.job.name)));
+}
+
+/**
+ * Updates the findings of an earlier examination without a read. An idle queue that has no worker is presumed to be
+ * stalled, unless it has been examined since it became idle.
+ */
+export async function withPresumedIdleness(
+  facts: Facts,
+  summary: QueueSummary,
+  findings: readonly Finding[],
+  examinedAtMs: number,
+): Promise<readonly Finding[]> {
+  const { workers, nowMs } = facts;
+  const { name, paused, oldestReadyAtMs = Infinity } = summary;
+  const others = findings.filter(({ kind, subject }) => kind !== 'nobodyWorks' || subject !== undefined);
+  if (paused || oldestReadyAtMs > idleAtMs(facts, summary) || isBusy(facts, summary)) return others;
+  const idleFromMs = Math.max(oldestReadyAtMs, advancedAtMs(facts, summary)) + threshold(facts, 'idleMs', name);
+  const isPresumed = examinedAtMs < idleFromMs && workers && presentWorkers(workers, name, nowMs).length === 0;
+  return isPresumed || others.length < findings.length ? [...others, await idleFinding(facts, summary, [])] : others;
+}
+
+function idleAtMs(facts: Facts, { name }: QueueSummary): number {
+  return facts.nowMs - threshold(facts, 'idleMs', name);
+}
+
+function isBusy(facts: Facts, summary: QueueSummary): boolean {
+  return summary.counts.leased > 0 || advancedAtMs(facts, summary) > idleAtMs(facts, summary);
+}
+
+/** When a job of this name last ended an attempt, or a worker last asked for one. */
+function handledAtMs({ work, workers = [], expiries, interruptions }: Facts, queue: string, name: string): number {
+  const { succeededAtMs = 0, failure } = findTally(work.get(queue)?.tallies, { queue, name }) ?? {};
+  const lost = [...expiries, ...interruptions].filter((lease) => lease.queue === queue && lease.name === name);
+  const former = workers.filter((worker) => worker.queues.includes(queue) && handlesName(worker, name));
+  const times = [...lost.map(({ atMs }) => atMs), ...former.map(({ lastSeenAtMs }) => lastSeenAtMs)];
+  return Math.max(succeededAtMs, failure?.atMs ?? 0, ...times);
 }
 
 /** Critical once the queue has been idle, and a job has waited, for five minutes or for the application's `idleMs`. */
@@ -32,9 +83,9 @@ async function idleFinding(
   const earlier = openAlerts.find(({ incident }) => incident === alert?.incident + EARLY_SUFFIX)?.evidence?.idle;
   // Stored evidence is up to a minute old.
   const continues = earlier !== undefined && nowMs - earlier.toMs < RELAPSE_MS + MINUTE_MS;
-  const fromMs = continues
-    ? earlier.fromMs
-    : Math.max(advancedAtMs(facts, summary), work.get(queue)?.releasedAtMs ?? 0);
+  const workedAtMs =
+    subject && isBusy(facts, summary) ? handledAtMs(facts, queue, subject) : advancedAtMs(facts, summary);
+  const fromMs = continues ? earlier.fromMs : Math.max(workedAtMs, work.get(queue)?.releasedAtMs ?? 0);
   const isLasting = async (): Promise<boolean> =>
     nowMs - fromMs >= LASTING_MS && hasLastingWait(facts, summary, examples, subject);
   return {
@@ -43,9 +94,20 @@ async function idleFinding(
     ready: counts.ready,
     oldestReadyAtMs,
     isEarly: configured(facts, 'idleMs', queue) === undefined && !(await isLasting()),
-    text: `No job is running in ${queue}. ${describeBacklog(facts, summary, examples)}`,
+    text: describeIdleness(facts, summary, examples),
+    cause: facts.abandonedQueues > SEPARATE_QUEUES_MAX ? 'noWorker' : undefined,
     alert: { ...alert, evidence: { ...alert?.evidence, idle: { fromMs, toMs: nowMs } }, clearAfterMs: RELAPSE_MS },
   };
+}
+
+function describeIdleness(facts: Facts, summary: QueueSummary, examples: readonly Waiting[]): string {
+  const { nowMs, abandonedQueues } = facts;
+  const [example] = examples;
+  if (example && isBusy(facts, summary))
+    return `A job in ${summary.name} has waited ${duration(nowMs - example.job.runAtMs)}. ${example.cause}`;
+  const ofQueue = `No job is running in ${summary.name}. ${describeBacklog(facts, summary, examples)}`;
+  const extent = abandonedQueues > 1 ? `, and ${counted(abandonedQueues, 'queue')} have ready jobs` : '';
+  return abandonedQueues === 0 ? ofQueue : `No worker is running${extent}. ${ofQueue}`;
 }
 
 async function hasLastingWait(
@@ -55,11 +117,11 @@ async function hasLastingWait(
   name?: string,
 ): Promise<boolean> {
   const atMs = facts.nowMs - LASTING_MS;
+  if (examples.length === 0) return (summary.oldestReadyAtMs ?? Infinity) <= atMs;
   if (examples.some(({ job }) => job.runAtMs <= atMs)) return true;
   // In a large backlog, the examples are among the newest jobs that have waited for `idleMs`.
-  const older = await waitingSince(facts, summary, atMs);
-  if (older === undefined) return false;
-  return older.length === 0 || older.some((each) => !isHeld(each) && each.job.name === (name ?? each.job.name));
+  const older = await waitingSince(facts, summary, atMs, (job) => job.name === (name ?? job.name));
+  return older !== undefined && (older.length === 0 || !older.every(isHeld));
 }
 
 /** Whether a limit, or the backoff of an earlier job in its group, explains why the job is not running. */

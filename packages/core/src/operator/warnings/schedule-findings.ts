@@ -3,7 +3,7 @@ import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { HOUR_MS } from '../../history/slots.js';
 import type { Facts } from './facts.js';
 import { failureIncident } from './failure-level.js';
-import { lastErrorOf } from './failures.js';
+import { causeOf, lastErrorOf } from './failures.js';
 import { type Finding, STALL_CONFIRM_MS } from './finding.js';
 import { counted, nameOf, pagePath, withError } from './phrases.js';
 import { isActive, stallAtMsOf } from './progress.js';
@@ -24,6 +24,7 @@ export async function failingSchedules(facts: Facts): Promise<Finding[]> {
       ...scheduleFields(queue, key),
       kind: 'failingSchedule',
       jobName: job?.name,
+      cause: causeOf(job),
       severity: isCritical ? 'critical' : 'warning',
       text: withError(job ? `${runs}. ${nameOf(job)} died` : runs, lastErrorOf(facts, job)),
       alert: isCritical ? { incident } : { isDaily: true },

@@ -1,4 +1,5 @@
 /** The job names that keep snoozing and complete nothing. */
+import type { QueueSummary } from '@holdfast/contract';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { SNOOZE_GAP_MS, type Tally } from '../../history/recent-work.js';
 import { type Facts, findTally, hasSucceededSince, newestJobs } from './facts.js';
@@ -9,12 +10,10 @@ import { threshold } from './thresholds.js';
 /** A job that snoozes once or twice, as until the end of quiet hours, is not polling. */
 const SNOOZES_MIN = 4;
 
-export async function snoozingJobs(facts: Facts): Promise<Finding[]> {
+export async function snoozingJobs(facts: Facts, { name: queue, paused }: QueueSummary): Promise<Finding[]> {
+  if (paused !== undefined) return [];
   const findings: Finding[] = [];
-  for (const { name: queue } of facts.queues.filter(({ paused }) => paused === undefined)) {
-    for (const tally of facts.work.get(queue)?.tallies ?? [])
-      findings.push(...(await snoozingName(facts, queue, tally)));
-  }
+  for (const tally of facts.work.get(queue)?.tallies ?? []) findings.push(...(await snoozingName(facts, queue, tally)));
   return findings;
 }
 

@@ -1,10 +1,9 @@
 /** The groups that a pause or a dead job stops. No alert names a group, because its key may identify a customer. */
-import type { EntryStore, QueuePause } from '@holdfast/contract';
+import type { EntryStore, QueuePause, QueueSummary } from '@holdfast/contract';
 import { hasLimits, readPrefix } from '@holdfast/contract/internal';
 import { LIMITS_NAMESPACE, parseLimitEntry } from '@holdfast/contract/rules';
-import { holdingQueues } from '../../flows/retention/dead-members.js';
 import type { Facts } from './facts.js';
-import { lastErrorOf } from './failures.js';
+import { causeOf, lastErrorOf } from './failures.js';
 import type { Finding } from './finding.js';
 import { counted, duration, nameOf, pagePath, queuePath, withError } from './phrases.js';
 import { isForgotten, RECENT_MS } from './thresholds.js';
@@ -12,24 +11,23 @@ import { isForgotten, RECENT_MS } from './thresholds.js';
 type GroupPauses = Map<string, QueuePause[]>;
 
 /** Critical once a job waits behind a dead one. Until then, the alert about the death suffices for a while. */
-export async function heldGroups(facts: Facts): Promise<Finding[]> {
-  const { store, queues, views, redacted } = facts;
-  const withDeadJobs = queues.filter(({ counts }) => counts.dead > 0).map(({ name }) => name);
-  if (withDeadJobs.length === 0 || !hasLimits(store)) return [];
-  const findings: Finding[] = [];
-  for (const queue of await holdingQueues(store, withDeadJobs)) {
-    const { groups, total } = await views.limits.unredactedGroups({ queue, limit: 1, heldByDeadJob: true });
-    const job = groups[0]?.head && (await store.job(groups[0].head.id));
-    if (job === undefined) continue;
-    const first = { group: await redacted.groupKey(queue, groups[0]!), jobId: job.id, waiting: groups[0]!.waiting };
-    const ofAll = `Dead jobs hold ${total.relation === 'exact' ? '' : 'at least '}${counted(total.value, 'ordered group')} in ${queue}. Retry or delete them.`;
-    const ofOne = `A dead job holds the group ${first.group} in ${queue}, with ${counted(first.waiting, 'job')} waiting. Retry or delete it.`;
-    findings.push({
+export async function heldGroups(facts: Facts, { name: queue }: QueueSummary): Promise<Finding[]> {
+  const { store, views, redacted, holdingQueues } = facts;
+  if (!holdingQueues.has(queue)) return [];
+  const { groups, total } = await views.limits.unredactedGroups({ queue, limit: 1, heldByDeadJob: true });
+  const job = groups[0]?.head && (await store.job(groups[0].head.id));
+  if (job === undefined) return [];
+  const first = { group: await redacted.groupKey(queue, groups[0]!), jobId: job.id, waiting: groups[0]!.waiting };
+  const ofAll = `Dead jobs hold ${total.relation === 'exact' ? '' : 'at least '}${counted(total.value, 'ordered group')} in ${queue}. Retry or delete them.`;
+  const ofOne = `A dead job holds the group ${first.group} in ${queue}, with ${counted(first.waiting, 'job')} waiting. Retry or delete it.`;
+  return [
+    {
       kind: 'groupsHeldByDeadJobs',
       queue,
       groups: total,
       first,
       jobName: job.name,
+      cause: causeOf(job),
       severity: first.waiting > 0 ? 'critical' : 'warning',
       text: total.value === 1 ? ofOne : ofAll,
       path: total.value === 1 ? pagePath('/jobs', { job: job.id }) : `${queuePath(queue)}&groups=held`,
@@ -37,9 +35,8 @@ export async function heldGroups(facts: Facts): Promise<Finding[]> {
         confirmMs: first.waiting > 0 ? 0 : RECENT_MS,
         text: withError(`${ofAll} ${nameOf(job)} died`, lastErrorOf(facts, job)),
       },
-    });
-  }
-  return findings;
+    },
+  ];
 }
 
 export async function pausedGroups(facts: Facts): Promise<Finding[]> {

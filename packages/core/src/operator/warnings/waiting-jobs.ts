@@ -9,6 +9,7 @@ import { findStalledJob, firstOfEachName } from './stalled-jobs.js';
 /** No cause names a group, because its key may be redacted. */
 const CAUSES: Partial<Record<WhyReason['kind'], string>> = {
   noHandler: 'has no worker that handles it',
+  workersPaused: 'waits because its workers are paused',
   workersBusy: 'waits because all workers are busy',
   concurrencyFull: 'is held by a concurrency limit',
   nameConcurrencyFull: 'is held by the concurrency of its name',
@@ -28,10 +29,16 @@ export interface Waiting {
 }
 
 /** One example of each name. See `findStalledJob`. The groups that dead jobs hold have a rule of their own. */
-export async function waitingSince(facts: Facts, summary: QueueSummary, atMs: number): Promise<Waiting[] | undefined> {
+export async function waitingSince(
+  facts: Facts,
+  summary: QueueSummary,
+  atMs: number,
+  isWanted: (job: JobRow) => boolean = () => true,
+): Promise<Waiting[] | undefined> {
   const found = await findStalledJob(facts.store, summary, atMs, { skipHeldGroups: true });
-  const examples = found && (await Promise.all(firstOfEachName(found.jobs).map(({ id }) => explain(facts, id))));
-  return examples?.filter((each) => each !== undefined);
+  if (found === undefined || (found.jobs.length > 0 && !found.jobs.some(isWanted))) return undefined;
+  const examples = await Promise.all(firstOfEachName(found.jobs.filter(isWanted)).map(({ id }) => explain(facts, id)));
+  return examples.filter((each) => each !== undefined);
 }
 
 export function describeBacklog({ nowMs }: Facts, summary: QueueSummary, [example]: readonly Waiting[]): string {
@@ -58,9 +65,11 @@ export async function explain({ store, views, nowMs }: Facts, id: string): Promi
   const job = await store.job(id);
   if (job === undefined) return undefined;
   const reasons = whyNotRunning(job, await whyFacts(store, views.limits, job, nowMs));
+  const [first] = reasons;
+  const cause = first && CAUSES[first.kind === 'noHandler' && first.pausedWorkers ? 'workersPaused' : first.kind];
   return {
     job,
-    cause: `${nameOf(job)} ${(reasons[0] && CAUSES[reasons[0].kind]) ?? 'is still waiting'}.`,
+    cause: `${nameOf(job)} ${cause ?? 'is still waiting'}.`,
     reason: (kind) => reasons.find((each): each is Extract<WhyReason, { kind: typeof kind }> => each.kind === kind),
   };
 }

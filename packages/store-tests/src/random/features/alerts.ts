@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Alert, AlertMessage } from '@holdfast/contract';
+import type { Alert, AlertMessage, AttentionItem } from '@holdfast/contract';
 import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
@@ -66,12 +66,30 @@ export function alerts(cluster: Cluster): Feature {
         await cluster.advance(FINAL_PAUSE_MS);
         await cluster.settle();
       }
-      const stored = (await operatorOf(cluster).alerts.list({ limit: 200 })).alerts;
+      const { alerts: stored, configured } = await operatorOf(cluster).alerts.list({ limit: 200 });
       const expected = stored.filter(({ clearedAtMs }) => clearedAtMs === undefined).map(({ id }) => id);
       assert.deepEqual([...firingIds.values()].sort(), expected.sort(), 'The receiver has missed a change.');
-      for (const alert of stored) checkHasWork(cluster, alert);
+      const { items } = await operatorOf(cluster).warnings.list();
+      for (const alert of stored) {
+        checkHasWork(cluster, alert);
+        if (configured) checkIsListed(items, alert);
+      }
     },
   };
+}
+
+function checkParts(items: readonly AttentionItem[]): void {
+  assert.equal(new Set(items.map(({ id }) => id)).size, items.length, 'A problem is listed twice.');
+  for (const [index, { id, partOf }] of items.entries()) {
+    const hasWhole = items.slice(0, index).some((other) => other.id === partOf && other.partOf === undefined);
+    assert(partOf === undefined || hasWhole, `${id} is part of ${partOf}, which is not an earlier problem.`);
+  }
+}
+
+function checkIsListed(items: readonly AttentionItem[], { queue, severity, text, clearedAtMs }: Alert): void {
+  if (clearedAtMs !== undefined || severity !== 'critical') return;
+  const isListed = items.some((item) => item.severity === severity && (!('queue' in item) || item.queue === queue));
+  assert(isListed, `The Overview omits a critical alert: ${text}`);
 }
 
 function checkHasWork({ model }: Cluster, { kind, queue, text, clearedAtMs }: Alert): void {
@@ -89,7 +107,9 @@ async function checkStalls({ store, clock, model }: Cluster): Promise<void> {
     warn: assert.fail,
     thresholds: { backlogMs: BACKLOG_MS },
   });
-  const [{ items }, listed] = await Promise.all([warnings.list(), queueList.page({})]);
+  const { items } = await warnings.list();
+  const listed = await queueList.page({});
+  checkParts(items);
   for (const summary of await store.queues(QUEUES)) {
     const { name: queue, paused } = summary;
     const kinds: string[] = items.filter((item) => 'queue' in item && item.queue === queue).map(({ kind }) => kind);

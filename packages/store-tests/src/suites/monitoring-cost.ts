@@ -1,0 +1,53 @@
+import type { JobStore, NewJob } from '@holdfast/contract';
+import { Queue } from '@holdfast/core';
+import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
+import { expect } from 'vitest';
+import type { DatabaseTest } from './harness.js';
+import { openCounted } from './round-trips.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+
+function add(store: JobStore, length: number, fields: (index: number) => Partial<NewJob> = () => ({})) {
+  return store.enqueue(Array.from({ length }, (_, index) => ({ ...JOB, ...fields(index) })));
+}
+
+async function problemsAt(store: JobStore, nowMs: number) {
+  const clock = { now: () => nowMs, monotonicMs: () => 0 };
+  return new Operator({ store, clock, warn: expect.unreachable }).warnings.list();
+}
+
+/** A statement returns at most one page of jobs, so the round trips also bound the rows. */
+export function exerciseMonitoringCost<Transaction>(databaseTest: DatabaseTest<Transaction>, port: number): void {
+  databaseTest('the search for the oldest job does not grow with newer jobs or a paused group', async (harness) => {
+    const { store, fewestTrips } = await openCounted(harness, port);
+    const tripsWith = async (jobs: number) => {
+      const queue = `beside ${jobs}`;
+      const [{ id } = { id: '' }] = await add(store, 1, () => ({ queue }));
+      await new Queue(queue, { store }).pauseGroup('paused');
+      const paused = await add(store, jobs, () => ({ queue, group: 'paused' }));
+      const oldAtMs = (await store.job(paused.at(-1)!.id))!.runAtMs;
+      await add(store, jobs, () => ({ queue }));
+      const [summary] = await store.queues([queue]);
+      const trips = await fewestTrips(async () => {
+        expect(await findStalledJob(store, summary!, oldAtMs)).toMatchObject({ jobs: [{ id }] });
+        expect((await problemsAt(store, oldAtMs + 60_000)).items[0]?.text).toContain(id);
+      });
+      await store.pause(queue, { actor: 'ada' });
+      return trips;
+    };
+    const few = await tripsWith(300);
+    expect(await tripsWith(3000)).toBeLessThan(1.1 * few);
+  });
+
+  databaseTest('a check of 300 stalled queues takes about as many round trips as one of 30', async (harness) => {
+    const { store, fewestTrips } = await openCounted(harness, port);
+    const tripsWith = async (queues: number) => {
+      await add(store, 3 * queues, (index) => ({ queue: `${Math.floor(index / 3)}`, name: `name ${index % 3}` }));
+      return fewestTrips(async () => {
+        expect((await problemsAt(store, Date.now() + 600_000)).total).toBe(queues);
+      });
+    };
+    const few = await tripsWith(30);
+    expect(await tripsWith(300)).toBeLessThan(Math.min(1000, 1.2 * few));
+  });
+}
