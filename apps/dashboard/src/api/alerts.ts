@@ -1,8 +1,7 @@
 import type { AlertsResponse, SilenceAlertBody, SilenceAlertResponse, TestAlertResponse } from '@holdfast/contract';
-import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type RefreshOptions, SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
+import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
+import type { RefreshOptions } from '../live/refresh.js';
 import { getJson, postJson } from './http.js';
-import { useFeature } from './meta.js';
 
 export function alertsQuery(refresh: RefreshOptions) {
   return queryOptions({
@@ -10,17 +9,6 @@ export function alertsQuery(refresh: RefreshOptions) {
     queryFn: ({ signal }) => getJson<AlertsResponse>(['alerts'], { limit: 200 }, signal),
     ...refresh,
   });
-}
-
-/** Critical ones first. */
-export function useFiringAlerts(): AlertsResponse['alerts'] {
-  const query = useQuery({
-    queryKey: ['alerts', 'firing'],
-    queryFn: ({ signal }) => getJson<AlertsResponse>(['alerts'], { firing: true }, signal),
-    enabled: useFeature('alerts'),
-    ...useRefresh(SLOW_REFRESH_MS),
-  });
-  return query.data?.alerts ?? [];
 }
 
 export function useSilenceAlert() {

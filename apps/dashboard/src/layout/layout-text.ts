@@ -1,3 +1,4 @@
+import { formatCount } from '../format/number.js';
 import { formatAge, formatClock } from '../format/time.js';
 
 export const layoutText = {
@@ -17,7 +18,7 @@ export const layoutText = {
     activity: 'Activity',
   },
   deadCount: (count: string) => `${count} dead`,
-  firingCount: (count: string) => `${count} firing`,
+  problemCount: (count: number) => `${formatCount(count)} ${count === 1 ? 'problem needs' : 'problems need'} attention`,
   more: 'More',
   morePages: 'More pages',
   live: (ageMs: number) => `Live · ${formatAge(ageMs)} ago`,

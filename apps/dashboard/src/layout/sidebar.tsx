@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
-import { useFiringAlerts } from '../api/alerts.js';
+import { useProblemCount } from '../api/attention.js';
 import { metaQuery } from '../api/meta.js';
 import { overviewQuery } from '../api/overview.js';
 import { classNames } from '../components/class-names.js';
@@ -53,7 +53,7 @@ function PageLink({ page, onClick }: { readonly page: PageEntry; readonly onClic
       <Icon name={page.icon} />
       <span className={styles.word}>{page.title}</span>
       {page.path === '/dead' && <DeadCount />}
-      {page.path === '/alerts' && <AlertCount />}
+      {page.path === '/alerts' && <ProblemCount />}
     </Link>
   );
 }
@@ -73,7 +73,7 @@ function MorePages({ pages }: { readonly pages: readonly PageEntry[] }) {
       >
         <Icon name="more" />
         {layoutText.more}
-        <AlertCount />
+        <ProblemCount />
       </button>
       <Dialog open={open} title={layoutText.morePages} closeLabel={layoutText.close} onClose={close}>
         <div className={styles.menu}>
@@ -96,13 +96,15 @@ function DeadCount() {
   );
 }
 
-function AlertCount() {
-  const alerts = useFiringAlerts();
-  if (alerts[0] === undefined) return null;
-  const count = formatCount(alerts.length);
+function ProblemCount() {
+  const problems = useProblemCount();
+  if (problems === undefined) return null;
   return (
-    <span className={classNames(styles.count, styles[alerts[0].severity])} title={layoutText.firingCount(count)}>
-      {count}
+    <span
+      className={classNames(styles.count, styles[problems.severity])}
+      title={layoutText.problemCount(problems.count)}
+    >
+      {formatCount(problems.count)}
     </span>
   );
 }

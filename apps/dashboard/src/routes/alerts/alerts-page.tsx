@@ -1,6 +1,8 @@
 import type { AlertsResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
+import { Link } from 'wouter';
 import { alertsQuery, useTestAlert } from '../../api/alerts.js';
+import { useProblemCount } from '../../api/attention.js';
 import { Banner } from '../../components/feedback/banner.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
@@ -9,6 +11,7 @@ import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { layoutText } from '../../layout/layout-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActionButton } from '../actions/action-button.js';
 import { AlertItem, SilenceButton } from './alert-item.js';
@@ -17,6 +20,7 @@ import { alertsText as text } from './alerts-text.js';
 
 export default function AlertsPage() {
   const query = useQuery(alertsQuery(useRefresh(SLOW_REFRESH_MS)));
+  const problems = useProblemCount();
   return (
     <>
       <PageHeader title={text.title} note={text.note}>
@@ -29,6 +33,11 @@ export default function AlertsPage() {
         )}
         {query.data?.configured && <TestButton />}
       </PageHeader>
+      {problems && (
+        <p className={styles.problems}>
+          <Link href="/">{layoutText.problemCount(problems.count)}</Link>
+        </p>
+      )}
       <QueryBoundary query={query} loading={<Skeleton rows={6} label={text.loading} />}>
         {(response) => <AlertList {...response} />}
       </QueryBoundary>

@@ -31,7 +31,10 @@ export function AttentionList({ response, failed }: AttentionListProps) {
       {response === undefined
         ? !failed && <p className={styles.quiet}>{overviewText.attentionLoading}</p>
         : response.items.length > 0 && <AttentionLines items={response.items} total={response.total} />}
-      {response?.items.length === 0 && !failed && (
+      {response?.unexaminedQueues && (
+        <p className={styles.quiet}>{overviewText.unexamined(response.unexaminedQueues)}</p>
+      )}
+      {response?.items.length === 0 && !response.unexaminedQueues && !failed && (
         <p className={styles.quiet}>
           <Icon name="completed" size={14} />
           {overviewText.quiet}
@@ -41,23 +44,23 @@ export function AttentionList({ response, failed }: AttentionListProps) {
   );
 }
 
-type Line = Pick<AttentionItem, 'id' | 'kind' | 'severity' | 'text' | 'path'>;
-
 /** The first problem of each kind is always shown, so that many of one kind cannot hide another. */
-export function AttentionLines({ items, total }: { readonly items: readonly Line[]; readonly total: number }) {
+export function AttentionLines({ items, total }: Pick<AttentionResponse, 'items' | 'total'>) {
   const [all, setAll] = useState(false);
-  const isFirstOfKind = (item: Line) => item.severity && items.find(({ kind }) => kind === item.kind) === item;
-  const shown = items.filter((item, index) => all || index < INITIAL_ITEMS || isFirstOfKind(item));
+  const problems = items.filter(({ partOf }) => !items.some(({ id }) => id === partOf));
+  const isFirstOfKind = (item: AttentionItem) =>
+    item.severity && problems.find(({ kind }) => kind === item.kind) === item;
+  const shown = problems.filter((item, index) => all || index < INITIAL_ITEMS || isFirstOfKind(item));
   return (
     <>
       <ul>
         {shown.map((item) => (
-          <OneLine key={item.id} line={item} />
+          <Problem key={item.id} item={item} parts={items.filter(({ partOf }) => partOf === item.id)} />
         ))}
       </ul>
-      {shown.length < items.length ? (
+      {shown.length < problems.length ? (
         <Button variant="quiet" size="small" onClick={() => setAll(true)}>
-          {overviewText.moreAttention(items.length - shown.length)}
+          {overviewText.moreAttention(problems.length - shown.length)}
         </Button>
       ) : (
         total > items.length && <p className={styles.quiet}>{overviewText.attentionNotListed(total - items.length)}</p>
@@ -66,18 +69,34 @@ export function AttentionLines({ items, total }: { readonly items: readonly Line
   );
 }
 
-function OneLine({ line }: { readonly line: Line }) {
-  const { severity = 'notice' } = line;
-  const keepRange = useKeepRange();
+function Problem({ item, parts }: { readonly item: AttentionItem; readonly parts: readonly AttentionItem[] }) {
+  const { severity = 'notice' } = item;
   return (
     <li className={styles.item}>
       <StatusBadge tone={severity} label={overviewText.severities[severity]} />
-      <Link href={keepRange(line.path)} className={styles.line} title={visibleText(line.text)}>
-        <span className={styles.words}>
-          <VisibleText text={line.text} />
-        </span>
-        <Icon name="next" size={12} />
-      </Link>
+      <ItemLink item={item} />
+      {parts.length > 0 && (
+        <details className={styles.parts}>
+          <summary>{overviewText.related}</summary>
+          {parts.map((part) => (
+            <p key={part.id}>
+              <ItemLink item={part} />
+            </p>
+          ))}
+        </details>
+      )}
     </li>
+  );
+}
+
+function ItemLink({ item: { path, text } }: { readonly item: AttentionItem }) {
+  const keepRange = useKeepRange();
+  return (
+    <Link href={keepRange(path)} className={styles.line} title={visibleText(text)}>
+      <span className={styles.words}>
+        <VisibleText text={text} />
+      </span>
+      <Icon name="next" size={12} />
+    </Link>
   );
 }

@@ -19,6 +19,8 @@ export const overviewText = {
   attentionLoading: 'Loading alerts',
   attentionUnknown: 'Could not check for problems.',
   attentionNotListed: (count: number) => `${formatCount(count)} more not shown.`,
+  unexamined: (count: number) => `Still examining ${formatCount(count)} ${count === 1 ? 'queue' : 'queues'}.`,
+  related: 'Related',
   moreAttention: (count: number) => `Show ${formatCount(count)} more`,
   noQueues: { title: 'No queues yet', note: 'Register a queue and enqueue its first job:' },
   noJobs: { title: 'No jobs yet', note: 'To enqueue the first job, follow this example with the name of your queue:' },
