@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { JobTimeoutError } from '../errors.js';
 import type { JobError } from '../job.js';
-import { errorKind, maskAddresses, refinesFingerprint } from './error-fingerprint.js';
+import { errorKind, errorKindAs, maskAddresses, refinesFingerprint } from './error-fingerprint.js';
 
 function error(message: string, changes: Partial<JobError> = {}): JobError {
   return { class: 'Error', message, ...changes };
@@ -33,6 +33,11 @@ const ALIKE: readonly (readonly [string, readonly string[]])[] = [
   ['unknown zip code <number>', ['unknown zip code 90210', 'unknown zip code 10115']],
   ['query returned <number> rows', ['query returned 500 rows', 'query returned 404 rows']],
   ['HTTP 503 for order <number>', ['HTTP 503 for order 503', 'HTTP 503 for order 404']],
+  ['no cus_<id>: declined', ['no cus_NffrFeUfNV2Hib: declined', 'no cus_QXgLpwZrKdTbvm: declined']],
+  ['ch_<id> failed', ['ch_3MmlLrLkdIwHu7ix0snN0B15 failed', 'ch_3MtwBwLkdIwHu7ix28a3tqPa failed']],
+  ['cs_test_<id>', ['cs_test_a11YYufWQzNY63zpQ6QSNRQhkUpVph4WRmzW0zWJO2znZKdVujZ0N0S22u']],
+  ['no <id>', ['no cjld2cjxh0000qzrmn831i7rn', 'no tz4a98xxat96iws9zmbrgj3a', 'no V1StGXR8_Z5jdHi6B-myT']],
+  ['no order_<id>', ['no order_01ARZ3NDEKTSV4RRFFQ69G5FAV', 'no order_01BX5ZZKBKACTAV9WEVGEMMVRZ']],
   ['first line', ['first line\nsecond 1', 'first line\n  at somewhere']],
   ['', ['', '   ', '\n\n']],
 ];
@@ -76,6 +81,27 @@ describe('errorKind', () => {
     expect(refinesFingerprint(errorKind(error('HTTP 503')).fingerprint, '1-3fcf32838b928aa1')).toBe(true);
   });
 
+  it.each([
+    'orders_customer_id_fkey',
+    'S3ServiceExceptionHandler',
+    'idx_userAccountSettings',
+    'idx_maxColumnWidths',
+    'ERR_HTTP2_STREAM_CANCEL',
+    'FK_e12875dfb3b1d92d7d7c5377e22',
+    'invoice20240101120000123456',
+    'myJob_2024_01_01_1200',
+    '"cus_NffrFeUfNV2Hib"',
+    'GET /users/<id>',
+  ])('keeps the stored fingerprint of %s', (message) => {
+    expect(errorKind(error(message))).toEqual(errorKindAs('1-', error(message)));
+  });
+
+  it('never adds errors with ids to a group that a release stored', () => {
+    expect(errorKind(error('no cus_NffrFeUfNV2Hib'))).not.toEqual(errorKind(error('no cus_<id>')));
+    expect(inStep('cus_NffrFeUfNV2Hib').fingerprint).toMatch(/^1-/);
+    expect(inStep('cus_qxglPwZrKdtbvm').fingerprint).toMatch(/^2-/);
+  });
+
   const inStep = (name: string) => errorKind(error(`The step "${name}" failed. (caused by HTTP 503)`));
 
   it.each([
@@ -84,6 +110,7 @@ describe('errorKind', () => {
     ['ship_<id>', 'ship_123e4567-e89b-12d3-a456-426614174000', 'ship_507f1f77bcf86cd799439011'],
     ['charge:cus_<id>', 'charge:cus_NffrFeUfNV2Hib', 'charge:cus_9s6XKzkNRiz8i3'],
     ['sync <id>', 'sync 01ARZ3NDEKTSV4RRFFQ69G5FAV', 'sync cjld2cjxh0000qzrmn831i7rn'],
+    ['bill:cus_<id>', 'bill:cus_qxglPwZrKdtbvm', 'bill:cus_zzkwRt4bQmxvLp'],
     ['mail-<id>', 'mail-ann@example.org', 'mail-bob.x@mail.example'],
   ])('has one group for the steps %j', (general, one, other) => {
     expect(inStep(one)).toEqual(inStep(other));

@@ -4,6 +4,7 @@ import { codesOfFields, codesOfStack, codesSuffix, replaceAroundCodes } from './
 import { generalStep, namedSteps, stepsOfError, stepsSuffix } from './error-steps.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { memoizeRecent } from './memoize.js';
+import { maskIds } from './random-ids.js';
 import { cutText } from './truncate.js';
 
 /**
@@ -12,6 +13,8 @@ import { cutText } from './truncate.js';
  * input of the first hash needs a new version.
  */
 const VERSION = 1;
+/** Only for errors in which `maskIds` makes a difference, so that a stored fingerprint never selects more jobs. */
+const VERSION_WITH_IDS = 2;
 const HASH_HEX = 16;
 const SUFFIX_HASH_HEX = 8;
 /** Only the start of a message is used, because that is where causes differ. */
@@ -69,25 +72,44 @@ const FRAME = /^\s*at (?:(?:async )?(?:new )?(.+?) \()?(.+?)(?::\d+)?(?::\d+)?\)
 // input are identical, so both steps are memoized.
 const framesBelowTitle = memoizeRecent((lines) => framesAmong(lines.split('\n', STACK_LINES_MAX - 1)));
 const hashOf = memoizeRecent((text) => createHash('sha256').update(text).digest('hex'));
+/** `generalStep` misses some ids, but it would not recognize an address with a placeholder in it. */
+const stepWithoutIds = memoizeRecent((name) => generalStep(name.includes('@') ? name : maskIds(name)));
 
 /**
  * Identifies the cause of an error by its class, its status and error codes, its steps, its message without the parts
  * that differ from job to job, and the innermost stack frames of the application, without line numbers.
  */
 export function errorKind(error: JobError): ErrorKind {
+  return kindOf(error, true);
+}
+
+/** Like `errorKind`, by the rules of the version that computed `fingerprint`. */
+export function errorKindAs(fingerprint: string, error: JobError): ErrorKind {
+  return kindOf(error, hasMaskedIds(fingerprint));
+}
+
+/** Whether version 1 had a separate group for each id in the errors of this group. */
+export function hasMaskedIds(fingerprint: string): boolean {
+  return fingerprint.startsWith(`${VERSION_WITH_IDS}-`);
+}
+
+function kindOf(error: JobError, masksIds: boolean): ErrorKind {
   const stack = error.stack === undefined ? '' : cutText(error.stack, LIMITS.errorStackBytesMax);
   const frames = ownFrames(stack);
   const errorClass = cutText(error.class, LIMITS.errorClassBytesMax);
-  const { withoutCodes, withCodes } = generalMessages(error.message, stack);
-  const base = `${VERSION}-${hashOf([errorClass, withoutCodes, ...frames].join('\n')).slice(0, HASH_HEX)}`;
+  const start = error.message.slice(0, MESSAGE_LENGTH_MAX);
+  const { withoutCodes, withCodes, hasIds } = generalMessages(start, stack, masksIds);
+  const patternOf = masksIds ? stepWithoutIds : generalStep;
+  const names = stepsOfError({ message: start, stack });
+  const steps = [...new Set(names.map(patternOf))];
+  const version = hasIds || names.some((name) => patternOf(name) !== generalStep(name)) ? VERSION_WITH_IDS : VERSION;
+  const base = `${version}-${hashOf([errorClass, withoutCodes, ...frames].join('\n')).slice(0, HASH_HEX)}`;
   let fingerprint = withCodes === withoutCodes ? base : `${base}-${hashOf(withCodes).slice(0, SUFFIX_HASH_HEX)}`;
   let message = withCodes;
-  const start = error.message.slice(0, MESSAGE_LENGTH_MAX);
-  const steps = [...new Set(stepsOfError({ message: start, stack }).map(generalStep))];
   if (steps.length > 0) {
     fingerprint += `-s${hashOf(steps.join('\n')).slice(0, SUFFIX_HASH_HEX)}`;
     for (const step of namedSteps(start))
-      message = message.replace('The step <text>', () => `The step "${generalStep(step)}"`);
+      message = message.replace('The step <text>', () => `The step "${patternOf(step)}"`);
     message += stepsSuffix(message, steps);
   }
   const [frame] = frames;
@@ -112,12 +134,16 @@ function withPlaceholders(text: string, placeholders: readonly Placeholder[]): s
   return general;
 }
 
-function generalMessages(original: string, stack: string): { withoutCodes: string; withCodes: string } {
-  const line = firstLine(original.slice(0, MESSAGE_LENGTH_MAX).trim());
-  const general = withPlaceholders(line, PLACEHOLDERS);
+function generalMessages(start: string, stack: string, masksIds: boolean) {
+  const line = firstLine(start.trim());
+  const withIds = withPlaceholders(line, PLACEHOLDERS);
+  const general = masksIds ? maskIds(withIds) : withIds;
   const withCodes = tidied(replaceAroundCodes(general, withoutNumbers));
   const suffix = codesSuffix(withCodes, [...codesOfStack(stack), ...codesOfFields(line)]);
-  return { withoutCodes: tidied(withoutNumbers(general)), withCodes: (withCodes + suffix).trimStart() };
+  const withoutCodes = tidied(withoutNumbers(general));
+  // An id in the part that was cut off makes no difference.
+  const hasIds = general !== withIds && withoutCodes !== tidied(withoutNumbers(withIds));
+  return { withoutCodes, withCodes: (withCodes + suffix).trimStart(), hasIds };
 }
 
 function withoutNumbers(text: string): string {

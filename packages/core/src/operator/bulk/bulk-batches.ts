@@ -1,9 +1,14 @@
 import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
+import { errorKindAs, hasMaskedIds, readPages } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
-import { allGroups } from '../redaction/error-groups.js';
+import { jobDetails } from '../../job-files/matching-jobs.js';
+import { allGroups, lastErrorOf } from '../redaction/error-groups.js';
 import { eligibleStates, eventOf, filterOf } from './bulk-plan.js';
-import { type OperationRecord, RECORD_FORMAT } from './operation-record.js';
+import type { OperationRecord } from './operation-record.js';
+
+/** An upgraded record stays below `RECORD_FORMAT`, because each of its runners must look for `mergedJobs`. */
+const UPGRADED_FORMAT = 3;
 
 /** The jobs of one store call, and where the operation continues after it. */
 export interface OperationSlice {
@@ -22,11 +27,33 @@ export async function batchSource(
   signal: AbortSignal,
 ): Promise<(record: OperationRecord) => Promise<OperationSlice | undefined>> {
   const filter = eventOf(operation) === 'redrive' ? filterOf(operation) : undefined;
-  if (filter === undefined) return (record) => nextBatch(store, record, limit);
-  const left = (
-    await new JobDependencies(store).retryOrder({ filters: stepFilters(operation, filter) }, signal)
-  ).reverse();
+  const jobs = (await mergedJobs(store, operation, signal)) ?? (filter && { filters: stepFilters(operation, filter) });
+  if (jobs === undefined) return (record) => nextBatch(store, record, limit);
+  const left = (await new JobDependencies(store).retryOrder(jobs, signal)).reverse();
   return async ({ at }) => (left.length === 0 ? undefined : { ids: left.splice(-limit).reverse(), next: at });
+}
+
+/**
+ * An earlier release had a group for each id in an error, and the log store merges those groups when it opens. If that
+ * has happened to the planned group, this finds its jobs, because the merged group has others that nobody selected.
+ */
+async function mergedJobs(store: JobStore, record: OperationRecord, signal: AbortSignal) {
+  const filter = filterOf(record);
+  const base = filter?.errorFingerprint;
+  if (base === undefined || record.format !== UPGRADED_FORMAT || store.capabilities.kind !== 'log') return undefined;
+  const planned = record.fingerprints ?? [base];
+  const current = (await allGroups(store)).map(({ fingerprint }) => fingerprint);
+  if (planned.some((fingerprint) => current.includes(fingerprint))) return undefined;
+  const ids: JobId[] = [];
+  for (const merged of stepFilters({ ...record, fingerprints: current.filter(hasMaskedIds) }, filter!)) {
+    for await (const { rows } of readPages((request) => store.browse(merged, request))) {
+      signal.throwIfAborted();
+      const candidates = rows.map(({ id }) => id).filter((id) => !record.recovered?.includes(id));
+      for await (const job of jobDetails(store, candidates))
+        if (planned.includes(errorKindAs(base, lastErrorOf(job)).fingerprint)) ids.push(job.id);
+    }
+  }
+  return ids.length === 0 ? undefined : { ids };
 }
 
 /** Up to `limit` candidates. The store skips those that changed after the plan. `undefined` when none are left. */
@@ -45,7 +72,7 @@ async function nextBatch(store: JobStore, record: OperationRecord, limit: number
  * Prepares a stored record for a new runner: counts what an interrupted batch changed, and upgrades an older format.
  */
 export async function resumedRecord(store: JobStore, stored: OperationRecord): Promise<OperationRecord> {
-  const { inFlight = [], ...record } = (stored.format ?? 1) < RECORD_FORMAT ? await upgraded(store, stored) : stored;
+  const { inFlight = [], ...record } = (stored.format ?? 1) < UPGRADED_FORMAT ? await upgraded(store, stored) : stored;
   const changed: JobId[] = [];
   // One at a time, because each job comes with its payload.
   for (const id of inFlight) if (wasChangedBy(record, await store.job(id))) changed.push(id);
@@ -68,7 +95,7 @@ function wasChangedBy(record: OperationRecord, job: JobDetail | undefined): bool
  */
 async function upgraded(store: JobStore, record: OperationRecord): Promise<OperationRecord> {
   const filter = filterOf(record);
-  if (filter === undefined) return { ...record, format: RECORD_FORMAT };
+  if (filter === undefined) return { ...record, format: UPGRADED_FORMAT };
   const base = filter.errorFingerprint;
   const planned = record.fingerprints ?? (base === undefined ? [] : [base]);
   const isFirstFormat = record.format === undefined;
@@ -76,7 +103,7 @@ async function upgraded(store: JobStore, record: OperationRecord): Promise<Opera
     .map(({ fingerprint }) => fingerprint)
     .filter((each) => planned.some((one) => each.startsWith(isFirstFormat ? `${one}-` : `${one}-s`)));
   const groups = subgroups.length > 0 && { fingerprints: [...planned, ...subgroups] };
-  return { ...record, ...groups, format: RECORD_FORMAT, at: isFirstFormat || groups ? { step: 0 } : record.at };
+  return { ...record, ...groups, format: UPGRADED_FORMAT, at: isFirstFormat || groups ? { step: 0 } : record.at };
 }
 
 function batchOfIds(

@@ -1,8 +1,8 @@
 import type { BulkOperation, JobId } from '@holdfast/contract';
 import type { PendingEntry } from '../audit/activity-log.js';
 
-/** Records written by the first release have no `format`. */
-export const RECORD_FORMAT = 3;
+/** Records written by the first release have no `format`. From format 4 on, the plan's fingerprint masks ids. */
+export const RECORD_FORMAT = 4;
 
 export type RequestedState = 'run' | 'pause' | 'abort';
 

@@ -10,6 +10,7 @@ import type {
   ShownDeadGroup,
 } from '@holdfast/contract';
 import {
+  errorKindAs,
   errorSummary,
   groupText,
   pageOfGroups,
@@ -131,14 +132,14 @@ export class ErrorGroups {
     const error = lastErrorOf(shown);
     const summary = errorSummary(error.message).trim();
     // The stored texts of a mixed group are safe: they are constant, or redaction did not change their hash.
-    const { errorClass, message, frame } = isMixed(group, errorKind(error))
+    const { errorClass, message, frame } = isMixed(group, error)
       ? group
-      : errorKind({ ...error, message: summary });
+      : errorKindAs(fingerprint, { ...error, message: summary });
     const line = cutText(summary, EXAMPLE_BYTES_MAX);
     const example = {
       id: job.id,
       message: line + codesSuffix(line, codesOfStack(error.stack ?? '')) + stepsSuffix(line, stepsOfError(error)),
-      representative: !isMixed(group, errorKind(lastErrorOf(job))),
+      representative: !isMixed(group, lastErrorOf(job)),
     };
     const causedBy = await this.#causeOf(job);
     const texts = {
@@ -160,7 +161,13 @@ export class ErrorGroups {
       .ofJob(job)
       .catch(() => undefined);
     const cause = place?.cause && (await this.#store.job(place.cause.jobId));
-    return cause?.state === 'dead' ? errorKind(lastErrorOf(cause)).fingerprint : undefined;
+    if (cause?.state !== 'dead') return undefined;
+    const { fingerprint } = errorKind(lastErrorOf(cause));
+    const earlier = errorKindAs('1-', lastErrorOf(cause)).fingerprint;
+    if (earlier === fingerprint) return fingerprint;
+    // A SQL store keeps the fingerprint from the release under which the job died.
+    const { rows } = await this.#store.browse({ id: cause.id, errorFingerprint: earlier }, { limit: 1 });
+    return rows[0]?.id === cause.id ? earlier : fingerprint;
   }
 
   /** Finds a job of a group whose sample jobs have all been deleted. */
@@ -172,7 +179,8 @@ export class ErrorGroups {
 }
 
 /** Whether the group has a more general message than this error, and so may contain others too. */
-function isMixed({ fingerprint }: DeadGroup, kind: ErrorKind): boolean {
+function isMixed({ fingerprint }: DeadGroup, error: JobError): boolean {
+  const kind = errorKindAs(fingerprint, error);
   return fingerprint === OTHER_ERRORS.fingerprint || refinesFingerprint(kind.fingerprint, fingerprint);
 }
 
@@ -182,7 +190,7 @@ function versionOf({ count, lastDeadAtMs }: DeadGroup, { queue, name }: DeadGrou
 }
 
 /** Prefers the last attempt, because only attempts have the full message and the stack. */
-function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
+export function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
   return attemptLog.at(-1)?.error ?? lastError ?? { class: '', message: '' };
 }
 

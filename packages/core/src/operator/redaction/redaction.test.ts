@@ -78,11 +78,21 @@ it.each([
   ['a number in a query', 'GET /login?code=x1abc-secret failed'],
   ['a number in a path', 'GET https://example.org/reset/X1abc-secret-Yz2Qw failed'],
   ['a JSON Web Token', 'rejected eyJhbGciOiJIUzI1NiJ9.e30.x1y-abc-secret'],
+  ['a token that starts like an id', 'rejected eyJhbGciOiJIUzI1NiJ9x.e30.abc-secret'],
+  ['an id in the key', 'token_QXgLpwZrKdTbvm=abc-secret'],
+  ['a key that looks like an id', 'x_QXgLpwZrTokenKdTbvm=abc-secret'],
+  ['an id in a second key', 'credentials: cus_QXgLpwZrKdTbvm.password: abc-secret'],
   ['a number', 'refused Bearer x1abc-secret'],
   ['JSON within JSON', `Sent ${JSON.stringify({ body: inside })}`],
   ['truncation', JSON.stringify({ token: 'abc-secret'.repeat(60) })],
 ])('hides the secret in a group message that has placeholders and %s', (_, message) => {
   expect(messageOfGroup(message)).not.toContain('abc-secret');
+});
+
+it.each(['Bearer ', 'GET /login?code='])('hides a secret after %j that the placeholder of an id shortens', (start) => {
+  expect(messageOfGroup(`${start}tz4a98xxat96iws9zmbrgj3a~ for cus_NffrFeUfNV2Hib`)).toBe(
+    `${start}[redacted] for cus_<id>`,
+  );
 });
 
 it('keeps the placeholders in a group message', () => {

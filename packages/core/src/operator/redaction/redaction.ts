@@ -10,6 +10,8 @@ import { redactText, SECRET_KEY } from './redact-text.js';
 const AFTER_LOST_KEY = /(?<=<text>)[^\s,.:;=)\]}].*|(?<=<text>\s?[:=]\s?)(?!<text>)\S.*/;
 /** A JSON Web Token in a group message, where placeholders have replaced its digits and some of its dots. */
 const ALTERED_WEB_TOKEN = /\beyJ\S+/g;
+/** Replaces `<id>` while the rules run, because some of them need the length and the characters of a real id. */
+const ID_SUBSTITUTE = '0placeholder00';
 
 const AFTER_ERROR_CLASS = /(?<=: ).*/s;
 const ARRAY_INDEX = /^\d+$/;
@@ -174,7 +176,8 @@ export class Redaction {
   /** Redacts a message that has placeholders. */
   #pattern(message: string): string {
     if (this.#options.redactByDefault === false) return message;
-    return this.text(message.replace(AFTER_LOST_KEY, REDACTED).replace(ALTERED_WEB_TOKEN, REDACTED));
+    const text = message.replace(AFTER_LOST_KEY, REDACTED).replace(ALTERED_WEB_TOKEN, REDACTED);
+    return this.text(text.replaceAll('<id>', ID_SUBSTITUTE)).replaceAll(ID_SUBSTITUTE, '<id>');
   }
 
   /** @param quotable known secrets, which the text may contain without a key */

@@ -1,4 +1,5 @@
 import type { BulkOperation, JobError, JobStore } from '@holdfast/contract';
+import { errorKindAs } from '@holdfast/contract/internal';
 import { errorKind } from '@holdfast/contract/rules';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -136,9 +137,35 @@ it('marks a group as mixed if it was stored without regard to steps', async () =
   expect((await get('dead/groups')).groups).toMatchObject([{ ...stored, example: { representative: false } }]);
 });
 
-function storeNotesInOlderFormat(store: JobStore, fingerprint: string, format?: number): void {
+const NO_ADA = { class: 'Error', message: 'No cus_NffrFeUfNV2Hib' };
+const NO_BOB = { class: 'Error', message: 'No cus_QXgLpwZrKdTbvm' };
+
+it.each(['redrive', 'remove'])('limits a stored %s to its own jobs after their group was merged', async (kind) => {
+  const { store, ids, operate } = await startWithDead([NO_ADA, NO_BOB, NO_ADA], withoutEntries);
+  const { fingerprint } = errorKind(NO_ADA);
+  storeNotesInOlderFormat(store, fingerprint, 3, errorKindAs('1-', NO_ADA).fingerprint);
+  expect(await operate(kind, { state: 'dead', errorFingerprint: fingerprint })).toMatchObject({ done: 2 });
+  expect((await store.deadGroups({}, { limit: 2 })).groups).toMatchObject([{ samples: [ids[1]] }]);
+});
+
+it('keeps the message of a group that was stored for one id', async () => {
+  const { store, get } = await startWithDead([NO_ADA]);
+  const page = await store.deadGroups({}, { limit: 1 });
+  const groups = [page.groups[0]!, { ...page.groups[0]!, ...errorKindAs('1-', NO_ADA) }];
+  vi.spyOn(store, 'deadGroups').mockResolvedValue({ ...page, groups });
+  expect((await get('dead/groups')).groups).toMatchObject([
+    { message: 'No cus_<id>' },
+    { message: 'No cus_NffrFeUfNV<number>Hib', example: { representative: true } },
+  ]);
+});
+
+function storeNotesInOlderFormat(
+  store: JobStore,
+  fingerprint: string,
+  format?: number,
+  base = fingerprint.slice(0, fingerprint.lastIndexOf('-')),
+): void {
   const enqueue = store.enqueue.bind(store);
-  const base = fingerprint.slice(0, fingerprint.lastIndexOf('-'));
   vi.spyOn(store, 'enqueue').mockImplementation((jobs, options) => {
     const older = jobs.map((job) => {
       const note = { ...JSON.parse(String(job.payload).replaceAll(fingerprint, base)), format };

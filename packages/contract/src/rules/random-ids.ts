@@ -1,0 +1,51 @@
+/** Recognizes generated ids in error messages. A change to these rules changes fingerprints. */
+
+const CANDIDATE = /(?<![\w-])[\w-]{16,}/g;
+/** The random part of a Stripe id, a cuid or a ULID. A prefix such as `cus_` stays, because it names the resource. */
+const ID =
+  /(?<![^\W_])(?:(?<=[a-z]_)(?=[a-z\d]*[A-Z])(?=[A-Z\d]*[a-z])[^\W_]{14,}|[a-z][a-z\d]{23,31}|0[\dA-Z]{25})(?![^\W_])/g;
+/** Mixed case distinguishes a nanoid from a name in snake case or kebab case. */
+const NANOID = /^(?=.{21}$)(?=.*[a-z][A-Z])(?=(?:[^A-Z]*[A-Z]){3})(?![a-z]{2,}_[^\W_]{14,}$)/;
+/** Camel case with whole words, or a hexadecimal hash, such as the one in the generated name of a constraint. */
+const NAME = /^(?:[A-Za-z][a-z]{2,}(?:[A-Z][a-z]{2,})+|[\da-f]+)$/;
+/** Redaction finds secrets by these keys and by the start of a JSON Web Token, so they must stay in the message. */
+const SECRET_MARKER =
+  /pass(?:w|phrase|code)|secret|token|(?:api|access|private)[-_]?key|authori|cookie|credential|session[-_]?id|card[-_]?number|(?:signature|sig|bearer|basic|pass|pwd|auth|jwt|pin|cv[vc]|ssn|iban)$|(?<![a-z])eyJ/i;
+/** The letters that often follow each of `a` to `z` in the words of identifiers. */
+const COMMON_SUCCESSORS = (
+  'bcdfgiklmnprstuvwy aeilorsuy acehiklorstuy abdeilorsu abcdefgilmnopqrstvwxy aefiloru aeghilnorsu aeiort ' +
+  'abcdefglmnoprstvxz eos eis adeilostuvy abeimopsu acdefgiknostuv abcdfgiklmnoprstuvwx aehiloprstu lu ' +
+  'acdegiklmnoprstuvy acefhilmopqstuy acehilorstuy abcdegilmnprst aei aeinor ceipt mnps e'
+).split(' ');
+const WORD = /[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
+const UNUSUAL_PAIRS_MIN = 5;
+/** Unusual pairs for each common one. A nanoid needs more, because many names have its shape. */
+const ID_RATIO_MIN = 0.6;
+const NANOID_RATIO_MIN = 1.5;
+
+/** Replaces Stripe ids, cuids, ULIDs and nanoids with `<id>`, in linear time. */
+export function maskIds(text: string): string {
+  return text.replace(CANDIDATE, (candidate) => {
+    const masked =
+      NANOID.test(candidate) && isRandom(candidate, NANOID_RATIO_MIN)
+        ? '<id>'
+        : candidate.replace(ID, (part) => (isRandom(part, ID_RATIO_MIN) ? '<id>' : part));
+    return masked === candidate || SECRET_MARKER.test(candidate) ? candidate : masked;
+  });
+}
+
+/** A pair of characters is unusual if it is rare within a word, or if a new word begins between them. */
+function isRandom(text: string, ratioMin: number): boolean {
+  if (NAME.test(text)) return false;
+  const words = text.match(WORD) ?? [];
+  let common = 0;
+  let unusual = words.length - 1;
+  for (const word of words) {
+    for (let at = 1; at < word.length; at++) {
+      const successors = COMMON_SUCCESSORS[Number.parseInt(word[at - 1]!, 36) - 10];
+      if (successors?.includes(word[at]!.toLowerCase())) common++;
+      else if (successors !== undefined) unusual++;
+    }
+  }
+  return unusual >= Math.max(UNUSUAL_PAIRS_MIN, ratioMin * common);
+}
