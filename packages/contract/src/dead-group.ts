@@ -45,6 +45,16 @@ export interface DeadGroupFilter {
   readonly firstDeadFromMs?: number;
 }
 
+/** The argument of `findDeadGroups`. */
+export interface DeadGroupQuery extends DeadGroupFilter {
+  readonly fingerprints?: readonly string[];
+  /** Only groups whose `lastDeadAtMs` is at or after this time. */
+  readonly lastDeadFromMs?: number;
+  /** At most `deadGroupsMax`. */
+  readonly limit: number;
+  readonly cursor?: string;
+}
+
 export interface DeadGroupPage {
   /** Largest group first. */
   readonly groups: readonly DeadGroup[];

@@ -9,7 +9,7 @@ export { HEARTBEAT_NAMESPACES, HEARTBEATS, isAlive, isRenewed } from './rules/ba
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export { backoffDetail } from './rules/backoff.js';
 export { ALL_CAPABILITIES, hasLimits, hasWritableEntries, logReport } from './rules/capabilities.js';
-export { groupText, largestCounts, pageOfGroups } from './rules/dead-groups.js';
+export { groupMatcher, groupPosition, groupText, largestCounts, pageOfGroups } from './rules/dead-groups.js';
 export {
   AFTER_DEATH_COPIES,
   DEATH_COPIES_BYTES_MAX,
@@ -93,6 +93,6 @@ export { CLAIM_REPLACED, checkBoolean, checkOneOf, isClaimAbandoned } from './ru
 export { checkedEnding } from './rules/validation/endings.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';
 export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';
-export { checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
+export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
 export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';
 export { payloadProblem, tooLarge } from './rules/validation/text.js';

@@ -1,4 +1,4 @@
-import type { DeadGroupFilter, DeadGroupPage } from './dead-group.js';
+import type { DeadGroupFilter, DeadGroupPage, DeadGroupQuery } from './dead-group.js';
 import type { EntryStore } from './entries.js';
 import type { HistogramSeries, HistogramsRequest } from './histograms.js';
 import type {
@@ -142,6 +142,12 @@ export interface JobStore<Transaction = never> extends Partial<EntryStore<Transa
 
   /** Groups dead jobs by the cause of their last error, without scanning them. Absent if unsupported. */
   deadGroups?(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage>;
+
+  /**
+   * Like `deadGroups`, with more conditions and larger pages. If it is absent or returns `undefined`, an alert check
+   * reads every page of `deadGroups`.
+   */
+  findDeadGroups?(query: DeadGroupQuery): Promise<DeadGroupPage | undefined>;
 
   /**
    * Counts the jobs that an action would affect, and returns the `asOf` to use in a `Selection`. Changes nothing. A

@@ -10,6 +10,7 @@ import {
   type CommitResult,
   type DeadGroupFilter,
   type DeadGroupPage,
+  type DeadGroupQuery,
   type Enqueued,
   type EntryPage,
   type EntryQuery,
@@ -62,6 +63,7 @@ import {
 import {
   ALL_CAPABILITIES,
   type BackgroundTasks,
+  checkedDeadGroupQuery,
   checkedEnding,
   checkedKeyLookup,
   checkedRunAt,
@@ -281,7 +283,13 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
     this.#requireOpen();
     const [wanted, checked] = [checkedDeadGroupFilter(filter), checkedPage(page)];
-    return this.#call(() => this.#runtime.deadGroups(wanted, checked));
+    return this.#call(() => this.#runtime.deadGroups({ ...wanted, ...checked }));
+  }
+
+  async findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage> {
+    this.#requireOpen();
+    const checked = checkedDeadGroupQuery(query);
+    return this.#call(() => this.#runtime.deadGroups(checked));
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {

@@ -1,13 +1,12 @@
 import {
-  type DeadGroupFilter,
   type DeadGroupPage,
+  type DeadGroupQuery,
   type Enqueued,
   type JobEnd,
   type JobId,
   type LeasedJob,
   type LeaseRef,
   type NoteItem,
-  type PageRequest,
   type QueuePause,
   type SettleResult,
   StoreOpenError,
@@ -217,9 +216,9 @@ export class StoreRuntime<Transaction> {
     return this.#ends.wait(queue, this.#jobIds.number(id), signal);
   }
 
-  deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
+  deadGroups(query: DeadGroupQuery): Promise<DeadGroupPage> {
     const { database } = this.#parts;
-    return deadGroupList({ database, queues: this.#queues, jobIds: this.#jobIds }, filter, page);
+    return deadGroupList({ database, queues: this.#queues, jobIds: this.#jobIds }, query);
   }
 
   /** Releases jobs whose claim was abandoned. The attempt is not counted. */

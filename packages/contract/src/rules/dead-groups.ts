@@ -1,5 +1,5 @@
 /** How every store orders, pages and summarizes its groups of dead jobs. */
-import type { DeadGroup, DeadGroupPage } from '../dead-group.js';
+import type { DeadGroup, DeadGroupPage, DeadGroupQuery } from '../dead-group.js';
 import { CursorInvalidError } from '../errors.js';
 import type { PageRequest } from '../job-selection.js';
 import { compareKeys } from './entries.js';
@@ -20,7 +20,7 @@ export function pageOfGroups<Group extends Position>(
   { limit, cursor }: PageRequest,
   cursorPattern = CURSOR,
 ): Omit<DeadGroupPage, 'groups'> & { readonly groups: readonly Group[] } {
-  const after = cursor === undefined ? undefined : positionOf(cursor, cursorPattern);
+  const after = cursor === undefined ? undefined : groupPosition(cursor, cursorPattern);
   const rest = all.filter((group) => after === undefined || largestFirst(group, after) > 0).sort(largestFirst);
   const last = rest.length > limit ? rest[limit - 1] : undefined;
   return {
@@ -30,7 +30,15 @@ export function pageOfGroups<Group extends Position>(
   };
 }
 
-function positionOf(cursor: string, pattern: RegExp): Position {
+/** Returns a test for the conditions that a query adds to a filter. */
+export function groupMatcher({ fingerprints, lastDeadFromMs = 0 }: Omit<DeadGroupQuery, 'limit'>) {
+  const wanted = fingerprints && new Set(fingerprints);
+  return ({ fingerprint, lastDeadAtMs }: Pick<DeadGroup, 'fingerprint' | 'lastDeadAtMs'>): boolean =>
+    lastDeadAtMs >= lastDeadFromMs && (wanted?.has(fingerprint) ?? true);
+}
+
+/** @throws CursorInvalidError */
+export function groupPosition(cursor: string, pattern = CURSOR): Position {
   const [, count, fingerprint] = pattern.exec(cursor) ?? [];
   if (fingerprint === undefined) throw new CursorInvalidError();
   return { count: Number(count), fingerprint };

@@ -1,14 +1,14 @@
-import type { DeadGroup, DeadGroupFilter, DeadGroupPage, PageRequest } from '@holdfast/contract';
-import { largestCounts, pageOfGroups } from '@holdfast/contract/internal';
+import type { DeadGroup, DeadGroupPage, DeadGroupQuery } from '@holdfast/contract';
+import { groupMatcher, groupPosition, groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
 import { containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { SqlDatabase } from '../statements.js';
-import type { DeadGroupRow } from './query-statements.js';
+import type { DeadGroupRow, DeathsPage, WholeGroupRow } from './query-statements.js';
+import { sieveOf } from './sieve.js';
 
-interface Group extends Pick<DeadGroup, 'count' | 'fingerprint'> {
-  readonly rows: readonly DeadGroupRow[];
-}
+type Row = DeadGroupRow | WholeGroupRow;
+type Group = Omit<DeadGroup, 'samples'>;
 
 export interface DeadGroupParts {
   readonly database: SqlDatabase;
@@ -20,66 +20,61 @@ export interface DeadGroupParts {
  * Groups dead jobs by error fingerprint, largest group first.
  * @throws CursorInvalidError
  */
-export async function deadGroupList(
-  parts: DeadGroupParts,
-  filter: DeadGroupFilter,
-  request: PageRequest,
-): Promise<DeadGroupPage> {
-  const page = pageOfGroups(await groupsOf(parts, filter), request);
-  const samples = await samplesOf(parts, page.groups, filter.name);
-  return { ...page, groups: page.groups.map((group) => toDeadGroup(group, samples.get(group.fingerprint) ?? [])) };
+export async function deadGroupList(parts: DeadGroupParts, query: DeadGroupQuery): Promise<DeadGroupPage> {
+  const { queue, name = null, errorClass = null, text, limit, cursor, ...conditions } = query;
+  const after = cursor === undefined ? undefined : groupPosition(cursor);
+  const [queueId] = queue === undefined ? [null] : await parts.queues.known([queue]);
+  if (queueId === undefined) return pageOfGroups([], query);
+  const read = (page: DeathsPage) =>
+    parts.database.run('deaths', [queueId, name, errorClass, { ...conditions, ...page }]);
+  // The database can only narrow a search, so it can neither page nor count the matches.
+  const rows = await read(text === undefined ? { after, limit: limit + 1 } : { patterns: sieveOf({ text })?.patterns });
+  const page = pageOfGroups(groupsOf(rows, query), query);
+  const queueIds = queueId === null ? rows.flatMap((row) => ('total' in row ? [] : row.queue_id)) : [queueId];
+  const groups = await withSamples(parts, page.groups, [...new Set(queueIds)], name);
+  if (text !== undefined) return { ...page, groups };
+  // Beyond the last group, there is no row to carry the total.
+  const [first] = rows.length === 0 && after ? await read({ limit: 1 }) : rows;
+  return { ...page, groups, total: first && 'total' in first ? { value: first.total, relation: 'exact' } : page.total };
 }
 
-async function groupsOf(parts: DeadGroupParts, filter: DeadGroupFilter): Promise<Group[]> {
-  const { database, queues } = parts;
-  const { queue, name, errorClass, text, firstDeadFromMs = 0 } = filter;
-  const [queueId] = queue === undefined ? [null] : await queues.known([queue]);
-  if (queueId === undefined) return [];
-  const byFingerprint = new Map<string, DeadGroupRow[]>();
-  for (const row of await database.run('deaths', [queueId, name ?? null, errorClass ?? null])) {
-    if (text !== undefined && !containsText(textOf(row), text)) continue;
-    const rows = byFingerprint.get(row.fingerprint) ?? [];
-    rows.push(row);
-    byFingerprint.set(row.fingerprint, rows);
+function groupsOf(rows: readonly Row[], query: DeadGroupQuery): Group[] {
+  const { text, firstDeadFromMs = 0 } = query;
+  const byFingerprint = new Map<string, Row[]>();
+  for (const row of rows) {
+    const ofGroup = byFingerprint.get(row.fingerprint) ?? [];
+    ofGroup.push(row);
+    byFingerprint.set(row.fingerprint, ofGroup);
   }
-  return [...byFingerprint]
-    .filter(([, rows]) => rows.every(({ first_at_ms }) => first_at_ms >= firstDeadFromMs))
-    .map(([fingerprint, rows]) => ({ fingerprint, rows, count: sumOf(rows) }));
+  return Array.from(byFingerprint.values(), toGroup)
+    .filter(groupMatcher(query))
+    .filter(({ firstDeadAtMs }) => firstDeadAtMs >= firstDeadFromMs)
+    .filter((group) => text === undefined || containsText(groupText(group), text));
 }
 
-async function samplesOf(parts: DeadGroupParts, groups: readonly Group[], name: string | undefined) {
-  const samples = new Map<string, string[]>();
-  if (groups.length === 0) return samples;
-  const { database, jobIds } = parts;
-  const queueIds = new Set(groups.flatMap(({ rows }) => rows.map(({ queue_id }) => queue_id)));
-  const fingerprints = groups.map(({ fingerprint }) => fingerprint);
-  const values = [fingerprints, [...queueIds], name ?? null, LIMITS.deadGroupSamples] as const;
-  for (const row of await database.run('deathSamples', [...values])) {
-    samples.set(row.fingerprint, [...(samples.get(row.fingerprint) ?? []), jobIds.id(row.number)]);
+async function withSamples(parts: DeadGroupParts, groups: readonly Group[], queueIds: number[], name: string | null) {
+  const samples = new Map(groups.map(({ fingerprint }): [string, string[]] => [fingerprint, []]));
+  const left = [...samples.keys()];
+  while (left.length > 0) {
+    const batch = left.splice(0, LIMITS.pageRowsMax);
+    for (const row of await parts.database.run('deathSamples', [batch, queueIds, name, LIMITS.deadGroupSamples]))
+      samples.get(row.fingerprint)!.push(parts.jobIds.id(row.number));
   }
-  return samples;
+  return groups.map((group) => ({ ...group, samples: samples.get(group.fingerprint)! }));
 }
 
-function toDeadGroup({ fingerprint, rows, count }: Group, samples: readonly string[]): DeadGroup {
-  const [first] = rows;
+function toGroup(rows: readonly Row[]): Group {
+  const first = rows[0]!;
+  const { queues, names } = 'total' in first ? first : { queues: rows, names: rows };
   return {
-    fingerprint,
-    errorClass: first?.error_class ?? '',
-    message: first?.message ?? '',
-    ...(typeof first?.frame === 'string' ? { frame: first.frame } : {}),
-    count,
-    queues: largestCounts(rows, 'queue'),
-    names: largestCounts(rows, 'name'),
+    fingerprint: first.fingerprint,
+    errorClass: first.error_class ?? '',
+    message: first.message ?? '',
+    ...(typeof first.frame === 'string' ? { frame: first.frame } : {}),
+    count: rows.reduce((sum, { count }) => sum + count, 0),
+    queues: largestCounts(queues, 'queue'),
+    names: largestCounts(names, 'name'),
     firstDeadAtMs: Math.min(...rows.map(({ first_at_ms }) => first_at_ms)),
     lastDeadAtMs: Math.max(...rows.map(({ last_at_ms }) => last_at_ms)),
-    samples,
   };
-}
-
-function textOf({ error_class, message, frame }: DeadGroupRow): string {
-  return `${error_class ?? ''}: ${message ?? ''} ${frame ?? ''}`;
-}
-
-function sumOf(rows: readonly DeadGroupRow[]): number {
-  return rows.reduce((sum, { count }) => sum + count, 0);
 }

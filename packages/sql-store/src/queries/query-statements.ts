@@ -1,4 +1,4 @@
-import type { JobState } from '@holdfast/contract';
+import type { DeadGroup, JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
 import type { Count } from '../rows/counts.js';
 import type { ContentRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from '../rows/job-rows.js';
@@ -42,9 +42,18 @@ export interface QueryStatements {
   queues: StatementSignature<[names: readonly string[] | null], QueueRow>;
   totals: StatementSignature<[], Readonly<Record<Extract<Count, `total_${string}`>, number>>>;
 
-  /** Dead jobs grouped by fingerprint, queue and name. A null `queueId` means all queues except internal ones. */
-  deaths: StatementSignature<[queueId: number | null, name: string | null, errorClass: string | null], DeadGroupRow>;
-  /** The latest dead jobs of each fingerprint in these queues. */
+  /**
+   * Dead jobs grouped by fingerprint, queue and name. A null `queueId` means all queues except internal ones. A dialect
+   * that applies `page` returns one `WholeGroupRow` for each group instead. Ignoring it is slower, but not wrong.
+   */
+  deaths: StatementSignature<
+    [queueId: number | null, name: string | null, errorClass: string | null, page?: DeathsPage],
+    DeadGroupRow | WholeGroupRow
+  >;
+  /**
+   * The latest dead jobs of each fingerprint in these queues. A dialect that returns whole groups may receive no queues,
+   * which means all except internal ones.
+   */
   deathSamples: StatementSignature<
     [fingerprints: readonly string[], queueIds: readonly number[], name: string | null, limit: number],
     { readonly fingerprint: string; readonly number: number }
@@ -105,4 +114,23 @@ export interface DeadGroupRow {
   readonly frame: string | null;
   readonly first_at_ms: number;
   readonly last_at_ms: number;
+}
+
+/** Selects groups of dead jobs, ordered by descending count and then by fingerprint. */
+export interface DeathsPage {
+  readonly fingerprints?: readonly string[] | undefined;
+  /** The `Sieve.patterns` for `Class: message frame`. */
+  readonly patterns?: readonly string[] | undefined;
+  readonly firstDeadFromMs?: number;
+  readonly lastDeadFromMs?: number;
+  readonly after?: Pick<DeadGroup, 'count' | 'fingerprint'> | undefined;
+  readonly limit?: number;
+}
+
+/** The dead jobs of one fingerprint, with their largest `planQueuesMax` queues and names in any order. */
+export interface WholeGroupRow
+  extends Omit<DeadGroupRow, 'queue_id' | 'queue' | 'name'>,
+    Pick<DeadGroup, 'queues' | 'names'> {
+  /** The number of groups, regardless of `after` and `limit`. */
+  readonly total: number;
 }

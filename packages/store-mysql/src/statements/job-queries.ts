@@ -191,19 +191,22 @@ export const page: Statement<'page'> = {
   },
 };
 
+/** Comparing the bytes as Latin-1 is several times faster than UTF-8, and ignores the case of ASCII letters too. */
+export function likeAny(text: SqlText, patterns: readonly string[]): SqlText {
+  const latin1 = (value: SqlText): SqlText =>
+    sql`convert(cast(${value} as binary) using latin1) collate latin1_general_ci`;
+  return joined(
+    patterns.map((pattern) => sql`${latin1(text)} like ${latin1(sql`${pattern}`)}`),
+    ' or ',
+  );
+}
+
 /** See `BatchReads.scan`. It lists changed jobs too, which saves joining the state tables. */
 export async function scanJobs(
   db: StatementContext,
   ...[{ since: _, ...scope }, below, limit, { patterns, inJob, inErrors }]: Parameters<BatchReads['scan']>
 ): Promise<readonly SizedRow[]> {
-  // Comparing the bytes as Latin-1 is several times faster than UTF-8, and ignores the case of ASCII letters too.
-  const latin1 = (text: SqlText): SqlText =>
-    sql`convert(cast(${text} as binary) using latin1) collate latin1_general_ci`;
-  const has = (text: SqlText): SqlText =>
-    joined(
-      patterns.map((pattern) => sql`${latin1(text)} like ${latin1(sql`${pattern}`)}`),
-      ' or ',
-    );
+  const has = (text: SqlText): SqlText => likeAny(text, patterns);
   const payload = sql`j.payload_size > ${SMALL_PAYLOAD_BYTES_MAX} or ${has(sql`p.payload_text`)}`;
   const error = has(sql`concat(a.error_class, ': ', coalesce(a.error_message, ''))`);
   const columns = sql`j.number, j.payload_size, (${inJob ? sql`${has(sql`j.name`)} or ${payload}` : false}) as passes`;

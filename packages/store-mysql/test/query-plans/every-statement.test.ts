@@ -9,7 +9,7 @@ const READS_MORE = [
   /min\(deadline_ms\)|order by (l\.)?deadline_ms|as busy/,
   // These summarize up to 10,000 jobs, or the dead jobs that retention allows.
   /'holdfast\.%'\)\s+limit 10001|select run_at_ms from/,
-  /group by kind, queue_id, name/,
+  /group by kind\b/,
 ];
 
 /** These are not measured. If one did read rows, they would count towards the next statement. */

@@ -52,6 +52,11 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     leasesToAwait: ([leases]) => columns(leases, LEASE),
     notedLeases: ([leases]) => columns(leases, LEASE),
     keepNotes: ([notes]) => columns(notes, [...LEASE, ...NOTE]),
+    deaths: ([queueId, name, errorClass, page = {}]) => [
+      ...[queueId, name, errorClass, page.fingerprints ?? null, page.patterns ?? null],
+      ...[page.firstDeadFromMs ?? 0, page.lastDeadFromMs ?? 0],
+      ...[page.after?.count ?? null, page.after?.fingerprint ?? null, page.limit ?? null],
+    ],
     lockStripes: ([stripes]) => columns(stripes, STRIPE),
     entryVersions: ([keys]) => columns(keys, ENTRY_KEY),
     writeEntries: ([puts, deletes, stripes]) => [

@@ -3,6 +3,7 @@ import { payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { Queue } from '@holdfast/core';
 import { expect, onTestFinished } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
+import { expectBoundedGroupReads } from './error-groups.js';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 import { openCounted } from './round-trips.js';
 
@@ -43,6 +44,9 @@ export function exerciseReads<Transaction>(databaseTest: DatabaseTest<Transactio
   databaseTest('a search finds exactly the jobs that match, however they spell the term', expectExactSearches);
   databaseTest('a search counts and pages past the jobs that the database rules out', expectExactCursors);
   databaseTest('no response holds many large payloads', (harness) => expectBoundedReads(harness, port));
+  databaseTest('no response grows with the number of error groups', (harness) =>
+    expectBoundedGroupReads(harness, port),
+  );
   databaseTest('a list of jobs ends early if their errors are large', expectBoundedHistories);
   databaseTest('a job keeps only its latest 100 changes of time, and its other actions', async (harness) => {
     const queue = new Queue('mail', { store: await harness.open() });

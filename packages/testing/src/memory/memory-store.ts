@@ -10,6 +10,7 @@ import {
   type CommitResult,
   type DeadGroupFilter,
   type DeadGroupPage,
+  type DeadGroupQuery,
   type DroppedRequestIds,
   type Enqueued,
   type EntryPage,
@@ -293,6 +294,10 @@ export class MemoryStore implements JobStore {
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
     return this.#queries.deadGroups(filter, page);
+  }
+
+  async findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage> {
+    return this.#queries.findDeadGroups(query);
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {

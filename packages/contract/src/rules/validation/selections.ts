@@ -1,4 +1,4 @@
-import type { DeadGroupFilter } from '../../dead-group.js';
+import type { DeadGroupFilter, DeadGroupQuery } from '../../dead-group.js';
 import { InvalidArgumentError } from '../../errors.js';
 import { JOB_STATES } from '../../job.js';
 import type {
@@ -174,6 +174,17 @@ export function checkedDeadGroupFilter(filter: DeadGroupFilter): DeadGroupFilter
     ...(text === undefined ? {} : { text }),
     ...(firstDeadFromMs === undefined ? {} : { firstDeadFromMs }),
   };
+}
+
+export function checkedDeadGroupQuery(query: DeadGroupQuery): DeadGroupQuery {
+  const { fingerprints, lastDeadFromMs = 0, limit, cursor, ...filter } = query;
+  checkInteger('query.limit', limit, 1, LIMITS.deadGroupsMax);
+  checkInteger('query.lastDeadFromMs', lastDeadFromMs, 0, LIMITS.runAtMsMax);
+  if (cursor !== undefined) checkText('query.cursor', cursor, LIMITS.searchTextBytesMax);
+  if (fingerprints !== undefined && !Array.isArray(fingerprints))
+    throw new InvalidArgumentError('query.fingerprints', fingerprints, 'an array');
+  for (const each of fingerprints ?? []) checkText('query.fingerprints', each, TEXTS.errorFingerprint);
+  return { ...query, ...checkedDeadGroupFilter(filter) };
 }
 
 /** The arguments of `keyHolder`. */

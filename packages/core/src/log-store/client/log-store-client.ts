@@ -10,6 +10,7 @@ import {
   type CommitResult,
   type DeadGroupFilter,
   type DeadGroupPage,
+  type DeadGroupQuery,
   type Enqueued,
   type EntryPage,
   type EntryQuery,
@@ -61,7 +62,13 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { ALL_CAPABILITIES, BackgroundTasks, releaseHeldCalls, type ThreadRenewal } from '@holdfast/contract/internal';
+import {
+  ALL_CAPABILITIES,
+  BackgroundTasks,
+  checkedDeadGroupQuery,
+  releaseHeldCalls,
+  type ThreadRenewal,
+} from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedEvents,
@@ -241,6 +248,10 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#engine.call('deadGroups', filter, page);
   }
 
+  async findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage | undefined> {
+    return this.#engine.call('findDeadGroups', checkedDeadGroupQuery(query)).catch(ignoreUnknownCall);
+  }
+
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
     return this.#searches.plan(checkedPlanned(jobs), options.scanMax);
   }
@@ -317,11 +328,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
   }
 
   async retentionInForce(): Promise<Retention | undefined> {
-    return this.#engine.call('retentionInForce').catch((error) => {
-      // The owner of a shared log may be an earlier release, which rejects the call.
-      if (error instanceof InvalidArgumentError) return undefined;
-      throw error;
-    });
+    return this.#engine.call('retentionInForce').catch(ignoreUnknownCall);
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
@@ -449,4 +456,10 @@ async function namedQueues(engine: EngineConnection, names: readonly string[]): 
     from += QUEUES_PER_CALL;
   } while (from < names.length);
   return queues;
+}
+
+/** The owner of a shared log may be an earlier release, which rejects a newer call. */
+function ignoreUnknownCall(error: unknown): undefined {
+  if (error instanceof InvalidArgumentError) return undefined;
+  throw error;
 }

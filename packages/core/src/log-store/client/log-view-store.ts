@@ -2,6 +2,7 @@ import {
   type Clock,
   type DeadGroupFilter,
   type DeadGroupPage,
+  type DeadGroupQuery,
   type EntryPage,
   type EntryQuery,
   type EntryStore,
@@ -125,6 +126,10 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
 
   deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
     return this.#request((store) => store.deadGroups(filter, page));
+  }
+
+  findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage | undefined> {
+    return this.#request((store) => store.findDeadGroups(query));
   }
 
   plan(jobs: PlanRequest, options?: { readonly scanMax?: number }): Promise<SelectionPlan> {

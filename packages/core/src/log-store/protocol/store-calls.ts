@@ -9,6 +9,7 @@ import {
   type CallOutcome,
   type DeadGroupFilter,
   type DeadGroupPage,
+  type DeadGroupQuery,
   type EntryPage,
   type EntryQuery,
   type GroupPage,
@@ -38,7 +39,7 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedEnding, checkedKeyLookup, checkedRunAt } from '@holdfast/contract/internal';
+import { checkedDeadGroupQuery, checkedEnding, checkedKeyLookup, checkedRunAt } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedActor,
@@ -206,6 +207,7 @@ export const STORE_CALLS = {
     checkedDeadGroupFilter(filter),
     checkedPage(page),
   ]),
+  findDeadGroups: query<[DeadGroupQuery], DeadGroupPage>((wanted) => [checkedDeadGroupQuery(wanted)]),
   limitUsage: query<[readonly LimitScope[]], UsageReport>((scopes) => [checkedLimitScopes(scopes)]),
   groups: query<[GroupsRequest], GroupPage>((request) => [checkedGroupsRequest(request)]),
   workers: query<[], WorkerSummary[]>(() => []),

@@ -2,6 +2,7 @@ import type {
   DeadGroup,
   DeadGroupFilter,
   DeadGroupPage,
+  DeadGroupQuery,
   JobDetail,
   JobError,
   JobId,
@@ -12,6 +13,7 @@ import type {
 import {
   errorKindAs,
   errorSummary,
+  groupMatcher,
   groupText,
   pageOfGroups,
   readPages,
@@ -44,6 +46,8 @@ type Texts = Omit<ErrorKind, 'fingerprint'> &
   Required<Pick<ShownDeadGroup, 'example'>> &
   Pick<ShownDeadGroup, 'causedBy'>;
 
+type Conditions = Omit<DeadGroupQuery, 'limit' | 'cursor'>;
+
 interface ShownPage extends DeadGroupPage {
   readonly groups: readonly ShownDeadGroup[];
 }
@@ -73,22 +77,21 @@ export class ErrorGroups {
 
   /** The largest groups in which a job has died since `fromMs`, and the number of all such groups. */
   async recent(fromMs: number, limit: number): Promise<{ groups: ShownDeadGroup[]; total: number }> {
-    const recent = (await allGroups(this.#store)).filter(({ lastDeadAtMs }) => lastDeadAtMs >= fromMs);
+    const conditions = { lastDeadFromMs: Math.max(0, Math.ceil(fromMs)) };
+    const page = await this.#store.findDeadGroups?.({ ...conditions, limit });
+    const recent = page?.groups ?? (await filteredGroups(this.#store, conditions));
     return {
       groups: await mapInBatches(recent.slice(0, limit), (group) => this.#shown(group, {})),
-      total: recent.length,
+      total: page?.total.value ?? recent.length,
     };
   }
 
   /** The class and message pattern of a group, or `undefined` if it has no jobs. */
   async label(fingerprint: string): Promise<string | undefined> {
-    for await (const { groups } of groupPages(this.#store)) {
-      const group = groups.find((each) => each.fingerprint === fingerprint);
-      if (group === undefined) continue;
-      const { errorClass, message } = await this.#shown(group, {});
-      return message === '' ? errorClass : `${errorClass}: ${message}`;
-    }
-    return undefined;
+    const [group] = await allGroups(this.#store, { fingerprints: [fingerprint] });
+    if (group === undefined) return undefined;
+    const { errorClass, message } = await this.#shown(group, {});
+    return message === '' ? errorClass : `${errorClass}: ${message}`;
   }
 
   #searchesShownText({ text, errorClass }: DeadGroupFilter): boolean {
@@ -194,13 +197,21 @@ export function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
   return attemptLog.at(-1)?.error ?? lastError ?? { class: '', message: '' };
 }
 
-export async function allGroups(store: JobStore, filter: DeadGroupFilter = {}): Promise<DeadGroup[]> {
-  const groups: DeadGroup[] = [];
-  for await (const page of groupPages(store, filter)) groups.push(...page.groups);
+export async function allGroups(store: JobStore, conditions: Conditions = {}): Promise<DeadGroup[]> {
+  const read = async (request: PageRequest): Promise<Omit<DeadGroupPage, 'total'>> =>
+    (await store.findDeadGroups?.({ ...conditions, ...request, limit: STORE_LIMITS.deadGroupsMax })) ?? {
+      groups: await filteredGroups(store, conditions),
+    };
+  let groups: DeadGroup[] = [];
+  for await (const page of readPages(read)) groups = groups.concat(page.groups);
   return groups;
 }
 
-async function* groupPages(store: JobStore, filter: DeadGroupFilter = {}): AsyncGenerator<DeadGroupPage> {
-  const deadGroups = store.deadGroups?.bind(store);
-  if (deadGroups !== undefined) yield* readPages((request) => deadGroups(filter, request));
+/** Reads every page, for a store without `findDeadGroups`. */
+async function filteredGroups(store: JobStore, conditions: Conditions): Promise<DeadGroup[]> {
+  if (store.deadGroups === undefined) return [];
+  const { fingerprints: _fingerprints, lastDeadFromMs: _lastDeadFromMs, ...filter } = conditions;
+  const groups: DeadGroup[] = [];
+  for await (const page of readPages((request) => store.deadGroups!(filter, request))) groups.push(...page.groups);
+  return groups.filter(groupMatcher(conditions));
 }

@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { stepFixture } from '../../../test/steps/step-fixture.js';
 import { Operator } from '../start-operator.js';
 
@@ -27,4 +27,25 @@ it('quotes the job that has just died, not an earlier one of its group', async (
     expect((await warnings.list()).items.find(({ kind }) => kind === 'newError')?.text).toContain(`No part${part}`);
     await f.advance(16 * 60_000);
   }
+});
+
+it.each([
+  [25, true],
+  [250, true],
+  [25, false],
+])('reads %i old error groups twice for all alerts, and finds a new one (queries: %s)', async (count, hasQueries) => {
+  const f = stepFixture((_, { payload }) => Promise.reject(new Error('!'.repeat(payload))));
+  for (let length = 1; length <= count; length++) await f.start({}, length);
+  const { warnings } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
+  const errorsOf = (check) => check.warnings.filter(({ kind }) => kind === 'newError');
+  const open = errorsOf(await warnings.check([])).map(({ id, kind, alert }) => ({ id, kind, ...alert }));
+  await f.advance(16 * 60_000);
+  await f.start({}, count + 1);
+  const [find, list] = [vi.spyOn(f.store, 'findDeadGroups'), vi.spyOn(f.store, 'deadGroups')];
+  if (!hasQueries) find.mockResolvedValue(undefined);
+  const check = await warnings.check(open);
+  expect(errorsOf(check)).toMatchObject([{ error: { message: '!'.repeat(count + 1) } }]);
+  for (const alert of open) expect(await check.hasRecovered({ ...alert, firedAtMs: f.clock.now() })).toBe(false);
+  expect(find).toHaveBeenCalledTimes(2);
+  expect(list).toHaveBeenCalledTimes(hasQueries ? 0 : 2);
 });

@@ -167,7 +167,10 @@ it.each([
   ['request ids that would have expired', droppedIds(600)],
   [
     'the dependants of a dead job',
-    { deadGroups: { groups: [{ errorClass: 'DependencyDead', message: '', samples: ['a-1'], lastDeadAtMs: NOW }] } },
+    {
+      findDeadGroups: undefined,
+      deadGroups: { groups: [{ errorClass: 'DependencyDead', message: '', samples: ['a-1'], lastDeadAtMs: NOW }] },
+    },
   ],
 ])('raises no alert for %s', async (_, facts) => {
   expect(await alertKeys(facts)).toEqual([]);

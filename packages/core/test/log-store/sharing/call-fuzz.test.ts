@@ -76,6 +76,7 @@ function validCalls(id: string, ids: Float64Array, tokens: Float64Array) {
     browse: [{ state: 'ready', queue: 'mail' }, { limit: 10 }],
     plan: [{ planned: { state: 'ready' }, jobsMax: 10 }],
     deadGroups: [{ queue: 'mail' }, { limit: 10 }],
+    findDeadGroups: [{ fingerprints: ['1-0'], lastDeadFromMs: 1, limit: 10 }],
     workers: [],
     leases: [10],
     leaseExpiries: [],

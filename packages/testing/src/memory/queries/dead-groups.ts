@@ -1,5 +1,5 @@
-import type { DeadGroup, DeadGroupFilter, DeadGroupPage, PageRequest } from '@holdfast/contract';
-import { groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
+import type { DeadGroup, DeadGroupPage, DeadGroupQuery } from '@holdfast/contract';
+import { groupMatcher, groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
 import { containsText, type ErrorKind, errorKind, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { MemoryJob } from '../jobs/memory-job.js';
 import { jobMatches, lastErrorOf } from './job-matches.js';
@@ -8,11 +8,9 @@ import { jobMatches, lastErrorOf } from './job-matches.js';
  * Groups dead jobs by error, largest group first.
  * @throws CursorInvalidError
  */
-export function deadGroupList(
-  jobs: readonly MemoryJob[],
-  { text, errorClass, firstDeadFromMs = 0, ...where }: DeadGroupFilter,
-  request: PageRequest,
-): DeadGroupPage {
+export function deadGroupList(jobs: readonly MemoryJob[], query: DeadGroupQuery): DeadGroupPage {
+  const { queue, name, text, errorClass, firstDeadFromMs = 0 } = query;
+  const where = { ...(queue && { queue }), ...(name && { name }) };
   const groups = new Map<string, { readonly kind: ErrorKind; readonly jobs: MemoryJob[] }>();
   for (const job of jobs) {
     const error = jobMatches(job, { state: 'dead', ...where }) ? lastErrorOf(job) : undefined;
@@ -27,7 +25,7 @@ export function deadGroupList(
   const shown = [...groups.values()]
     .map((group) => toGroup(group.kind, group.jobs))
     .filter(({ firstDeadAtMs }) => firstDeadAtMs >= firstDeadFromMs);
-  return pageOfGroups(shown, request);
+  return pageOfGroups(shown.filter(groupMatcher(query)), query);
 }
 
 function toGroup(kind: ErrorKind, jobs: readonly MemoryJob[]): DeadGroup {

@@ -1,6 +1,7 @@
 import {
   type DeadGroupFilter,
   type DeadGroupPage,
+  type DeadGroupQuery,
   InvalidArgumentError,
   JOB_STATES,
   type JobDetail,
@@ -14,6 +15,7 @@ import {
   type QueueSummary,
   type SelectionPlan,
 } from '@holdfast/contract';
+import { checkedDeadGroupQuery } from '@holdfast/contract/internal';
 import {
   checkedDeadGroupFilter,
   checkedFilter,
@@ -70,7 +72,13 @@ export class JobQueries {
     const run = this.#openRun();
     const wanted = checkedDeadGroupFilter(filter);
     const request = checkedPage(page);
-    return run.read(() => deadGroupList(this.#table.jobs, wanted, request));
+    return run.read(() => deadGroupList(this.#table.jobs, { ...wanted, ...request }));
+  }
+
+  findDeadGroups(query: DeadGroupQuery): DeadGroupPage {
+    const run = this.#openRun();
+    const checked = checkedDeadGroupQuery(query);
+    return run.read(() => deadGroupList(this.#table.jobs, checked));
   }
 
   plan(jobs: PlanRequest, scanMax: number | undefined): SelectionPlan {

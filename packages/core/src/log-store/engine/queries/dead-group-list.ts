@@ -1,5 +1,5 @@
-import type { DeadGroup, DeadGroupFilter, DeadGroupPage, PageRequest } from '@holdfast/contract';
-import { groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
+import type { DeadGroup, DeadGroupFilter, DeadGroupPage, DeadGroupQuery } from '@holdfast/contract';
+import { groupMatcher, groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
 import { containsText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatId } from '../../identity.js';
 import { addToLatest, type DeadCell, type DeadErrors, type Death } from '../../state/jobs/dead-groups.js';
@@ -9,20 +9,18 @@ import type { JobTable } from '../../state/jobs/job-table.js';
  * Returns one page of dead jobs grouped by error, largest group first.
  * @throws CursorInvalidError
  */
-export function deadGroupList(
-  table: JobTable,
-  storeTag: string,
-  filter: DeadGroupFilter,
-  request: PageRequest,
-): DeadGroupPage {
+export function deadGroupList(table: JobTable, storeTag: string, query: DeadGroupQuery): DeadGroupPage {
   refreshDeadCells(table);
+  const matches = groupMatcher(query);
   const found = [];
   for (const errors of table.deaths.groups) {
-    const cells = newCells(matchingCells(errors, filter), filter);
+    const cells = newCells(matchingCells(errors, query), query);
     const count = cells.reduce((sum, cell) => sum + cell.count, 0);
-    if (count > 0) found.push({ count, fingerprint: errors.kind.fingerprint, cells, errors });
+    const lastDeadAtMs = cells.reduce((last, { latest }) => Math.max(last, latest![0]!.atMs), 0);
+    const group = { count, fingerprint: errors.kind.fingerprint, lastDeadAtMs, cells, errors };
+    if (count > 0 && matches(group)) found.push(group);
   }
-  const page = pageOfGroups(found, request);
+  const page = pageOfGroups(found, query);
   return { ...page, groups: page.groups.map(({ errors, cells }) => shown(errors, cells, storeTag)) };
 }
 

@@ -2,6 +2,7 @@ import type {
   Clock,
   DeadGroupFilter,
   DeadGroupPage,
+  DeadGroupQuery,
   GroupPage,
   GroupsRequest,
   HistogramSeries,
@@ -87,8 +88,12 @@ export abstract class EngineQueries {
 
   /** @throws CursorInvalidError */
   deadGroups(filter: DeadGroupFilter, page: PageRequest): DeadGroupPage {
+    return this.findDeadGroups({ ...filter, ...page });
+  }
+
+  findDeadGroups(query: DeadGroupQuery): DeadGroupPage {
     const { table, storeTag } = this.sources();
-    return deadGroupList(table, storeTag, filter, page);
+    return deadGroupList(table, storeTag, query);
   }
 
   limitUsage(scopes: readonly LimitScope[]): UsageReport {

@@ -119,6 +119,23 @@ export const deadGroupRules: TestGroup = {
     expect(await since(gone.updatedAtMs + 60_000)).toEqual([[], 0]);
   },
 
+  async 'finds groups by fingerprint and by their last death'(fixture) {
+    const { store } = fixture;
+    const find = store.findDeadGroups?.bind(store) ?? fixture.skip('does not support findDeadGroups');
+    await dead(fixture, FULL);
+    await dead(fixture, FULL, 'print');
+    await fixture.time.advance(1000);
+    const lastDeadFromMs = (await fixture.job(await dead(fixture, GONE))).updatedAtMs;
+    const latest = await dead(fixture, FULL_TOO);
+    expect(await find({ lastDeadFromMs, limit: 1 })).toEqual(await groups(fixture, {}, 1));
+    await store.remove({ ids: [latest] }, BY);
+    const gone = await groups(fixture, { errorClass: GONE.class });
+    expect(await find({ lastDeadFromMs, limit: 1 })).toEqual(gone);
+    expect(await find({ fingerprints: ['1-0', errorKind(GONE).fingerprint], limit: 10_000 })).toEqual(gone);
+    expect(await find({ fingerprints: [], limit: 1 })).toMatchObject({ groups: [] });
+    expect(await find({ cursor: '0.1-0', limit: 1 })).toMatchObject({ groups: [], total: { value: 2 } });
+  },
+
   async 'lists and counts the jobs of a group'(fixture) {
     const ids = [await dead(fixture, FULL), await dead(fixture, FULL_TOO)];
     await dead(fixture, GONE);
