@@ -95,6 +95,29 @@ test('the fsync chart of a new store starts with the store', async ({ page, app 
   expect(fromMs).toBeGreaterThan((await app.store.storage()).recovery.atMs - 60_000);
 });
 
+test('an open chart draws a series that appears, and survives its removal', async ({ page, app }) => {
+  let interruptedLeases = 0;
+  await page.route(/\/history\?/, async (route) => {
+    const json = await (await route.fetch()).json();
+    json.totals.interruptedLeases = interruptedLeases;
+    json.points.fill(json.totals);
+    await route.fulfill({ json });
+  });
+  const hasBars = () =>
+    page.locator('canvas').evaluate((canvas: HTMLCanvasElement) => {
+      const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height);
+      return data.some((red, at) => at % 4 === 0 && data[at + 3]! > 200 && red - data[at + 2]! > 80);
+    });
+  await page.goto(`${app.url}leases`);
+  expect(await hasBars()).toBe(false);
+  for (const [range, count] of Object.entries({ '24 h': 4, '7 d': 0 })) {
+    interruptedLeases = count;
+    await page.getByRole('radio', { name: range }).click();
+    await expect.poll(hasBars).toBe(count > 0);
+  }
+  await page.unrouteAll({ behavior: 'wait' });
+});
+
 test('an invalid range is reported', async ({ page, app }) => {
   await page.goto(`${app.url}leases?range=1y`);
   await expect(page.getByRole('alert')).toContainText('but received "1y"');

@@ -10,23 +10,24 @@ import { type ChartData, startOf } from './series.js';
 import styles from './time-chart.module.css';
 
 interface TimeChartProps {
-  /** The series and the scale must stay the same while the chart is mounted. Only their values may change. */
   readonly data: ChartData;
   /** Laid over the area between the axes. */
   readonly children: ReactNode;
 }
 
-/** Draws with uPlot. New data updates the existing plot, and a new theme or time zone recreates it. */
+/** Draws with uPlot. New values update the plot. A change of its series, scale, theme or time zone recreates it. */
 export function TimeChart({ data, children }: TimeChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(undefined);
   const latest = useRef(data);
   latest.current = data;
   const zone = useSetting(timeZoneSetting);
+  const structure = JSON.stringify([data.scale, data.series.map(({ tone, shape }) => [tone, shape])]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: uPlot reads the structure only when it creates a plot.
   useEffect(() => {
     const element = container.current;
     return element === null ? undefined : mountPlot(element, plot, () => latest.current, zone);
-  }, [zone]);
+  }, [zone, structure]);
   useEffect(() => plot.current?.setData(plotData(data)), [data]);
   return (
     <div className={styles.chart}>
