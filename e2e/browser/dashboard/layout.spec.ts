@@ -80,6 +80,17 @@ test('a job id is shortened before the name, and never disappears', async ({ pag
   }
 });
 
+test("long names leave space for a job's error at every width", async ({ page, app }) => {
+  const message = 'The provider returned 401';
+  const job = { name: 'send-order-confirmation-email', group: crypto.randomUUID() };
+  await app.createDeadJobs('order-notifications', [{ class: 'Error', message }], job);
+  await page.goto(`${app.url}jobs`);
+  for (const width of [1280, 390, 768, 1920]) {
+    await page.setViewportSize({ width, height: 844 });
+    await expect(page.getByText(message), String(width)).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
 test('a long error takes two lines in the overview, with its count first', async ({ page, app }) => {
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'x'.repeat(400), stack: '' }]);
   await page.setViewportSize({ width: 390, height: 844 });

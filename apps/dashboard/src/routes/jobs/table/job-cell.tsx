@@ -75,14 +75,14 @@ function contentOf(
       return row.lease === undefined ? '–' : <MiddleEllipsis text={row.lease.worker} />;
     default:
       return (
-        <>
+        <span className={styles.errorLine}>
           {row.step && (
             <span className={table.muted} title={visibleText(jobsText.atStep(row.step, row))}>
               <VisibleText text={jobsText.atStep(row.step, row)} />{' '}
             </span>
           )}
           {row.lastError && <ErrorLine error={row.lastError} wanted={filter?.errorText ?? filter?.text} />}
-        </>
+        </span>
       );
   }
 }

@@ -1,5 +1,5 @@
 import type { JobFilter, JobRow, JobsResponse } from '@holdfast/contract';
-import type { CSSProperties, MouseEvent, ReactNode } from 'react';
+import { type CSSProperties, type MouseEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
@@ -10,6 +10,9 @@ import { columnClass, JobCell } from './job-cell.js';
 import { useJobColumns } from './job-columns.js';
 import styles from './job-table.module.css';
 import { PayloadSummary, withDistinctValuesFirst } from './payload-summary.js';
+
+/** Fits an error's class and the first words of its message. */
+const MIN_ERROR_PIXELS = 240;
 
 interface JobTableProps {
   readonly rows: JobsResponse['rows'];
@@ -37,13 +40,16 @@ export function JobTable(props: JobTableProps) {
   const hasSuspended = rows.some(({ suspended }) => suspended);
   const chosen = useJobColumns({ state: props.showState, group: rows.some(({ group }) => group !== undefined) });
   const columns = chosen.filter((column) => column !== 'preview');
+  const jobPixels = Math.max(132, ...rows.map(({ name, id }) => (name.length + id.length) * 7.5 + 32));
+  const { head, isErrorBelow } = useErrorPlacement(columns.includes('error'), jobPixels);
   return (
     <table
       className={classNames(table.table, styles.jobs, hasSuspended && styles.wideState, dimmed && styles.dimmed)}
-      style={textLengthsOf(rows)}
+      style={columnSizesOf(rows, jobPixels)}
+      data-error={isErrorBelow ? 'below' : 'beside'}
       aria-label={label}
     >
-      <thead>
+      <thead ref={head}>
         <tr>
           {selection !== undefined && <th className={styles.check}>{selection.head}</th>}
           {columns.map((column) => (
@@ -79,10 +85,32 @@ export function JobTable(props: JobTableProps) {
   );
 }
 
+/**
+ * Errors move to a line of their own if their column would be too narrow. That depends on the names and the chosen
+ * columns, which a container query cannot see. The job and error columns have the same total width in both layouts.
+ */
+function useErrorPlacement(hasColumn: boolean, jobPixels: number) {
+  const head = useRef<HTMLTableSectionElement>(null);
+  const [isErrorBelow, setErrorBelow] = useState(false);
+  useLayoutEffect(() => {
+    if (!hasColumn || head.current === null) return undefined;
+    const cells = [...head.current.querySelectorAll(`.${styles.job}, .${styles.error}`)];
+    const measure = () => {
+      const total = cells.reduce((sum, cell) => sum + cell.getBoundingClientRect().width, 0);
+      setErrorBelow(total - jobPixels < MIN_ERROR_PIXELS);
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    for (const cell of cells) observer.observe(cell);
+    return () => observer.disconnect();
+  }, [hasColumn, jobPixels]);
+  return { head, isErrorBelow };
+}
+
 /** The style sheet sizes the job, queue and group columns by their longest text. */
-function textLengthsOf(rows: readonly JobRow[]): CSSProperties & Record<`--${string}`, number> {
+function columnSizesOf(rows: readonly JobRow[], jobPixels: number): CSSProperties & Record<`--${string}`, number> {
   return {
-    '--job-length': Math.max(...rows.map(({ name, id }) => name.length + id.length)),
+    '--job-pixels': jobPixels,
     '--group-length': Math.max(...rows.map(({ group = '' }) => group.length)),
     '--queue-length': Math.max(...rows.map(({ queue }) => queue.length)),
   };
