@@ -1,6 +1,7 @@
 import type { JobFilter, PayloadValue } from '@holdfast/contract';
 import { cutText, TextSearch } from '@holdfast/contract/rules';
 import { readOr } from '../../errors/error-cause.js';
+import { flatScalars } from './flat-scalars.js';
 import { REDACTED } from './redact-json.js';
 
 const VALUES_MAX = 12;
@@ -16,11 +17,15 @@ export function payloadValues(payload: string, { text: wanted = '', payload: fie
   const mayMatch = field !== undefined || search?.inPayload(payload);
   const values: PayloadValue[] = [];
   let match: PayloadValue | undefined;
-  for (const [path, text] of scalarsOf(payload)) {
-    if (!match && (search ? search.inText(text.replaceAll(REDACTED, '\0')) : path === field?.path))
+  // A `richCodec` payload can refer to one long text thousands of times.
+  const searched = new Set<string>();
+  const hasWanted = (text: string) => !searched.has(text) && search?.inText(text.replaceAll(REDACTED, '\0'));
+  for (const [path, text] of flatScalars(payload) ?? scalarsOf(payload)) {
+    if (!match && (search ? hasWanted(text) : path === field?.path))
       match = { path: shortened(path), text: shortened(fromMatch(text, wanted)), isMatch: true };
     else if (values.length < VALUES_MAX) values.push({ path: shortened(path), text: shortened(text) });
     else if (match || !mayMatch) break;
+    searched.add(text);
   }
   return match ? [match, ...values] : values;
 }

@@ -26,7 +26,8 @@ export function redactFlat(text: string, isSecret: (name: string) => boolean): s
   return JSON.stringify(values.map((value, index) => (hidden.has(index) ? REDACTED : value)));
 }
 
-function flatValues(text: string): readonly unknown[] | undefined {
+/** @param mask is accepted in place of an index, for text that is already redacted */
+export function flatValues(text: string, mask?: string): readonly unknown[] | undefined {
   if (!text.startsWith('[{') && !text.startsWith('[[')) return undefined;
   let values: unknown[];
   try {
@@ -35,7 +36,7 @@ function flatValues(text: string): readonly unknown[] | undefined {
     return undefined;
   }
   const isIndex = (part: unknown) =>
-    Number.isInteger(part) && Number(part) >= INDEX_MIN && Number(part) < values.length;
+    part === mask || (Number.isInteger(part) && Number(part) >= INDEX_MIN && Number(part) < values.length);
   const isFlat = (value: object) =>
     Array.isArray(value) ? !value.some(isContainer) : Object.values(value).every(isIndex);
   return values.filter(isContainer).every(isFlat) ? values : undefined;
@@ -55,10 +56,10 @@ function* namedIndexes(value: unknown, values: readonly unknown[]): Iterable<[na
   }
 }
 
-function valueAt(values: readonly unknown[], index: unknown): unknown {
+export function valueAt(values: readonly unknown[], index: unknown): unknown {
   return typeof index === 'number' ? values[index] : undefined;
 }
 
-function isContainer(value: unknown): value is object {
+export function isContainer(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }
