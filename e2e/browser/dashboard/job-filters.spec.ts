@@ -78,6 +78,7 @@ test('a search continues until it is stopped or complete', async ({ page, app })
   await expect(page.getByRole('mark')).toHaveText('o-0');
   await page.getByRole('combobox', { name: 'Filter' }).fill('payload.orderId:none');
   await expect(page.getByText('No job matches the filter')).toBeVisible();
+  await expect(page.getByText(/retention/)).toBeVisible();
   await expect(progress).toContainText('0 jobs found, 1,000 checked');
 });
 

@@ -37,6 +37,7 @@ test('all dead webhooks are retried at once', async ({ page, shop }) => {
     .click();
   for (const id of ids) await expectCompleted(shop, id);
   await expect(page.getByText('No dead jobs', { exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Retry all/ })).toHaveCount(0);
 });
 
 test('retries an error group using only the keyboard', async ({ page, shop }) => {

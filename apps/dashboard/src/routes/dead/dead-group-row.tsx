@@ -83,6 +83,7 @@ function ErrorText({ group }: Pick<DeadGroupRowProps, 'group'>) {
         </span>{' '}
         <VisibleText text={message === '' ? deadText.noMessage : message} />
       </span>
+      {message !== commonMessage(group) && <span className={styles.example}>{deadText.example(group.count)}</span>}
       {group.count > 1 && example?.representative === false && <span className={styles.mixed}>{deadText.mixed}</span>}
       {frame !== undefined && (
         <span className={styles.frame}>

@@ -54,6 +54,17 @@ it('shows the pattern of a mixed group, because its example would hide the other
   await screen.findByRole('button', { name: /^Error The step <text> failed.*different steps/ });
 });
 
+it('says that a message is an example, unless it holds for the whole group', async () => {
+  const groups = [
+    ['No reply from <url>', 'No reply from https://example.org/7'],
+    ['Timed out', 'Timed out'],
+  ].map(([pattern, message]) => ({ ...group(pattern), count: 5000, example: { message, representative: true } }));
+  mockApi({ 'GET dead/groups': () => ({ body: { groups, total: { value: 2, relation: 'exact' } } }) });
+  renderInPage(<DeadGroups queue={undefined} />, '/dead');
+  await screen.findByRole('button', { name: /example.org\/7.*Example from one of 5,000/ });
+  await screen.findByRole('button', { name: 'Error Timed out' });
+});
+
 it('shows no pattern for a single job', async () => {
   const groups = [{ ...group('No part<number>'), example: { id: 'a-1', message: 'No part7', representative: true } }];
   mockApi({ 'GET dead/groups': () => ({ body: { groups, total: { value: 1, relation: 'exact' } } }) });

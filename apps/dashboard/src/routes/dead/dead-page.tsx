@@ -43,12 +43,12 @@ function DeadHeader({ queue, text }: DeadFilter) {
   const [path, navigate] = useLocation();
   const search = useSearch();
   const queues = useQueueNames();
-  const dead = useCounts(queue)?.counts.dead;
+  const dead = useCounts(queue)?.counts.dead ?? 0;
   // During a search, "Retry all" would include the jobs that it hides.
-  const total = text === undefined ? dead : undefined;
+  const total = text === undefined ? dead : 0;
   const request = { kind: 'allDead' as const, queue };
   const { redrive } = useRedriveIfAllowed();
-  useShortcuts(total === undefined || total === 0 ? {} : { [REDRIVE_ALL_KEY]: () => redrive(request) });
+  useShortcuts(total === 0 ? {} : { [REDRIVE_ALL_KEY]: () => redrive(request) });
   return (
     <PageHeader title={deadText.title}>
       <QueueFilter
@@ -56,13 +56,7 @@ function DeadHeader({ queue, text }: DeadFilter) {
         queue={queue}
         onQueue={(next) => navigate(`${path}${withParams(search, { queue: next, cursor: undefined })}`)}
       />
-      {total !== undefined && (
-        <RedriveButton
-          request={request}
-          label={redriveText.all(total)}
-          disabledReason={total === 0 ? redriveText.none : undefined}
-        />
-      )}
+      {total > 0 && <RedriveButton request={request} label={redriveText.all(total)} />}
     </PageHeader>
   );
 }

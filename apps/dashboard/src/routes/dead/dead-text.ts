@@ -18,6 +18,7 @@ export const deadText = {
   searchPlaceholder: 'Error class, code, message or file',
   noneFound: 'No error matches',
   noneFoundNote: 'A search by error ignores the ids, addresses and quoted text that differ from job to job.',
+  retention: 'Older dead jobs may have been deleted under the retention settings of their queues.',
   searchJobs: 'Search the full error messages',
   redrive: (count: number) => (count === 1 ? 'Retry' : 'Retry all'),
   redriveGroup: (error: string) => `Retry all: ${error}`,
@@ -33,5 +34,6 @@ export const deadText = {
   names: 'Job names',
   samples: 'Latest jobs',
   pattern: 'Message pattern',
+  example: (count: number) => `Example from one of ${formatNoun(count, 'job')}`,
   mixed: 'Mixed group: these jobs may have failed in different steps or with different codes.',
 } as const;

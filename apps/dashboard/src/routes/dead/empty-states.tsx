@@ -22,6 +22,7 @@ export function NoMatchingErrors({ queue, text }: { readonly queue: string | und
   return (
     <EmptyState title={deadText.noneFound}>
       <p>{deadText.noneFoundNote}</p>
+      <p>{deadText.retention}</p>
       {searchable && <Link href={`/jobs${search}`}>{deadText.searchJobs}</Link>}
     </EmptyState>
   );

@@ -135,6 +135,7 @@ function NoJobs({ view, search, warnings }: NoJobsProps) {
   return (
     <EmptyState title={jobsText.emptyFiltered}>
       {warnings && <p>{visibleText(warnings.join(' '))}</p>}
+      <p>{jobsText.retention}</p>
       <ClearFilterLink view={view} />
     </EmptyState>
   );

@@ -104,5 +104,6 @@ export const jobsText = {
     noneYet: 'Nothing found so far',
   },
   emptyFiltered: 'No job matches the filter',
+  retention: 'If the job has finished, it may have been deleted under the retention settings of its queue.',
   clearFilter: 'Clear the filter',
 } as const;

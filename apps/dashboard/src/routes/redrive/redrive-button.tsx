@@ -8,26 +8,12 @@ interface RedriveButtonProps {
   readonly label: string;
   readonly variant?: ButtonProps['variant'];
   readonly size?: ButtonProps['size'];
-  /** If set, disables the button for every role and explains why. */
-  readonly disabledReason?: string | undefined;
 }
 
-export function RedriveButton({
-  request,
-  label,
-  variant = 'plain',
-  size = 'regular',
-  disabledReason,
-}: RedriveButtonProps) {
+export function RedriveButton({ request, label, variant = 'plain', size = 'regular' }: RedriveButtonProps) {
   const openDialog = useRedriveDialog();
   return (
-    <ActionButton
-      requiredRole="operator"
-      variant={variant}
-      size={size}
-      disabledReason={disabledReason}
-      onAction={() => openDialog(request)}
-    >
+    <ActionButton requiredRole="operator" variant={variant} size={size} onAction={() => openDialog(request)}>
       {label}
     </ActionButton>
   );
