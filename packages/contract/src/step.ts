@@ -24,6 +24,14 @@ export interface JobStep<Value = unknown> {
   /** How often its callback has thrown, and the latest error. */
   readonly failures?: number | undefined;
   readonly error?: Pick<JobError, 'class' | 'message'> | undefined;
+  /**
+   * The last 10 calls of a callback that has thrown, and the total time of all its calls. Calls that a crash or a
+   * shutdown interrupted are left out. Both are absent unless every failure was timed.
+   */
+  readonly runs?:
+    | readonly { readonly startedAtMs: number; readonly endedAtMs: number; readonly failed: boolean }[]
+    | undefined;
+  readonly runMs?: number | undefined;
   /** An attempt timed out or its isolate was killed, and none has succeeded. The step may have had its effect. */
   readonly outcomeUnknown?: true | undefined;
   /** Another step started after this one had failed, so a redrive does not retry it. */

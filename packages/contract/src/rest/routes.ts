@@ -154,7 +154,15 @@ export interface JobResponse extends ServerTime {
    * When the job's steps ran, oldest first. Includes running steps that are not recorded yet. Limited to 20 steps with
    * callbacks and 10 waits: the unfinished ones, and then the longest.
    */
-  readonly stepTimes?: readonly Pick<JobStep, 'name' | 'kind' | 'state' | 'startedAtMs' | 'endedAtMs' | 'failures'>[];
+  readonly stepTimes?: readonly (Pick<
+    JobStep,
+    'name' | 'kind' | 'state' | 'startedAtMs' | 'endedAtMs' | 'failures' | 'runs' | 'runMs'
+  > & {
+    /** The step's offset in GET jobs/:id/steps, once it is recorded. */
+    readonly index?: number | undefined;
+    /** The start of the call that follows `runs`, while it is running. */
+    readonly runningSinceMs?: number | undefined;
+  })[];
   /** Present if the job has recorded steps, which GET jobs/:id/steps lists, or if they could not be read. */
   readonly steps?: {
     readonly total: number;

@@ -83,6 +83,25 @@ describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
     await f.advance(2 * MINUTE_MS);
     expect((await f.jobs.show(id)).stepTimes).toMatchObject([{ state: 'completed' }, { name: 'ship' }]);
   });
+
+  it.each([100, MINUTE_MS])("times a step's attempts without its backoffs of %d ms", async (baseMs) => {
+    let calls = 0;
+    const charge = () => (++calls <= 11 ? f.slowly(20)().then(fail) : f.slowly(20 * MINUTE_MS)());
+    const options = { maxAttempts: 12, timeoutMs: 30 * MINUTE_MS, backoff: { kind: 'fixed', baseMs, jitter: 'none' } };
+    const f = start((step) => step.run('charge', charge, options), { steps: true });
+    const startedAtMs = f.clock.now() + 11 * (20 + baseMs);
+    const id = await f.start();
+    const shown = async () => (await f.jobs.show(id)).stepTimes![0]!;
+    await f.advance(15 * MINUTE_MS);
+    expect(await shown()).toMatchObject({ index: 0, runMs: 220, runningSinceMs: startedAtMs });
+    await f.advance(20 * MINUTE_MS);
+    const { runs, runMs, runningSinceMs } = await shown();
+    expect([runs.length, runMs, runningSinceMs]).toEqual([10, 220 + 20 * MINUTE_MS, undefined]);
+    expect(runs.slice(-2)).toEqual([
+      { startedAtMs: startedAtMs - baseMs - 20, endedAtMs: startedAtMs - baseMs, failed: true },
+      { startedAtMs, endedAtMs: startedAtMs + 20 * MINUTE_MS, failed: false },
+    ]);
+  });
 });
 
 it('forgets a paused worker whose process no longer reports it', async () => {

@@ -53,7 +53,8 @@ export function stepTimes(
   const unrecorded = running.filter(({ name }) => !recorded.some((step) => step.name === name));
   const all = [...recorded, ...unrecorded.map((step): JobStep => ({ ...step, state: 'started' }))];
   if (all.length === 0) return {};
-  const lengthOf = ({ startedAtMs, endedAtMs = Number.MAX_SAFE_INTEGER }: JobStep) => endedAtMs - startedAtMs;
+  const lengthOf = ({ startedAtMs, endedAtMs, runMs }: JobStep) =>
+    endedAtMs === undefined ? Number.MAX_SAFE_INTEGER - startedAtMs : (runMs ?? endedAtMs - startedAtMs);
   const ranked = [...all].sort((one, other) => lengthOf(other) - lengthOf(one));
   const kept = new Set([
     ...ranked.filter(hasCallback).slice(0, TIMED_CALLBACKS_MAX),
@@ -62,16 +63,21 @@ export function stepTimes(
   return {
     stepTimes: all
       .filter((step) => kept.has(step))
-      .map(({ name, kind, state, startedAtMs, endedAtMs, failures }) => ({
-        name,
-        kind,
-        state,
-        startedAtMs,
-        endedAtMs,
-        failures,
-      }))
+      .map((step) => {
+        const { name, kind, state, startedAtMs, endedAtMs, failures, runs, runMs } = step;
+        const index = recorded.includes(step) ? recorded.indexOf(step) : undefined;
+        const runningSinceMs = runningSince(step, running);
+        return { name, kind, state, startedAtMs, endedAtMs, failures, runs, runMs, index, runningSinceMs };
+      })
       .sort((one, other) => one.startedAtMs - other.startedAtMs),
   };
+}
+
+/** The report of another process can be outdated, and describe a call that has since been recorded. */
+function runningSince(step: JobStep, running: readonly RunningStep[]): number | undefined {
+  const last = step.runs?.at(-1);
+  if (last === undefined || hasEnded(step)) return undefined;
+  return running.find(({ name, startedAtMs }) => name === step.name && startedAtMs >= last.endedAtMs)?.startedAtMs;
 }
 
 export async function unreadMessagesOf(

@@ -72,6 +72,7 @@ export async function readSteps<Value>(
       pin: _pin,
       isRethrown: _rethrown,
       jobTimedOut: _timedOut,
+      calls,
       result,
       cursor,
       outcomes,
@@ -81,6 +82,12 @@ export async function readSteps<Value>(
       return {
         ...step,
         ...(step.state === 'waiting' && !canWait && { state: 'started' }),
+        ...(calls && {
+          runs: calls.map(([offsetMs, durationMs, failed]) => {
+            const startedAtMs = step.startedAtMs + offsetMs;
+            return { startedAtMs, endedAtMs: startedAtMs + durationMs, failed };
+          }),
+        }),
         ...converted('result', result),
         ...converted('cursor', cursor),
         ...(outcomes && {

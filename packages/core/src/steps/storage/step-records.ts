@@ -32,7 +32,9 @@ export interface LastRetry {
   readonly redrive?: string | undefined;
 }
 
-export interface StepRecord extends JobStep<StoredValue>, LastRetry {
+export interface StepRecord extends Omit<JobStep<StoredValue>, 'runs'>, LastRetry {
+  /** The compact form of `JobStep.runs`. Offsets are from `startedAtMs`. */
+  readonly calls?: readonly (readonly [offsetMs: number, durationMs: number, failed: boolean])[] | undefined;
   /** Sorts a job's steps by their first start. */
   readonly order: number;
   /** The step whose callback started this one. */
@@ -154,9 +156,9 @@ export function isOutcomeUnknown({ state, outcomeUnknown, error }: JobStep): boo
 
 /** The record of a step that gets new attempts. An unknown outcome stays unknown. */
 export function restarted(step: StepRecord, cursor?: StoredValue): StepRecord {
-  const { name, kind, parent, order, startedAtMs } = step;
+  const { name, kind, parent, order, startedAtMs, calls, runMs } = step;
   const outcomeUnknown = isOutcomeUnknown(step) || undefined;
-  return { name, kind, parent, state: 'started', order, startedAtMs, cursor, outcomeUnknown };
+  return { name, kind, parent, state: 'started', order, startedAtMs, calls, runMs, cursor, outcomeUnknown };
 }
 
 export function isRetriedSince(seen: LastRetry, { retries = 0, redrive }: LastRetry): boolean {
