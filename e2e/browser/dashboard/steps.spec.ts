@@ -24,6 +24,9 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await expect(panel.getByText('"o-7"')).toBeInViewport();
     await expect(panel.getByRole('region', { name: 'Timeline' })).toContainText(/Longest step: <b>charge.*review/);
     await expect(panel).toContainText(/Attempts1 of 1.*Attempt 1 paused/);
+    await panel.getByRole('button', { name: '<b>charge</b>' }).press('Enter');
+    await expect(steps.getByRole('listitem').first()).toBeFocused();
+    await expect(steps.getByRole('listitem').first()).toBeInViewport();
     await expectAccessible(page, 'a waiting job');
 
     await page.goto(`${url}queue?name=orders`);

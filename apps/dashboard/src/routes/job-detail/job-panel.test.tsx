@@ -1,4 +1,5 @@
 import { cleanup, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { useFreshness } from '../../live/freshness.js';
 import { deadJob } from '../../testing/job-samples.js';
@@ -74,4 +75,18 @@ it('says that a whole chunk failed', async () => {
   mockApi({ 'GET jobs/a': () => response });
   renderInPage(<Page />);
   expect(await screen.findByText(/^The whole chunk of 40.jobs failed/)).not.toBeNull();
+});
+
+it('opens a step of an earlier page from the timeline', async () => {
+  const step = (name: string) => ({ name, kind: 'run', state: 'completed', startedAtMs: 1, endedAtMs: 2 });
+  const body = { ...jobAfter(1).body, steps: { total: 50 }, stepTimes: [{ ...step('charge'), index: 3 }] };
+  const pageOf = (name: string) => ({ body: { steps: [step(name)] } });
+  const steps = vi.fn().mockReturnValue(pageOf('ship'));
+  mockApi({ 'GET jobs/a': () => ({ body }), 'GET jobs/a/steps': steps });
+  renderInPage(<Page />);
+  await screen.findByText('ship');
+  steps.mockReturnValue(pageOf('charge'));
+  await userEvent.click(await screen.findByRole('button', { name: 'charge' }));
+  await screen.findByText('1–20 of 50');
+  await expect.poll(() => document.activeElement?.textContent).toMatch(/^charge completed/);
 });

@@ -1,6 +1,6 @@
 import type { JobResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
-import { lazy, type RefObject, Suspense, useEffect, useRef } from 'react';
+import { lazy, type RefObject, Suspense, useEffect, useRef, useState } from 'react';
 import { jobQuery } from '../../api/jobs.js';
 import { useSupportsActions } from '../../api/meta.js';
 import { isNotFound } from '../../api/problem.js';
@@ -25,6 +25,7 @@ import { JobProperties, Timestamp } from './job-properties.js';
 import { jobText } from './job-text.js';
 import { JobTimeline } from './job-timeline.js';
 import { StatusExplanation } from './status-explanation.js';
+import type { OpenedStep } from './steps/job-steps.js';
 
 const TimeBars = lazy(() => import('./time/time-bars.js').catch(chunkLoadFailed));
 const JobSteps = lazy(() => import('./steps/job-steps.js').catch(chunkLoadFailed));
@@ -109,14 +110,7 @@ function JobDetails({ response }: { readonly response: JobResponse }) {
           text={jobText.payloadView}
         />
       </div>
-      <Suspense>
-        <TimeBars response={response} />
-      </Suspense>
-      <div className={styles.section}>
-        <h3 className={styles.title}>{jobText.details}</h3>
-        <JobProperties response={response} />
-      </div>
-      <Suspense>{response.steps && <JobSteps job={job} total={response.steps.total} />}</Suspense>
+      <TimesAndSteps response={response} />
       {response.unreadMessages && <UnreadMessages messages={response.unreadMessages} />}
       <JobTimeline job={job} hasSteps={response.steps !== undefined} cancelledRun={response.cancelledRun} />
       <JobHeaders headers={job.headers} />
@@ -142,6 +136,32 @@ function JobDetails({ response }: { readonly response: JobResponse }) {
           </p>
         </div>
       )}
+    </>
+  );
+}
+
+function TimesAndSteps({ response }: { readonly response: JobResponse }) {
+  const { job } = response;
+  const [openedStep, setOpenedStep] = useState<OpenedStep>();
+  return (
+    <>
+      <Suspense>
+        <TimeBars response={response} onOpenStep={setOpenedStep} />
+      </Suspense>
+      <div className={styles.section}>
+        <h3 className={styles.title}>{jobText.details}</h3>
+        <JobProperties response={response} />
+      </div>
+      <Suspense>
+        {response.steps && (
+          <JobSteps
+            job={job}
+            total={response.steps.total}
+            opened={openedStep}
+            onTurn={() => setOpenedStep(undefined)}
+          />
+        )}
+      </Suspense>
     </>
   );
 }

@@ -13,14 +13,31 @@ import { StepEntry } from './step-entry.js';
 import styles from './steps.module.css';
 import { stepsText } from './steps-text.js';
 
+/** A step that was selected in the timeline. Each selection is a new object, so that it moves the focus again. */
+export interface OpenedStep {
+  readonly name: string;
+  readonly index: number;
+}
+
+interface JobStepsProps {
+  readonly job: JobResponse['job'];
+  readonly total: number;
+  readonly opened: OpenedStep | undefined;
+  /** Called when the user turns to another page. */
+  readonly onTurn: () => void;
+}
+
 /** The job's steps, oldest first. Follows the latest ones unless the user has turned to an earlier page. */
-export default function JobSteps({ job, total }: { readonly job: JobResponse['job']; readonly total: number }) {
+export default function JobSteps({ job, total, opened, onTurn }: JobStepsProps) {
   const [chosen, setChosen] = useState(Number.POSITIVE_INFINITY);
   const [receiver, setReceiver] = useState<ShownStep>();
   const [retried, setRetried] = useState<RetryFromBody>();
   const last = Math.max(0, total - PAGE_STEPS);
-  const offset = Math.min(chosen, last);
-  const turnTo = (next: number) => setChosen(next >= last ? Number.POSITIVE_INFINITY : Math.max(0, next));
+  const offset = Math.min(opened ? opened.index - (opened.index % PAGE_STEPS) : chosen, last);
+  const turnTo = (next: number) => {
+    onTurn();
+    setChosen(next >= last ? Number.POSITIVE_INFINITY : Math.max(0, next));
+  };
   const query = useQuery(stepsQuery(job.id, offset, useRefresh(FAST_REFRESH_MS)));
   return (
     <section className={panel.section} aria-label={stepsText.title}>
@@ -45,6 +62,7 @@ export default function JobSteps({ job, total }: { readonly job: JobResponse['jo
               <StepEntry
                 key={step.name}
                 step={step}
+                selection={step.name === opened?.name && !query.isPlaceholderData ? opened : undefined}
                 jobState={job.state}
                 onSend={() => setReceiver(step)}
                 onRetry={setRetried}

@@ -1,5 +1,5 @@
 import type { JobState, PayloadText, RetryFromBody, ShownStep } from '@holdfast/contract';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { PayloadView } from '../../../components/data/payload-view.js';
@@ -24,14 +24,17 @@ const ICONS = { started: 'leased', waiting: 'scheduled', completed: 'completed',
 interface StepEntryProps {
   readonly step: ShownStep;
   readonly jobState: JobState;
+  /** Each new value scrolls to the step, focuses it and expands its result. */
+  readonly selection: object | undefined;
   readonly onSend: () => void;
   readonly onRetry: (request: RetryFromBody) => void;
 }
 
-export function StepEntry({ step, jobState, onSend, onRetry }: StepEntryProps) {
+export function StepEntry({ step, jobState, selection, onSend, onRetry }: StepEntryProps) {
   const { state, startedAtMs, endedAtMs } = step;
+  const item = useReveal(selection);
   return (
-    <li className={styles.step}>
+    <li ref={item} tabIndex={selection && -1} className={styles.step}>
       <span className={classNames(styles.marker, styles[state])}>
         <Icon name={state === 'started' && jobState !== 'leased' ? 'warning' : ICONS[state]} size={16} />
       </span>
@@ -45,7 +48,7 @@ export function StepEntry({ step, jobState, onSend, onRetry }: StepEntryProps) {
           </span>
         </span>
         <span className={styles.duration}>
-          {endedAtMs !== undefined && formatDuration(endedAtMs - startedAtMs)}
+          {endedAtMs !== undefined && formatDuration(step.runMs ?? endedAtMs - startedAtMs)}
           {state === 'waiting' && <Age atMs={startedAtMs} />}
         </span>
       </p>
@@ -78,6 +81,20 @@ export function StepEntry({ step, jobState, onSend, onRetry }: StepEntryProps) {
       )}
     </li>
   );
+}
+
+function useReveal(selection: object | undefined) {
+  const item = useRef<HTMLLIElement>(null);
+  const revealed = useRef<object>(undefined);
+  useEffect(() => {
+    // The same selection returns whenever a running job's new steps have shifted the page.
+    if (selection === undefined || selection === revealed.current) return;
+    revealed.current = selection;
+    item.current?.querySelector('details')?.setAttribute('open', '');
+    item.current?.focus({ preventScroll: true });
+    item.current?.scrollIntoView({ block: 'center' });
+  }, [selection]);
+  return item;
 }
 
 function Wait({ step: { kind, messages, mailbox, untilMs }, onSend }: Pick<StepEntryProps, 'step' | 'onSend'>) {

@@ -55,3 +55,19 @@ it('compresses a long sleep, and keeps the runs in proportion', () => {
   expect(shareOf(DAY_MS) - shareOf(100)).toBeLessThan(0.2);
   expect(1 - shareOf(DAY_MS)).toBeCloseTo(3 * shareOf(100));
 });
+
+const failed = { startedAtMs: 0, endedAtMs: 5, failed: true };
+const completed = { startedAtMs: 80, endedAtMs: 90, failed: false };
+
+it.each([
+  ['failed 0-5, completed 80-90', 15, { state: 'completed', endedAtMs: 90, runs: [failed, completed], runMs: 15 }],
+  ['failed 0-5', 5, { state: 'waiting', runs: [failed], runMs: 5 }],
+  ['failed 0-5, running 80-100', 25, { state: 'waiting', runs: [failed], runMs: 5, runningSinceMs: 80 }],
+  ['stopped 0-90', undefined, { state: 'completed', endedAtMs: 90 }],
+])('draws a retried step as %s', (expected, durationMs, times) => {
+  const job = { state: 'leased', enqueuedAtMs: 0, runAtMs: 0, acts: [], attemptLog: [run(1, 'running', 0)] };
+  const stepTimes = [{ name: 'charge', kind: 'run', startedAtMs: 0, failures: 1, ...times }];
+  const row = timeRows({ job, stepTimes }, 100).rows.at(-1)!;
+  expect(row.runs.map(({ tone = row.tone, fromMs, toMs }) => `${tone} ${fromMs}-${toMs}`).join(', ')).toBe(expected);
+  expect(row.step?.durationMs).toBe(durationMs);
+});

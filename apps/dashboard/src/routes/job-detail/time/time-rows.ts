@@ -1,7 +1,7 @@
 import type { Attempt, JobResponse } from '@holdfast/contract';
 import { formatNoun } from '../../../format/number.js';
 import { jobText } from '../job-text.js';
-import type { Span } from './time-axis.js';
+import { lengthOf, type Span } from './time-axis.js';
 
 type Job = JobResponse['job'];
 type Step = NonNullable<JobResponse['stepTimes']>[number];
@@ -14,10 +14,9 @@ export interface TimeRow extends Span {
   readonly note?: string | undefined;
   readonly tone: 'waiting' | 'running' | 'completed' | 'failed' | 'stopped';
   /** The parts of the row in which a worker had the job. */
-  readonly runs: readonly Span[];
-  readonly isStep?: true;
-  /** The end of an interrupted step is not recorded, so `toMs` is only a bound. */
-  readonly isEndUnknown?: boolean;
+  readonly runs: readonly (Span & { readonly tone?: TimeRow['tone'] })[];
+  /** The duration of a step with a callback excludes its backoffs, and is absent if that was not recorded. */
+  readonly step?: Step & { readonly durationMs?: number };
 }
 
 const ATTEMPT_TONES: Readonly<Record<Attempt['outcome'], TimeRow['tone']>> = {
@@ -45,7 +44,14 @@ export function timeRows({ job, stepTimes = [] }: JobResponse, nowMs: number) {
     ...(job.state === 'completed' ? [] : waitRows(job, attempts.at(-1), endMs)),
     ...stepTimes.map((step) => stepRow(step, job, runs, endMs)),
   ];
-  return { rows: all.toSorted((a, b) => a.fromMs - b.fromMs), omitsAttempts: attempts.length > ATTEMPTS_DRAWN };
+  return {
+    rows: all.toSorted((a, b) => a.fromMs - b.fromMs),
+    omitsAttempts: attempts.length > ATTEMPTS_DRAWN || stepTimes.some(omitsRuns),
+  };
+}
+
+function omitsRuns({ runs, failures = 0 }: Step): boolean {
+  return runs !== undefined && failures > runs.filter(({ failed }) => failed).length;
 }
 
 /** A run that ends in a release, such as the wait of a step, is continued by the next run of the same attempt. */
@@ -88,14 +94,41 @@ function waitRows(job: Job, previous: TimeRow | undefined, toMs: number): TimeRo
 
 function stepRow(step: Step, job: Job, jobRuns: readonly Span[], endMs: number): TimeRow {
   const { name: label, kind, state, startedAtMs: fromMs, endedAtMs: toMs = endMs, failures } = step;
-  const row = { label, fromMs, toMs, isStep: true } as const;
-  if (kind !== 'run' && kind !== 'transaction') return { ...row, note: kind, tone: 'waiting', runs: [] };
+  const row = { label, fromMs, toMs, step, note: failures ? formatNoun(failures, 'failure') : undefined };
+  const lasting = (spans: readonly Span[]) => ({ ...row, step: { ...step, durationMs: totalMs(spans) } });
+  if (kind !== 'run' && kind !== 'transaction') return { ...lasting([row]), note: kind, tone: 'waiting', runs: [] };
+  if (step.runs !== undefined) return { ...row, ...recordedRuns(step, endMs) };
   const runs = jobRuns
     .map((run) => ({ fromMs: Math.max(fromMs, run.fromMs), toMs: Math.min(toMs, run.toMs) }))
     .filter((run) => run.toMs >= run.fromMs);
-  const note = failures ? formatNoun(failures, 'failure') : undefined;
-  if (state === 'completed') return { ...row, note, tone: state, runs: failures || runs.length > 1 ? runs : [row] };
-  if (state !== 'started') return { ...row, note, tone: 'failed', runs };
-  if (job.state === 'leased') return { ...row, note: 'running', tone: 'running', runs };
-  return { ...row, note: note ?? 'interrupted', tone: failures ? 'failed' : 'stopped', runs, isEndUnknown: true };
+  // Without recorded runs, failed attempts cannot be distinguished from backoffs or from the attempt that succeeded.
+  if (failures || state === 'failed') return { ...row, tone: state === 'completed' ? 'stopped' : 'failed', runs };
+  if (state === 'completed') {
+    const spans = runs.length > 1 ? runs : [row];
+    return { ...lasting(spans), tone: state, runs: spans };
+  }
+  if (job.state === 'leased') return { ...lasting(runs), note: 'running', tone: 'running', runs };
+  return { ...row, note: 'interrupted', tone: 'stopped', runs };
+}
+
+function recordedRuns(step: Step, endMs: number): Pick<TimeRow, 'tone' | 'runs' | 'step' | 'note'> {
+  const { state, runs = [], runMs = 0, runningSinceMs } = step;
+  const ended = runs.map(({ startedAtMs: fromMs, endedAtMs: toMs, failed }, index) => {
+    const tone = state === 'completed' && index === runs.length - 1 ? state : 'stopped';
+    return { fromMs, toMs, tone: failed ? 'failed' : tone } as const;
+  });
+  const running =
+    runningSinceMs === undefined ? [] : [{ fromMs: runningSinceMs, toMs: endMs, tone: 'running' } as const];
+  // The retry of a dead job resets the count of failures, but keeps the runs.
+  const failures = Math.max(step.failures ?? 0, runs.filter(({ failed }) => failed).length);
+  return {
+    note: `${running.length > 0 ? 'running, ' : ''}${formatNoun(failures, 'failure')}`,
+    tone: 'waiting',
+    runs: [...ended, ...running],
+    step: { ...step, durationMs: runMs + totalMs(running) },
+  };
+}
+
+function totalMs(spans: readonly Span[]): number {
+  return spans.reduce((sum, span) => sum + lengthOf(span), 0);
 }
