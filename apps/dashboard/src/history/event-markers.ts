@@ -1,5 +1,6 @@
 import type { ActivityEntry, HistoryEvent, ProcessIdentity } from '@holdfast/contract';
 import type { Marker } from '../charts/markers.js';
+import { withoutPlaceholders } from '../format/error-pattern.js';
 import { formatDuration } from '../format/time.js';
 import { visibleText } from '../format/untrusted-text.js';
 import { activityText } from '../routes/activity/activity-text.js';
@@ -55,7 +56,7 @@ function describe(event: HistoryEvent): Description {
       const { text, firedAtMs, clearedAtMs } = event.alert;
       const detail =
         clearedAtMs === undefined ? 'Still firing' : `Cleared after ${formatDuration(clearedAtMs - firedAtMs)}`;
-      return { kind: 'alert', title: `Alert: ${text}`, detail };
+      return { kind: 'alert', title: `Alert: ${withoutPlaceholders(text)}`, detail };
     }
     case 'action':
       return describeAction(event.action);
