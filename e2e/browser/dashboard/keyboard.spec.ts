@@ -53,7 +53,8 @@ test('Tab reaches every control, with a visible focus indicator', async ({ page,
     expect(focused.shown, `the focus on ${focused.name} is visible`).toBe(true);
     seen.add(focused.name);
   }
-  for (const name of ['Skip to content', 'Commands', 'By job']) expect([...seen]).toContain(name);
+  for (const name of ['Skip to content', 'By job']) expect([...seen]).toContain(name);
+  expect([...seen].some((name) => name.startsWith('Commands'))).toBe(true);
   expect([...seen].some((name) => name.startsWith('Retry all:'))).toBe(true);
 });
 

@@ -36,10 +36,14 @@ export function TopBar({ onHelp, onCommands }: TopBarProps) {
       )}
       <LiveIndicator />
       <span className={styles.space} />
-      <button type="button" className={styles.commands} onClick={onCommands} aria-label={layoutText.palette}>
+      <button
+        type="button"
+        className={styles.commands}
+        onClick={onCommands}
+        aria-label={`${layoutText.palette} ${layoutText.paletteKey}`}
+      >
         <Icon name="search" size={14} />
-        <span className={styles.commandsWord}>{layoutText.palette}</span>
-        <kbd>{layoutText.paletteKey}</kbd>
+        <span className={styles.commandsWord}>{layoutText.palette}</span> <kbd>{layoutText.paletteKey}</kbd>
       </button>
       {meta !== undefined && (
         <span className={styles.actor} title={visibleText(layoutText.role(meta.role, meta.actor))}>
