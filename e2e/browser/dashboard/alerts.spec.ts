@@ -20,6 +20,11 @@ test.describe('with a destination', () => {
     await expect(page.getByRole('link', { name: outage })).toBeVisible();
     await expect(page.getByRole('link', { name: 'sync has 1 paused group' })).toBeVisible();
     await expect.poll(() => received.join(), { timeout: 60_000 }).toContain(outage);
+    await expect(page.getByRole('link', { name: 'Alerts 1' })).toBeVisible();
+    const deaths = page.getByRole('link', { name: '3 jobs (send) in mail died' });
+    await expect(deaths).toBeHidden();
+    await page.getByText('Related').click();
+    await expect(deaths).toBeVisible();
 
     await page.goto(`${app.url}queue?name=mail`);
     await expect(page.getByRole('region', { name: 'Needs attention' })).toContainText(`Critical${outage}`);

@@ -7,6 +7,8 @@ import type { SearchRow } from './query-statements.js';
 
 /** While a search is quick, each `scan` statement examines more jobs than the last. */
 const SCAN = { growth: 4, jobsMax: 8000, quickMs: 50 };
+/** A search for a single job often finds it among the newest few. */
+const FIRST_ROWS = 10;
 
 /** Reads up to `rows` jobs below a number, newest first. Returns fewer only when no more exist. */
 export type Slice<Row = SearchRow> = (rows: number, below: number | null) => Promise<readonly Row[]>;
@@ -53,7 +55,7 @@ export async function searchJobs(
   let count = 0;
   let scanned = 0;
   let cursor = below;
-  for await (const { jobs, rows, isLast } of scanJobs(source, below, scanMax)) {
+  for await (const { jobs, rows, isLast } of scanJobs(source, below, scanMax, limit)) {
     const matching = new Map(rows.filter(matches).map((row) => [row.number, row]));
     for (const { number } of jobs) {
       const row = matching.get(number);
@@ -78,11 +80,17 @@ interface ScannedJobs {
   readonly isLast: boolean;
 }
 
-async function* scanJobs(source: SearchSource, below: number | null, scanMax: number): AsyncGenerator<ScannedJobs> {
+async function* scanJobs(
+  source: SearchSource,
+  below: number | null,
+  scanMax: number,
+  limit: number,
+): AsyncGenerator<ScannedJobs> {
   let { scan } = source;
   let [cursor, span] = [below, BATCH_ROWS];
   for (let left = scanMax; left > 0; ) {
-    const [wanted, startedAtMs] = [Math.min(scan ? span : BATCH_ROWS, left), realTime.monotonicMs()];
+    const batch = left === scanMax && limit === 1 ? FIRST_ROWS : BATCH_ROWS;
+    const [wanted, startedAtMs] = [Math.min(scan ? span : batch, left), realTime.monotonicMs()];
     left -= wanted;
     const listed = scan ? [] : [...(await source.rows(wanted, cursor))];
     const sizeOf = (row: SearchRow): SizedRow => ({

@@ -5,6 +5,7 @@ import { Button } from '../../components/controls/button.js';
 import { StatusBadge } from '../../components/data/status-badge.js';
 import { Icon } from '../../components/icon.js';
 import { VisibleText } from '../../components/text/visible-text.js';
+import { withoutPlaceholders } from '../../format/error-pattern.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useKeepRange } from '../../history/use-time-range.js';
 import styles from './overview.module.css';
@@ -89,10 +90,11 @@ function Problem({ item, parts }: { readonly item: AttentionItem; readonly parts
   );
 }
 
-function ItemLink({ item: { path, text } }: { readonly item: AttentionItem }) {
+function ItemLink({ item }: { readonly item: AttentionItem }) {
+  const text = withoutPlaceholders(item.text);
   const keepRange = useKeepRange();
   return (
-    <Link href={keepRange(path)} className={styles.line} title={visibleText(text)}>
+    <Link href={keepRange(item.path)} className={styles.line} title={visibleText(text)}>
       <span className={styles.words}>
         <VisibleText text={text} />
       </span>

@@ -3,6 +3,7 @@ import { storeView } from '@holdfast/contract/internal';
 import { getOrAdd } from '../../history/slots.js';
 import type { FailingStep } from '../../steps/storage/step-records.js';
 import { readFailingSteps } from '../steps/step-progress.js';
+import { deletedDeadJobs } from './deaths.js';
 import type { Facts } from './facts.js';
 import { findFailures } from './failures.js';
 import { type Finding, isCritical } from './finding.js';
@@ -90,6 +91,7 @@ async function examine(facts: Facts, queue: QueueSummary, steps: readonly Failin
     ...stalls.filter(({ subject }) => subject === undefined || !failing.includes(subject)),
     ...(await heldGroups(facts, queue)),
     ...(await snoozingJobs(facts, queue)),
+    ...(await deletedDeadJobs(facts, queue)),
   ];
 }
 

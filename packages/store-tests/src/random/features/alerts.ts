@@ -69,11 +69,8 @@ export function alerts(cluster: Cluster): Feature {
       const { alerts: stored, configured } = await operatorOf(cluster).alerts.list({ limit: 200 });
       const expected = stored.filter(({ clearedAtMs }) => clearedAtMs === undefined).map(({ id }) => id);
       assert.deepEqual([...firingIds.values()].sort(), expected.sort(), 'The receiver has missed a change.');
-      const { items } = await operatorOf(cluster).warnings.list();
-      for (const alert of stored) {
-        checkHasWork(cluster, alert);
-        if (configured) checkIsListed(items, alert);
-      }
+      for (const alert of stored) checkHasWork(cluster, alert);
+      if (configured) await checkAreListed(operatorOf(cluster), stored);
     },
   };
 }
@@ -86,10 +83,11 @@ function checkParts(items: readonly AttentionItem[]): void {
   }
 }
 
-function checkIsListed(items: readonly AttentionItem[], { queue, severity, text, clearedAtMs }: Alert): void {
-  if (clearedAtMs !== undefined || severity !== 'critical') return;
-  const isListed = items.some((item) => item.severity === severity && (!('queue' in item) || item.queue === queue));
-  assert(isListed, `The Overview omits a critical alert: ${text}`);
+async function checkAreListed({ warnings }: Operator, alerts: readonly Alert[]): Promise<void> {
+  for (const { queue, severity, text } of alerts.filter(({ clearedAtMs }) => clearedAtMs === undefined)) {
+    const { problems } = await warnings.list(queue);
+    assert(severity === 'critical' ? problems?.critical : problems, `The dashboard omits an alert: ${text}`);
+  }
 }
 
 function checkHasWork({ model }: Cluster, { kind, queue, text, clearedAtMs }: Alert): void {
