@@ -34,6 +34,8 @@ const ALIKE: readonly (readonly [string, readonly string[]])[] = [
   ['query returned <number> rows', ['query returned 500 rows', 'query returned 404 rows']],
   ['HTTP 503 for order <number>', ['HTTP 503 for order 503', 'HTTP 503 for order 404']],
   ['no cus_<id>: declined', ['no cus_NffrFeUfNV2Hib: declined', 'no cus_QXgLpwZrKdTbvm: declined']],
+  ['cus_<id> is gone', ['cus_gjc4laoy2uk731 is gone', 'cus_Rastenolimark7 is gone', 'cus_NffrFeUfNV2pin is gone']],
+  ['no <id>.', ['no 01JG0123456789STATEMENT012.', 'no cm5center0000interstate12.']],
   ['ch_<id> failed', ['ch_3MmlLrLkdIwHu7ix0snN0B15 failed', 'ch_3MtwBwLkdIwHu7ix28a3tqPa failed']],
   ['cs_test_<id>', ['cs_test_a11YYufWQzNY63zpQ6QSNRQhkUpVph4WRmzW0zWJO2znZKdVujZ0N0S22u']],
   ['no <id>', ['no cjld2cjxh0000qzrmn831i7rn', 'no tz4a98xxat96iws9zmbrgj3a', 'no V1StGXR8_Z5jdHi6B-myT']],

@@ -4,6 +4,9 @@ const CANDIDATE = /(?<![\w-])[\w-]{16,}/g;
 /** The random part of a Stripe id, a cuid or a ULID. A prefix such as `cus_` stays, because it names the resource. */
 const ID =
   /(?<![^\W_])(?:(?<=[a-z]_)(?=[a-z\d]*[A-Z])(?=[A-Z\d]*[a-z])[^\W_]{14,}|[a-z][a-z\d]{23,31}|0[\dA-Z]{25})(?![^\W_])/g;
+/** No name has the form of a Stripe customer's id, a ULID or a cuid with its counter, so these need not look random. */
+const CERTAIN_ID =
+  /^(cus_)(?=.*[A-Z\d])(?=.*[A-Za-z])[^\W_]{14}$|^0(?=.*[G-Z])[\dA-HJKMNP-TV-Z]{25}$|^c[g-z][a-z\d]{7}0[a-z\d]{15}$/;
 /** Mixed case distinguishes a nanoid from a name in snake case or kebab case. */
 const NANOID = /^(?=.{21}$)(?=.*[a-z][A-Z])(?=(?:[^A-Z]*[A-Z]){3})(?![a-z]{2,}_[^\W_]{14,}$)/;
 /** Camel case with whole words, or a hexadecimal hash, such as the one in the generated name of a constraint. */
@@ -11,6 +14,8 @@ const NAME = /^(?:[A-Za-z][a-z]{2,}(?:[A-Z][a-z]{2,})+|[\da-f]+)$/;
 /** Redaction finds secrets by these keys and by the start of a JSON Web Token, so they must stay in the message. */
 const SECRET_MARKER =
   /pass(?:w|phrase|code)|secret|token|(?:api|access|private)[-_]?key|authori|cookie|credential|session[-_]?id|card[-_]?number|(?:signature|sig|bearer|basic|pass|pwd|auth|jwt|pin|cv[vc]|ssn|iban)$|(?<![a-z])eyJ/i;
+/** No value and no further part of a token follows, so redaction does not need a marker that stands before this. */
+const END_OF_WORD = /(?<!bearer|basic)[.,)]?(?:$| [^\s:=])/iy;
 /** The letters that often follow each of `a` to `z` in the words of identifiers. */
 const COMMON_SUCCESSORS = (
   'bcdfgiklmnprstuvwy aeilorsuy acehiklorstuy abdeilorsu abcdefgilmnopqrstvwxy aefiloru aeghilnorsu aeiort ' +
@@ -25,12 +30,13 @@ const NANOID_RATIO_MIN = 1.5;
 
 /** Replaces Stripe ids, cuids, ULIDs and nanoids with `<id>`, in linear time. */
 export function maskIds(text: string): string {
-  return text.replace(CANDIDATE, (candidate) => {
+  return text.replace(CANDIDATE, (candidate, at: number) => {
     const masked =
       NANOID.test(candidate) && isRandom(candidate, NANOID_RATIO_MIN)
         ? '<id>'
-        : candidate.replace(ID, (part) => (isRandom(part, ID_RATIO_MIN) ? '<id>' : part));
-    return masked === candidate || SECRET_MARKER.test(candidate) ? candidate : masked;
+        : candidate.replace(CERTAIN_ID, '$1<id>').replace(ID, (part) => (isRandom(part, ID_RATIO_MIN) ? '<id>' : part));
+    END_OF_WORD.lastIndex = at + candidate.length;
+    return masked !== candidate && (END_OF_WORD.test(text) || !SECRET_MARKER.test(candidate)) ? masked : candidate;
   });
 }
 
