@@ -329,3 +329,16 @@ it('keeps 1,000 cleared alerts for 30 days', async () => {
   const { entries } = await store.entries({ namespace: ALERTS_NAMESPACE, prefix: '', limit: 10 });
   expect(entries).toMatchObject([{ key: 'state' }]);
 });
+
+it('admits the first critical alert of a kind after its early warning, although the state is full', () => {
+  const state = emptyState();
+  const flood = Array.from({ length: ALERTS_MAX }, (_, index) => ({ ...CONDITION, key: String(index) }));
+  const stall = ['warning', 'critical'].map((severity) => ({
+    ...CONDITION,
+    kind: 'nobodyWorks',
+    key: severity,
+    severity,
+  }));
+  applyObservation(state, { conditions: [...flood, ...stall] }, 0);
+  expect(state.unsent.slice(-2)).toMatchObject(stall);
+});

@@ -81,14 +81,17 @@ function fire(state: AlertState, condition: Condition, nowMs: number): void {
     if (each.alert.key === condition.key) refresh(each, condition, nowMs);
   }
   if (covering.length > 0) return;
-  const { kind, queue, jobName, evidence: { deaths } = {} } = condition;
-  // A flood must not hide the first alert of another kind, or one about far more deaths.
+  const { kind, severity, queue, jobName, evidence: { deaths } = {} } = condition;
+  // A flood must not hide the first alert of another kind or severity, or one about far more deaths.
   const peers = firing.filter(
-    ({ alert }) => alert.kind === kind && !(deaths && haveDeathsGrown(deaths, alert.evidence?.deaths)),
+    ({ alert }) =>
+      alert.kind === kind &&
+      alert.severity === severity &&
+      !(deaths && haveDeathsGrown(deaths, alert.evidence?.deaths)),
   );
   const ofName = peers.filter(({ alert }) => alert.queue === queue && alert.jobName === jobName);
   if (condition.isDaily && ofName.length >= ERRORS_PER_NAME_MAX) return;
-  const isFull = firing.length >= (condition.severity === 'critical' ? ALERTS_MAX : WARNINGS_MAX);
+  const isFull = firing.length >= (severity === 'critical' ? ALERTS_MAX : WARNINGS_MAX);
   if (!isFull || peers.length === 0) open(state, condition, nowMs);
 }
 
