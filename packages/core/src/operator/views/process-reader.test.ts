@@ -79,3 +79,12 @@ it('shows an idle process as unresponsive if a log gets no response from it', as
   await Promise.all([poll('web:1/idle'), poll('web:2/idle')]);
   expect(await statuses()).toEqual(['web:2 unresponsive', 'web:1 running']);
 });
+
+it('shows a process as crashed as soon as a log reports that it ended with a lease', async () => {
+  const { clock, store, run, statuses } = setUp();
+  await run('web:1/mail');
+  await clock.advance(50_000);
+  const [expiry] = await store.leaseExpiries();
+  await store.commit({ writes: [incidentWrite({ ...expiry, kind: 'leaseInterrupted', cause: 'processEnded' })] });
+  expect(await statuses()).toEqual(['web:1 crashed']);
+});

@@ -52,7 +52,7 @@ export class ProcessReader {
     if (store.workers === undefined) throw unsupported('listing workers');
     const nowMs = this.#clock.now();
     const recent = { fromMs: nowMs - RECENT_MS };
-    const [active, paused, frozen, ends, ...lost] = await Promise.all([
+    const [active, paused, frozen, ends, expired, interrupted] = await Promise.all([
       store.workers(),
       readPausedWorkers(store, nowMs),
       this.#readFrozen(),
@@ -63,10 +63,10 @@ export class ProcessReader {
     const all = visibleWorkers(withPaused(active, paused));
     const hasSuspects = all.some((worker) => isUnresponsive(worker, [], nowMs));
     const leases = hasSuspects ? await store.leases(STORE_LIMITS.settleItemsMax) : [];
-    const expiries = lost.flat();
+    const hasLost = (worker: WorkerSummary, expiries: readonly LeaseExpiry[]): boolean =>
+      !worker.waiting && expiries.some((each) => each.worker === worker.name && each.atMs > worker.lastSeenAtMs);
     const isLost = (worker: WorkerSummary): boolean =>
-      isUnresponsive(worker, leases, nowMs) ||
-      (!worker.waiting && expiries.some((each) => each.worker === worker.name && each.atMs > worker.lastSeenAtMs));
+      isUnresponsive(worker, leases, nowMs) || hasLost(worker, expired) || hasLost(worker, interrupted);
     const processes: WorkerProcess[] = [];
     for (const [name, workers] of byProcess(
       all.filter(({ queues }) => queue === undefined || queues.includes(queue)),
@@ -75,9 +75,10 @@ export class ProcessReader {
       // An idle worker that has gone silent was closed, or has ended without harm.
       const open = workers.filter((worker) => worker.busy > 0 || !isSilent(worker, nowMs) || isLost(worker));
       const hasLostWorkers = open.some(isLost) && !open.some(({ waiting }) => waiting);
+      const hasCrashed = hasLostWorkers && open.some((worker) => hasLost(worker, interrupted));
       const status = hasLostWorkers || frozen.includes(name) ? 'unresponsive' : 'running';
       if (end !== undefined) processes.push(summarise(end, workers));
-      else if (open.length > 0) processes.push(summarise({ name, status }, open));
+      else if (open.length > 0) processes.push(summarise({ name, status: hasCrashed ? 'crashed' : status }, open));
     }
     // A log forgets its workers when its owner crashes, so a crash is also listed without any.
     for (const end of queue === undefined ? ends : []) {
