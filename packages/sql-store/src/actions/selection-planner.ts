@@ -54,8 +54,10 @@ export class SelectionPlanner {
     const { database, queues } = this.#parts;
     if ('ids' in planned) return this.#planIds([...new Set(planned.ids)]);
     const filter = planned.all;
-    if (isSearch(filter)) return this.#planSearch(filter, scanMax);
-    if (filter.name !== undefined) {
+    // The database can count an error group without returning its jobs.
+    const { errorFingerprint, ...others } = filter;
+    if (isSearch(others)) return this.#planSearch(filter, scanMax);
+    if ((filter.name ?? errorFingerprint) !== undefined) {
       const snapshot = await this.snapshot();
       const states = filter.state === undefined ? JOB_STATES : [filter.state];
       return this.#planOf(filter, snapshot, await this.#parts.browser.count(filter, snapshot, states));

@@ -99,7 +99,7 @@ export class JobBrowser {
     return rows.map(({ number }) => number);
   }
 
-  /** Counts unchanged jobs by state and queue. The filter must not need a search. */
+  /** Counts unchanged jobs by state and queue. Apart from its error fingerprint, the filter must not need a search. */
   async count(
     filter: JobFilter,
     snapshot: string,

@@ -51,7 +51,7 @@ export interface QueryStatements {
     DeadGroupRow | WholeGroupRow
   >;
   /**
-   * The latest dead jobs of each fingerprint in these queues. A dialect that returns whole groups may receive no queues,
+   * The latest dead jobs of each fingerprint in these queues. A dialect that returns whole groups may get no queues,
    * which means all except internal ones.
    */
   deathSamples: StatementSignature<

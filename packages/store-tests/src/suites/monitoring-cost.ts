@@ -1,4 +1,5 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
+import { errorKind } from '@holdfast/contract/rules';
 import { Queue } from '@holdfast/core';
 import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
 import { expect } from 'vitest';
@@ -37,6 +38,20 @@ export function exerciseMonitoringCost<Transaction>(databaseTest: DatabaseTest<T
     };
     const few = await tripsWith(300);
     expect(await tripsWith(3000)).toBeLessThan(1.1 * few);
+  });
+
+  databaseTest('the plan of an error group does not read its jobs', async (harness) => {
+    const { store, fewestTrips } = await openCounted(harness, port);
+    const tripsWith = async (limit: number) => {
+      await add(store, limit);
+      const jobs = await store.claim({ queues: [JOB.queue], limit, leaseMs: 600_000, worker: 'one' });
+      const error = { class: `Error${limit}`, message: 'Down' };
+      // biome-ignore lint/suspicious/noThenProperty: `then` is a field of FailItem.
+      await store.fail(jobs.map(({ id, token }) => ({ id, token, error, then: 'dead' })));
+      const all = { errorFingerprint: errorKind(error).fingerprint };
+      return fewestTrips(async () => expect((await store.plan({ all })).states).toEqual({ dead: limit }));
+    };
+    expect(await tripsWith(1000)).toBe(await tripsWith(100));
   });
 
   databaseTest('a check of 300 stalled queues takes about as many round trips as one of 30', async (harness) => {
