@@ -4,7 +4,7 @@ import { Controller, Get, Module } from '@nestjs/common';
 import { HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { Test } from '@nestjs/testing';
 import supertest from 'supertest';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { startApp, startAppWith } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
 import { logStore } from '../connection/log-store.js';
@@ -148,4 +148,15 @@ it('reports a failure to Terminus 10 by rejecting', async () => {
   expect(await indicate()).toMatchObject({ queues: { status: 'up' } });
   await app.close();
   await expect(indicate()).rejects.toMatchObject({ isHealthCheckError: true, causes: { queues: { status: 'down' } } });
+});
+
+it('lists every stalled queue, but searches only the first few', async () => {
+  const store = await openLogStore({ directory: temporaryDirectory() });
+  const { app } = await startAppWith(HoldfastModule.forRoot({ store: { open: async () => store } }), {});
+  await store.enqueue(Array.from({ length: 100 }, (_, queue) => ({ queue: `${queue}`, name: 'sync', payload: '1' })));
+  const check = async () => (await app.get(HoldfastHealth).check({ oldestReadyMsMax: 1 })).problems;
+  await expect.poll(check).toHaveLength(100);
+  const browse = vi.spyOn(store, 'browse');
+  await check();
+  expect(browse).toHaveBeenCalledTimes(10);
 });

@@ -9,6 +9,9 @@ import { type QueueWorker } from '../worker/queue-worker.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 import { SetupWarnings } from './setup-warnings.js';
 
+/** The status is `down` by then, so further queues are listed by the age of their jobs alone, without a search. */
+const CONFIRMED_STALLS_MAX = 10;
+
 export interface HealthLimits {
   /** Reports `down` if a ready job has waited longer, unless a pause or a step's wait intends that. Default: no limit. */
   readonly oldestReadyMsMax?: number;
@@ -109,8 +112,8 @@ async function problemsOf({ name, store, overrides }: Connection, oldestReadyMsM
     for (const queue of queues) {
       for (const problem of tooOld(queue, nowMs, oldestReadyMsMax)) {
         const { findStalledJob } = await import('@holdfast/core/internal/operator');
-        if (await unlessFailed(store, () => findStalledJob(store, queue, nowMs - oldestReadyMsMax)))
-          problems.push(problem);
+        const find = () => findStalledJob(store, queue, nowMs - oldestReadyMsMax);
+        if (problems.length >= CONFIRMED_STALLS_MAX || (await unlessFailed(store, find))) problems.push(problem);
       }
     }
     return problems;
