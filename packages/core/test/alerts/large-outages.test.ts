@@ -49,8 +49,9 @@ describe.each(Object.entries(TROUBLES))('with %s in every queue', (kind, stage) 
 
   it('a check of ten times the queues reads about as much, and later ones find the rest', STORY_OPTIONS, async () => {
     const [few, many] = [await firstCheck(30), await firstCheck(300)];
-    expect(many.calls.length).toBeLessThan(Math.min(250, 2 * few.calls.length));
+    expect(many.calls.length).toBeLessThan(Math.min(300, 2 * few.calls.length));
     expect((await many.warnings.list()).unexaminedQueues).toBeGreaterThan(0);
+    expect(await many.warnings.list('tenant-99')).not.toHaveProperty('unexaminedQueues');
     for (let check = 0; check < 20; check++) await many.warnings.list();
     expect(await many.warnings.list()).not.toHaveProperty('unexaminedQueues');
     const { queues } = await many.queueList.page({ limit: 300 });

@@ -20,7 +20,7 @@ const WRAPPER_TYPE = /^(Object|DataView|\w+Array)$/;
 type Part = [name: string, index: unknown];
 
 /**
- * Lists the values of `richCodec` output. It takes the redacted text, which the codec can no longer decode, so it cannot
+ * Lists the values of `richCodec` output. It takes the redacted text, which the codec cannot decode, so it cannot
  * reveal a hidden value. Each object is expanded once, because references can form cycles or multiply exponentially.
  * @returns `undefined` if the text is more likely to be ordinary JSON
  */

@@ -39,7 +39,13 @@ export interface Judgement {
  */
 export class QueueJudge {
   readonly #examinations = new Map<string, Examination>();
+  readonly #preferred = new Set<string>();
   #checks = 0;
+
+  /** Gives a queue one of the first turns of the next check. */
+  prefer(queue: string): void {
+    this.#preferred.add(queue);
+  }
 
   async judge(facts: Facts): Promise<Judgement> {
     const check = ++this.#checks;
@@ -50,10 +56,12 @@ export class QueueJudge {
       .filter((queue) => lastOf(queue)?.findings.some(({ severity }) => severity === 'critical'))
       .slice(0, WORST_QUEUES);
     const inTurn = ranked.toSorted((one, other) => (lastOf(one)?.check ?? 0) - (lastOf(other)?.check ?? 0));
+    const preferred = inTurn.filter(({ name }) => this.#preferred.has(name));
+    this.#preferred.clear();
     const byQueue = new Map<QueueSummary, readonly Finding[]>();
     const unexamined = new Set<string>();
     let readsLeft = READS_MAX;
-    for (const queue of new Set([...worst, ...inTurn])) {
+    for (const queue of new Set([...worst, ...preferred, ...inTurn])) {
       const reads = new Map<string, unknown>();
       try {
         const findings = await examine(withReads(facts, readsLeft > 0 ? reads : undefined), queue, steps);
