@@ -16,7 +16,9 @@ it.each([
   ['[{"count":1},"a","b"]', ['0.count=1', '1=a', '2=b']],
   ['[["a","b"]]', ['0.0=a', '0.1=b']],
 ])('lists the values of %s', (payload, expected) => {
-  expect(payloadValues(payload, {}).map(({ path, text }) => `${path}=${text}`)).toEqual(expected);
+  // A queue can hold JSON from before it got richCodec.
+  for (const isRich of [false, true])
+    expect(payloadValues(payload, {}, isRich).map(({ path, text }) => `${path}=${text}`)).toEqual(expected);
 });
 
 it('finds a match late in a long value of a long payload', () => {
@@ -34,7 +36,7 @@ it('does not take a mask for a match', () => {
 function richValues(value: unknown, filter = {}): string {
   const stored = { payload: richCodec.encode(value, 'payload'), attemptLog: [] };
   const { payload } = new Redaction({ redactPaths: ['user.email'] }).job(stored).job;
-  return payloadValues(payload, filter)
+  return payloadValues(payload, filter, true)
     .map(({ path, text }) => `${path}=${text}`)
     .join(' ');
 }

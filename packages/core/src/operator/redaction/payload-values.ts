@@ -12,7 +12,11 @@ const LEAD_LENGTH = 16;
 const TOKEN = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}[\],]|[^\s{}[\],]+/g;
 
 /** The first values of a redacted payload, preceded by the one that the filter matches, wherever it is. */
-export function payloadValues(payload: string, { text: wanted = '', payload: field }: JobFilter): PayloadValue[] {
+export function payloadValues(
+  payload: string,
+  { text: wanted = '', payload: field }: JobFilter,
+  isRich = false,
+): PayloadValue[] {
   const search = wanted === '' ? undefined : new TextSearch(wanted);
   const mayMatch = field !== undefined || search?.inPayload(payload);
   const values: PayloadValue[] = [];
@@ -20,7 +24,7 @@ export function payloadValues(payload: string, { text: wanted = '', payload: fie
   // A `richCodec` payload can refer to one long text thousands of times.
   const searched = new Set<string>();
   const hasWanted = (text: string) => !searched.has(text) && search?.inText(text.replaceAll(REDACTED, '\0'));
-  for (const [path, text] of flatScalars(payload) ?? scalarsOf(payload)) {
+  for (const [path, text] of (isRich && flatScalars(payload)) || scalarsOf(payload)) {
     if (!match && (search ? hasWanted(text) : path === field?.path))
       match = { path: shortened(path), text: shortened(fromMatch(text, wanted)), isMatch: true };
     else if (values.length < VALUES_MAX) values.push({ path: shortened(path), text: shortened(text) });

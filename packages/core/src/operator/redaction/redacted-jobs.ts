@@ -15,6 +15,7 @@ import type {
 } from '@holdfast/contract';
 import { errorSummary } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { type RuleReader, ruleReader } from '../../queue-rules/rule-table.js';
 import { exampleJob } from './example-job.js';
 import { mapInBatches } from './map-in-batches.js';
 import { payloadValues } from './payload-values.js';
@@ -47,11 +48,12 @@ export class RedactedJobs {
   }
 
   rows(rows: readonly JobRow[], withPreview: boolean, filter: JobFilter = {}): Promise<ShownRow[]> {
-    return mapInBatches(rows, (row) => this.row(row, withPreview, filter));
+    const rulesOf = ruleReader(this.#store);
+    return mapInBatches(rows, (row) => this.row(row, withPreview, filter, rulesOf));
   }
 
   /** A row as it is sent: without its payload, and with a preview of it if requested. */
-  async row(row: JobRow, withPreview = false, filter: JobFilter = {}): Promise<ShownRow> {
+  async row(row: JobRow, withPreview = false, filter: JobFilter = {}, rulesOf?: RuleReader): Promise<ShownRow> {
     const { payload, lastError, group, ...rest } = row;
     const isUnreadable = payload === undefined && this.#store.capabilities.listsPayloads === true;
     const hasPreview = withPreview && !isUnreadable && row.payloadBytes <= PREVIEWED_BYTES_MAX;
@@ -68,7 +70,7 @@ export class RedactedJobs {
       ...(hasPreview &&
         typeof job?.payload === 'string' && {
           payloadPreview: previewOf(job.payload),
-          payloadValues: payloadValues(job.payload, filter),
+          payloadValues: payloadValues(job.payload, filter, await isRich(row.queue, job.payload, rulesOf)),
         }),
     };
   }
@@ -175,6 +177,11 @@ export class RedactedJobs {
     const job = await this.#store.job(id);
     return job && this.#redaction.tryJob({ ...job, ...listed });
   }
+}
+
+/** The output of `richCodec` is a JSON array, so only the queue's codec distinguishes it from an ordinary one. */
+async function isRich(queue: string, payload: string, rulesOf: RuleReader | undefined): Promise<boolean> {
+  return payload.startsWith('[') && (await rulesOf?.(queue))?.profile?.format === 'rich';
 }
 
 function previewOf(payload: string): string {

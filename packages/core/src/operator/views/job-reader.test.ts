@@ -1,7 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { fail, stepFixture } from '../../../test/steps/step-fixture.js';
+import { richCodec } from '../../codecs/rich-codec.js';
 import { readRecentWork } from '../../history/recent-work.js';
 import { startHistory } from '../../history/start-history.js';
+import { Queue } from '../../producer/queue.js';
 import { startWorker } from '../../start-worker.js';
 import { Operator } from '../start-operator.js';
 
@@ -147,5 +149,16 @@ it('lists the redacted values of a payload, with the match first', async () => {
   expect((await f.jobs.list({ text: 'ada', preview: true })).rows[0]!.payloadValues).toEqual([
     { path: 'customer.name', text: 'Ada', isMatch: true },
     { path: 'token', text: '[redacted]' },
+  ]);
+});
+
+it("reads a row's values by the published codec of its queue, because JSON can look like richCodec output", async () => {
+  const { store, remote } = setUp(() => {});
+  await new Queue('plain', { store }).enqueue('add', [{ qty: 1 }, 'nine']);
+  await new Queue('rich', { store, codec: richCodec }).enqueue('add', { qty: 'nine' });
+  const { rows } = await remote.views.jobs.list({ preview: true, limit: 2 });
+  expect(rows.map(({ payloadValues }) => payloadValues.map(({ path, text }) => `${path}=${text}`))).toEqual([
+    ['qty=nine'],
+    ['0.qty=1', '1=nine'],
   ]);
 });
