@@ -60,3 +60,20 @@ it('warns while the commits of a store that does not measure its syncs are slow'
   slow.mockRestore();
   expect(await afterTwoMinutes()).toEqual([]);
 });
+
+it('does not take retried steps for failed jobs after a log has restored its counters', async () => {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  startHistory({ store, clock });
+  let calls = 0;
+  const handler = (_job, { step }) => step.run('charge', () => ++calls % 3 === 0 || Promise.reject(new Error('Busy')));
+  const steps = { maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 100 } };
+  startWorker({ store, clock, queue: 'orders', steps, handler });
+  for (let job = 0; job < 18; job++) {
+    await store.enqueue([{ queue: 'orders', name: 'pay', payload: '1' }]);
+    await clock.advance(10_000);
+  }
+  const storage = async () => ({ recovery: { kind: 'clean', atMs: clock.now() } });
+  Object.assign(store, { capabilities: { ...store.capabilities, kind: 'log' }, storage });
+  expect((await new Operator({ store, clock, warn: expect.unreachable }).warnings.list()).items).toEqual([]);
+});
