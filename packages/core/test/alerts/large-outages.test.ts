@@ -72,7 +72,9 @@ it('reports that all workers are down, across a restart, until they are back', S
   await app.clock.advance(4 * MINUTE);
   expect(app.delivered.every(isFiring), app.explain('Nothing clears')).toBe(true);
   app.work(succeed, { queue: tenants(120) });
-  await app.clock.advance(5 * MINUTE);
+  await app.clock.advance(MINUTE);
+  expect((await watch(app).warnings.list()).problems).toEqual({ critical: 1, warning: 0 });
+  await app.clock.advance(4 * MINUTE);
   expect(app.openAlerts()).toEqual([]);
 });
 

@@ -55,7 +55,7 @@ it('counts the two alerts of a stall once, until they clear', async () => {
   expect(await entries()).toMatchObject([{ id: `nobodyWorks:${QUEUE}` }]);
   app.work(succeed);
   await app.clock.advance(MINUTE);
-  expect(await entries()).toMatchObject([{ text: expect.stringMatching(/^Recovering: /) }]);
+  expect(await entries()).toMatchObject([{ text: expect.stringMatching(/^Recovering from: /) }]);
   await app.clock.advance(3 * MINUTE);
   expect(await entries()).toEqual([]);
 });

@@ -31,7 +31,7 @@ export function AttentionList({ response, failed }: AttentionListProps) {
       {failed && <p className={styles.quiet}>{overviewText.attentionUnknown}</p>}
       {response === undefined
         ? !failed && <p className={styles.quiet}>{overviewText.attentionLoading}</p>
-        : response.items.length > 0 && <AttentionLines items={response.items} total={response.total} />}
+        : response.items.length > 0 && <AttentionLines {...response} />}
       {response?.unexaminedQueues && (
         <p className={styles.quiet}>{overviewText.unexamined(response.unexaminedQueues)}</p>
       )}
@@ -46,12 +46,20 @@ export function AttentionList({ response, failed }: AttentionListProps) {
 }
 
 /** The first problem of each kind is always shown, so that many of one kind cannot hide another. */
-export function AttentionLines({ items, total }: Pick<AttentionResponse, 'items' | 'total'>) {
+export function AttentionLines({
+  items,
+  problems: counts,
+  total,
+}: Pick<AttentionResponse, 'items' | 'problems' | 'total'>) {
   const [all, setAll] = useState(false);
   const problems = items.filter(({ partOf }) => !items.some(({ id }) => id === partOf));
   const isFirstOfKind = (item: AttentionItem) =>
     item.severity && problems.find(({ kind }) => kind === item.kind) === item;
   const shown = problems.filter((item, index) => all || index < INITIAL_ITEMS || isFirstOfKind(item));
+  // The omitted items may all be parts of a problem that is listed.
+  const unlisted = counts
+    ? counts.critical + counts.warning - problems.filter(({ severity }) => severity).length
+    : total - items.length;
   return (
     <>
       <ul>
@@ -64,7 +72,7 @@ export function AttentionLines({ items, total }: Pick<AttentionResponse, 'items'
           {overviewText.moreAttention(problems.length - shown.length)}
         </Button>
       ) : (
-        total > items.length && <p className={styles.quiet}>{overviewText.attentionNotListed(total - items.length)}</p>
+        unlisted > 0 && <p className={styles.quiet}>{overviewText.attentionNotListed(unlisted)}</p>
       )}
     </>
   );

@@ -86,6 +86,7 @@ async function idleFinding(
   const workedAtMs =
     subject && isBusy(facts, summary) ? handledAtMs(facts, queue, subject) : advancedAtMs(facts, summary);
   const fromMs = continues ? earlier.fromMs : Math.max(workedAtMs, work.get(queue)?.releasedAtMs ?? 0);
+  const cause = facts.abandonedQueues > SEPARATE_QUEUES_MAX ? 'noWorker' : undefined;
   const isLasting = async (): Promise<boolean> =>
     nowMs - fromMs >= LASTING_MS && hasLastingWait(facts, summary, examples, subject);
   return {
@@ -95,8 +96,12 @@ async function idleFinding(
     oldestReadyAtMs,
     isEarly: configured(facts, 'idleMs', queue) === undefined && !(await isLasting()),
     text: describeIdleness(facts, summary, examples),
-    cause: facts.abandonedQueues > SEPARATE_QUEUES_MAX ? 'noWorker' : undefined,
-    alert: { ...alert, evidence: { ...alert?.evidence, idle: { fromMs, toMs: nowMs } }, clearAfterMs: RELAPSE_MS },
+    cause,
+    alert: {
+      ...alert,
+      evidence: { ...alert?.evidence, idle: { fromMs, toMs: nowMs }, cause },
+      clearAfterMs: RELAPSE_MS,
+    },
   };
 }
 

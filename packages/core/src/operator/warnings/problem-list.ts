@@ -66,8 +66,8 @@ function warningOf(alert: FiringAlert): Warning {
     incident,
     evidence,
   } = alert;
-  const text = `${alert.isRecovering ? 'Recovering' : 'Still firing'}: ${alert.text}`;
-  const subject = { ...(queue && { queue }), jobName, step };
+  const text = `${alert.isRecovering ? 'Recovering from' : 'Still firing'}: ${alert.text}`;
+  const subject = { ...(queue && { queue }), jobName, step, cause: evidence?.cause };
   return { kind: 'firingAlert', alertKind, id, tone, severity, text, path, ...subject, alert: { incident, evidence } };
 }
 
