@@ -17,7 +17,7 @@ const MINUTE_MS = 60_000;
 const CONTEXT_MS = 30 * MINUTE_MS;
 
 /** The events that the charts mark, newest first. */
-export function IncidentList() {
+export default function IncidentList() {
   return (
     <QueryBoundary query={useHistoryEvents()} loading={<Skeleton rows={2} label={text.loading} />}>
       {(response) => <Incidents response={response} />}

@@ -9,7 +9,6 @@ import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { chunkLoadFailed } from '../../errors/chunk-load-error.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { IncidentList } from '../../history/incident-list.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { ThroughputChart } from '../../history/throughput-chart.js';
 import { useRangeQuery } from '../../history/use-history.js';
@@ -20,6 +19,7 @@ import styles from './overview.module.css';
 import { OverviewStats } from './overview-stats.js';
 import { firstJobCode, overviewText } from './overview-text.js';
 
+const IncidentList = lazy(() => import('../../history/incident-list.js').catch(chunkLoadFailed));
 const QueueTable = lazy(() => import('../queues/queue-table.js').catch(chunkLoadFailed));
 
 const QUEUES_SHOWN = 8;
@@ -61,7 +61,9 @@ function Overview({ response }: { readonly response: OverviewResponse }) {
           <QueryBoundary query={queues} loading={<Skeleton rows={4} label={overviewText.loading} />}>
             {(page) => <TopQueues response={page} />}
           </QueryBoundary>
-          <IncidentList />
+          <Suspense>
+            <IncidentList />
+          </Suspense>
         </div>
       )}
     </>
