@@ -81,12 +81,15 @@ it('has the history of a busy queue, although hundreds of others were active bef
 });
 
 it('does not wait for a slow check, and shows the problems of the last one while that is recent', async () => {
-  const { clock, store, add, queueList, warnings } = setUp();
+  const { clock, store, add } = setUp();
+  const { queueList, warnings, views } = new Operator({ store, clock, warn: expect.unreachable });
   await add('mail');
   await clock.advance(120_000);
   await warnings.list();
   vi.spyOn(store, 'metrics').mockReturnValue(new Promise(() => {}));
   expect((await queueList.page({})).queues[0]).toMatchObject({ name: 'mail', problem: { kind: 'nobodyWorks' } });
   await clock.advance(120_000);
+  views.queues.invalidate();
   expect((await queueList.page({})).queues[0]).not.toHaveProperty('problem');
+  expect(store.metrics).toHaveBeenCalledTimes(1);
 });
