@@ -55,7 +55,10 @@ export class QueueJudge {
     const worst = ranked
       .filter((queue) => lastOf(queue)?.findings.some(({ severity }) => severity === 'critical'))
       .slice(0, WORST_QUEUES);
-    const inTurn = ranked.toSorted((one, other) => (lastOf(one)?.check ?? 0) - (lastOf(other)?.check ?? 0));
+    // Within a turn, backlogs come last. They cost the most reads, and their counts already show a stall.
+    const inTurn = ranked
+      .toSorted((one, other) => Math.sign(one.counts.ready) - Math.sign(other.counts.ready))
+      .sort((one, other) => (lastOf(one)?.check ?? 0) - (lastOf(other)?.check ?? 0));
     const preferred = inTurn.filter(({ name }) => this.#preferred.has(name));
     this.#preferred.clear();
     const byQueue = new Map<QueueSummary, readonly Finding[]>();
