@@ -49,7 +49,7 @@ test('a phone reaches the Storage page, which warns about a slow disk', async ({
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(app.url);
   await expect(page.getByRole('navigation', { name: 'Pages' }).getByRole('listitem')).toHaveCount(5);
-  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('button', { name: /^More [1-9]/ }).click();
   await page.getByRole('dialog').getByRole('link', { name: 'Storage' }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'Disk syncs are taking 800 to 820 ms' })).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
