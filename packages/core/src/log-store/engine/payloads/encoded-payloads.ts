@@ -8,7 +8,7 @@ const INITIAL_LENGTH = 1024;
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 
 /**
- * The payloads of one call, encoded back to back as their records will store them. All strings are encoded in one pass,
+ * The payloads of one call, encoded back to back as their records will store them. ASCII text is encoded in one pass,
  * because an encoder call per string costs more than copying its bytes. Valid until the next `encode`.
  */
 export class EncodedPayloads {
@@ -29,9 +29,8 @@ export class EncodedPayloads {
     this.#count = lengths.length;
     this.isAscii = textBytes === text.length;
     this.#reserve(textBytes + (bytes?.length ?? 0));
-    if (kinds !== undefined) this.#encodeEach(column);
-    else if (this.isAscii) this.#encodeAscii(text, lengths);
-    else this.#encodeTexts(text, lengths);
+    if (kinds === undefined && this.isAscii) this.#encodeAscii(text, lengths);
+    else this.#encodeEach(column);
   }
 
   bytesOf(index: number): number {
@@ -57,20 +56,6 @@ export class EncodedPayloads {
       at += lengths[index]!;
     }
     starts[lengths.length] = at;
-  }
-
-  /** No string ends inside a surrogate pair, so encoding the concatenation equals encoding each string. */
-  #encodeTexts(text: string, lengths: Uint32Array): void {
-    this.#bytes.write(text, 0, 'utf8');
-    let unit = 0;
-    let at = 0;
-    for (let index = 0; index < lengths.length; index++) {
-      this.starts[index] = at;
-      const end = unit + lengths[index]!;
-      at += Buffer.byteLength(text.slice(unit, end));
-      unit = end;
-    }
-    this.starts[lengths.length] = at;
   }
 
   #encodeEach({ text, lengths, kinds, bytes }: PayloadColumn): void {
