@@ -585,6 +585,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       holdfast:
         specifier: workspace:^
         version: link:../packages/cli

@@ -2,7 +2,7 @@ import { runInNewContext } from 'node:vm';
 import { PayloadNotJsonError } from '@holdfast/contract';
 import { payloadHas } from '@holdfast/contract/rules';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defaultCodec } from './default-codec.js';
 import { jsonCodec } from './json-codec.js';
 
@@ -108,6 +108,14 @@ describe('the default codec', () => {
     expect(jsonCodec.decode(json)).toEqual({ at: AT.toISOString(), id: '42', file: 'base64:aGk=' });
     expect(payloadHas(json, { path: 'at', value: AT.toISOString() })).toBe(true);
     expect(payloadHas(json, { path: 'id', value: '42' })).toBe(true);
+  });
+
+  it('parses a payload with typed values only once', () => {
+    const parse = vi.spyOn(JSON, 'parse');
+    onTestFinished(() => parse.mockRestore());
+    const value = { at: AT, text: 'base64:aGk=\0', id: '4\0' };
+    expect(roundTrip(value)).toStrictEqual(value);
+    expect(parse).toHaveBeenCalledOnce();
   });
 
   const typed = fc.oneof(fc.date({ noInvalidDate: true }), fc.bigInt(), fc.uint8Array().map(Buffer.from));

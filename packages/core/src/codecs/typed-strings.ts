@@ -13,11 +13,22 @@
 const BYTES_PREFIX = 'base64:';
 const ISO_DATE = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 const INTEGER = /^-?\d+$/;
-/** A string value (not a key) with no escape but its last character. Neither quote can be part of another string. */
-const TYPED_STRING = /(?<!\\)"[\w+/=:.-]*\\u00[2-7][\da-f]"(?!\s*:)/g;
+/**
+ * The last escape and the closing quote of a string value (not a key) that is typed or ends with NUL. A typed string
+ * has no other escape. The pattern looks back from the escape, because escapes are much rarer than quotes.
+ */
+const END_TO_MARK = /\\u00..(?="(?!\s*:))(?<=(?<!\\)(?:"[\w+/=:.-]*\\u00[2-7][\da-f]|(?:\\\\)*\\u0000))/g;
+const TWO_DIGITS = Array.from({ length: 100 }, (_, number) => String(number).padStart(2, '0'));
 
+/** Formats an ordinary date itself, because `toISOString` takes more than twice as long. */
 export function writeDate(date: Date): string {
-  return typedString(date.toISOString());
+  const isOrdinary = date.constructor === Date && date.toISOString === Date.prototype.toISOString;
+  const year = date.getUTCFullYear();
+  if (!isOrdinary || year < 1000 || year > 9999) return typedString(date.toISOString());
+  const day = `${year}-${TWO_DIGITS[date.getUTCMonth() + 1]}-${TWO_DIGITS[date.getUTCDate()]}`;
+  const minute = `${TWO_DIGITS[date.getUTCHours()]}:${TWO_DIGITS[date.getUTCMinutes()]}`;
+  const second = `${TWO_DIGITS[date.getUTCSeconds()]}.${String(date.getUTCMilliseconds()).padStart(3, '0')}`;
+  return `"${day}T${minute}:${second}\\u005a"`;
 }
 
 export function writeBigInt(value: bigint): string {
@@ -28,28 +39,48 @@ export function writeBytes(bytes: Uint8Array): string {
   return typedString(BYTES_PREFIX + Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64'));
 }
 
-/** `JSON.parse`, with typed strings restored to their values. */
+/**
+ * `JSON.parse`, with typed strings restored to their values. The parser does not show how a string was spelled, so each
+ * typed string first gets a NUL at its end. A string that already ends with NUL gets a second one, to tell them apart.
+ */
 export function parseWithTypes(json: string): unknown {
-  const value: unknown = JSON.parse(json);
-  if (!json.includes('\\u00')) return value;
-  // `JSON.parse` does not show how a string was spelled. A second parse, with 0 for each typed string, locates them.
-  const outline = json.replace(TYPED_STRING, '0');
-  return outline === json ? value : restore(value, JSON.parse(outline));
+  const marked = json.includes('\\u00') ? json.replace(END_TO_MARK, '$&\\u0000') : json;
+  if (marked === json) return JSON.parse(json);
+  try {
+    return restore(JSON.parse(marked));
+  } catch (error) {
+    // A syntax error must quote the stored text and its positions.
+    JSON.parse(json);
+    throw error;
+  }
 }
 
 function typedString(text: string): string {
   return `"${text.slice(0, -1)}\\u00${text.charCodeAt(text.length - 1).toString(16)}"`;
 }
 
-function restore(value: unknown, outline: unknown): unknown {
-  if (typeof value === 'string') return outline === 0 ? typedValue(value) : value;
-  if (typeof value !== 'object' || value === null) return value;
-  const fields = value as Record<string, unknown>;
-  for (const [key, part] of Object.entries(outline as object)) fields[key] = restore(fields[key], part);
+/** Replaces the marked strings in place. */
+function restore(value: unknown): unknown {
+  if (typeof value === 'string') return endsWithNul(value) ? typedValue(value.slice(0, -1)) : value;
+  if (Array.isArray(value)) {
+    for (let index = 0; index < value.length; index++) value[index] = restore(value[index]);
+  } else if (typeof value === 'object' && value !== null) {
+    const fields = value as Record<string, unknown>;
+    for (const key of Object.keys(fields)) {
+      const field = fields[key];
+      const restored = restore(field);
+      if (restored !== field) fields[key] = restored;
+    }
+  }
   return value;
 }
 
+function endsWithNul(text: string): boolean {
+  return text !== '' && text.charCodeAt(text.length - 1) === 0;
+}
+
 function typedValue(text: string): unknown {
+  if (endsWithNul(text)) return text;
   if (ISO_DATE.test(text)) return new Date(text);
   if (INTEGER.test(text)) return BigInt(text);
   return text.startsWith(BYTES_PREFIX) ? Buffer.from(text.slice(BYTES_PREFIX.length), 'base64') : text;
