@@ -8,7 +8,6 @@ const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>
   nest: () => import('./suites/nest/suite.js'),
   paths: () => import('./suites/paths/suite.js'),
   commits: () => import('./suites/commits/suite.js'),
-  peers: () => import('./suites/peers/suite.js'),
   sharing: () => import('./suites/sharing/suite.js'),
   scale: () => import('./suites/scale/suite.js'),
   limits: () => import('./suites/limits/suite.js'),

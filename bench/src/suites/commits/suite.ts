@@ -1,7 +1,7 @@
+import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote } from '../../runner/run-facts.js';
 import { stepRunner } from '../../runner/steps.js';
 import { defineSuite, progress } from '../../runner/suite.js';
-import { rotated } from '../peers/turns.js';
 import { builtCheckouts, WORKING_TREE } from './checkout.js';
 import type { Measurements } from './run-step.js';
 import { type Costs, commitsTable } from './table.js';

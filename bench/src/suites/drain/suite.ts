@@ -3,9 +3,9 @@ import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress } from '../../runner/suite.js';
-import { rotated } from '../peers/turns.js';
 import { storeSubjects } from '../store-subjects.js';
 import { type Backlog, drainRate, JOBS_PER_FLOW } from './backlogs.js';
 

@@ -5,11 +5,11 @@ import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose, namesOf, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress, type SuiteContext } from '../../runner/suite.js';
 import { findCommand } from '../peers/servers/find-command.js';
 import { freePort, type RunningServer, startServer } from '../peers/servers/server-process.js';
-import { rotated } from '../peers/turns.js';
 import {
   CONNECTIONS,
   prepareQueue,

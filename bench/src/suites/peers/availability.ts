@@ -1,11 +1,10 @@
 import type { Entrant, ServerNeed } from './entrant.js';
-import type { Missing } from './results.js';
 import { postgresCommand } from './servers/postgres-server.js';
 import { redisCommand } from './servers/redis-server.js';
 
 export interface Availability {
   readonly present: readonly Entrant[];
-  readonly missing: readonly Missing[];
+  readonly missing: readonly { readonly title: string; readonly reason: string }[];
 }
 
 export interface ServerUrls {

@@ -15,8 +15,3 @@ export const ENTRANTS: readonly Entrant[] = [
   bullmqEverySecond,
   bullmqAlways,
 ];
-
-/** The queue that every other queue is compared with. */
-export const REFERENCE = holdfastLog.name;
-/** The second reference for queues on PostgreSQL. */
-export const POSTGRES_REFERENCE = holdfastPostgres.name;

@@ -1,7 +1,7 @@
 import { progress, type SuiteContext } from '../../runner/suite.js';
-import { findAvailable, type ServerUrls } from './availability.js';
-import type { Comparison } from './compare.js';
+import { type Availability, findAvailable, type ServerUrls } from './availability.js';
 import type { Entrant } from './entrant.js';
+import type { RunPlan } from './run-once.js';
 import { externalPostgres, type PostgresServer, startPostgres } from './servers/postgres-server.js';
 
 export const POSTGRES_OPTION = {
@@ -16,7 +16,11 @@ interface Request extends ServerUrls {
 }
 
 /** The queues that can run on this machine, and the settings that their runs share. */
-export type Prepared = Pick<Comparison, 'entrants' | 'missing' | 'shared'>;
+export interface Prepared {
+  readonly entrants: readonly Entrant[];
+  readonly missing: Availability['missing'];
+  readonly shared: Omit<RunPlan, 'entrant' | 'workload'>;
+}
 
 /** Finds the available queues, and runs a PostgreSQL server during `use` if any of them needs one. */
 export async function withEntrants<Result>(
