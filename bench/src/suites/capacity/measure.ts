@@ -7,10 +7,9 @@ import { serverMicroseconds } from '../../runner/process-usage.js';
 import { repeat, timed } from '../../runner/rounds.js';
 import { median } from '../../runner/statistics.js';
 import { progress } from '../../runner/suite.js';
-import type { ComparedQueue, ServerAddress } from '../peers/compared-queue.js';
+import { type ComparedQueue, expectCounts, type ServerAddress } from '../peers/compared-queue.js';
 import type { Entrant } from '../peers/entrant.js';
 import type { Prepared } from '../peers/with-entrants.js';
-import { expectCounts } from '../peers/workload.js';
 import { type LatencyProxy, startLatencyProxy } from './latency-proxy.js';
 import type { Handled, WorkerRequest } from './worker-process.js';
 

@@ -3,13 +3,14 @@ import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { median } from '../../runner/statistics.js';
 import { defineSuite } from '../../runner/suite.js';
-import { ENTRANTS } from '../peers/entrants.js';
+import { graphileWorker, graphileWorkerDefaults } from '../peers/queues/graphile-worker.js';
 import { holdfastPostgres } from '../peers/queues/holdfast.js';
+import { pgBoss } from '../peers/queues/pg-boss.js';
 import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
 import { type Measured, measure } from './measure.js';
 import { capacityTable } from './table.js';
 
-const ON_POSTGRES = ENTRANTS.filter(({ server }) => server?.kind === 'postgres');
+const ON_POSTGRES = [holdfastPostgres, pgBoss, graphileWorker, graphileWorkerDefaults];
 
 export const suite = defineSuite({
   summary: 'PostgreSQL behind 1 ms of latency, with 1, 4 and 16 worker processes, beside pg-boss and graphile-worker.',
@@ -23,7 +24,7 @@ export const suite = defineSuite({
   async run({ rounds, scale, postgres, ...options }, context) {
     const entrants = choose(ON_POSTGRES, options.peers);
     const secondsMax = 60 * Math.max(1, scale);
-    const request = { entrants, node: process.execPath, scale, secondsMax, postgres, mysql: 'none' };
+    const request = { entrants, scale, secondsMax, postgres, mysql: 'none' };
     const measured: Measured[] = [];
     await withEntrants(request, context, async ({ missing, shared }) => {
       if (missing[0] !== undefined) throw new UsageError(missing[0].reason);

@@ -8,7 +8,6 @@ import type { Peer } from '../../load/peer.js';
 import { timed } from '../../runner/rounds.js';
 import { serveStep } from '../../runner/steps.js';
 import { JOB_NAME, QUEUE } from '../peers/compared-queue.js';
-import { meterProcessor } from '../peers/workload.js';
 import { coreIn } from './checkout.js';
 import type { Cost, Costs } from './table.js';
 
@@ -57,9 +56,10 @@ async function fillAndDrain(jobs: number, fill: Work, drain: Work): Promise<Reco
 }
 
 async function costOf(work: Work, jobs: number): Promise<Cost> {
-  const usedMicroseconds = meterProcessor(undefined);
+  const before = process.cpuUsage();
   const ms = await timed(() => work(jobs));
-  return { jobsPerSecond: (jobs * 1000) / ms, cpuMicroseconds: usedMicroseconds()! / jobs };
+  const { user, system } = process.cpuUsage(before);
+  return { jobsPerSecond: (jobs * 1000) / ms, cpuMicroseconds: (user + system) / jobs };
 }
 
 const MEASUREMENTS = { logCosts };

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { database } from '../../runner/databases.js';
-import type { Entrant } from '../peers/entrant.js';
-import { bullmqAlways, bullmqEverySecond } from '../peers/queues/bullmq.js';
+import type { Entrant, RedisDurability } from '../peers/entrant.js';
 import { holdfastLog, holdfastPostgres } from '../peers/queues/holdfast.js';
 import { packageVersion } from '../peers/queues/package-version.js';
 
@@ -41,8 +40,8 @@ const bullmqOnPostgres: Entrant = {
   },
 };
 
-const onAlways = onBullmq(bullmqAlways);
-const onEverySecond = onBullmq(bullmqEverySecond);
+const onAlways = bullmqOnRedis('always', 'every job');
+const onEverySecond = bullmqOnRedis('everysec', 'all but the last second or so');
 
 export const NEST_ENTRANTS = [nestOnLog, nestOnPostgres, bullmqOnPostgres, onAlways, onEverySecond];
 
@@ -53,9 +52,13 @@ export const PAIRS = [
   { title: 'Both on PostgreSQL', own: nestOnPostgres, peer: bullmqOnPostgres },
 ];
 
-function onBullmq(plain: Entrant): Entrant {
+function bullmqOnRedis(appendFsync: RedisDurability, afterPowerCut: string): Entrant {
   return {
-    ...inNest(plain),
+    name: `nest-bullmq-${appendFsync}`,
+    title: `BullMQ, Redis AOF ${appendFsync}`,
+    server: { kind: 'redis', appendFsync },
+    afterPowerCut,
+    drainJobs: 20_000,
     async open({ server }) {
       const { startBullmqApp } = await import('./apps/bullmq-app.js');
       const app = await startBullmqApp({ host: '127.0.0.1', port: server!.port });
@@ -66,5 +69,5 @@ function onBullmq(plain: Entrant): Entrant {
 
 /** Keeps the plain queue's title, server and durability. The settings are those in ./apps. */
 function inNest(plain: Entrant): Entrant {
-  return { ...plain, name: `nest-${plain.name}`, settings: [] };
+  return { ...plain, name: `nest-${plain.name}` };
 }

@@ -3,8 +3,7 @@ import { rotated } from '../../runner/rounds.js';
 import { progress, type SuiteContext } from '../../runner/suite.js';
 import type { Entrant } from '../peers/entrant.js';
 import type { FigureName, Figures } from '../peers/figures.js';
-import { openServer } from '../peers/run-once.js';
-import type { Prepared } from '../peers/with-entrants.js';
+import { openServer, type Prepared } from '../peers/with-entrants.js';
 import type { ApplicationReply, ApplicationRequest } from './application-process.js';
 import { type Plan, TURNS_PER_ROUND, WARM_UP_ROUND, type WorkloadName } from './plan.js';
 
@@ -38,7 +37,7 @@ export async function measure(
     for (const entrant of entrants) {
       const { name, title, afterPowerCut } = entrant;
       const directory = context.temporaryDirectory();
-      const server = await openServer({ ...shared, entrant }, directory);
+      const server = await openServer(entrant, shared, directory);
       const argument = JSON.stringify([name, { directory, server: server?.address }, plan]);
       const child = new Child<ApplicationRequest, ApplicationReply>(PROGRAM, argument);
       running.push(child, ...(server ? [server] : []));

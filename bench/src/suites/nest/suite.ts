@@ -33,7 +33,7 @@ export const suite = defineSuite({
     const entrants = choose(NEST_ENTRANTS, options.peers);
     const plan = { rounds: Math.ceil(rounds), scale };
     const secondsMax = 90 * Math.max(1, scale);
-    const request = { entrants, node: process.execPath, scale, secondsMax, postgres, mysql: 'none' };
+    const request = { entrants, scale, secondsMax, postgres, mysql: 'none' };
     const measured = await withEntrants(request, context, (prepared) => {
       const isComplete = prepared.entrants.length === NEST_ENTRANTS.length && workloads.length === WORKLOADS.length;
       if (options.publish && (!isComplete || rounds < PUBLISHED_ROUNDS_MIN)) {

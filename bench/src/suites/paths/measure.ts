@@ -1,65 +1,49 @@
-import { runScript } from '../../runner/child.js';
-import { progress } from '../../runner/suite.js';
-import { runOnce } from '../peers/run-once.js';
-import type { Prepared } from '../peers/with-entrants.js';
-import { findDriver } from './embedded/sqlite-driver.js';
-import { type Round, type Run, runName } from './rate.js';
+import { Child } from '../../runner/child.js';
+import { repeat, rotated } from '../../runner/rounds.js';
+import type { SuiteContext } from '../../runner/suite.js';
+import { openServer, type Prepared } from '../peers/with-entrants.js';
+import type { Path, Side } from './paths.js';
+import type { QueueReply } from './queue-process.js';
 
-const RUN_CASE = new URL('./embedded/run-case.js', import.meta.url);
+const PROGRAM = new URL('./queue-process.js', import.meta.url);
 
 export interface Measured {
-  readonly rounds: Round[];
-  readonly versions: string[];
-  /** Why each failed run failed, by run name. */
-  readonly failures: Record<string, string>;
+  /** The jobs per second of both queues in each round. */
+  readonly rounds: readonly Record<Side, number>[];
+  readonly versions: readonly string[];
 }
 
-interface Plan extends Prepared {
-  readonly runs: readonly Run[];
-  readonly rounds: number;
-  readonly directory: string;
-  onRound(measured: Measured): void;
-}
-
-/** Reverses the order in every other round. A failed run is not repeated, so a slow one costs its time limit once. */
-export async function measureRuns(plan: Plan): Promise<Measured> {
-  const measured: Measured = { rounds: [], versions: [], failures: {} };
-  for (let number = 1; number <= plan.rounds; number++) {
-    const round: Round = {};
-    for (const run of number % 2 === 1 ? plan.runs : plan.runs.toReversed()) {
-      const name = runName(run);
-      if (name in measured.failures) continue;
-      progress(`round ${number} of ${plan.rounds}: ${name}`);
-      try {
-        const { figures, version } = await measureRun(run, plan);
-        round[name] = figures;
-        measured.versions.push(...(version?.split(', ') ?? []).filter((part) => !measured.versions.includes(part)));
-      } catch (error) {
-        measured.failures[name] = (error as Error).message.split('\n')[0]!;
-        progress(`  failed: ${measured.failures[name]}`);
+/** Starts a process with empty storage for each side of the path, and lets the two take turns. */
+export async function measure(
+  path: Path,
+  { shared }: Prepared,
+  roundCount: number,
+  context: SuiteContext,
+): Promise<Measured> {
+  const running: { end(): Promise<void> }[] = [];
+  const start = async (side: Side) => {
+    const directory = context.temporaryDirectory();
+    const server = await openServer(path[side], shared, directory);
+    const argument = JSON.stringify([path.name, side, { directory, server: server?.address }, shared.scale]);
+    const child = new Child<'turn', QueueReply>(PROGRAM, argument);
+    running.push(child, ...(server ? [server] : []));
+    const { version } = await child.request(undefined, shared.secondsMax);
+    return { side, child, version: version! };
+  };
+  try {
+    const queues = [await start('peer'), await start('own')];
+    const { turnsPerRound } = path.workload;
+    const rounds = await repeat(roundCount, async (round) => {
+      const rates = { own: 0, peer: 0 };
+      for (let turn = 0; turn < turnsPerRound; turn++) {
+        for (const { side, child } of rotated(queues, round + turn)) {
+          rates[side] += (await child.request('turn', shared.secondsMax)).jobsPerSecond! / turnsPerRound;
+        }
       }
-    }
-    measured.rounds.push(round);
-    plan.onRound(measured);
+      return rates;
+    });
+    return { rounds, versions: queues.flatMap(({ version }) => version.split(', ')) };
+  } finally {
+    for (const each of running) await each.end();
   }
-  return measured;
-}
-
-interface RunFigures {
-  readonly figures: Round[string];
-  readonly version?: string | undefined;
-}
-
-async function measureRun(run: Run, { entrants, missing, shared, directory }: Plan): Promise<RunFigures> {
-  if ('entrant' in run) {
-    const { entrant, workload } = run;
-    if (!entrants.includes(entrant)) throw new Error(missing.find(({ title }) => title === entrant.title)?.reason);
-    return runOnce({ ...shared, entrant, workload: workload.name });
-  }
-  const { benchCase, peer } = run;
-  const version = peer === 'sqlite' ? findDriver()?.name : undefined;
-  if (peer === 'sqlite' && version === undefined) throw new Error('No SQLite driver is available.');
-  const jobs = Math.max(1, Math.round(benchCase.jobs * shared.scale));
-  const args = [benchCase.name, peer, jobs, directory];
-  return { figures: { jobsPerSecond: runScript(RUN_CASE, args, { secondsMax: shared.secondsMax }) }, version };
 }

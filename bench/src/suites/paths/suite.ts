@@ -2,17 +2,16 @@ import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { choose, namesOf } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
-import { defineSuite } from '../../runner/suite.js';
+import { defineSuite, progress } from '../../runner/suite.js';
 import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
-import { measureRuns } from './measure.js';
+import { type Measured, measure } from './measure.js';
 import { PATHS } from './paths.js';
-import { runName } from './rate.js';
 import { pathsTable } from './table.js';
 
 export const suite = defineSuite({
   summary: 'Enqueue and drain rates beside graphile-worker and SQLite.',
   options: {
-    rounds: { default: 3, help: 'runs of each path and baseline' },
+    rounds: { default: 3, help: 'runs of each path' },
     only: { default: '', help: `paths to run, separated by commas: ${namesOf(PATHS)}` },
     scale: { default: 1, help: 'multiplies durations and job counts' },
     ...POSTGRES_OPTION,
@@ -21,20 +20,24 @@ export const suite = defineSuite({
   },
   async run({ rounds, scale, postgres, mysql, ...options }, context) {
     const paths = choose(PATHS, options.only);
-    const rates = paths.flatMap(({ rate, baseline }) => [baseline, rate]);
-    const runs = [...new Map(rates.map((rate) => [runName(rate), rate])).values()];
-    const entrants = [...new Set(runs.flatMap((run) => ('entrant' in run ? [run.entrant] : [])))];
-    const request = { entrants, node: process.execPath, scale, secondsMax: 30 * Math.max(1, scale), postgres, mysql };
-    const measured = await withEntrants(request, context, (prepared) =>
-      measureRuns({ ...prepared, runs, rounds, directory: context.temporaryDirectory(), onRound: context.save }),
-    );
-    const versions = measured.versions.length === 0 ? '' : ` Versions: ${measured.versions.join(', ')}.`;
-    const report = [
-      ...pathsTable(paths, measured.rounds),
-      '',
-      `${reliabilityNote({ rounds, scale })}${versions}`,
-      ...Object.entries(measured.failures).flatMap(([name, reason]) => ['', `Failed: ${name}. ${reason}`]),
-    ];
+    const entrants = [...new Set(paths.flatMap(({ own, peer }) => [own, peer]))];
+    const request = { entrants, scale, secondsMax: 90 * Math.max(1, scale), postgres, mysql };
+    const measured: Record<string, Measured> = {};
+    await withEntrants(request, context, async (prepared) => {
+      for (const path of paths.filter(({ own }) => prepared.entrants.includes(own))) {
+        progress(path.name);
+        try {
+          measured[path.name] = await measure(path, prepared, rounds, context);
+          context.save({ rounds, scale, measured });
+        } catch (error) {
+          progress(`  failed: ${(error as Error).message}`);
+          process.exitCode = 1;
+        }
+      }
+    });
+    const versions = [...new Set(Object.values(measured).flatMap((each) => each.versions))].join(', ');
+    const note = reliabilityNote({ rounds, scale }) + (versions && ` Versions: ${versions}.`);
+    const report = [...pathsTable(paths, measured), '', note];
     if (options.publish) publish(BENCHMARK_PAGE, 'paths', [runLine(context.facts), '', ...report]);
     return report;
   },

@@ -1,28 +1,24 @@
 import { formatCount, formatRatio } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { median, spreadOf } from '../../runner/statistics.js';
+import type { Measured } from './measure.js';
 import type { Path } from './paths.js';
-import { type Round, rateIn } from './rate.js';
-
-export function pathsTable(paths: readonly Path[], rounds: readonly Round[]): string[] {
-  const rows = paths.map((path) => {
-    const [rate, baseline, ratio] = figuresOf(path, rounds);
-    return [path.title, rate, path.baselineTitle, baseline, ratio];
-  });
-  return markdownTable(['Path', 'Jobs/s', 'Compared with', 'Jobs/s', 'Ratio (range)'], rows);
-}
 
 /** Divides within each round, which cancels out anything that slows a whole round. */
-function figuresOf(path: Path, rounds: readonly Round[]): [rate: string, baseline: string, ratio: string] {
-  const pairs = rounds.flatMap((round) => {
-    const [rate, baseline] = [rateIn(round, path.rate), rateIn(round, path.baseline)];
-    return rate === undefined || baseline === undefined ? [] : [{ rate, baseline }];
+export function pathsTable(
+  paths: readonly Path[],
+  measured: Readonly<Record<string, Pick<Measured, 'rounds'>>>,
+): string[] {
+  const rows = paths.map((path) => {
+    const rounds = measured[path.name]?.rounds;
+    if (rounds === undefined) return [path.title, path.peer.title, '–', 'not measured'];
+    const ratio = spreadOf(rounds.map(({ own, peer }) => own / peer));
+    return [
+      path.title,
+      path.peer.title,
+      formatCount(median(rounds.map(({ peer }) => peer))),
+      `**${formatRatio(ratio.median)}** (${formatRatio(ratio.min)} – ${formatRatio(ratio.max)})`,
+    ];
   });
-  if (pairs.length === 0) return ['–', '–', 'not measured'];
-  const ratio = spreadOf(pairs.map(({ rate, baseline }) => rate / baseline));
-  return [
-    formatCount(median(pairs.map(({ rate }) => rate))),
-    formatCount(median(pairs.map(({ baseline }) => baseline))),
-    `**${formatRatio(ratio.median)}** (${formatRatio(ratio.min)} – ${formatRatio(ratio.max)})`,
-  ];
+  return markdownTable(['Path', 'Peer', "Peer's jobs/s", 'Holdfast ÷ peer'], rows);
 }

@@ -39,3 +39,12 @@ export interface ServerAddress {
   /** The server's data directory. */
   readonly directory?: string;
 }
+
+/** @throws Error unless the queue holds this many unfinished jobs, and no failed ones */
+export async function expectCounts(queue: ComparedQueue, unfinished: number): Promise<void> {
+  const counts = await queue.counts();
+  if (counts.unfinished === unfinished && counts.failed === 0) return;
+  throw new Error(
+    `The queue holds ${counts.unfinished} unfinished and ${counts.failed} failed jobs, not ${unfinished} and 0.`,
+  );
+}

@@ -8,14 +8,6 @@ export type ServerNeed =
   | { readonly kind: 'postgres' }
   | { readonly kind: 'mysql' };
 
-/** A configuration choice made for a queue, with its reason. */
-export interface Setting {
-  readonly setting: string;
-  readonly why: string;
-  /** The documentation that recommends the setting. */
-  readonly source: string;
-}
-
 /** A queue at one durability setting. */
 export interface Entrant {
   readonly name: string;
@@ -23,7 +15,6 @@ export interface Entrant {
   readonly server?: ServerNeed;
   /** Which confirmed jobs survive a power failure. */
   readonly afterPowerCut: string;
-  readonly settings: readonly Setting[];
   /** The number of jobs that it drains in about two seconds. */
   readonly drainJobs: number;
   open(place: QueueStorage): Promise<ComparedQueue>;

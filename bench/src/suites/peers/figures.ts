@@ -7,7 +7,6 @@ export const FIGURES = {
   jobsPerSecond: { title: 'jobs/s', better: 'more', format: formatCount },
   p50Ms: { title: 'p50 ms', better: 'less', format: digits(2) },
   p99Ms: { title: 'p99 ms', better: 'less', format: digits(2) },
-  /** The application process plus the server. */
   cpuMicroseconds: { title: 'CPU µs/job', better: 'less', format: digits(1) },
 } as const;
 

@@ -3,8 +3,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { ConnectionOptions, Job, Queue } from 'bullmq';
 import type { Order } from '../../../load/order.js';
 import { orderSchema } from '../../../load/order-schema.js';
-import { ATTEMPTS_MAX, JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
-import { bullmqCounts } from '../../peers/queues/bullmq.js';
+import { ATTEMPTS_MAX, JOB_NAME, type JobCounts, QUEUE } from '../../peers/compared-queue.js';
 import {
   CONCURRENCY,
   OrdersService,
@@ -69,4 +68,9 @@ export async function startBullmqApp(
       return { close: () => worker.close() };
     },
   };
+}
+
+async function bullmqCounts(queue: Pick<Queue, 'getJobCounts'>): Promise<JobCounts> {
+  const { failed = 0, ...others } = await queue.getJobCounts('waiting', 'active', 'delayed', 'prioritized', 'failed');
+  return { unfinished: Object.values(others).reduce((sum, count) => sum + count, 0), failed };
 }

@@ -5,7 +5,7 @@ import { isNodeAtLeast } from './node-version.js';
 import { packageVersion } from './package-version.js';
 import { PostgresDatabase } from './postgres-database.js';
 
-/** The settings from graphile-worker's performance page. */
+/** The settings of https://worker.graphile.org/docs/performance, which fetch, complete and fail jobs in batches. */
 const CONCURRENT_JOBS_MAX = 24;
 const TUNING = {
   maxPoolSize: CONCURRENT_JOBS_MAX + 1,
@@ -13,7 +13,6 @@ const TUNING = {
   completeJobBatchDelay: 0,
   failJobBatchDelay: 0,
 };
-const PERFORMANCE_PAGE = 'https://worker.graphile.org/docs/performance';
 const COUNTS = `
   select count(*) filter (where attempts < max_attempts or locked_at is not null) as unfinished,
          count(*) filter (where attempts >= max_attempts and locked_at is null) as failed
@@ -25,43 +24,15 @@ export const graphileWorker: Entrant = {
   title: 'graphile-worker, tuned',
   server: { kind: 'postgres' },
   afterPowerCut: 'every job',
-  settings: [
-    {
-      setting: 'localQueue 500, completeJobBatchDelay 0, failJobBatchDelay 0',
-      why: 'jobs are fetched, completed and failed in batches',
-      source: PERFORMANCE_PAGE,
-    },
-    {
-      setting: `at most ${CONCURRENT_JOBS_MAX} concurrent jobs, and one more connection than that`,
-      why: 'the settings of its own published figures',
-      source: PERFORMANCE_PAGE,
-    },
-    {
-      setting: 'addJobs for many jobs',
-      why: 'one statement for all of them',
-      source: 'https://worker.graphile.org/docs/library/add-job',
-    },
-    {
-      setting: 'retries after about 2.7 s and 7.4 s',
-      why: 'its backoff cannot be changed',
-      source: 'https://worker.graphile.org/docs/exponential-backoff',
-    },
-  ],
   drainJobs: 40_000,
   open: ({ server }) => open(server!.url!, TUNING),
 };
 
+/** Only the concurrency is set, because its default is 1. Like Holdfast, this prefetches no jobs. */
 export const graphileWorkerDefaults: Entrant = {
   ...graphileWorker,
   name: 'graphile-worker-defaults',
   title: 'graphile-worker, defaults',
-  settings: [
-    {
-      setting: "defaults, but the workload's concurrency",
-      why: 'it then prefetches no jobs, like Holdfast; the default concurrency is 1',
-      source: PERFORMANCE_PAGE,
-    },
-  ],
   drainJobs: 6000,
   open: ({ server }) => open(server!.url!, {}),
 };

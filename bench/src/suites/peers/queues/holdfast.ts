@@ -8,6 +8,7 @@ import type { Entrant } from '../entrant.js';
 import { packageVersion } from './package-version.js';
 import { PostgresDatabase } from './postgres-database.js';
 
+/** The same as the default pools of the other PostgreSQL queues. */
 const CONNECTIONS = 10;
 
 type Store = ConstructorParameters<typeof Queue>[1]['store'] &
@@ -17,9 +18,6 @@ export const holdfastLog: Entrant = {
   name: 'holdfast-log',
   title: 'Holdfast, log store',
   afterPowerCut: 'every job',
-  settings: [
-    { setting: 'defaults', why: 'what an application gets without configuration', source: 'docs/guides/nestjs.md' },
-  ],
   drainJobs: 200_000,
   async open({ directory }) {
     const log = join(directory, 'log');
@@ -37,13 +35,6 @@ export const holdfastPostgres: Entrant = {
   title: 'Holdfast, PostgreSQL store',
   server: { kind: 'postgres' },
   afterPowerCut: 'every job',
-  settings: [
-    {
-      setting: `connectionsMax ${CONNECTIONS}`,
-      why: 'the same as the other PostgreSQL queues',
-      source: 'docs/operations/postgres.md',
-    },
-  ],
   drainJobs: 40_000,
   async open({ server }) {
     const url = server!.url!;
@@ -65,7 +56,6 @@ export const holdfastMysql: Entrant = {
   title: 'Holdfast, MySQL store',
   server: { kind: 'mysql' },
   afterPowerCut: 'every job',
-  settings: holdfastLog.settings,
   drainJobs: 10_000,
   async open({ server }) {
     const mysql = database('mysql', server!.url!);

@@ -19,39 +19,20 @@ const ACTIVE_POLL_MS = 20;
 const RETRY_POLL_SECONDS = 2;
 const RETRIES = { retryLimit: ATTEMPTS_MAX - 1, retryDelay: 0 };
 
+/**
+ * By default, a pg-boss worker fetches one job every two seconds. Here it fetches as many as the requested concurrency,
+ * and runs their handlers concurrently. See https://pgboss.io/api/workers.
+ */
 export const pgBoss: Entrant = {
   name: 'pg-boss',
   title: 'pg-boss',
   server: { kind: 'postgres' },
   afterPowerCut: 'every job',
-  settings: [
-    {
-      setting: 'batchSize equals the requested concurrency; the handlers of a batch run concurrently',
-      why: 'by default a worker fetches one job every two seconds',
-      source: 'https://pgboss.io/api/workers',
-    },
-    {
-      setting: 'version 12: useListenNotify and notify, burstWhenBatchFull, perJobResults, localConcurrency 2',
-      why: 'workers wake on notifications, keep fetching while batches are full, and settle jobs individually',
-      source: 'https://pgboss.io/api/workers',
-    },
-    {
-      setting:
-        'version 10 (Node 20): pollingIntervalSeconds 0.5, notifyWorker after a full batch, fail for single jobs',
-      why: 'the shortest allowed interval, skipped while there is a backlog',
-      source: 'https://github.com/timgit/pg-boss/blob/10.4.2/docs/readme.md',
-    },
-    {
-      setting: 'version 12: notifyPollingIntervalSeconds 2',
-      why: 'retries send no notification and would wait up to 30 s; 2 s is the default without notifications',
-      source: 'https://pgboss.io/api/workers',
-    },
-    { setting: 'insert for many jobs', why: 'one statement for all of them', source: 'https://pgboss.io/api/jobs' },
-  ],
   drainJobs: 15_000,
   open: ({ server }) => (isNodeAtLeast(22, 12) ? openVersion12(server!.url!) : openVersion10(server!.url!)),
 };
 
+/** Workers wake on notifications, keep fetching while batches are full, and settle jobs individually. */
 async function openVersion12(url: string): Promise<ComparedQueue> {
   const { PgBoss } = await import('pg-boss-12');
   const boss = new PgBoss({ connectionString: url, max: CONNECTIONS, useListenNotify: true });
@@ -96,6 +77,7 @@ async function openVersion12(url: string): Promise<ComparedQueue> {
   };
 }
 
+/** The worker polls at the shortest allowed interval, and `notifyWorker` skips that wait after a full batch. */
 async function openVersion10(url: string): Promise<ComparedQueue> {
   const boss = new PgBoss10({ connectionString: url, max: CONNECTIONS });
   boss.on('error', report);

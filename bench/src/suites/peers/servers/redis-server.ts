@@ -6,7 +6,7 @@ export function redisCommand(): string | undefined {
   return findCommand('redis-server', 'REDIS_SERVER');
 }
 
-/** Snapshots are disabled, so that durability depends only on the append-only file. */
+/** Snapshots are disabled, so that durability depends only on the append-only file. BullMQ requires `noeviction`. */
 export async function startRedis(directory: string, appendFsync: RedisDurability): Promise<RunningServer> {
   const port = await freePort();
   const appendOnly = ['--appendonly', 'yes', '--appendfsync', appendFsync];

@@ -31,7 +31,7 @@ process.on('exit', () => {
 });
 
 /** Kills the child when this process exits. */
-export function killOnExit(child: ChildProcess): void {
+function killOnExit(child: ChildProcess): void {
   running.add(child);
   child.once('exit', () => running.delete(child));
 }

@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import type { Order } from '../../../load/order.js';
-import type { Peer, PeerWorker } from '../../../load/peer.js';
+import type { PeerWorker } from '../../../load/peer.js';
+import { ATTEMPTS_MAX, type ComparedQueue, type JobCounts, type QueueStorage } from '../compared-queue.js';
+import type { Entrant } from '../entrant.js';
 import { type Database, findDriver } from './sqlite-driver.js';
 
 /** As durable as Holdfast: every transaction is synced before it returns. */
@@ -23,7 +25,7 @@ const ACK = 'DELETE FROM jobs WHERE id = ? AND token = ?';
 /** Retries immediately. State 2 means that the job has used all its attempts. */
 const FAIL =
   'UPDATE jobs SET state = CASE WHEN attempts < ? THEN 0 ELSE 2 END, token = NULL WHERE id = ? AND token = ?';
-const ATTEMPTS_MAX = 3;
+const COUNTS = 'SELECT total(state < 2) AS unfinished, total(state = 2) AS failed FROM jobs';
 
 interface Row {
   readonly id: number;
@@ -31,21 +33,25 @@ interface Row {
 }
 
 /** A well-tuned queue on SQLite, with group commit, batched claims and prepared statements. */
-export async function openSqlite(directory: string): Promise<Peer> {
+export const sqlite: Entrant = { name: 'sqlite', title: 'SQLite', afterPowerCut: 'every job', drainJobs: 60_000, open };
+
+async function open({ directory }: QueueStorage): Promise<ComparedQueue> {
   const driver = findDriver();
   if (driver === undefined)
     throw new Error('No SQLite driver is available. Build better-sqlite3, or use a Node version with node:sqlite.');
-  const queue = new SqliteQueue(driver.open(join(directory, 'jobs.sqlite')));
+  const database = driver.open(join(directory, 'jobs.sqlite'));
+  const queue = new SqliteQueue(database);
   return {
+    version: driver.name,
+    counts: async () => database.prepare(COUNTS).all()[0] as JobCounts,
     enqueue: (order) => queue.enqueue([order]),
     enqueueMany: (orders) => queue.enqueue(orders),
     work: (concurrency, handler) => new SqliteWorker(queue, concurrency, handler),
-    close: async () => queue.close(),
+    close: async () => database.close(),
   };
 }
 
 class SqliteQueue {
-  readonly #database: Database;
   readonly #statements;
   #steps: (() => void)[] = [];
   #replies: (() => void)[] = [];
@@ -54,7 +60,6 @@ class SqliteQueue {
   onJobs: (() => void) | undefined;
 
   constructor(database: Database) {
-    this.#database = database;
     database.exec(SCHEMA);
     this.#statements = {
       begin: database.prepare('BEGIN IMMEDIATE'),
@@ -91,10 +96,6 @@ class SqliteQueue {
   async fail(id: number, token: number): Promise<void> {
     await this.#inTransaction(() => this.#statements.fail.run(ATTEMPTS_MAX, id, token));
     this.onJobs?.();
-  }
-
-  close(): void {
-    this.#database.close();
   }
 
   #inTransaction(step: () => void): Promise<void> {
