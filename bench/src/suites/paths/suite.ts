@@ -9,7 +9,7 @@ import { PATHS } from './paths.js';
 import { pathsTable } from './table.js';
 
 export const suite = defineSuite({
-  summary: 'Enqueue and drain rates beside graphile-worker and SQLite.',
+  summary: 'Enqueues, transactions and drains beside graphile-worker, a bare MySQL table and SQLite.',
   options: {
     rounds: { default: 3, help: 'runs of each path' },
     only: { default: '', help: `paths to run, separated by commas: ${namesOf(PATHS)}` },
