@@ -6,4 +6,6 @@ export const orderSchema = z.object({
   totalCents: z.number().int().positive(),
   currency: z.string().length(3),
   placedAt: z.iso.datetime(),
+  // Items pass through unchecked, because validating them would hide the queues' cost.
+  items: z.unknown().optional(),
 });

@@ -44,6 +44,7 @@ it('gives the README a few rounded ratios without ranges', () => {
     '| End to end over HTTP | – | – |',
     '| Enqueue, one at a time | 0.8× | 8× |',
     '| Process a backlog, 10 at a time | – | – |',
+    '| Enqueue and run, 20 kB with dates | – | – |',
     '| Enqueue to handler, two processes | 1.5× | 1.2× |',
   ]);
 });

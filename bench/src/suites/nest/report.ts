@@ -20,12 +20,13 @@ const COMPARED_ROWS: readonly Row[] = [
   ['Enqueue, 1,000 per call', 'enqueue-bulk', 'jobsPerSecond'],
   ['Process a backlog, 100 at a time', 'drain', 'jobsPerSecond'],
   ['Process a backlog, 10 at a time', 'drain-10', 'jobsPerSecond'],
+  ['Enqueue and run, 20 kB with dates', 'large-payload', 'jobsPerSecond'],
   ['Enqueue to handler, one process', 'latency', 'p50Ms'],
   ['Enqueue to handler, two processes', 'two-process-latency', 'p50Ms'],
 ];
 
 /** The README omits the workloads that gain most from Holdfast's batching, because few applications resemble them. */
-const HEADLINE: readonly WorkloadName[] = ['end-to-end', 'enqueue', 'drain-10', 'two-process-latency'];
+const HEADLINE: readonly WorkloadName[] = ['end-to-end', 'enqueue', 'drain-10', 'large-payload', 'two-process-latency'];
 
 const ROWS: readonly Row[] = [
   ['HTTP without a queue', 'http-only', 'jobsPerSecond'],

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from 'node:assert';
 import { enqueuePaced, IDLE_PER_SECOND, latencyPercentiles, monotonicMs, type Pace } from '../../load/measure.js';
-import { makeOrder } from '../../load/order.js';
+import { ITEMS, makeOrder } from '../../load/order.js';
 import { Child } from '../../runner/child.js';
 import { vacuum } from '../../runner/databases.js';
 import { timed } from '../../runner/rounds.js';
@@ -23,6 +23,9 @@ const WARM_UP_REQUESTS = 8000;
 const PACED_PER_SECOND = 200;
 /** Fast enough for the JIT compiler to see thousands of jobs, and slow enough that most arrive alone. */
 const WARM_UP_PER_SECOND = 1000;
+/** The number of producers of large payloads, and of their handlers. */
+const LARGE_CONCURRENCY = 10;
+const LARGE_WARM_UP_JOBS = 2000;
 
 /** Runs the rounds of all workloads on one application. */
 export class Workloads {
@@ -68,6 +71,8 @@ export class Workloads {
         return isWarmUp
           ? this.#latency((pace) => this.#enqueueFromWeb(pace), WARM_UP_PER_SECOND, 3 * scale)
           : this.#latency((pace) => this.#enqueueFromWeb(pace), IDLE_PER_SECOND, 2 * scale);
+      case 'large-payload':
+        return this.#largePayloads(600 * scale, isWarmUp ? LARGE_WARM_UP_JOBS * scale : 1);
     }
   }
 
@@ -126,6 +131,24 @@ export class Workloads {
     return figures;
   }
 
+  /** Enqueues while the worker runs. The time ends when the last order has been handled. */
+  async #largePayloads(forMs: number, jobsMin: number): Promise<Figures> {
+    await this.#web?.end();
+    await this.#handleAll(LARGE_CONCURRENCY);
+    let received: unknown;
+    this.#worker.onOrder = ({ items }) => {
+      received = items;
+    };
+    const enqueue = () => this.#queue.enqueue({ ...makeOrder(this.#orders++), items: ITEMS });
+    const [first, startMs] = [this.#orders, performance.now()];
+    while (this.#orders - first < jobsMin) await this.#enqueueFor(forMs, LARGE_CONCURRENCY, enqueue);
+    await this.#worker.until(this.#orders);
+    const figures = rate(this.#orders - first, performance.now() - startMs);
+    await this.#worker.settled();
+    deepStrictEqual(received, this.#queue.restoresDates ? ITEMS : JSON.parse(JSON.stringify(ITEMS)));
+    return figures;
+  }
+
   /** The upper bound that Nest, Express and the load generator set for the end-to-end rate. */
   async #httpOnly(forMs: number): Promise<Figures> {
     const startMs = performance.now();
@@ -165,8 +188,8 @@ export class Workloads {
     return this.#web.request(pace);
   }
 
-  #handleAll(): Promise<void> {
-    this.#worker.allow(Number.POSITIVE_INFINITY);
+  #handleAll(concurrency?: number): Promise<void> {
+    this.#worker.allow(Number.POSITIVE_INFINITY, concurrency);
     return this.#worker.until(this.#orders);
   }
 }

@@ -12,6 +12,8 @@ export interface ComparedQueue extends Peer {
   counts(): Promise<JobCounts>;
   /** Set if the queue is part of an application that accepts orders over HTTP. */
   readonly httpPort?: number;
+  /** Set if the application's handler receives a `Date` as a `Date`, and not as a string. */
+  readonly restoresDates?: boolean;
   /** Set if the queue is part of an application, whose worker cannot be replaced by another. */
   setConcurrency?(concurrency: number): void;
 }

@@ -64,6 +64,7 @@ export async function startHoldfastApp(store: StoreSource): Promise<RunningAppli
   const queue = app.get<OrderQueue>(getQueueToken(QUEUE));
   return {
     ...overApplication(app),
+    restoresDates: true,
     enqueueMany: (orders) => queue.enqueueMany(orders.map((payload) => ({ name: JOB_NAME, payload }))),
     setConcurrency: (concurrency) => app.get(HoldfastWorkers).setConcurrency(QUEUE, concurrency),
     counts: () => holdfastCounts(queue),
