@@ -8,7 +8,6 @@ export interface FillFigures {
 }
 
 export interface OpenFigures {
-  readonly openMs: number;
   readonly peakBytes: number;
   readonly residentBytes: number;
   /** Time to claim and ack one job, in the small and in the large store. */
@@ -39,9 +38,7 @@ async function fill(into: string, jobs: number): Promise<FillFigures> {
 }
 
 async function open(manyIn: string, fewIn: string): Promise<OpenFigures> {
-  const startMs = performance.now();
   const many = await openLogStore({ directory: manyIn });
-  const openMs = performance.now() - startMs;
   const peakBytes = process.resourceUsage().maxRSS * 1024;
   const residentBytes = process.memoryUsage().rss;
   const few = await openLogStore({ directory: fewIn });
@@ -53,7 +50,7 @@ async function open(manyIn: string, fewIn: string): Promise<OpenFigures> {
   }
   await few.close();
   await many.close();
-  return { openMs, peakBytes, residentBytes, fewMicros: median(fewMicros), manyMicros: median(manyMicros) };
+  return { peakBytes, residentBytes, fewMicros: median(fewMicros), manyMicros: median(manyMicros) };
 }
 
 /** Returns microseconds per job. */

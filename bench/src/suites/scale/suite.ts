@@ -4,15 +4,16 @@ import { formatCount } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose, namesOf } from '../../runner/options.js';
 import { BENCHMARK_PAGE, publish } from '../../runner/publish.js';
-import { runLine } from '../../runner/run-facts.js';
+import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress } from '../../runner/suite.js';
+import { measureOpening, openingTable } from './opening.js';
 import type { RequestIdFigures } from './request-id-figures.js';
 import type { FillFigures, OpenFigures } from './store-figures.js';
 import type { TableFigures } from './table-figures.js';
 
 const FEW = 10_000;
 const MIB = 2 ** 20;
-const PARTS = [{ name: 'jobs' }, { name: 'request-ids' }];
+const PARTS = [{ name: 'jobs' }, { name: 'open' }, { name: 'request-ids' }];
 
 export const suite = defineSuite({
   summary: 'Memory, open time and claim time of a very large log store.',
@@ -20,14 +21,22 @@ export const suite = defineSuite({
     only: { default: '', help: `parts to run, separated by commas: ${namesOf(PARTS)}` },
     jobs: { default: 10_000_000, help: 'live jobs; 10 million need 2 GB of disk and 1.5 GB of memory' },
     ids: { default: 5_000_000, help: 'remembered request ids' },
-    publish: { default: false, help: 'also write the memory per request id into the manual' },
+    rounds: { default: 3, help: 'how often the part "open" opens each log' },
+    scale: { default: 1, help: 'multiplies the job counts of the part "open"' },
+    publish: { default: false, help: 'also write the times to open and the memory per request id into the manual' },
   },
-  async run({ jobs, ids, ...options }, { facts, save, temporaryDirectory }) {
+  async run({ jobs, ids, rounds, scale, ...options }, { facts, save, temporaryDirectory }) {
     const parts = choose(PARTS, options.only).map(({ name }) => name);
     const figures = parts.includes('jobs') ? measure(jobs, temporaryDirectory()) : undefined;
     const bytesPerId = parts.includes('request-ids') ? measureRequestIds(ids, temporaryDirectory()) : undefined;
-    save({ jobs, ...figures, ids, bytesPerId });
+    const opening = parts.includes('open') ? measureOpening(rounds, scale, temporaryDirectory()) : undefined;
+    save({ jobs, ...figures, opening, ids, bytesPerId });
     const lines = figures === undefined ? [] : [...report(jobs, figures), ''];
+    if (opening !== undefined) {
+      const table = [...openingTable(opening), '', reliabilityNote({ rounds, scale })];
+      if (options.publish) publish(BENCHMARK_PAGE, 'open', [runLine(facts), '', ...table]);
+      lines.push(...table, '');
+    }
     if (bytesPerId === undefined) return lines;
     const sentence =
       `With ${formatCount(ids)} request ids, each takes ${formatCount(bytesPerId.fill)} bytes of resident memory ` +
@@ -76,7 +85,6 @@ function report(many: number, { table, expiring, keyed, filled, opened }: Figure
     ['index memory per job, with a dedupe key (a tenth of the jobs)', `${keyed.bytesPerJob.toFixed(1)} bytes`],
     [`resident memory after ${count} enqueues of 100 bytes`, mib(filled.residentBytes)],
     ['log on disk', mib(filled.logBytes)],
-    ['open', `${(opened.openMs / 1000).toFixed(1)} s, ${(filled.logBytes / 1000 / opened.openMs).toFixed(0)} MB/s`],
     ['peak resident memory during open', mib(opened.peakBytes)],
     ['resident memory after open', mib(opened.residentBytes)],
     ['claim + ack, per job', pair(opened.fewMicros, opened.manyMicros)],
