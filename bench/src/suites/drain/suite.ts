@@ -1,5 +1,5 @@
 import { DATABASE_OPTIONS } from '../../runner/databases.js';
-import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
+import { formatCount, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
@@ -37,10 +37,9 @@ export const suite = defineSuite({
     }
     const rows = measured.map(({ title, plain, groups, flows }) => [
       title,
-      formatRange(plain, formatCount),
       ...[groups, flows].map((rates) => formatSpread(rates.map((rate, round) => rate / plain[round]!))),
     ]);
-    const head = [`Drain of ${formatCount(jobsAt(1))} jobs`, 'Plain jobs/s', 'Groups ÷ plain', 'Flows ÷ plain'];
+    const head = [`Drain of ${formatCount(jobsAt(1))} jobs`, 'Groups ÷ plain', 'Flows ÷ plain'];
     const report = [...markdownTable(head, rows), '', reliabilityNote({ rounds, scale })];
     if (options.publish) publish(BENCHMARK_PAGE, 'drain', [runLine(context.facts), '', ...report]);
     return report;

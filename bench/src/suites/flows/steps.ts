@@ -1,10 +1,10 @@
-import { ratioInTurns, repeat } from '../../runner/rounds.js';
+import { repeat } from '../../runner/rounds.js';
 import { type StoreLocation, withTemporaryStore } from '../../runner/temporary-store.js';
 import { footprint } from './batch-memory.js';
 import { holdfastTreesMs } from './holdfast-trees.js';
-import { GROWTH, LEAVES, type Plan } from './plan.js';
+import { LEAVES, type Plan } from './plan.js';
 
-export const STEPS = { smallTrees, fanIn, footprint };
+export const STEPS = { smallTrees, footprint };
 
 export type Steps = typeof STEPS;
 
@@ -20,20 +20,8 @@ async function smallTrees(location: StoreLocation, redisPort: number | null, pla
   const { bullmqTreesMs } = await import('./bullmq-trees.js');
   const [holdfastMs, bullmqMs]: [number[], number[]] = [[], []];
   await repeat(plan.rounds + 1, async () => {
-    holdfastMs.push(await treesMs(location, plan.trees, LEAVES));
+    holdfastMs.push(await withTemporaryStore(location, (store) => holdfastTreesMs(store, plan.trees, LEAVES)));
     if (redisPort !== null) bullmqMs.push(await bullmqTreesMs(redisPort, plan.trees, LEAVES));
   });
   return { holdfastMs: holdfastMs.slice(1), bullmqMs: bullmqMs.slice(1) };
-}
-
-/** Divides the time of the larger fan-in by that of the smaller. */
-async function fanIn(location: StoreLocation, { rounds, fanIn: jobs }: Plan): Promise<number[]> {
-  const large = () => treesMs(location, 1, GROWTH * jobs - 1);
-  const small = () => treesMs(location, 1, jobs - 1);
-  await large();
-  return repeat(rounds, (round) => ratioInTurns(round, large, small));
-}
-
-function treesMs(location: StoreLocation, trees: number, leaves: number): Promise<number> {
-  return withTemporaryStore(location, (store) => holdfastTreesMs(store, trees, leaves));
 }

@@ -10,7 +10,7 @@ import { planOf } from './plan.js';
 import { flowsTable } from './table.js';
 
 export const suite = defineSuite({
-  summary: "The speed of flows beside BullMQ's, and how fan-ins and batches scale.",
+  summary: "The speed of flows beside BullMQ's, and the cost of a large batch.",
   options: {
     rounds: { default: 3, help: 'runs of each measurement' },
     scale: { default: 1, help: 'multiplies the numbers of flows and jobs' },
