@@ -10,8 +10,8 @@ import { systemClock } from '@holdfast/core/internal';
 import { memoryStore, SeededRandom } from '@holdfast/testing';
 import { DelayedError, RateLimitError } from 'bullmq';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { redisCommand, startRedis } from '../src/peers/servers/redis-server.js';
 import { DATABASE_OPTIONS, database } from '../src/runner/databases.js';
-import { redisCommand, startRedis } from '../src/suites/peers/servers/redis-server.js';
 import { bullmqDriver, holdfastDriver, until } from './queue-drivers.js';
 
 const HOUR = 3_600_000;

@@ -1,7 +1,7 @@
+import { redisCommand, startRedis } from '../peers/servers/redis-server.js';
 import { chosenDatabases, type Database } from '../runner/databases.js';
 import { progress, type SuiteContext } from '../runner/suite.js';
 import type { StoreLocation } from '../runner/temporary-store.js';
-import { redisCommand, startRedis } from './peers/servers/redis-server.js';
 
 export interface Subject<Location = StoreLocation> {
   /** For `--only`. */

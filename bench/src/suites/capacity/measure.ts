@@ -1,15 +1,15 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import pg from 'pg';
 import { enqueueInBulk, enqueuePaced, IDLE_PER_SECOND } from '../../load/measure.js';
+import { type ComparedQueue, expectCounts, type ServerAddress } from '../../peers/compared-queue.js';
+import type { Entrant } from '../../peers/entrant.js';
+import type { Prepared } from '../../peers/with-entrants.js';
 import { Child } from '../../runner/child.js';
 import { vacuum } from '../../runner/databases.js';
 import { serverMicroseconds } from '../../runner/process-usage.js';
 import { repeat, timed } from '../../runner/rounds.js';
 import { median } from '../../runner/statistics.js';
 import { progress } from '../../runner/suite.js';
-import { type ComparedQueue, expectCounts, type ServerAddress } from '../peers/compared-queue.js';
-import type { Entrant } from '../peers/entrant.js';
-import type { Prepared } from '../peers/with-entrants.js';
 import { type LatencyProxy, startLatencyProxy } from './latency-proxy.js';
 import type { Handled, WorkerRequest } from './worker-process.js';
 

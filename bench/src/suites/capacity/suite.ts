@@ -1,12 +1,12 @@
+import { graphileWorker, graphileWorkerDefaults } from '../../peers/queues/graphile-worker.js';
+import { holdfastPostgres } from '../../peers/queues/holdfast.js';
+import { pgBoss } from '../../peers/queues/pg-boss.js';
+import { POSTGRES_OPTION, withEntrants } from '../../peers/with-entrants.js';
 import { choose, namesOf, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { median } from '../../runner/statistics.js';
 import { defineSuite } from '../../runner/suite.js';
-import { graphileWorker, graphileWorkerDefaults } from '../peers/queues/graphile-worker.js';
-import { holdfastPostgres } from '../peers/queues/holdfast.js';
-import { pgBoss } from '../peers/queues/pg-boss.js';
-import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
 import { type Measured, measure } from './measure.js';
 import { capacityTable } from './table.js';
 

@@ -1,10 +1,10 @@
 import { Queue, startWorker } from '@holdfast/core';
 import PgBoss10 from 'pg-boss';
+import { isNodeAtLeast } from '../../peers/queues/node-version.js';
+import { PostgresDatabase } from '../../peers/queues/postgres-database.js';
 import { database } from '../../runner/databases.js';
 import { serveStep } from '../../runner/steps.js';
 import { uniqueName, withTemporaryStore } from '../../runner/temporary-store.js';
-import { isNodeAtLeast } from '../peers/queues/node-version.js';
-import { PostgresDatabase } from '../peers/queues/postgres-database.js';
 import { CHUNK_SIZE, CONNECTIONS, insertRate, type Row, type RowQueue } from './inserts.js';
 
 const QUEUE = 'pages';

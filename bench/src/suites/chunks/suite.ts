@@ -1,3 +1,5 @@
+import { isNodeAtLeast } from '../../peers/queues/node-version.js';
+import { packageVersion } from '../../peers/queues/package-version.js';
 import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
@@ -6,8 +8,6 @@ import { repeat } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { stepRunner } from '../../runner/steps.js';
 import { defineSuite } from '../../runner/suite.js';
-import { isNodeAtLeast } from '../peers/queues/node-version.js';
-import { packageVersion } from '../peers/queues/package-version.js';
 import { CHUNK_SIZE } from './inserts.js';
 import type { Measurements } from './run-step.js';
 

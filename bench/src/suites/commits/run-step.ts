@@ -5,9 +5,9 @@ import { drainAll, enqueueInFlight } from '../../load/measure.js';
 import type { Order } from '../../load/order.js';
 import { orderSchema } from '../../load/order-schema.js';
 import type { Peer } from '../../load/peer.js';
+import { JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
 import { timed } from '../../runner/rounds.js';
 import { serveStep } from '../../runner/steps.js';
-import { JOB_NAME, QUEUE } from '../peers/compared-queue.js';
 import { coreIn } from './checkout.js';
 import type { Cost, Costs } from './table.js';
 

@@ -1,7 +1,7 @@
+import { FIGURES } from '../../peers/figures.js';
 import { formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { median } from '../../runner/statistics.js';
-import { FIGURES } from '../peers/figures.js';
 
 const COLUMNS = ['jobsPerSecond', 'cpuMicroseconds'] as const;
 

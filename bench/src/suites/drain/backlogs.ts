@@ -3,10 +3,10 @@ import { Flows, Limits, Queue, startWorker } from '@holdfast/core';
 import { drainAll, enqueueInFlight } from '../../load/measure.js';
 import { makeOrder, type Order } from '../../load/order.js';
 import type { Peer } from '../../load/peer.js';
+import { JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
+import { numberOf } from '../../peers/tally.js';
 import { timed } from '../../runner/rounds.js';
 import { openTemporaryStore, type StoreLocation } from '../../runner/temporary-store.js';
-import { JOB_NAME, QUEUE } from '../peers/compared-queue.js';
-import { numberOf } from '../peers/tally.js';
 
 const CONCURRENCY = 100;
 const JOBS_PER_GROUP = 2;

@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findCommand } from '../../peers/servers/find-command.js';
+import { freePort, type RunningServer, startServer } from '../../peers/servers/server-process.js';
 import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose, namesOf, UsageError } from '../../runner/options.js';
@@ -8,8 +10,6 @@ import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js
 import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress, type SuiteContext } from '../../runner/suite.js';
-import { findCommand } from '../peers/servers/find-command.js';
-import { freePort, type RunningServer, startServer } from '../peers/servers/server-process.js';
 import {
   CONNECTIONS,
   prepareQueue,

@@ -1,4 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { packageVersion } from '../../peers/queues/package-version.js';
+import { postgresCommand, startPostgres } from '../../peers/servers/postgres-server.js';
 import { chosenDatabases, DATABASE_OPTIONS, type Database } from '../../runner/databases.js';
 import { formatCount } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
@@ -6,8 +8,6 @@ import { positiveNumber, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
-import { packageVersion } from '../peers/queues/package-version.js';
-import { postgresCommand, startPostgres } from '../peers/servers/postgres-server.js';
 import { type Fleet, MeasuredApplication } from './measured-application.js';
 
 export const suite = defineSuite({

@@ -1,9 +1,9 @@
+import { packageVersion } from '../../peers/queues/package-version.js';
 import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { choose } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
-import { packageVersion } from '../peers/queues/package-version.js';
 import { type Subject, storeSubjects, withRedis } from '../store-subjects.js';
 import { type Measured, measure } from './measure.js';
 import { planOf } from './plan.js';

@@ -1,5 +1,5 @@
-import type { QueueStorage } from '../peers/compared-queue.js';
-import type { Figures } from '../peers/figures.js';
+import type { QueueStorage } from '../../peers/compared-queue.js';
+import type { Figures } from '../../peers/figures.js';
 import { NEST_ENTRANTS } from './entrants.js';
 import type { Plan, WorkloadName } from './plan.js';
 import { Workloads } from './workloads.js';

@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { redisCommand, startRedis } from '../../peers/servers/redis-server.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { UsageError } from '../../runner/options.js';
 import { median } from '../../runner/statistics.js';
 import type { SuiteContext } from '../../runner/suite.js';
-import { redisCommand, startRedis } from '../peers/servers/redis-server.js';
 import type { BootCost, BootKind } from './apps/boot-app.js';
 
 const PROGRAM = fileURLToPath(new URL('./apps/boot-app.js', import.meta.url));

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
+import type { Entrant, RedisDurability } from '../../peers/entrant.js';
+import { holdfastLog, holdfastPostgres } from '../../peers/queues/holdfast.js';
+import { packageVersion } from '../../peers/queues/package-version.js';
 import { database } from '../../runner/databases.js';
-import type { Entrant, RedisDurability } from '../peers/entrant.js';
-import { holdfastLog, holdfastPostgres } from '../peers/queues/holdfast.js';
-import { packageVersion } from '../peers/queues/package-version.js';
 
 /* Each application is imported on demand, so that a process loads only the one that it measures. */
 

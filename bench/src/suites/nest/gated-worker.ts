@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Order } from '../../load/order.js';
-import { type ComparedQueue, expectCounts } from '../peers/compared-queue.js';
-import { Tally } from '../peers/tally.js';
+import { type ComparedQueue, expectCounts } from '../../peers/compared-queue.js';
+import { Tally } from '../../peers/tally.js';
 import { CONCURRENCY } from './apps/orders.js';
 
 const ORDERS_MAX = 10_000_000;

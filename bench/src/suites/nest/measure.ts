@@ -1,9 +1,9 @@
+import type { Entrant } from '../../peers/entrant.js';
+import type { FigureName, Figures } from '../../peers/figures.js';
+import { openServer, type Prepared } from '../../peers/with-entrants.js';
 import { Child } from '../../runner/child.js';
 import { rotated } from '../../runner/rounds.js';
 import { progress, type SuiteContext } from '../../runner/suite.js';
-import type { Entrant } from '../peers/entrant.js';
-import type { FigureName, Figures } from '../peers/figures.js';
-import { openServer, type Prepared } from '../peers/with-entrants.js';
 import type { ApplicationReply, ApplicationRequest } from './application-process.js';
 import { type Plan, TURNS_PER_ROUND, WARM_UP_ROUND, type WorkloadName } from './plan.js';
 

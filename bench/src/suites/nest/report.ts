@@ -1,7 +1,7 @@
+import { FIGURES, type FigureName, timesBetter } from '../../peers/figures.js';
 import { formatRange, formatRatio } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { median } from '../../runner/statistics.js';
-import { FIGURES, type FigureName, timesBetter } from '../peers/figures.js';
 import type { Measured } from './measure.js';
 import type { WorkloadName } from './plan.js';
 

@@ -1,8 +1,8 @@
+import { POSTGRES_OPTION, withEntrants } from '../../peers/with-entrants.js';
 import { choose, namesOf, UsageError } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish, README } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
-import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
 import { compareBoots } from './boot.js';
 import { NEST_ENTRANTS, PAIRS } from './entrants.js';
 import { measure } from './measure.js';

@@ -1,5 +1,5 @@
 import { enqueuePaced, type Pace } from '../../load/measure.js';
-import type { QueueStorage } from '../peers/compared-queue.js';
+import type { QueueStorage } from '../../peers/compared-queue.js';
 import { NEST_ENTRANTS } from './entrants.js';
 
 /* A second process of the application, which only enqueues: its worker is never started. */

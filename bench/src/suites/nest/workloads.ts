@@ -1,13 +1,13 @@
 import { deepStrictEqual } from 'node:assert';
 import { enqueuePaced, IDLE_PER_SECOND, latencyPercentiles, monotonicMs, type Pace } from '../../load/measure.js';
 import { ITEMS, makeOrder } from '../../load/order.js';
+import type { ComparedQueue, QueueStorage } from '../../peers/compared-queue.js';
+import type { Entrant } from '../../peers/entrant.js';
+import type { Figures } from '../../peers/figures.js';
+import { numberOf } from '../../peers/tally.js';
 import { Child } from '../../runner/child.js';
 import { vacuum } from '../../runner/databases.js';
 import { timed } from '../../runner/rounds.js';
-import type { ComparedQueue, QueueStorage } from '../peers/compared-queue.js';
-import type { Entrant } from '../peers/entrant.js';
-import type { Figures } from '../peers/figures.js';
-import { numberOf } from '../peers/tally.js';
 import { GatedWorker } from './gated-worker.js';
 import type { LoadReply, LoadRequest } from './http-client.js';
 import { type Plan, WARM_UP_ROUND, type WorkloadName } from './plan.js';

@@ -1,7 +1,7 @@
+import { openServer, type Prepared } from '../../peers/with-entrants.js';
 import { Child } from '../../runner/child.js';
 import { repeat, rotated } from '../../runner/rounds.js';
 import type { SuiteContext } from '../../runner/suite.js';
-import { openServer, type Prepared } from '../peers/with-entrants.js';
 import type { Path, Side } from './paths.js';
 import type { QueueReply } from './queue-process.js';
 

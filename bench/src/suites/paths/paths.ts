@@ -1,8 +1,8 @@
-import type { Entrant } from '../peers/entrant.js';
-import { bareMysql } from '../peers/queues/bare-mysql.js';
-import { graphileWorker, graphileWorkerDefaults } from '../peers/queues/graphile-worker.js';
-import { holdfastLog, holdfastMysql, holdfastPostgres } from '../peers/queues/holdfast.js';
-import { sqlite } from '../peers/queues/sqlite.js';
+import type { Entrant } from '../../peers/entrant.js';
+import { bareMysql } from '../../peers/queues/bare-mysql.js';
+import { graphileWorker, graphileWorkerDefaults } from '../../peers/queues/graphile-worker.js';
+import { holdfastLog, holdfastMysql, holdfastPostgres } from '../../peers/queues/holdfast.js';
+import { sqlite } from '../../peers/queues/sqlite.js';
 import {
   bareInTransaction,
   graphileInTransaction,

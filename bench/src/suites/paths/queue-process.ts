@@ -1,5 +1,5 @@
 /** Runs one side of a path. It replies when it has warmed up, and then runs one turn for each message. */
-import type { QueueStorage } from '../peers/compared-queue.js';
+import type { QueueStorage } from '../../peers/compared-queue.js';
 import { PATHS, type Side } from './paths.js';
 
 export interface QueueReply {

@@ -1,9 +1,9 @@
+import { POSTGRES_OPTION, withEntrants } from '../../peers/with-entrants.js';
 import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { choose, namesOf } from '../../runner/options.js';
 import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress } from '../../runner/suite.js';
-import { POSTGRES_OPTION, withEntrants } from '../peers/with-entrants.js';
 import { type Measured, measure } from './measure.js';
 import { PATHS } from './paths.js';
 import { pathsTable } from './table.js';

@@ -5,12 +5,12 @@ import { openPostgresStore, pgTransaction } from '@holdfast/store-postgres';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
 import type { Order } from '../../load/order.js';
-import { type ComparedQueue, JOB_NAME, QUEUE, type QueueStorage } from '../peers/compared-queue.js';
-import type { Entrant } from '../peers/entrant.js';
-import { bareMysql, insertJobs } from '../peers/queues/bare-mysql.js';
-import { graphileWorker } from '../peers/queues/graphile-worker.js';
-import { holdfastMysql, holdfastPostgres, overStore } from '../peers/queues/holdfast.js';
-import { packageVersion } from '../peers/queues/package-version.js';
+import { type ComparedQueue, JOB_NAME, QUEUE, type QueueStorage } from '../../peers/compared-queue.js';
+import type { Entrant } from '../../peers/entrant.js';
+import { bareMysql, insertJobs } from '../../peers/queues/bare-mysql.js';
+import { graphileWorker } from '../../peers/queues/graphile-worker.js';
+import { holdfastMysql, holdfastPostgres, overStore } from '../../peers/queues/holdfast.js';
+import { packageVersion } from '../../peers/queues/package-version.js';
 
 const ADD_JOB = 'select id from graphile_worker.add_job($1, $2, run_at => $3, job_key => $4)';
 

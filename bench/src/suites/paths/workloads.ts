@@ -1,10 +1,10 @@
 import { enqueueInBulk } from '../../load/measure.js';
 import { makeOrder, type Order } from '../../load/order.js';
+import { type ComparedQueue, expectCounts, type QueueStorage } from '../../peers/compared-queue.js';
+import type { Entrant } from '../../peers/entrant.js';
+import { Tally } from '../../peers/tally.js';
 import { database, vacuum } from '../../runner/databases.js';
 import { timed } from '../../runner/rounds.js';
-import { type ComparedQueue, expectCounts, type QueueStorage } from '../peers/compared-queue.js';
-import type { Entrant } from '../peers/entrant.js';
-import { Tally } from '../peers/tally.js';
 
 const ROUND_MS = 1500;
 /** The JIT compiler needs several thousand calls, however long they take. */

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { type LogStore, openLogStore, Queue } from '@holdfast/core';
 import { makeOrder } from '../../load/order.js';
+import { JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
 import { serveStep } from '../../runner/steps.js';
-import { JOB_NAME, QUEUE } from '../peers/compared-queue.js';
 
 const BATCH = 1000;
 /** Ten frames, which is V8's default limit, make a stack of about 1 kB. */

@@ -3,8 +3,8 @@ import { openLogStore } from '@holdfast/core';
 import { enqueueInBulk, enqueueInFlight } from '../../load/measure.js';
 import { makeOrder } from '../../load/order.js';
 import type { PeerWorker } from '../../load/peer.js';
-import type { ComparedQueue } from '../peers/compared-queue.js';
-import { overStore } from '../peers/queues/holdfast.js';
+import type { ComparedQueue } from '../../peers/compared-queue.js';
+import { overStore } from '../../peers/queues/holdfast.js';
 import { type MemberCommand, type MemberQueue, type MemberReply, monotonicMs } from './member.js';
 
 const CONCURRENCY = 100;

@@ -1,3 +1,4 @@
+import { packageVersion } from '../../peers/queues/package-version.js';
 import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
@@ -6,7 +7,6 @@ import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { stepRunner } from '../../runner/steps.js';
 import { defineSuite, type SuiteContext } from '../../runner/suite.js';
-import { packageVersion } from '../peers/queues/package-version.js';
 import { storeSubjects } from '../store-subjects.js';
 import { CONCURRENCY, type Rates } from './rates.js';
 import type { Measurements } from './run-step.js';

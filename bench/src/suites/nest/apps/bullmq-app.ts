@@ -3,7 +3,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { ConnectionOptions, Job, Queue } from 'bullmq';
 import type { Order } from '../../../load/order.js';
 import { orderSchema } from '../../../load/order-schema.js';
-import { ATTEMPTS_MAX, JOB_NAME, type JobCounts, QUEUE } from '../../peers/compared-queue.js';
+import { ATTEMPTS_MAX, JOB_NAME, type JobCounts, QUEUE } from '../../../peers/compared-queue.js';
 import {
   CONCURRENCY,
   OrdersService,

@@ -13,8 +13,8 @@ import {
 import { Inject, Injectable } from '@nestjs/common';
 import type { Order } from '../../../load/order.js';
 import { orderSchema } from '../../../load/order-schema.js';
-import { ATTEMPTS_MAX, JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
-import { holdfastCounts } from '../../peers/queues/holdfast.js';
+import { ATTEMPTS_MAX, JOB_NAME, QUEUE } from '../../../peers/compared-queue.js';
+import { holdfastCounts } from '../../../peers/queues/holdfast.js';
 import {
   CONCURRENCY,
   OrdersService,

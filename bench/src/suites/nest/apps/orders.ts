@@ -14,7 +14,7 @@ import {
 import { NestFactory } from '@nestjs/core';
 import type { Order } from '../../../load/order.js';
 import { orderSchema } from '../../../load/order-schema.js';
-import type { ComparedQueue } from '../../peers/compared-queue.js';
+import type { ComparedQueue } from '../../../peers/compared-queue.js';
 
 /* The parts that the two applications have in common. */
 

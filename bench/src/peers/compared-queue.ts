@@ -1,4 +1,4 @@
-import type { Peer } from '../../load/peer.js';
+import type { Peer } from '../load/peer.js';
 
 /** Attempts per job, for queues that support retries. Retries use the shortest delay that the queue allows. */
 export const ATTEMPTS_MAX = 3;

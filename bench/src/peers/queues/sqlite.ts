@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import type { Order } from '../../../load/order.js';
-import type { PeerWorker } from '../../../load/peer.js';
+import type { Order } from '../../load/order.js';
+import type { PeerWorker } from '../../load/peer.js';
 import { ATTEMPTS_MAX, type ComparedQueue, type JobCounts, type QueueStorage } from '../compared-queue.js';
 import type { Entrant } from '../entrant.js';
 import { type Database, findDriver } from './sqlite-driver.js';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { chownSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { queryPostgres } from '../../../runner/databases.js';
+import { queryPostgres } from '../../runner/databases.js';
 import type { ServerAddress } from '../compared-queue.js';
 import { findCommand } from './find-command.js';
 import { freePort, startServer } from './server-process.js';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../runner/format.js';
+import { formatCount } from '../runner/format.js';
 
 const digits = (places: number) => (value: number) => value.toFixed(places);
 

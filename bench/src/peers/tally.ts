@@ -1,4 +1,4 @@
-import type { Order } from '../../load/order.js';
+import type { Order } from '../load/order.js';
 
 const ORDER_ID = 'order-'.length;
 

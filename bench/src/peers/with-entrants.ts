@@ -1,6 +1,6 @@
-import { database } from '../../runner/databases.js';
-import { progress, type SuiteContext } from '../../runner/suite.js';
-import { uniqueName } from '../../runner/temporary-store.js';
+import { database } from '../runner/databases.js';
+import { progress, type SuiteContext } from '../runner/suite.js';
+import { uniqueName } from '../runner/temporary-store.js';
 import { type Availability, findAvailable, type ServerUrls } from './availability.js';
 import type { ServerAddress } from './compared-queue.js';
 import type { Entrant } from './entrant.js';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
 import { openPostgresStore } from '@holdfast/store-postgres';
-import type { Order } from '../../../load/order.js';
-import { database } from '../../../runner/databases.js';
+import type { Order } from '../../load/order.js';
+import { database } from '../../runner/databases.js';
 import { ATTEMPTS_MAX, type ComparedQueue, JOB_NAME, type JobCounts, QUEUE } from '../compared-queue.js';
 import type { Entrant } from '../entrant.js';
 import { packageVersion } from './package-version.js';

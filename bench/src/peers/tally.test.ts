@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { makeOrder } from '../../load/order.js';
-import { parseStat } from '../../runner/process-usage.js';
+import { makeOrder } from '../load/order.js';
+import { parseStat } from '../runner/process-usage.js';
 import { timesBetter } from './figures.js';
 import { isNodeAtLeast } from './queues/node-version.js';
 import { Tally } from './tally.js';

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import mysql from 'mysql2/promise';
-import type { Order } from '../../../load/order.js';
+import type { Order } from '../../load/order.js';
 import type { Entrant } from '../entrant.js';
 import { packageVersion } from './package-version.js';
 

@@ -1,4 +1,4 @@
-import type { Order } from '../../../load/order.js';
+import type { Order } from '../../load/order.js';
 import { ATTEMPTS_MAX, type ComparedQueue, JOB_NAME } from '../compared-queue.js';
 import type { Entrant } from '../entrant.js';
 import { isNodeAtLeast } from './node-version.js';

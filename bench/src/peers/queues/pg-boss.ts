@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import PgBoss10 from 'pg-boss';
-import type { Order } from '../../../load/order.js';
+import type { Order } from '../../load/order.js';
 import { ATTEMPTS_MAX, type ComparedQueue, QUEUE } from '../compared-queue.js';
 import type { Entrant } from '../entrant.js';
 import { isNodeAtLeast } from './node-version.js';
