@@ -1,7 +1,8 @@
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import { openServer, type Prepared } from '../../peers/with-entrants.js';
 import { Child } from '../../runner/child.js';
 import { repeat, rotated } from '../../runner/rounds.js';
-import type { SuiteContext } from '../../runner/suite.js';
 import type { Path, Side } from './paths.js';
 import type { QueueReply } from './queue-process.js';
 
@@ -14,15 +15,10 @@ export interface Measured {
 }
 
 /** Starts a process with empty storage for each side of the path, and lets the two take turns. */
-export async function measure(
-  path: Path,
-  { shared }: Prepared,
-  roundCount: number,
-  context: SuiteContext,
-): Promise<Measured> {
+export async function measure(path: Path, { shared }: Prepared, roundCount: number, parent: string): Promise<Measured> {
   const running: { end(): Promise<void> }[] = [];
   const start = async (side: Side) => {
-    const directory = context.temporaryDirectory();
+    const directory = mkdtempSync(join(parent, side));
     const server = await openServer(path[side], shared, directory);
     const argument = JSON.stringify([path.name, side, { directory, server: server?.address }, shared.scale]);
     const child = new Child<'turn', QueueReply>(PROGRAM, argument);

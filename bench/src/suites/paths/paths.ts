@@ -30,8 +30,8 @@ function transaction(name: string, title: string, optionsOf: OptionsOf): Path {
   return path(`postgres-${name}`, `PostgreSQL, ${title}`, oneAtATime, own, peer);
 }
 
-const drain = drainAt(100, 0.5);
-const drainAtTen = drainAt(10, 0.25);
+const drain = drainAt(100, 0.3);
+const drainAtTen = drainAt(10, 0.125);
 const addJob = { ...graphileWorker, title: 'graphile-worker, separate transactions' };
 const addJobs = { ...graphileWorker, title: 'graphile-worker, `addJobs`' };
 

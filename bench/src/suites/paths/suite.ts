@@ -23,11 +23,12 @@ export const suite = defineSuite({
     const entrants = [...new Set(paths.flatMap(({ own, peer }) => [own, peer]))];
     const request = { entrants, scale, secondsMax: 90 * Math.max(1, scale), postgres, mysql };
     const measured: Record<string, Measured> = {};
+    const directory = context.temporaryDirectory();
     await withEntrants(request, context, async (prepared) => {
       for (const path of paths.filter(({ own }) => prepared.entrants.includes(own))) {
         progress(path.name);
         try {
-          measured[path.name] = await measure(path, prepared, rounds, context);
+          measured[path.name] = await measure(path, prepared, rounds, directory);
           context.save({ rounds, scale, measured });
         } catch (error) {
           progress(`  failed: ${(error as Error).message}`);

@@ -6,9 +6,9 @@ import { Tally } from '../../peers/tally.js';
 import { database, vacuum } from '../../runner/databases.js';
 import { timed } from '../../runner/rounds.js';
 
-const ROUND_MS = 1500;
+const ROUND_MS = 1000;
 /** The JIT compiler needs several thousand calls, however long they take. */
-const WARM_UP_JOBS = 4000;
+const WARM_UP_JOBS = 3000;
 /** The fraction of a drain left unmeasured at each end, to exclude startup and the last, partial batches. */
 const MARGIN = 0.2;
 
