@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { enqueueInBulk } from '../../load/measure.js';
 import { makeOrder, type Order } from '../../load/order.js';
 import { type ComparedQueue, expectCounts, type QueueStorage } from '../../peers/compared-queue.js';
@@ -78,14 +79,14 @@ async function drain({ queue, entrant, server }: Setup, jobs: number, concurrenc
   if (entrant.server?.kind === 'mysql') await database('mysql', server!.url!).analyze(server!.schema!);
   const tally = new Tally(total);
   let [startMs, endMs] = [0, 0];
-  await new Promise<void>((resolve) => {
-    const worker = queue.work(concurrency, async (order) => {
-      tally.note(order);
-      if (tally.total === margin) startMs = performance.now();
-      if (tally.total === margin + jobs) endMs = performance.now();
-      if (tally.total === total) setImmediate(() => resolve(worker.close()));
-    });
+  const worker = queue.work(concurrency, async (order) => {
+    tally.note(order);
+    if (tally.total === margin) startMs = performance.now();
+    if (tally.total === margin + jobs) endMs = performance.now();
   });
+  // Stopping graphile-worker does not wait for its last completions.
+  while (tally.total < total || (await queue.counts()).unfinished > 0) await pause(20);
+  await worker.close();
   tally.expect(() => 1);
   await expectCounts(queue, 0);
   return (jobs * 1000) / (endMs - startMs);
