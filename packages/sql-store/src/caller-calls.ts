@@ -19,6 +19,7 @@ import type { ClaimWaker } from './leases/claim-waker.js';
 import { type SettleCall, settle } from './leases/settlement.js';
 import { isLimitWrite } from './limits/settings-changes.js';
 import type { StoreLimits } from './limits/store-limits.js';
+import type { QueueRegistry } from './queue-registry.js';
 import { payloadOf } from './rows/columns.js';
 import type { JobIds } from './rows/job-ids.js';
 
@@ -27,6 +28,7 @@ export type JobIdentity = Pick<JobDetail, 'enqueuedAtMs' | 'name' | 'payload'>;
 export interface CallerCallsParts<Transaction> {
   readonly transactions: CallerTransactions<Transaction>;
   readonly jobIds: JobIds;
+  readonly queues: Pick<QueueRegistry, 'known'>;
   readonly enqueuer: Enqueuer;
   readonly entryWriter: EntryWriter;
   readonly limits: StoreLimits;
@@ -54,13 +56,19 @@ export class CallerCalls<Transaction> {
     jobs: readonly CheckedJob[],
     request: EnqueueRequest | undefined,
   ): Promise<Enqueued[]> {
-    const { transactions, enqueuer, session, waker } = this.#parts;
+    const { transactions, enqueuer, session, waker, queues } = this.#parts;
     const queries = transactions.queriesIn('enqueue', transaction);
     const { results, starts } = await transactions.inTurn(transaction, queries, () =>
       enqueuer.enqueueIn(queries, session?.queries, jobs, request),
     );
     const last = starts.at(-1);
-    if (last !== undefined) this.#commits.watch(await transactions.look(queries, last), () => waker.starting(starts));
+    if (last === undefined) return results;
+    const names = jobs.map(({ queue }) => queue);
+    this.#commits.watch(await transactions.look(queries, last), () => {
+      waker.starting(starts);
+      // Without a session, the ids could not be cached before the commit. If this fails, the next call reads them again.
+      if (session === undefined) queues.known(names).catch(() => {});
+    });
     return results;
   }
 

@@ -334,6 +334,7 @@ export class StoreRuntime<Transaction> {
   #newCallers(): CallerCalls<Transaction> {
     return new CallerCalls({
       transactions: this.#parts.transactions,
+      queues: this.#queues,
       enqueuer: this.#enqueuer,
       entryWriter: this.entryWriter,
       limits: this.limits,
