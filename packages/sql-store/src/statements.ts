@@ -235,6 +235,11 @@ export interface Queries {
    * `LockTimeoutError`. MySQL rounds up to whole seconds. Call it at most once.
    */
   limitLockWaits?(ms: number): void;
+  /**
+   * An optional shortcut in an application's transaction: `SqlDatabase.enqueueIfNew` for a single call. It must take its
+   * locks in the order of the general statements, which follow in the same transaction if it returns no rows.
+   */
+  tryEnqueue?(group: NewGroup): Promise<readonly EnqueuedRow[]>;
 }
 
 export interface SqlDatabase extends Queries {

@@ -82,8 +82,9 @@ export class Enqueuer {
     const names = jobs.map(({ queue }) => queue);
     const check = () => this.#checkRequest(queries, request);
     const call = enqueueCall(jobs, await this.#options.queues.idsIn(queries, session, names, check), request);
-    const { outcomes, starts } = await this.#writer(queries, 'caller', 'wait')
-      .write([call])
+    const store = (group: NewGroup) => queries.tryEnqueue?.(group);
+    const { outcomes, starts } = await writeIfNew(store, this.#options.jobIds, [call], this.#requestKeptMs)
+      .then((written) => written ?? this.#writer(queries, 'caller', 'wait').write([call]))
       .catch((error: unknown) => {
         this.#options.queues.forgetIfLost(error);
         throw error;
@@ -123,7 +124,7 @@ export class Enqueuer {
 }
 
 /**
- * Stores a group in one round trip, on the assumption that all of its request ids and dedupe keys are new.
+ * Stores a group with a shortcut, on the assumption that all of its request ids and dedupe keys are new.
  * @returns `undefined` if it stored nothing, and `GroupWriter` has to decide
  */
 async function writeIfNew(

@@ -1,8 +1,11 @@
 import type { EntryPageRow, EntryRow, NameKind, StatementName, Statements } from '@holdfast/sql-store';
 import type { NewGroup } from '@holdfast/sql-store/internal';
+import { STILL_OPEN } from '../sql/fragments.js';
 import { inSchema, type Statement } from '../sql/schema.js';
 import { ENQUEUE_COLUMNS } from '../statements/enqueue.js';
+import { type LockValues, lockIfNewText, storeIfNewText } from '../statements/enqueue-in-transaction.js';
 import { ENTRY_COLUMNS } from '../statements/entries.js';
+import { withoutIdProtection } from '../statements/id-protection.js';
 import { type StoreStatements, storeStatements } from '../statements/index.js';
 import { countByQueueText, countText, numbersText, pageText } from '../statements/job-queries.js';
 import { LANE_COLUMNS, SCOPE_COLUMNS, TURNS_COLUMNS } from '../statements/limits.js';
@@ -116,10 +119,12 @@ export class Calls {
   readonly channel: string;
   readonly hasNameIndexes: boolean;
   readonly hasShortcuts: boolean;
+  readonly #hasIdProtection: boolean;
 
   constructor(schema: string, { hasIdProtection = true, hasNameIndexes = true, hasShortcuts = true } = {}) {
     this.hasShortcuts = hasShortcuts;
     this.hasNameIndexes = hasNameIndexes;
+    this.#hasIdProtection = hasIdProtection;
     this.schema = schema;
     this.channel = `holdfast_${schema}`;
     this.statements = storeStatements(schema, hasIdProtection);
@@ -141,8 +146,7 @@ export class Calls {
   of<Name extends StatementName>(name: Name, values: Values<Name>): Call {
     if (isDynamic(name)) {
       const write = DYNAMIC[name] as (values: Values<Name>) => { readonly text: string; readonly values: unknown[] };
-      const written = write(values);
-      return { statement: { text: inSchema(written.text, this.schema) }, values: written.values };
+      return this.#built(write(values));
     }
     const single = name === 'enqueue' && this.hasShortcuts && singleValues((values as Values<'enqueue'>)[0]);
     if (single) return { statement: this.statements.enqueueOne, values: single };
@@ -193,6 +197,29 @@ export class Calls {
     ];
   }
 
+  /** Like `enqueueIfNew`, for one call in an application's transaction. A statement that returns no rows ends it. */
+  *tryEnqueue(group: NewGroup, isReadCommitted: boolean): Generator<Call> {
+    const { jobs, keyNames, requests } = group;
+    // At higher levels, the function would report a concurrent repeat as a unique violation, which nobody retries.
+    const single = (isReadCommitted || requests.length === 0) && this.enqueueOneIfNew(group);
+    if (single) {
+      const statement = { text: `${single.statement.text} where ${STILL_OPEN}` };
+      yield requests.length === 0 ? this.of('enqueue', [jobs]) : { ...single, statement };
+      return;
+    }
+    const requestLock = lockValues(['request', requests.map(({ id }) => id)], this.schema);
+    const keyLocks = lockValues(['key', keyNames], this.schema);
+    if (keyNames.length > 0) yield this.#built(lockIfNewText(group, requestLock, keyLocks));
+    yield this.#built(storeIfNewText(group, requestLock, jobColumns(jobs)));
+  }
+
+  #built({ text, values }: { readonly text: string; readonly values: readonly unknown[] }): Call {
+    return {
+      statement: { text: inSchema(this.#hasIdProtection ? text : withoutIdProtection(text), this.schema) },
+      values,
+    };
+  }
+
   #openLanes(call: Call, [, filter]: Values<'openLanes'>): Call {
     if (filter === undefined || !this.hasNameIndexes) return call;
     return { statement: this.statements.openLanesByName, values: [...call.values, filter.names, filter.groupsMax] };
@@ -227,7 +254,7 @@ function lockName(name: string, schema: string): string {
   return `${schema} ${name}`;
 }
 
-function lockValues([kind, names]: Values<'lockNames'>, schema: string): unknown[] {
+function lockValues([kind, names]: Values<'lockNames'>, schema: string): LockValues {
   return [NAME_KINDS[kind], names.map((name) => lockName(name, schema))];
 }
 

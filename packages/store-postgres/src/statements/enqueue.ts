@@ -1,5 +1,5 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import { NEVER_MS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
+import { NEVER_MS, type NewJobRow, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { DEBOUNCED } from '@holdfast/sql-store/internal';
 import {
   appendLedger,
@@ -22,7 +22,7 @@ import {
 } from '../sql/fragments.js';
 import { nextJobNumberIn, nextNumber } from './id-protection.js';
 
-const COLUMNS = [
+export const COLUMNS = [
   ['queue_id', 'int4'],
   ['name', 'text'],
   ['priority', 'int8'],
@@ -79,15 +79,19 @@ const GIVEN_COLUMNS = COLUMNS.map(([name, type], index) => {
   return `case when cardinality(${array}) = 1 then (${array})[1] else g.${name} end as ${name}`;
 }).join(', ');
 
+const INPUT = `
+    select ord, ${GIVEN_COLUMNS}
+    from unnest(${PARAMETERS}) with ordinality as g(${ENQUEUE_COLUMNS.join(', ')}, ord)`;
+
 /** The input jobs with their computed times. A start time in the past means now. */
-const GIVEN = `given as (
+function given(input = INPUT, condition = STILL_OPEN): string {
+  return `given as (
   select g.*, m.at_ms,
     case when g.starts_at_ms is null then m.at_ms + g.delay_ms else greatest(g.starts_at_ms, m.at_ms) end as requested_at_ms,
     m.at_ms + g.expires_in_ms as expires_at_ms
-  from (
-    select ord, ${GIVEN_COLUMNS}
-    from unnest(${PARAMETERS}) with ordinality as g(${ENQUEUE_COLUMNS.join(', ')}, ord)) g cross join moment m
-  where ${STILL_OPEN})`;
+  from (${input}) g cross join moment m
+  where ${condition})`;
+}
 
 /** The times of the input job `g`, given the time of the first debounced call and whether the job is suspended. */
 function startColumns(sinceMs: string, isSuspended: string): string {
@@ -105,11 +109,13 @@ const NEW_LIVE_COLUMNS = liveColumns('n', {
   group_position: 'null',
 });
 
-const TO_STATE_TABLES = `
+const TO_READY = `
   to_ready as (
     insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms)
     select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms, n.debounced_since_ms
-    from numbered n where n.run_at_ms <= n.at_ms),
+    from numbered n where n.run_at_ms <= n.at_ms)`;
+
+const TO_SCHEDULED = `
   to_scheduled as (
     insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms, debounced_since_ms, suspended_run_at_ms)
     select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms, n.debounced_since_ms, n.suspended_run_at_ms
@@ -125,31 +131,59 @@ const END_WINDOWS = `over as (
 const HELD = `
   held as (
     insert into hf.key_holder (number, queue_id, key, until_ms)
-    select number, queue_id, dedupe_key, coalesce(at_ms + key_for_ms, 0) from numbered n where ${IS_HOLDER}),
+    select number, queue_id, dedupe_key, coalesce(at_ms + key_for_ms, 0) from numbered n where ${IS_HOLDER})`;
+
+const OPENED = `
   opened as (
     insert into hf.key_window (queue_id, key, number, until_ms)
     select queue_id, dedupe_key, case key_until when 'deleted' then number else -number end,
       coalesce(at_ms + key_for_ms, ${UNTIL_DELETED_MS})
     from numbered where key_until is not null
-    on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms),
+    on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms)`;
+
+const TO_CHECK = `
   to_check as (
     insert into hf.key_check (queue_id, key)
-    select queue_id, dedupe_key from numbered where suspended and dedupe_key is not null),
-  ${END_WINDOWS}`;
+    select queue_id, dedupe_key from numbered where suspended and dedupe_key is not null)`;
+
+interface EnqueueVariant {
+  /** Omits the writes that none of these jobs needs. */
+  readonly jobs?: readonly NewJobRow[];
+  /** A query for the jobs, instead of an array for each column. $1 must still be the array of their queue ids. */
+  readonly input?: string;
+  /** Nothing is stored unless this is true. */
+  readonly condition?: string;
+  /** A write that reads the jobs from `drawn`. They are stored only if it returns a row. */
+  readonly firstWrite?: string | undefined;
+  readonly moreWrites?: string;
+}
 
 /** Job numbers and result rows follow the input order. */
-export function enqueueText(keyed: boolean, moreWrites = ''): string {
+export function enqueueText(keyed: boolean, variant: EnqueueVariant = {}): string {
+  const { jobs, input, condition, firstWrite, moreWrites = '' } = variant;
+  const ifAny = (needs: (job: NewJobRow) => unknown, write: string) => (!jobs || jobs.some(needs) ? `${write},` : '');
+  const stateWrites = [
+    ifAny((job) => !job.delay_ms || job.starts_at_ms !== null || job.debounce_ms !== null, TO_READY),
+    ifAny((job) => job.delay_ms || job.starts_at_ms !== null || job.suspended, TO_SCHEDULED),
+  ];
+  const keyWrites = [
+    ifAny((job) => !job.key_until, HELD),
+    ifAny((job) => job.key_until, OPENED),
+    ifAny((job) => job.suspended, TO_CHECK),
+    ifAny((job) => !job.key_until, `\n  ${END_WINDOWS}`),
+  ];
+  const gate = `\nwritten as (${firstWrite}),\nnumbered as (select * from drawn where exists (select from written)),`;
   return `
-with ${MOMENT}, ${GIVEN},
-numbered as materialized (
+with ${MOMENT}, ${given(input, condition)},
+${firstWrite ? 'drawn' : 'numbered'} as materialized (
   select ${nextJobNumberIn('$1::int4[]')} as number, g.*, ${startColumns('g.at_ms', 'g.suspended')}
-  from (select * from given order by ord) g),
+  from (select * from given order by ord) g),${firstWrite ? gate : ''}
 stored as (
   insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms, cloned_from)
   select number, ${JOB_COLUMNS}, at_ms, ${CLONED_FROM} from numbered),
-${TO_STATE_TABLES},
-${keyed ? `${HELD},` : ''}${moreWrites}
-${wakeGroups('numbered')},
+${stateWrites.join('')}
+${keyed ? keyWrites.join('') : ''}${moreWrites}
+${ifAny((job) => job.group_key !== null, wakeGroups('numbered'))}
 ${appendLedger('numbered', {
   total_enqueued: 'count(*)',
   ready: 'count(*) filter (where x.run_at_ms <= x.at_ms)',
@@ -218,7 +252,7 @@ const TO_REPLACE = `number = ${REPLACED} and keyed and queue_id = (select queue_
  * lost its dedupe key, as it does in a transfer or a redrive.
  */
 export const REPLACE = `
-with ${MOMENT}, ${GIVEN},
+with ${MOMENT}, ${given()},
 from_ready as (delete from hf.ready x where ${TO_REPLACE} and ${isSameVersion('ready')} returning *),
 from_scheduled as (delete from hf.scheduled x where ${TO_REPLACE} and ${isSameVersion('scheduled')} returning *),
 gone as (
@@ -232,7 +266,7 @@ stored as (
   update hf.job j set (${JOB_COLUMNS}, enqueued_at_ms, cloned_from) =
     (select ${JOB_COLUMNS}, at_ms, ${CLONED_FROM} from numbered)
   where ${isJobAmong('numbered')}),
-${TO_STATE_TABLES},
+${TO_READY},${TO_SCHEDULED},
 holds as (
   update hf.key_holder set until_ms = (select coalesce(at_ms + key_for_ms, 0) from numbered) where ${isAmong('numbered')}),
 ${END_WINDOWS},

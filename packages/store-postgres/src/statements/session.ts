@@ -36,7 +36,7 @@ const MARKS = "coalesce(current_setting('holdfast.calls', true), '')";
  * to a savepoint.
  */
 export const TRANSACTION = `
-select pg_current_xact_id()::text as id,
+select pg_current_xact_id()::text as id, current_setting('transaction_isolation') as level,
   left(set_config('holdfast.calls', left(gen_random_uuid()::text, 9) || ${MARKS}, true), 9) as mark`;
 
 export function isMarked(parameter: number): string {

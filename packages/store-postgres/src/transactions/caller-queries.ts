@@ -1,6 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
-import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
-import { callerRows } from '@holdfast/sql-store/internal';
+import type { EnqueuedRow, Queries, StatementName, Statements } from '@holdfast/sql-store';
+import { callerRows, type NewGroup } from '@holdfast/sql-store/internal';
 import type { Calls } from '../execution/calls.js';
 import { boundValues } from '../sql/bound-values.js';
 import { STILL_OPEN } from '../sql/fragments.js';
@@ -22,6 +22,8 @@ export interface PostgresTransaction {
 interface Begun {
   /** The id of the outermost transaction. */
   readonly id: string;
+  /** The isolation level, which cannot change after a transaction's first query. */
+  readonly level: string;
   readonly mark: string;
 }
 
@@ -32,7 +34,6 @@ interface StoredJob {
   readonly at_ms?: number;
 }
 
-const ISOLATION = "select current_setting('transaction_isolation') as level";
 const NOT_OPEN = 'The transaction had not begun, or it ended while this call was running. Nothing was stored.';
 const HALF_COMMITTED =
   'The transaction was committed while this call was running, so the call may be partly stored. Await the call before you commit.';
@@ -41,6 +42,11 @@ const SAVEPOINT_ROLLED_BACK =
 
 const STORING: ReadonlySet<StatementName> = new Set(['enqueue', 'enqueueKeyed', 'replace']);
 const STORED_COLUMNS = ['queue_id', 'number', 'at_ms'] as const;
+
+/** PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
+function isReadCommitted(level: string): boolean {
+  return level.startsWith('read ');
+}
 
 /** Runs one store call in the application's transaction, which can end between any two statements: see `STILL_OPEN`. */
 export class CallerQueries implements Queries {
@@ -66,6 +72,19 @@ export class CallerQueries implements Queries {
     if (STORING.has(name) && rows.length > 0) this.#stored.push(rows[0] as StoredJob);
     if (name === 'reserveEntry') this.#hasReservedEntry = rows.length > 0;
     return (call.read === undefined ? rows : call.read(rows)) as Statements[Name]['row'][];
+  }
+
+  /** It returns no rows for a call that must be rejected, because the general statements find the reason. */
+  async tryEnqueue(group: NewGroup): Promise<readonly EnqueuedRow[]> {
+    const { level, mark } = await this.begun;
+    if (group.keyNames.length > 0 && !isReadCommitted(level)) return [];
+    let rows: object[] = [];
+    for (const { statement, values, read } of this.#calls.tryEnqueue(group, isReadCommitted(level))) {
+      const text = statement.text.split(STILL_OPEN).join(isMarked(values.length + 1));
+      rows = await this.#rows(text, [...boundValues(values), mark]).then(read);
+      if (rows.length === 0) break;
+    }
+    return rows as EnqueuedRow[];
   }
 
   async #rows<Row = object>(text: string, values: readonly unknown[]): Promise<Row[]> {
@@ -118,9 +137,9 @@ export class CallerQueries implements Queries {
 
   /** Above READ COMMITTED the transaction would miss keys taken since it began, and could store a duplicate. */
   async #checkIsolation(): Promise<void> {
-    const [row] = await this.#rows<{ level: string }>(ISOLATION, []);
-    if (row === undefined || row.level.startsWith('read ')) return;
-    const problem = `The transaction's isolation level is ${row.level}, so it cannot see dedupe keys that were taken after it began.`;
+    const { level } = await this.begun;
+    if (isReadCommitted(level)) return;
+    const problem = `The transaction's isolation level is ${level}, so it cannot see dedupe keys that were taken after it began.`;
     throw new StoreFailedError('rejected', `${problem} Use READ COMMITTED.`);
   }
 }

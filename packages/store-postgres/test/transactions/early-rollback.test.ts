@@ -48,7 +48,10 @@ for (const [where, ending, firstCut] of [
     const more = [keyed('waiting'), keyed('done'), { ...JOB, delayMs: 60_000 }];
     const calls = [
       (transaction: PostgresTransaction) => store.enqueue(more, { transaction, requestId: 'order' }),
-      (transaction: PostgresTransaction) => store.enqueue([JOB], { transaction }),
+      ...[JOB, ...more.slice(1)].flatMap((job) => [
+        (transaction: PostgresTransaction) => store.enqueue([job], { transaction }),
+        (transaction: PostgresTransaction) => store.enqueue([job], { transaction, requestId: 'order' }),
+      ]),
       (transaction: PostgresTransaction) => store.ack(jobs.slice(0, 1), { transaction }),
       (transaction: PostgresTransaction) => store.commit({ writes: WRITES }, { transaction }),
     ];
@@ -67,6 +70,21 @@ for (const [where, ending, firstCut] of [
     }
   });
 }
+
+it('a call that was rolled back takes no lock in the next transaction', async (harness, client) => {
+  const store = await harness.open();
+  await store.enqueue([JOB]);
+  await client.query('begin');
+  for (const job of [JOB, { ...JOB, delayMs: 60_000 }, keyed('a')]) {
+    let sent = 0;
+    const transaction = endedBefore(client, 'rollback and chain', () => sent++ === 1);
+    await expect(store.enqueue([job], { transaction, requestId: 'order' })).rejects.toMatchObject(REJECTED);
+    const { rows } = await client.query(
+      "select 1 from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()",
+    );
+    expect(rows).toEqual([]);
+  }
+});
 
 it('calls still pending after a failed Promise.all store nothing in the next transaction', async (harness, client) => {
   const store = await harness.open();
@@ -106,9 +124,10 @@ it('a call interrupted by a commit can be retried with its request id', async (h
   expect(await store.claim(CLAIM)).toHaveLength(2);
 });
 
-for (const [what, job] of [
-  ['new job', { ...JOB, payload: '"new"' }],
-  ['replacement', { ...keyed('waiting'), payload: '"new"' }],
+// Both calls have a dedupe key that is in use, so they store their job and their request id in separate statements.
+for (const [what, job, others] of [
+  ['new job', { ...JOB, payload: '"new"' }, [{ ...JOB, dedupe: { key: 'waiting' } }]],
+  ['replacement', { ...keyed('waiting'), payload: '"new"' }, []],
 ] as const) {
   for (const [how, ending, outcome] of [
     ['just before the commit', 'rollback to nested; commit', 'unknown'],
@@ -124,9 +143,11 @@ for (const [what, job] of [
         if (/insert into \S+ready|enqueue_one/.test(text)) await client.query('savepoint beside');
         return cut.run(text, values);
       };
-      const result = await store.enqueue([job], { requestId, transaction: { run } }).catch((error: unknown) => error);
+      const result = await store
+        .enqueue([job, ...others], { requestId, transaction: { run } })
+        .catch((error: unknown) => error);
       await client.query('commit');
-      await store.enqueue([job], { requestId });
+      await store.enqueue([job, ...others], { requestId });
       expect((await store.claim(CLAIM)).filter(({ payload }) => payload === job.payload)).toHaveLength(1);
       expect(result).toMatchObject({ code: 'STORE_FAILED', outcome });
     });

@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import type { Enqueued } from '@holdfast/contract';
 import {
   exerciseLibraryCommits,
   exerciseTransactions,
@@ -23,7 +24,7 @@ import {
 import pg from 'pg';
 import postgres from 'postgres';
 import { DataSource } from 'typeorm';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import {
   drizzleTransaction,
   knexTransaction,
@@ -157,6 +158,38 @@ const libraryTest = reusedSchemaTests({ pollMs: 60_000 });
 
 exerciseTransactions(libraryTest, suite);
 exerciseLibraryCommits(libraryTest, suite);
+
+for (const [name, library] of Object.entries(libraries)) {
+  libraryTest(`${name}: stores the same jobs and requests as a call outside a transaction`, async (harness) => {
+    const store = await harness.open();
+    const { run, end } = await library(harness.url);
+    onTestFinished(async () => void (await end()));
+    const text = '"é\\ \0 ?$1 hf.job';
+    const job = { ...JOB, payload: text, headers: { text }, priority: 3, group: 'A', cost: 2, maxAttempts: null };
+    const variants = [
+      {},
+      { delayMs: 60_000, expiresInMs: 120_000, timeoutMs: 5 },
+      { runAtMs: 1 },
+      { runAtMs: Date.now() + 60_000, payload: Uint8Array.of(0, 92, 255) },
+      { delayMs: 60_000, dedupe: { key: new Date(0).toISOString(), onConflict: 'debounce' } },
+      { dedupe: { key: '{"a": 1}', until: 'deleted' } },
+    ] as const;
+    const stored = async (id: string) =>
+      Object.entries((await store.job(id))!).filter(([field]) => !/^id$|^queue$|AtMs$/.test(field));
+    for (const [index, variant] of variants.entries()) {
+      // A library must not convert text that looks like a date.
+      const [jobs, requestId] = [[{ ...job, ...variant }], new Date(index).toISOString()];
+      const [outside] = await store.enqueue([{ ...jobs[0]!, queue: 'outside' }]);
+      let results: Enqueued[] = [];
+      await run(async (transaction) => {
+        results = await store.enqueue(jobs, { transaction, requestId });
+      });
+      expect(results).toEqual([{ ...outside, id: expect.any(String) }]);
+      expect(await store.enqueue(jobs, { requestId })).toEqual(results);
+      expect(await stored(results[0]!.id)).toEqual(await stored(outside!.id));
+    }
+  });
+}
 
 it.for([true, false])(
   'does not deadlock when transactions exhaust the pool (session: %s)',

@@ -94,7 +94,9 @@ export async function makeEveryCall<Transaction>(
     { writes: [{ namespace: NAMESPACE, key: randomUUID(), value: '', ifVersion: null }] },
     { transaction },
   );
+  await store.enqueue([job], { transaction });
   await store.enqueue([job], { transaction, requestId: randomUUID() });
+  await store.enqueue([{ ...job, dedupe: { key: randomUUID() } }], { transaction, requestId: randomUUID() });
   await commit();
   await store.sweepNow();
   await store.ack(await claim(store, 'mail', 20));
