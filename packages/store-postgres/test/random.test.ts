@@ -1,15 +1,33 @@
+import { storeView } from '@holdfast/contract/internal';
 import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures, sqlStorage } from '@holdfast/store-tests/random';
-import { reusedSchemaTests } from './harness/test-database.js';
+import type { PostgresStore } from '../src/index.js';
+import { type PostgresHarness, reusedSchemaTests } from './harness/test-database.js';
 import { useVirtualTime } from './harness/virtual-time.js';
 
 const databaseTest = reusedSchemaTests();
+
+/** Of every three enqueues, the wrapped stores run two in a transaction, and give one of those a request id. */
+function withTransactions(harness: PostgresHarness) {
+  let calls = 0;
+  return (store: PostgresStore) =>
+    storeView(store, {
+      async enqueue(jobs, options) {
+        const call = ++calls;
+        if (call % 3 === 0) return store.enqueue(jobs, options);
+        const { transaction, commit } = await harness.begin();
+        const request = call % 3 === 1 && { requestId: `transaction ${call}` };
+        return store.enqueue(jobs, { ...request, ...options, transaction }).finally(commit);
+      },
+    });
+}
 
 for (const seed of randomSeeds(2)) {
   databaseTest(
     `all features work together (HOLDFAST_SEED=${seed})`,
     (harness) =>
       runAllFeatures(async ({ clock, retention }) => {
-        const open = () => harness.open({ retention, session: false, sweepMs: 60_000, pollMs: 60_000 });
+        const wrap = withTransactions(harness);
+        const open = () => harness.open({ retention, session: false, sweepMs: 60_000, pollMs: 60_000 }).then(wrap);
         return sqlStorage(open, await useVirtualTime(harness, clock.now()));
       }, seed),
     RANDOM_RUN_TIMEOUT_MS,
