@@ -1,5 +1,6 @@
 import type { CompletedLease } from '@holdfast/sql-store';
 import { expect, it } from 'vitest';
+import { textArray } from '../sql/text-array.js';
 import { Calls } from './calls.js';
 
 const RESULT = { result_text: null, result_bytes: null, result_size: 0 };
@@ -36,6 +37,11 @@ it('sends result columns only if a job has a result, even an empty one', () => {
       [0, 0, 0],
     ]);
   }
+});
+
+it("sends results in binary on the store's own connections", () => {
+  const leases = [{ ...LEASES[0]!, result_text: '"a"', result_size: 3 }, LEASES[1]!];
+  expect(new Calls('holdfast').onOwnPool('ack', [leases]).values[2]).toEqual(textArray(['"a"', null]));
 });
 
 it('reads the jobs that exceed retention from a single row', () => {

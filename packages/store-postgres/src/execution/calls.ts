@@ -2,6 +2,8 @@ import type { EntryPageRow, EntryRow, NameKind, StatementName, Statements } from
 import type { NewGroup } from '@holdfast/sql-store/internal';
 import { STILL_OPEN } from '../sql/fragments.js';
 import { inSchema, type Statement } from '../sql/schema.js';
+import { escapeText } from '../sql/stored-text.js';
+import { textArray } from '../sql/text-array.js';
 import { ENQUEUE_COLUMNS } from '../statements/enqueue.js';
 import { type LockValues, lockIfNewText, storeIfNewText } from '../statements/enqueue-in-transaction.js';
 import { ENTRY_COLUMNS } from '../statements/entries.js';
@@ -95,6 +97,16 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     overdueLeases: () => [],
   };
 
+const PAYLOAD_INDEX = ENQUEUE_COLUMNS.indexOf('payload_text');
+
+/** The index of the parameter that holds a statement's text payloads or results. */
+const LARGE_TEXTS: { readonly [Name in StatementName]?: number } = {
+  enqueue: PAYLOAD_INDEX,
+  enqueueKeyed: PAYLOAD_INDEX,
+  replace: PAYLOAD_INDEX,
+  ack: [...LEASE, ...RESULT].indexOf('result_text'),
+};
+
 /** The statements whose SQL is built from their arguments. */
 const DYNAMIC = {
   page: ([scope, below, limit, withPayload, withBytes, withRelations, payloadBytesMax]: Values<'page'>) =>
@@ -131,14 +143,14 @@ export class Calls {
   }
 
   /**
-   * Like `of`, with the fast bulk enqueue. That needs the store's own connections, because not every library passes
-   * scalar numbers and booleans correctly.
+   * Like `of`, with the fast bulk enqueue and binary arrays. Those need the store's own connections, because not every
+   * library passes scalar numbers, booleans and binary parameters correctly.
    */
   onOwnPool<Name extends StatementName>(name: Name, values: Values<Name>): Call {
-    if (name !== 'enqueue') return this.of(name, values);
+    if (name !== 'enqueue') return withBinaryTexts(this.of(name, values), LARGE_TEXTS[name]);
     const [jobs] = values as Values<'enqueue'>;
     const uniform = jobs.length === 1 && this.hasShortcuts ? undefined : uniformValues(jobs);
-    if (uniform === undefined) return this.of(name, values);
+    if (uniform === undefined) return withBinaryTexts(this.of(name, values), LARGE_TEXTS[name]);
     const read = (rows: readonly object[]) => uniformRows(rows[0] as Parameters<typeof uniformRows>[0], jobs);
     return { statement: this.statements.enqueueUniform, values: uniform, read };
   }
@@ -193,7 +205,7 @@ export class Calls {
     ];
     return [
       { statement: this.statements.tryLockAll, values: locks },
-      { statement: this.statements.enqueueIfNew, values },
+      withBinaryTexts({ statement: this.statements.enqueueIfNew, values }, PAYLOAD_INDEX),
     ];
   }
 
@@ -247,6 +259,17 @@ export class Calls {
       read: (rows) => liveOf(leases, rows as AckRow[]),
     };
   }
+}
+
+/**
+ * Encodes the `text[]` at `index` in binary, because the server parses an array literal character by character. Some
+ * variants of a statement have no such array.
+ */
+function withBinaryTexts(call: Call, index: number | undefined): Call {
+  const texts = index === undefined ? undefined : call.values[index];
+  if (!Array.isArray(texts)) return call;
+  const binary = textArray(texts.map((text: string | null) => (text === null ? null : escapeText(text))));
+  return { ...call, values: call.values.map((value) => (value === texts ? binary : value)) };
 }
 
 /** The schema keeps the locks of different stores in one database apart. */

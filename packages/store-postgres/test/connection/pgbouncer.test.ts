@@ -142,6 +142,38 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
   }
 });
 
+it('keeps payloads and results intact through PgBouncer in transaction mode', async (context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const bouncer = await startBouncer(new URL(database.url));
+  if (bouncer === undefined) return context.skip(NO_BOUNCER);
+  const harness = new PostgresHarness(database.url, { connectionString: bouncer.url, session: false });
+  const client = new pg.Client({ connectionString: bouncer.url });
+  try {
+    const store = await harness.open();
+    const payloads = ['{"é😀\\"}'.repeat(20_000), Uint8Array.of(0, 255), 'NULL', '\0\u0001', ''];
+    const jobs = payloads.map((payload) => ({ ...JOB, payload }));
+    const keyed = jobs.map((job, index) => ({ ...job, dedupe: { key: `${index}`, onConflict: 'replace' as const } }));
+    const expectIntact = async () => {
+      const claimed = await store.claim({ queues: [JOB.queue], limit: 10, leaseMs: 60_000, worker: 'one' });
+      await store.ack(claimed.map(({ id, token, payload }) => ({ id, token, result: payload })));
+      const stored = await Promise.all(claimed.map(({ id }) => store.job(id)));
+      expect(stored).toMatchObject(payloads.map((payload) => ({ payload, result: payload })));
+    };
+    await store.enqueue(jobs).then(expectIntact);
+    await store.enqueue(jobs, { requestId: 'outside' }).then(expectIntact);
+    await store.enqueue([{ ...keyed[0]!, payload: 'replaced' }]);
+    await store.enqueue(keyed).then(expectIntact);
+    await client.connect();
+    await client.query('begin');
+    await store.enqueue(keyed, { requestId: 'inside', transaction: pgTransaction(client) });
+    await client.query('commit').then(expectIntact);
+  } finally {
+    await client.end().catch(() => {});
+    await harness.close();
+    await bouncer.end();
+  }
+});
+
 it('enforces limits through PgBouncer in transaction mode', { timeout: 60_000 }, async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url));
