@@ -44,7 +44,8 @@ const text = fc.oneof(
 );
 const date = fc.oneof(
   fc.date({ noInvalidDate: true }),
-  fc.date({ min: new Date('0900-01-01'), max: new Date('+010100-01-01'), noInvalidDate: true }),
+  fc.date({ min: new Date('1000-01-01'), max: new Date('9999-12-31'), noInvalidDate: true }),
+  fc.constantFrom('0999-12-31', '1000-01-01', '9999-12-31', '+010000-01-01').map((day) => new Date(day)),
 );
 const accepted = fc.oneof(
   text,
@@ -107,16 +108,21 @@ it(`writes, rejects and reads payloads as the latest release does (seed ${seed})
     await expectSame(({ defaultCodec }) => defaultCodec.encode(value, 'payload'));
     await expectSame(({ defaultCodec }) => defaultCodec.decode(defaultCodec.encode(value, 'payload')));
   });
-  await fc.assert(property, { seed, numRuns: 500 });
+  await fc.assert(property, { seed, numRuns: 1000 });
 });
 
 it(`gives up on an oversized payload at the same byte (seed ${seed})`, async () => {
   const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(seed) });
-  const property = fc.asyncProperty(payload, fc.nat(80), (value, bytesLeft) => {
-    const padded = [1n, 'x'.repeat(2 * 1024 * 1024 - bytesLeft), value];
-    return expectSame(({ Queue }) => new Queue('reports', { store }).enqueue('build', padded));
+  const property = fc.asyncProperty(fc.array(payload, { minLength: 3 }), async (values) => {
+    const enqueue = ({ Queue }: typeof current, bytesLeft: number) =>
+      new Queue('reports', { store }).enqueue('build', [1n, 'x'.repeat(2 * 1024 * 1024 - bytesLeft), values]);
+    let tooFew = 0;
+    for (let step = 2 ** 12; step >= 1; step /= 2) {
+      if ((await enqueue(released, tooFew + step).catch(String)).includes('received more than')) tooFew += step;
+    }
+    for (const bytesLeft of [tooFew, tooFew + 1]) await expectSame((core) => enqueue(core, bytesLeft));
   });
-  await fc.assert(property, { seed, numRuns: 50 });
+  await fc.assert(property, { seed, numRuns: 15, endOnFailure: true });
 });
 
 it(`reads the JSON of other writers, and damaged JSON, in the same way (seed ${seed})`, async () => {

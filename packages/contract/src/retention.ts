@@ -25,7 +25,7 @@ export interface RequestIdBounds {
   /** How long an id is remembered, in wall-clock time. Default: 24 hours. */
   readonly ageMs: number;
   /**
-   * The maximum number of ids, about 50 bytes of memory each on the log store. Beyond it the oldest are dropped before
+   * The maximum number of ids, up to 80 bytes of memory each on the log store. Beyond it the oldest are dropped before
    * `ageMs`, with a warning. The SQL stores ignore it. Default: 5,000,000.
    */
   readonly count: number;
