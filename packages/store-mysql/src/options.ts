@@ -146,7 +146,9 @@ function driverPool(
   { connectTimeoutMs, callTimeoutMs }: TimeLimits,
 ) {
   const own = { connectionLimit, charset: 'utf8mb4_unicode_ci', enableKeepAlive: true };
-  const pool = mysql.createPool({ connectTimeout: connectTimeoutMs, multipleStatements: true, ...config, ...own });
+  // With `trace`, the driver captures a stack for every query in case it fails. The store's errors have their own.
+  const defaults = { connectTimeout: connectTimeoutMs, multipleStatements: true, trace: false };
+  const pool = mysql.createPool({ ...defaults, ...config, ...own });
   const sockets = new PoolSockets();
   const unconfigured = new WeakSet<object>();
   pool.pool.on('connection', (connection) => {

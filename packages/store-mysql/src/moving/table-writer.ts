@@ -39,7 +39,7 @@ const INSERTS: Partial<Record<TableName, (db: StatementContext, rows: Rows) => P
     ),
 };
 
-function placed(row: TableRow): NewRow {
+function placed(row: TableRow): TableRow {
   const group_position = row.group_position ?? (row.group_key === null ? null : (row.number ?? null));
   return { ...row, group_position, changed_in: 0 };
 }

@@ -1,5 +1,5 @@
 import { StoreFailedError } from '@holdfast/contract';
-import { type SqlText, type SqlValue, sizeOf, sql, SqlText as Text } from './sql-text.js';
+import { joined, type SqlText, type SqlValue, sizeOf, sql, SqlText as Text } from './sql-text.js';
 import { execute, insert, LAST_INSERTED, type StatementContext, unlessRolledBack } from './statement-context.js';
 
 /** The limits of one INSERT. They stay far below `max_allowed_packet`, even if every byte is escaped. */
@@ -8,7 +8,7 @@ const BYTES_MAX = 1024 * 1024;
 const INTERLEAVED_INSERT =
   'Another insert ran in the transaction between the statements of this call. Roll back, and await each operation before starting the next.';
 
-export type NewRow = Readonly<Record<string, SqlValue>>;
+export type NewRow = Readonly<Record<string, SqlValue | SqlText>>;
 
 /**
  * Inserts rows in order. All rows must have the columns of the first, and at least one value that is not null.
@@ -84,10 +84,13 @@ export function updating(columns: readonly string[]): string {
  */
 function insertion(db: StatementContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
   const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => (row[column] ?? null) !== null));
-  const [first = null, ...others] = rows.flatMap((row) => columns.map((column) => row[column] ?? null));
-  const restOfRow = `${', ?'.repeat(columns.length - 1)})`;
-  const rest = new Text(restOfRow + `, (?${restOfRow}`.repeat(rows.length - 1) + suffix, others);
-  return sql`insert into ${new Text(`${table} (${columns.join(', ')})`)} values (${unlessRolledBack(db, first)}${rest}`;
+  const tuples = rows.map((row, index) => {
+    const values = columns.map((column) => row[column] ?? null);
+    if (index === 0) values[0] = unlessRolledBack(db, values[0] ?? null);
+    return joined(values, ', ');
+  });
+  const target = new Text(`${table} (${columns.join(', ')})`);
+  return sql`insert into ${target} values (${joined(tuples, '), (')})${new Text(suffix)}`;
 }
 
 function* slicesOf(rows: readonly NewRow[]): Generator<NewRow[]> {

@@ -31,10 +31,13 @@ export class LedgerEntry {
   /** Appends one ledger row per queue, and one wake-up per group. */
   async write(db: StatementContext, { atMs }: Pick<Moment, 'atMs'>): Promise<void> {
     const step = Math.floor(atMs / THROUGHPUT_STEP_MS);
-    const rows = [...this.#queues].map(([queue_id, counts]) => ({
+    const queues = [...this.#queues];
+    // A call changes few of the counters, and the columns of the others default to 0.
+    const changed = COUNTS.filter((count) => queues.some(([, counts]) => counts.has(count)));
+    const rows = queues.map(([queue_id, counts]) => ({
       queue_id,
       step,
-      ...Object.fromEntries(COUNTS.map((count) => [count, counts.get(count) ?? 0])),
+      ...Object.fromEntries(changed.map((count) => [count, counts.get(count) ?? 0])),
     }));
     await insertRows(db, 'hf.ledger', rows);
     await wakeGroups(db, this.#grouped);

@@ -17,19 +17,15 @@ export function sql(
   parts: TemplateStringsArray,
   ...holes: readonly (SqlValue | SqlText | readonly SqlValue[])[]
 ): SqlText {
-  const fragments = holes.map(fragmentOf);
-  const text = parts.map((part, index) => part + (fragments[index]?.text ?? '')).join('');
-  return new SqlText(
-    text,
-    fragments.flatMap(({ values }) => values),
-  );
+  const values: SqlValue[] = [];
+  const text = parts.reduce((before, part, index) => before + bind(holes[index - 1]!, values) + part);
+  return new SqlText(text, values);
 }
 
-export function joined(fragments: readonly SqlText[], between: string): SqlText {
-  return new SqlText(
-    fragments.map(({ text }) => text).join(between),
-    fragments.flatMap(({ values }) => values),
-  );
+/** Like `sql`, it binds the items that are values and inlines those that are fragments. */
+export function joined(items: readonly (SqlValue | SqlText)[], between: string): SqlText {
+  const values: SqlValue[] = [];
+  return new SqlText(items.map((item) => bind(item, values)).join(between), values);
 }
 
 /** A `limit` clause, inlined because not every server accepts a bound limit. The value must be an integer. */
@@ -42,12 +38,18 @@ export function bytesOf({ text, values }: SqlText): number {
   return values.reduce<number>((sum, value) => sum + sizeOf(value), text.length);
 }
 
-export function sizeOf(value: SqlValue): number {
+export function sizeOf(value: SqlValue | SqlText): number {
+  if (value instanceof SqlText) return bytesOf(value);
   return typeof value === 'string' || value instanceof Uint8Array ? value.length : 8;
 }
 
-function fragmentOf(hole: SqlValue | SqlText | readonly SqlValue[]): SqlText {
-  if (hole instanceof SqlText) return hole;
-  if (Array.isArray(hole)) return new SqlText(hole.map(() => '?').join(', '), hole);
-  return new SqlText('?', [hole as SqlValue]);
+/** Appends the values of `hole` to `values` and returns its text. Collecting them with `flatMap` is much slower. */
+function bind(hole: SqlValue | SqlText | readonly SqlValue[], values: SqlValue[]): string {
+  if (Array.isArray(hole)) return hole.map((value) => bind(value, values)).join(', ');
+  if (hole instanceof SqlText) {
+    for (const value of hole.values) values.push(value);
+    return hole.text;
+  }
+  values.push(hole as SqlValue);
+  return '?';
 }
