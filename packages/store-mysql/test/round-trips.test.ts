@@ -4,9 +4,12 @@ import {
   exerciseMonitoringCost,
   exerciseOtherNames,
 } from '@holdfast/store-tests/suites';
-import { expect, vi } from 'vitest';
+import mysql from 'mysql2/promise';
+import { expect, onTestFinished, vi } from 'vitest';
 import { migrateMysqlStore } from '../src/index.js';
-import { databaseTests, findTestDatabase } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
 const databaseTest = databaseTests();
 
@@ -15,7 +18,7 @@ exerciseMonitoringCost(databaseTest, 3306);
 exerciseAging(databaseTest, 3306);
 
 databaseTest('enqueues and claims take few round trips', async (harness) => {
-  const onMariaDb = {
+  expect(await countRoundTrips(harness, 3306)).toEqual({
     enqueue: 3,
     requestId: 4,
     dedupeKey: 4,
@@ -25,11 +28,48 @@ databaseTest('enqueues and claims take few round trips', async (harness) => {
     rate: 4,
     groups: 5,
     ordered: 5,
-  };
-  // MySQL has no timeout for idle transactions, so the store restores the session's timeouts after each commit.
-  const extra = (await findTestDatabase())?.kind === 'MySQL' ? 1 : 0;
-  const expected = Object.entries(onMariaDb).map(([call, trips]) => [call, trips + extra]);
-  expect(await countRoundTrips(harness, 3306)).toEqual(Object.fromEntries(expected));
+  });
+});
+
+databaseTest("an enqueue in the application's transaction takes six round trips", async (harness) => {
+  const store = await harness.open();
+  await store.sweepNow();
+  const run = vi.fn((await harness.begin()).transaction.run);
+  await store.enqueue([JOB], { transaction: { run } });
+  expect(run).toHaveBeenCalledTimes(6);
+});
+
+for (const multipleStatements of [true, false]) {
+  databaseTest(`a pool with multipleStatements: ${multipleStatements} keeps its timeouts`, async (harness) => {
+    const pool = mysql.createPool({ uri: harness.url, connectionLimit: 1, multipleStatements });
+    onTestFinished(() => pool.end());
+    await pool.query('set session wait_timeout = 101, net_read_timeout = 102, net_write_timeout = 103');
+    const timeouts = async () =>
+      (await pool.query('select @@wait_timeout, @@net_read_timeout, @@net_write_timeout'))[0];
+    const before = await timeouts();
+    const store = await harness.open({ pool, session: false });
+    await store.enqueue([JOB]);
+    expect(await timeouts()).toEqual(before);
+    await harness.control("alter table hf.ready add constraint no_bad check (name <> 'bad')");
+    const failure = await store.enqueue([{ ...JOB, name: 'bad' }]).catch((error: unknown) => error);
+    await harness.control('alter table hf.ready drop constraint no_bad');
+    expect(failure).toMatchObject({ outcome: 'rejected' });
+    expect(await timeouts()).toEqual(before);
+  });
+}
+
+databaseTest('a job that is sent with its commit has its own number in its state row', async (harness) => {
+  const store = await harness.open();
+  // The job numbers must differ from the ids that the other tables generate.
+  await harness.control('alter table hf.job auto_increment = 1000000');
+  // The last job is too large to share a message with its state row.
+  for (const more of [{}, { delayMs: 60_000 }, { payload: 'x'.repeat(600_000) }]) {
+    await store.enqueue([{ ...JOB, group: 'tenant', ...more }]);
+  }
+  const states = ['ready', 'scheduled'].map((table) => `select number, group_position from hf.${table}`);
+  const expected = await harness.control('select number, number as group_position from hf.job order by number');
+  expect(expected).toHaveLength(3);
+  expect(await harness.control(`${states.join(' union all ')} order by number`)).toEqual(expected);
 });
 
 databaseTest('a deferred write that fails rejects its call, with or without multiple statements', async (harness) => {

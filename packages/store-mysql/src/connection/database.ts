@@ -75,6 +75,13 @@ const BEGIN: Readonly<Record<Scope, readonly string[]>> = {
   readUncommitted: ['set transaction isolation level read uncommitted', 'start transaction'],
 };
 
+const COMMIT = sql`commit`;
+/**
+ * The pipeline cannot split this into two messages, so the transaction is never idle with the session's long timeouts.
+ * The commit is last, because an error after it would hide that it has succeeded.
+ */
+const RESTORE_AND_COMMIT = new SqlText(`${RESTORE_TIMEOUTS};\ncommit`);
+
 /** Runs the store's operations on a pool, with timeouts, deadlock retries and error classification. */
 export class Database implements SqlDatabase {
   readonly location: string;
@@ -213,9 +220,10 @@ export class Database implements SqlDatabase {
     if ((isOwnPool && isMariaDb) || scope === 'snapshot') return this.#inTransaction(checkout, begin, work);
     // If this fails, the connection is lost. That must not change the outcome of the transaction.
     const restore = () => this.#send(checkout.connection, RESTORE_TIMEOUTS).catch(ignore);
+    const commit = canBatch(checkout.connection) ? RESTORE_AND_COMMIT : COMMIT;
     try {
-      const result = await this.#inTransaction(checkout, [lowerTimeouts(this.#idleMs), ...begin], work);
-      await restore();
+      const result = await this.#inTransaction(checkout, [lowerTimeouts(this.#idleMs), ...begin], work, commit);
+      if (commit === COMMIT) await restore();
       return result;
     } catch (error) {
       if (!isLost(error)) await restore();
@@ -227,10 +235,11 @@ export class Database implements SqlDatabase {
     { connection, progress }: Checkout,
     begin: readonly string[],
     work: Work<Result>,
+    commit = COMMIT,
   ): Promise<Result> {
     const driver: PipelineDriver<SqlText> = {
       begin: begin.map((text) => new SqlText(text)),
-      commit: sql`commit`,
+      commit,
       bytesOf: canBatch(connection) ? bytesOf : () => Number.POSITIVE_INFINITY,
       send: (queries) => this.#sendAll(connection, queries),
       // The driver does not report which statement failed, and an error of the commit itself proves nothing.
