@@ -19,7 +19,7 @@ exerciseAging(databaseTest, 3306);
 
 databaseTest('enqueues and claims take few round trips', async (harness) => {
   expect(await countRoundTrips(harness, 3306)).toEqual({
-    enqueue: 3,
+    enqueue: 2,
     requestId: 4,
     dedupeKey: 4,
     duplicate: 2,

@@ -163,15 +163,19 @@ export function entryColumns({ atMs, changedIn }: Change) {
   return { updated_at_ms: atMs, changed_in: changedIn };
 }
 
-/** Inserts each job into `ready` or `scheduled`, as `isReady` decides. */
+/**
+ * Inserts each job into `ready` or `scheduled`, as `isReady` decides.
+ * @param overrides columns that replace those of every row
+ */
 export async function insertWaiting(
   db: StatementContext,
   rows: readonly WaitingRow[],
   isReady: (row: WaitingRow) => boolean,
+  overrides?: NewRow,
 ): Promise<void> {
   const rowOf = (row: WaitingRow): NewRow => {
     const { updated_at_ms, expires_at_ms, debounced_since_ms = null } = row;
-    return { ...liveColumns(row), updated_at_ms, expires_at_ms, debounced_since_ms };
+    return Object.assign(liveColumns(row), { updated_at_ms, expires_at_ms, debounced_since_ms }, overrides);
   };
   const scheduledOf = (row: WaitingRow) => ({ ...rowOf(row), suspended_run_at_ms: row.suspended_run_at_ms ?? null });
   await insertRows(db, 'hf.ready', rows.filter(isReady).map(rowOf));

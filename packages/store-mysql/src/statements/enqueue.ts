@@ -43,23 +43,48 @@ export const enqueueKeyed: Statement<'enqueueKeyed'> = {
 
 async function enqueueJobs(db: StatementContext, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
   const change = await changeForNewJobs(db, jobs);
-  const insertJobs = () =>
-    insertNumbered(
-      db,
-      'hf.job',
-      jobs.map((job) => ({ ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from: clonedFrom(job) })),
-      sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${change.atMs}`,
-    );
+  const [job] = jobs;
+  if (db.commit !== undefined && jobs.length === 1 && job?.dedupe_key === null)
+    return enqueueAndCommit(db, job, change);
   const keys = jobs.flatMap(({ queue_id, dedupe_key, key_until }) =>
     dedupe_key === null || key_until ? [] : { queue_id, dedupe_key },
   );
-  const [numbers] = await together(db, insertJobs, () => endWindows(db, keys));
+  const [numbers] = await together(
+    db,
+    () => insertJobs(db, jobs, change),
+    () => endWindows(db, keys),
+  );
   const rows = jobs.map((job, index) => numbered(job, numbers[index] ?? 0, change));
   await insertWaiting(db, rows, isReady);
   await holdKeys(db, rows, change);
   await openWindows(db, rows, change);
   await recordEnqueued(db, change, rows);
   return rows.map(({ number, queue_id, waits_ms }) => ({ number, queue_id, waits_ms }));
+}
+
+/**
+ * Sends all rows of a single job along with the commit. Its number is unknown until then, so its state row takes it
+ * from `LAST_INSERTED`. That row must therefore precede the ledger's, which generates another id.
+ */
+async function enqueueAndCommit(db: StatementContext, job: NewJobRow, change: Change): Promise<EnqueuedRow[]> {
+  const row = numbered(job, 0, change);
+  const generated = { number: LAST_INSERTED, group_position: job.group_key === null ? null : LAST_INSERTED };
+  const finish = async () => {
+    await insertWaiting(db, [row], isReady, generated);
+    await recordEnqueued(db, change, [row]);
+    db.commit?.();
+  };
+  const [numbers] = await together(db, () => insertJobs(db, [job], change), finish);
+  return numbers.map((number) => ({ number, queue_id: row.queue_id, waits_ms: row.waits_ms }));
+}
+
+function insertJobs(db: StatementContext, jobs: readonly NewJobRow[], { atMs }: Moment): Promise<number[]> {
+  return insertNumbered(
+    db,
+    'hf.job',
+    jobs.map((job) => Object.assign(jobColumns(job), { enqueued_at_ms: atMs, cloned_from: clonedFrom(job) })),
+    sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${atMs}`,
+  );
 }
 
 /** Like `changeOf`. It also ensures that, after a failover, the jobs get unused numbers and their queues exist. */
@@ -110,14 +135,12 @@ function numbered(job: NewJobRow, number: number, change: Change, sinceMs = chan
   const runAtMs = job.debounce_ms === null ? requestedMs : Math.min(requestedMs, sinceMs + job.debounce_ms);
   const start = startColumns(runAtMs, job.suspended);
   return {
-    ...entryColumns(change),
     number,
     queue_id: job.queue_id,
     name: job.name,
     priority: job.priority,
     rank_ms: runAtMs,
     attempts: 0,
-    ...start,
     debounced_since_ms: job.debounce_ms === null ? null : sinceMs,
     keyed: job.dedupe_key === null || job.key_until ? 0 : 1,
     group_key: job.group_key,
@@ -127,6 +150,9 @@ function numbered(job: NewJobRow, number: number, change: Change, sinceMs = chan
     expires_at_ms: job.expires_in_ms === null ? null : atMs + job.expires_in_ms,
     waits_ms: start.run_at_ms - atMs,
     job,
+    // V8 builds an object much more slowly if properties follow a spread.
+    ...start,
+    ...entryColumns(change),
   };
 }
 
