@@ -113,9 +113,13 @@ it(`writes, rejects and reads payloads as the latest release does (seed ${seed})
 
 it(`gives up on an oversized payload at the same byte (seed ${seed})`, async () => {
   const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(seed) });
-  const property = fc.asyncProperty(fc.array(payload, { minLength: 3 }), async (values) => {
+  const property = fc.asyncProperty(fc.jsonValue(), fc.array(payload, { minLength: 3 }), async (plain, values) => {
     const enqueue = ({ Queue }: typeof current, bytesLeft: number) =>
-      new Queue('reports', { store }).enqueue('build', [1n, 'x'.repeat(2 * 1024 * 1024 - bytesLeft), values]);
+      new Queue('reports', { store }).enqueue('build', [
+        1n,
+        'x'.repeat(2 * 1024 * 1024 - bytesLeft),
+        { plain, values },
+      ]);
     let tooFew = 0;
     for (let step = 2 ** 12; step >= 1; step /= 2) {
       if ((await enqueue(released, tooFew + step).catch(String)).includes('received more than')) tooFew += step;

@@ -110,6 +110,14 @@ describe('the default codec', () => {
     expect(payloadHas(json, { path: 'id', value: '42' })).toBe(true);
   });
 
+  it('leaves the plain part of an entity to JSON.stringify', () => {
+    const stringify = vi.spyOn(JSON, 'stringify');
+    onTestFinished(() => stringify.mockRestore());
+    const lines = [{ sku: 'a-1', tags: ['new'], price: 1.5 }];
+    encode({ order: { at: AT, lines } });
+    expect(stringify.mock.calls).toEqual([[lines]]);
+  });
+
   it('parses a payload with typed values only once', () => {
     const parse = vi.spyOn(JSON, 'parse');
     onTestFinished(() => parse.mockRestore());

@@ -183,6 +183,11 @@ it("prefers the schema's error to the codec's", async () => {
   await expect(queue.enqueue('lenient', Number.NaN)).rejects.toMatchObject({ code: 'PAYLOAD_NOT_JSON' });
 });
 
+it('stops reading the oversized plain part of a payload with a date', () => {
+  expect(encodeWithin(defaultCodec, { at: new Date(0), rows: rows() }, 'payload', 10_000)).toBe(OVERSIZED);
+  expectStoppedAt(10_000);
+});
+
 it('stops encoding oversized progress', () => {
   expect(() => progressJson(rows())).toThrow('progress must be at most 1024 bytes, but received more than 2048 bytes.');
   expectStoppedAt(STORE_LIMITS.progressBytesMax);

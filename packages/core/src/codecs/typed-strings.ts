@@ -18,6 +18,7 @@ const INTEGER = /^-?\d+$/;
  * has no other escape. The pattern looks back from the escape, because escapes are much rarer than quotes.
  */
 const END_TO_MARK = /\\u00..(?="(?!\s*:))(?<=(?<!\\)(?:"[\w+/=:.-]*\\u00[2-7][\da-f]|(?:\\\\)*\\u0000))/g;
+const MARK = '\\u0000';
 const TWO_DIGITS = Array.from({ length: 100 }, (_, number) => String(number).padStart(2, '0'));
 
 /** Formats an ordinary date itself, because `toISOString` takes more than twice as long. */
@@ -44,10 +45,10 @@ export function writeBytes(bytes: Uint8Array): string {
  * typed string first gets a NUL at its end. A string that already ends with NUL gets a second one, to tell them apart.
  */
 export function parseWithTypes(json: string): unknown {
-  const marked = json.includes('\\u00') ? json.replace(END_TO_MARK, '$&\\u0000') : json;
+  const marked = json.includes('\\u00') ? json.replace(END_TO_MARK, `$&${MARK}`) : json;
   if (marked === json) return JSON.parse(json);
   try {
-    return restore(JSON.parse(marked));
+    return restore(JSON.parse(marked), { left: (marked.length - json.length) / MARK.length });
   } catch (error) {
     // A syntax error must quote the stored text and its positions.
     JSON.parse(json);
@@ -59,16 +60,19 @@ function typedString(text: string): string {
   return `"${text.slice(0, -1)}\\u00${text.charCodeAt(text.length - 1).toString(16)}"`;
 }
 
-/** Replaces the marked strings in place. */
-function restore(value: unknown): unknown {
-  if (typeof value === 'string') return endsWithNul(value) ? typedValue(value.slice(0, -1)) : value;
+/** Replaces the marked strings in place, and stops after the last one. */
+function restore(value: unknown, marks: { left: number }): unknown {
+  if (typeof value === 'string' && endsWithNul(value)) {
+    marks.left--;
+    return typedValue(value.slice(0, -1));
+  }
   if (Array.isArray(value)) {
-    for (let index = 0; index < value.length; index++) value[index] = restore(value[index]);
-  } else if (typeof value === 'object' && value !== null) {
+    for (let index = 0; index < value.length && marks.left > 0; index++) value[index] = restore(value[index], marks);
+  } else if (typeof value === 'object' && value !== null && marks.left > 0) {
     const fields = value as Record<string, unknown>;
     for (const key of Object.keys(fields)) {
       const field = fields[key];
-      const restored = restore(field);
+      const restored = restore(field, marks);
       if (restored !== field) fields[key] = restored;
     }
   }
