@@ -13,11 +13,12 @@
 const BYTES_PREFIX = 'base64:';
 const ISO_DATE = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 const INTEGER = /^-?\d+$/;
+const LENIENT_BASE64 = /^[\w+/=:.-]*[ -\x7f]$/;
 /**
- * The last escape and the closing quote of a string value (not a key) that is typed or ends with NUL. A typed string
+ * The escape at the end of a string value (not a key), if it is a NUL or if the string may be typed. A typed string
  * has no other escape. The pattern looks back from the escape, because escapes are much rarer than quotes.
  */
-const END_TO_MARK = /\\u00..(?="(?!\s*:))(?<=(?<!\\)(?:"[\w+/=:.-]*\\u00[2-7][\da-f]|(?:\\\\)*\\u0000))/g;
+const END_TO_MARK = /\\u00..(?="(?!\s*:))(?<=(?<!\\)(?:"[^"\\]*\\u00[2-7][\da-f]|(?:\\\\)*\\u0000))/g;
 const MARK = '\\u0000';
 const TWO_DIGITS = Array.from({ length: 100 }, (_, number) => String(number).padStart(2, '0'));
 
@@ -84,8 +85,11 @@ function endsWithNul(text: string): boolean {
 }
 
 function typedValue(text: string): unknown {
-  if (endsWithNul(text)) return text;
   if (ISO_DATE.test(text)) return new Date(text);
   if (INTEGER.test(text)) return BigInt(text);
-  return text.startsWith(BYTES_PREFIX) ? Buffer.from(text.slice(BYTES_PREFIX.length), 'base64') : text;
+  if (!text.startsWith(BYTES_PREFIX)) return text;
+  const base64 = text.slice(BYTES_PREFIX.length);
+  const bytes = Buffer.from(base64, 'base64');
+  // The first test covers everything that `writeBytes` writes, and is several times as fast as the second.
+  return bytes.toString('base64') === base64 || LENIENT_BASE64.test(base64) ? bytes : text;
 }
