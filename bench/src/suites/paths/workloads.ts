@@ -39,7 +39,8 @@ function enqueues(
 ): Workload {
   return {
     turnsPerRound,
-    async start({ queue, scale }) {
+    async start(setup) {
+      const { queue, scale } = setup;
       let jobs = 0;
       const turn = async () => {
         const [first, endMs] = [jobs, performance.now() + (ROUND_MS * scale) / turnsPerRound];
@@ -52,6 +53,7 @@ function enqueues(
         return ((jobs - first) * 1000) / ms;
       };
       while (jobs < WARM_UP_JOBS * scale) await turn();
+      await analyze(setup);
       return turn;
     },
   };
@@ -70,13 +72,13 @@ export function drainAt(concurrency: number, share: number): Workload {
   };
 }
 
-async function drain({ queue, entrant, server }: Setup, jobs: number, concurrency: number): Promise<number> {
+async function drain(setup: Setup, jobs: number, concurrency: number): Promise<number> {
+  const { queue } = setup;
   const margin = Math.round(jobs * MARGIN);
   const total = jobs + 2 * margin;
   await enqueueInBulk(queue, total);
   await expectCounts(queue, total);
-  if (entrant.server?.kind === 'postgres') await vacuum(server!.url!);
-  if (entrant.server?.kind === 'mysql') await database('mysql', server!.url!).analyze(server!.schema!);
+  await analyze(setup);
   const tally = new Tally(total);
   let [startMs, endMs] = [0, 0];
   const worker = queue.work(concurrency, async (order) => {
@@ -90,4 +92,10 @@ async function drain({ queue, entrant, server }: Setup, jobs: number, concurrenc
   tally.expect(() => 1);
   await expectCounts(queue, 0);
   return (jobs * 1000) / (endMs - startMs);
+}
+
+/** Without this, a queue may keep the query plans that it made for empty tables. */
+async function analyze({ entrant, server }: Setup): Promise<void> {
+  if (entrant.server?.kind === 'postgres') await vacuum(server!.url!);
+  if (entrant.server?.kind === 'mysql') await database('mysql', server!.url!).analyze(server!.schema!);
 }
