@@ -110,12 +110,10 @@ describe('the default codec', () => {
     expect(payloadHas(json, { path: 'id', value: '42' })).toBe(true);
   });
 
-  it('leaves the plain part of an entity to JSON.stringify', () => {
-    const stringify = vi.spyOn(JSON, 'stringify');
-    onTestFinished(() => stringify.mockRestore());
-    const lines = [{ sku: 'a-1', tags: ['new'], price: 1.5 }];
-    encode({ order: { at: AT, lines } });
-    expect(stringify.mock.calls).toEqual([[lines]]);
+  it('reads a getter that follows a date only once', () => {
+    const cursor = [1, 2, 3].values();
+    const page = Object.defineProperty({}, 'rows', { enumerable: true, get: () => [...cursor] });
+    expect(roundTrip({ at: AT, page })).toEqual({ at: AT, page: { rows: [1, 2, 3] } });
   });
 
   it('parses a payload with typed values only once', () => {

@@ -2,7 +2,6 @@ import { types } from 'node:util';
 import { PayloadNotJsonError } from '@holdfast/contract';
 import { isError } from '../errors/error-cause.js';
 import { accessor, LEVELS_MAX, shortPath } from './json-check.js';
-import { plainSize } from './plain-size.js';
 import type { SizeBudget } from './size-limit.js';
 import { writeBigInt, writeBytes, writeDate } from './typed-strings.js';
 
@@ -10,7 +9,6 @@ import { writeBigInt, writeBytes, writeDate } from './typed-strings.js';
 const MAY_NEED_ESCAPES = /[^ !#-[\]-\ud7ff\ue000-\uffff]/;
 /** A value with more distinct keys than this uses them as data, so they are unlikely to repeat. */
 const CACHED_LABELS_MAX = 500;
-const PLAIN_DEPTH_MAX = 2;
 /** A long list is flattened in chunks of about this many characters. */
 const CHUNK_LENGTH = 4096;
 
@@ -94,25 +92,12 @@ class JsonWriter {
     const depth = this.#ancestors.indexOf(source);
     if (depth !== -1) this.#reject(`is a circular reference to ${this.#path(depth)}`);
     if (this.#keys.length === LEVELS_MAX) this.#reject(`is nested ${LEVELS_MAX} levels deep`);
-    if (isLiteral && this.#spendIfPlain(value)) return JSON.stringify(value);
     const problem = isLiteral ? undefined : hiddenDataProblem(value);
     if (problem !== undefined) this.#reject(problem);
     this.#ancestors.push(source);
     const json = Array.isArray(value) ? this.#array(value) : this.#fields(value, source);
     this.#ancestors.pop();
     return json;
-  }
-
-  /**
-   * A payload often has a few dates beside a large plain part, which `JSON.stringify` writes twice as fast. Only fields
-   * near the root are tried, so that a failed test is not repeated at every level and for every item.
-   */
-  #spendIfPlain(value: object): boolean {
-    if (this.#keys.length > PLAIN_DEPTH_MAX || typeof this.#keys.at(-1) !== 'string') return false;
-    const { budget } = this.#options;
-    const bytesMax = Math.min(budget.leftBytes, Number.MAX_SAFE_INTEGER);
-    const bytes = plainSize(value, bytesMax);
-    return bytes <= bytesMax && budget.trySpend(bytes);
   }
 
   #array(items: readonly unknown[]): string {

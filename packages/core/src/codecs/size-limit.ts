@@ -20,10 +20,6 @@ export class SizeBudget {
     this.#leftBytes = bytesMax;
   }
 
-  get leftBytes(): number {
-    return this.#leftBytes;
-  }
-
   get isExceeded(): boolean {
     return this.#leftBytes < 0;
   }
