@@ -83,8 +83,12 @@ export function storeIfNewText(group: NewGroup, requestLock: LockValues, columns
   return { text, values: parameters.values };
 }
 
+/** The queue id comes from $1, which would otherwise be unused, and so invalid, on a schema without id protection. */
 function singleInput(job: NewJobRow, parameters: ParameterList): string {
-  return `select 1 as ord, ${COLUMNS.map(([name, type]) => `${parameters.add(job[name], type)} as ${name}`).join(', ')}`;
+  const columns = COLUMNS.map(
+    ([name, type]) => `${name === 'queue_id' ? '($1::int4[])[1]' : parameters.add(job[name], type)} as ${name}`,
+  );
+  return `select 1 as ord, ${columns.join(', ')}`;
 }
 
 /**

@@ -116,6 +116,11 @@ databaseTest('draws ids and tokens without the migration that protects them, and
     await store.clone(first!.id, { actor: 'ada' });
     const { transaction, commit } = await harness.begin();
     await store.enqueue([{ ...job, dedupe: { key: 'one', onConflict: 'replace' } }], { transaction });
+    const delayed = { ...job, delayMs: 3_600_000 };
+    for (const jobs of [[delayed], [delayed, delayed]]) {
+      await store.enqueue(jobs, { transaction });
+      await store.enqueue(jobs, { transaction, requestId: `${queue} ${jobs.length}` });
+    }
     await commit();
     const leases = await store.claim({ queues: [queue], limit: 10, leaseMs: 60_000, worker: 'one' });
     expect(await store.ack(leases)).toEqual(Array(6).fill('ok'));
