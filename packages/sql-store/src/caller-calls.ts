@@ -66,7 +66,7 @@ export class CallerCalls<Transaction> {
     const names = jobs.map(({ queue }) => queue);
     this.#commits.watch(await transactions.look(queries, last), () => {
       waker.starting(starts);
-      // Without a session, the ids could not be cached before the commit. If this fails, the next call reads them again.
+      // Without a session, the ids could not be cached before the commit. If this fails, the next call reads them.
       if (session === undefined) queues.known(names).catch(() => {});
     });
     return results;

@@ -236,8 +236,8 @@ export interface Queries {
    */
   limitLockWaits?(ms: number): void;
   /**
-   * An optional shortcut in an application's transaction: `SqlDatabase.enqueueIfNew` for a single call. It must take its
-   * locks in the order of the general statements, which follow in the same transaction if it returns no rows.
+   * An optional shortcut in an application's transaction: `SqlDatabase.enqueueIfNew` for a single call. It must take
+   * its locks in the order of the general statements, which follow in the same transaction if it returns no rows.
    */
   tryEnqueue?(group: NewGroup): Promise<readonly EnqueuedRow[]>;
 }
