@@ -1,8 +1,10 @@
-import { memoryStore, SeededRandom } from '@holdfast/testing';
-import { describe, it } from 'vitest';
+import { perStore, storeView } from '@holdfast/contract/internal';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { describe, expect, it } from 'vitest';
 import { LogStoreHarness } from '../../core/test/conformance/log-store-harness.js';
 import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures } from '../src/random/run.js';
 import type { Storage, StorageEnvironment } from '../src/random/storage.js';
+import { deferredStore } from '../src/random/store-calls.js';
 
 /** So small that the log is compacted during every run. */
 const SEGMENT_BYTES = [256, 1024, 8192];
@@ -12,6 +14,14 @@ describe.each([
   { kind: 'log', createStorage: logStorage, runs: 9 },
 ])('all features work together on the $kind store', { timeout: RANDOM_RUN_TIMEOUT_MS }, ({ createStorage, runs }) => {
   it.each(randomSeeds(runs))('HOLDFAST_SEED=%i', (seed) => runAllFeatures(createStorage, seed));
+});
+
+it('gives each simulated process its own state, also if its connection is a view of a store', async () => {
+  const connection = storeView(memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) }), {});
+  const processes = [0, 1].map(() => deferredStore(connection, () => {}, new Set()));
+  const stateOf = perStore(() => ({}));
+  expect(new Set([connection, ...processes].map(stateOf)).size).toBe(3);
+  await connection.close();
 });
 
 async function memoryStorage({ clock, retention, seed }: StorageEnvironment): Promise<Storage> {

@@ -59,7 +59,9 @@ export function deferredStore(
     },
   };
   return new Proxy(Object.create(store), {
-    get(_, method: keyof Methods) {
+    get(_, method: keyof Methods | symbol) {
+      // A view reveals its store through a symbol, which would make all processes share what `perStore` keeps.
+      if (typeof method === 'symbol') return undefined;
       if (method in overrides) return Reflect.get(overrides, method);
       if (typeof store[method] !== 'function') return store[method];
       return (...args: unknown[]) => new Promise((respond) => onCall({ method, args, respond }));
