@@ -49,7 +49,8 @@ export class Process {
   /** The job name of each running handler call, by the token of its first job. */
   readonly handlerCalls = new Map<string, string>();
   isFrozen = false;
-  readonly #claims: PendingCall[] = [];
+  /** The waiting long polls, each with the function that stops its wait. */
+  readonly #claims = new Map<PendingCall, () => void>();
   readonly #listeners = new Set<() => void>();
   readonly #onError: (error: unknown) => void;
 
@@ -118,8 +119,10 @@ export class Process {
 
   /** Lets the worker's long poll try once. */
   claim(narrowing: Partial<ClaimRequest> = {}): void {
-    const claim = this.#claims.shift();
-    if (claim === undefined) return;
+    const [first] = this.#claims;
+    if (first === undefined) return;
+    const [claim, stopWaiting] = first;
+    stopWaiting();
     this.calls.add({
       method: 'claim',
       args: [narrowed(claim.args[0] as ClaimRequest, narrowing)],
@@ -129,12 +132,17 @@ export class Process {
 
   #addLongPoll(claim: PendingCall): void {
     const { signal } = claim.args[0] as ClaimRequest;
-    const end = (): void => {
-      if (this.#claims.includes(claim)) this.#claims.splice(this.#claims.indexOf(claim), 1)[0]!.respond([]);
+    const stopWaiting = (): void => {
+      this.#claims.delete(claim);
+      signal?.removeEventListener('abort', end);
     };
-    this.#claims.push(claim);
+    const end = (): void => {
+      stopWaiting();
+      claim.respond([]);
+    };
+    this.#claims.set(claim, stopWaiting);
     if (signal?.aborted) end();
-    else signal?.addEventListener('abort', end, { once: true });
+    else signal?.addEventListener('abort', end);
   }
 
   /** Makes the timers up to `nowMs` due, and notifies the background loops that entries may have changed. */
