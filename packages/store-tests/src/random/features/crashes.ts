@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { LeasedJob } from '@holdfast/contract';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { describe, type ModelJob } from '../model.js';
@@ -22,12 +23,13 @@ export function crashes({ model }: Cluster): Feature {
         for (const job of failed) lastFailure.set(job, job.attempts);
       }
       if (method !== 'claim') return;
-      for (const { id, token, attempt, maxAttempts, crashes = 0 } of result) {
+      for (const claimed of result) {
+        const { id, token, attempt, crashes = 0 } = claimed;
         const job = model.job(id);
         if (attempt === 1) lastFailure.delete(job);
         const expected = attempt - 1 - (lastFailure.get(job) ?? 0);
         assert(crashes === expected, `${job.label} was claimed with ${crashes} crashes instead of ${expected}.`);
-        if (crashes > 0 && attempt === maxAttempts) suspectClaimedAtMs.set(token, job.changedAtMs);
+        if (isSuspect(claimed)) suspectClaimedAtMs.set(token, job.changedAtMs);
       }
     },
     onHandlerCall([first], process) {
@@ -40,4 +42,8 @@ export function crashes({ model }: Cluster): Feature {
       running.set(process, { job, token });
     },
   };
+}
+
+export function isSuspect({ attempt, maxAttempts, crashes = 0 }: LeasedJob): boolean {
+  return crashes > 0 && attempt === maxAttempts;
 }

@@ -7,12 +7,13 @@ import { describe, isUnfinished, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
 import { BY } from '../scenario.js';
 import type { Call } from '../store-calls.js';
+import { isSuspect } from './crashes.js';
 import { MESSAGE_NAMES, StepMessages } from './step-messages.js';
 import { SHARED_KEY, StepScript } from './step-script.js';
 
 /** The interval at which a coordinator checks the jobs that wait for spawned jobs. */
 const SPAWN_CHECK_MS = 5000;
-/** Longer than any delay other than the wait for a message or for spawned jobs. */
+/** Longer than any delay of a handler other than the wait for a message or for spawned jobs. */
 const LONG_WAIT_MS = 2001;
 
 /** Gives steps to the jobs of all features. Messages wake them, and their children do not outlive them. */
@@ -34,6 +35,8 @@ class Steps implements Feature {
   readonly #claims = new Map<LeaseToken, { script: StepScript; recorded: Set<string> }>();
   /** The jobs that were released for a long wait, and have not been woken. */
   readonly #suspended = new Set<ModelJob>();
+  /** The claims of crash suspects whose handlers have not started. If released, they wait only for their turn. */
+  readonly #unstartedSuspects = new Set<LeaseToken>();
   /** The runs whose cleanups have not been called. */
   readonly #deferred = new Set<LeaseToken>();
 
@@ -85,14 +88,17 @@ class Steps implements Feature {
       for (const { id, token } of args[0])
         assert(!this.#deferred.has(token), `${model.job(id).label} skipped a cleanup.`);
     }
+    if (method === 'claim') for (const { token } of result.filter(isSuspect)) this.#unstartedSuspects.add(token);
     if (method !== 'release') return;
-    for (const [index, { id, delayMs = 0 }] of args[0].entries()) {
-      if (result[index] === 'ok' && delayMs >= LONG_WAIT_MS) this.#suspended.add(model.job(id));
+    for (const [index, { id, token, delayMs = 0 }] of args[0].entries()) {
+      const waitsInStep = delayMs >= LONG_WAIT_MS && !this.#unstartedSuspects.has(token);
+      if (result[index] === 'ok' && waitsInStep) this.#suspended.add(model.job(id));
     }
   }
 
   handle(context: StepContext, process: Process): Promise<void> | undefined {
     const claim = this.#claims.get(context.token);
+    this.#unstartedSuspects.delete(context.token);
     this.#deferred.add(context.token);
     context.defer(() => assert(this.#deferred.delete(context.token), 'A cleanup ran twice.'));
     return claim?.script.run({ context, process, recorded: claim.recorded }).catch((error) => {
