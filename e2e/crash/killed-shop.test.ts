@@ -123,14 +123,18 @@ async function placeOrders(url: string, orderLog: OrderLog, orders: number): Pro
   await Promise.all(Array.from({ length: CONNECTIONS }, customer));
 }
 
+/** Leaves every queue idle. Paused schedules stay paused after a restart, so no job starts from then on. */
 async function drain(shop: DemoProcess): Promise<void> {
   const url = await shop.url();
   const admin = new AdminClient(url);
   await postControl(url, '/receiver/fix');
+  await admin.pauseSchedules();
   await eventually('all jobs done', DRAIN_MS_MAX, async () => {
     await redriveInterrupted(admin);
-    const left = { receipts: await admin.unfinished('receipts'), webhooks: await admin.unfinished('webhooks') };
-    if (left.receipts + left.webhooks > 0) throw new Error(`Unfinished: ${JSON.stringify(left)}`);
+    for (const { name, counts } of await admin.queues()) {
+      if (counts.scheduled + counts.ready + counts.leased > 0)
+        throw new Error(`Queue "${name}" has unfinished jobs: ${JSON.stringify(counts)}`);
+    }
     return true;
   });
 }

@@ -5,6 +5,7 @@ import type {
   OverviewResponse,
   QueueSummary,
   RedrivesResponse,
+  SchedulesResponse,
   StorageResponse,
 } from '@holdfast/contract';
 
@@ -38,9 +39,12 @@ export class AdminClient {
     return this.#get(`jobs?state=dead&queue=${encodeURIComponent(queue)}&limit=200`);
   }
 
+  async queues(): Promise<readonly QueueSummary[]> {
+    return (await this.#get<OverviewResponse>('overview')).queues;
+  }
+
   async queue(name: string): Promise<QueueSummary> {
-    const overview = await this.#get<OverviewResponse>('overview');
-    const found = overview.queues.find((queue) => queue.name === name);
+    const found = (await this.queues()).find((queue) => queue.name === name);
     if (found === undefined) throw new Error(`Queue "${name}" does not exist.`);
     return found;
   }
@@ -52,11 +56,20 @@ export class AdminClient {
   }
 
   redriveAllDead(queue: string): Promise<RedrivesResponse> {
-    return this.#fetch('redrives', {
+    return this.#post('redrives', { allDead: { queue } });
+  }
+
+  async pauseSchedules(): Promise<void> {
+    const { schedules } = await this.#get<SchedulesResponse>('schedules');
+    for (const { queue, key } of schedules) await this.#post('schedules/pause', { queue, key });
+  }
+
+  #post<Result>(path: string, body: unknown): Promise<Result> {
+    return this.#fetch(path, {
       method: 'POST',
       // The headers that the API's same-origin check requires.
       headers: { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', Origin: this.#shopUrl },
-      body: JSON.stringify({ allDead: { queue } }),
+      body: JSON.stringify(body),
     });
   }
 
