@@ -92,6 +92,7 @@ export { checkedRunAt } from './rules/validation/actions.js';
 export { CLAIM_REPLACED, checkBoolean, checkOneOf, isClaimAbandoned } from './rules/validation/calls.js';
 export { checkedEnding } from './rules/validation/endings.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';
+export { checkedNewJob, wholeMs } from './rules/validation/new-jobs.js';
 export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';
 export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
 export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';

@@ -1,4 +1,4 @@
-import type { JobDetail, JobHeaders, JobRow, JobState, Payload } from '@holdfast/contract';
+import type { BackoffOptions, JobDetail, JobHeaders, JobRow, JobState, Payload } from '@holdfast/contract';
 
 /** One line of a JSON Lines export. Times are ISO 8601 in UTC. Exactly one of the payload fields is present. */
 export interface JobLineFields {
@@ -15,6 +15,8 @@ export interface JobLineFields {
   readonly priority: number;
   readonly attempts: number;
   readonly maxAttempts: number | null;
+  /** Absent if neither the job nor its queue sets one, because release 0.2.0 rejects a line with this field. */
+  readonly backoff?: BackoffOptions;
   readonly enqueuedAt: string;
   readonly runAt: string;
   readonly updatedAt: string;
@@ -42,6 +44,7 @@ export function exportedJob(job: JobDetail, isRedacted = false, isDependant = fa
     // A follower has `false`, which distinguishes it from a suspended dependant in a file without this field.
     ...((isDependant || job.suspended) && { hasDependencies: job.noticeTag !== undefined }),
     ...{ queue, name, state, priority, attempts, maxAttempts },
+    ...(job.backoff && { backoff: job.backoff }),
     enqueuedAt: isoTime(job.enqueuedAtMs),
     runAt: isoTime(job.runAtMs),
     updatedAt: isoTime(job.updatedAtMs),

@@ -1,24 +1,13 @@
 import { InvalidJobError, JOB_STATES, type JobState, type NewJob, type Payload } from '@holdfast/contract';
-import { mustBe, oneOf, typeOnly } from '@holdfast/contract/internal';
-import {
-  checkedExtras,
-  checkedShape,
-  checkGroupAndCost,
-  checkPayload,
-  checkStart,
-  DEFAULT_BACKOFF,
-  DEFAULT_MAX_ATTEMPTS,
-  DEFAULT_PRIORITY,
-  isInternalQueue,
-  STORE_LIMITS,
-  textProblem,
-} from '@holdfast/contract/rules';
+import { checkedNewJob, mustBe, oneOf, typeOnly } from '@holdfast/contract/internal';
+import { isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { jobWith } from '../options/job-options.js';
 import type { JobLineFields } from './job-line.js';
 
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 const FIELDS: readonly string[] = [
-  ...(['queue', 'name', ...PAYLOAD_FIELDS, 'priority', 'maxAttempts', 'runAt', 'expiresAt', 'timeoutMs'] as const),
-  ...(['headers', 'group', 'cost', 'businessKey', 'hasDependencies', 'hasSteps'] as const),
+  ...(['queue', 'name', ...PAYLOAD_FIELDS, 'priority', 'maxAttempts', 'backoff', 'runAt', 'expiresAt'] as const),
+  ...(['timeoutMs', 'headers', 'group', 'cost', 'businessKey', 'hasDependencies', 'hasSteps'] as const),
   ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
 ] satisfies (keyof JobLineFields)[];
 
@@ -135,23 +124,13 @@ function stringified(payload: unknown): string {
 function checkedJob(fields: Fields, payload: Payload): NewJob {
   const missing = ['queue', 'name'].find((field) => fields[field] === undefined);
   if (missing !== undefined) throw new LineError(`${missing} is missing.`);
-  // The checks below verify the types.
-  const given = fields as Partial<NewJob> & Pick<NewJob, 'queue' | 'name'>;
-  const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS, group, cost } = given;
+  // The check below verifies the types.
+  const { queue, name, runAt: _, ...options } = fields as Partial<JobLineFields> & Pick<NewJob, 'queue' | 'name'>;
   const runAtMs = timeOf(fields, 'runAt');
+  const job = jobWith({ queue, name, payload }, { ...options, ...(runAtMs !== undefined && { runAtMs }) });
   try {
-    checkedShape({ queue, name, priority, maxAttempts, backoff: DEFAULT_BACKOFF }, 0);
-    checkPayload(payload, 0);
-    checkStart(undefined, runAtMs, 0);
-    checkGroupAndCost(given, 0);
-    const extras = {
-      ...checkedExtras(given, 0),
-      ...(given.priority !== undefined && { priority }),
-      ...(given.maxAttempts !== undefined && { maxAttempts }),
-      ...(group !== undefined && { group }),
-      ...(cost !== undefined && { cost }),
-    };
-    return { queue, name, payload, ...extras, ...(runAtMs !== undefined && { runAtMs }) };
+    checkedNewJob(job);
+    return job;
   } catch (error) {
     throw error instanceof InvalidJobError ? new LineError(`${error.field} ${error.problem}.`) : error;
   }

@@ -1,13 +1,6 @@
 import { types } from 'node:util';
 import { type EnqueueOptions, InvalidDefaultsError, InvalidJobError, type NewJob } from '@holdfast/contract';
-import { mustBe, unknownOption } from '@holdfast/contract/internal';
-import {
-  checkedExtras,
-  checkedShape,
-  DEFAULT_BACKOFF,
-  DEFAULT_MAX_ATTEMPTS,
-  DEFAULT_PRIORITY,
-} from '@holdfast/contract/rules';
+import { checkedNewJob, mustBe, unknownOption } from '@holdfast/contract/internal';
 import type { Writable } from '../runtime/writable.js';
 
 /** The default map of job names to payload types: any name, any payload. */
@@ -52,14 +45,16 @@ const PRESETS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs'] as const;
 
 /**
  * Adds the options to a job, falling back to the queue's defaults. An option that is `undefined` counts as absent, so
- * `{ maxAttempts: order.maxAttempts }` keeps the default.
+ * `{ maxAttempts: order.maxAttempts }` keeps the default. So does a `priority` or `backoff` of `null`, which is left
+ * out because a process of release 0.2.0 would reject it in a schedule or an outbox row.
  *
  * Properties are copied one by one, because on Node 20 a spread costs as much as the rest of an enqueue.
  */
 export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: JobDefaults = NOTHING): NewJob {
   const made: Writable<NewJob> = job;
-  const { priority = defaults.priority, maxAttempts = defaults.maxAttempts } = options;
-  const { backoff = defaults.backoff, timeoutMs = defaults.timeoutMs } = options;
+  const { maxAttempts = defaults.maxAttempts, timeoutMs = defaults.timeoutMs } = options;
+  const priority = options.priority ?? defaults.priority;
+  const backoff = options.backoff ?? defaults.backoff;
   if (priority !== undefined) made.priority = priority;
   if (maxAttempts !== undefined) made.maxAttempts = maxAttempts;
   if (backoff !== undefined) made.backoff = backoff;
@@ -148,10 +143,11 @@ export function checkDefaults(queue: string, defaults: JobDefaults): void {
   if (unknown !== undefined) {
     throw new InvalidDefaultsError(queue, unknown, unknownOption(unknown, PRESETS));
   }
-  const { priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS, backoff = DEFAULT_BACKOFF } = defaults;
+  // Defaults are published as they are, and a process of release 0.2.0 would pass a null on to its jobs.
+  const unset = (['priority', 'backoff'] as const).find((name) => defaults[name] === null);
+  if (unset !== undefined) throw new InvalidDefaultsError(queue, unset, 'cannot be null; omit it instead');
   try {
-    checkedShape({ queue, name: 'any', priority, maxAttempts, backoff }, 0);
-    checkedExtras(defaults, 0);
+    checkedNewJob(jobWith({ queue, name: 'any', payload: '' }, defaults));
   } catch (error) {
     if (error instanceof InvalidJobError && error.field !== 'queue') {
       throw new InvalidDefaultsError(queue, error.field, error.problem);

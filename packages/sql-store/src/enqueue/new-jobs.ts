@@ -1,22 +1,6 @@
 import type { CommitJob, NewJob } from '@holdfast/contract';
-import {
-  type CheckedDedupe,
-  checkEnqueue,
-  checkExpiry,
-  checkedDedupe,
-  checkedExtras,
-  checkedShape,
-  checkGroupAndCost,
-  checkJobObject,
-  checkPayload,
-  checkStart,
-  DEFAULT_BACKOFF,
-  DEFAULT_COST,
-  DEFAULT_MAX_ATTEMPTS,
-  DEFAULT_PRIORITY,
-  payloadBytes,
-  STORE_LIMITS,
-} from '@holdfast/contract/rules';
+import { checkedNewJob } from '@holdfast/contract/internal';
+import { type CheckedDedupe, checkEnqueue, DEFAULT_COST, payloadBytes, STORE_LIMITS } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns } from '../rows/columns.js';
 import type { NewJobRow } from '../rows/enqueue-rows.js';
 
@@ -43,24 +27,7 @@ export function checkedCommitJobs(jobs: readonly CommitJob[]): CheckedJob[] {
 }
 
 function checkedJob(job: NewJob, index: number): CheckedJob {
-  checkJobObject(job, index);
-  const { delayMs, runAtMs, expiresInMs, payload } = job;
-  const shape = checkedShape(
-    {
-      queue: job.queue,
-      name: job.name,
-      priority: job.priority ?? DEFAULT_PRIORITY,
-      maxAttempts: job.maxAttempts === undefined ? DEFAULT_MAX_ATTEMPTS : job.maxAttempts,
-      backoff: job.backoff ?? DEFAULT_BACKOFF,
-    },
-    index,
-  );
-  checkPayload(payload, index);
-  checkStart(delayMs, runAtMs, index);
-  if (expiresInMs !== undefined) checkExpiry(expiresInMs, delayMs, index);
-  const extras = checkedExtras(job, index);
-  checkGroupAndCost(job, index);
-  const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
+  const { shape, payload, delayMs, runAtMs, expiresInMs, extras, dedupe, group, cost } = checkedNewJob(job, index);
   const [payload_text, payload_bytes] = payloadColumns(payload);
   const row = {
     queue_id: 0,
@@ -71,15 +38,15 @@ function checkedJob(job: NewJob, index: number): CheckedJob {
     payload_text,
     payload_bytes,
     payload_size: payloadBytes([payload]),
-    delay_ms: Math.ceil(delayMs ?? 0),
-    starts_at_ms: runAtMs === undefined ? null : Math.ceil(runAtMs),
-    expires_in_ms: expiresInMs === undefined ? null : Math.ceil(expiresInMs),
+    delay_ms: delayMs ?? 0,
+    starts_at_ms: runAtMs ?? null,
+    expires_in_ms: expiresInMs ?? null,
     headers: extras?.headers === undefined ? null : JSON.stringify(extras.headers),
     timeout_ms: extras?.timeoutMs ?? null,
     dedupe_key: dedupe === undefined ? null : dedupe.key,
     key_for_ms: dedupe === undefined || dedupe.forMs === 0 ? null : dedupe.forMs,
-    group_key: job.group ?? null,
-    cost: job.cost === DEFAULT_COST ? null : (job.cost ?? null),
+    group_key: group ?? null,
+    cost: cost === DEFAULT_COST ? null : (cost ?? null),
     debounce_ms: dedupe?.onConflict === 'debounce' ? (dedupe.delayMsMax ?? STORE_LIMITS.runAtMsMax) : null,
     suspended: false,
     notice_tag: null,

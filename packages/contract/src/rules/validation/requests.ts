@@ -91,7 +91,8 @@ function headOf(job: NewJob, passed: PassedJob, index: number): string {
 
 /** The terms are one JSON object, whose key order is part of the hash. This is its start, which many jobs share. */
 function shapeTermsOf({ queue, name }: NewJob, passed: PassedJob, index: number): ShapeTerms {
-  const { priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = passed;
+  const { maxAttempts = DEFAULT_MAX_ATTEMPTS } = passed;
+  const priority = passed.priority ?? DEFAULT_PRIORITY;
   const shape = { queue, name, priority, maxAttempts, backoff: passed.backoff ?? DEFAULT_BACKOFF };
   const recent = recentTerms.get(name);
   if (recent !== undefined && isSameShape(recent.shape, shape)) return recent;

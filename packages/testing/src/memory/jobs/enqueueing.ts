@@ -1,6 +1,7 @@
 /** The transitions that store new jobs. The jobs must already be validated. */
 import type { ActionOrigin, CommitJob, Enqueued, NewJob, Payload } from '@holdfast/contract';
-import { type CheckedDedupe, checkedDedupe, checkedExtras, DEFAULT_COST, shapeOfJob } from '@holdfast/contract/rules';
+import { checkedNewJob } from '@holdfast/contract/internal';
+import { type CheckedDedupe, checkedDedupe, DEFAULT_COST } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
 import type { JobTable } from './job-table.js';
 import type { Instant, MemoryJob } from './memory-job.js';
@@ -62,9 +63,8 @@ function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number
 }
 
 function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: MemoryJob): MemoryJob {
-  const { group, cost = DEFAULT_COST, expiresInMs } = newJob;
+  const { shape, extras = {}, dedupe, group, cost = DEFAULT_COST, expiresInMs } = checkedNewJob(newJob);
   const number = replaced?.number ?? table.nextNumber();
-  const dedupe = dedupeOf(newJob);
   const sinceMs = replaced?.debouncedSinceMs ?? wallMs;
   const requestedMs = startOf(newJob, wallMs);
   const runAtMs = Math.min(requestedMs, sinceMs + (dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY));
@@ -72,9 +72,9 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
   return {
     id: `${table.tag}-${number}`,
     number,
-    shape: shapeOfJob(newJob),
+    shape,
     payload: copyOf(newJob.payload),
-    extras: checkedExtras(newJob, 0) ?? {},
+    extras,
     ...(group === undefined ? {} : { group }),
     position: replaced === undefined || group === undefined ? number : table.nextNumber(),
     cost,
@@ -93,7 +93,7 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
     changeNumber: ++table.changes,
     recordedAtMs: wallMs,
     waits,
-    ...(expiresInMs === undefined ? {} : { expiresAtMs: wallMs + Math.ceil(expiresInMs) }),
+    ...(expiresInMs === undefined ? {} : { expiresAtMs: wallMs + expiresInMs }),
     attemptLog: [],
     acts: [],
   };

@@ -25,7 +25,8 @@ export class CheckedShapes {
    * @throws InvalidJobError
    */
   of(job: NewJob, index: number): JobShape {
-    const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
+    const { queue, name, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
+    const priority = job.priority ?? DEFAULT_PRIORITY;
     const backoff = job.backoff ?? DEFAULT_BACKOFF;
     for (const last of this.#lastByName.get(name) ?? []) {
       if (

@@ -5,6 +5,7 @@ import {
   InvalidJobError,
   type NewJob,
 } from '@holdfast/contract';
+import { wholeMs } from '@holdfast/contract/internal';
 import {
   checkEnqueue,
   checkExpiry,
@@ -57,6 +58,7 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     checkEnqueue(jobs);
   }
 
+  /** Makes the checks of `checkedNewJob`, but caches shapes and allocates nothing for a plain job. */
   append(job: NewJob, index: number): void {
     checkJobObject(job, index);
     const shape = this.#shapes.of(job, index);
@@ -67,10 +69,10 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     if (delayMs !== undefined || runAtMs !== undefined) checkStart(delayMs, runAtMs, index);
     if (expiresInMs !== undefined) checkExpiry(expiresInMs, delayMs, index);
     const extras = checkedExtras(job, index);
-    const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
-    if (dedupe?.until && !this.#engine.hasLastingKeys) throw new InvalidJobError(index, 'dedupe', OLDER_OWNER);
     const hasGroupOrCost = group !== undefined || cost !== undefined;
     if (hasGroupOrCost) checkGroupAndCost({ group, cost }, index);
+    const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
+    if (dedupe?.until && !this.#engine.hasLastingKeys) throw new InvalidJobError(index, 'dedupe', OLDER_OWNER);
     this.#writer.add(shape, payload, wholeMs(delayMs), wholeMs(runAtMs), wholeMs(expiresInMs), extras, dedupe);
     if (hasGroupOrCost) this.#writer.addGroupAndCost(group, cost);
   }
@@ -104,8 +106,4 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
       outcome: 'created',
     };
   }
-}
-
-function wholeMs(ms: number | undefined): number | undefined {
-  return ms === undefined ? undefined : Math.ceil(ms);
 }

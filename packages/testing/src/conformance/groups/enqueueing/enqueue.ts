@@ -1,6 +1,7 @@
+import type { NewJob } from '@holdfast/contract';
 import { expect } from 'vitest';
 import type { TestGroup } from '../../fixture.js';
-import { JOB, present } from '../../fixture.js';
+import { JOB, present, untyped } from '../../fixture.js';
 
 export const enqueueRules: TestGroup = {
   async 'returns an id and state for each job, in input order'({ store }) {
@@ -37,6 +38,13 @@ export const enqueueRules: TestGroup = {
     expect(job).not.toHaveProperty('result');
     expect(job).not.toHaveProperty('lease');
     expect(job).not.toHaveProperty('lastError');
+  },
+
+  async 'applies the defaults to a priority or backoff of null'(fixture) {
+    const unset = untyped<NewJob>({ ...JOB, priority: null, backoff: null });
+    const [result] = await fixture.store.enqueue([unset]);
+    const job = await fixture.job(present(result).id);
+    expect([job.priority, job.backoff]).toEqual([0, undefined]);
   },
 
   async 'stores the given options'(fixture) {
