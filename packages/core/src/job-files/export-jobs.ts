@@ -1,5 +1,7 @@
 import { InvalidArgumentError, type JobDetail, type JobFilter, type JobId, type JobStore } from '@holdfast/contract';
 import { relationIn, warnUnknownOptions } from '@holdfast/contract/internal';
+import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
+import { type RuleReader, ruleReader } from '../queue-rules/rule-table.js';
 import { contentHash } from './content-hash.js';
 import { CSV_HEADER, csvRecord } from './csv.js';
 import { exportedJob } from './job-line.js';
@@ -39,7 +41,8 @@ export async function exportJobs(
       `This store cannot filter by ${relation}. Use another filter.`,
     );
   }
-  return records(jobsWithSteps(store, await oldestFirst(store, filter, options.signal)), filter, options);
+  const jobs = jobsWithSteps(store, await oldestFirst(store, filter, options.signal));
+  return records(jobs, ruleReader(store), filter, options);
 }
 
 /**
@@ -60,6 +63,7 @@ async function oldestFirst(store: JobStore, filter: JobFilter, signal: AbortSign
 
 async function* records(
   jobs: AsyncIterable<JobToExport>,
+  rulesOf: RuleReader,
   { state }: JobFilter,
   { format, redact, dependencies }: ExportOptions,
 ): AsyncGenerator<string> {
@@ -68,8 +72,15 @@ async function* records(
     if (state !== undefined && job.state !== state) continue;
     // A copy, because `redact` may change its argument.
     const shown = redact?.(structuredClone(job)) ?? job;
-    yield format === 'csv' ? csvRecord(shown) : jsonLine(job, shown, hasSteps, await dependencies?.isDependant(job));
+    if (format === 'csv') yield csvRecord(shown);
+    else yield jsonLine(job, await withBackoff(shown, rulesOf), hasSteps, await dependencies?.isDependant(job));
   }
+}
+
+/** A store omits the built-in backoff, for which an import would substitute the default of the job's queue. */
+async function withBackoff(job: JobDetail, rulesOf: RuleReader): Promise<JobDetail> {
+  if (job.backoff !== undefined || (await rulesOf(job.queue)).defaults?.backoff === undefined) return job;
+  return { ...job, backoff: DEFAULT_BACKOFF };
 }
 
 function jsonLine(stored: JobDetail, shown: JobDetail, hasSteps: boolean, isDependant = false): string {

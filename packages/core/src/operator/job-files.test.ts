@@ -1,11 +1,14 @@
 import { setTimeout } from 'node:timers/promises';
 import { InvalidJobError, type JobDetail, type JobFilter, type JobStore, type Payload } from '@holdfast/contract';
-import { memoryStore } from '@holdfast/testing';
+import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
+import { memoryStore, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { FlowFixture } from '../../test/flows/flow-fixture.js';
 import { stepFixture } from '../../test/steps/step-fixture.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { JobDependencies } from '../flows/job-dependencies.js';
+import { Queue } from '../producer/queue.js';
+import { publishRules } from '../queue-rules/rule-table.js';
 import { systemClock } from '../runtime/system-clock.js';
 import { systemRandom } from '../runtime/system-random.js';
 import { type ExportOptions, exportJobs, type ImportOptions, importJobs } from './job-files.js';
@@ -13,8 +16,8 @@ import { type ExportOptions, exportJobs, type ImportOptions, importJobs } from '
 const BY = { actor: 'test' };
 const DAY_MS = 86_400_000;
 
-function newStore(): JobStore {
-  const store = memoryStore({ clock: systemClock, random: systemRandom });
+function newStore(clock = systemClock): JobStore {
+  const store = memoryStore({ clock, random: systemRandom });
   onTestFinished(() => store.close());
   return store;
 }
@@ -82,6 +85,77 @@ describe('a round trip', () => {
     const [row] = (await target.browse({}, { limit: 1 })).rows;
     expect(await target.job(row!.id)).toMatchObject({ ...options, state: 'scheduled', runAtMs });
     expect(row?.expiresAtMs).toBeGreaterThan(runAtMs);
+  });
+
+  describe('of every job option', () => {
+    const AT_MS = Date.parse('2100-01-01T00:00:00Z');
+    const DEFAULTS = { priority: 2, maxAttempts: 2, timeoutMs: 2, backoff: { kind: 'fixed', baseMs: 2 } } as const;
+    const KEPT = {
+      priority: [0, 7],
+      delayMs: [DAY_MS],
+      runAt: [new Date(AT_MS)],
+      runAtMs: [AT_MS],
+      expiresInMs: [DAY_MS],
+      maxAttempts: [5, null],
+      backoff: [
+        { kind: 'fixed', baseMs: 60_000, jitter: 'none' },
+        { kind: 'exponential', baseMs: 10, maxMs: 500, jitter: 'decorrelated' },
+        { kind: 'named', name: 'slowly' },
+        DEFAULT_BACKOFF,
+      ],
+      timeoutMs: [5000],
+      headers: [{ tenant: 'a' }],
+      dedupe: [{ key: 'k', until: 'deleted' }],
+      group: ['g'],
+      cost: [3],
+    };
+
+    async function roundTrip(options) {
+      const clock = new VirtualClock({ wallMs: Date.parse('2027-01-01T00:00:00Z') });
+      const [source, target] = [newStore(clock), newStore(clock)];
+      for (const store of [source, target]) await publishRules(store, 'mail', { defaults: DEFAULTS });
+      await new Queue('mail', { store: source }).enqueue('send', 1, options);
+      await imported(target, await exported(source), { nowMs: clock.now(), keepKeys: true });
+      const onlyJob = async (store) => store.job((await store.browse({ queue: 'mail' }, { limit: 1 })).rows[0].id);
+      return { original: await onlyJob(source), copy: await onlyJob(target) };
+    }
+
+    it('has a case for each option', async () => {
+      const { message } = await roundTrip({ unknown: true }).catch((error) => error);
+      expect(message).toContain(`${Object.keys(KEPT).join(', ')}, requestId`);
+    });
+
+    it.each(Object.entries(KEPT).flatMap(([option, values]) => values.map((value) => ({ [option]: value }))))(
+      'keeps %j',
+      async (options) => {
+        const { original, copy } = await roundTrip(options);
+        const ownKey = !options.dedupe && { dedupeKey: expect.stringMatching(/^import:/) };
+        expect(copy).toEqual({ ...original, id: copy.id, ...ownKey });
+      },
+    );
+
+    it.each([{}, { onConflict: 'debounce' }, { forMs: 1000 }, { windowMs: 1000 }])(
+      'drops a dedupe key with %j',
+      async (terms) => {
+        const { copy } = await roundTrip({ dedupe: { key: 'k', ...terms } });
+        expect(copy.dedupeKey).toMatch(/^import:/);
+      },
+    );
+
+    it('leaves out a backoff that nobody has set, so that earlier releases accept the line', async () => {
+      expect(await exported(await storeWith(['1']))).not.toContain('backoff');
+    });
+
+    it("gives the queue's backoff to a line without one, and rejects an invalid one", async () => {
+      const store = newStore();
+      await publishRules(store, 'mail', { defaults: DEFAULTS });
+      expect((await imported(store, line({ backoff: { kind: 'fixed' } }))).errors).toEqual([
+        { line: 1, message: expect.stringMatching(/^backoff.baseMs must be/) },
+      ]);
+      await imported(store, line({ id: 'abcde-1' }));
+      const [{ id }] = await claimAll(store);
+      expect((await store.job(id)).backoff).toMatchObject(DEFAULTS.backoff);
+    });
   });
 
   it('skips the jobs that have dependencies, unless their lines say otherwise', async () => {

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import type { JobDetail } from '@holdfast/contract';
+import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
 import { Queue } from '@holdfast/core';
 import { exportJobs, importJobs, matchingJobs } from '@holdfast/core/job-files';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
@@ -16,19 +18,25 @@ export function jobFiles(cluster: Cluster): Feature {
     for await (const line of await exportJobs(cluster.store, { queue }, { format: 'jsonl' }))
       file.push(Buffer.from(line));
     await importJobs(target, () => file, { nowMs, preview: false });
-    const runnable = new Set<unknown>();
+    const runnable = new Map<unknown, JobDetail>();
     for await (const { id, suspended } of matchingJobs(target, {})) {
-      if (!suspended) runnable.add((await target.job(id))?.payload);
+      const copy = await target.job(id);
+      if (copy && !suspended) runnable.set(copy.payload, copy);
     }
     await target.close();
     for (const job of cluster.model.jobs.filter((job) => job.queue === queue)) {
       const isRunnable = runnable.has(job.stored.payload);
+      // The ticks of a schedule can share a payload.
+      const isUnique = cluster.model.jobs.every((other) => other === job || other.label !== job.label);
+      const original = isRunnable && isUnique && (await cluster.store.job(job.id));
+      if (original) {
+        const { backoff = DEFAULT_BACKOFF } = runnable.get(job.stored.payload)!;
+        assert.deepEqual(backoff, original.backoff ?? DEFAULT_BACKOFF, `${describe(job)} lost its backoff.`);
+      }
       if (job.status === 'suspended' || job.status === 'failed') {
         assert(!isRunnable, `After an import, ${describe(job)} would run without its dependencies.`);
       } else if (job.usesSteps) {
         const steps = await new Queue(queue, { store: cluster.store }).steps(job.id);
-        // The ticks of a schedule can share a payload.
-        const isUnique = cluster.model.jobs.every((other) => other === job || other.label !== job.label);
         assert(!(isRunnable && isUnique && steps?.length), `After an import, ${describe(job)} would repeat its steps.`);
       } else if (!job.stored.suspended && !job.stored.dedupe && job.expiresAtMs > nowMs) {
         assert(isRunnable, `An export and import lost ${describe(job)}.`);
