@@ -53,6 +53,7 @@ export { Queue } from './producer/queue.js';
 export type { GroupsOptions } from './producer/queue-controls.js';
 export { checkQueue, type QueueOptions } from './producer/queue-options.js';
 export type { RescheduleOptions, RescheduleOutcome } from './producer/reschedule-jobs.js';
+export type { RunNowOutcome } from './producer/run-jobs-now.js';
 export { Flows } from './producer/start-flows.js';
 export type { StoredJob } from './producer/stored-job.js';
 export type { ScheduleDraft, ScheduleOptions, ScheduleSettings } from './schedules/schedule-options.js';

@@ -6,6 +6,7 @@ export { checkHistoryAge, startRecentWork } from './history/start-history.js';
 export { LimitTable } from './limits/limit-table.js';
 export { BULL_PROPERTY_HINT, readsBullProperty, warnOfBullProperty } from './options/bull-leftovers.js';
 export { jobWith } from './options/job-options.js';
+export { runJobsNow } from './producer/run-jobs-now.js';
 export { completeJob, mergedDefaults } from './queue-rules/job-defaults.js';
 export { hasPublishedRules } from './queue-rules/published-rules.js';
 export { type DeclaredRules, QueueRules } from './queue-rules/queue-rules.js';

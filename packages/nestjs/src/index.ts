@@ -120,6 +120,7 @@ export {
   Queue,
   type RescheduleOptions,
   type RescheduleOutcome,
+  type RunNowOutcome,
   rawCodec,
   richCodec,
   type ScheduleOptions,

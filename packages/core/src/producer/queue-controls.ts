@@ -28,6 +28,7 @@ import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';
 import type { QueueStore } from './queue-options.js';
 import { type RescheduleOptions, type RescheduleOutcome, rescheduleJobs, startTimeOf } from './reschedule-jobs.js';
+import { type RunNowOutcome, runJobsNow } from './run-jobs-now.js';
 
 /** The options of `Queue.groups`. `limit` defaults to 50. */
 export type GroupsOptions = Partial<Omit<GroupsRequest, 'queue'>>;
@@ -83,9 +84,12 @@ export abstract class QueueControls<Transaction> {
     return cleanJobs(this.store, this.name, options, withDefaultActor(by));
   }
 
-  /** Makes scheduled jobs ready immediately, including those that are waiting for a retry. */
-  runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.#explainMissing(jobs, this.store.runNow(this.#waiting(jobs), withDefaultActor(by)));
+  /**
+   * Makes scheduled jobs ready immediately, including those that are waiting for a retry. It skips jobs that wait in
+   * `step.sleep`, `receive` or `spawn`, and lists them in `reasons`.
+   */
+  runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<RunNowOutcome> {
+    return this.#explainMissing(jobs, runJobsNow(this.store, this.#waiting(jobs), withDefaultActor(by)));
   }
 
   /**

@@ -8,15 +8,14 @@ import {
   LIFECYCLE,
   type NamedJobs,
 } from '@holdfast/contract';
-import { checkedRunAt, identityOf, invalidValue, optionOf, optionsOf, storeTime } from '@holdfast/contract/internal';
+import { checkedRunAt, invalidValue, optionOf, optionsOf, storeTime } from '@holdfast/contract/internal';
 import { checkedMs, checkedSelection, checkKeys, STORE_LIMITS } from '@holdfast/contract/rules';
 import { NO_OUTCOME, sumOfOutcomes } from '../flows/flow-actions.js';
 import { isPostponed } from '../flows/start-check.js';
 import { jobDetails } from '../job-files/matching-jobs.js';
 import { notNegative } from '../options/job-options.js';
 import { chunksOf } from '../runtime/chunks.js';
-import { readHeads } from '../steps/read-heads.js';
-import { isAwaited } from '../steps/storage/step-records.js';
+import { awaitedSteps, headsById } from '../steps/read-heads.js';
 import { type QueueStore, storeWith } from './queue-options.js';
 
 /** A delay from now, or a time as a `Date` or epoch milliseconds. A negative delay or a past time means now. */
@@ -87,16 +86,15 @@ interface SkippedJob extends Pick<JobDetail, 'id' | 'state'> {
 }
 
 async function jobsToSkip(store: QueueStore<unknown>, ids: readonly JobId[], runAtMs: number): Promise<SkippedJob[]> {
-  const waiting = [];
+  const heads = await headsById(store, ids);
+  const skipped: SkippedJob[] = [];
   for await (const job of jobDetails(store, ids)) {
     const { id, state } = job;
     if (LIFECYCLE[state].reschedule === 'refused') continue;
-    waiting.push({ id, state, identity: identityOf(job), reason: reasonOf(job, runAtMs) });
+    const reason = awaitedSteps(job, heads.get(id)).length > 0 ? 'step' : reasonOf(job, runAtMs);
+    if (reason !== undefined) skipped.push({ id, state, reason });
   }
-  for (const [job, head] of await readHeads(store, waiting)) {
-    if (head.identity === job.identity && head.steps.some((step) => isAwaited(step, head))) job.reason = 'step';
-  }
-  return waiting.flatMap(({ id, state, reason }) => (reason === undefined ? [] : { id, state, reason }));
+  return skipped;
 }
 
 function reasonOf(job: JobDetail, runAtMs: number): SkipReason | undefined {

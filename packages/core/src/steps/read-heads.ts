@@ -1,8 +1,8 @@
-import type { JobId, JobStore } from '@holdfast/contract';
-import { readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
+import type { JobDetail, JobId, JobStore } from '@holdfast/contract';
+import { identityOf, readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
+import { STORE_LIMITS, supportsEntries, textProblem } from '@holdfast/contract/rules';
 import { readOr } from '../errors/error-cause.js';
-import type { Head } from './storage/step-records.js';
+import { type Head, hasCallback, isAwaited, type StepRecord } from './storage/step-records.js';
 
 /** Reads the heads of many jobs, which hold all their unfinished steps. Leaves out the jobs without a readable one. */
 export async function readHeads<Job extends { readonly id: JobId; readonly enqueuedAtMs?: number }>(
@@ -19,6 +19,24 @@ export async function readHeads<Job extends { readonly id: JobId; readonly enque
     if (head?.steps !== undefined && head.atMs >= (job.enqueuedAtMs ?? 0)) heads.set(job, head);
   }
   return heads;
+}
+
+/** Like `readHeads`, before the jobs are read. A head may belong to a job that has since been replaced. */
+export async function headsById(store: Partial<JobStore>, ids: readonly JobId[]): Promise<Map<JobId, Head>> {
+  // Any text can be passed as an id, but not as a key.
+  const jobs = ids.filter((id) => !textProblem(stepKeys.head(id), STORE_LIMITS.entryKeyBytesMax)).map((id) => ({ id }));
+  return new Map([...(await readHeads(store, jobs))].map(([{ id }, head]) => [id, head]));
+}
+
+/**
+ * The steps for which a waiting job was last released. A job that woke, but failed or snoozed before it returned to its
+ * wait, has none: every run that reaches a `sleep`, `receive` or `spawn` writes the head.
+ */
+export function awaitedSteps(job: JobDetail, head: Head | undefined): StepRecord[] {
+  const { outcome = 'released', startedAtMs = 0 } = job.attemptLog.at(-1) ?? {};
+  if (head === undefined || outcome !== 'released' || head.identity !== identityOf(job)) return [];
+  const wasWritten = head.atMs >= Math.floor(startedAtMs);
+  return head.steps.filter((step) => isAwaited(step, head) && (wasWritten || hasCallback(step)));
 }
 
 export async function hasAnySteps(store: Partial<JobStore>): Promise<boolean> {

@@ -17,7 +17,7 @@ describe('step.sleep', () => {
     const id = await f.start();
     const untilMs = f.clock.now() + 5000;
     await f.advance(1000);
-    await f.queue.runNow([id]);
+    await f.store.runNow({ ids: [id] }, { actor: 'test' });
     await f.advance();
     expect(await f.queue.job(id)).toMatchObject({ state: 'scheduled', runAtMs: untilMs, attempts: 0 });
     expect(await f.queue.steps(id)).toMatchObject([{ state: 'waiting', untilMs }]);

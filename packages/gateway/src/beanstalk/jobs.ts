@@ -10,7 +10,7 @@ import {
 } from '@holdfast/contract';
 import { isGatewayClient, readPages } from '@holdfast/contract/internal';
 import { describedValue, formatId, parseId, STORE_LIMITS } from '@holdfast/contract/rules';
-import { JobDependencies, JobRetry } from '@holdfast/core/internal';
+import { JobDependencies, JobRetry, runJobsNow } from '@holdfast/core/internal';
 import { nextTurn } from '../next-turn.js';
 import type { GatewayParts } from '../protocol-server.js';
 import type { GatewayQueue } from '../queues/gateway-queues.js';
@@ -146,7 +146,7 @@ export class Jobs {
 
   async #kick(state: JobState, ids: JobId[]): Promise<number> {
     if (state === 'dead') return (await new JobRetry(this.#parts.store).run({ ids }, ORIGIN)).done;
-    return (await this.#parts.store.runNow({ ids }, ORIGIN)).done;
+    return (await runJobsNow(this.#parts.store, { ids }, ORIGIN)).done;
   }
 
   /** The first jobs in the order in which they would be reserved, become due or were buried. */

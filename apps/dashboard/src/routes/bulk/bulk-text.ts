@@ -101,14 +101,14 @@ const skipReasonLabels: Readonly<Record<string, string>> = {
   leased: 'running',
 };
 
-/** An operation's counts do not tell a suspended job from one that changed after the plan. */
-const SUSPENDED_OR_CHANGED = `${stateLabel('suspended')} or changed since the count`;
+/** An operation's counts do not distinguish a waiting job from one that changed after the plan. */
+const NOT_RUN = `${stateLabel('suspended')}, waiting in a step, or changed since the count`;
 const NOT_RESCHEDULED = 'waiting in a step or for another job, due to expire first, or changed since the count';
 
 /** For the actions that skip some jobs in the state that they apply to. */
 const exceptionLabels: Readonly<Partial<Record<BulkOperation['act']['kind'], typeof skipReasonLabels>>> = {
   redrive: { dead: actionText.neverRan },
-  runNow: { scheduled: SUSPENDED_OR_CHANGED, changed: SUSPENDED_OR_CHANGED },
+  runNow: { scheduled: NOT_RUN, changed: NOT_RUN },
   reschedule: { scheduled: NOT_RESCHEDULED, ready: NOT_RESCHEDULED, changed: NOT_RESCHEDULED },
 };
 

@@ -90,7 +90,9 @@ it.each(['scheduled', 'changed'])('says that "run now" may have skipped waiting 
   mockApi(handlers);
   const operation = { ...removal, act: { kind: 'runNow' }, status: 'done', skipped: { [reason]: 2 } } as const;
   renderInPage(<OperationTable operations={[operation]} />);
-  expect(screen.getByTitle('2 skipped: 2 blocked by other jobs or changed since the count')).toBeDefined();
+  expect(
+    screen.getByTitle('2 skipped: 2 blocked by other jobs, waiting in a step, or changed since the count'),
+  ).toBeDefined();
 });
 
 it('announces the undo window once, not on every tick of the countdown', async () => {

@@ -13,6 +13,7 @@ import {
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { type RescheduleOutcome, rescheduleJobs, SKIP_REASONS } from '../../producer/reschedule-jobs.js';
+import { runJobsNow } from '../../producer/run-jobs-now.js';
 import { checkTransfer } from '../../queue-rules/check-transfer.js';
 import { readRules } from '../../queue-rules/rule-table.js';
 import { JobRetry } from '../../steps/retry/job-retry.js';
@@ -72,8 +73,10 @@ export class JobActions {
     const { matched: _matched, skipped: _skipped, done, reasons, ...found } = outcome;
     if (done === 0 && found.unneededChildren) throw stateConflict(kind, 'not needed by its parent');
     const reason = reasons?.[job.id];
-    if (reason !== undefined)
-      throw new OperatorError('JOB_STATE', `The job was not rescheduled, because ${SKIP_REASONS[reason]}.`);
+    if (reason !== undefined) {
+      const omitted = kind === 'runNow' ? 'run' : 'rescheduled';
+      throw new OperatorError('JOB_STATE', `The job was not ${omitted}, because ${SKIP_REASONS[reason]}.`);
+    }
     const after = await this.#store.job(job.id);
     if (done === 0 && kind === 'redrive' && after?.state === 'dead') throw superseded();
     if (done === 0) throw after === undefined ? noSuchJob() : stateConflict(kind, after.state);
@@ -104,6 +107,8 @@ export class JobActions {
         return new JobRetry(this.#store, change).run({ ids }, by);
       case 'remove':
         return new JobDependencies(this.#store).remove({ ids }, by);
+      case 'runNow':
+        return runJobsNow(this.#store, { ids }, by);
       case 'reschedule':
         return rescheduleJobs(this.#store, { ids }, change.runAtMs, by);
       case 'reprioritise':

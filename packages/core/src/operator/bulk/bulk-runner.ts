@@ -14,6 +14,7 @@ import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/inter
 import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { rescheduleJobs } from '../../producer/reschedule-jobs.js';
+import { runJobsNow } from '../../producer/run-jobs-now.js';
 import { pause } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
@@ -204,7 +205,7 @@ function changeOf(store: JobStore, action: BulkAction): Change {
     case 'drain':
       return (jobs, by) => store.cancel(jobs, by);
     case 'runNow':
-      return (jobs, by) => store.runNow(jobs, by);
+      return (jobs, by) => runJobsNow(store, jobs, by);
     default:
       throw new InvalidArgumentError('act', action satisfies never, 'an action that this release supports');
   }

@@ -111,10 +111,13 @@ class Steps implements Feature {
   async checkIdle(): Promise<void> {
     const rivals = this.#unfinished.filter(({ job, readsSharedKey }) => readsSharedKey && !this.#suspended.has(job));
     for (const job of this.#suspended) {
-      const step = await waitingReceive(new Queue(job.queue, { store: this.#cluster.store }), job);
+      const queue = new Queue(job.queue, { store: this.#cluster.store });
+      const step = await waitingReceive(queue, job);
       if (step === undefined || step.untilMs! <= this.#cluster.clock.now()) continue;
       const unread = this.#messages.unread(job, step.messages!, step.mailbox);
       assert(unread.length <= (step.mailbox ? rivals.length : 0), `${describe(job)} is not woken by ${unread}.`);
+      const { reasons } = await queue.runNow([job.id], BY);
+      assert(reasons?.[job.id] === 'step', `runNow does not report that ${describe(job)} waits in a step.`);
     }
   }
 
@@ -142,7 +145,7 @@ class Steps implements Feature {
 
   #runNow(process: Process): void {
     const script = this.#unfinished.find(({ job, retried }) => retried.length > 0 && job.status === 'waiting');
-    if (script !== undefined) process.spawn(() => process.store.runNow({ ids: [script.job.id] }, BY));
+    if (script !== undefined) process.spawn(() => process.queue(script.job.queue).runNow([script.job.id], BY));
   }
 
   #replace(process: Process): void {

@@ -1,0 +1,53 @@
+import type { ActionOrigin, ActionOutcome, JobFilter, JobId, JobsInState, NamedJobs } from '@holdfast/contract';
+import { checkedActor, checkedSelection, STORE_LIMITS } from '@holdfast/contract/rules';
+import { sumOfOutcomes } from '../flows/flow-actions.js';
+import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
+import { chunksOf } from '../runtime/chunks.js';
+import { awaitedSteps, hasAnySteps, headsById } from '../steps/read-heads.js';
+import { hasCallback } from '../steps/storage/step-records.js';
+import type { QueueStore } from './queue-options.js';
+
+export interface RunNowOutcome extends ActionOutcome {
+  /** The jobs that were skipped because they wait in `sleep`, `receive` or `spawn`. Absent if there are none. */
+  readonly reasons?: Readonly<Record<JobId, 'step'>>;
+}
+
+/** Like `JobStore.runNow`, but skips the jobs that would only replay their steps and wait again. */
+export async function runJobsNow(
+  store: QueueStore<unknown>,
+  selection: NamedJobs | { readonly all: JobsInState },
+  by: ActionOrigin,
+): Promise<RunNowOutcome> {
+  checkedSelection(selection);
+  checkedActor(by);
+  const ids = 'ids' in selection ? [...new Set(selection.ids)] : await jobsToCheck(store, selection.all);
+  const waiting = new Set<JobId>();
+  for (const batch of chunksOf(ids, STORE_LIMITS.pageRowsMax)) {
+    for await (const id of waitingInStep(store, batch)) waiting.add(id);
+  }
+  if (waiting.size === 0) return store.runNow(selection, by);
+  let outcome: ActionOutcome = { matched: waiting.size, done: 0, skipped: { scheduled: waiting.size } };
+  const others = ids.filter((id) => !waiting.has(id));
+  for (const batch of chunksOf(others, STORE_LIMITS.pieceJobsMax)) {
+    outcome = sumOfOutcomes(outcome, await store.runNow({ ...('ids' in selection && selection), ids: batch }, by));
+  }
+  return { ...outcome, reasons: Object.fromEntries([...waiting].map((id) => [id, 'step'])) };
+}
+
+/** Oldest first, so that batches keep the jobs' order. Lists nothing if no job of the store has steps. */
+async function jobsToCheck(store: QueueStore<unknown>, filter: JobFilter): Promise<JobId[]> {
+  const browse = store.browse?.bind(store);
+  const ids: JobId[] = [];
+  if (browse === undefined || !(await hasAnySteps(store))) return ids;
+  for await (const rows of matchingPages({ browse }, filter)) ids.push(...rows.map(({ id }) => id));
+  return ids.reverse();
+}
+
+/** The backoff of a step does not count, because `runNow` ends it. */
+async function* waitingInStep(store: QueueStore<unknown>, ids: readonly JobId[]): AsyncGenerator<JobId> {
+  const heads = await headsById(store, ids);
+  for await (const job of jobDetails(store, [...heads.keys()])) {
+    const steps = job.state === 'scheduled' ? awaitedSteps(job, heads.get(job.id)) : [];
+    if (steps.some((step) => !hasCallback(step))) yield job.id;
+  }
+}
