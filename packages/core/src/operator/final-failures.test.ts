@@ -179,6 +179,62 @@ describe('resetFailedStep', () => {
     expect([await store.jobStates([id]), optional.mock.calls.length]).toEqual([['completed'], 1]);
   });
 
+  it.each<[string, (error) => unknown]>([
+    ['its cause', ({ cause }) => cause],
+    ['the cause of that', ({ cause }) => cause.cause],
+    ['an error that wraps its cause', ({ cause }) => new Error('No order.', { cause })],
+    ['an AggregateError of causes', ({ cause }) => new AggregateError([cause])],
+  ])('recognizes a failure if the handler throws %s', async (_, thrownFor) => {
+    const optional = vi.fn(fail);
+    const ship = vi.fn().mockRejectedValueOnce(new Error('fetch failed', { cause: new Error('ECONNREFUSED') }));
+    const { start, advance, store, queue } = setUp(async ({ run }) => {
+      await run('optional', optional).catch(() => {});
+      await run('ship', ship).catch((error) => run('report', () => {}).then(() => Promise.reject(thrownFor(error))));
+    });
+    const id = await start();
+    expect((await queue.redrive([id], RESET).finally(advance)).resettable?.total).toBe(1);
+    expect([await store.jobStates([id]), optional.mock.calls.length]).toEqual([['completed'], 1]);
+  });
+
+  it.each<[string, (step, order: Script) => unknown]>([
+    ['a handler', (step, order) => order(step)],
+    ['a step', (step, order) => step.run('order', () => order(step))],
+    [
+      'a spawned job',
+      (step, order, { name }) =>
+        name === 'child'
+          ? order(step)
+          : step
+              .spawn('ship', [{ queue: 'work', name: 'child', payload: null }])
+              .then(([{ error }]) => error && fail()),
+    ],
+  ])('says that it cannot help yet if the report in %s has failed too', async (_, around) => {
+    const [ship, report] = [failsOnce(), failsOnce()];
+    const { start, advance, store, queue } = setUp((step, job) =>
+      around(step, () => shipOrRefund(step, ship, report), job),
+    );
+    const id = await start();
+    await advance(5000);
+    const retry = async () => {
+      const { finalFailures } = await queue.redrive([id], RESET);
+      await advance(5000);
+      return [finalFailures, ...(await store.jobStates([id]))];
+    };
+    expect(await retry()).toEqual([{ total: 1, sample: [{ jobId: id, step: 'ship' }] }, 'dead']);
+    expect(await retry()).toEqual([undefined, 'completed']);
+  });
+
+  it('reports nothing if a fallback had replaced the failed step before another one failed', async () => {
+    const mail = failsOnce();
+    const { start, advance, store, queue } = setUp(async ({ run }) => {
+      await run('ship', fail).catch(() => run('courier', () => {}));
+      await run('mail', mail);
+    });
+    const id = await start();
+    expect(await queue.redrive([id], RESET).finally(advance)).toEqual({ matched: 1, done: 1, skipped: {} });
+    expect(await store.jobStates([id])).toEqual(['completed']);
+  });
+
   it('leaves a failure that the handler has since learned to catch, and reports it', async () => {
     const ship = vi.fn(fail);
     const fixture = setUp((step) => shipOrRefund(step, ship));

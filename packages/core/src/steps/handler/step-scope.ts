@@ -1,3 +1,4 @@
+import { StepFailedError } from '@holdfast/contract';
 import { aggregatedErrors, causesOf } from '../../errors/error-cause.js';
 
 const CAUSES_MAX = 10;
@@ -78,7 +79,7 @@ export class StepScope {
     this.thrown = { error };
     const chain = [error, ...causesOf(error, CAUSES_MAX)].flatMap((link) => [link, ...aggregatedErrors(link)]);
     // Steps can throw the same object, and then the last counts.
-    this.sources = chain.flatMap((link) => this.failures.findLast((failure) => failure.error === link) ?? []);
+    this.sources = chain.flatMap((link) => this.failures.findLast((failure) => isErrorOf(failure, link)) ?? []);
     const { thrown, failure } = this.#lastEnded ?? {};
     if (this.sources.length === 0 && thrown && failure) this.sources = [failure];
   }
@@ -98,6 +99,11 @@ export class StepScope {
     const failure = this.#lastEnded?.failure;
     return failure === undefined || this.sources.includes(failure) ? [] : [failure];
   }
+}
+
+/** The causes of a `StepFailedError` count too, because a handler may throw the callback's error in its place. */
+function isErrorOf({ error }: SeenFailure, thrown: unknown): boolean {
+  return error === thrown || (error instanceof StepFailedError && causesOf(error, CAUSES_MAX).includes(thrown));
 }
 
 /** From the innermost callback to the handler. */

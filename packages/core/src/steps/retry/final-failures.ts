@@ -22,8 +22,8 @@ interface RethrownFailure {
 
 export interface BlockedJob {
   readonly jobId: JobId;
-  /** The step that a retry replays with the same failure. */
-  readonly step: string;
+  /** The step whose failure has ended the job, if an ordinary retry replays it. */
+  readonly step: string | undefined;
   /** The failures that `resetFailedStep` resets, in this job or in those that it has spawned. */
   readonly rethrown: readonly RethrownFailure[];
   /** A step that still holds a failure after those resets. */
@@ -63,7 +63,10 @@ async function findCause(store: StepStore, job: RethrownFailure): Promise<Omit<B
     return { step: final.name, rethrown: [job], remainingStep: remaining?.name };
   }
   const last = lastFailure(steps);
-  if (last === undefined) return undefined;
+  if (last === undefined) {
+    const unhandled = unhandledFailure(job);
+    return unhandled && { step: undefined, rethrown: [], remainingStep: unhandled.name };
+  }
   const step = last.name;
   if (last.outcomes === undefined || !needsChildren(last, steps)) return { step, rethrown: [], remainingStep: step };
 
@@ -72,8 +75,25 @@ async function findCause(store: StepStore, job: RethrownFailure): Promise<Omit<B
   const isLost = (await statesOf(store, ids)).some((state) => state === 'cancelled' || state === 'missing');
   const children = await findBlockedJobs(store, ids);
   if (!isLost && children.length === 0) return undefined;
-  const remains = isLost || children.some(({ remainingStep }) => remainingStep !== undefined);
-  return { step, rethrown: children.flatMap(({ rethrown }) => rethrown), remainingStep: remains ? step : undefined };
+  const stepIf = (field: 'step' | 'remainingStep'): string | undefined =>
+    isLost || children.some((child) => child[field] !== undefined) ? step : undefined;
+  const rethrown = children.flatMap((child) => child.rethrown);
+  return { step: stepIf('step'), rethrown, remainingStep: stepIf('remainingStep') };
+}
+
+/**
+ * A final failure after which no step has completed, because the step that reacts to it has failed too. The code has
+ * not had the chance to rethrow it, so `resetFailedStep` leaves it in place.
+ */
+function unhandledFailure({ steps, thrown }: RethrownFailure): StepRecord | undefined {
+  const isHandled = ({ parent, order, endedAtMs = 0 }: StepRecord): boolean =>
+    steps.some(
+      (step) =>
+        step.state === 'completed' && step.parent === parent && step.order > order && step.startedAtMs >= endedAtMs,
+    );
+  return steps.findLast(
+    (step) => step.isFinal && thrown.some(({ parent }) => parent === step.parent) && !isHandled(step),
+  );
 }
 
 /** For code that has thrown an error of its own: the last failure that it saw, if it has no step left to retry. */
