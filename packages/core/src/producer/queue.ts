@@ -19,6 +19,7 @@ import {
 } from '@holdfast/contract';
 import { optionsOf, warnUnknownOptions, withJobLabel } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
+import { BUILT_IN_CODECS } from '../codecs/codec-profile.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { AnySchemas } from '../codecs/schemas.js';
@@ -36,6 +37,7 @@ import {
   type JobOptions,
   type JobToEnqueue,
 } from '../options/job-options.js';
+import { readRules } from '../queue-rules/rule-table.js';
 import { orAborted } from '../runtime/abort-listener.js';
 import { checkedStore } from '../runtime/checked-store.js';
 import { warnOnce } from '../runtime/warn-once.js';
@@ -209,9 +211,13 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> extends Qu
   async steps(id: JobId): Promise<JobStep[] | undefined> {
     const job = await this.store.job(id);
     const codec = await this.#readCodec();
-    // The result of a spawned job may need another queue's codec, and is then returned as stored.
-    const decode = (value: Payload): unknown => readOr<unknown>(value, () => codec.decode(value));
-    return job?.queue === this.name ? readSteps(this.store, job, decode) : undefined;
+    // The result of a spawned job may need another queue's custom codec, and is then returned as stored.
+    const decoderOf = (from: PayloadCodec) => (value: Payload) => readOr<unknown>(value, () => from.decode(value));
+    const ofQueue = async (queue: string) => {
+      const { profile } = await readRules(this.store, queue);
+      return decoderOf((profile && BUILT_IN_CODECS[profile.format]) ?? codec);
+    };
+    return job?.queue === this.name ? readSteps(this.store, job, decoderOf(codec), ofQueue) : undefined;
   }
 
   /**

@@ -5,7 +5,8 @@ import type { Head, StepRecord } from './storage/step-records.js';
 
 /** A job needs the children of a spawn until it has acted on their outcomes, by starting a later step. */
 export function needsChildren(spawn: StepRecord, steps: readonly StepRecord[]): boolean {
-  return spawn.state === 'waiting' || (spawn.state === 'completed' && steps.every(({ order }) => order <= spawn.order));
+  const follows = ({ order, precedes }: StepRecord): boolean => order > spawn.order && !precedes?.includes(spawn.name);
+  return spawn.state === 'waiting' || (spawn.state === 'completed' && !steps.some(follows));
 }
 
 /** Reads the steps of jobs that may have been deleted. Damaged ones are left out, so that they stop no other job. */

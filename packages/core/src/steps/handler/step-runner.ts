@@ -9,6 +9,7 @@ import {
   hasEnded,
   isReplayed,
   positionOf,
+  queueOfOutcome,
   STEP_LIMITS,
   type StepRecord,
   type StoredValue,
@@ -26,6 +27,8 @@ import { StepTracker, type TrackerParts } from './step-tracker.js';
 const IGNORED_BACKOFF = 'has a backoff, but inherits maxAttempts: 1 and is not retried. Set maxAttempts on the step.';
 
 type Drafts = readonly (JobDraft | PlainDraft)[];
+/** A draft, or only its queue. */
+type Source = Drafts[number] | Pick<PlainDraft, 'queue'>;
 type Work = (called: CalledStep, opened: OpenedStep) => Promise<StepStatus>;
 
 /** Returns the `step` of a handler's context. Its methods can be destructured. */
@@ -171,7 +174,9 @@ class StepRunner {
         called.failure = { step: called, state: failureStateOf(step) };
       return Promise.all(
         outcomes.map(async (one, index) =>
-          'result' in one ? { ...one, result: await this.#decode(name, one.result, drafts?.[index]) } : { ...one },
+          'result' in one
+            ? { ...one, result: await this.#decode(name, one.result, sourceOf(step, index, drafts)) }
+            : { ...one },
         ),
       );
     }
@@ -193,10 +198,10 @@ class StepRunner {
     return replayedError(step, properties, thrown && toJobError(thrown.error).stack);
   }
 
-  #decode(name: string, value: StoredValue | undefined, draft?: Drafts[number]): Promise<unknown> | undefined {
+  #decode(name: string, value: StoredValue | undefined, from?: Source): Promise<unknown> | undefined {
     if (value === undefined) return undefined;
-    const codec = draft !== undefined && 'codec' in draft ? draft.codec : undefined;
-    const decode = (): unknown => (codec ? codec.decode(fromStored(value)) : this.#backend.decode(value, draft?.queue));
+    const codec = from !== undefined && 'codec' in from ? from.codec : undefined;
+    const decode = (): unknown => (codec ? codec.decode(fromStored(value)) : this.#backend.decode(value, from?.queue));
     return this.#tracker.checked(name, 'has a value that cannot be decoded', decode);
   }
 
@@ -207,6 +212,13 @@ class StepRunner {
       return this.#tracker.misused(name, `is invalid: ${toJobError(error).message}`);
     }
   }
+}
+
+/** Decides the codec of a spawned job's result. A replay may pass other drafts than the run that spawned the jobs. */
+function sourceOf(spawn: StepRecord, index: number, drafts: Drafts | undefined): Source | undefined {
+  const queue = queueOfOutcome(spawn, index);
+  if (queue === undefined || queue === drafts?.[index]?.queue) return drafts?.[index];
+  return drafts?.find((draft) => draft.queue === queue) ?? { queue };
 }
 
 function failureStateOf(step: StepRecord): SeenFailure['state'] {

@@ -66,7 +66,7 @@ export async function planSpawn(
   );
   const [lineage, retry] = await Promise.all([lineageBelow(context.store, job, waiter.identity), context.lastRetry()]);
   const writes = [...spawnedFlowWrites(flowId, step.name, spawned, lineage, nowMs), waiterWrite(flowId, waiter)];
-  return { step: { ...step, state: 'waiting', flowId, ...retry }, writes, store };
+  return { step: { ...step, state: 'waiting', flowId, queues: compactQueues(jobs), ...retry }, writes, store };
 }
 
 /** Passes each retry of the job on to its children, once. */
@@ -103,16 +103,18 @@ async function planOutcomes(step: StepRecord, id: FlowId, context: WaitContext):
   if (outcomes === 'unfinished') return planWait(step, id, context);
   const writes: EntryWrite[] = [{ namespace: SPAWNS_NAMESPACE, key: id, value: null }];
   if (outcomes?.some(isDead)) writes.push(waiterWrite(id, await context.waiter(), DEAD_SPAWNS_NAMESPACE));
-  if (outcomes !== undefined) return { step: { ...step, state: 'completed', endedAtMs, outcomes }, writes };
+  if (outcomes !== undefined) {
+    // A spawn that began under release 0.2.0 has no queues yet.
+    const { queues = compactQueues(await membersOf(id, store)) } = step;
+    return { step: { ...step, state: 'completed', endedAtMs, outcomes, queues }, writes };
+  }
   const error = { class: 'FlowLost', message: `The flow ${id} is lost. Retrying the job spawns its jobs again.` };
   return { step: { ...step, state: 'failed', endedAtMs, error }, writes };
 }
 
 /** @throws StepUsageError if the wait can never end */
 async function planWait(step: StepRecord, id: FlowId, context: WaitContext): Promise<StepChange> {
-  const loader = new EntryLoader(context.store);
-  const members = await loader.unlessDamaged(StoredFlow.require(loader, id).then((flow) => flow.loadAll()));
-  const waiter = await waiterOf(members ?? [], context);
+  const waiter = await waiterOf(await membersOf(id, context.store), context);
   const cycles = new SpawnCycles(context.store, new Map([[waiter.jobId, id]]));
   const cycle = await cycles.through(waiter, context.nowMs - step.startedAtMs);
   if (cycle === undefined) return { step, writes: [waiterWrite(id, waiter)] };
@@ -140,6 +142,18 @@ export async function planRetry(
   // The flow still has the outcomes. They are dropped here, because unfinished steps have a lower size limit.
   const writes = [waiterWrite(id, JSON.parse(entry.value)), { namespace: DEAD_SPAWNS_NAMESPACE, key: id, value: null }];
   return { step: { ...reopened, outcomes: undefined }, writes };
+}
+
+/** Returns none if the flow is lost. */
+async function membersOf(id: FlowId, store: StepStore): Promise<readonly Member[]> {
+  const loader = new EntryLoader(store);
+  return (await loader.unlessDamaged(StoredFlow.require(loader, id).then((flow) => flow.loadAll()))) ?? [];
+}
+
+/** See `StepRecord.queues`. */
+function compactQueues(jobs: readonly { readonly queue: string }[]): string[] {
+  const queues = jobs.map(({ queue }) => queue);
+  return new Set(queues).size === 1 ? queues.slice(0, 1) : queues;
 }
 
 function isDead({ state }: { readonly state: string }): boolean {

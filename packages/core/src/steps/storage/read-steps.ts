@@ -10,7 +10,7 @@ import {
 } from '@holdfast/contract';
 import { identityOf, readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
-import { fromStored, type Head, isAwaited, type StepRecord, type StoredValue } from './step-records.js';
+import { fromStored, type Head, isAwaited, queueOfOutcome, type StepRecord, type StoredValue } from './step-records.js';
 import { supportsSteps } from './step-store.js';
 
 export interface StoredSteps {
@@ -48,54 +48,74 @@ export async function readStored(store: EntryStore, id: JobId, identity: string)
   }
 }
 
-/** Lists a job's steps in the order in which they started, with `convert` applied to every value. */
+type Convert<Value> = (payload: Payload) => Value;
+
+/**
+ * Lists a job's steps in the order in which they started, with `convert` applied to every value.
+ * @param converterOf Returns the function to use instead for the results of jobs that were spawned into another queue.
+ */
 export async function readSteps<Value>(
   store: Partial<JobStore>,
   job: JobDetail,
-  convert: (payload: Payload) => Value,
+  convert: Convert<Value>,
+  converterOf?: (queue: string) => Promise<Convert<Value>>,
 ): Promise<JobStep<Value>[]> {
   if (!supportsSteps(store)) return [];
   const identity = identityOf(job);
   const { head, paged } = await readStored(store, job.id, identity);
   if (head?.identity !== identity) return [];
-  const converted = (field: string, value: StoredValue | undefined): object =>
-    value === undefined ? {} : { [field]: convert(fromStored(value)) };
-  return inOrder(head, paged).map(
-    ({
-      order: _order,
-      parent: _parent,
-      redrive: _redrive,
-      retries: _retries,
-      runNow: _runNow,
-      position: _position,
-      errorProperties: _properties,
-      pin: _pin,
-      isRethrown: _rethrown,
-      jobTimedOut: _timedOut,
-      calls,
-      result,
-      cursor,
-      outcomes,
-      ...step
-    }) => {
-      const canWait = isUnfinished(job) && isAwaited(step, head);
-      return {
-        ...step,
-        ...(step.state === 'waiting' && !canWait && { state: 'started' }),
-        ...(calls && {
-          runs: calls.map(([offsetMs, durationMs, failed]) => {
-            const startedAtMs = step.startedAtMs + offsetMs;
-            return { startedAtMs, endedAtMs: startedAtMs + durationMs, failed };
-          }),
-        }),
-        ...converted('result', result),
-        ...converted('cursor', cursor),
-        ...(outcomes && {
-          outcomes: outcomes.map((one) => ({ ...one, ...('result' in one && converted('result', one.result)) })),
-        }),
-      } as JobStep<Value>;
-    },
-  );
+  const steps = inOrder(head, paged);
+  const converters = new Map<string | undefined, Convert<Value> | undefined>();
+  for (const queue of new Set(steps.flatMap(({ queues = [] }) => queues))) {
+    if (queue !== job.queue) converters.set(queue, await converterOf?.(queue));
+  }
+  return steps.map((step) => {
+    const canWait = isUnfinished(job) && isAwaited(step, head);
+    const state = step.state === 'waiting' && !canWait ? 'started' : step.state;
+    return listedStep({ ...step, state }, (value, queue) => (converters.get(queue) ?? convert)(fromStored(value)));
+  });
+}
+
+/** Leaves out the fields that only a replay needs. */
+function listedStep<Value>(record: StepRecord, convert: (value: StoredValue, queue?: string) => Value): JobStep<Value> {
+  const {
+    order: _order,
+    parent: _parent,
+    precedes: _precedes,
+    queues: _queues,
+    redrive: _redrive,
+    retries: _retries,
+    runNow: _runNow,
+    position: _position,
+    errorProperties: _properties,
+    pin: _pin,
+    isRethrown: _rethrown,
+    jobTimedOut: _timedOut,
+    calls,
+    result,
+    cursor,
+    outcomes,
+    ...step
+  } = record;
+  const converted = (field: string, value: StoredValue | undefined, queue?: string): object =>
+    value === undefined ? {} : { [field]: convert(value, queue) };
+  return {
+    ...step,
+    ...(calls && {
+      runs: calls.map(([offsetMs, durationMs, failed]) => {
+        const startedAtMs = step.startedAtMs + offsetMs;
+        return { startedAtMs, endedAtMs: startedAtMs + durationMs, failed };
+      }),
+    }),
+    ...converted('result', result),
+    ...converted('cursor', cursor),
+    ...(outcomes && {
+      outcomes: outcomes.map((one, index) => ({
+        ...one,
+        ...('result' in one && converted('result', one.result, queueOfOutcome(record, index))),
+      })),
+    }),
+  } as JobStep<Value>;
 }
 
 export function inOrder(head: Head, paged: readonly StepRecord[]): StepRecord[] {

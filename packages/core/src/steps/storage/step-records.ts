@@ -39,6 +39,10 @@ export interface StepRecord extends Omit<JobStep<StoredValue>, 'runs'>, LastRetr
   readonly order: number;
   /** The step whose callback started this one. */
   readonly parent?: string | undefined;
+  /** Earlier spawns that the handler had not reached when this step started, because a deployment put it before them. */
+  readonly precedes?: readonly string[] | undefined;
+  /** The queue of each of the `outcomes`, or one queue for all. Release 0.2.0 and earlier ones did not record it. */
+  readonly queues?: readonly string[] | undefined;
   /** Identifies the job's last "Run now" or redrive before the step's backoff began. */
   readonly runNow?: string | undefined;
   /**
@@ -156,9 +160,14 @@ export function isOutcomeUnknown({ state, outcomeUnknown, error }: JobStep): boo
 
 /** The record of a step that gets new attempts. An unknown outcome stays unknown. */
 export function restarted(step: StepRecord, cursor?: StoredValue): StepRecord {
-  const { name, kind, parent, order, startedAtMs, calls, runMs } = step;
+  const { name, kind, parent, precedes, order, startedAtMs, calls, runMs } = step;
   const outcomeUnknown = isOutcomeUnknown(step) || undefined;
-  return { name, kind, parent, state: 'started', order, startedAtMs, calls, runMs, cursor, outcomeUnknown };
+  return { name, kind, parent, precedes, state: 'started', order, startedAtMs, calls, runMs, cursor, outcomeUnknown };
+}
+
+/** The queue whose codec has encoded the result of a spawned job, if it is recorded. */
+export function queueOfOutcome({ queues = [] }: Pick<StepRecord, 'queues'>, index: number): string | undefined {
+  return queues[index] ?? queues[0];
 }
 
 export function isRetriedSince(seen: LastRetry, { retries = 0, redrive }: LastRetry): boolean {
