@@ -33,6 +33,7 @@ const PROGRAMS = [
   'until-empty',
   'liveness',
   'fan-out',
+  'erasure',
   'trigger',
   'ported',
 ];
@@ -221,6 +222,17 @@ describe('recipes', () => {
       hanging: [503, 'handler', 'chunk', 'step'],
       health: 'up',
       ended: [200],
+    });
+  }, 60_000);
+
+  it('erasing-personal-data: leaves an address only where the page says so', async () => {
+    expect(await run('erasure', 'left', { DIRECTORY: temporaryDirectory() })).toEqual({
+      replaced: [],
+      inChunk: ['chunk'],
+      keptPositions: [2],
+      afterChunk: [],
+      byIds: [],
+      byFilter: ['filter'],
     });
   }, 60_000);
 

@@ -9,8 +9,8 @@ interface Erasure {
 }
 
 /**
- * Deletes the steps and messages of deleted jobs now, instead of within a day. A log is then compacted, after which its
- * files hold nothing that was deleted before the call. Jobs keep running meanwhile, and backups are not changed.
+ * Deletes the steps and messages of deleted and replaced jobs now. A log is then compacted, after which its files hold
+ * nothing that was deleted before the call. Jobs keep running meanwhile, and backups are not changed.
  * @throws the errors of `LogStore.compact`, after which it is safe to call again
  * @example
  * await mail.remove(ids);

@@ -1,7 +1,8 @@
 import { type EntryPage, type EntryWrite, StoreFullError } from '@holdfast/contract';
-import { guardedDeletion, readKeys, readPrefix, STEPS_NAMESPACE } from '@holdfast/contract/internal';
+import { guardedDeletion, identityOf, readKeys, readPrefix, STEPS_NAMESPACE } from '@holdfast/contract/internal';
 import { commitAll } from '../../flows/coordinator/flow-change.js';
 import { statesOf } from '../../flows/storage/current-states.js';
+import { jobDetails } from '../../job-files/matching-jobs.js';
 import type { PassResult } from '../../runtime/pass-loop.js';
 import { pageDeletions } from '../storage/read-steps.js';
 import { DAY_MS, type Head, type Lifetime, type Message, recordWrite } from '../storage/step-records.js';
@@ -33,14 +34,18 @@ export async function runCleanupPass(store: StepStore): Promise<PassResult> {
   return { outcome: 'idle', nextDueInMs: (page.nextDueAtMs ?? Number.POSITIVE_INFINITY) - page.nowMs };
 }
 
-/** Deletes now what the cleanup pass would delete within a day. */
+/**
+ * Deletes now what the cleanup pass would delete within a day, and the records of jobs that were replaced. The pass
+ * leaves those until the replacement is deleted, because recognizing them takes a read of each job with its payload.
+ */
 export async function deleteStepsOfMissingJobs(store: StepStore): Promise<void> {
   // The steps of a deleted job are needed to end the jobs that it spawned.
   await spawnPass(store, 0).run(false);
   for await (const page of readPrefix(store, STEPS_NAMESPACE, '', ENTRIES_PER_PASS)) {
     const keys = page.entries.map(({ key }) => key);
-    let { isComplete } = await deleteExpired(store, page);
-    while (!isComplete) ({ isComplete } = await deleteExpired(store, await readKeys(store, STEPS_NAMESPACE, keys)));
+    let current: Pick<EntryPage, 'entries' | 'nowMs'> = page;
+    while (!(await deleteExpired(store, current, missingOrReplaced)).isComplete)
+      current = await readKeys(store, STEPS_NAMESPACE, keys);
   }
 }
 
@@ -54,19 +59,18 @@ async function sweep(store: StepStore): Promise<PassResult> {
 async function deleteExpired(
   store: StepStore,
   { entries, nowMs }: Pick<EntryPage, 'entries' | 'nowMs'>,
+  findOrphans = missing,
 ): Promise<{ isComplete: boolean; postponements: EntryWrite[] }> {
   // Pages have no due time, and are deleted with their heads.
   const owners = entries.filter(({ dueAtMs }) => dueAtMs !== undefined);
   const stored = owners.map(({ value }): StoredRecord => JSON.parse(value));
   const records = await withExtendedMessages(store, stored, nowMs);
-  const ids = records.flatMap(({ jobId }) => jobId ?? []);
-  const states = await statesOf(store, ids);
-  const missing = new Set<string | undefined>(ids.filter((_, index) => states[index] === 'missing'));
+  const orphans = await findOrphans(store, records);
   const deletions: EntryWrite[][] = [];
   const postponements: EntryWrite[] = [];
   for (const [index, entry] of owners.entries()) {
     const record = records[index]!;
-    if (missing.has(record.jobId) || (record.expiresAtMs ?? Number.POSITIVE_INFINITY) <= nowMs) {
+    if (orphans.has(record) || (record.expiresAtMs ?? Number.POSITIVE_INFINITY) <= nowMs) {
       deletions.push([guardedDeletion(STEPS_NAMESPACE, entry), ...('pages' in record ? pageDeletions(record) : [])]);
     } else postponements.push({ ...recordWrite(entry.key, record, nowMs), ifVersion: entry.version });
   }
@@ -77,6 +81,26 @@ async function deleteExpired(
     ),
     postponements,
   };
+}
+
+/** The records whose jobs have been deleted. */
+async function missing(store: StepStore, records: readonly StoredRecord[]): Promise<Set<StoredRecord>> {
+  const ofJobs = records.filter(({ jobId }) => jobId !== undefined);
+  const states = await statesOf(
+    store,
+    ofJobs.map(({ jobId }) => jobId!),
+  );
+  return new Set(ofJobs.filter((_, index) => states[index] === 'missing'));
+}
+
+async function missingOrReplaced(store: StepStore, records: readonly StoredRecord[]): Promise<Set<StoredRecord>> {
+  const orphans = await missing(store, records);
+  const identified = records.filter((record) => record.jobId && record.identity && !orphans.has(record));
+  for await (const job of jobDetails(store, [...new Set(identified.map(({ jobId }) => jobId!))])) {
+    const identity = identityOf(job);
+    for (const record of identified) if (record.jobId === job.id && record.identity !== identity) orphans.add(record);
+  }
+  return orphans;
 }
 
 /** Keeps expired messages to keys while a job that is older than they are may still read them. */

@@ -124,6 +124,8 @@ export class Journal {
     if (head.identity !== this.identity) {
       // The steps belong to a job that this one has replaced.
       await this.#store.commit({ writes: [this.#headWrite(0, []), ...pageDeletions(head)], essential: true });
+      // If an erasure has deleted them first, the missing head does not mean that this job is gone.
+      this.#version = null;
       return this.load();
     }
     this.workId = head.workId;
@@ -240,7 +242,7 @@ export class Journal {
       const key = stepKeys.failure(hashOf(jobId, this.identity, name));
       if (hasEnded(step)) return [{ namespace: STEPS_NAMESPACE, key, value: null }];
       if (state !== 'waiting' || error === undefined) return [];
-      const lifetime = { jobId, atMs: this.nowMs, expiresAtMs: untilMs + DAY_MS };
+      const lifetime = { jobId, identity: this.identity, atMs: this.nowMs, expiresAtMs: untilMs + DAY_MS };
       return [recordWrite<FailingStep>(key, { ...lifetime, queue, step: name, failures, error, startedAtMs })];
     });
   }

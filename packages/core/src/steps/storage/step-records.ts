@@ -63,6 +63,8 @@ export interface StepRecord extends Omit<JobStep<StoredValue>, 'runs'>, LastRetr
 export interface Lifetime {
   readonly atMs: number;
   readonly jobId?: JobId | undefined;
+  /** Distinguishes that job from one that replaces it. */
+  readonly identity?: string | undefined;
   readonly expiresAtMs?: number | undefined;
 }
 
