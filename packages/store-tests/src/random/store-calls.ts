@@ -41,7 +41,7 @@ export async function execute(store: JobStore, { method, args }: PendingCall): P
 
 /**
  * Returns a store that passes its calls to `onCall` instead of executing them, and collects its entry listeners. It
- * lacks the optional methods that would notify a process in real time.
+ * lacks the optional methods that would notify a process in real time, and the log's `compact`.
  */
 export function deferredStore(
   store: JobStore,
@@ -52,6 +52,7 @@ export function deferredStore(
     events: undefined,
     waitForEnd: undefined,
     onLeasesCancelled: undefined,
+    compact: undefined,
     health: () => store.health(),
     onEntriesChanged(_namespace: string, listener: () => void) {
       listeners.add(listener);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { StepFailedError } from '@holdfast/contract';
+import { StepFailedError, UnrecoverableError } from '@holdfast/contract';
 import type { StepContext } from '@holdfast/core';
 import { Operator, OperatorError } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
@@ -14,6 +14,8 @@ interface Order {
   readonly job: ModelJob;
   /** Its handler has reported the failure of `ship`, and rethrown it. */
   hasFailed?: true;
+  /** Its handler rethrows the failure through the error of the callback, not the `StepFailedError`. */
+  readonly throwsCause: boolean;
   reset?: 'started' | 'done';
 }
 
@@ -40,7 +42,7 @@ class FinalFailures implements Feature {
   onStored(job: ModelJob): void {
     if (job.usesSteps || job.stored.dedupe || !this.#cluster.random.chance(0.15)) return;
     job.usesSteps = true;
-    this.#orders.set(job, { job });
+    this.#orders.set(job, { job, throwsCause: this.#cluster.random.chance(0.5) });
   }
 
   handle(context: StepContext, process: Process): Promise<void> | undefined {
@@ -87,6 +89,8 @@ class FinalFailures implements Feature {
       check(reset !== 'done', 'died of a step that was reset');
       order.hasFailed = true;
     }
+    if (order.throwsCause && shipped.reason instanceof StepFailedError)
+      throw new UnrecoverableError('No order.', { cause: shipped.reason.cause });
     throw shipped.reason;
   }
 

@@ -64,7 +64,9 @@ export class StepMessages {
       if (value === null && unread !== undefined) {
         const isRecorded = writes.some((write) => write.value?.match(LABEL)?.includes(unread.label));
         const keptMs = 'id' in unread.to ? Number.POSITIVE_INFINITY : 7 * DAY_MS;
-        assert(isRecorded || this.#hasExpired(unread, keptMs), `${unread.label} was deleted unread.`);
+        // An erasure deletes the messages of a job that has been replaced.
+        const isReplaced = unread.recipient !== labelOf(unread.to);
+        assert(isRecorded || isReplaced || this.#hasExpired(unread, keptMs), `${unread.label} was deleted unread.`);
         this.#unread.delete(key);
       } else if (typeof value === 'string' && unread === undefined) {
         const message = this.#sent.get(value.match(LABEL)![0])!;

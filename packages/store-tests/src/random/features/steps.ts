@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type JobStep, type LeaseToken, StepUsageError } from '@holdfast/contract';
-import { Queue, type StepContext, type Worker } from '@holdfast/core';
+import { eraseDeletedData, Queue, type StepContext, type Worker } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature, Operation } from '../feature.js';
 import { describe, isUnfinished, type ModelJob } from '../model.js';
@@ -26,6 +26,7 @@ class Steps implements Feature {
     { weight: 8, run: (process) => this.#send(process) },
     { weight: 1, run: (process) => this.#replace(process) },
     { weight: 2, run: (process) => this.#runNow(process) },
+    { weight: 1, run: (process) => process.spawn(() => eraseDeletedData(process.store)) },
     { weight: 2, run: () => this.#checkOrphans() },
   ];
   readonly #cluster: Cluster;
@@ -145,7 +146,11 @@ class Steps implements Feature {
 
   #runNow(process: Process): void {
     const script = this.#unfinished.find(({ job, retried }) => retried.length > 0 && job.status === 'waiting');
-    if (script !== undefined) process.spawn(() => process.queue(script.job.queue).runNow([script.job.id], BY));
+    if (script === undefined) return;
+    const { id, queue } = script.job;
+    // The store also wakes a job that waits in a step, which must then wait again.
+    if (this.#cluster.random.chance(0.5)) process.spawn(() => process.store.runNow({ ids: [id] }, BY));
+    else process.spawn(() => process.queue(queue).runNow([id], BY));
   }
 
   #replace(process: Process): void {
