@@ -59,6 +59,16 @@ databaseTest('deletes finished changes, and keeps an open one out of the plan', 
   expect((await store.plan({ all: ALL })).matched.value).toBe(1);
 });
 
+databaseTest('keeps consecutive open changes out of the plan', async (harness) => {
+  const store = await harness.open();
+  const { transaction, commit } = await harness.begin();
+  for (let call = 0; call < 3; call++) await store.enqueue([JOB], { transaction });
+  await store.enqueue([JOB]);
+  const { asOf } = await store.plan({ all: ALL });
+  await commit();
+  expect(await store.cancel({ all: ALL, asOf, limit: 100 }, BY)).toMatchObject({ done: 1 });
+});
+
 databaseTest('keeps the row of a recent change', async (harness) => {
   const store = await harness.open();
   await store.enqueue([JOB]);

@@ -11,11 +11,14 @@ export const snapshot: Statement<'snapshot'> = {
   run: async (db) => [{ snapshot: await snapshotOf(db) }],
 };
 
-/** A single statement, so that both tables are read consistently. */
+/**
+ * A single statement, so that both tables are read consistently. Without the cast, the union would yield a decimal,
+ * which the driver returns as a string.
+ */
 async function snapshotOf(db: StatementContext): Promise<string> {
   const rows = await db.rows<VisibleChangeRow>(sql`
-    select below as id, still_open, 1 as is_bound, @@auto_increment_increment as increment from hf.settled_changes
-    union all select id, null, 0, 0 from hf.job_change`);
+    select below as id, still_open, 1 as is_bound, cast(@@auto_increment_increment as signed) as increment
+    from hf.settled_changes union all select id, null, 0, 0 from hf.job_change`);
   return snapshotText(rows);
 }
 

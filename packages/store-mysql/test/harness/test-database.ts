@@ -149,8 +149,11 @@ export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
     const deletes = tables
       .filter(({ name }) => !kept.includes(name))
       .map(({ name }) => `delete from ${this.schema}.${name};`);
+    // Plans would otherwise mistake the deleted changes for open transactions.
+    const settle = `insert into hf.job_change () values ();
+      update hf.settled_changes set below = last_insert_id() + 1, next_below = below, still_open = '';`;
     await this.control(
-      `begin; ${deletes.join(' ')} update hf.meta set opened = 0; update hf.listening set until_ms = 0; commit`,
+      `begin; ${settle} ${deletes.join(' ')} update hf.meta set opened = 0; update hf.listening set until_ms = 0; commit`,
     );
   }
 
