@@ -60,7 +60,7 @@ const COUNTERS = {
  */
 export async function skipUsedValues(db: StatementContext, name: keyof typeof COUNTERS): Promise<void> {
   const { column, placeholder, after } = COUNTERS[name];
-  const table = `hf.${name}`;
+  const table = `hf.${name}` as const;
   const row = { ...placeholder, name: Buffer.from(db.random.bytes(16)).toString('hex') };
   const remove = (value: number) =>
     db.rows(sql`delete from ${new SqlText(table)} where ${new SqlText(column)} = ${value} and name = ${row.name}`);

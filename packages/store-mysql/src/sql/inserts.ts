@@ -1,12 +1,18 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { joined, type SqlText, type SqlValue, sizeOf, sql, SqlText as Text } from './sql-text.js';
-import { execute, insert, LAST_INSERTED, type StatementContext, unlessRolledBack } from './statement-context.js';
+import {
+  execute,
+  insert,
+  LAST_INSERTED,
+  lacksInsertIds,
+  ROLLED_BACK,
+  type StatementContext,
+  unlessRolledBack,
+} from './statement-context.js';
 
 /** The limits of one INSERT. They stay far below `max_allowed_packet`, even if every byte is escaped. */
 const ROWS_MAX = 500;
 const BYTES_MAX = 1024 * 1024;
-const INTERLEAVED_INSERT =
-  'Another insert ran in the transaction between the statements of this call. Roll back, and await each operation before starting the next.';
 
 export type NewRow = Readonly<Record<string, SqlValue | SqlText>>;
 
@@ -23,40 +29,64 @@ export async function insertRows(
   for (const slice of slicesOf(rows)) await execute(db, insertion(db, table, slice, suffix));
 }
 
+/** The auto-increment key of each table whose numbers are read. All of these tables have a `name`. */
+const NUMBER_COLUMNS = { 'hf.job': 'number', 'hf.ended': 'end_number', 'hf.lease': 'token', 'hf.queue': 'id' } as const;
+type NumberedTable = keyof typeof NUMBER_COLUMNS;
+
+interface Numbering {
+  /** The number of the first row. */
+  readonly number: number;
+  readonly increment: number;
+}
+
 /**
  * Like `insertRows`, for a table with an auto-increment key.
- * @param isOwn a condition that `LAST_INSERTED` is one of these rows, checked if the application's library reports no
- *   `insertId`
  * @returns the generated numbers
  */
 export async function insertNumbered(
   db: StatementContext,
-  table: string,
+  table: NumberedTable,
   rows: readonly NewRow[],
-  isOwn = sql`true`,
 ): Promise<number[]> {
   if (db.defer !== undefined) return insertTogether(db, table, rows);
   const numbers: number[] = [];
   for (const slice of slicesOf(rows)) {
-    const { inserted } = await insert(db, insertion(db, table, slice, ''));
-    if (inserted !== undefined && slice.length === 1) {
-      numbers.push(inserted);
-      continue;
-    }
-    const check = inserted === undefined && db.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
     // An insert with a known row count gets evenly spaced numbers in every `innodb_autoinc_lock_mode`. The manual only
     // promises this for values without subqueries, so test/transactions/early-rollback.test.ts verifies it.
-    const [first] = await db.rows<{ number: number; increment: number }>(
-      sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as increment${check}`,
-    );
-    if (first === undefined) throw new StoreFailedError('rejected', INTERLEAVED_INSERT);
-    numbers.push(...slice.map((_, index) => first.number + index * first.increment));
+    const { number, increment } = await (lacksInsertIds(db) ? insertAndFind : insertSlice)(db, table, slice);
+    numbers.push(...slice.map((_, index) => number + index * increment));
   }
   return numbers;
 }
 
+async function insertSlice(db: StatementContext, table: NumberedTable, rows: readonly NewRow[]): Promise<Numbering> {
+  const { inserted } = await insert(db, insertion(db, table, rows, ''));
+  if (inserted !== undefined && rows.length === 1) return { number: inserted, increment: 1 };
+  const [first] = await db.rows<Numbering>(
+    sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as increment`,
+  );
+  return first!;
+}
+
+/** Gives the first row a random name until its number is known, so that no other row can be mistaken for it. */
+async function insertAndFind(db: StatementContext, table: NumberedTable, rows: readonly NewRow[]): Promise<Numbering> {
+  const name = Buffer.from(db.random.bytes(16)).toString('hex');
+  await db.rows(insertion(db, table, rows.with(0, { ...rows[0], name }), ''));
+  const key = new Text(NUMBER_COLUMNS[table]);
+  const target = new Text(`${table} force index (primary)`);
+  const find = async (rest: SqlText) => {
+    const columns = sql`${key} as number, @@auto_increment_increment as increment`;
+    return (await db.rows<Numbering>(sql`select ${columns} from ${target} where name = ${name} ${rest}`))[0];
+  };
+  // The search passes only newer rows. It comes second, because it locks the end of the table under SERIALIZABLE.
+  const first = (await find(sql`and ${key} = ${LAST_INSERTED}`)) ?? (await find(sql`order by ${key} desc limit 1`));
+  if (first === undefined) throw new StoreFailedError('rejected', ROLLED_BACK);
+  await db.rows(sql`update ${target} set name = ${rows[0]!.name!} where ${key} = ${first.number}`);
+  return first;
+}
+
 /** Like `insertNumbered`, as the last query of a statement. */
-export function insertLast(db: StatementContext, table: string, rows: readonly NewRow[]): Promise<number[]> {
+export function insertLast(db: StatementContext, table: NumberedTable, rows: readonly NewRow[]): Promise<number[]> {
   return db.commit === undefined ? insertNumbered(db, table, rows) : insertTogether(db, table, rows, db.commit);
 }
 

@@ -2,8 +2,7 @@ import type { JobDetail } from '@holdfast/contract';
 import { type CompletedLease, type FailedLease, runAtOf } from '@holdfast/sql-store';
 import { insertNumbered, insertRows, type NewRow } from './inserts.js';
 import { BY_END, commonColumns, deleteRows, type EndedRow, type LeaseRow, type LiveRow } from './job-tables.js';
-import { sql } from './sql-text.js';
-import { type Change, LAST_INSERTED, type StatementContext } from './statement-context.js';
+import type { Change, StatementContext } from './statement-context.js';
 
 export type Failure = Pick<FailedLease, 'error_class' | 'error_message' | 'kind' | 'kind_message' | 'kind_frame'>;
 
@@ -23,8 +22,7 @@ export async function insertEnds(db: StatementContext, change: Change, ends: rea
     await insertRows(db, 'hf.ended', rows);
     return [];
   }
-  const isOwn = sql`(select changed_in from hf.ended where end_number = ${LAST_INSERTED}) = ${change.changedIn}`;
-  const endNumbers = await insertNumbered(db, 'hf.ended', rows, isOwn);
+  const endNumbers = await insertNumbered(db, 'hf.ended', rows);
   const deaths = ends.flatMap((end, index) =>
     end.state === 'dead' ? [{ ...end, endNumber: endNumbers[index]! }] : [],
   );

@@ -83,7 +83,6 @@ function insertJobs(db: StatementContext, jobs: readonly NewJobRow[], { atMs }: 
     db,
     'hf.job',
     jobs.map((job) => Object.assign(jobColumns(job), { enqueued_at_ms: atMs, cloned_from: clonedFrom(job) })),
-    sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${atMs}`,
   );
 }
 

@@ -13,7 +13,7 @@ import {
 } from '../sql/job-tables.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
-import { execute, LAST_INSERTED, notRolledBack, type StatementContext } from '../sql/statement-context.js';
+import { execute, notRolledBack, type StatementContext } from '../sql/statement-context.js';
 import { wakeGroups } from '../sql/wakeups.js';
 
 /** Rows are updated by their full primary key, which locks no gap in an application's transaction. */
@@ -125,7 +125,6 @@ async function drawPositions(
     db,
     'hf.job',
     moved.map(() => NO_JOB),
-    sql`(select queue_id from hf.job where number = ${LAST_INSERTED}) = ${NO_JOB.queue_id}`,
   );
   await deleteRows(db, 'job', positions);
   return new Map(moved.map((job, index) => [job.number, withMark(positions[index]!, markOf(job.group_position))]));

@@ -4,7 +4,7 @@ import { callerRows } from '@holdfast/sql-store/internal';
 import { IN_TRANSACTION } from '../connection/pool.js';
 import type { Schema } from '../sql/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import { insertionIn, NEW_CHANGE, type StatementContext } from '../sql/statement-context.js';
+import { insertionIn, NEW_CHANGE, ROLLED_BACK, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, withHexStrings } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
 
@@ -30,7 +30,6 @@ type Inserted = { readonly serverStatus?: number } | null | undefined;
 
 /** The server error that `unlessRolledBack` provokes. */
 const SUBQUERY_OF_TWO_ROWS = 1242;
-const ROLLED_BACK = 'The transaction was rolled back while this call was running. Nothing was stored.';
 /** Error 1020. Not every library passes on its number. */
 const SNAPSHOT_CONFLICT = 'Record has changed since last read';
 const USE_READ_COMMITTED =
@@ -41,10 +40,7 @@ const ABOUT_CONNECTION = sql`
   select connection_id() as id, @@character_set_connection = 'utf8mb4' as is_utf8,
     char_length(${'\\'}) = 1 as is_escaped`;
 
-/**
- * Sources that report no `insertId`. A mark is useless there, and inserting one could change `last_insert_id()` under
- * another call.
- */
+/** Sources that report no `insertId`. A mark is useless there, so their later calls insert none. */
 const unnumbered = new WeakSet<object>();
 
 /** Runs one store call in the application's transaction. */

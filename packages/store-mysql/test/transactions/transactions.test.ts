@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/rules';
 import {
   exerciseLibraryCommits,
   exerciseTransactions,
@@ -15,7 +16,7 @@ import { CamelCasePlugin, CompiledQuery, Kysely, MysqlDialect, ParseJSONResultsP
 import { createPool } from 'mysql2';
 import mysql from 'mysql2/promise';
 import { DataSource } from 'typeorm';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import {
   drizzleTransaction,
   knexTransaction,
@@ -159,19 +160,71 @@ for (const [name, library] of Object.entries(libraries)) {
       await harness.query(
         `create table if not exists ${orders} (id int auto_increment primary key) auto_increment = 1000000`,
       );
-      const enqueued = run(async (shared) => {
+      await run(async (shared) => {
         const transaction: MysqlTransaction = {
           run: (text, values) =>
             shared.run(text, values).finally(() => shared.run(`insert into ${orders} () values ()`, [])),
         };
         await store.enqueue([JOB], { transaction });
       }).finally(end);
-      if (name === 'prisma') return expect(enqueued).rejects.toThrow('Another insert');
-      await enqueued;
       expect(await store.reprioritise({ all: { state: 'ready', queue: 'mail' } }, 1, BY)).toMatchObject({ done: 1 });
       expect(await store.claim(CLAIM)).toMatchObject([JOB]);
     },
   );
+}
+
+/**
+ * Prisma reports no insert ids, and an insert by the application replaces the connection's last one. Each expression is
+ * an id that such an insert might generate.
+ */
+const FOREIGN_IDS = {
+  'an unused id': 'last_insert_id() + 500000',
+  'the id of the previous row': 'last_insert_id() - 1',
+  'the id of the next row': 'last_insert_id() + 1',
+};
+
+for (const table of NO_PRISMA === undefined ? ['job_change', 'job', 'ended'] : []) {
+  for (const [what, foreignId] of Object.entries(FOREIGN_IDS)) {
+    databaseTest(`prisma: an insert into ${table} is not confused by ${what}`, async (harness) => {
+      const store = await harness.open();
+      const { run, end } = await libraries.prisma!(harness.url);
+      onTestFinished(end);
+      const tagged = ['one', 'other'].map((noticeTag) => ({ ...JOB, noticeTag }));
+      await store.commit({ writes: [{ namespace: 'flows', key: 'flow', value: '', jobs: tagged }] });
+      const leases = await store.claim(CLAIM);
+      const jobs = ['first', 'second'].map((name) => ({ ...JOB, name, delayMs: 60_000 }));
+      const all = { state: 'scheduled' } as const;
+      let ids: string[] = [];
+      let asOf = '';
+      await run(async (shared) => {
+        const transaction: MysqlTransaction = {
+          async run(text, values) {
+            const result = await shared.run(text, values);
+            if (!text.startsWith(`insert into \`${harness.schema}\`.${table} `)) return result;
+            // The newest job and the newest change then belong to another transaction.
+            await store.enqueue([JOB]);
+            await shared.run(`select last_insert_id(${foreignId})`, []);
+            return result;
+          },
+        };
+        const [enqueued] = await Promise.all([
+          store.enqueue(jobs, { transaction }),
+          store.ack(leases, { transaction }),
+        ]);
+        ids = enqueued.map(({ id }) => id);
+        ({ asOf } = await store.plan({ all }));
+      });
+
+      expect(await Promise.all(ids.map((id) => store.job(id)))).toMatchObject([{ name: 'first' }, { name: 'second' }]);
+      const ends = await harness.control<{ end_number: number }>('select end_number from hf.ended order by 1');
+      const keys = ends.map(({ end_number }) => noticeKey(end_number));
+      expect((await store.entries({ namespace: NOTICES_NAMESPACE, keys })).entries).toHaveLength(2);
+      // The plan was made before the commit.
+      expect(await store.cancel({ all, asOf, limit: 10 }, BY)).toMatchObject({ done: 0 });
+      expect(await store.cancel({ all }, BY)).toMatchObject({ done: 2 });
+      expect(await store.remove({ all: { state: 'completed', name: 'send' } }, BY)).toMatchObject({ done: 2 });
+    });
+  }
 }
 
 for (const [name, library] of Object.entries(libraries)) {
