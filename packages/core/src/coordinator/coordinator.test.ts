@@ -2,6 +2,7 @@ import { type Commit, StoreFailedError } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { FaultInjector, settled } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import { DAY_MS, FlowFixture, HOUR_MS, numbered } from '../../test/flows/flow-fixture.js';
 import { withCommit } from '../../test/schedules/schedule-fixture.js';
 import { startWorker } from '../start-worker.js';
@@ -85,6 +86,10 @@ it('reports a damaged flow and an unknown notice once, and advances the other fl
 });
 
 it('reports a failing store once, and counts a commit whose response was lost once', async () => {
+  expectWarnings(
+    '"flow coordinator" has failed 3 times in a row: The connection was lost.',
+    '"flow coordinator" has recovered',
+  );
   const f = new FlowFixture();
   const { id } = await f.flows.enqueue(f.diamond());
   let calls = 0;

@@ -1,5 +1,6 @@
 import { BatchSealedError, RequestMismatchError, Snooze, StoreFailedError } from '@holdfast/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import { BY, FlowFixture, numbered } from '../../test/flows/flow-fixture.js';
 import { startWorker } from '../start-worker.js';
 import { JobDependencies } from './job-dependencies.js';
@@ -130,6 +131,7 @@ describe('the expiry of a dependant', () => {
   }
 
   it.each(['stop', 'run'] as const)('outlasts the retry of its dependency, with ifFailed: %s', async (ifFailed) => {
+    expectWarnings(...(ifFailed === 'stop' ? ['(work/b) died of DependencyDead'] : []));
     const { fixture, id } = await retried(ifFailed);
     const seen = workOn(fixture, 'b');
     await fixture.advance(3000);
@@ -150,6 +152,7 @@ describe('the expiry of a dependant', () => {
   });
 
   it('ends with its first start', async () => {
+    expectWarnings('(work/b) died of DependencyDead');
     const { fixture, id } = await retried('stop');
     await fixture.complete('a');
     workOn(fixture, 'b', (runs) => {

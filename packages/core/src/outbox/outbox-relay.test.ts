@@ -2,6 +2,7 @@ import type { JobStore } from '@holdfast/contract';
 import { InvalidArgumentError, InvalidJobError, StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import { StoreHarness } from '../../test/store-harness.js';
 import { jsonCodec } from '../codecs/json-codec.js';
 import { Queue } from '../producer/queue.js';
@@ -150,6 +151,10 @@ describe('OutboxRelay', () => {
   });
 
   it('reports each outage once, and backs off despite wake calls', async () => {
+    expectWarnings(
+      '"outbox relay for receipts" has failed 3 times in a row: connect ECONNREFUSED',
+      '"outbox relay for receipts" has recovered',
+    );
     let tries = 0;
     const broken = () => {
       tries++;
@@ -326,7 +331,7 @@ describe('OutboxRelay', () => {
   });
 
   it('continues when onError throws', async () => {
-    const warned = new Promise<Error>((resolve) => process.once('warning', resolve));
+    expectWarnings('The listener is broken.');
     outbox.add({ payload: 'no JSON' });
     const relay = start({
       rowsMax: 1,
@@ -337,7 +342,6 @@ describe('OutboxRelay', () => {
     outbox.put('good');
     await clock.advance(0);
     expect(await namesStored()).toEqual(['good']);
-    expect((await warned).message).toBe('The listener is broken.');
     await relay.close();
   });
 

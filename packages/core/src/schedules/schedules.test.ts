@@ -2,6 +2,7 @@ import { CursorInvalidError, ScheduleDeclaredError, ScheduleNotFoundError } from
 import { scheduleOfHeaders } from '@holdfast/contract/rules';
 import { settled } from '@holdfast/testing';
 import { afterEach, describe, expect, it } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import {
   closeRunning,
   DAY_MS,
@@ -56,6 +57,7 @@ describe('ticks', () => {
   });
 
   it('stay due while the store rejects their jobs, which is reported once', async () => {
+    expectWarnings('"scheduler" has failed 3 times in a row: full', '"scheduler" has recovered');
     const { clock, store, queue, start, events, minutes } = setUp();
     let isFull = true;
     await queue.schedule('sum', hourly);

@@ -1,6 +1,7 @@
 import { StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import { Limits } from '../limits/limits.js';
 import { DeclaredSettings } from './declared-settings.js';
 import { retentionSetting, SettingTable } from './setting-table.js';
@@ -108,12 +109,18 @@ it('does not change the limits of such a process during startup', async () => {
 });
 
 it.each([
-  ['an outage', () => Promise.reject(new StoreFailedError('rejected', 'unreachable'))],
+  [
+    'an outage',
+    () => Promise.reject(new StoreFailedError('rejected', 'unreachable')),
+    ['unreachable', 'unreachable', 'has recovered', 'has recovered'],
+  ],
   [
     'a full disk',
     ({ writes, essential }) => (writes && !essential ? Promise.reject(new StoreFullError('full')) : undefined),
+    [],
   ],
-])('changes nothing during or after %s', async (_, fault) => {
+])('changes nothing during or after %s', async (_, fault, logged) => {
+  expectWarnings(...logged);
   const { clock, start, read } = cluster();
   const both = [await start('old', limit(1)), await start('new', limit(10))];
   for (const current of [undefined, fault, undefined]) {

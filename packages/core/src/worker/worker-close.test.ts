@@ -2,6 +2,7 @@ import type { JobStore } from '@holdfast/contract';
 import { JobAbortedError, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, expect, it } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import { StoreHarness } from '../../test/store-harness.js';
 import { Queue } from '../producer/queue.js';
 import type { Handler } from './handlers/handler.js';
@@ -152,6 +153,7 @@ it('keeps the first abort reason when the lease is lost afterwards', async () =>
 });
 
 it('stores the result of a handler that returns after the abort', async () => {
+  expectWarnings('returned after its signal was aborted (shutdown)');
   const worker = startWorker(async (_, { signal }) => {
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
     return 'half';
@@ -207,6 +209,7 @@ it.each(['claim', 'ack', 'release'] as const)('closes in bounded time although %
 });
 
 it.each(['claim', 'ack'] as const)('stops retrying %s when the store keeps failing', async (failing) => {
+  expectWarnings('has failed 3 times in a row: The disk is gone.');
   const errors: unknown[] = [];
   await queue.enqueue('send', null);
   harness.fail(failing, new StoreFailedError('unknown', 'The disk is gone.'));
@@ -254,6 +257,7 @@ it.each([
   ['ack', { state: 'completed' }],
   ['release', { state: 'ready', attempts: 0 }],
 ] as const)('waits for a slow %s of handlers that have finished', async (slow, job) => {
+  expectWarnings(...Array(slow === 'ack' ? 3 : 0).fill('returned after its signal was aborted (shutdown)'));
   const worker = startWorker(async ({ payload }, { signal }) => {
     await new Promise<void>((resolve) => clock.setTimer(Number(payload), resolve));
     if (slow === 'release') signal.throwIfAborted();

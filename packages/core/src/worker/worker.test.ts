@@ -1,6 +1,7 @@
 import { InvalidArgumentError, StoreClosedError, StoreFailedError, UnrecoverableError } from '@holdfast/contract';
 import { settled } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import {
   clock,
   enqueueMany,
@@ -167,6 +168,7 @@ describe('claiming', () => {
 
 describe('a failing store', () => {
   it('is retried with backoff until it recovers', async () => {
+    expectWarnings('"claims on mail" has failed 3 times in a row: The disk is gone.', '"claims on mail" has recovered');
     const outage = harness.fail('claim', new StoreFailedError('rejected', 'The disk is gone.'));
     clock.setTimer(60_000, outage.remove);
     startWorker({ send: () => undefined });
@@ -230,9 +232,7 @@ describe('a failing store', () => {
 
 describe('events', () => {
   it('are still emitted after a listener throws', async () => {
-    const warnings: Error[] = [];
-    const onWarning = (warning: Error) => warnings.push(warning);
-    process.on('warning', onWarning);
+    expectWarnings('a listener', 'a listener', 'a slow listener', 'a slow listener');
     const worker = startWorker({ send: () => undefined });
     worker.on('completed', () => {
       throw new Error('a listener');
@@ -241,14 +241,7 @@ describe('events', () => {
     await enqueueMany(2);
     await settled();
     await settled();
-    process.off('warning', onWarning);
     expect(await harness.states()).toEqual(['completed', 'completed']);
-    expect(warnings.map(({ message }) => message).sort()).toEqual([
-      'a listener',
-      'a listener',
-      'a slow listener',
-      'a slow listener',
-    ]);
   });
 
   it('do not reach a removed listener', async () => {

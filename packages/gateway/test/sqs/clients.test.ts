@@ -13,7 +13,10 @@ import { eventually, expectConsumerCompletes100, serveSqs } from './sqs-harness.
 const text = (StringValue: string, DataType = 'String') => ({ DataType, StringValue });
 const rejects = (call: Promise<unknown>, name: string) => expect(call).rejects.toMatchObject({ name });
 
-async function setUp(context: TestContext, queues: GatewayOptions['queues'] = { q: {}, '*': {} }) {
+async function setUp(
+  context: TestContext,
+  queues: GatewayOptions['queues'] = { q: { visibilityTimeoutMs: 30_000 }, '*': {} },
+) {
   const faults = new FaultInjector(memoryStore({ clock: systemClock, random: new SeededRandom(1) }));
   context.onTestFinished(() => faults.inner.close());
   const gateway = await serveSqs(context, { store: faults.store }, { queues });
@@ -133,7 +136,7 @@ it('settles batches without reading jobs', async (context) => {
 });
 
 it('keeps handles, counts and purges away from other queues and names', async (context) => {
-  const { q, sqs, queue, store } = await setUp(context, { q: { names: ['public'] } });
+  const { q, sqs, queue, store } = await setUp(context, { q: { names: ['public'], visibilityTimeoutMs: 30_000 } });
   const unrestricted = await serveSqs(context, { store });
   for (const job of [
     { queue: 'q', name: 'secret' },

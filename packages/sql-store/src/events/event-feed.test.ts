@@ -111,7 +111,9 @@ it('reports a gap and no earlier events if the database was down when listening 
   const table = new EventTable();
   table.pause('before');
   table.isDown = true;
-  const feed = new EventFeed(table, NAMES, 1, new BackgroundTasks().create('event feed'));
+  const [tasks, log] = [new BackgroundTasks(), vi.fn()];
+  tasks.logger = { log, error: log };
+  const feed = new EventFeed(table, NAMES, 1, tasks.create('event feed'));
   const kinds = collectKinds(feed.listen(EVERYTHING, undefined));
   await vi.advanceTimersByTimeAsync(1000);
   table.isDown = false;
@@ -119,5 +121,9 @@ it('reports a gap and no earlier events if the database was down when listening 
   table.pause('mail');
   await vi.advanceTimersByTimeAsync(1000);
   expect(kinds).toEqual(['gap', 'paused mail']);
+  expect(log.mock.calls.flat()).toEqual([
+    expect.stringContaining('database is down'),
+    expect.stringContaining('has recovered'),
+  ]);
   feed.end();
 });

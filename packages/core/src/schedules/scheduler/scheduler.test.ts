@@ -1,6 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { FaultInjector } from '@holdfast/testing';
 import { afterEach, expect, it } from 'vitest';
+import { expectWarnings } from '../../../test/expect-warnings.js';
 import {
   closeRunning,
   HOUR_MS,
@@ -60,6 +61,7 @@ it('handles ticks although its maintenance takes longer than the interval betwee
 });
 
 it('reports through the worker that ticks fail while claims succeed', async () => {
+  expectWarnings('"scheduler" has failed 3 times in a row: Permission denied.');
   const { clock, store, queue } = setUp();
   await queue.schedule('sum', hourly);
   const error = new StoreFailedError('rejected', 'Permission denied.');

@@ -89,6 +89,8 @@ describe('a chunk', () => {
     expect(await store.workers()).toMatchObject([{ busy: 4, free: 2 }]);
     await clock.advance(950);
     expect(calls).toEqual([[1, 2, 3], [4], [5, 6, 7]]);
+    // Otherwise the shutdown would interrupt the calls.
+    await clock.advance(1000);
   });
 
   it('includes the jobs that are on their way when it becomes due', async () => {

@@ -3,6 +3,7 @@ import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
 import { parseToken } from '@holdfast/contract/rules';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { expectWarnings } from '../../../test/expect-warnings.js';
 import { Queue } from '../../producer/queue.js';
 import { renewalThreadOf } from '../../runtime/system-renewal-thread.js';
 import type { JobContext } from '../handlers/handler.js';
@@ -110,6 +111,7 @@ describe('the thread', () => {
   });
 
   it('keeps a job running although the store rejects a renewal after the block', async () => {
+    expectWarnings('"lease renewal" has failed 3 times in a row: The connection was closed.');
     const extend = () => Promise.reject(new StoreFailedError('rejected', 'The connection was closed.'));
     const worker = await start(MODULE, { extend, health: () => ({ status: 'reopening' }) });
     worker.on('error', () => {});

@@ -1,6 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { settled } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { expectWarnings } from '../../../test/expect-warnings.js';
 import {
   clock,
   enqueueMany,
@@ -161,6 +162,7 @@ describe('leases', () => {
     { outcome: 'unknown', status: 'failed' },
     { outcome: 'rejected', status: 'open' },
   ] as const)('are kept after $outcome failures while the store is $status', async ({ outcome, status }) => {
+    expectWarnings(...(status === 'open' ? ['"lease renewal" has failed 3 times in a row: Locked.'] : []));
     harness.override('health', () => ({ status, reopened: 0 }));
     harness.fail('extend', new StoreFailedError(outcome, 'Locked.'));
     startWorker({ send: new Gate().handler }, { leaseMs: 3000, concurrency: 1 });

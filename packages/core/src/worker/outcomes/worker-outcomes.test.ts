@@ -2,6 +2,7 @@ import type { JobStore } from '@holdfast/contract';
 import { CancelJob, InvalidArgumentError, JobTimeoutError, RetryAfter, Snooze } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { expectWarnings } from '../../../test/expect-warnings.js';
 import { StoreHarness } from '../../../test/store-harness.js';
 import { Queue } from '../../producer/queue.js';
 import type { Handler, JobContext } from '../handlers/handler.js';
@@ -148,6 +149,7 @@ describe('a time limit', () => {
   });
 
   it('stores the result of a handler that returns after the abort', async () => {
+    expectWarnings('returned after its signal was aborted (timeout)');
     startWorker(
       listening((reason) => (reason as { reason: string }).reason),
       LIMIT,
