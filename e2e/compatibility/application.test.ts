@@ -35,7 +35,7 @@ class Mailer extends WorkerHost {
     return 'x'.repeat(20_000_000);
   }
 }
-Processor('mail')(Mailer);
+Processor('mail', { steps: { maxAttempts: 1 } })(Mailer);
 
 let app: INestApplication;
 let api: string;

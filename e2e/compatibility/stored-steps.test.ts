@@ -1,6 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
 import { Queue, type Step, startWorker } from '@holdfast/core';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { AGES_AND_FORMS, expectDeprecatedForm } from './deprecated-form.js';
 import { AGES, type Age, type ExpectedSteps, recorded, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
 import { sourcesWith } from './sources.js';
@@ -51,14 +52,15 @@ describe.each(sources)('steps, keys and retention in the $name', ({ unavailable,
     }
   });
 
-  it.each(AGES)('%s: resumes each job without repeating a recorded step', async (age) => {
+  it.each(AGES_AND_FORMS)('%s: resumes each job without repeating a recorded step (steps: %s)', async (age, steps) => {
+    if (!steps) expectDeprecatedForm(`${age}-steps`);
     const { steps: ids, idempotencyKeys } = expected.durable[age];
     const queue = new Queue(`${age}-steps`, { store });
     for (const to of [ids.byId!, ids.unread!, ids.caught!, MAILBOX]) await queue.send(to, 'go', 'now');
     await store.redrive({ ids: [ids.dead!] }, OPERATOR);
     const results: Record<string, unknown> = {};
-    work(`${age}-children`, async (name) => name);
-    work(queue.name, async (name, step) => {
+    work(`${age}-children`, steps, async (name) => name);
+    work(queue.name, steps, async (name, step) => {
       expect(await step.run('first', () => 'repeated')).toEqual(TYPED);
       results[name] = await HANDLERS[name]!(step);
     });
@@ -102,7 +104,13 @@ async function read(age: Age, label: string): Promise<unknown> {
   return { state: (await store.job(id))?.state, steps: await new Queue(`${age}-steps`, { store }).steps(id) };
 }
 
-function work(queue: string, handle: (name: string, step: Step) => Promise<unknown>): void {
-  const worker = startWorker({ store, clock: copy.clock, queue, handler: ({ name }, { step }) => handle(name, step) });
+function work(queue: string, steps: boolean, handle: (name: string, step: Step) => Promise<unknown>): void {
+  const worker = startWorker({
+    store,
+    clock: copy.clock,
+    queue,
+    steps,
+    handler: ({ name }, { step }) => handle(name, step),
+  });
   onTestFinished(() => worker.close());
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import * as current from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startWaitingJob } from '../../packages/store-tests/src/steps/waiting-job.js';
+import { expectDeprecatedForm } from '../compatibility/deprecated-form.js';
 import { RELEASES, Release } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { loadRelease, whyNotBuildable } from './build-release.js';
@@ -28,13 +29,18 @@ it(`steps work while ${release.name} owns the log, runs the spawned jobs and end
   await finish(connected);
 }, 120_000);
 
-const WITH_STEPS = RELEASES.filter((one) => one.has('durable'));
+/** The `steps` option came one release after steps, together with queue rules. */
+const WITH_STEPS = [
+  ...RELEASES.filter((one) => one.has('rules')).map((withSteps) => ({ withSteps, steps: true })),
+  ...RELEASES.filter((one) => one.has('durable')).map((withSteps) => ({ withSteps, steps: false })),
+];
 
 it.for(WITH_STEPS)(
-  'workers of $name, which owns the log, take turns with current ones',
-  async (withSteps, { skip }) => {
+  'workers of $withSteps.name, which owns the log, take turns with current ones (steps: $steps)',
+  async ({ withSteps, steps }, { skip }) => {
     const unbuildable = whyNotBuildable(withSteps);
     if (unbuildable !== undefined) skip(unbuildable);
+    if (!steps) expectDeprecatedForm('orders');
     const { path, remove } = await temporaryDirectory();
     onTestFinished(remove);
     const versions = [];
@@ -54,7 +60,7 @@ it.for(WITH_STEPS)(
     };
     for (const turn of turns) {
       const { core, store } = versions[turn % 2];
-      const worker = core.startWorker({ store, queue: 'orders', handler });
+      const worker = core.startWorker({ store, queue: 'orders', handler, ...(steps && { steps: { maxAttempts: 1 } }) });
       await queue.send(id, 'go');
       await vi.waitFor(() => expect(fallback).toHaveBeenCalledTimes(turn + 1)).finally(() => worker.close());
     }

@@ -11,7 +11,7 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await step.receive('review', { key: 'o-7', messages: ['yes', 'no'], timeoutMs: 86_400_000 });
     await step.run('ship', () => Promise.reject(new Error('No carrier')));
   };
-  const worker = startWorker({ store, queue: 'orders', handlers: { order, pack: () => 'packed' } });
+  const worker = startWorker({ store, queue: 'orders', steps: true, handlers: { order, pack: () => 'packed' } });
   const panel = page.getByRole('complementary', { name: 'Job' });
   const steps = panel.getByRole('region', { name: 'Steps' });
   const dialog = page.getByRole('dialog');

@@ -7,7 +7,12 @@ it('counts the spawned jobs whose parent has moved on, and skips them if asked',
   const store = await openLogStore({ directory });
   const queue = new Queue('orders', { store, defaults: { maxAttempts: 1 } });
   const order = (_, { step }) => step.spawn('pack', [queue.draft('pack', 1)]);
-  const worker = startWorker({ store, queue: 'orders', handlers: { order, pack: () => expect.fail('No carrier') } });
+  const worker = startWorker({
+    store,
+    queue: 'orders',
+    steps: true,
+    handlers: { order, pack: () => expect.fail('No carrier') },
+  });
   try {
     await Promise.all([queue.enqueue('order', 1), queue.enqueue('pack', 2)]);
     await expect.poll(() => queue.counts()).toMatchObject({ completed: 1, dead: 2 });

@@ -30,7 +30,7 @@ const fileOf =
 const reaches = (store, id, state) => vi.waitFor(async () => expect(await store.job(id)).toMatchObject({ state }));
 
 function work(context, options) {
-  const worker = startWorker({ queue: 'q', concurrency: 5, graceMs: 0, ...options });
+  const worker = startWorker({ queue: 'q', concurrency: 5, graceMs: 0, steps: true, ...options });
   context.onTestFinished(() => worker.close());
   return worker;
 }

@@ -177,8 +177,8 @@ describe('recipes', () => {
     expect(reports).toEqual([
       'error, Cannot serve ada, ada, no step',
       'error, Cannot serve bob, bob, no step',
-      'error, Cannot ship, no user, no step',
       'error, No page, no user, no step',
+      'error, The step "ship" failed., no user, no step',
       'warning, Cannot charge ada, ada, charge',
       'warning, Cannot charge bob, bob, charge',
       'warning, Cannot ship, no user, ship',

@@ -66,7 +66,7 @@ it.for(DATABASES)('steps, waits and unread messages survive a move to $kind and 
   const sendAndWork = (message: string, steps: number, state: string) => async (store: JobStore) => {
     const queue = new Queue('orders', { store });
     await queue.send(id, message);
-    const worker = startWorker({ store, queue: 'orders', handler });
+    const worker = startWorker({ store, queue: 'orders', steps: true, handler });
     const progress = async () => [(await queue.steps(id))?.length, (await queue.job(id))?.state];
     await vi
       .waitFor(async () => expect(await progress()).toEqual([steps, state]), 20_000)

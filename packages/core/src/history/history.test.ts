@@ -129,7 +129,13 @@ it('counts more lease expiries than the store lists', async () => {
 it('does not count the sleep of a step as a wait for a worker', async () => {
   const { store, clock, read } = setUp();
   const history = startHistory({ store, clock });
-  startWorker({ store, clock, queue: 'mail', handler: (_, { step }) => step.sleep('rest', 2 * MINUTE_MS) });
+  startWorker({
+    store,
+    clock,
+    queue: 'mail',
+    steps: true,
+    handler: (_, { step }) => step.sleep('rest', 2 * MINUTE_MS),
+  });
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
   await clock.advance(3 * MINUTE_MS);
   await history.close();

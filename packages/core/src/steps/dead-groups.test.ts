@@ -5,12 +5,11 @@ const hang = () => new Promise(() => {});
 const wrap = (cause) => Promise.reject(new Error('The order failed.', { cause }));
 
 it.each([
-  ['a timeout', (run, name) => run(name, hang, { timeoutMs: 100 }), { steps: true }],
-  ['the same error', (run, name) => run(name, fail), { steps: true }],
-  ['an error that the handler wraps', (run, name) => run(name, fail).catch(wrap), { steps: true }],
-  ['an error inside another step', (run, name) => run('order', () => run(name, fail)), { steps: true }],
-  ['an error without the steps option', (run, name) => run(name, fail), {}],
-  ["the job's timeout", (run, name) => run(name, hang), { steps: true, timeoutMs: 100 }],
+  ['a timeout', (run, name) => run(name, hang, { timeoutMs: 100 })],
+  ['the same error', (run, name) => run(name, fail)],
+  ['an error that the handler wraps', (run, name) => run(name, fail).catch(wrap)],
+  ['an error inside another step', (run, name) => run('order', () => run(name, fail))],
+  ["the job's timeout", (run, name) => run(name, hang), { timeoutMs: 100 }],
 ])('groups deaths from %s by step', async (_, handler, options) => {
   let name = '';
   const f = stepFixture(({ run }) => handler(run, name), options);
@@ -29,7 +28,7 @@ it.each([
   ['the error of an inner step', (run) => run('order', () => run('charge', fail)), 'fail steps/step-fixture.ts'],
   ['a timeout nowhere', (run) => run('charge', hang, { timeoutMs: 100 }), undefined],
 ])('locates %s', async (_, handler, frame) => {
-  const f = stepFixture(({ run }) => handler(run), { steps: true });
+  const f = stepFixture(({ run }) => handler(run));
   await f.start();
   await f.advance(60_000);
   expect((await f.store.deadGroups({}, { limit: 1 })).groups[0]!.frame).toBe(frame);

@@ -94,28 +94,18 @@ it('does not time out while a result waits for the store', async () => {
 });
 
 it('releases a job between top-level steps after half of the grace period', async () => {
-  const f = stepFixture(
-    async ({ run }) => {
-      for (const page of [1, 2, 3])
-        await run(`page ${page}`, () =>
-          f
-            .slowly(1000)()
-            .then(() => run(`mail ${page}`, () => {})),
-        );
-    },
-    { steps: true },
-  );
+  const f = stepFixture(async ({ run }) => {
+    for (const page of [1, 2, 3])
+      await run(`page ${page}`, () =>
+        f
+          .slowly(1000)()
+          .then(() => run(`mail ${page}`, () => {})),
+      );
+  });
   const id = await f.start();
   await Promise.all([f.worker.close({ graceMs: 2500 }), f.advance(2000)]);
   expect(await f.queue.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
   expect(await f.queue.steps(id)).toMatchObject(Array(4).fill({ state: 'completed' }));
-});
-
-it('gives a handler without the steps option the whole grace period', async () => {
-  const f = stepFixture(({ run }) => run('charge', f.slowly(2000)).then(() => run('ship', () => 'shipped')));
-  const id = await f.start();
-  await Promise.all([f.worker.close({ graceMs: 2500 }), f.advance(2000)]);
-  expect(await f.queue.job(id)).toMatchObject({ result: 'shipped' });
 });
 
 it('lists a step whose result cannot be stored', async () => {
@@ -126,7 +116,7 @@ it('lists a step whose result cannot be stored', async () => {
 });
 
 it('does not record a late result once an operator has discarded its step', async () => {
-  const f = stepFixture(({ run }) => run('label', f.slowly(2000, 'outdated')), { steps: true });
+  const f = stepFixture(({ run }) => run('label', f.slowly(2000, 'outdated')));
   const id = await f.start({ timeoutMs: 100 });
   await f.advance(1000);
   await replaceSteps(f.store, (await readStored(f.store, id, identityOf(await f.store.job(id)))).head, []);

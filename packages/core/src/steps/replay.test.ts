@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
 
 const RETRIES = { maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 1000, jitter: 'none' } } as const;
-const DEPRECATED = expect.stringContaining('"work" uses steps without the steps option');
+const ONCE = { maxAttempts: 1 };
 
 class Declined extends Error {
   code = 'declined';
@@ -24,23 +24,10 @@ async function finish(f: ReturnType<typeof stepFixture>, options = {}) {
 describe('a step whose error led to a fallback', () => {
   it.each([
     ['a later step fails', ({ run }, pay, flaky) => pay().then(() => run('mail', flaky))],
-    [
-      'the later error is reported and wrapped',
-      async ({ run }, pay, flaky) => {
-        await pay();
-        await run('mail', flaky).catch(async (cause) => {
-          await run('report', () => {});
-          throw new Error('No receipt.', { cause });
-        });
-      },
-    ],
-    ['the later error is replaced', ({ run }, pay, flaky) => pay().then(() => run('mail', flaky).catch(fail))],
+    ['the handler throws', (_, pay, flaky) => pay().then(flaky)],
     ['a parallel step failed first', ({ run }, pay, flaky) => Promise.all([run('mail', flaky), pay()])],
     ['a parallel step fails', ({ run }, pay, flaky) => Promise.all([pay(), run('mail', flaky)])],
-    [
-      'the step around both is retried',
-      ({ run }, pay, flaky) => run('all', () => pay().then(() => run('mail', flaky)), RETRIES),
-    ],
+    ['the step around both is retried', ({ run }, pay, flaky) => run('all', () => pay().then(flaky))],
     [
       'the job times out',
       (_, pay, flaky) =>
@@ -58,7 +45,7 @@ describe('a step whose error led to a fallback', () => {
     const [primary, fallback, flaky, seen] = [failsOnce(), vi.fn(), failsOnce(), []];
     const f = stepFixture((step) => {
       const pay = () =>
-        step.run('primary', primary).catch(({ name, message, code, response }) => {
+        step.run('primary', primary, ONCE).catch(({ cause: { name, message, code, response } }) => {
           seen.push([name, message, code, response.status, response.data.reason]);
           return step.run('fallback', fallback);
         });
@@ -66,52 +53,24 @@ describe('a step whose error led to a fallback', () => {
     });
     expect(await finish(f, { timeoutMs: 500 })).toMatchObject({ state: 'completed' });
     expect([primary.mock.calls.length, fallback.mock.calls.length]).toEqual([1, 1]);
-    expect(seen).toEqual(Array(2).fill(['Error', 'No.', 'declined', 402, 'funds']));
+    expect(seen).toEqual(Array(2).fill(['Declined', 'No.', 'declined', 402, 'funds']));
   });
 
   it('does not run again if the fallback failed after one of its inner steps', async () => {
     const [primary, mail] = [failsOnce(), failsOnce()];
     const f = stepFixture(({ run }) =>
-      run('primary', primary).catch(() => run('fallback', () => run('charge', () => {}).then(mail))),
+      run('primary', primary, ONCE).catch(() => run('fallback', () => run('charge', () => {}).then(mail))),
     );
     expect(await finish(f)).toMatchObject({ state: 'completed' });
     expect(primary).toHaveBeenCalledOnce();
   });
-
-  it('does not run again if the handler fails to recognize the copy of its error', async () => {
-    const [primary, mail] = [failsOnce(), failsOnce()];
-    const f = stepFixture(async ({ run }) => {
-      await run('primary', primary).catch((error) =>
-        error instanceof Declined ? run('fallback', () => {}) : Promise.reject(error),
-      );
-      await run('mail', mail);
-    });
-    expect(await finish(f)).toMatchObject({
-      state: 'dead',
-      warnings: [DEPRECATED, expect.stringContaining('instead of its class')],
-    });
-    expect(primary).toHaveBeenCalledOnce();
-  });
-
-  it.each([new RateLimited(500, { limiter: 'api' }), new Snooze(500), 'text'])(
-    'replays %s as what it was',
-    async (thrown) => {
-      const [primary, mail, seen] = [failsOnce(thrown), failsOnce(), []];
-      const f = stepFixture(async ({ run }) => {
-        await run('primary', primary).catch((error) => seen.push(error) && run('fallback', () => {}));
-        await run('mail', mail);
-      });
-      await finish(f);
-      expect(seen).toEqual([thrown, thrown]);
-    },
-  );
 
   it('stores the properties of the error through the codec, and does not list them', async () => {
     const codec = {
       encode: (value) => Buffer.from(JSON.stringify(value)).toString('hex'),
       decode: (text) => JSON.parse(Buffer.from(text, 'hex').toString()),
     };
-    const f = stepFixture(({ run }) => run('a', failsOnce(), { maxAttempts: 1 }).catch(({ cause }) => cause.response), {
+    const f = stepFixture(({ run }) => run('a', failsOnce(), ONCE).catch(({ cause }) => cause.response), {
       codec,
     });
     const { id, result } = await finish(f);
@@ -121,20 +80,8 @@ describe('a step whose error led to a fallback', () => {
   });
 });
 
-describe('a handler that throws', () => {
-  it('retries a step that it has reported, with a warning that names both', async () => {
-    const charge = failsOnce();
-    const f = stepFixture(({ run }) =>
-      run('charge', charge).catch((error) => run('report', () => {}).then(() => Promise.reject(error))),
-    );
-    expect(await finish(f)).toMatchObject({
-      result: 'done',
-      attempts: 2,
-      warnings: [DEPRECATED, expect.stringMatching(/"charge".*"report"/)],
-    });
-  });
-
-  it.each(['all', 'allSettled'])('retries all failed branches of Promise.%s in one attempt', async (combine) => {
+describe('parallel steps', () => {
+  it.each(['all', 'allSettled'])('retry all failed branches of Promise.%s in one attempt', async (combine) => {
     const callbacks = Array.from({ length: 10 }, (_, index) => (index % 2 ? failsOnce() : vi.fn()));
     const f = stepFixture(async ({ run }) => {
       const branches = callbacks.map((callback, index) =>
@@ -143,11 +90,10 @@ describe('a handler that throws', () => {
       await Promise[combine](branches);
       await Promise.all(branches);
     });
-    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 2 });
+    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 1 });
+    expect(callbacks.map(({ mock }) => mock.calls.length)).toEqual([1, 2, 1, 2, 1, 2, 1, 2, 1, 2]);
   });
-});
 
-describe('parallel steps', () => {
   it.each([
     [50, 'chain'],
     [150, 'single'],
@@ -168,7 +114,7 @@ describe('parallel steps', () => {
   it('keep the failures that Promise.any has passed over', async () => {
     const [first, mail] = [failsOnce(), failsOnce()];
     const f = stepFixture(({ run }) =>
-      Promise.any([run('a', first), run('b', f.slowly(100))]).then(() => run('mail', mail)),
+      Promise.any([run('a', first, ONCE), run('b', f.slowly(100))]).then(() => run('mail', mail)),
     );
     expect(await finish(f)).toMatchObject({ state: 'completed' });
     expect(first).toHaveBeenCalledOnce();
@@ -177,15 +123,15 @@ describe('parallel steps', () => {
   it('end before the wait that follows a failure', async () => {
     const confirm = vi.fn();
     const f = stepFixture(({ run, sleep }) =>
-      Promise.all([run('hotel', f.slowly(500)).then(() => run('confirm', confirm)), run('flight', fail)]).catch(() =>
-        sleep('nap', 100),
+      Promise.all([run('hotel', f.slowly(500)).then(() => run('confirm', confirm)), run('flight', fail, ONCE)]).catch(
+        () => sleep('nap', 100),
       ),
     );
     expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 1 });
     expect(confirm).toHaveBeenCalledOnce();
   });
 
-  it('can be awaited late, and count as caught only from then on', async () => {
+  it('can be awaited late', async () => {
     const book = failsOnce();
     const f = stepFixture(async ({ run, sleep }) => {
       const flight = run('flight', book);
@@ -194,12 +140,13 @@ describe('parallel steps', () => {
       await flight;
       await sleep('nap', 100);
     });
-    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 2, warnings: [DEPRECATED] });
+    expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 1, warnings: [] });
+    expect(book).toHaveBeenCalledTimes(2);
   });
 
   it('log a failure that is never awaited', async () => {
     const f = stepFixture(({ run }) => void run('mail', fail));
-    expect((await finish(f)).warnings).toEqual([DEPRECATED, expect.stringContaining('"mail" of work/main failed')]);
+    expect((await finish(f)).warnings).toEqual([expect.stringContaining('"mail" of work/main failed')]);
   });
 });
 

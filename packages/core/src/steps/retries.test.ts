@@ -25,7 +25,7 @@ describe('what the options of a step omit', () => {
 
   it('includes a named backoff, which receives the original error', async () => {
     const slow = vi.fn((attempt) => attempt * 100);
-    const f = stepFixture(({ run }) => run('pay', fail), { steps: true, backoffs: { slow } });
+    const f = stepFixture(({ run }) => run('pay', fail), { backoffs: { slow } });
     const id = await f.start({ maxAttempts: 3, backoff: { kind: 'named', name: 'slow' } });
     await f.advance(100);
     expect(await f.queue.job(id)).toMatchObject({ runAtMs: f.clock.now() + 200 });
@@ -34,7 +34,7 @@ describe('what the options of a step omit', () => {
 
   it('includes retryOnError, which still honours RetryAfter', async () => {
     const pay = vi.fn(async () => fail()).mockRejectedValueOnce(new RetryAfter(100));
-    const f = stepFixture(({ run }) => run('pay', pay), { steps: true, retryOnError: false });
+    const f = stepFixture(({ run }) => run('pay', pay), { retryOnError: false });
     await f.start({ maxAttempts: 5 });
     await f.advance(60_000);
     expect(pay).toHaveBeenCalledTimes(2);
@@ -94,9 +94,7 @@ it.each(['RATE_LIMITED', 'SNOOZE', 'CANCEL_JOB', 'STEP_FAILED', 'STEP_TIMEOUT'])
   async (code) => {
     const error = Object.assign(new Error('No.'), { code, name: RateLimited.name, outcome: 'rejected' });
     const caught = [];
-    const f = stepFixture(({ run }) => run('call', () => Promise.reject(error)).catch((one) => caught.push(one)), {
-      steps: true,
-    });
+    const f = stepFixture(({ run }) => run('call', () => Promise.reject(error)).catch((one) => caught.push(one)));
     await f.start();
     expect(caught).toMatchObject([{ outcomeUnknown: false, cause: { code } }]);
     expect(Object.getPrototypeOf(caught[0].cause)).toBe(Error.prototype);
@@ -106,7 +104,7 @@ it.each(['RATE_LIMITED', 'SNOOZE', 'CANCEL_JOB', 'STEP_FAILED', 'STEP_TIMEOUT'])
 describe('the outcome of a step', () => {
   it.each([
     ['the step', { steps: { timeoutMs: 100 } }],
-    ['the job', { steps: true, timeoutMs: 100 }],
+    ['the job', { timeoutMs: 100 }],
   ])('is unknown in every run if %s timed out in any attempt', async (_, options) => {
     const [ship, seen] = [vi.fn(fail).mockImplementationOnce(hang), []];
     const f = stepFixture(async ({ run, sleep }) => {
@@ -147,9 +145,7 @@ describe('a callback that outlives its timeout', () => {
   });
 
   it('is then a runaway until it ends', async () => {
-    const f = stepFixture(({ run }) => run('outer', () => run('ship', f.slowly(3000)), { timeoutMs: 100 }), {
-      steps: true,
-    });
+    const f = stepFixture(({ run }) => run('outer', () => run('ship', f.slowly(3000)), { timeoutMs: 100 }));
     const events = [];
     for (const name of ['runaway', 'runawayEnded']) f.worker.on(name, ({ step }) => events.push(`${name} ${step}`));
     await f.start();

@@ -1,6 +1,7 @@
 import { type Commit, RetryAfter, StepFailedError, StoreFailedError, UnrecoverableError } from '@holdfast/contract';
 import { STEPS_NAMESPACE } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
 import { startWorker } from '../start-worker.js';
 
@@ -13,7 +14,7 @@ describe('step.run', () => {
     const id = await f.start();
     expect(await f.queue.steps(id)).toMatchObject([
       { name: 'a', state: 'completed', result: 'A' },
-      { name: 'b', state: 'started', failures: 1, error: { class: 'RangeError', message: 'declined' } },
+      { name: 'b', state: 'failed', failures: 1, error: { class: 'RangeError', message: 'declined' } },
     ]);
     b.mockReturnValue('B');
     f.script = async ({ run }) => [await run('new', () => 1), await run('b', b), await run('a', a)];
@@ -37,8 +38,11 @@ describe('step.run', () => {
     const id = await f.start();
     expect(await f.queue.job(id)).toMatchObject({ state: 'leased' });
     await f.advance(500);
-    expect(await f.queue.job(id)).toMatchObject({ state: 'dead', lastError: { class: 'RangeError' } });
-    expect((await f.queue.steps(id))?.[0]).toMatchObject({ result: 1, endedAtMs: f.clock.now() });
+    expect(await f.queue.job(id)).toMatchObject({ state: 'dead', lastError: { class: 'StepFailedError' } });
+    expect(await f.queue.steps(id)).toMatchObject([
+      { result: 1, endedAtMs: f.clock.now() },
+      { error: { class: 'RangeError' } },
+    ]);
   });
 
   it('keeps each write small, replays from pages, and deletes them with the job', async () => {
@@ -95,7 +99,7 @@ describe('step.run', () => {
     await f.store.release((await f.store.leases(1)).map(({ token }) => ({ id, token })));
     const handler = (_, { step }) =>
       step.run('reserve', () => {}).then(() => step.run('charge', f.slowly(2000, 'current')));
-    startWorker({ store: f.store, clock: f.clock, queue: 'work', handler, scheduler: false });
+    startWorker({ store: f.store, clock: f.clock, queue: 'work', steps: true, handler, scheduler: false });
     await f.advance(1000);
     await f.advance(2000);
     expect(await f.queue.job(id)).toMatchObject({ state: 'completed', result: 'current' });
@@ -140,6 +144,7 @@ describe('step.run', () => {
   });
 
   it('releases the job between steps at shutdown, even if the handler ignores errors', async () => {
+    expectWarnings('The step "a" returned after its signal was aborted (shutdown)');
     const next = vi.fn();
     const f = stepFixture(async ({ run }) => {
       await run('a', f.slowly(200, 1));
@@ -167,23 +172,16 @@ describe('a caught error', () => {
       expect(charge).toHaveBeenCalledOnce();
     },
   );
-
-  it('is retried with the job if the handler throws it again', async () => {
-    const charge = vi.fn(() => 'charged').mockImplementationOnce(fail);
-    const f = stepFixture(({ run }) => run('charge', charge).catch(() => run('report', () => {}).then(fail)));
-    const id = await f.start(TWICE);
-    await f.advance(1000);
-    expect(await f.queue.waitFor(id)).toBe('charged');
-  });
 });
 
 describe('a step with its own attempts', () => {
   it('does not start its fallback because the step around it has failed', async () => {
-    const [charge, mail] = [vi.fn().mockImplementationOnce(fail), vi.fn().mockImplementationOnce(fail)];
+    const [charge, mail] = [vi.fn().mockImplementationOnce(fail), vi.fn(async () => {})];
+    mail.mockImplementationOnce(() => f.slowly(100)().then(fail));
     const invoice = vi.fn();
     const f = stepFixture(({ run }) => {
       const pay = () => run('charge', charge, TWICE).catch(() => run('invoice', invoice));
-      return run('order', () => Promise.all([pay(), run('mail', mail)]).then(() => 'done'), TWICE);
+      return run('order', () => Promise.all([pay(), mail()]).then(() => 'done'), TWICE);
     });
     const id = await f.start();
     await f.advance(5000);

@@ -319,6 +319,6 @@ it.each([
   ['14d', 14 * 86_400_000],
   ['1h 30m', 5_400_000],
 ])('sleeps for %s', async (duration, ms) => {
-  const f = stepFixture(({ sleep }) => sleep('trial', duration), { steps: true });
+  const f = stepFixture(({ sleep }) => sleep('trial', duration));
   expect(await f.queue.job(await f.start())).toMatchObject({ runAtMs: f.clock.now() + ms });
 });

@@ -30,7 +30,7 @@ async function setUp(handler, options = {}, jobOptions = {}) {
 
 describe.each([
   ['a handler', (work) => (_, context) => work(context), {}],
-  ['a step', (work) => (_, context) => context.step.run('send', work), {}],
+  ['a step', (work) => (_, context) => context.step.run('send', work), { steps: true }],
   [
     'a step with its own attempts',
     (work) => (_, context) => context.step.run('send', work),

@@ -15,7 +15,7 @@ it.each([
   async (isolation, codec, payload) => {
     const store = await openLogStore({ directory: scratchDirectory() });
     const queue = new Queue('work', { store, codec, defaults: { maxAttempts: 1 } });
-    const worker = startWorker({ store, queue: 'work', codec, isolation, file, concurrency: 1 });
+    const worker = startWorker({ store, queue: 'work', codec, steps: true, isolation, file, concurrency: 1 });
     onTestFinished(() => worker.close().then(() => store.close()));
 
     const { id } = await queue.enqueue('order', null);

@@ -24,7 +24,16 @@ async function smallStore() {
     return count;
   };
   const work = (handlers, name = queue.name) => {
-    const worker = new Worker({ store, queue: name, name, clock, concurrency: 4, leaseMs: 3000, handlers });
+    const worker = new Worker({
+      store,
+      queue: name,
+      name,
+      clock,
+      concurrency: 4,
+      leaseMs: 3000,
+      steps: true,
+      handlers,
+    });
     worker.on('error', () => {});
     worker.start();
   };

@@ -10,7 +10,7 @@ import type { Job, StepContext } from '../../src/worker/handlers/handler.js';
 
 export type Script = (step: Step, job: Job, context: StepContext) => unknown;
 
-/** A worker on a memory store in virtual time. Only the worker's calls pass through `faults`. */
+/** A worker with `steps: true` on a memory store in virtual time. Only the worker's calls pass through `faults`. */
 export function stepFixture(
   script: Script,
   { retention = {}, ...options }: Partial<StartWorkerOptions> & { retention?: RetentionOptions } = {},
@@ -24,7 +24,15 @@ export function stepFixture(
     ...(options.codec && { codec: options.codec }),
   });
   const handler = (job: Job, context: StepContext) => fixture.script(context.step, job, context);
-  const worker = startWorker({ store: faults.store, queue: 'work', clock, handler, scheduler: false, ...options });
+  const worker = startWorker({
+    store: faults.store,
+    queue: 'work',
+    clock,
+    handler,
+    scheduler: false,
+    steps: true,
+    ...options,
+  });
   const errors: string[] = [];
   worker.on('error', ({ during }) => errors.push(during));
   onTestFinished(() => store.close());

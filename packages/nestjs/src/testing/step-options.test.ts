@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import 'reflect-metadata';
 import { Test } from '@nestjs/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -29,24 +30,35 @@ async function start(handler, { root = {}, processor = {}, queue = {}, job = {},
   return { jobs: app.get(HoldfastTesting), steps: () => orders.steps(id), job: () => orders.job(id) };
 }
 
+/** Returns the times at which a step that always fails is called. */
+async function timesOfAttempts(nearer) {
+  const root = { defaults: { maxAttempts: 4, backoff: fixed(50) }, steps: { maxAttempts: 3, backoff: fixed(100) } };
+  const times = [];
+  const pay = () => times.push(jobs.now) && Promise.reject(new Error('Declined.'));
+  const { jobs } = await start(({ step }) => step.run('pay', pay), { root, ...nearer });
+  await jobs.advance(1000);
+  return times;
+}
+
 it.each([
   [{}, [0, 100, 200]],
   [{ processor: { steps: true } }, [0, 100, 200]],
   [{ processor: { steps: { maxAttempts: 2 } } }, [0, 100]],
   [{ processor: { retryOnError: false } }, [0]],
-  [{ processor: { steps: false } }, [0, 50, 100, 150]],
   [{ queue: { defaults: { backoff: fixed(30) } } }, [0, 30, 60]],
   [{ job: { maxAttempts: 1 } }, [0]],
   [{ job: { maxAttempts: 4 } }, [0, 100, 200, 300]],
   [{ job: { backoff: fixed(50) } }, [0, 50, 100]],
   [{ queue: { defaults: { maxAttempts: 4 } } }, [0, 100, 200, 300]],
 ])('retries a step by the nearest setting: %j', async (nearer, expected) => {
-  const root = { defaults: { maxAttempts: 4, backoff: fixed(50) }, steps: { maxAttempts: 3, backoff: fixed(100) } };
-  const times = [];
-  const pay = () => times.push(jobs.now) && Promise.reject(new Error('Declined.'));
-  const { jobs } = await start(({ step }) => step.run('pay', pay), { root, ...nearer });
-  await jobs.advance(1000);
-  expect(times).toEqual(expected);
+  expect(await timesOfAttempts(nearer)).toEqual(expected);
+});
+
+it('returns to the deprecated form, with a warning, if a processor sets steps: false', async () => {
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  expect(await timesOfAttempts({ processor: { steps: false } })).toEqual([0, 50, 100, 150]);
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('"orders" uses steps without the steps option'));
 });
 
 it.each([

@@ -22,10 +22,11 @@ class Mail {
   }
 }
 
-@Processor('orders')
+@Processor('orders', { steps: true })
 class Orders {
   @Process()
-  async handle(_, { step }) {
+  async handle({ name }, { step }) {
+    if (name === 'quote') await decline();
     await step.sleep('wait', 1000);
     await step.run('pay', decline);
   }
@@ -42,19 +43,22 @@ it('passes the failures of all queues and steps to onFailure, in the context of 
   const onFailure = ({ kind, step, failure }) => seen.push([storage.getStore(), kind, step, failure.code]);
   const { app, mail, orders } = await setUp({ onFailure });
   for (const name of ['snooze', 'cancel', 'send']) await mail.enqueue(name, null);
-  await orders.enqueue('order', null);
-  await app.get(HoldfastTesting).advance(60_000);
+  for (const name of ['order', 'quote']) {
+    await orders.enqueue(name, null);
+    await app.get(HoldfastTesting).advance(60_000);
+  }
   expect(seen).toEqual([
     ['send', 'dead', undefined, undefined],
     ['order', 'stepFailed', 'pay', 'card_declined'],
-    ['order', 'failed', undefined, 'card_declined'],
     ['order', 'stepFailed', 'pay', 'card_declined'],
-    ['order', 'dead', undefined, 'card_declined'],
+    ['order', 'dead', undefined, 'STEP_FAILED'],
+    ['quote', 'failed', undefined, 'card_declined'],
+    ['quote', 'dead', undefined, 'card_declined'],
   ]);
 });
 
 it('logs failures in the context of around', async () => {
-  const { app, orders } = await setUp({ steps: true });
+  const { app, orders } = await setUp({});
   const contexts = [];
   for (const level of ['warn', 'error'])
     vi.spyOn(Logger.prototype, level).mockImplementation(() => contexts.push(storage.getStore()));
@@ -65,7 +69,7 @@ it('logs failures in the context of around', async () => {
 });
 
 it('logs the attempts of a step, not those of its job', async () => {
-  const { app, orders } = await setUp({ steps: true });
+  const { app, orders } = await setUp({});
   const warn = vi.spyOn(Logger.prototype, 'warn');
   onTestFinished(() => vi.restoreAllMocks());
   await orders.enqueue('order', null);
@@ -80,7 +84,7 @@ it('waits for onFailure at shutdown', async () => {
   const reported = vi.fn();
   const onFailure = vi.fn(() => sleep(200).then(reported));
   const { app, orders } = await setUp({ onFailure }, []);
-  await orders.enqueue('order', null, { backoff: { kind: 'fixed', baseMs: 1e6, jitter: 'none' } });
+  await orders.enqueue('order', null, { maxAttempts: 1 });
   await vi.waitFor(() => expect(onFailure).toHaveBeenCalled());
   await app.close();
   expect(reported).toHaveBeenCalledTimes(2);

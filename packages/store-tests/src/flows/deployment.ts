@@ -87,7 +87,7 @@ export class Deployment {
 
   startWorkers(options: Omit<StartWorkerOptions, 'store'>, stores: readonly JobStore[] = this.#stores): void {
     for (const store of stores) {
-      const worker = startWorker({ store, clock: this.#workerClock, leaseMs: LEASE_MS, ...options });
+      const worker = startWorker({ store, clock: this.#workerClock, leaseMs: LEASE_MS, steps: true, ...options });
       worker.on('error', (error) => this.#errors.push(error));
       this.#workers.push(worker);
     }

@@ -70,14 +70,14 @@ async function retryJob(deployment: Deployment): Promise<void> {
     for (const [index, callback] of callbacks.entries()) result += await step.run(`step ${index}`, callback);
     return result;
   });
-  await untilJob(deployment, await enqueue(deployment, RETRY_AT_ONCE), { result: 'abc', attempts: 2 });
+  await untilJob(deployment, await enqueue(deployment, RETRY_AT_ONCE), { result: 'abc', attempts: 1 });
   expect(callbacks.map(({ mock }) => mock.calls.length)).toEqual([1, 2, 1]);
 }
 
 async function inheritBackoff(deployment: Deployment): Promise<void> {
   const backoff = { kind: 'fixed', baseMs: 3_000_000, jitter: 'none' } as const;
   const pay = vi.fn(() => 'paid').mockImplementationOnce(decline);
-  deployment.startWorkers({ queue: QUEUE, steps: true, handler: (_, { step }) => step.run('pay', pay) });
+  deployment.startWorkers({ queue: QUEUE, handler: (_, { step }) => step.run('pay', pay) });
   const id = await enqueue(deployment, { maxAttempts: 2, backoff });
   await untilJob(deployment, id, { state: 'scheduled', backoff });
   const { runAtMs, enqueuedAtMs } = (await deployment.store.job(id))!;
@@ -177,7 +177,14 @@ async function loseLease(deployment: Deployment): Promise<void> {
     await step.run('value', offer).catch(() => {});
     await step.run('next', next);
   };
-  const frozen = startWorker({ store: deployment.store, queue: QUEUE, handler, concurrency: 1, leaseMs: LEASE_MS });
+  const frozen = startWorker({
+    store: deployment.store,
+    queue: QUEUE,
+    steps: true,
+    handler,
+    concurrency: 1,
+    leaseMs: LEASE_MS,
+  });
   const id = await enqueue(deployment, RETRY_AT_ONCE);
   try {
     await deployment.eventually(async () => expect(offer).toHaveBeenCalled());
@@ -194,10 +201,10 @@ async function loseLease(deployment: Deployment): Promise<void> {
 }
 
 async function resumeLoop(deployment: Deployment): Promise<void> {
-  deployment.work(QUEUE, ({ attempt }, { step }) =>
+  deployment.work(QUEUE, (_, { step }) =>
     step.run<unknown, number>('import', async ({ cursor = 0, checkpoint }) => {
       for (let row = cursor + 1; row <= 1000; row++) {
-        if (row === 450 && attempt === 1) decline();
+        if (row === 450 && cursor === 0) decline();
         if (row % 100 === 0) await checkpoint(row);
       }
       return cursor;

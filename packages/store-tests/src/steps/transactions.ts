@@ -21,7 +21,7 @@ async function working<Transaction>(
   handler: StepHandler,
   test: () => Promise<void>,
 ): Promise<void> {
-  const worker = startWorker({ store: await harness.open({ pollMs: 20 }), queue: QUEUE, handler });
+  const worker = startWorker({ store: await harness.open({ pollMs: 20 }), queue: QUEUE, steps: true, handler });
   await test().finally(() => worker.close());
 }
 
@@ -90,16 +90,17 @@ async function repeatRequest<Transaction>(harness: SqlStoreHarness<Transaction>)
 async function recordStep<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
   const store = await harness.open({ pollMs: 20 });
   const [queue, receipts] = [new Queue(QUEUE, { store }), new Queue('receipts', { store })];
-  const handler: StepHandler = ({ attempt }, { step }) =>
+  let calls = 0;
+  const handler: StepHandler = (_, { step }) =>
     step.transaction('charge', async ({ record }) => {
       const { transaction, commit, rollback } = await harness.begin();
       await receipts.enqueue('receipt', null, { transaction });
-      await record(attempt, { transaction });
-      if (attempt === 1) return rollback();
+      await record(++calls, { transaction });
+      if (calls === 1) return rollback();
       await commit();
       throw new Error('The connection was lost.');
     });
   const { id } = await queue.enqueue('order', null, RETRY_AT_ONCE);
   await working(harness, handler, async () => expect(await queue.waitFor(id)).toBe(2));
-  expect([(await queue.job(id))?.attempts, await countJobs(store)]).toEqual([2, { completed: 1, ready: 1 }]);
+  expect([(await queue.job(id))?.attempts, await countJobs(store)]).toEqual([1, { completed: 1, ready: 1 }]);
 }

@@ -22,6 +22,7 @@ const worker = startWorker<Record<keyof typeof handlers, never>>({
   queue: queues,
   concurrency,
   leaseMs: 1000,
+  steps: true,
   handlers,
 });
 await once(process.stdin.resume(), 'end');
@@ -60,9 +61,10 @@ function loop({ payload: rows }: Job<number>, { step }: StepContext) {
   });
 }
 
-async function insert({ payload: { module, url, table } }: Job<Application>, { step }: StepContext) {
+async function insert({ payload: { module, url, table } }: Job<Application>, { step, defer }: StepContext) {
   const { connection, transaction } = await (await import(module)).default(url);
-  const inserting = step.transaction('insert', async ({ record }) => {
+  defer(() => connection.end());
+  return step.transaction('insert', async ({ record }) => {
     await connection.query('begin');
     await connection.query(`insert into ${table} values (${process.pid})`);
     await record(process.pid, { transaction });
@@ -70,7 +72,6 @@ async function insert({ payload: { module, url, table } }: Job<Application>, { s
     await connection.query('commit');
     dieAt('after commit');
   });
-  return inserting.finally(() => connection.end());
 }
 
 /** A victim dies while the commit is in flight, or at the latest before its caller learns the result. */

@@ -8,15 +8,12 @@ const HOUR_MS = 3_600_000;
 const RETRIES = { maxAttempts: 5, backoff: { kind: 'fixed', baseMs: HOUR_MS, jitter: 'none' } } as const;
 
 function setUp() {
-  const fixture = stepFixture(
-    (step, { name, attempt }) => {
-      const ship = (parcel = 'ship') => step.run(parcel, fail, RETRIES);
-      if (name === 'plain' || (name === 'both' && attempt === 1)) fail();
-      if (name === 'sleeps') return step.sleep('rest', HOUR_MS);
-      return name === 'parallel' ? Promise.all([ship('a'), ship('b')]) : ship();
-    },
-    { steps: true },
-  );
+  const fixture = stepFixture((step, { name, attempt }) => {
+    const ship = (parcel = 'ship') => step.run(parcel, fail, RETRIES);
+    if (name === 'plain' || (name === 'both' && attempt === 1)) fail();
+    if (name === 'sleeps') return step.sleep('rest', HOUR_MS);
+    return name === 'parallel' ? Promise.all([ship('a'), ship('b')]) : ship();
+  });
   const { faults, clock, queue, advance } = fixture;
   const { views, actions } = new Operator({ store: faults.store, clock, warn: expect.fail });
   async function add(name: string, length = 1, delayMs = 0, to = queue) {

@@ -71,13 +71,10 @@ describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
   });
 
   it('shows the running step until it is recorded', async () => {
-    const f = start(
-      async (step) => {
-        await step.run('charge', f.slowly(2 * MINUTE_MS));
-        await step.run('ship', f.slowly(2 * MINUTE_MS));
-      },
-      { steps: true },
-    );
+    const f = start(async (step) => {
+      await step.run('charge', f.slowly(2 * MINUTE_MS));
+      await step.run('ship', f.slowly(2 * MINUTE_MS));
+    });
     const startedAtMs = f.clock.now();
     const id = await f.start();
     await f.advance(MINUTE_MS);
@@ -90,7 +87,7 @@ describe.each(['local', 'remote'] as const)('with a %s worker', (where) => {
     let calls = 0;
     const charge = () => (++calls <= 11 ? f.slowly(20)().then(fail) : f.slowly(20 * MINUTE_MS)());
     const options = { maxAttempts: 12, timeoutMs: 30 * MINUTE_MS, backoff: { kind: 'fixed', baseMs, jitter: 'none' } };
-    const f = start((step) => step.run('charge', charge, options), { steps: true });
+    const f = start((step) => step.run('charge', charge, options));
     const startedAtMs = f.clock.now() + 11 * (20 + baseMs);
     const id = await f.start();
     const shown = async () => (await f.jobs.show(id)).stepTimes![0]!;
@@ -117,15 +114,12 @@ it('forgets a paused worker whose process no longer reports it', async () => {
 });
 
 it('keeps the longest of many steps, however long the sleeps are', async () => {
-  const f = setUp(
-    async (step) => {
-      for (let page = 0; page < 35; page++) {
-        await step.run(`page-${page}`, f.slowly(page === 27 ? 90 : 10));
-        await step.sleep(`pause-${page}`, 1000);
-      }
-    },
-    { steps: true },
-  );
+  const f = setUp(async (step) => {
+    for (let page = 0; page < 35; page++) {
+      await step.run(`page-${page}`, f.slowly(page === 27 ? 90 : 10));
+      await step.sleep(`pause-${page}`, 1000);
+    }
+  });
   const id = await f.start();
   await f.advance(MINUTE_MS);
   const names = (await f.jobs.show(id)).stepTimes!.map(({ name }) => name);

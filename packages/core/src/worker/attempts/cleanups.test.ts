@@ -21,7 +21,7 @@ it.each([
       defer(async () => did.push(await f.slowly(100, 'last')()));
       return script(step);
     },
-    { steps: true, timeoutMs: 300 },
+    { timeoutMs: 300 },
   );
   const id = await f.start();
   await f.advance(2000);

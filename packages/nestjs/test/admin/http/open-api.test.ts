@@ -69,7 +69,12 @@ async function addJobsWithSteps(store: JobStore) {
   const { id } = await orders.enqueue('order', {});
   const dead = await orders.enqueue('refund', {});
   const refund = (_: unknown, { step }: StepContext) => step.run('pay', () => expect.fail(), { maxAttempts: 1 });
-  const worker = startWorker({ store, queue: 'orders', handlers: { order, refund, pack: () => 'packed' } });
+  const worker = startWorker({
+    store,
+    queue: 'orders',
+    steps: true,
+    handlers: { order, refund, pack: () => 'packed' },
+  });
   await expect.poll(() => orders.steps(id), { timeout: 20_000 }).toHaveLength(2);
   await worker.close();
   return { waiting: id, failedStep: dead.id };
