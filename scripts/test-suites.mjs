@@ -21,6 +21,7 @@ export const SUITES = {
   quick: {
     steps: [...SETUP, 'crash', 'unit', 'browser'],
     browserFilter: ['--grep', QUICK_BROWSER_TESTS],
+    env: { HOLDFAST_TEST_WARNINGS: 'fail' },
     fileCpuSeconds: 12,
   },
   long: {

@@ -12,9 +12,13 @@ export const TEST_DEFAULTS = {
   isolate: false,
   // Node loads the built packages itself, as it does in an application. That is also faster than Vite's transform.
   server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
-  setupFiles: ['cpu-time.mjs', 'preload-jitter.mjs', 'reset-last-stat.mjs', 'wait-for-timeout.mjs'].map((file) =>
-    join(import.meta.dirname, 'setup', file),
-  ),
+  setupFiles: [
+    'cpu-time.mjs',
+    'preload-jitter.mjs',
+    'reset-last-stat.mjs',
+    'unexpected-warnings.mjs',
+    'wait-for-timeout.mjs',
+  ].map((file) => join(import.meta.dirname, 'setup', file)),
   expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
   // The summary of a run shows only the first line of each failure, which must therefore include the values.
   chaiConfig: { truncateThreshold: 400 },
