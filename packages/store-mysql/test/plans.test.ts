@@ -69,6 +69,14 @@ databaseTest('keeps consecutive open changes out of the plan', async (harness) =
   expect(await store.cancel({ all: ALL, asOf, limit: 100 }, BY)).toMatchObject({ done: 1 });
 });
 
+databaseTest('acts on all jobs beside a transaction that has made thousands of calls', async (harness) => {
+  const store = await harness.open();
+  const { transaction, rollback } = await harness.begin();
+  await transaction.run(`insert into ${harness.schema}.job_change () values ${Array(3000).fill('()')}`, []);
+  await store.enqueue([JOB]);
+  expect(await store.cancel({ all: ALL }, BY).finally(rollback)).toMatchObject({ done: 1 });
+});
+
 databaseTest('keeps the row of a recent change', async (harness) => {
   const store = await harness.open();
   await store.enqueue([JOB]);

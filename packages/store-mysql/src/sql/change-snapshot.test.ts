@@ -21,8 +21,8 @@ it.each([
 
 it('treats all changes beyond the limit as open', () => {
   const [first, end, open = ''] = snapshotText(rowsOf(1, '', [1_000_000])).split(':');
-  expect([first, end]).toEqual(['1', '501']);
-  expect(open.split(',')).toHaveLength(500);
+  expect([first, end]).toEqual(['1', '20001']);
+  expect(open.split(',')).toHaveLength(20_000);
 });
 
 it('selects the changes that were committed before the snapshot', () => {

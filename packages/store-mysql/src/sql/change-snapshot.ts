@@ -9,8 +9,11 @@ export interface VisibleChangeRow {
   readonly increment: number;
 }
 
-/** An `asOf` token holds only about a hundred numbers, so more open changes than this are not listed. */
-const OPEN_MAX = 500;
+/**
+ * Bounds the size of a statement. An action misses the jobs that were changed after this many open changes, and an
+ * application's transaction has one for each of its calls.
+ */
+const OPEN_MAX = 20_000;
 
 /**
  * Emulates PostgreSQL snapshots, because MySQL does not expose transaction visibility to ordinary users. Every

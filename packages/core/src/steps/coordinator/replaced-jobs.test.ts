@@ -31,9 +31,7 @@ it('erases the steps, errors and messages of a replaced job, and keeps those of 
 });
 
 it('keeps the steps of the replacement', async () => {
-  const f = stepFixture(({ run, sleep }, { payload }) => run('a', () => payload).then(() => sleep('b', HOUR_MS)), {
-    steps: true,
-  });
+  const f = stepFixture(({ run, sleep }, { payload }) => run('a', () => payload).then(() => sleep('b', HOUR_MS)));
   await f.start(REPLACE, 'old');
   const id = await f.start(REPLACE, 'new');
   await eraseDeletedData(f.store);
@@ -41,14 +39,11 @@ it('keeps the steps of the replacement', async () => {
 });
 
 it('ends the children of a replaced job before it erases its steps', async () => {
-  const f = stepFixture(
-    async ({ spawn, sleep }, { name }) => {
-      if (name === 'child') fail();
-      await spawn('children', [f.queue.draft('child', null)]);
-      await sleep('wait', HOUR_MS);
-    },
-    { steps: true },
-  );
+  const f = stepFixture(async ({ spawn, sleep }, { name }) => {
+    if (name === 'child') fail();
+    await spawn('children', [f.queue.draft('child', null)]);
+    await sleep('wait', HOUR_MS);
+  });
   await f.start(REPLACE, 'old');
   await f.advance(1000);
   await f.worker.close();
@@ -58,12 +53,7 @@ it('ends the children of a replaced job before it erases its steps', async () =>
 });
 
 it('does not abort a replacement that is discarding the same steps', async () => {
-  const f = stepFixture(
-    ({ sleep, run }, { payload }) => (payload === 'old' ? sleep('a', HOUR_MS) : run('b', () => 1)),
-    {
-      steps: true,
-    },
-  );
+  const f = stepFixture(({ sleep, run }, { payload }) => (payload === 'old' ? sleep('a', HOUR_MS) : run('b', () => 1)));
   await f.start(REPLACE, 'old');
   const erasures: unknown[] = [];
   f.faults.override('commit', async (commit, change) => {
@@ -73,4 +63,14 @@ it('does not abort a replacement that is discarding the same steps', async () =>
   const id = await f.start(REPLACE, 'new');
   await f.advance(1000);
   expect([erasures.length, await f.queue.job(id)]).toMatchObject([1, { state: 'completed', attempts: 1 }]);
+});
+
+it('wakes a job that can be replaced, even if the plan has omitted it', async () => {
+  const f = stepFixture(({ receive }) => receive('review', { messages: ['yes'], timeoutMs: HOUR_MS }));
+  const outdated = await f.store.plan({ ids: [] });
+  f.faults.override('plan', async () => outdated);
+  const id = await f.start(REPLACE);
+  await f.queue.send(id, 'yes');
+  await f.advance(5000);
+  expect(await f.queue.job(id)).toMatchObject({ state: 'completed' });
 });

@@ -42,13 +42,18 @@ async function isReplaced(store: StepStore, { jobId, identity }: Waiter): Promis
   return job === undefined || identityOf(job) !== identity;
 }
 
-/** The plan excludes any replacement that follows the check, which must keep its own delay. */
-async function runUnlessReplaced(store: StepStore, waiters: readonly Waiter[]): Promise<void> {
+/**
+ * The plan excludes any replacement that follows the check, which must keep its own delay. A database with very many
+ * open transactions also omits other jobs from a plan, so those that it skips are checked again and woken without one.
+ */
+async function runUnlessReplaced(store: StepStore, waiters: readonly Waiter[], usesPlan = true): Promise<void> {
   const all = waiters.map(({ jobId }) => jobId);
-  const plan = await store.plan?.({ ids: all });
+  const plan = usesPlan ? await store.plan?.({ ids: all }) : undefined;
   const replaced = await Promise.all(waiters.map((waiter) => isReplaced(store, waiter)));
   const ids = all.filter((_, index) => !replaced[index]);
-  if (ids.length > 0) await store.runNow({ ids, ...(plan && { asOf: plan.asOf }) }, { actor: STEPS_ACTOR });
+  if (ids.length === 0) return;
+  const { skipped } = await store.runNow({ ids, ...(plan && { asOf: plan.asOf }) }, { actor: STEPS_ACTOR });
+  if (plan !== undefined && skipped.scheduled) await runUnlessReplaced(store, waiters, false);
 }
 
 /** Collects the wake-ups of a pass, and the writes that must follow them. */
