@@ -293,8 +293,10 @@ export class Model {
         this.#delete(job, 'retention');
         continue;
       }
-      if (method === 'transfer') Object.assign(job, UNSTARTED, { queue: args[1], holdsDebounceKey: false });
-      else if (method === 'redrive') this.#set(job, 'waiting', 0);
+      if (method === 'transfer') {
+        Object.assign(job, UNSTARTED, { queue: args[1], holdsDebounceKey: false });
+        for (const since of this.#plans.values()) since.add(job);
+      } else if (method === 'redrive') this.#set(job, 'waiting', 0);
       else if (isUnfinished(job)) this.#set(job, 'cancelled');
       if (method === 'remove') this.#delete(job, 'remove');
     }

@@ -1,5 +1,5 @@
-import { WAKES_NAMESPACE } from '@holdfast/contract/internal';
-import { type Job, Queue, type StepContext, type StepHandler, startWorker } from '@holdfast/core';
+import { STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
+import { eraseDeletedData, type Job, Queue, type StepContext, type StepHandler, startWorker } from '@holdfast/core';
 import { expect, vi } from 'vitest';
 import { countJobs } from '../flows/deployment.js';
 import type { DatabaseTest, SqlStoreHarness } from '../suites/harness.js';
@@ -14,6 +14,7 @@ export function exerciseStepTransactions<Transaction>(databaseTest: DatabaseTest
   databaseTest('the commit of a message is reported without polling', reportCommit);
   databaseTest('a repeated message is dropped, and leaves the transaction usable', repeatRequest);
   databaseTest('a transaction step runs again after a rollback, but not after a commit that threw', recordStep);
+  databaseTest('an erasure deletes the result of a transaction step only if its job was replaced', eraseStep);
 }
 
 async function working<Transaction>(
@@ -103,4 +104,30 @@ async function recordStep<Transaction>(harness: SqlStoreHarness<Transaction>): P
   const { id } = await queue.enqueue('order', null, RETRY_AT_ONCE);
   await working(harness, handler, async () => expect(await queue.waitFor(id)).toBe(2));
   expect([(await queue.job(id))?.attempts, await countJobs(store)]).toEqual([1, { completed: 1, ready: 1 }]);
+}
+
+async function eraseStep<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
+  const store = await harness.open({ pollMs: 20 });
+  const queue = new Queue(QUEUE, { store });
+  const handler: StepHandler = async ({ payload }, { step }) => {
+    await step.transaction('charge', async ({ record }) => {
+      const { transaction, commit } = await harness.begin();
+      await record(`the card of ${payload}`, { transaction });
+      await commit();
+    });
+    await step.sleep('wait', '1h');
+  };
+  const dedupe = { key: 'k', onConflict: 'replace' } as const;
+  await queue.enqueue('order', 'ada', { dedupe });
+  await queue.enqueue('order', 'bob');
+  await working(harness, handler, async () => {
+    await vi.waitFor(async () => expect(await countJobs(store)).toEqual({ scheduled: 2 }), WITHIN);
+  });
+  await queue.enqueue('order', 'anonymous', { dedupe });
+  await eraseDeletedData(store);
+  const { entries } = await store.entries!({ namespace: STEPS_NAMESPACE, prefix: '', limit: 100 });
+  expect(entries.map(({ key, value }) => `${key[0]} ${value.match(/the card of \w+/)}`)).toEqual([
+    'j the card of bob',
+    't the card of bob',
+  ]);
 }
