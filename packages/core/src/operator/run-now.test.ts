@@ -13,7 +13,7 @@ it.each<[string, Script]>([
   ['receive', ({ receive }) => receive('review', { messages: ['yes'], timeoutMs: HOUR_MS })],
   ['spawn', ({ spawn }) => spawn('parcels', [{ queue: 'parcels', name: 'parcel', payload: null }])],
 ])('skips a job that waits in %s, and gives the reason', async (_, script) => {
-  const f = stepFixture(script, { steps: true });
+  const f = stepFixture(script);
   const id = await f.start();
   const before = await f.store.job(id);
   for (const jobs of [[id, id], 'allScheduled'] as const) {
@@ -28,7 +28,7 @@ it.each<[string, Script]>([
 });
 
 it('runs the other scheduled jobs of the queue, in their order', async () => {
-  const f = stepFixture(nap, { steps: true });
+  const f = stepFixture(nap);
   const sleeping = await f.start();
   await f.worker.close();
   const count = STORE_LIMITS.pieceJobsMax + 1;
@@ -58,7 +58,7 @@ describe.each([
   ['reschedule', (queue, id) => queue.reschedule([id], { delayMs: 0 })],
 ])('%s', (_, act) => {
   it('counts any text that is not an id as missing', async () => {
-    const { queue } = stepFixture(nap, { steps: true });
+    const { queue } = stepFixture(nap);
     for (const id of ['', 'x'.repeat(2000), 'a\ud800'])
       expect(await act(queue, id)).toEqual({ matched: 1, done: 0, skipped: { missing: 1 } });
   });
@@ -68,7 +68,7 @@ describe.each([
     ['snoozed', () => Promise.reject(new Snooze(HOUR_MS))],
   ])('continues a job that woke, but %s before it returned to its step', async (_, interrupt) => {
     const before = vi.fn().mockImplementationOnce(() => {});
-    const f = stepFixture((step) => Promise.resolve(before()).then(() => step.sleep('nap', 1000)), { steps: true });
+    const f = stepFixture((step) => Promise.resolve(before()).then(() => step.sleep('nap', 1000)));
     before.mockImplementationOnce(interrupt);
     const id = await f.start(SLOW_RETRY);
     await f.advance(1000);
@@ -80,7 +80,7 @@ describe.each([
 });
 
 it('runs the replacement of a job that was sleeping', async () => {
-  const f = stepFixture(nap, { steps: true });
+  const f = stepFixture(nap);
   const dedupe = { key: 'k', onConflict: 'replace' } as const;
   const id = await f.start({ dedupe });
   await f.queue.enqueue('other', null, { dedupe, delayMs: HOUR_MS });
@@ -88,7 +88,7 @@ it('runs the replacement of a job that was sleeping', async () => {
 });
 
 it("leaves it to the store's runNow to replay a job whose sleep a deployment has removed", async () => {
-  const f = stepFixture(nap, { steps: true });
+  const f = stepFixture(nap);
   const id = await f.start();
   f.script = () => 'done';
   await f.queue.store.runNow({ ids: [id] }, { actor: 'deployment' }).finally(f.advance);
@@ -96,7 +96,7 @@ it("leaves it to the store's runNow to replay a job whose sleep a deployment has
 });
 
 it('reports a sleeping job to operators too', async () => {
-  const f = stepFixture(nap, { steps: true });
+  const f = stepFixture(nap);
   const { actions, bulkOperations, bulkRunner } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
   onTestFinished(() => bulkRunner.stop());
   const by = { actor: 'ada', role: 'admin' } as const;

@@ -15,7 +15,7 @@ import { isPostponed } from '../flows/start-check.js';
 import { jobDetails } from '../job-files/matching-jobs.js';
 import { notNegative } from '../options/job-options.js';
 import { chunksOf } from '../runtime/chunks.js';
-import { awaitedSteps, headsById } from '../steps/read-heads.js';
+import { awaitedSteps, readHeads, releaseOf } from '../steps/read-heads.js';
 import { type QueueStore, storeWith } from './queue-options.js';
 
 /** A delay from now, or a time as a `Date` or epoch milliseconds. A negative delay or a past time means now. */
@@ -86,15 +86,16 @@ interface SkippedJob extends Pick<JobDetail, 'id' | 'state'> {
 }
 
 async function jobsToSkip(store: QueueStore<unknown>, ids: readonly JobId[], runAtMs: number): Promise<SkippedJob[]> {
-  const heads = await headsById(store, ids);
-  const skipped: SkippedJob[] = [];
+  const waiting = [];
   for await (const job of jobDetails(store, ids)) {
     const { id, state } = job;
     if (LIFECYCLE[state].reschedule === 'refused') continue;
-    const reason = awaitedSteps(job, heads.get(id)).length > 0 ? 'step' : reasonOf(job, runAtMs);
-    if (reason !== undefined) skipped.push({ id, state, reason });
+    waiting.push({ id, state, release: releaseOf(job), reason: reasonOf(job, runAtMs) });
   }
-  return skipped;
+  for (const [job, head] of await readHeads(store, waiting)) {
+    if (awaitedSteps(job.release, head).length > 0) job.reason = 'step';
+  }
+  return waiting.flatMap(({ id, state, reason }) => (reason === undefined ? [] : { id, state, reason }));
 }
 
 function reasonOf(job: JobDetail, runAtMs: number): SkipReason | undefined {

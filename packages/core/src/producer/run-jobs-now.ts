@@ -1,9 +1,10 @@
 import type { ActionOrigin, ActionOutcome, JobFilter, JobId, JobsInState, NamedJobs } from '@holdfast/contract';
-import { checkedActor, checkedSelection, STORE_LIMITS } from '@holdfast/contract/rules';
+import { stepKeys } from '@holdfast/contract/internal';
+import { checkedActor, checkedSelection, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
 import { sumOfOutcomes } from '../flows/flow-actions.js';
 import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
 import { chunksOf } from '../runtime/chunks.js';
-import { awaitedSteps, hasAnySteps, headsById } from '../steps/read-heads.js';
+import { awaitedSteps, hasAnySteps, readHeads, releaseOf } from '../steps/read-heads.js';
 import { hasCallback } from '../steps/storage/step-records.js';
 import type { QueueStore } from './queue-options.js';
 
@@ -43,11 +44,13 @@ async function jobsToCheck(store: QueueStore<unknown>, filter: JobFilter): Promi
   return ids.reverse();
 }
 
-/** The backoff of a step does not count, because `runNow` ends it. */
+/** Reads only the jobs that have steps. The backoff of a step does not count, because `runNow` ends it. */
 async function* waitingInStep(store: QueueStore<unknown>, ids: readonly JobId[]): AsyncGenerator<JobId> {
-  const heads = await headsById(store, ids);
+  // Any text can be passed as an id, but not as the key of a head.
+  const jobs = ids.filter((id) => !textProblem(stepKeys.head(id), STORE_LIMITS.entryKeyBytesMax)).map((id) => ({ id }));
+  const heads = new Map([...(await readHeads(store, jobs))].map(([{ id }, head]) => [id, head]));
   for await (const job of jobDetails(store, [...heads.keys()])) {
-    const steps = job.state === 'scheduled' ? awaitedSteps(job, heads.get(job.id)) : [];
+    const steps = job.state === 'scheduled' ? awaitedSteps(releaseOf(job), heads.get(job.id)!) : [];
     if (steps.some((step) => !hasCallback(step))) yield job.id;
   }
 }

@@ -10,18 +10,15 @@ describe('the results of a spawn', () => {
 
   /** The parent's queue has the default codec, and that of invoices has `richCodec`. */
   function setUp(first: string[], later: string[]) {
-    const f = stepFixture(
-      async ({ spawn, sleep }, { name }) => {
-        if (name !== 'main') return ['plain'];
-        const outcomes = await spawn(
-          'pay',
-          (f.replays++ ? later : first).map((one) => queues[one].draft('child', 1)),
-        );
-        seen.push(outcomes.map(({ result }) => result));
-        await sleep('rest', 10_000);
-      },
-      { steps: true },
-    );
+    const f = stepFixture(async ({ spawn, sleep }, { name }) => {
+      if (name !== 'main') return ['plain'];
+      const outcomes = await spawn(
+        'pay',
+        (f.replays++ ? later : first).map((one) => queues[one].draft('child', 1)),
+      );
+      seen.push(outcomes.map(({ result }) => result));
+      await sleep('rest', 10_000);
+    });
     const { store, clock } = Object.assign(f, { replays: 0 });
     const queues = { work: f.queue, invoices: new Queue('invoices', { store, codec: richCodec }) };
     const seen: unknown[] = [];
@@ -71,7 +68,7 @@ describe('a step that a deployment adds', () => {
         await after?.(step, job, context);
         if (state !== 'completed') fail();
       };
-    const f = stepFixture(delivery(), { steps: true });
+    const f = stepFixture(delivery());
     const deploy = (steps) => Object.assign(f, { script: delivery(steps) });
     return { ...f, deploy };
   }

@@ -1,6 +1,6 @@
 import type { JobDetail, JobId, JobStore } from '@holdfast/contract';
 import { identityOf, readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { STORE_LIMITS, supportsEntries, textProblem } from '@holdfast/contract/rules';
+import { supportsEntries } from '@holdfast/contract/rules';
 import { readOr } from '../errors/error-cause.js';
 import { type Head, hasCallback, isAwaited, type StepRecord } from './storage/step-records.js';
 
@@ -21,21 +21,25 @@ export async function readHeads<Job extends { readonly id: JobId; readonly enque
   return heads;
 }
 
-/** Like `readHeads`, before the jobs are read. A head may belong to a job that has since been replaced. */
-export async function headsById(store: Partial<JobStore>, ids: readonly JobId[]): Promise<Map<JobId, Head>> {
-  // Any text can be passed as an id, but not as a key.
-  const jobs = ids.filter((id) => !textProblem(stepKeys.head(id), STORE_LIMITS.entryKeyBytesMax)).map((id) => ({ id }));
-  return new Map([...(await readHeads(store, jobs))].map(([{ id }, head]) => [id, head]));
+/** The run after which a waiting job was released. */
+interface Release {
+  readonly identity: string;
+  readonly startedAtMs: number;
+}
+
+/** Returns `undefined` if the job's last run has failed, so that it waits for its own backoff. */
+export function releaseOf(job: JobDetail): Release | undefined {
+  const { outcome = 'released', startedAtMs = 0 } = job.attemptLog.at(-1) ?? {};
+  return outcome === 'released' ? { identity: identityOf(job), startedAtMs } : undefined;
 }
 
 /**
- * The steps for which a waiting job was last released. A job that woke, but failed or snoozed before it returned to its
- * wait, has none: every run that reaches a `sleep`, `receive` or `spawn` writes the head.
+ * The steps for which a job was released. A job that woke, but snoozed before it returned to its wait, has none: every
+ * run that reaches a `sleep`, `receive` or `spawn` writes the head.
  */
-export function awaitedSteps(job: JobDetail, head: Head | undefined): StepRecord[] {
-  const { outcome = 'released', startedAtMs = 0 } = job.attemptLog.at(-1) ?? {};
-  if (head === undefined || outcome !== 'released' || head.identity !== identityOf(job)) return [];
-  const wasWritten = head.atMs >= Math.floor(startedAtMs);
+export function awaitedSteps(release: Release | undefined, head: Head): StepRecord[] {
+  if (release?.identity !== head.identity) return [];
+  const wasWritten = head.atMs >= Math.floor(release.startedAtMs);
   return head.steps.filter((step) => isAwaited(step, head) && (wasWritten || hasCallback(step)));
 }
 
