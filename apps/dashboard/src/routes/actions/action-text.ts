@@ -32,7 +32,8 @@ export const actionLabels: Readonly<Record<ActionKind, ActionLabels>> = {
     doing: 'Promoting',
     done: 'made ready',
     can: 'run now',
-    description: 'Scheduled jobs become ready immediately, including those waiting for a retry.',
+    description:
+      'Scheduled jobs become ready immediately, including those waiting for a retry. Jobs that sleep or wait in a step are skipped.',
   },
   reschedule: {
     verb: 'Reschedule',

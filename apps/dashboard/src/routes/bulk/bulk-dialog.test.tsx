@@ -99,6 +99,11 @@ it('warns that "run now" skips jobs that wait for other jobs', async () => {
   expect(screen.getByText('Those blocked by other jobs (at most 2) will be skipped.')).toBeDefined();
 });
 
+it('does not promise that "run now" runs every job, because the plan does not count those in a step', async () => {
+  await openDialog({ kind: 'runNow' }, plan());
+  expect(await screen.findByText('Up to 37 can run now')).toBeDefined();
+});
+
 it('shows a viewer the plan and why they cannot confirm it', async () => {
   const { requests } = await openDialog({ kind: 'redrive' }, plan(), 'viewer');
   const confirm = await screen.findByRole('button', { name: 'Retry 37 jobs' });

@@ -32,7 +32,7 @@ export const bulkText = {
   asOf: (atMs: number) => `As of ${formatClock(atMs)}. Jobs added or changed after that are not affected.`,
   matched: (plan: Plan) => `${formatTotal(plan.matched)} ${plan.matched.value === 1 ? 'job matches' : 'jobs match'}`,
   eligible: (plan: Plan, action: BulkOperation['act']) =>
-    `${plan.suspendedMax === undefined && action.kind !== 'reschedule' ? '' : 'Up to '}` +
+    `${action.kind === 'runNow' || action.kind === 'reschedule' ? 'Up to ' : ''}` +
     `${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
   ineligible: (plan: Plan) => {
     const parts = Object.entries(plan.ineligible).filter(([, count]) => count > 0);
