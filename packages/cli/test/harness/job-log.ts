@@ -1,7 +1,7 @@
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LogStore, openLogStore } from '@holdfast/core';
-import { scratchDirectory } from './cli.js';
+import { scratchDirectory, segmentsOf } from './cli.js';
 
 /** A log directory, with its job ids by state. */
 export interface JobLog {
@@ -14,6 +14,8 @@ export interface JobLog {
 
 const ENQUEUES = 20;
 const JOBS_EACH = 20;
+const FRAME_MAGIC = 'HFRM';
+const IDLE_FRAME = 4;
 
 /**
  * Creates a two-segment log with 402 ready, leased, completed and dead jobs. Jobs are enqueued twenty per frame, and
@@ -25,12 +27,22 @@ export async function makeJobLog(end: 'killed' | 'closed'): Promise<JobLog> {
   const store = await openLogStore({ directory: join(parent, 'live'), segmentBytes: 64 * 1024 });
   try {
     const log = { directory, ...(await workOn(store)) };
-    if (end === 'killed') cpSync(join(parent, 'live'), directory, { recursive: true });
+    if (end === 'killed') {
+      cpSync(join(parent, 'live'), directory, { recursive: true });
+      dropIdleFrame(segmentsOf(directory).at(-1)!);
+    }
     return log;
   } finally {
     await store.close();
     if (end === 'closed') cpSync(join(parent, 'live'), directory, { recursive: true });
   }
+}
+
+/** On a busy machine, the store becomes idle before the copy. Tests expect the last frame to be the last enqueue. */
+function dropIdleFrame(segment: string): void {
+  const bytes = readFileSync(segment);
+  const lastFrame = bytes.lastIndexOf(FRAME_MAGIC);
+  if (bytes[lastFrame + FRAME_MAGIC.length] === IDLE_FRAME) writeFileSync(segment, bytes.fill(0, lastFrame));
 }
 
 async function workOn(store: LogStore) {
