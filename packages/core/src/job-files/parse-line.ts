@@ -1,13 +1,14 @@
 import { InvalidJobError, JOB_STATES, type JobState, type NewJob, type Payload } from '@holdfast/contract';
 import { checkedNewJob, mustBe, oneOf, typeOnly } from '@holdfast/contract/internal';
 import { isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
-import { jobWith } from '../options/job-options.js';
 import type { JobLineFields } from './job-line.js';
 
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
+/** The fields that are job options of the same name. */
+const OPTION_FIELDS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs', 'headers', 'group', 'cost'] as const;
 const FIELDS: readonly string[] = [
-  ...(['queue', 'name', ...PAYLOAD_FIELDS, 'priority', 'maxAttempts', 'backoff', 'runAt', 'expiresAt'] as const),
-  ...(['timeoutMs', 'headers', 'group', 'cost', 'businessKey', 'hasDependencies', 'hasSteps'] as const),
+  ...(['queue', 'name', ...PAYLOAD_FIELDS, ...OPTION_FIELDS] as const),
+  ...(['runAt', 'expiresAt', 'businessKey', 'hasDependencies', 'hasSteps'] as const),
   ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
 ] satisfies (keyof JobLineFields)[];
 
@@ -124,10 +125,13 @@ function stringified(payload: unknown): string {
 function checkedJob(fields: Fields, payload: Payload): NewJob {
   const missing = ['queue', 'name'].find((field) => fields[field] === undefined);
   if (missing !== undefined) throw new LineError(`${missing} is missing.`);
-  // The check below verifies the types.
-  const { queue, name, runAt: _, ...options } = fields as Partial<JobLineFields> & Pick<NewJob, 'queue' | 'name'>;
+  const options = Object.fromEntries(
+    OPTION_FIELDS.flatMap((field) => (field in fields ? [[field, fields[field]]] : [])),
+  );
   const runAtMs = timeOf(fields, 'runAt');
-  const job = jobWith({ queue, name, payload }, { ...options, ...(runAtMs !== undefined && { runAtMs }) });
+  // The check below verifies the types.
+  const { queue, name } = fields as Pick<NewJob, 'queue' | 'name'>;
+  const job: NewJob = { queue, name, payload, ...options, ...(runAtMs !== undefined && { runAtMs }) };
   try {
     checkedNewJob(job);
     return job;

@@ -152,9 +152,9 @@ describe('a round trip', () => {
       expect((await imported(store, line({ backoff: { kind: 'fixed' } }))).errors).toEqual([
         { line: 1, message: expect.stringMatching(/^backoff.baseMs must be/) },
       ]);
-      await imported(store, line({ id: 'abcde-1' }));
-      const [{ id }] = await claimAll(store);
-      expect((await store.job(id)).backoff).toMatchObject(DEFAULTS.backoff);
+      await imported(store, line({ id: 'abcde-1' }) + line({ priority: null, backoff: null }));
+      const jobs = await Promise.all((await claimAll(store)).map(({ id }) => store.job(id)));
+      expect(jobs).toMatchObject([DEFAULTS, DEFAULTS]);
     });
   });
 

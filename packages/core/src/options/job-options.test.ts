@@ -1,7 +1,6 @@
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { defaultCodec } from '../codecs/default-codec.js';
-import { parseLine } from '../job-files/parse-line.js';
 import { newRow } from '../outbox/new-row.js';
 import { Queue } from '../producer/queue.js';
 
@@ -34,11 +33,6 @@ describe('a priority or backoff of null', () => {
     expect(value).toContain('"everyMs":1000');
     expect(value).not.toMatch(/priority|backoff/);
     expect(newRow(defaultCodec, 'send', 1, NULLS)).toEqual(['send', '1', null]);
-  });
-
-  it('is accepted in an import', () => {
-    const job = { queue: 'mail', name: 'send' };
-    expect(parseLine(JSON.stringify({ ...job, payload: 1, ...NULLS })).job).toEqual({ ...job, payload: '1' });
   });
 
   it.each(Object.keys(NULLS))('is not a valid default (%s)', (option) => {

@@ -18,7 +18,7 @@ import {
 } from './jobs.js';
 
 /** A valid job, with defaults applied and times rounded up to whole milliseconds. Only its payload is not a copy. */
-export interface CheckedNewJob {
+interface CheckedNewJob {
   readonly shape: JobShape;
   readonly payload: Payload;
   readonly delayMs: number | undefined;

@@ -1,13 +1,13 @@
 import { InvalidArgumentError, type JobDetail, type JobFilter, type JobId, type JobStore } from '@holdfast/contract';
 import { relationIn, warnUnknownOptions } from '@holdfast/contract/internal';
 import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
+import { contentHash } from '../job-files/content-hash.js';
+import { CSV_HEADER, csvRecord } from '../job-files/csv.js';
+import { exportedJob } from '../job-files/job-line.js';
+import { type JobToExport, jobsWithSteps } from '../job-files/jobs-with-steps.js';
+import { matchingJobs } from '../job-files/matching-jobs.js';
+import { printable } from '../job-files/printable.js';
 import { type RuleReader, ruleReader } from '../queue-rules/rule-table.js';
-import { contentHash } from './content-hash.js';
-import { CSV_HEADER, csvRecord } from './csv.js';
-import { exportedJob } from './job-line.js';
-import { type JobToExport, jobsWithSteps } from './jobs-with-steps.js';
-import { matchingJobs } from './matching-jobs.js';
-import { printable } from './printable.js';
 
 export type ExportFormat = 'jsonl' | 'csv';
 
