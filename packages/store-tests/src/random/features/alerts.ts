@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Alert, AlertMessage, AttentionItem } from '@holdfast/contract';
+import type { Alert, AlertMessage, AttentionItem, JobRow } from '@holdfast/contract';
 import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
@@ -96,6 +96,17 @@ function checkHasWork({ model }: Cluster, { kind, queue, text, clearedAtMs }: Al
   assert(hasWork, `An alert outlasts its work: ${text}`);
 }
 
+/** A job name with a critical failure is not also reported as stalled. */
+function isFailing(items: readonly AttentionItem[], job: JobRow | undefined): boolean {
+  return items.some(
+    (item) =>
+      (item.kind === 'failingSteps' || item.kind === 'failureRate') &&
+      item.severity === 'critical' &&
+      item.queue === job?.queue &&
+      item.jobName === job.name,
+  );
+}
+
 /** A ready job that nothing holds on purpose is a warning once it is old. Without old jobs, restarts cause no stall. */
 async function checkStalls({ store, clock, model }: Cluster): Promise<void> {
   const oldAtMs = clock.now() - BACKLOG_MS;
@@ -112,13 +123,17 @@ async function checkStalls({ store, clock, model }: Cluster): Promise<void> {
     const { name: queue, paused } = summary;
     const kinds: string[] = items.filter((item) => 'queue' in item && item.queue === queue).map(({ kind }) => kind);
     const isWarned = ['oldBacklog', 'nobodyWorks', 'groupsHeldByDeadJobs'].some((kind) => kinds.includes(kind));
-    const isUnhealthy = (await findStalledJob(store, summary, oldAtMs)) !== undefined;
+    const stalled = await findStalledJob(store, summary, oldAtMs);
+    const isUnhealthy = stalled !== undefined;
     const { rows } = await store.browse({ queue, state: 'ready' }, { limit: 200 });
     const starving = rows.find(
       ({ group, runAtMs, enqueuedAtMs }) => group === undefined && Math.max(runAtMs, enqueuedAtMs) <= oldAtMs,
     );
     assert(paused || !starving || isUnhealthy, `The job ${starving?.id} starves unnoticed.`);
-    assert(isWarned || !isUnhealthy, `The health of ${queue} is down, but it has no warning.`);
+    assert(
+      isWarned || !isUnhealthy || isFailing(items, stalled.jobs[0]),
+      `The health of ${queue} is down, but it has no warning.`,
+    );
     const row = listed.queues.find(({ name }) => name === queue);
     assert(row || !Object.values(summary.counts).some(Boolean), `${queue} has jobs, but is not listed.`);
     assert(row?.problem || !isWarned, `${queue} has a warning, but is listed without a problem.`);
