@@ -39,7 +39,7 @@ export interface StepRecord extends Omit<JobStep<StoredValue>, 'runs'>, LastRetr
   readonly order: number;
   /** The step whose callback started this one. */
   readonly parent?: string | undefined;
-  /** Earlier spawns that the handler had not reached when this step started, because a deployment put it before them. */
+  /** The recorded spawns that the run had not reached when this step started, as after a deployment that adds it. */
   readonly precedes?: readonly string[] | undefined;
   /** The queue of each of the `outcomes`, or one queue for all. Release 0.2.0 and earlier ones did not record it. */
   readonly queues?: readonly string[] | undefined;
