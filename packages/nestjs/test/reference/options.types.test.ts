@@ -18,11 +18,9 @@ import { undoWindowMs } from '../../src/admin/admin-options.js';
 import { GRACE_MS } from '../../src/connection/open-store.js';
 import type * as nestjs from '../../src/index.js';
 import type { HoldfastTestingOptions } from '../../src/testing/holdfast-testing-options.js';
-import { exactly, numbersIn, rowsOf } from './reference-page.js';
+import { exactly, type KeysOf, numbersIn, rowsOf } from './reference-page.js';
 
 // The options of the SQL stores are checked in packages/cli and packages/sql-store, which can import them.
-
-type KeysOf<Options> = Options extends unknown ? keyof Options : never;
 
 type AsyncKeys = KeysOf<nestjs.HoldfastAsyncOptions | nestjs.RegisterQueueAsyncOptions>;
 /** The deprecated aliases are listed in the glossary. */

@@ -41,6 +41,9 @@ export function numbersIn(cell = ''): number[] {
   );
 }
 
+/** The keys of all members of a union. */
+export type KeysOf<Union> = Union extends unknown ? keyof Union : never;
+
 type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
 type Difference<A, B> = Exclude<A, B> | Exclude<B, A>;
 
