@@ -124,6 +124,20 @@ interface RecordedWork {
   readonly operation: string;
 }
 
+/** The expected data of a release that stores which options a job has set, and how it was retried or failed. */
+export interface ExpectedFacts extends ExpectedWork {
+  readonly facts: Readonly<Record<Age, RecordedFacts>>;
+}
+
+interface RecordedFacts {
+  /** Job ids by label. */
+  readonly jobs: Readonly<Record<string, string>>;
+  /** The jobs of the paused bulk reschedule. */
+  readonly moved: readonly string[];
+  /** The ids of the paused bulk operations, by the name of their queue without its prefix. */
+  readonly operations: Readonly<Record<'moved' | 'reset', string>>;
+}
+
 /** The options with which to open a copy. A saved retention must apply without being passed again. */
 export function retentionOf({ retention, storedRetention }: ExpectedData): { retention?: RetentionOptions } {
   return storedRetention === undefined ? { retention } : {};

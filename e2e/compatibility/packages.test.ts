@@ -61,7 +61,7 @@ const OWNERS: Readonly<Record<string, () => object | Promise<object>>> = {
 };
 
 /** Optional members of `JobStore` that the log store has never had. */
-const SQL_MEMBERS = ['jobInTransaction', 'maxPlanAgeMs'];
+const SQL_MEMBERS = ['jobDetails', 'jobInTransaction', 'maxPlanAgeMs'];
 
 describe.each(RELEASES)('the packages of $name', (release) => {
   const errors = release.json<ReleasedError[]>('errors.json');

@@ -20,6 +20,8 @@ interface OpenOptions {
   readonly retention?: RetentionOptions;
 }
 
+type RestoredDatabase = RestoredStore & { readonly url: string; readonly schema: string };
+
 export interface Database {
   /** The prefix of its files in a release. */
   readonly name: string;
@@ -91,7 +93,7 @@ export async function skipReason({ urlVariable, localUrl, run }: Database): Prom
 }
 
 /** Loads the dump into a schema with a unique name. */
-export async function restoreDatabase(database: Database, release: Release): Promise<RestoredStore> {
+export async function restoreDatabase(database: Database, release: Release): Promise<RestoredDatabase> {
   const url = process.env[database.urlVariable] ?? database.localUrl;
   const schema = `holdfast_released_${randomUUID().slice(0, 8)}`;
   const expected = release.json<ExpectedData>(`${database.name}.expected.json`);
@@ -105,7 +107,8 @@ export async function restoreDatabase(database: Database, release: Release): Pro
   }
   const clock = clockFor(expected);
   const options = { connectionString: url, schema, ...retentionOf(expected) };
-  return { expected, clock, remove, open: () => database.openWithOffset(options, clock.now() - Date.now()) };
+  const open = () => database.openWithOffset(options, clock.now() - Date.now());
+  return { expected, url, schema, clock, open, remove };
 }
 
 /**

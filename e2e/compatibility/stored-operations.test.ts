@@ -176,7 +176,9 @@ function testWork({ unavailable }: Source): void {
     if (unavailable !== undefined) return;
     for (const age of AGES) {
       const { operation } = expected.work[age];
-      expect(await operator.bulkOperations.get(operation)).toMatchObject({ status: 'paused', done: 0 });
+      // A release may have retried a job before it noticed the pause.
+      const done = expected.queues.find(({ name }) => name === `${age}-bulk`)!.counts.ready;
+      expect(await operator.bulkOperations.get(operation)).toMatchObject({ status: 'paused', done });
       await operator.actions.bulk.requestState(operation, 'run', ADMIN);
     }
     return () => operator.bulkRunner.stop();
