@@ -4,48 +4,74 @@ import type { JobStore } from '@holdfast/contract';
 import type * as core from '@holdfast/core';
 import { openLogStore } from '@holdfast/core';
 import { examineLog, NodeFileSystem } from '@holdfast/core/log';
-import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { RELEASES } from '../compatibility/release.js';
+import { beforeEach, describe, expect, it, onTestFinished, type TestContext } from 'vitest';
+import { RELEASES, Release } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { buildRelease, loadRelease, whyNotBuildable } from '../upgrades/build-release.js';
 import { OrderLoad, send } from './order-load.js';
 import { SHOP, ShopSite, sharingAmong, urlOf } from './shop-site.js';
 
 /** The last release in which only one process could open a log directory. */
-const release = RELEASES.find(({ name }) => name === '6f373f23')!;
-const unbuildable = whyNotBuildable(release);
-/** The record that confirms a write of a connected process. The release does not know it. */
+const UNSHARED = new Release('6f373f23');
+/** The record that confirms a write of a connected process. That release does not know it. */
 const RECEIPT_KIND = 23;
 
-let releasedServer: string;
-let openReleasedStore: typeof openLogStore;
+function skipUnlessBuildable(release: Release, { skip }: TestContext): void {
+  const unbuildable = whyNotBuildable(release);
+  if (unbuildable !== undefined) skip(unbuildable);
+}
 
-beforeAll(async () => {
-  if (unbuildable !== undefined) return undefined;
-  const { path, remove } = await temporaryDirectory();
-  symlinkSync(join(buildRelease(release), 'node_modules'), join(path, 'node_modules'), 'junction');
-  cpSync(SHOP, join(path, 'shop'), { recursive: true });
-  releasedServer = join(path, 'shop', 'server.mjs');
-  openReleasedStore = loadRelease<typeof core>(release, 'core').openLogStore;
-  return remove;
-});
-
-beforeEach((context) => {
-  if (unbuildable !== undefined) context.skip(unbuildable);
-});
-
-async function connectToOlderOwner() {
+/** @returns the script of a shop server that imports the release's packages */
+async function releasedServer(release: Release): Promise<string> {
   const { path, remove } = await temporaryDirectory();
   onTestFinished(remove);
-  const released = loadRelease<typeof core>(RELEASES.find(({ name }) => name === '185cc95f')!, 'core');
+  symlinkSync(join(buildRelease(release), 'node_modules'), join(path, 'node_modules'), 'junction');
+  cpSync(SHOP, join(path, 'shop'), { recursive: true });
+  return join(path, 'shop', 'server.mjs');
+}
+
+async function connectToOlderOwner(context: TestContext) {
+  const release = new Release('185cc95f');
+  skipUnlessBuildable(release, context);
+  const { path, remove } = await temporaryDirectory();
+  onTestFinished(remove);
+  const released = loadRelease<typeof core>(release, 'core');
   const options = { directory: join(path, 'queue'), shared: true };
   const [owner, connected] = [await released.openLogStore(options), await openLogStore(options)];
   for (const store of [owner, connected]) onTestFinished(() => store.close());
   return { owner, connected };
 }
 
-it('rejects a key that an owner of 185cc95f would release early, until that owner has stopped', async () => {
-  const { owner, connected } = await connectToOlderOwner();
+it.for(RELEASES.filter(({ name }) => name !== UNSHARED.name))(
+  'an application under load is upgraded from $name and rolled back, and runs each order once',
+  async (release, context) => {
+    skipUnlessBuildable(release, context);
+    const released = await releasedServer(release);
+    const site = await ShopSite.create();
+    let owner = site.start(released);
+    let url = await urlOf(owner);
+    const confirmed: string[] = [];
+    for (const script of [join(SHOP, 'server.mjs'), released]) {
+      const successor = site.start(script);
+      url = await urlOf(successor);
+      await sharingAmong(url, 2);
+      // The successor takes orders through the other version's owner, during the takeover, and as the owner.
+      const load = new OrderLoad(url);
+      await load.servedBy([successor]);
+      await owner.stop();
+      await sharingAmong(url, 1, [owner.pid]);
+      await load.servedBy([successor]);
+      await load.stop();
+      expect(load.failures).toEqual([]);
+      confirmed.push(...load.confirmed);
+      owner = successor;
+    }
+    await site.expectEachRanOnce(url, confirmed);
+  },
+);
+
+it('rejects a key that an owner of 185cc95f would release early, until that owner has stopped', async (context) => {
+  const { owner, connected } = await connectToOlderOwner(context);
   const jobs = [{ queue: 'mail', name: 'send', payload: '', dedupe: { key: 'k', until: 'deleted' } }] as const;
   await expect(connected.enqueue(jobs)).rejects.toThrow('older version');
   await owner.close();
@@ -53,18 +79,21 @@ it('rejects a key that an owner of 185cc95f would release early, until that owne
   expect(await connected.enqueue(jobs)).toMatchObject([{ outcome: 'created' }]);
 });
 
-it('rejects a compaction while the owner is a release that cannot compact on request', async () => {
-  const { owner, connected } = await connectToOlderOwner();
+it('rejects a compaction while the owner is a release that cannot compact on request', async (context) => {
+  const { owner, connected } = await connectToOlderOwner(context);
   await expect(connected.compact()).rejects.toThrow('its owner runs an earlier release');
   await owner.close();
   expect(await connected.compact()).toEqual({ skippedFiles: [] });
 });
 
-describe(`with release ${release.name}`, () => {
+describe(`with release ${UNSHARED.name}`, () => {
+  beforeEach((context) => skipUnlessBuildable(UNSHARED, context));
+
   it('new applications wait for a released owner, and share the directory once it has stopped', async () => {
+    const released = await releasedServer(UNSHARED);
     const site = await ShopSite.create();
     const directory = site.environment.QUEUE_DIRECTORY;
-    const old = site.start(releasedServer);
+    const old = site.start(released);
     const oldLoad = new OrderLoad(await urlOf(old));
     await expect(openLogStore({ directory, shared: true })).rejects.toMatchObject({
       code: 'STORE_LOCKED',
@@ -85,6 +114,7 @@ describe(`with release ${release.name}`, () => {
   });
 
   it('the release is locked out of a shared directory, and later opens it with nothing lost', async () => {
+    const openReleasedStore = loadRelease<typeof core>(UNSHARED, 'core').openLogStore;
     const directory = (await ShopSite.create()).environment.QUEUE_DIRECTORY;
     const owner = await openLogStore({ directory, shared: true });
     const connected = await openLogStore({ directory, shared: true });

@@ -4,19 +4,14 @@ import { runInNewContext } from 'node:vm';
 import * as current from '@holdfast/core';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import fc from 'fast-check';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { RELEASES } from '../compatibility/release.js';
 import { loadRelease, whyNotBuildable } from './build-release.js';
 
 const seed = Number(process.env.HOLDFAST_SEED);
+/** The comparison includes the messages of errors, so it starts with the release that was current when it was written. */
+const COMPARED = RELEASES.slice(RELEASES.findIndex(({ name }) => name === 'bc287ffe'));
 let released: typeof current;
-
-beforeEach(({ skip }) => {
-  const release = RELEASES.at(-1)!;
-  const unbuildable = whyNotBuildable(release);
-  if (unbuildable !== undefined) skip(unbuildable);
-  released = loadRelease(release, 'core');
-}, 120_000);
 
 class Entity {
   save = () => {};
@@ -103,43 +98,51 @@ async function expectSame(run: (core: typeof current) => unknown): Promise<void>
   expect(await outcome(current)).toEqual(await outcome(released));
 }
 
-it(`writes, rejects and reads payloads as the latest release does (seed ${seed})`, async () => {
-  const property = fc.asyncProperty(payload, async (value) => {
-    await expectSame(({ defaultCodec }) => defaultCodec.encode(value, 'payload'));
-    await expectSame(({ defaultCodec }) => defaultCodec.decode(defaultCodec.encode(value, 'payload')));
-  });
-  await fc.assert(property, { seed, numRuns: 1000 });
-});
+describe.each(COMPARED)(`compared with $name (seed ${seed})`, (release) => {
+  beforeEach(({ skip }) => {
+    const unbuildable = whyNotBuildable(release);
+    if (unbuildable !== undefined) skip(unbuildable);
+    released = loadRelease(release, 'core');
+  }, 120_000);
 
-it(`gives up on an oversized payload at the same byte (seed ${seed})`, async () => {
-  const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(seed) });
-  const property = fc.asyncProperty(fc.jsonValue(), fc.array(payload, { minLength: 3 }), async (plain, values) => {
-    const enqueue = ({ Queue }: typeof current, bytesLeft: number) =>
-      new Queue('reports', { store }).enqueue('build', [
-        1n,
-        'x'.repeat(2 * 1024 * 1024 - bytesLeft),
-        { plain, values },
-      ]);
-    let tooFew = 0;
-    for (let step = 2 ** 12; step >= 1; step /= 2) {
-      if ((await enqueue(released, tooFew + step).catch(String)).includes('received more than')) tooFew += step;
-    }
-    for (const bytesLeft of [tooFew, tooFew + 1]) await expectSame((core) => enqueue(core, bytesLeft));
+  it('writes, rejects and reads payloads as the release does', async () => {
+    const property = fc.asyncProperty(payload, async (value) => {
+      await expectSame(({ defaultCodec }) => defaultCodec.encode(value, 'payload'));
+      await expectSame(({ defaultCodec }) => defaultCodec.decode(defaultCodec.encode(value, 'payload')));
+    });
+    await fc.assert(property, { seed, numRuns: 1000 });
   });
-  await fc.assert(property, { seed, numRuns: 15, endOnFailure: true });
-});
 
-it(`reads the JSON of other writers, and damaged JSON, in the same way (seed ${seed})`, async () => {
-  const escapes = String.raw`\u0000 \u0032 \u005a \u005A \u003d \u00e9 \u001f \\ \"`.split(' ');
-  const unit = fc.constantFrom(...escapes, 'u0000', 'u0032', '4', ':', ' ', 'base64:aGk', '2026-01-31T12:00:00.000');
-  const string = fc.string({ unit, maxLength: 3 }).map((content) => `"${content}"`);
-  const json = fc
-    .array(string, { minLength: 5, maxLength: 5 })
-    .chain(([a, b, c, d, e]) => fc.constantFrom(a!, `{${a} : ${b},"1":[${c} ,0],${d}:${e}}`));
-  const property = fc.asyncProperty(json, fc.nat(60), async (whole, at) => {
-    for (const stored of [whole, whole.slice(0, at) + whole.slice(at + 1)]) {
-      await expectSame(({ defaultCodec }) => defaultCodec.decode(stored));
-    }
+  it('gives up on an oversized payload at the same byte', async () => {
+    const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(seed) });
+    const property = fc.asyncProperty(fc.jsonValue(), fc.array(payload, { minLength: 3 }), async (plain, values) => {
+      const enqueue = ({ Queue }: typeof current, bytesLeft: number) =>
+        new Queue('reports', { store }).enqueue('build', [
+          1n,
+          'x'.repeat(2 * 1024 * 1024 - bytesLeft),
+          { plain, values },
+        ]);
+      let tooFew = 0;
+      for (let step = 2 ** 12; step >= 1; step /= 2) {
+        if ((await enqueue(released, tooFew + step).catch(String)).includes('received more than')) tooFew += step;
+      }
+      for (const bytesLeft of [tooFew, tooFew + 1]) await expectSame((core) => enqueue(core, bytesLeft));
+    });
+    await fc.assert(property, { seed, numRuns: 15, endOnFailure: true });
   });
-  await fc.assert(property, { seed, numRuns: 2000 });
+
+  it('reads the JSON of other writers, and damaged JSON, in the same way', async () => {
+    const escapes = String.raw`\u0000 \u0032 \u005a \u005A \u003d \u00e9 \u001f \\ \"`.split(' ');
+    const unit = fc.constantFrom(...escapes, 'u0000', 'u0032', '4', ':', ' ', 'base64:aGk', '2026-01-31T12:00:00.000');
+    const string = fc.string({ unit, maxLength: 3 }).map((content) => `"${content}"`);
+    const json = fc
+      .array(string, { minLength: 5, maxLength: 5 })
+      .chain(([a, b, c, d, e]) => fc.constantFrom(a!, `{${a} : ${b},"1":[${c} ,0],${d}:${e}}`));
+    const property = fc.asyncProperty(json, fc.nat(60), async (whole, at) => {
+      for (const stored of [whole, whole.slice(0, at) + whole.slice(at + 1)]) {
+        await expectSame(({ defaultCodec }) => defaultCodec.decode(stored));
+      }
+    });
+    await fc.assert(property, { seed, numRuns: 2000 });
+  });
 });
