@@ -8,21 +8,25 @@ import { loadRelease, whyNotBuildable } from '../upgrades/build-release.js';
 
 /** The first release whose owner respects the thread that renews the leases of a blocked process. */
 const FIRST_WITH_THREAD = RELEASES.findIndex(({ name }) => name === 'deb4fbcd');
-const JOBS = 10;
+const LEASE_MS = 2000;
 
-it('a worker that computes beside an owner of ec9e897c warns, and then runs fewer jobs', async (context) => {
-  const { warnings } = await computeBeside(new Release('ec9e897c'), context);
+it('a worker that computes beside an owner of ec9e897c loses its lease, and says why', async (context) => {
+  const { warnings, attempts } = await computeBeside(new Release('ec9e897c'), context);
+  expect(attempts).toEqual([1, 2]);
   expect(warnings).toContainEqual(expect.stringContaining('once the owner of the log runs this release'));
 });
 
 it.for(RELEASES.slice(FIRST_WITH_THREAD))(
-  'a worker that computes beside an owner of $name keeps its leases',
+  'a worker that computes beside an owner of $name keeps its lease',
   async (release, context) => {
-    expect(await computeBeside(release, context)).toEqual({ warnings: [], attempts: Array(JOBS).fill(1) });
+    expect(await computeBeside(release, context)).toEqual({ warnings: [], attempts: [1] });
   },
 );
 
-/** Completes jobs that together block the event loop for longer than a lease, while the release owns the log. */
+/**
+ * Completes a job whose first attempt blocks the event loop for two leases, while the release owns the log. Several
+ * shorter jobs would not do, because a worker renews its leases between them.
+ */
 async function computeBeside(release: Release, { skip }: TestContext) {
   const unbuildable = whyNotBuildable(release);
   if (unbuildable !== undefined) skip(unbuildable);
@@ -34,15 +38,15 @@ async function computeBeside(release: Release, { skip }: TestContext) {
   const warnings: string[] = [];
   Object.assign(backgroundTasksOf(store).logger, { warn: (line: string) => warnings.push(line) });
   const queue = new Queue('reports', { store, defaults: { backoff: { kind: 'fixed', baseMs: 0 } } });
-  await queue.enqueueMany(Array(JOBS).fill({ name: 'render', payload: null }));
+  await queue.enqueue('render', null);
 
   const attempts: number[] = [];
   const handler = ({ attempt }: Job) => {
     attempts.push(attempt);
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+    if (attempt === 1) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2 * LEASE_MS);
   };
-  const worker = startWorker({ store, queue: 'reports', leaseMs: 2000, handler });
+  const worker = startWorker({ store, queue: 'reports', leaseMs: LEASE_MS, handler });
   onTestFinished(() => worker.close());
-  await expect.poll(() => queue.counts(), { timeout: 50_000 }).toMatchObject({ completed: JOBS });
+  await expect.poll(() => queue.counts(), { timeout: 50_000 }).toMatchObject({ completed: 1 });
   return { warnings, attempts };
 }

@@ -15,6 +15,8 @@ import { SHOP, ShopSite, sharingAmong, urlOf } from './shop-site.js';
 const UNSHARED = new Release('6f373f23');
 /** The record that confirms a write of a connected process. That release does not know it. */
 const RECEIPT_KIND = 23;
+/** 185cc95f shares a log too, but its Nest package imports a generated file that `buildRelease` does not create. */
+const WITH_SHARING_SHOP = RELEASES.filter(({ name }) => name !== UNSHARED.name && name !== '185cc95f');
 
 function skipUnlessBuildable(release: Release, { skip }: TestContext): void {
   const unbuildable = whyNotBuildable(release);
@@ -42,7 +44,7 @@ async function connectToOlderOwner(context: TestContext) {
   return { owner, connected };
 }
 
-it.for(RELEASES.filter(({ name }) => name !== UNSHARED.name))(
+it.for(WITH_SHARING_SHOP)(
   'an application under load is upgraded from $name and rolled back, and runs each order once',
   async (release, context) => {
     skipUnlessBuildable(release, context);

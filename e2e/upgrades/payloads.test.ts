@@ -9,7 +9,7 @@ import { RELEASES } from '../compatibility/release.js';
 import { loadRelease, whyNotBuildable } from './build-release.js';
 
 const seed = Number(process.env.HOLDFAST_SEED);
-/** The comparison includes the messages of errors, so it starts with the release that was current when it was written. */
+/** The comparison includes error messages, which may change, so it leaves out the builds that predate this test. */
 const COMPARED = RELEASES.slice(RELEASES.findIndex(({ name }) => name === 'bc287ffe'));
 let released: typeof current;
 
