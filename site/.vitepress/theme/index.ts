@@ -1,6 +1,7 @@
 import type { Theme } from 'vitepress';
 import DefaultTheme from 'vitepress/theme';
 import { MermaidDiagram } from './mermaid-diagram.js';
+import './wide-column.css';
 
 export default {
   extends: DefaultTheme,
