@@ -33,7 +33,7 @@ export interface SchedulesAttention {
 export interface AlertThresholds extends QueueThresholds {
   /** The median duration of a log's recent syncs, or of a database's recent commits. Default: 500. */
   readonly syncMs?: number;
-  /** The free space on a log's disk. 0 turns the rule off. Default: 256 MiB. */
+  /** The free space on a log's disk. 0 also turns the rule off. Default: 256 MiB. */
   readonly diskFreeBytes?: number;
   /** Overrides, by the queue's name in the store. */
   readonly queues?: Readonly<Record<string, QueueThresholds>>;

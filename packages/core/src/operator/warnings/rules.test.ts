@@ -146,6 +146,7 @@ it('raises alerts about the disk and crashes', async () => {
   };
   expect(await alertKeys(facts)).toEqual(['lowDisk', 'crash', 'slowSync']);
   expect(await alertKeys({ ...facts, thresholds: { syncMs: 1000, diskFreeBytes: 0 } })).toEqual(['crash']);
+  expect(await alertKeys({ ...facts, thresholds: { syncMs: Infinity, diskFreeBytes: Infinity } })).toEqual(['crash']);
 });
 
 it.each([
