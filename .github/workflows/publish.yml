@@ -47,6 +47,11 @@ jobs:
           TAG: ${{ github.ref_name }}
       - name: Install promtool
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus
+      # .ci/run installs MySQL 8.4, Python and its other programs with micromamba, which the runner does not have.
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-version: 2.9.0-0
+          init-shell: none
       - run: .ci/run && .ci/run release
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
