@@ -105,8 +105,5 @@ function vendoredManifest({ folder, manifest }, application, packages) {
       dependencies[name] = readManifest(join(folder, 'node_modules', name)).version;
     }
   }
-  // npm installs a peer even with --omit=dev. The conformance suite still finds the application's Vitest.
-  delete peerDependencies.vitest;
-  delete peerDependenciesMeta.vitest;
   return { ...rest, dependencies, peerDependencies, peerDependenciesMeta };
 }

@@ -139,6 +139,15 @@ describe('published manifests', () => {
     expect(messages({ ...complete, peerDependenciesMeta: { pg: { optional: true } } })).toHaveLength(1);
   });
 
+  it('finds a development tool that a production installation would contain', () => {
+    const vitest = { vitest: '>=3.2.0' };
+    const optionalPeer = { peerDependencies: vitest, peerDependenciesMeta: { vitest: { optional: true } } };
+    const problem = 'must list vitest only in devDependencies, to keep it out of production installations';
+    expect(messages({ ...complete, ...optionalPeer })).toEqual([problem]);
+    expect(messages({ ...complete, dependencies: vitest })).toEqual([problem]);
+    expect(messages({ ...complete, devDependencies: vitest })).toEqual([]);
+  });
+
   it('finds a tool that is not private, and a released package that is', () => {
     const tool = { folder: 'tools/tidy', manifest: { name: '@holdfast/tidy' } };
     expect(messages(complete, [tool])).toEqual(['is not meant to be published, so it must set "private": true']);

@@ -5,6 +5,11 @@ import { isPublished, type Manifest, type Member } from '../manifest.js';
 const NAME = /^(?:@holdfast\/[a-z-]+|holdfast)$/;
 /** In this order, only loaders that cannot require an ES module get CommonJS: see rolldown.commonjs.mjs. */
 const CONDITIONS = 'types, module, module-sync, require, default';
+/**
+ * Applications have these as dev dependencies. Even as an optional peer, npm would keep one in an installation with
+ * `--omit=dev`, and would fail if the application has a version outside the range.
+ */
+const DEVELOPMENT_TOOL = /^(?:vitest|vite|jest|typescript|@nestjs\/(?:cli|testing)|@(?:vitest|jest|types)\/.+)$/;
 
 /** Checks the required fields of published packages, and that all other packages are private. */
 export function publishedManifestFindings(
@@ -93,7 +98,11 @@ function dependencyProblems(manifest: Manifest, published: ReadonlySet<string>):
   const unlistedPeers = Object.keys(manifest.peerDependenciesMeta ?? {}).filter(
     (name) => manifest.peerDependencies?.[name] === undefined,
   );
+  const tools = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }).filter((name) =>
+    DEVELOPMENT_TOOL.test(name),
+  );
   return [
+    ...tools.map((name) => `must list ${name} only in devDependencies, to keep it out of production installations`),
     ...inside.filter(([name]) => !published.has(name)).map(([name]) => `depends on ${name}, which is not published`),
     ...inside.filter(([, range]) => range !== 'workspace:^').map(([name]) => `must depend on ${name} with workspace:^`),
     ...unlistedPeers.map((name) => `marks ${name} as an optional peer, but does not list it in peerDependencies`),
