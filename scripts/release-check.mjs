@@ -1,5 +1,5 @@
 // Checks that a release can be published. Prints each problem and exits with code 1 if there are any.
-//   node scripts/release-check.mjs v0.2.0 https://github.com/owner/repository
+//   node scripts/release-check.mjs v1.2.3 https://github.com/owner/repository
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './command.mjs';
