@@ -87,7 +87,12 @@ export function removeOldTarballs(folder, dependencies) {
  */
 function vendoredManifest({ folder, manifest }, application, packages) {
   const { scripts, devDependencies, ...rest } = structuredClone(manifest);
-  const { dependencies = {}, peerDependencies = {}, peerDependenciesMeta = {} } = rest;
+  // The CLI's peers are Nest packages. For one that the application lacks, pnpm would install the newest version and
+  // Yarn none, so they are treated as dependencies here.
+  const isCli = manifest.name === 'holdfast';
+  const dependencies = { ...rest.dependencies, ...(isCli ? rest.peerDependencies : {}) };
+  const peerDependencies = isCli ? {} : { ...rest.peerDependencies };
+  const { peerDependenciesMeta = {} } = rest;
   for (const [name, range] of Object.entries(dependencies)) {
     // The CLI loads @holdfast/nestjs, so it needs the application's version of Nest and not the newest one.
     const isNest = name.startsWith('@nestjs/');

@@ -148,6 +148,12 @@ describe('published manifests', () => {
     expect(messages({ ...complete, devDependencies: vitest })).toEqual([]);
   });
 
+  it('finds a dependency that could install a second copy of NestJS', () => {
+    const nest = { '@nestjs/core': '^11.0.0 || ^12.0.0' };
+    expect(messages({ ...complete, dependencies: nest })).toEqual([expect.stringContaining('@nestjs/core as a peer')]);
+    expect(messages({ ...complete, peerDependencies: nest })).toEqual([]);
+  });
+
   it('finds a tool that is not private, and a released package that is', () => {
     const tool = { folder: 'tools/tidy', manifest: { name: '@holdfast/tidy' } };
     expect(messages(complete, [tool])).toEqual(['is not meant to be published, so it must set "private": true']);

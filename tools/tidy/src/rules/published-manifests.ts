@@ -101,7 +101,9 @@ function dependencyProblems(manifest: Manifest, published: ReadonlySet<string>):
   const tools = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }).filter((name) =>
     DEVELOPMENT_TOOL.test(name),
   );
+  const nest = Object.keys(manifest.dependencies ?? {}).filter((name) => name.startsWith('@nestjs/'));
   return [
+    ...nest.map((name) => `must list ${name} as a peer, because a second copy of NestJS breaks dependency injection`),
     ...tools.map((name) => `must list ${name} only in devDependencies, to keep it out of production installations`),
     ...inside.filter(([name]) => !published.has(name)).map(([name]) => `depends on ${name}, which is not published`),
     ...inside.filter(([, range]) => range !== 'workspace:^').map(([name]) => `must depend on ${name} with workspace:^`),
