@@ -628,7 +628,7 @@ importers:
   examples/crash-demo:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
@@ -641,10 +641,10 @@ importers:
   examples/nest-mail:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/nestjs
       '@holdfast/store-postgres':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/store-postgres
       '@nestjs/common':
         specifier: 12.5.1
@@ -675,10 +675,10 @@ importers:
   examples/nest-python:
     dependencies:
       '@holdfast/gateway':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/gateway
       '@holdfast/nestjs':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -706,7 +706,7 @@ importers:
   examples/nest-webhooks:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -734,10 +734,10 @@ importers:
   examples/postgres-outbox:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/core
       '@holdfast/store-postgres':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/store-postgres
       pg:
         specifier: 8.23.1
@@ -756,7 +756,7 @@ importers:
   examples/quick-start:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
