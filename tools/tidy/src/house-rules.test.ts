@@ -94,3 +94,10 @@ it('the examples depend on the versions that this workspace uses', () => {
 it('workflows pin their actions to commits', () => {
   expectNone(projectFiles(['.yml']).flatMap(workflowPinFindings));
 });
+
+it('workflows install micromamba before .ci/run, because the hosted runners do not have it', () => {
+  const jobs = projectFiles(['.yml']).flatMap(({ text }) => text.split(/^ +steps:$/m));
+  const setups = jobs.flatMap((steps) => /^(.*?)- run: \.ci\/run/s.exec(steps)?.[1] ?? []);
+  expect(setups).not.toEqual([]);
+  for (const setup of setups) expect(setup).toContain('uses: mamba-org/setup-micromamba@');
+});

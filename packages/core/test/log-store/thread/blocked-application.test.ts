@@ -49,6 +49,15 @@ describe('an application whose event loop is blocked', () => {
     expect((await store.metrics()).applicationStallMsMax).toBeGreaterThan(1500);
   });
 
+  it('keeps a job beyond the ten leases after which other processes lose theirs', async () => {
+    const store = await openStore();
+    const worker = startWorker({ store, queue: 'mail', leaseMs: 200, handler: () => blockThisThread(15 * 200) });
+    onTestFinished(() => worker.close());
+    await store.enqueue([JOB]);
+    await vi.waitFor(async () => expect(await store.queues()).toMatchObject([{ counts: { completed: 1 } }]));
+    expect(await store.leaseExpiries()).toEqual([]);
+  });
+
   it('runs its overdue extension timers before its leases are checked', async () => {
     const store = await openStore();
     await store.enqueue([JOB]);
