@@ -49,18 +49,18 @@ describe('the example nest-mail', () => {
     const { path, remove } = await temporaryDirectory();
     onTestFinished(remove, TIMEOUT_MS);
     await commitCheckout(join(path, 'clone'));
-    const [installation] = /^mkdir \.\.\/shop[^`]+/m.exec(readFileSync(join(EXAMPLE, 'README.md'), 'utf8'))!;
+    const [installation] = /^mkdir \.\.\/mail-shop[^`]+/m.exec(readFileSync(join(EXAMPLE, 'README.md'), 'utf8'))!;
     const unreachable = registryProblem(await shell(installation, join(path, 'clone')));
     context.skip(unreachable !== undefined, unreachable);
     for (const file of ['.gitignore', '.dockerignore']) {
-      expect(readFileSync(join(path, 'shop', file), 'utf8')).toMatch(/^data\/$/m);
+      expect(readFileSync(join(path, 'mail-shop', file), 'utf8')).toMatch(/^data\/$/m);
     }
 
     const image = join(path, 'image');
     const [, build, runtime] = DOCKERFILE.split(/^FROM /m);
-    await buildStage(build!, join(path, 'shop'), join(path, 'build'));
+    await buildStage(build!, join(path, 'mail-shop'), join(path, 'build'));
     await buildStage(runtime!, join(path, 'build'), image);
-    for (const folder of ['shop', 'build']) rmSync(join(path, folder), { recursive: true });
+    for (const folder of ['mail-shop', 'build']) rmSync(join(path, folder), { recursive: true });
     expect(existsSync(join(image, 'node_modules', 'typescript'))).toBe(false);
 
     const environment = { ...SETTINGS, NODE_PATH: '', NODE_ENV: 'production', QUEUE_DIRECTORY: join(path, 'queue') };
