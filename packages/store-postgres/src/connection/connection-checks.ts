@@ -4,7 +4,7 @@ import type { PostgresPool, PostgresPoolClient } from './pool.js';
 import { sendQuery } from './send-query.js';
 
 /** How many times to test for a shared connection. */
-const PROBES = 10;
+const PROBES = 7;
 
 /**
  * Checks the pool and detects a transaction-mode pooler, using two connections without the store's settings.
@@ -49,7 +49,8 @@ function checkPoolSize({ options }: PostgresPool): void {
 
 /**
  * Behind a transaction-mode pooler, two clients can get the same backend, or one client a different backend each time.
- * Other traffic can hide both effects, so the test is repeated.
+ * Other traffic can hide both effects, so the test is repeated. `kept` is queried twice in a row, because clients that
+ * strictly alternate would each keep their backend behind a pooler that uses two backends in turn.
  */
 async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, timeoutMs: number): Promise<boolean> {
   const pidOf = async (client: PostgresPoolClient) => {
@@ -58,7 +59,7 @@ async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, ti
   };
   const pid = await pidOf(kept);
   for (let probe = 0; probe < PROBES; probe++) {
-    if ((await pidOf(other)) === pid || (await pidOf(kept)) !== pid) return true;
+    if ((await pidOf(kept)) !== pid || (await pidOf(other)) === pid || (await pidOf(kept)) !== pid) return true;
   }
   return false;
 }

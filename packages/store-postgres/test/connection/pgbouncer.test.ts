@@ -27,6 +27,7 @@ const database = await findTestDatabase();
 async function startBouncer(
   url: URL,
   mode: 'transaction' | 'session' = 'transaction',
+  settings = '',
 ): Promise<{ readonly url: string; end(): Promise<void> } | undefined> {
   const identity = serverIdentity();
   if (identity === undefined) return undefined;
@@ -44,6 +45,7 @@ unix_socket_dir =
 auth_type = any
 pool_mode = ${mode}
 default_pool_size = ${mode === 'session' ? 20 : SERVER_CONNECTIONS}
+${settings}
 `,
   );
   if (identity.uid !== undefined) await chown(file, identity.uid, identity.gid ?? identity.uid);
@@ -230,6 +232,28 @@ it('rejects a transaction-mode pooler with session: true, before changing anythi
     expect(await harness.query('select 1 from pg_namespace where nspname = $1', [harness.schema])).toEqual([]);
     const { rows } = await pool.query("select current_setting('enable_seqscan') as seqscan");
     expect(rows).toEqual([{ seqscan: 'on' }]);
+  } finally {
+    await pool.end();
+    await harness.close();
+    await bouncer.end();
+  }
+});
+
+it('rejects a transaction-mode pooler that uses two server connections in turn', async (context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const bouncer = await startBouncer(new URL(database.url), 'transaction', 'server_round_robin = 1');
+  if (bouncer === undefined) return context.skip(NO_BOUNCER);
+  const harness = new PostgresHarness(database.url);
+  const pool = new pg.Pool({ connectionString: bouncer.url });
+  try {
+    // Two overlapping transactions make the pooler open both of its connections.
+    const clients = [await pool.connect(), await pool.connect()];
+    for (const client of clients) await client.query('begin');
+    for (const client of clients) await client.query('commit').finally(() => client.release());
+
+    await expect(harness.open({ connectionString: bouncer.url })).rejects.toMatchObject({
+      reason: 'transactionPooler',
+    });
   } finally {
     await pool.end();
     await harness.close();
