@@ -1,4 +1,5 @@
 import { RARE_NAME_JOBS_MAX } from '@holdfast/sql-store/internal';
+import { distinctKeys } from './index-keys.js';
 import { atMost, SqlText, sql } from './sql-text.js';
 import type { StatementContext } from './statement-context.js';
 
@@ -6,6 +7,10 @@ import type { StatementContext } from './statement-context.js';
 const NAMES_MAX = 100;
 /** A branch costs about as much as passing over this many jobs. */
 const BRANCH_COST = 50;
+
+/** The first columns of `ready_name`. */
+type NameKey = { readonly queue_id: number; readonly name: string };
+type GroupKey = NameKey & { readonly group_key: string };
 
 export const READY_BY_NAME = sql`from hf.ready r force index (ready_name)`;
 
@@ -27,10 +32,21 @@ export async function groupsWithNames(
   most: number,
 ): Promise<string[] | undefined> {
   if (!canReadByName(db, names)) return undefined;
-  const rows = await db.rows<{ group_key: string | null }>(sql`
-    select r.group_key ${READY_BY_NAME} where r.queue_id in (${queueIds}) and r.name in (${names})
-    group by r.queue_id, r.name, r.group_key ${atMost(most)}`);
-  return rows.length < most ? rows.flatMap(({ group_key }) => group_key ?? []) : undefined;
+  // No name or group is empty. With a single name, MariaDB would sort the jobs.
+  const source = sql`${READY_BY_NAME} where queue_id in (${queueIds}) and name in (${['', ...names]}) and group_key > ''`;
+  const rows = await distinctKeys<GroupKey>(db, ['queue_id', 'name', 'group_key'], source, most);
+  return rows.length < most ? rows.map(({ group_key }) => group_key) : undefined;
+}
+
+/** Returns up to `most` names that ready jobs of the queue have. */
+export function namesOfQueue(
+  db: StatementContext,
+  queueId: number,
+  most: number,
+): Promise<readonly { name: string }[]> {
+  if (!db.hasNameIndexes)
+    return db.rows(sql`select distinct name from hf.ready where queue_id = ${queueId} ${atMost(most)}`);
+  return distinctKeys<NameKey>(db, ['queue_id', 'name'], sql`${READY_BY_NAME} where queue_id = ${queueId}`, most);
 }
 
 export async function isRareName(db: StatementContext, name: string | undefined): Promise<boolean> {

@@ -5,7 +5,7 @@ import { givenRows, TEXT } from '../sql/given-rows.js';
 import { insertLast } from '../sql/inserts.js';
 import { deleteRows, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
-import { canReadByName, otherNamesBacklog, READY_BY_NAME } from '../sql/name-indexes.js';
+import { canReadByName, namesOfQueue, otherNamesBacklog, READY_BY_NAME } from '../sql/name-indexes.js';
 import { atMost, joined, type SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { beginChange, type Change, LAST_INSERTED, type StatementContext } from '../sql/statement-context.js';
@@ -80,10 +80,7 @@ export const nextNames: Statement<'nextNames'> = {
 
 export const readyNames: Statement<'readyNames'> = {
   scope: 'autocommit',
-  run: (db, [queueId, limit]) =>
-    db.rows<{ name: string }>(sql`
-      select r.name ${db.hasNameIndexes ? READY_BY_NAME : sql`from hf.ready r`} where r.queue_id = ${queueId}
-      group by r.queue_id, r.name ${atMost(limit)}`),
+  run: (db, [queueId, limit]) => namesOfQueue(db, queueId, limit),
 };
 
 /** A condition on `hf.ready r`. */

@@ -66,27 +66,48 @@ databaseTest('the check for limits reads few rows of a plain queue', (harness) =
   }),
 );
 
+/** The servers choose plans by the average size of a group or name, which a single large one hardly changes. */
+const STATISTICS = {
+  'old statistics': async () => {},
+  'fresh statistics': (harness: MysqlHarness) => harness.control('analyze table hf.ready, hf.lane, hf.job'),
+};
+
 for (const [layout, fields] of Object.entries({
   'without groups': () => ({}),
   'in one group': () => ({ group: 'A' }),
   'in many groups': (index: number) => ({ group: `${index}` }),
 })) {
-  databaseTest(`claims and pages by name read few rows of a backlog ${layout}`, (harness) =>
-    withCountedStore(harness, async (store, reads) => {
-      const names = [...Array(BACKLOG).fill('other'), 'rare', ...Array(BACKLOG).fill('send')];
-      await store.enqueue(names.map((name, index) => ({ ...JOB, name, ...fields(Math.min(index, BACKLOG)) })));
-      await store.sweepNow();
-      for (const call of [
-        async () => (await store.browse({ name: 'rare' }, { limit: 10 })).rows,
-        async () => (await store.browse({ name: 'rare', queue: 'mail', state: 'ready' }, { limit: 10 })).rows,
-        () => store.claim({ ...CLAIM, names: ['send'] }),
-        () => store.claim({ ...CLAIM, names: ['send', 'rare'] }),
-        () => store.claim({ ...CLAIM, exceptNames: ['other'] }),
-      ]) {
-        const before = await reads();
-        expect(await call()).toHaveLength(1);
-        expect.soft((await reads()) - before, String(call)).toBeLessThan(3 * READS_MAX);
-      }
-    }),
-  );
+  for (const [statistics, prepare] of Object.entries(STATISTICS)) {
+    databaseTest(`claims and pages by name read few rows of a backlog ${layout}, with ${statistics}`, (harness) =>
+      withCountedStore(harness, async (store, reads) => {
+        const names = [...Array(BACKLOG).fill('other'), 'rare', ...Array(BACKLOG).fill('send')];
+        await store.enqueue(names.map((name, index) => ({ ...JOB, name, ...fields(Math.min(index, BACKLOG)) })));
+        await store.sweepNow();
+        await prepare(harness);
+        for (const call of [
+          async () => (await store.browse({ name: 'rare' }, { limit: 10 })).rows,
+          async () => (await store.browse({ name: 'rare', queue: 'mail', state: 'ready' }, { limit: 10 })).rows,
+          () => store.claim({ ...CLAIM, names: ['send'] }),
+          () => store.claim({ ...CLAIM, names: ['send', 'rare'] }),
+          () => store.claim({ ...CLAIM, exceptNames: ['other'] }),
+        ]) {
+          const before = await reads();
+          expect(await call()).toHaveLength(1);
+          expect.soft((await reads()) - before, String(call)).toBeLessThan(3 * READS_MAX);
+        }
+      }),
+    );
+  }
 }
+
+databaseTest('a claim that excludes a name skips its backlog, although most names have one job', (harness) =>
+  withCountedStore(harness, async (store, reads) => {
+    await store.enqueue(Array.from({ length: BACKLOG }, () => ({ ...JOB, name: 'other' })));
+    await store.enqueue([JOB]);
+    await store.enqueue(Array.from({ length: BACKLOG }, (_, index) => ({ ...JOB, queue: 'sms', name: `to ${index}` })));
+    await STATISTICS['fresh statistics'](harness);
+    const before = await reads();
+    expect(await store.claim({ ...CLAIM, exceptNames: ['other'] })).toMatchObject([{ name: 'send' }]);
+    expect((await reads()) - before).toBeLessThan(3 * READS_MAX);
+  }),
+);
