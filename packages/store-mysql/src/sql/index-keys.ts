@@ -12,7 +12,7 @@ type Key<Column extends string> = Readonly<Record<Column, SqlValue>>;
  * Returns up to `most` distinct values of an index's first columns, without reading all the rows that share one.
  *
  * A `group by` does that only if the average key has many rows, and no hint can force it. Otherwise it reads every row,
- * however many a single key has. The index is then read in pages, each of which starts after the last key that was found.
+ * however many a single key has. The index is then read in pages, each starting after the last key found.
  * @param source the `from` and `where` clauses, which must exclude nulls in the columns
  */
 export async function distinctKeys<Row extends Key<keyof Row & string>>(
