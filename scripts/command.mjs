@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { setPriority } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { windowsCommandLine } from './windows-command-line.mjs';
 
 export const root = join(import.meta.dirname, '..');
@@ -22,6 +23,8 @@ const binaries = join(root, 'node_modules', '.bin');
  * @property {string} [cwd] The default is the repository root.
  * @property {boolean} [shell] Only for Windows, where Node starts .cmd files only through a shell.
  * @property {number} [niceness] The Unix nice value.
+ *
+ * @typedef {(command: Command) => Promise<number>} Execute Runs a command and returns its exit code.
  */
 
 /**
@@ -85,31 +88,19 @@ export async function runCommand(command) {
  * Runs a command and captures its output.
  *
  * @param {Command} command
+ * @param {(line: string) => void} [onLine] Receives each line as it is printed.
  * @returns {Promise<{ readonly code: number, readonly output: string }>}
  */
-export async function readCommand(command) {
+export async function readCommand(command, onLine) {
   const child = start(command, 'pipe');
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding('utf8').on('data', (/** @type {string} */ text) => {
       output += text;
     });
+    if (stream && onLine) createInterface({ input: stream }).on('line', onLine);
   }
   return { code: await ended(child, 'close'), output };
-}
-
-/**
- * Like `runCommand`, but a background step's output is buffered until it ends, so that steps do not interleave.
- *
- * @param {Command} command
- * @param {{ readonly inBackground: boolean }} context
- * @returns {Promise<number>}
- */
-export async function runStepCommand(command, { inBackground }) {
-  if (!inBackground) return runCommand(command);
-  const { code, output } = await readCommand(command);
-  process.stdout.write(output);
-  return code;
 }
 
 /**

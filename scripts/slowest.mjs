@@ -1,19 +1,16 @@
-// node scripts/slowest.mjs [count]: lists the slowest tests of the last run.
+// node scripts/slowest.mjs [count]: lists the slowest files and tests of the last run.
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fromPlaywright, slowest } from '../tools/test-run/test-results.mjs';
-import { root } from './command.mjs';
+import { formatSlowest } from '../tools/test-run/summary.mjs';
+import { LAST_RUN_FILE } from '../tools/test-run/test-results.mjs';
+import { overQuickBudget } from './test-suites.mjs';
 
-/**
- * @param {string} step
- * @returns {import('../tools/test-run/test-results.mjs').TestResult[]} None where it has not run.
- */
-function resultsOf(step) {
-  const file = join(root, '.test-results', `${step}.json`);
-  if (!existsSync(file)) return [];
-  const report = JSON.parse(readFileSync(file, 'utf8'));
-  return (step === 'browser' ? fromPlaywright(report) : report).tests;
+const count = Number(process.argv[2] ?? 20);
+if (!Number.isInteger(count) || count < 1) {
+  console.error(`The count must be a positive integer, but is "${process.argv[2]}".`);
+  process.exit(2);
 }
-
-const tests = ['unit', 'simulation', 'mutants', 'crash', 'browser'].flatMap(resultsOf);
-console.log(slowest(tests, Number(process.argv[2] ?? 40)).join('\n'));
+if (!existsSync(LAST_RUN_FILE)) {
+  console.error('No test run is recorded. Run npm test or another suite first.');
+  process.exit(1);
+}
+console.log(formatSlowest(JSON.parse(readFileSync(LAST_RUN_FILE, 'utf8')), count, overQuickBudget));

@@ -1,15 +1,16 @@
 // The steps of a test run.
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { fromPlaywright, skipped } from '../tools/test-run/test-results.mjs';
+import { fromPlaywright, RESULTS_FOLDER, skipped } from '../tools/test-run/test-results.mjs';
 import { LOOPBACK_ENV } from '../tools/test-run/vitest-defaults.mjs';
-import { localCommand, pnpmCommand, readCommand, root, runCommand, runStepCommand } from './command.mjs';
+import { localCommand, pnpmCommand, readCommand, root, runCommand } from './command.mjs';
 import { findChromium } from './find-chromium.mjs';
-import { MYSQL8_TESTS, SUITES, suitesOf } from './test-suites.mjs';
+import { withFullOutput, withProgressOnly } from './test-output.mjs';
+import { FAIL_ON_WARNINGS, MYSQL8_TESTS, SUITES, stepOf, suitesOf } from './test-suites.mjs';
 import { build, install, installOptional } from './workspace.mjs';
 
+/** @typedef {import('./command.mjs').Execute} Execute */
 /** @typedef {import('../tools/test-run/plan.mjs').StepOutcome} StepOutcome */
-/** @typedef {import('../tools/test-run/plan.mjs').StepContext} StepContext */
 /** @typedef {import('../tools/test-run/test-results.mjs').TestReport} TestReport */
 
 /**
@@ -17,84 +18,111 @@ import { build, install, installOptional } from './workspace.mjs';
  * @property {import('../tools/test-run/test-servers.mjs').TestServers} servers Filled in by the `servers` step.
  * @property {readonly string[]} testArguments File filters and options for Vitest or Playwright.
  * @property {import('./test-suites.mjs').Suite} [suite] Without a suite, each step runs all of its tests.
+ *
+ * @typedef {object} VitestStep
+ * @property {string} name
+ * @property {readonly string[]} [options]
+ * @property {Readonly<Record<string, string>>} [env]
+ * @property {number} [niceness]
+ * @property {(path: string) => boolean} [includes] Chooses the files. By default, the suite and the step's name do.
  */
 
 /** CPU-bound steps run at low priority, so that they use only the time that other tests spend waiting. */
 const LOW_PRIORITY = 10;
-const SIMULATION = 'packages/core/test/sim/simulation.test.ts';
+const REPORTERS = join(root, 'tools', 'test-run');
 const MYSQL8_URL = 'HOLDFAST_TEST_MYSQL8_URL';
 /** These tests start MariaDB servers of their own. */
 const NOT_ON_MYSQL8 = '**/{failover,galera,tls}.test.ts';
 const NO_BROWSER = 'no browser found; install Chromium or Google Chrome, or set CHROMIUM to its executable';
 
 /**
- * At most three steps run at once after the build: the unit tests and then the mutants, the crash tests and then those
- * on MySQL 8, and one low-priority step. With more, tests that measure time become unreliable.
- *
  * @param {TestRun} run
  * @returns {import('../tools/test-run/plan.mjs').Step[]}
  */
 export function testSteps(run) {
+  return commandSteps(run).map((step) => (run.suite ? withProgressOnly(step, run.suite) : withFullOutput(step)));
+}
+
+/**
+ * At most three steps run at once after the build: one in the foreground, the crash tests and then those on MySQL 8,
+ * and one low-priority step. With more, tests that measure time become unreliable.
+ *
+ * @param {TestRun} run
+ * @returns {import('./test-output.mjs').CommandStep[]}
+ */
+function commandSteps(run) {
   const needs = ['install', 'build'];
+  const buildOptions = (run.suite && SUITES[run.suite].buildFilter) ?? [];
+  /** @param {VitestStep} step */
+  const vitest = (step) => ({
+    name: step.name,
+    needs,
+    run: (/** @type {Execute} */ execute) => runVitest(step, run, execute),
+  });
+  const options = workerOptions(run);
+  /** @param {string} name */
+  const only = (name) => (/** @type {string} */ path) => stepOf(path) === name;
   return [
-    { name: 'install', needs: [], run: () => passes(install) },
+    { name: 'install', needs: [], run: (execute) => passes(install(execute)) },
     { name: 'servers', needs: ['install'], inBackground: true, run: () => run.servers.find() },
     { name: 'prisma', needs: ['install'], after: ['servers'], inBackground: true, run: installPrisma },
-    { name: 'build', needs: ['install'], run: () => passes(() => build()) },
+    { name: 'build', needs: ['install'], run: (execute) => passes(build(buildOptions, execute)) },
     { name: 'lint', needs: ['install'], inBackground: true, run: lint },
     { name: 'typecheck', needs, after: ['lint'], inBackground: true, run: typecheck },
     {
-      name: 'simulation',
-      needs,
+      ...vitest({ name: 'simulation', includes: only('simulation'), niceness: LOW_PRIORITY }),
       after: ['typecheck'],
       inBackground: true,
-      run: (context) => runVitest('simulation', [SIMULATION], run, context, LOW_PRIORITY),
     },
-    { name: 'site', needs, after: ['simulation'], inBackground: true, run: buildSite },
+    { name: 'site', needs, after: ['simulation'], inBackground: true, run: (execute) => buildSite(run, execute) },
+    // The next two steps are unreliable on an overloaded machine, so only the low-priority steps run beside them. The
+    // quick suite's one browser test does not depend on timing.
     {
-      name: 'crash',
+      name: 'browser',
       needs,
       after: ['servers'],
-      inBackground: true,
-      run: async (context) => runVitest('crash', await vitestArguments(run, 'crash', ['--root', 'e2e']), run, context),
+      inBackground: run.suite === 'quick',
+      run: (execute) => runPlaywright(run, execute),
     },
+    {
+      ...vitest({ name: 'slow-unit', includes: only('slow-unit'), options, env: FAIL_ON_WARNINGS }),
+      after: ['servers'],
+    },
+    { ...vitest({ name: 'crash', options: ['--root', 'e2e'] }), after: ['servers'], inBackground: true },
     {
       name: 'mysql8',
       needs,
       after: ['prisma', 'crash'],
       inBackground: true,
-      run: (context) => runOnMysql8(run, context),
+      run: (execute) => runOnMysql8(run, execute),
     },
-    {
-      name: 'unit',
-      needs,
-      after: ['servers', 'prisma'],
-      run: async (context) => runVitest('unit', await vitestArguments(run, 'unit', workerOptions(run)), run, context),
-    },
+    { ...vitest({ name: 'unit', options }), after: ['servers', 'prisma'] },
     { name: 'mutants', needs, after: ['servers'], run: () => runMutants(run) },
-    // Browser tests time out when they have to compete for the CPU.
-    { name: 'browser', needs, after: ['servers', 'crash', 'mysql8', 'unit'], run: () => runPlaywright(run) },
   ];
 }
 
-/** @param {StepContext} context */
-function typecheck(context) {
+/** @param {Execute} execute */
+function typecheck(execute) {
   const options = ['--concurrency=100%', '--continue=dependencies-successful', '--output-logs=errors-only'];
-  const command = localCommand('turbo', ['run', 'typecheck', ...options]);
-  return passes(() => runStepCommand({ ...command, niceness: LOW_PRIORITY }, context));
-}
-
-/** @param {StepContext} context */
-function buildSite(context) {
-  const command = pnpmCommand(['--filter', '@holdfast/site', 'run', 'build:site']);
-  return passes(() => runStepCommand({ ...command, niceness: LOW_PRIORITY }, context));
+  return passes(execute({ ...localCommand('turbo', ['run', 'typecheck', ...options]), niceness: LOW_PRIORITY }));
 }
 
 /**
- * @param {StepContext} context
+ * The API pages take most of the time, so the long suite builds only the manual, which also checks its links.
+ *
+ * @param {TestRun} run
+ * @param {Execute} execute
+ */
+function buildSite({ suite }, execute) {
+  const script = suite === 'long' ? 'build:manual' : 'build:site';
+  return passes(execute({ ...pnpmCommand(['--filter', '@holdfast/site', 'run', script]), niceness: LOW_PRIORITY }));
+}
+
+/**
+ * @param {Execute} execute
  * @returns {Promise<StepOutcome>}
  */
-async function lint(context) {
+async function lint(execute) {
   const linters = {
     biome: localCommand('biome', ['check', '--error-on-warnings', '.']),
     'dependency-cruiser': localCommand('depcruise', ['.'], 'tools/tidy'),
@@ -103,7 +131,7 @@ async function lint(context) {
   };
   const failed = [];
   for (const [name, command] of Object.entries(linters)) {
-    if ((await runStepCommand({ ...command, niceness: LOW_PRIORITY }, context)) !== 0) failed.push(name);
+    if ((await execute({ ...command, niceness: LOW_PRIORITY })) !== 0) failed.push(name);
   }
   return failed.length === 0 ? { passed: true } : { passed: false, note: failed.join(' and ') };
 }
@@ -129,58 +157,76 @@ function workerOptions({ suite }) {
 }
 
 /**
- * Adds the files of the run's suite to the options. The simulation is left out, because it has its own step.
+ * Repeats the MySQL store's tests on MySQL 8, because it rejects some SQL that MariaDB accepts.
  *
  * @param {TestRun} run
- * @param {string} name
- * @param {readonly string[]} options
+ * @param {Execute} execute
+ * @returns {Promise<StepOutcome>}
  */
-async function vitestArguments({ suite, testArguments }, name, options) {
-  if (suite === undefined) return [...options, ...testArguments];
+async function runOnMysql8(run, execute) {
+  const url = process.env[MYSQL8_URL];
+  if (!url) return { passed: true, note: `skipped, because ${MYSQL8_URL} is not set` };
+  /** @type {VitestStep} */
+  const step = {
+    name: 'mysql8',
+    options: ['--project=store-mysql', `--exclude=${NOT_ON_MYSQL8}`],
+    env: { HOLDFAST_TEST_MYSQL_URL: url },
+    includes: (path) => run.suite !== 'long' || MYSQL8_TESTS.includes(path),
+  };
+  return runVitest(step, run, execute);
+}
+
+/**
+ * @param {VitestStep} step
+ * @param {TestRun} run
+ * @param {Execute} execute
+ */
+async function runVitest(step, run, execute) {
+  const { name, options = [], niceness = 0 } = step;
+  const { suite, servers } = run;
+  const reporters = [
+    ...(suite === undefined ? ['default'] : ['minimal', join(REPORTERS, 'progress-reporter.mjs')]),
+    join(REPORTERS, 'vitest-reporter.mjs'),
+  ].map((reporter) => `--reporter=${reporter}`);
+  const file = emptyResultsFile(name);
+  const command = localCommand('vitest', ['run', ...reporters, ...options, ...(await fileArguments(step, run))]);
+  const env = { ...(suite && SUITES[suite].env), ...servers.environment, ...step.env, TEST_RESULTS_FILE: file };
+  return testOutcome(file, await execute({ ...command, env, niceness }));
+}
+
+/**
+ * Replaces the filters at the start of the run's arguments with the step's files that match them.
+ *
+ * @param {VitestStep} step
+ * @param {TestRun} run
+ */
+async function fileArguments({ name, options = [], includes }, { suite, testArguments }) {
+  const isInStep = includes ?? (suite && ((path) => stepOf(path) === name && suitesOf(path).includes(suite)));
+  if (isInStep === undefined) return testArguments;
+  const firstOption = testArguments.findIndex((word) => word.startsWith('-'));
+  const filters = firstOption === -1 ? testArguments : testArguments.slice(0, firstOption);
   const listing = emptyResultsFile(`${name}-files`);
   const { code, output } = await readCommand(
-    localCommand('vitest', ['list', ...options, '--filesOnly', `--json=${listing}`]),
+    localCommand('vitest', ['list', ...filters, ...options, '--filesOnly', `--json=${listing}`]),
   );
   if (code !== 0) throw new Error(`Cannot list the test files:\n${output}`);
   /** @type {{ file: string }[]} */
   const all = JSON.parse(readFileSync(listing, 'utf8'));
-  const chosen = all.filter(({ file }) => {
-    const path = relative(root, file).replaceAll(sep, '/');
-    return path !== SIMULATION && suitesOf(path).includes(suite);
-  });
-  return [...options, ...chosen.map(({ file }) => file), ...testArguments];
+  const files = all.map(({ file }) => file).filter((file) => isInStep(relative(root, file).replaceAll(sep, '/')));
+  // Without any files, Vitest would run all of them.
+  if (files.length === 0) {
+    throw new Error(
+      `None of its files matches "${filters.join(' ')}". npm run test:unit and test:crash search all suites.`,
+    );
+  }
+  return [...files, ...testArguments.slice(filters.length)];
 }
 
 /**
- * Repeats the MySQL store's tests on MySQL 8, because it rejects some SQL that MariaDB accepts.
+ * The mutants print a line each, which serves as their progress.
  *
  * @param {TestRun} run
- * @param {StepContext} context
- * @returns {Promise<StepOutcome>}
  */
-async function runOnMysql8({ suite, testArguments }, context) {
-  const url = process.env[MYSQL8_URL];
-  if (!url) return { passed: true, note: `skipped, because ${MYSQL8_URL} is not set` };
-  const files = suite === 'long' ? MYSQL8_TESTS : [];
-  const options = ['--project=store-mysql', `--exclude=${NOT_ON_MYSQL8}`, ...files, ...testArguments];
-  return runVitest('mysql8', options, { servers: { environment: { HOLDFAST_TEST_MYSQL_URL: url } } }, context);
-}
-
-/**
- * @param {string} name
- * @param {readonly string[]} options
- * @param {Pick<TestRun, 'suite'> & { servers: Pick<TestRun['servers'], 'environment'> }} run
- * @param {StepContext} context
- */
-async function runVitest(name, options, { suite, servers }, context, niceness = 0) {
-  const reporter = join(root, 'tools', 'test-run', 'vitest-reporter.mjs');
-  const file = emptyResultsFile(name);
-  const command = localCommand('vitest', ['run', '--reporter=default', `--reporter=${reporter}`, ...options]);
-  const env = { ...(suite && SUITES[suite].env), ...servers.environment, TEST_RESULTS_FILE: file };
-  return testOutcome(file, await runStepCommand({ ...command, env, niceness }, context));
-}
-
-/** @param {TestRun} run */
 async function runMutants({ servers }) {
   const file = emptyResultsFile('mutants');
   const args = ['--enable-source-maps', join(root, 'packages', 'core', 'test', 'mutants', 'run.mjs')];
@@ -189,8 +235,11 @@ async function runMutants({ servers }) {
   return testOutcome(file, await runCommand({ file: process.execPath, args, env }));
 }
 
-/** @param {TestRun} run */
-async function runPlaywright({ suite, servers, testArguments }) {
+/**
+ * @param {TestRun} run
+ * @param {Execute} execute
+ */
+async function runPlaywright({ suite, servers, testArguments }, execute) {
   const chromium = findChromium();
   if (chromium === undefined) {
     return suite === 'quick'
@@ -198,10 +247,10 @@ async function runPlaywright({ suite, servers, testArguments }) {
       : { passed: false, note: NO_BROWSER };
   }
   const file = emptyResultsFile('browser');
-  const filter = (suite && SUITES[suite].browserFilter) ?? [];
-  const args = ['test', '--config', join('e2e', 'playwright.config.ts'), ...filter, ...testArguments];
+  const options = suite === undefined ? [] : [...SUITES[suite].browserFilter, '--reporter=dot,json'];
+  const args = ['test', '--config', join('e2e', 'playwright.config.ts'), ...options, ...testArguments];
   const env = { ...servers.environment, ...LOOPBACK_ENV, CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
-  return testOutcome(file, await runCommand({ ...localCommand('playwright', args, 'e2e'), env }), fromPlaywright);
+  return testOutcome(file, await execute({ ...localCommand('playwright', args, 'e2e'), env }), fromPlaywright);
 }
 
 /**
@@ -222,16 +271,16 @@ function testOutcome(file, code, convert = (report) => report) {
  * @param {string} name
  */
 function emptyResultsFile(name) {
-  const file = join(root, '.test-results', `${name}.json`);
+  const file = join(RESULTS_FOLDER, `${name}.json`);
   rmSync(file, { force: true });
   return file;
 }
 
 /**
- * @param {() => Promise<number>} command
+ * @param {Promise<number>} exitCode
  * @returns {Promise<StepOutcome>}
  */
-async function passes(command) {
-  const code = await command();
+async function passes(exitCode) {
+  const code = await exitCode;
   return code === 0 ? { passed: true } : { passed: false, note: `exit code ${code}` };
 }

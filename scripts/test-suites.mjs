@@ -5,55 +5,132 @@
  *
  * @typedef {object} SuiteDefinition
  * @property {readonly string[]} steps
- * @property {readonly string[]} [browserFilter] Options for Playwright.
+ * @property {readonly string[]} browserFilter Options for Playwright.
+ * @property {readonly string[]} [buildFilter] Options for Turbo.
  * @property {Readonly<Record<string, string>>} [env] Environment variables for Vitest.
- * @property {number} [fileCpuSeconds] The summary warns about test files that use more CPU time than this.
  */
 
 /** Playwright matches these against the project, file, titles and tags of a test. */
 const QUICK_BROWSER_TESTS = '^ *log .*@quick';
-/** The long suite runs the same tests on the log store. */
-const RELEASE_BROWSER_TESTS = '^ *postgres (?!.*@quick)';
-const SETUP = ['install', 'servers', 'build'];
+/** The long suite runs the same tests on the log store, and only the main paths on PostgreSQL. */
+const RELEASE_BROWSER_TESTS = '^ *postgres (?!.*@(quick|main))';
+
+/** These steps prepare for the others, so they also run when only a part of a suite does. */
+export const SETUP_STEPS = ['install', 'servers', 'prisma', 'build'];
+export const FAIL_ON_WARNINGS = { HOLDFAST_TEST_WARNINGS: 'fail' };
 
 /** @type {Readonly<Record<Suite, SuiteDefinition>>} */
 export const SUITES = {
   quick: {
-    steps: [...SETUP, 'crash', 'unit', 'browser'],
+    steps: ['install', 'servers', 'build', 'browser', 'unit'],
     browserFilter: ['--grep', QUICK_BROWSER_TESTS],
-    env: { HOLDFAST_TEST_WARNINGS: 'fail' },
-    fileCpuSeconds: 12,
+    buildFilter: ['--filter=./packages/*'],
+    env: FAIL_ON_WARNINGS,
   },
   long: {
-    steps: [...SETUP, 'prisma', 'lint', 'typecheck', 'simulation', 'site', 'crash', 'unit', 'mysql8', 'browser'],
+    steps: [
+      ...SETUP_STEPS,
+      'lint',
+      'typecheck',
+      'simulation',
+      'site',
+      'browser',
+      'slow-unit',
+      'crash',
+      'mysql8',
+      'unit',
+    ],
     browserFilter: ['--grep-invert', `${QUICK_BROWSER_TESTS}|${RELEASE_BROWSER_TESTS}`],
-    env: { HOLDFAST_STATES: '5000' },
+    env: { HOLDFAST_STATES: '2000' },
   },
   release: {
-    steps: [...SETUP, 'prisma', 'simulation', 'crash', 'unit', 'mysql8', 'mutants', 'browser'],
+    steps: [...SETUP_STEPS, 'simulation', 'site', 'browser', 'crash', 'mysql8', 'unit', 'mutants'],
     browserFilter: ['--grep', RELEASE_BROWSER_TESTS],
     env: { HOLDFAST_STATES: '50000', HOLDFAST_TEST_FULL: '1' },
   },
 };
 
+/** The arguments of `.ci/run` for each parallel job of the hosted workflow. Together, they run the first two suites. */
+export const CI_PARTS = [
+  'quick',
+  ...SUITES.long.steps
+    .filter((step) => !SETUP_STEPS.includes(step))
+    .flatMap((step) => (step === 'unit' ? [1, 2, 3].map((shard) => `long unit --shard=${shard}/3`) : `long ${step}`)),
+];
+
+const SIMULATION = 'packages/core/test/sim/simulation.test.ts';
+const UNIT_TEST = /^(packages\/[^/]+|apps\/dashboard)\/src\//;
+/** The CPU time that a unit test file may use in `npm test`, including the modules that it is the first to load. */
+const QUICK_FILE_CPU_SECONDS = 3;
+
 /**
- * `npm test` runs the packages' unit tests, plus these integration tests. Each entry is the start of a path.
- * A test that no list names is in the long suite.
+ * `npm test` runs the unit tests of the packages and the dashboard, plus these integration tests. Each entry is the
+ * start of a path. A test that no list names is in the long suite.
  */
 export const QUICK_INTEGRATION_TESTS = [
-  'e2e/compatibility/stored-steps.test.ts',
+  'apps/dashboard/test/',
   'packages/cli/test/golden.test.ts',
   'packages/core/test/conformance/log-store.test.ts',
-  'packages/core/test/log-store/backup/virtual-time.test.ts',
+  'packages/core/test/log-store/thread/thread-process.test.ts',
   'packages/core/test/mutants/',
+  'packages/store-mysql/test/differential.test.ts',
+  'packages/store-postgres/test/differential.test.ts',
+  'packages/testing/test/',
+];
+
+/** These are too slow for `npm test`. The long suite runs them under the same rule: an unexpected warning fails. */
+export const SLOW_UNIT_TESTS = [
+  'packages/contract/src/rules/truncate.test.ts',
+  'packages/core/src/codecs/size-limit.test.ts',
+  'packages/core/src/history/history.test.ts',
+  'packages/core/src/log-store/engine/enqueue/enqueues.test.ts',
+  'packages/core/src/log-store/engine/enqueue/request-ids.test.ts',
+  'packages/core/src/log-store/engine/entries/death-notice.test.ts',
+  'packages/core/src/log-store/engine/entries/notices.test.ts',
+  'packages/core/src/log-store/engine/leases/subscriptions.test.ts',
+  'packages/core/src/log-store/engine/payloads/payloads.test.ts',
+  'packages/core/src/log-store/engine/queries/dead-group-list.test.ts',
+  'packages/core/src/log-store/engine/queries/oldest-ready.test.ts',
+  'packages/core/src/log-store/engine/recovery/replay-batches.test.ts',
+  'packages/core/src/log-store/log/segmented-log.test.ts',
+  'packages/core/src/log-store/state/dedupe/key-index.test.ts',
+  'packages/core/src/log-store/state/dedupe/request-table.test.ts',
+  'packages/core/src/log-store/state/jobs/job-columns.test.ts',
+  'packages/core/src/log-store/tools/move/log-directory.test.ts',
+  'packages/core/src/operator/',
+  'packages/core/src/producer/watch.test.ts',
+  'packages/core/src/schedules/calendar/calendar.test.ts',
+  'packages/core/src/schedules/scheduler/scheduler.test.ts',
+  'packages/core/src/steps/spawned-jobs.test.ts',
+  'packages/core/src/worker/chunks/chunks.test.ts',
+  'packages/core/test/log-store/backup/virtual-time.test.ts',
+  'packages/gateway/src/nestjs/holdfast-gateway.module.test.ts',
   'packages/gateway/test/sqs/clients.test.ts',
+  'packages/nestjs/src/alerts/alerts.test.ts',
+  'packages/nestjs/src/boot.test.ts',
+  'packages/nestjs/src/connection/health-log.test.ts',
+  'packages/nestjs/src/connection/open-when-free.test.ts',
+  'packages/nestjs/src/enhancers.test.ts',
+  'packages/nestjs/src/health/',
+  'packages/nestjs/src/isolation.test.ts',
+  'packages/nestjs/src/lifecycle/worker-lifecycle.test.ts',
+  'packages/nestjs/src/processor/aborted-observables.test.ts',
+  'packages/nestjs/src/queue/watch.test.ts',
+  'packages/nestjs/src/registration.test.ts',
+  'packages/nestjs/src/same-process.test.ts',
+  'packages/nestjs/src/schedule/scheduled.test.ts',
+  'packages/nestjs/src/shared-directory.test.ts',
+  'packages/nestjs/src/shutdown.test.ts',
+  'packages/nestjs/src/telemetry/',
+  'packages/nestjs/src/testing/',
+  'packages/nestjs/src/worker/chunks.test.ts',
+  'packages/nestjs/src/worker/on-failure.test.ts',
+  'packages/nestjs/src/worker/unhandled-names.test.ts',
   'packages/nestjs/test/admin/access/access.test.ts',
   'packages/nestjs/test/admin/queries/jobs.test.ts',
-  'packages/store-mysql/test/differential.test.ts',
   'packages/store-mysql/test/server-clock.test.ts',
-  'packages/store-postgres/test/differential.test.ts',
   'packages/store-postgres/test/server-clock.test.ts',
-  'packages/testing/test/',
+  'packages/testing/test/memory-store.conformance.test.ts',
 ];
 
 /** Only the release suite runs these. */
@@ -62,6 +139,11 @@ export const RELEASE_TESTS = [
   'e2e/packages/published.test.ts',
   // The example's Dockerfile, which installs from the registry, and its Compose file.
   'e2e/examples/docker.test.ts',
+  // The hosted workflow runs this smoke test for each change, on the systems that it is meant for.
+  'e2e/crash/platform-smoke.test.ts',
+  // The long suite tests the same events in a browser and in Node's cluster.
+  'e2e/crash/poison-order.test.ts',
+  'e2e/sharing/pm2.test.ts',
   // Exhaustive sweeps and fuzzers, for code that the long suite tests with chosen cases and the simulation.
   'packages/cli/test/move/move-random.test.ts',
   'packages/core/test/log-store/log/compacted-log.test.ts',
@@ -76,11 +158,30 @@ export const RELEASE_TESTS = [
 
 /** These tests have more cases when HOLDFAST_TEST_FULL is set, so the release suite runs them again. */
 export const EXTENDED_TESTS = [
+  'e2e/crash/killed-shop.test.ts',
   'e2e/packages/quick-start.test.ts',
   'e2e/sharing/older-owner.test.ts',
   'e2e/sharing/previous-release.test.ts',
   'e2e/upgrades/',
+  'packages/cli/test/bullmq/import-bullmq.test.ts',
+  'packages/core/test/alerts/large-outages.test.ts',
+  'packages/core/test/alerts/outages.test.ts',
   'packages/core/test/log-store/backup/s3.test.ts',
+  'packages/core/test/log-store/model/crash.test.ts',
+  'packages/core/test/log-store/model/model.test.ts',
+  'packages/core/test/torture/kill.test.ts',
+  'packages/gateway/test/beanstalk/clients.test.ts',
+  'packages/gateway/test/beanstalk/commands.test.ts',
+  'packages/gateway/test/codecs.test.ts',
+  'packages/gateway/test/queue-rules.test.ts',
+  'packages/nestjs/test/admin/actions/bulk-actions.test.ts',
+  'packages/nestjs/test/admin/actions/enqueue.test.ts',
+  'packages/nestjs/test/admin/actions/job-actions.test.ts',
+  'packages/nestjs/test/bulk-kill.test.ts',
+  'packages/nestjs/test/test-runners.test.ts',
+  'packages/store-tests/test/admin-fuzz.test.ts',
+  'packages/store-tests/test/log-store-differential.test.ts',
+  'packages/store-tests/test/random.test.ts',
 ];
 
 /** The long suite repeats these tests on MySQL 8. The release suite repeats all tests of the store. */
@@ -96,9 +197,36 @@ export const MYSQL8_TESTS = [
  * @returns {Suite[]}
  */
 export function suitesOf(path) {
-  const isIn = (/** @type {readonly string[]} */ starts) => starts.some((start) => path.startsWith(start));
-  if (isIn(RELEASE_TESTS)) return ['release'];
-  const isUnitTest = /^packages\/[^/]+\/src\//.test(path);
-  const suite = isUnitTest || isIn(QUICK_INTEGRATION_TESTS) ? 'quick' : 'long';
-  return isIn(EXTENDED_TESTS) ? [suite, 'release'] : [suite];
+  if (isListed(path, RELEASE_TESTS)) return ['release'];
+  const isQuick = (UNIT_TEST.test(path) || isListed(path, QUICK_INTEGRATION_TESTS)) && !isListed(path, SLOW_UNIT_TESTS);
+  const suite = isQuick ? 'quick' : 'long';
+  return isListed(path, EXTENDED_TESTS) ? [suite, 'release'] : [suite];
+}
+
+/**
+ * The step that runs a Vitest file in its suites.
+ *
+ * @param {string} path
+ * @returns {string}
+ */
+export function stepOf(path) {
+  if (path === SIMULATION) return 'simulation';
+  if (isListed(path, SLOW_UNIT_TESTS)) return 'slow-unit';
+  return path.startsWith('e2e/') ? 'crash' : 'unit';
+}
+
+/**
+ * @param {import('../tools/test-run/test-results.mjs').FileTime} file
+ * @returns {boolean}
+ */
+export function overQuickBudget({ name, cpuSeconds = 0 }) {
+  return cpuSeconds > QUICK_FILE_CPU_SECONDS && UNIT_TEST.test(name) && suitesOf(name).includes('quick');
+}
+
+/**
+ * @param {string} path
+ * @param {readonly string[]} starts
+ */
+function isListed(path, starts) {
+  return starts.some((start) => path.startsWith(start));
 }

@@ -1,32 +1,32 @@
-// Runs a test suite or individual steps, and prints a summary whose last line counts the tests.
-//   node scripts/test.mjs quick                               npm test
-//   node scripts/test.mjs long                                npm run test:long
-//   node scripts/test.mjs release                             npm run test:release
-//   node scripts/test.mjs install build servers unit          these steps
+// Runs a test suite or individual steps, and prints a summary.
+//   node scripts/test.mjs quick                               npm test; the other suites are long and release
+//   node scripts/test.mjs long unit steps                     one step of a suite, on the files that match
+//   node scripts/test.mjs install build servers unit          these steps, with all of their tests and output
 //   node scripts/test.mjs unit packages/core -t 'torn tail'   one step, with arguments for its runner
-import { chooseSteps, runSteps } from '../tools/test-run/plan.mjs';
-import { setup as chooseSeed } from '../tools/test-run/setup/test-seed.mjs';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { runSteps } from '../tools/test-run/plan.mjs';
+import { chooseSeed, setup as printSeed } from '../tools/test-run/setup/test-seed.mjs';
 import { failures, formatSummary } from '../tools/test-run/summary.mjs';
+import { LAST_RUN_FILE, RESULTS_FOLDER } from '../tools/test-run/test-results.mjs';
 import { TestServers } from '../tools/test-run/test-servers.mjs';
+import { parseCommandLine, repeatCommand } from './test-command-line.mjs';
 import { testSteps } from './test-steps.mjs';
-import { SUITES } from './test-suites.mjs';
 
 const servers = new TestServers();
-const [first = '', ...rest] = process.argv.slice(2);
-const suite = first === 'quick' || first === 'long' || first === 'release' ? first : undefined;
 const known = testSteps({ servers, testArguments: [] }).map(({ name }) => name);
-const { names, testArguments } = chooseSteps(
-  [...(suite === undefined ? [first] : SUITES[suite].steps), ...rest],
-  known,
-);
-if (names.length === 0) {
-  console.error(`Unknown suite or step "${first}". Use quick, long, release, or some of: ${known.join(', ')}.`);
+const request = parseCommandLine(process.argv.slice(2), known);
+if ('error' in request) {
+  console.error(request.error);
   process.exit(2);
 }
 
-// All steps of a suite share one seed, so that it repeats the whole run.
-if (suite !== undefined) chooseSeed();
-const steps = testSteps({ servers, testArguments, ...(suite && { suite }) }).filter(({ name }) => names.includes(name));
+// All steps share one seed, so that it repeats the whole run. Outside a suite, Vitest prints it.
+if (request.suite === undefined) chooseSeed();
+else printSeed();
+
+mkdirSync(RESULTS_FOLDER, { recursive: true });
+const steps = testSteps({ servers, ...request }).filter(({ name }) => request.names.includes(name));
 const results = await runSteps(steps, Date.now).finally(() => servers.close());
+if (results.some(({ tests }) => tests !== undefined)) writeFileSync(LAST_RUN_FILE, JSON.stringify(results));
 process.exitCode = failures(results).length === 0 ? 0 : 1;
-console.log(formatSummary(results, suite && SUITES[suite].fileCpuSeconds));
+console.log(formatSummary(results, (result) => repeatCommand(request, result, process.env)));

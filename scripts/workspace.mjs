@@ -4,24 +4,27 @@ import { localCommand, pnpmCommand, readCommand, runCommand } from './command.mj
 /**
  * Installs exactly what the lockfile specifies. The lockfile is trusted, because verifying it queries the registry for
  * every package. As a result, this works offline once node_modules is up to date.
+ *
+ * @param {import('./command.mjs').Execute} [execute]
  */
-export function install() {
-  return runCommand(pnpmCommand(['install', '--frozen-lockfile', '--trust-lockfile', '--prefer-offline']));
+export function install(execute = runCommand) {
+  return execute(pnpmCommand(['install', '--frozen-lockfile', '--trust-lockfile', '--prefer-offline']));
 }
 
 /**
  * Builds the packages that have changed, in dependency order.
  *
- * @param {string[]} options
+ * @param {readonly string[]} options Options for Turbo.
+ * @param {import('./command.mjs').Execute} [execute]
  */
-export function build(...options) {
+export function build(options, execute = runCommand) {
   const quietly = ['--continue=dependencies-successful', '--output-logs=errors-only'];
-  return runCommand(localCommand('turbo', ['run', 'build', ...quietly, ...options]));
+  return execute(localCommand('turbo', ['run', 'build', ...quietly, ...options]));
 }
 
 /** Installs the workspace and builds the published packages. The CLI depends on all the others. */
 export async function buildPublished() {
-  return (await install()) || build('--filter=holdfast...');
+  return (await install()) || build(['--filter=holdfast...']);
 }
 
 /**

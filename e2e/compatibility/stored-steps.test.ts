@@ -1,6 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
 import { Queue, type Step, startWorker } from '@holdfast/core';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { failOnWarnings } from '../../tools/test-run/setup/unexpected-warnings.mjs';
 import { AGES_AND_FORMS, expectDeprecatedForm } from './deprecated-form.js';
 import { AGES, type Age, type ExpectedSteps, recorded, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
@@ -32,6 +33,8 @@ const HANDLERS: Readonly<Record<string, (step: Step) => Promise<unknown>>> = {
 let copy: RestoredStore;
 let expected: ExpectedSteps;
 let store: JobStore;
+
+failOnWarnings();
 
 // The tests share one store. The first reads everything, and each of the others changes its own queue.
 describe.each(sources)('steps, keys and retention in the $name', ({ unavailable, restore }) => {

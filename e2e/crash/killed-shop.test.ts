@@ -7,7 +7,7 @@ import { type Mail, mailsByAddress, readMailbox } from '../demo/mailbox.js';
 import { orderBy, postControl, tryPlaceOrder } from '../demo/shop-client.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 
-const ROUNDS = Number(process.env.HOLDFAST_CRASH_ROUNDS ?? 5);
+const ROUNDS = Number(process.env.HOLDFAST_CRASH_ROUNDS ?? (process.env.HOLDFAST_TEST_FULL ? 5 : 2));
 const ORDERS = 300;
 const CONNECTIONS = 6;
 /** The longest delay between the chosen order and the kill: about the time needed to process one order. */

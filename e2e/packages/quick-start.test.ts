@@ -32,9 +32,11 @@ const MORE_SETUPS: readonly Setup[] = [
   { nest: 11, source: 'tarballs', tool: 'yarn@1.22.22' },
   { nest: 10, source: 'tarballs', tool: 'pnpm', older: true },
 ];
+const IS_FULL = process.env.HOLDFAST_TEST_FULL === '1';
+const ONLY_IF_FULL = 'only the release suite runs this. Set HOLDFAST_TEST_FULL=1 to include it.';
 const SETUPS: readonly Setup[] = [
   { nest: 11, source: 'tarballs', tool: 'pnpm', older: true },
-  ...(process.env.HOLDFAST_TEST_FULL === '1' ? MORE_SETUPS : []),
+  ...(IS_FULL ? MORE_SETUPS : []),
 ];
 const PRODUCTION_INSTALL: Readonly<Record<string, string>> = {
   npm: 'npm ci --omit=dev',
@@ -154,7 +156,7 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
   });
 
   if (setup.older) {
-    describe.each([process.execPath, ...OTHER_NODES])('with %s', (node) => {
+    describe.each([process.execPath, ...(IS_FULL ? OTHER_NODES : [])])('with %s', (node) => {
       it.for(DATABASES)('runs on $name', async ({ variable, url, unavailable, run, drop }, context) => {
         context.skip(unavailable !== undefined, unavailable);
         const schema = `holdfast_quick_start_${randomUUID().slice(0, 8)}`;
@@ -183,7 +185,8 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
     });
   }
 
-  it('passes the generated unit test and one with the in-memory store', async () => {
+  it('passes the generated unit test and one with the in-memory store', async ({ skip }) => {
+    skip(!IS_FULL, ONLY_IF_FULL);
     expect(await app.shell('npm test')).toMatch(/Tests:? +3 passed/);
   });
 
@@ -215,7 +218,8 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
     await app.shell(`node -e "${source.join('')}"`, deployed);
   });
 
-  it('upgrades to another build of the same version, and removes old tarballs and omitted parts', async () => {
+  it('upgrades to another build of the same version, and removes old tarballs and omitted parts', async ({ skip }) => {
+    skip(!IS_FULL, ONLY_IF_FULL);
     // Every tarball contains the licence, and changing it needs no rebuild.
     const change = `Upgraded with ${setup.tool}`;
     appendFileSync(join(clone, 'LICENSE'), change);

@@ -14,6 +14,7 @@
  * @typedef {object} StepOutcome
  * @property {boolean} passed
  * @property {string} [note] Shown in the summary table.
+ * @property {string} [output] What the step's commands printed, if it failed and this has not been shown yet.
  * @property {import('./test-results.mjs').TestResult[]} [tests]
  * @property {import('./test-results.mjs').FileTime[]} [files]
  *
@@ -22,6 +23,7 @@
  * @property {'passed' | 'failed' | 'not run'} status
  * @property {number} seconds
  * @property {string} [note]
+ * @property {string} [output]
  * @property {import('./test-results.mjs').TestResult[]} [tests]
  * @property {import('./test-results.mjs').FileTime[]} [files]
  */

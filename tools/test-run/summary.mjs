@@ -1,11 +1,10 @@
 // Formats the summary of a test run.
-import { slowest } from './test-results.mjs';
-
-const SLOWEST_FILES = 10;
+import { isFailure, slowest } from './test-results.mjs';
 
 /**
  * @typedef {import('./plan.mjs').StepResult} StepResult
  * @typedef {import('./test-results.mjs').TestResult} TestResult
+ * @typedef {import('./test-results.mjs').FileTime} FileTime
  */
 
 /**
@@ -28,28 +27,48 @@ export function failures(results) {
 }
 
 /**
- * The last line has the test counts. A successful run without tests omits it.
+ * A passing run ends with the test counts, if it had tests. A failing run ends with the failures and their commands.
  *
  * @param {readonly StepResult[]} results
- * @param {number} [fileCpuSeconds] A file over this budget gets only a warning, because the machine may be slow.
+ * @param {(failed: StepResult) => string} repeatCommand
  * @returns {string}
  */
-export function formatSummary(results, fileCpuSeconds = Number.POSITIVE_INFINITY) {
+export function formatSummary(results, repeatCommand) {
   const tests = results.flatMap((result) => result.tests ?? []);
   const passed = tests.filter(({ outcome }) => outcome === 'passed').length;
   const skippedTests = tests.filter((test) => test.outcome === 'skipped' && !isUnexplainedSkip(test));
   const failed = failures(results);
   const ranTests = results.some((result) => result.tests !== undefined);
   return [
+    ...results.flatMap(({ name, output }) => (output ? ['', `Output of the step ${name}:`, output.trimEnd()] : [])),
     '',
     ...table(results),
-    ...section('Slowest files:', slowest(results.flatMap(filesOf), SLOWEST_FILES)),
-    ...budgetWarning(results.flatMap(filesOf), fileCpuSeconds),
     ...section('Skipped:', groupByReason(skippedTests)),
-    ...section('Failed:', failed),
     ...(ranTests || failed.length > 0
       ? ['', `${passed} passed, ${failed.length} failed, ${skippedTests.length} skipped`]
       : []),
+    ...section('Failed:', failed),
+    ...section('To repeat:', results.filter((result) => failures([result]).length > 0).map(repeatCommand)),
+  ].join('\n');
+}
+
+/**
+ * @param {readonly StepResult[]} results
+ * @param {number} count The length of each list.
+ * @param {(file: FileTime) => boolean} isOverBudget
+ * @returns {string}
+ */
+export function formatSlowest(results, count, isOverBudget) {
+  const files = results.flatMap(filesOf);
+  const tests = results.flatMap((result) => result.tests ?? []);
+  const overBudget = results.flatMap((result) => result.files ?? []).filter(isOverBudget);
+  const advice =
+    'These files slow down npm test. Make them cheaper, or add them to SLOW_UNIT_TESTS in test-suites.mjs:';
+  return [
+    ...section('Slowest tests:', slowest(tests, count)),
+    ...section('Slowest files:', slowest(files, count)),
+    ...section('Files with the most CPU time:', slowest(cpuTimes(files), count)),
+    ...section(advice, slowest(cpuTimes(overBudget), count)),
   ].join('\n');
 }
 
@@ -75,24 +94,14 @@ function filesOf({ name: step, files = [] }) {
   return files.map((file) => ({ ...file, name: `${step} › ${file.name}` }));
 }
 
-/**
- * @param {readonly import('./test-results.mjs').FileTime[]} files
- * @param {number} budgetSeconds
- */
-function budgetWarning(files, budgetSeconds) {
-  const over = files
-    .map(({ name, cpuSeconds = 0 }) => ({ name, seconds: cpuSeconds }))
-    .filter(({ seconds }) => seconds > budgetSeconds);
-  const advice = 'Make them cheaper, or move their slow tests to the long suite';
-  return section(
-    `Warning: these files used over ${budgetSeconds} s of CPU time. ${advice}:`,
-    slowest(over, over.length),
-  );
+/** @param {readonly FileTime[]} files */
+function cpuTimes(files) {
+  return files.flatMap(({ name, cpuSeconds }) => (cpuSeconds === undefined ? [] : { name, seconds: cpuSeconds }));
 }
 
 /** @param {TestResult} test */
 function isUnexplainedSkip(test) {
-  return test.outcome === 'skipped' && test.reason === undefined;
+  return test.outcome === 'skipped' && isFailure(test);
 }
 
 /**

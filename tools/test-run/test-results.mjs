@@ -1,10 +1,18 @@
 // A test result format shared by Vitest and Playwright.
+import { join } from 'node:path';
+
+export const RESULTS_FOLDER = join(import.meta.dirname, '..', '..', '.test-results');
+/** The results of all steps of the last run that had tests. */
+export const LAST_RUN_FILE = join(RESULTS_FOLDER, 'last-run.json');
+/** Marks the lines of a runner's output that a suite prints while it runs. */
+export const PROGRESS_PREFIX = 'Test progress: ';
 
 /**
  * @typedef {object} TestResult
  * @property {string} name The project, file and titles.
  * @property {'passed' | 'failed' | 'skipped'} outcome
  * @property {string} [reason] Why the test was skipped or failed.
+ * @property {string} [file] For a failure, the filter that makes its runner select the test's file.
  * @property {number} [seconds]
  */
 
@@ -48,7 +56,10 @@
  * @returns {TestReport}
  */
 export function fromPlaywright({ suites, errors }) {
-  const files = suites.map((suite) => ({ name: suite.title, tests: fromPlaywrightSuite(suite, ['browser']) }));
+  const files = suites.map((suite) => ({
+    name: suite.title,
+    tests: fromPlaywrightSuite(suite, ['browser']).map((test) => withFile(test, suite.file)),
+  }));
   return {
     tests: [
       ...files.flatMap(({ tests }) => tests),
@@ -105,6 +116,24 @@ export function skipped(name, reason) {
   return reason === undefined || reason.trim() === ''
     ? { name, outcome: 'skipped' }
     : { name, outcome: 'skipped', reason };
+}
+
+/**
+ * A skip without a reason is a failure too.
+ *
+ * @param {TestResult} test
+ */
+export function isFailure({ outcome, reason }) {
+  return outcome === 'failed' || (outcome === 'skipped' && reason === undefined);
+}
+
+/**
+ * @param {TestResult} test
+ * @param {string | undefined} file
+ * @returns {TestResult}
+ */
+export function withFile(test, file) {
+  return file !== undefined && isFailure(test) ? { ...test, file } : test;
 }
 
 /** @param {readonly TestResult[]} tests */

@@ -3,13 +3,17 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { root } from '../../scripts/command.mjs';
+import { parseCommandLine } from '../../scripts/test-command-line.mjs';
 import { testSteps } from '../../scripts/test-steps.mjs';
 import {
+  CI_PARTS,
   EXTENDED_TESTS,
   MYSQL8_TESTS,
   QUICK_INTEGRATION_TESTS,
   RELEASE_TESTS,
+  SLOW_UNIT_TESTS,
   SUITES,
+  stepOf,
   suitesOf,
 } from '../../scripts/test-suites.mjs';
 import { TestServers } from './test-servers.mjs';
@@ -23,7 +27,7 @@ it.each(steps)('$name waits only for earlier steps', ({ name, needs, after = [] 
   expect(names.slice(0, names.indexOf(name))).toEqual(expect.arrayContaining([...needs, ...after]));
 });
 
-it.each(['unit', 'crash', 'mutants', 'browser'])('%s waits for the database servers', (name) => {
+it.each(['unit', 'slow-unit', 'crash', 'mutants', 'browser'])('%s waits for the database servers', (name) => {
   expect(steps.find((step) => step.name === name)?.after).toContain('servers');
 });
 
@@ -36,10 +40,28 @@ it('runs every step in at least one suite', () => {
 });
 
 it('puts unit tests in the quick suite, and integration tests in the long suite unless they are listed', () => {
-  expect(suitesOf('packages/core/src/log-store/log/segmented-log.test.ts')).toEqual(['quick']);
+  expect(suitesOf('packages/core/src/steps/run.test.ts')).toEqual(['quick']);
+  expect(suitesOf('apps/dashboard/src/routes/pager.test.tsx')).toEqual(['quick']);
+  expect(suitesOf('packages/core/src/log-store/log/segmented-log.test.ts')).toEqual(['long']);
   expect(suitesOf('packages/store-postgres/test/differential.test.ts')).toEqual(['quick']);
-  expect(suitesOf('packages/core/test/torture/kill.test.ts')).toEqual(['long']);
+  expect(suitesOf('packages/core/test/torture/stall.test.ts')).toEqual(['long']);
   expect(suitesOf('packages/store-mysql/test/admin-fuzz.test.ts')).toEqual(['release']);
+});
+
+it('has a step for every test file in each of its suites', () => {
+  const files = execFileSync('git', ['ls-files', '*.test.ts', '*.test.tsx'], { cwd: root, encoding: 'utf8' });
+  const isRun = (file) => suitesOf(file).every((suite) => SUITES[suite].steps.includes(stepOf(file)));
+  expect(
+    files
+      .trim()
+      .split('\n')
+      .filter((file) => !isRun(file)),
+  ).toEqual([]);
+});
+
+it.each(['quick', 'long'])('runs every step of the %s suite in a hosted job', (suite) => {
+  const jobs = CI_PARTS.map((part) => parseCommandLine(part.split(' '), names)).filter((job) => job.suite === suite);
+  expect(new Set(jobs.flatMap((job) => job.names))).toEqual(new Set(SUITES[suite].steps));
 });
 
 it('repeats in the release suite every test that has more cases there', () => {
@@ -48,8 +70,8 @@ it('repeats in the release suite every test that has more cases there', () => {
   expect(files.filter((file) => !suitesOf(file).includes('release'))).toEqual([]);
 });
 
-it('lists only integration tests that exist', () => {
-  const listed = [...QUICK_INTEGRATION_TESTS, ...RELEASE_TESTS, ...EXTENDED_TESTS, ...MYSQL8_TESTS];
+it('lists only tests that exist', () => {
+  const listed = [...QUICK_INTEGRATION_TESTS, ...SLOW_UNIT_TESTS, ...RELEASE_TESTS, ...EXTENDED_TESTS, ...MYSQL8_TESTS];
   expect(listed.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 

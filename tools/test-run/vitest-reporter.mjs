@@ -1,7 +1,7 @@
 // Writes Vitest's results to TEST_RESULTS_FILE. Vitest's own JSON reporter omits the reason given to `context.skip()`.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
-import { failed, skipped } from './test-results.mjs';
+import { failed, skipped, withFile } from './test-results.mjs';
 
 /** @typedef {import('./test-results.mjs').TestResult} TestResult */
 
@@ -37,7 +37,8 @@ function timeOf(module) {
  * @returns {TestResult[]}
  */
 function resultsOf(module) {
-  const place = `${module.project.name} › ${relative(process.cwd(), module.moduleId)}`;
+  const file = relative(process.cwd(), module.moduleId);
+  const place = `${module.project.name} › ${file}`;
   const chosen = module.project.config.testNamePattern;
   return [
     // A file that fails to load, or a suite whose hook fails, has no failed test to report.
@@ -49,7 +50,7 @@ function resultsOf(module) {
       // Tests that a name filter excluded do not count as skipped.
       .filter((test) => chosen === undefined || test.result().state !== 'skipped' || chosen.test(nameToMatch(test)))
       .map((test) => resultOf(test, place)),
-  ];
+  ].map((test) => withFile(test, file));
 }
 
 /**

@@ -29,7 +29,10 @@ function run(source: string, ...options: string[]): TestReport {
 /** Returns the results of the source's tests, with names starting at the file name. */
 function report(source: string, ...options: string[]): TestResult[] {
   const { tests } = run(source, ...options);
-  return tests.map((result) => ({ ...result, name: result.name.slice(result.name.indexOf('sample.test.ts')) }));
+  return tests.map(({ file: _, ...result }) => ({
+    ...result,
+    name: result.name.slice(result.name.indexOf('sample.test.ts')),
+  }));
 }
 
 it('distinguishes passed, failed and skipped tests, and keeps their reasons', () => {
@@ -49,6 +52,14 @@ it('distinguishes passed, failed and skipped tests, and keeps their reasons', ()
     { name: 'sample.test.ts › is silent', outcome: 'skipped' },
     { name: 'sample.test.ts › is planned', outcome: 'skipped' },
   ]);
+});
+
+it('names the file of each failure', () => {
+  const { tests } = run(
+    `it('passes', () => {}); it('fails', () => expect(1).toBe(2)); it.skip('is silent', () => {});`,
+  );
+  const sample = expect.stringMatching(/sample\.test\.ts$/);
+  expect(tests.map(({ file }) => file)).toEqual([undefined, sample, sample]);
 });
 
 it("includes hooks in a file's time", () => {

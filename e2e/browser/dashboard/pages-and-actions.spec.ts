@@ -18,7 +18,7 @@ test.describe('actions on one job', () => {
   // The panel fetches a deleted job once more.
   test.use({ expectedErrors: [/ 404 /] });
 
-  test('each action succeeds and the job panel shows the result', { tag: ['@quick', '@postgres'] }, async ({
+  test('each action succeeds and the job panel shows the result', { tag: ['@main', '@postgres'] }, async ({
     page,
     app,
   }) => {
@@ -89,7 +89,7 @@ test('cancelling a running job shows each step until the handler returns', { tag
   await worker.close();
 });
 
-test('every page renders its data', { tag: ['@quick', '@postgres'] }, async ({ page, app }) => {
+test('every page renders its data', { tag: ['@main', '@postgres'] }, async ({ page, app }) => {
   await app.createDeadJobs(QUEUE, [GONE]);
   await app.enqueue(QUEUE, [{}, {}]);
   const [leased] = await app.lease(QUEUE, 1, 'shop-a:4100');

@@ -185,7 +185,7 @@ test('a process reads the rules once, and then refreshes them in the background'
   await expect.poll(add).toMatchObject({ priority: 4 });
 });
 
-describe.for(STORE_KINDS)('on the %s store', (kind) => {
+describe.for(process.env.HOLDFAST_TEST_FULL ? STORE_KINDS : ['log'])('on the %s store', (kind) => {
   test('calls that wait for the rules keep their order, arguments and context, and outlast close', async (context) => {
     const [own, caller, seen] = [await openStore(context, kind), new AsyncLocalStorage(), []];
     const enqueue = (jobs) => {

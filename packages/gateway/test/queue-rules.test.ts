@@ -164,7 +164,7 @@ test('results cross codecs in a flow, but jobs cannot move between them', async 
   await expect(first.transfer('allScheduled', 'q')).rejects.toThrow('different codecs');
 });
 
-describe.for(STORE_KINDS)('on the %s store', (kind) => {
+describe.for(process.env.HOLDFAST_TEST_FULL ? STORE_KINDS : ['log'])('on the %s store', (kind) => {
   const receive = async (context, store, VisibilityTimeout) => {
     const { sqs, queue, deaths } = await serveSqs(context, { store });
     const [{ ReceiptHandle }] = await queue('q').receive({ VisibilityTimeout });

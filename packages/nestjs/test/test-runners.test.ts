@@ -111,7 +111,7 @@ async function realStores(root: string) {
   return { stores, missing };
 }
 
-it.for(['Jest', 'Vitest'])(
+it.for(process.env.HOLDFAST_TEST_FULL ? ['Jest', 'Vitest'] : ['Jest'])(
   '%s runs jobs under its default fake timers',
   { timeout: 240_000 },
   async (runner, { skip }) => {

@@ -9,7 +9,7 @@ import { FUZZ_TEST, fuzzAdminApi } from '../src/suites/admin-fuzz.js';
 
 describe.each([
   { platform: 'Express', Adapter: ExpressAdapter },
-  { platform: 'Fastify', Adapter: FastifyAdapter },
+  ...(process.env.HOLDFAST_TEST_FULL ? [{ platform: 'Fastify', Adapter: FastifyAdapter }] : []),
 ])('the log store on $platform', ({ Adapter }) => {
   it(FUZZ_TEST.name, { timeout: FUZZ_TEST.timeoutMs }, async () => {
     const directory = await mkdtemp(join(tmpdir(), 'holdfast-abuse-'));

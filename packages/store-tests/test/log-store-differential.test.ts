@@ -5,7 +5,7 @@ import { compareWithMemoryStore } from '../src/differential/compare-stores.js';
 import { openCompactingSubject, openLogSubject } from './log-subject.js';
 
 const seed = chooseSeed();
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? 100);
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? (process.env.HOLDFAST_TEST_FULL ? 100 : 30));
 const OPTIONS = { timeout: 300_000 };
 const LOG_STORE = {
   seed,

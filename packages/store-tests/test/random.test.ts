@@ -10,8 +10,8 @@ import { deferredStore } from '../src/random/store-calls.js';
 const SEGMENT_BYTES = [256, 1024, 8192];
 
 describe.each([
-  { kind: 'memory', createStorage: memoryStorage, runs: 16 },
-  { kind: 'log', createStorage: logStorage, runs: 9 },
+  { kind: 'memory', createStorage: memoryStorage, runs: process.env.HOLDFAST_TEST_FULL ? 16 : 6 },
+  { kind: 'log', createStorage: logStorage, runs: process.env.HOLDFAST_TEST_FULL ? 9 : 6 },
 ])('all features work together on the $kind store', { timeout: RANDOM_RUN_TIMEOUT_MS }, ({ createStorage, runs }) => {
   it.each(randomSeeds(runs))('HOLDFAST_SEED=%i', (seed) => runAllFeatures(createStorage, seed));
 });

@@ -1,8 +1,8 @@
 // Fails a test during which Holdfast emits a process warning. A test that expects one intercepts it, either with a
 // logger of its own or by mocking `process.emitWarning`.
 //
-// Only `npm test` sets the variable. Tests of the other suites kill processes and overload servers, so their warnings
-// depend on timing.
+// Only `npm test` and the step `slow-unit` set the variable. Other tests kill processes and overload servers, so their
+// warnings depend on timing.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, beforeEach } from 'vitest';
 
@@ -29,10 +29,13 @@ async function check() {
   if (unexpected.length > 0) throw new Error(`Unexpected warnings: ${unexpected.splice(0).join(' | ')}`);
 }
 
-if (process.env.HOLDFAST_TEST_WARNINGS === 'fail') {
+/** Applies to the tests of the current file. */
+export function failOnWarnings() {
   process.on('warning', record);
   // These callbacks run in reverse order, so the check follows the test's own cleanup.
   beforeEach(({ onTestFinished }) => onTestFinished(check));
   // The worker runs this file again for its next test file.
   afterAll(() => check().finally(() => process.off('warning', record)));
 }
+
+if (process.env.HOLDFAST_TEST_WARNINGS === 'fail') failOnWarnings();

@@ -213,7 +213,9 @@ it('explains a wrong password, database, prefix or queue', async (context) => {
   }
 });
 
-describe.for([['the log store'], ...DATABASES.map((database) => [database.kind, database])])('%s', ([, database]) => {
+const SQL_STORES = process.env.HOLDFAST_TEST_FULL ? DATABASES.map((database) => [database.kind, database]) : [];
+
+describe.for([['the log store'], ...SQL_STORES])('%s', ([, database]) => {
   it('stores each job once after a kill, with two imports at once', async (context) => {
     const { queue, url, importInto } = await startRedis(context);
     const { store, target } = await openStore(context, database);

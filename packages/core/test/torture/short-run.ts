@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Scenario, ScenarioOutcome } from './scenario.js';
 
-/** Runs a scenario as part of `npm test`. On failure, keeps its files and prints their location. */
+/** Runs a scenario as a test. On failure, keeps its files and prints their location. */
 export async function shortRun(
   scenario: Pick<Scenario, 'name' | 'run'>,
   seed: number,

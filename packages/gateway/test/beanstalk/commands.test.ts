@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { openStore, STORE_KINDS } from '../harness.js';
 import { eventually, numberOf, put, reserved, serveClients } from './client.js';
 
-describe.for(STORE_KINDS)('on %s', (kind) => {
+describe.for(process.env.HOLDFAST_TEST_FULL ? STORE_KINDS : ['log'])('on %s', (kind) => {
   it('hides unlisted queues and names from every command', async (context) => {
     const store = await openStore(context, kind);
     const { client, errors } = await serveClients(context, { store }, { mail: { names: ['send'] } });

@@ -28,7 +28,7 @@ import {
   useLogStore,
 } from './actions-fixture.js';
 
-describe.each(PLATFORMS)('bulk operations on %s', (platform) => {
+describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['express'])('bulk operations on %s', (platform) => {
   useLogStore(platform);
 
   it('redrives exactly the planned jobs, even if more die meanwhile', async () => {

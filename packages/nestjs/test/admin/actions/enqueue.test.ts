@@ -25,7 +25,7 @@ async function jobsIn(store: JobStore): Promise<number> {
   return (await store.browse({ queue: JOB.queue }, { limit: 10 })).rows.length;
 }
 
-describe.each(PLATFORMS)('POST enqueue on %s', (platform) => {
+describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['express'])('POST enqueue on %s', (platform) => {
   it("stores the job with the queue's codec and defaults, and records it without its payload", async () => {
     const { get, post, store, audit } = await start(platform);
     expect((await get('enqueue/queues')).body.queues).toEqual([

@@ -28,7 +28,7 @@ import {
   useLogStore,
 } from './actions-fixture.js';
 
-describe.each(PLATFORMS)('job actions on %s', (platform) => {
+describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['fastify'])('job actions on %s', (platform) => {
   useLogStore(platform);
 
   it('groups dead jobs by error, and explains why a job is waiting', async () => {
