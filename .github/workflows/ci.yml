@@ -16,13 +16,31 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  parts:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 5
+    outputs:
+      list: ${{ steps.read.outputs.list }}
+    steps:
+      # Pinned to commits, because tags can be moved.
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - id: read
+        run: |
+          node --input-type=module --eval "
+            import { CI_PARTS } from './scripts/test-suites.mjs';
+            console.log('list=' + JSON.stringify(CI_PARTS));
+          " >> "$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.part }}, Node ${{ matrix.node }}
+    needs: parts
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         node: ${{ fromJSON(github.event_name == 'schedule' && '[22, 24]' || '[20]') }}
+        part: ${{ fromJSON(needs.parts.outputs.list) }}
     services:
       database:
         image: mariadb:10.11
@@ -31,7 +49,6 @@ jobs:
         ports: ["3307:3306"]
         options: --health-cmd "mysqladmin ping --host=127.0.0.1" --health-interval 5s --health-retries 30
     steps:
-      # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           # The upgrade tests build earlier releases from their commits.
@@ -46,7 +63,7 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
         env:
           # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
@@ -54,7 +71,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: test-results-node-${{ matrix.node }}
+          name: test-results-${{ strategy.job-index }}
           path: .test-results
           if-no-files-found: ignore
           include-hidden-files: true
