@@ -49,8 +49,16 @@ const OVERRIDES: Readonly<Record<string, ViteUserConfig>> = {
   'tools/test-run': { test: { include: ['*.test.ts'], isolate: true } },
 };
 
+/** These mostly wait for a database, so they run first, while the other steps of a suite can use the idle CPU time. */
+const FIRST_FOLDERS = ['packages/store-mysql', 'packages/store-postgres'];
+
 function project(folder: string): ViteUserConfig {
-  const test = { ...TEST_DEFAULTS, name: basename(folder), include: ['{src,test}/**/*.test.{ts,tsx}'] };
+  const test = {
+    ...TEST_DEFAULTS,
+    name: basename(folder),
+    include: ['{src,test}/**/*.test.{ts,tsx}'],
+    sequence: { groupOrder: FIRST_FOLDERS.includes(folder) ? 1 : 2 },
+  };
   return mergeConfig({ root: join(root, folder), plugins: CACHE_PLUGINS, test }, OVERRIDES[folder] ?? {});
 }
 

@@ -75,8 +75,8 @@ function commandSteps(run) {
       inBackground: true,
     },
     { name: 'site', needs, after: ['simulation'], inBackground: true, run: (execute) => buildSite(run, execute) },
-    // The next two steps are unreliable on an overloaded machine, so only the low-priority steps run beside them. The
-    // quick suite's one browser test does not depend on timing.
+    // On an overloaded machine, browser tests time out and unit tests can cause warnings, so only the low-priority
+    // steps run beside the next two. The quick suite's one browser test is short enough to share the CPU.
     {
       name: 'browser',
       needs,

@@ -12,8 +12,8 @@
 
 /** Playwright matches these against the project, file, titles and tags of a test. */
 const QUICK_BROWSER_TESTS = '^ *log .*@quick';
-/** The long suite runs the same tests on the log store, and only the main paths on PostgreSQL. */
-const RELEASE_BROWSER_TESTS = '^ *postgres (?!.*@(quick|main))';
+/** On PostgreSQL, the long suite runs only the main paths. It runs the other tests on the log store. */
+const RELEASE_BROWSER_TESTS = '@release|^ *postgres (?!.*@(quick|main))';
 
 /** These steps prepare for the others, so they also run when only a part of a suite does. */
 export const SETUP_STEPS = ['install', 'servers', 'prisma', 'build'];
@@ -141,9 +141,30 @@ export const RELEASE_TESTS = [
   'e2e/examples/docker.test.ts',
   // The hosted workflow runs this smoke test for each change, on the systems that it is meant for.
   'e2e/crash/platform-smoke.test.ts',
-  // The long suite tests the same events in a browser and in Node's cluster.
+  // The demo and PM2, under signals that the long suite sends to other applications.
   'e2e/crash/poison-order.test.ts',
+  'e2e/crash/start-and-stop.test.ts',
   'e2e/sharing/pm2.test.ts',
+  // The long suite runs these on MySQL 8 instead of MariaDB, and the last one on PostgreSQL and the log.
+  'packages/store-mysql/test/conformance.test.ts',
+  'packages/store-mysql/test/thread-renewal.test.ts',
+  'packages/store-mysql/test/killed-workers.test.ts',
+  // These start S3 servers, replicas or clusters.
+  'packages/core/test/log-store/backup/s3.test.ts',
+  'packages/store-mysql/test/connection/failover.test.ts',
+  'packages/store-mysql/test/connection/galera.test.ts',
+  'packages/store-postgres/test/connection/failover.test.ts',
+  // Interruptions and rarer cases of features whose main tests are in the long suite.
+  'packages/cli/test/dashboard/dashboard-sharing.test.ts',
+  'packages/cli/test/move/move-again.test.ts',
+  'packages/cli/test/move/move-between.test.ts',
+  'packages/cli/test/move/move-killed.test.ts',
+  'packages/cli/test/repair/repair-end-order.test.ts',
+  'packages/cli/test/serve/serve-killed.test.ts',
+  'packages/core/test/alerts/escalations.test.ts',
+  'packages/core/test/alerts/large-outages.test.ts',
+  'packages/core/test/alerts/quotas.test.ts',
+  'packages/nestjs/test/bulk-kill.test.ts',
   // Exhaustive sweeps and fuzzers, for code that the long suite tests with chosen cases and the simulation.
   'packages/cli/test/move/move-random.test.ts',
   'packages/core/test/log-store/log/compacted-log.test.ts',
@@ -164,9 +185,7 @@ export const EXTENDED_TESTS = [
   'e2e/sharing/previous-release.test.ts',
   'e2e/upgrades/',
   'packages/cli/test/bullmq/import-bullmq.test.ts',
-  'packages/core/test/alerts/large-outages.test.ts',
   'packages/core/test/alerts/outages.test.ts',
-  'packages/core/test/log-store/backup/s3.test.ts',
   'packages/core/test/log-store/model/crash.test.ts',
   'packages/core/test/log-store/model/model.test.ts',
   'packages/core/test/torture/kill.test.ts',
@@ -177,14 +196,13 @@ export const EXTENDED_TESTS = [
   'packages/nestjs/test/admin/actions/bulk-actions.test.ts',
   'packages/nestjs/test/admin/actions/enqueue.test.ts',
   'packages/nestjs/test/admin/actions/job-actions.test.ts',
-  'packages/nestjs/test/bulk-kill.test.ts',
   'packages/nestjs/test/test-runners.test.ts',
   'packages/store-tests/test/admin-fuzz.test.ts',
   'packages/store-tests/test/log-store-differential.test.ts',
   'packages/store-tests/test/random.test.ts',
 ];
 
-/** The long suite repeats these tests on MySQL 8. The release suite repeats all tests of the store. */
+/** The long suite runs these tests on MySQL 8. The release suite runs all tests of the store there. */
 export const MYSQL8_TESTS = [
   'packages/store-mysql/test/conformance.test.ts',
   'packages/store-mysql/test/reads.test.ts',

@@ -47,7 +47,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 for (const [name, scenario, role, pages] of SITUATIONS) {
-  test.describe(name, () => {
+  test.describe(name, { tag: scenario === 'seeded' ? [] : '@release' }, () => {
     test.use({ scenario, expectedErrors: scenario === 'closed-store' || scenario === 'failed-store' ? [/503/] : [] });
 
     test('no page has accessibility violations or overflow', async ({ page, dashboard }) => {

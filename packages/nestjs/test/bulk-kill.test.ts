@@ -16,7 +16,7 @@ import { ChildProgram } from './child-program.js';
 import { compileScript } from './compile-program.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-const KILLS = process.env.HOLDFAST_TEST_FULL ? 2 : 1;
+const KILLS = 2;
 const RATE = 200;
 const JOBS = 480;
 const LATER = 20;

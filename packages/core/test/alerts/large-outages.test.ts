@@ -37,30 +37,27 @@ const TROUBLES = {
   },
 };
 
-describe.each(process.env.HOLDFAST_TEST_FULL ? Object.keys(TROUBLES) : ['nobodyWorks'])(
-  'with %s in every queue',
-  (kind) => {
-    async function firstCheck(queues: number) {
-      const app = Object.assign(new App({}), { isBroken: true });
-      await TROUBLES[kind](app, tenants(queues));
-      await app.clock.advance(16 * MINUTE);
-      const dashboard = watch(app);
-      expect((await dashboard.warnings.list()).items[0]).toMatchObject({ kind, severity: 'critical' });
-      return dashboard;
-    }
+describe.each(Object.entries(TROUBLES))('with %s in every queue', (kind, stage) => {
+  async function firstCheck(queues: number) {
+    const app = Object.assign(new App({}), { isBroken: true });
+    await stage(app, tenants(queues));
+    await app.clock.advance(16 * MINUTE);
+    const dashboard = watch(app);
+    expect((await dashboard.warnings.list()).items[0]).toMatchObject({ kind, severity: 'critical' });
+    return dashboard;
+  }
 
-    it('a check of ten times the queues reads about as much, and later ones find the rest', STORY_OPTIONS, async () => {
-      const [few, many] = [await firstCheck(30), await firstCheck(300)];
-      expect(many.calls.length).toBeLessThan(Math.min(300, 2 * few.calls.length));
-      expect((await many.warnings.list()).unexaminedQueues).toBeGreaterThan(0);
-      expect(await many.warnings.list('tenant-99')).not.toHaveProperty('unexaminedQueues');
-      for (let check = 0; check < 20; check++) await many.warnings.list();
-      expect(await many.warnings.list()).not.toHaveProperty('unexaminedQueues');
-      const { queues } = await many.queueList.page({ limit: 300 });
-      expect(queues.filter(({ problem }) => problem?.kind === kind)).toHaveLength(300);
-    });
-  },
-);
+  it('a check of ten times the queues reads about as much, and later ones find the rest', STORY_OPTIONS, async () => {
+    const [few, many] = [await firstCheck(30), await firstCheck(300)];
+    expect(many.calls.length).toBeLessThan(Math.min(300, 2 * few.calls.length));
+    expect((await many.warnings.list()).unexaminedQueues).toBeGreaterThan(0);
+    expect(await many.warnings.list('tenant-99')).not.toHaveProperty('unexaminedQueues');
+    for (let check = 0; check < 20; check++) await many.warnings.list();
+    expect(await many.warnings.list()).not.toHaveProperty('unexaminedQueues');
+    const { queues } = await many.queueList.page({ limit: 300 });
+    expect(queues.filter(({ problem }) => problem?.kind === kind)).toHaveLength(300);
+  });
+});
 
 it('reports that all workers are down, across a restart, until they are back', STORY_OPTIONS, async () => {
   const app = new App({});
