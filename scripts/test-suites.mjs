@@ -17,6 +17,8 @@ const RELEASE_BROWSER_TESTS = '@release|^ *postgres (?!.*@(quick|main))';
 
 /** These steps prepare for the others, so they also run when only a part of a suite does. */
 export const SETUP_STEPS = ['install', 'servers', 'prisma', 'build'];
+/** The steps whose runners take file filters and options. */
+export const FILTERED_STEPS = ['simulation', 'browser', 'slow-unit', 'crash', 'mysql8', 'unit'];
 export const FAIL_ON_WARNINGS = { HOLDFAST_TEST_WARNINGS: 'fail' };
 
 /** @type {Readonly<Record<Suite, SuiteDefinition>>} */
@@ -186,9 +188,6 @@ export const EXTENDED_TESTS = [
   'e2e/upgrades/',
   'packages/cli/test/bullmq/import-bullmq.test.ts',
   'packages/core/test/alerts/outages.test.ts',
-  'packages/core/test/log-store/model/crash.test.ts',
-  'packages/core/test/log-store/model/model.test.ts',
-  'packages/core/test/torture/kill.test.ts',
   'packages/gateway/test/beanstalk/clients.test.ts',
   'packages/gateway/test/beanstalk/commands.test.ts',
   'packages/gateway/test/codecs.test.ts',

@@ -4,7 +4,7 @@ import { kill } from './scenarios/kill.js';
 import { shortRun } from './short-run.js';
 
 const seed = chooseSeed();
-const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? (process.env.HOLDFAST_TEST_FULL ? 25 : 10));
+const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 25);
 
 it(`keeps its guarantees when processes are killed (seed ${seed}, ${ROUNDS} rounds)`, {
   timeout: 300_000,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { CrashRun } from './crash-run.js';
 
 const seed = chooseSeed();
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? (process.env.HOLDFAST_TEST_FULL ? 25 : 8));
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 25);
 const PROCESSES = 12;
 
 const SIZES = {

@@ -8,7 +8,7 @@ import { operation } from './operations.js';
  */
 const given = process.env.HOLDFAST_SEED;
 const seed = given === undefined ? Math.floor(Math.random() * 2 ** 31) : Number(given);
-const RUNS = Number(process.env.HOLDFAST_RUNS ?? (process.env.HOLDFAST_TEST_FULL ? 250 : 100));
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 250);
 
 it(`behaves like the naive model (seed ${seed}, ${RUNS} runs)`, { timeout: 300_000 }, () => {
   let steps = 0;
