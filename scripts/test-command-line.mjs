@@ -1,7 +1,7 @@
 // Reads the command line of test.mjs, and writes the one that repeats a failure.
 import { chooseSteps } from '../tools/test-run/plan.mjs';
 import { isFailure } from '../tools/test-run/test-results.mjs';
-import { SETUP_STEPS, SUITES } from './test-suites.mjs';
+import { FILTERED_STEPS, SETUP_STEPS, SUITES } from './test-suites.mjs';
 
 /**
  * @typedef {object} TestRequest
@@ -36,11 +36,14 @@ export function parseCommandLine(words, known) {
   const { steps } = SUITES[first];
   if (rest.length === 0) return { suite: first, names: steps, testArguments: [] };
   const { names, testArguments } = chooseSteps(rest, known);
-  const missing = names.find((name) => !steps.includes(name));
+  const chosen = names.length === 0 ? ['unit'] : names;
+  // An argument that no step would use is most likely a misspelt step.
+  const unused = chosen.some((name) => FILTERED_STEPS.includes(name)) ? undefined : testArguments[0];
+  const missing = chosen.find((name) => !steps.includes(name)) ?? unused;
   if (missing !== undefined) {
     return { error: `The ${first} suite has no step "${missing}". Use some of: ${steps.join(', ')}.` };
   }
-  return { suite: first, names: withSetup(names.length === 0 ? ['unit'] : names, steps), testArguments };
+  return { suite: first, names: withSetup(chosen, steps), testArguments };
 }
 
 /**
@@ -54,13 +57,15 @@ export function parseCommandLine(words, known) {
 export function repeatCommand({ suite, names, testArguments }, { name, tests }, env) {
   const files = [...new Set(tests?.filter(isFailure).map(({ file }) => file))];
   const canNameFiles = files.length > 0 && files.length <= MAX_NAMED_FILES && files.every((file) => file !== undefined);
-  const variables = tests === undefined ? [] : CASE_VARIABLES;
+  const isFiltered = FILTERED_STEPS.includes(name);
+  const variables = isFiltered ? CASE_VARIABLES : [];
+  const filters = canNameFiles ? files : testArguments;
   return [
     ...variables.flatMap((variable) => (env[variable] ? `${variable}=${quoted(env[variable])}` : [])),
     ...(suite === undefined
       ? ['node scripts/test.mjs', ...withSetup([name], names)]
       : [suiteCommand(suite, env), name]),
-    ...(canNameFiles ? files : testArguments).map(quoted),
+    ...(isFiltered ? filters.map(quoted) : []),
   ].join(' ');
 }
 

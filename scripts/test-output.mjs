@@ -1,6 +1,7 @@
 // Decides what the commands of a test step print.
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { PROGRESS_PREFIX, RESULTS_FOLDER } from '../tools/test-run/test-results.mjs';
 import { readCommand, runCommand } from './command.mjs';
 
@@ -34,7 +35,7 @@ export function withProgressOnly(step, suite) {
   /** @param {string} line */
   const onLine = (line) => {
     if (line.startsWith(PROGRESS_PREFIX)) printProgress(step.name, line.slice(PROGRESS_PREFIX.length));
-    else appendFileSync(log, `${line}\n`);
+    else appendFileSync(log, `${stripVTControlCharacters(line)}\n`);
   };
   /** @type {Execute} */
   const execute = async (command) => {
@@ -47,7 +48,9 @@ export function withProgressOnly(step, suite) {
   };
   const run = async () => {
     const outcome = await step.run(execute);
-    return outcome.passed || !isStarted ? outcome : { ...outcome, output: readFileSync(log, 'utf8') };
+    if (!isStarted) return outcome;
+    printProgress(step.name, outcome.passed ? 'passed' : 'failed');
+    return outcome.passed ? outcome : { ...outcome, output: readFileSync(log, 'utf8') };
   };
   return { ...step, run };
 }

@@ -18,6 +18,7 @@ import { build, install, installOptional } from './workspace.mjs';
  * @property {import('../tools/test-run/test-servers.mjs').TestServers} servers Filled in by the `servers` step.
  * @property {readonly string[]} testArguments File filters and options for Vitest or Playwright.
  * @property {import('./test-suites.mjs').Suite} [suite] Without a suite, each step runs all of its tests.
+ * @property {AbortSignal} [signal] Once it is aborted, no step or command starts.
  *
  * @typedef {object} VitestStep
  * @property {string} name
@@ -40,7 +41,24 @@ const NO_BROWSER = 'no browser found; install Chromium or Google Chrome, or set 
  * @returns {import('../tools/test-run/plan.mjs').Step[]}
  */
 export function testSteps(run) {
-  return commandSteps(run).map((step) => (run.suite ? withProgressOnly(step, run.suite) : withFullOutput(step)));
+  return commandSteps(run)
+    .map((step) => untilAborted(step, run.signal))
+    .map((step) => (run.suite ? withProgressOnly(step, run.suite) : withFullOutput(step)));
+}
+
+/**
+ * @param {import('./test-output.mjs').CommandStep} step
+ * @param {AbortSignal | undefined} signal
+ * @returns {import('./test-output.mjs').CommandStep}
+ */
+function untilAborted(step, signal) {
+  return {
+    ...step,
+    run(execute) {
+      signal?.throwIfAborted();
+      return step.run((command) => (signal?.aborted ? Promise.reject(signal.reason) : execute(command)));
+    },
+  };
 }
 
 /**
@@ -261,7 +279,9 @@ async function runPlaywright({ suite, servers, testArguments }, execute) {
  */
 function testOutcome(file, code, convert = (report) => report) {
   if (!existsSync(file)) return { passed: false, note: `the runner exited with code ${code} and reported no tests` };
-  return { passed: code === 0, ...convert(/** @type {never} */ (JSON.parse(readFileSync(file, 'utf8')))) };
+  const report = convert(/** @type {never} */ (JSON.parse(readFileSync(file, 'utf8'))));
+  if (report.tests.length === 0) return { passed: false, note: 'no test ran; check the filters' };
+  return { passed: code === 0, ...report };
 }
 
 /**

@@ -24,9 +24,18 @@ if ('error' in request) {
 if (request.suite === undefined) chooseSeed();
 else printSeed();
 
+// The running commands receive these signals too, and get the time to clean up.
+const interruption = new AbortController();
+for (const name of ['SIGINT', 'SIGTERM']) process.once(name, () => interruption.abort(name));
+
 mkdirSync(RESULTS_FOLDER, { recursive: true });
-const steps = testSteps({ servers, ...request }).filter(({ name }) => request.names.includes(name));
+const { signal } = interruption;
+const steps = testSteps({ servers, signal, ...request }).filter(({ name }) => request.names.includes(name));
 const results = await runSteps(steps, Date.now).finally(() => servers.close());
+if (signal.aborted) {
+  console.error(`\nThe run was interrupted by ${signal.reason}.`);
+  process.exit(signal.reason === 'SIGINT' ? 130 : 143);
+}
 if (results.some(({ tests }) => tests !== undefined)) writeFileSync(LAST_RUN_FILE, JSON.stringify(results));
 process.exitCode = failures(results).length === 0 ? 0 : 1;
 console.log(formatSummary(results, (result) => repeatCommand(request, result, process.env)));

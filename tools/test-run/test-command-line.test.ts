@@ -16,6 +16,7 @@ describe('parseCommandLine', () => {
 
   it.each([
     ['fast', 'Unknown suite or step "fast"'],
+    ['long lint typechek', 'The long suite has no step "typechek"'],
     ['quick lint', 'The quick suite has no step "lint"'],
   ])('rejects "%s"', (line, message) => {
     expect(parse(line).error).toContain(message);
@@ -51,7 +52,7 @@ describe('repeatCommand', () => {
     );
   });
 
-  it('names no seed for a step without tests', () => {
-    expect(repeatCommand(parse('long'), { name: 'lint' }, SEED)).toBe('npm run test:long -- lint');
+  it('names no seed or filter for a step without tests', () => {
+    expect(repeatCommand(parse('long lint unit heap'), { name: 'lint' }, SEED)).toBe('npm run test:long -- lint');
   });
 });

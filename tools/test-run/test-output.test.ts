@@ -19,6 +19,7 @@ it.each([
   const run = async (execute) => ({ passed: (await execute({ file: process.execPath, args: ['-e', program] })) === 0 });
 
   expect(await withProgressOnly({ name: 'unit', needs: [], run }, 'sample').run({})).toEqual(outcome);
-  expect(print.mock.calls.join('\n')).toMatch(/^ *\d+ s {2}unit: started\n *\d+ s {2}unit: half$/);
+  const progress = print.mock.calls.map(([line]) => line.replace(/^ *\d+ s {2}unit: /, ''));
+  expect(progress).toEqual(['started', 'half', outcome.passed ? 'passed' : 'failed']);
   expect(readFileSync(log, 'utf8')).toBe('details\n');
 });

@@ -1,5 +1,6 @@
 // A test result format shared by Vitest and Playwright.
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 
 export const RESULTS_FOLDER = join(import.meta.dirname, '..', '..', '.test-results');
 /** The results of all steps of the last run that had tests. */
@@ -156,5 +157,5 @@ export function slowest(timed, count) {
 
 /** @param {string} text */
 function firstLine(text) {
-  return text.split('\n', 1)[0] ?? '';
+  return stripVTControlCharacters(text).split('\n', 1)[0] ?? '';
 }

@@ -44,7 +44,7 @@ it('puts unit tests in the quick suite, and integration tests in the long suite 
   expect(suitesOf('apps/dashboard/src/routes/pager.test.tsx')).toEqual(['quick']);
   expect(suitesOf('packages/core/src/log-store/log/segmented-log.test.ts')).toEqual(['long']);
   expect(suitesOf('packages/store-postgres/test/differential.test.ts')).toEqual(['quick']);
-  expect(suitesOf('packages/core/test/torture/stall.test.ts')).toEqual(['long']);
+  expect(suitesOf('packages/core/test/torture/kill.test.ts')).toEqual(['long']);
   expect(suitesOf('packages/store-mysql/test/admin-fuzz.test.ts')).toEqual(['release']);
 });
 
@@ -81,4 +81,9 @@ it.each([
 ] as const)('reports a missing browser in the %s suite', async (suite, outcome) => {
   const all = testSteps({ servers: new TestServers(), testArguments: [], suite });
   expect(await all.find(({ name }) => name === 'browser')?.run({ inBackground: false })).toMatchObject(outcome);
+});
+
+it('starts no step after an interruption', async () => {
+  const all = testSteps({ servers: new TestServers(), testArguments: [], signal: AbortSignal.abort('SIGINT') });
+  for (const step of all) await expect(async () => step.run({ inBackground: false })).rejects.toBe('SIGINT');
 });
