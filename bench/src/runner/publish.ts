@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-export const BENCHMARK_PAGE = fileURLToPath(new URL('../../../docs/internals/benchmarks.md', import.meta.url));
+export const BENCHMARK_PAGE = fileURLToPath(new URL('../../../docs/benchmarks.md', import.meta.url));
 export const README = fileURLToPath(new URL('../../../README.md', import.meta.url));
 
 export const PUBLISH_OPTION = { publish: { default: false, help: 'also write the results into the manual' } };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { JOB_STATES } from './job.js';
 import { JOB_EVENTS, LIFECYCLE } from './job-lifecycle.js';
 
-const page = readFileSync(new URL('../../../docs/internals/job-lifecycle.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/reference/job-lifecycle.md', import.meta.url), 'utf8');
 
 /** Returns the cells of the row in the page's transition table that starts with `heading`. */
 function rowOf(heading: string): string[] {

@@ -1,6 +1,6 @@
 import type { JobState } from './job.js';
 
-/** All events, in the order of docs/internals/job-lifecycle.md. */
+/** All events, in the order of docs/reference/job-lifecycle.md. */
 export const JOB_EVENTS = [
   'due',
   'claim',
@@ -28,7 +28,7 @@ export type JobEvent = (typeof JOB_EVENTS)[number];
  * column is added.
  *
  * A failure, an expired lease or a crashed process becomes `retry` or `die`, depending on the attempts left. `release`,
- * `replace` and `reschedule` lead to `scheduled` instead if they carry a delay. See docs/internals/job-lifecycle.md.
+ * `replace` and `reschedule` lead to `scheduled` instead if they carry a delay. See docs/reference/job-lifecycle.md.
  */
 export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' | 'forgotten'>> = {
   scheduled: {

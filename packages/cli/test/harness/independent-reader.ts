@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /*
- * A simple log reader written from docs/internals/log-format.md alone, sharing no code with Holdfast. Matching the
+ * A simple log reader written from docs/reference/log-format.md alone, sharing no code with Holdfast. Matching the
  * output of `holdfast dump` shows that the page documents every byte.
  */
 type Line = Record<string, unknown>;

@@ -31,7 +31,7 @@ export class SegmentedLog {
   /** The number of records since the log was opened, including the pending ones. */
   appendedRecords = 0;
   /**
-   * Takes the lock, replays the log and starts a new segment (see docs/internals/log-format.md).
+   * Takes the lock, replays the log and starts a new segment (see docs/reference/log-format.md).
    * @throws StoreLockedError, LogCorruptError, LogVersionError or StoreOpenError, after releasing the lock
    */
   static open(options: LogOptions, replay: LogReplay): SegmentedLog {

@@ -1,4 +1,4 @@
-/** The invariants that the simulation checks. docs/internals/testing.md defines them. */
+/** The invariants that the simulation checks. TESTING.md defines them. */
 export const INVARIANTS = [
   'no loss',
   'no phantom',

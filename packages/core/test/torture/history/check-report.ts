@@ -1,4 +1,4 @@
-/** The invariants, named as in docs/internals/testing.md. */
+/** The invariants, named as in TESTING.md. */
 export type Invariant =
   | 'no loss'
   | 'no phantom'

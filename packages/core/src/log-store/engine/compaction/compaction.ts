@@ -58,7 +58,7 @@ interface Stop {
 }
 
 /**
- * Keeps the size of the log proportional to its live jobs, in small steps (see docs/internals/recovery.md). A job's
+ * Keeps the size of the log proportional to its live jobs, in small steps (see log-store/README.md). A job's
  * home is the record that holds its payload. The engine's timer runs the steps. `nextMs` is called after every turn, so
  * it must stay cheap.
  */

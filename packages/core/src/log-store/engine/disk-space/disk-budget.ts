@@ -66,7 +66,7 @@ export function truncateForSpace(text: string): string {
 }
 
 /**
- * Rations the disk space that is not available to new jobs (see docs/internals/recovery.md). No call may use all of it,
+ * Rations the disk space that is not available to new jobs (see log-store/README.md). No call may use all of it,
  * because a store with no free space cannot even be opened to remove jobs.
  */
 export class DiskBudget {

@@ -20,7 +20,7 @@ export function errorAt(location: number, error: unknown): unknown {
   return new LogCorruptError(fileAt(location), location % WORD, `the record ${error.message}`);
 }
 
-/** The name of the segment file that contains `location`. See docs/internals/log-format.md. */
+/** The name of the segment file that contains `location`. See docs/reference/log-format.md. */
 function fileAt(location: number): string {
   return `${String(Math.floor(location / WORD)).padStart(SEGMENT_DIGITS, '0')}.segment`;
 }

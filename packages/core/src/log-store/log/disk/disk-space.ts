@@ -57,7 +57,7 @@ const FLAP_WINDOW_MS = 5000;
 
 /**
  * Tracks how much the log may still write to its disk. Writes that add retained data must pass `admits`; all other
- * writes proceed until both the free space and the reserve run out. See docs/internals/recovery.md.
+ * writes proceed until both the free space and the reserve run out. See log-store/README.md.
  */
 export class DiskSpace {
   /** Use this for every write to the log: it releases the reserve and retries when the disk is full. */

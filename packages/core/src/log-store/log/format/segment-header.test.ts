@@ -29,7 +29,7 @@ const HEADER: SegmentHeader = {
   rankFloor: 1_790_000_000_001,
 };
 
-/** [field, offset]: one for each row of the table in docs/internals/log-format.md. */
+/** [field, offset]: one for each row of the table in docs/reference/log-format.md. */
 const FIELDS = [
   ['magic', 0],
   ['formatVersion', 8],

@@ -11,7 +11,7 @@ export type StartPrefetch = (
 type SendMemory = (views: readonly ArrayBufferView[]) => void;
 
 /**
- * Consumes frames that another thread has read and checksummed (see docs/internals/recovery.md). This is purely an
+ * Consumes frames that another thread has read and checksummed (see log-store/README.md). This is purely an
  * optimization: the caller reads and validates whatever that thread skips, for any reason.
  */
 export class Prefetch {

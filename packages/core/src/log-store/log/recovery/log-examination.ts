@@ -53,7 +53,7 @@ export interface LogExamination {
 }
 
 /**
- * Reads and validates a whole log (see docs/internals/log-format.md). Writes nothing and takes no lock, so tools can
+ * Reads and validates a whole log (see docs/reference/log-format.md). Writes nothing and takes no lock, so tools can
  * run it on a directory that is in use; the last segment may then appear torn.
  * @throws LogCorruptError, LogVersionError, StoreOpenError, or whatever the visitor throws
  */

@@ -13,7 +13,7 @@ export interface RotationOptions {
   readonly nowMs: number;
   /** The position and sequence numbers of the old segment's SEAL. */
   readonly place: Pick<FrameHeader, 'salt' | 'seq' | 'durableUpTo' | 'offset'>;
-  /** Fields of the new header; see docs/internals/log-format.md. */
+  /** Fields of the new header; see docs/reference/log-format.md. */
   readonly incompatibleFeatures: number;
   readonly idFloor: number;
   readonly rankFloor: number;
@@ -28,7 +28,7 @@ export interface Rotation {
 
 /**
  * Creates the next segment, then seals and closes the old one. Recovery depends on this order (see
- * docs/internals/log-format.md). Both are durable on return.
+ * docs/reference/log-format.md). Both are durable on return.
  */
 export function startNextSegment(old: SegmentWriter, options: RotationOptions): Rotation {
   const { fileSystem, directory, random, nowMs, place, idFloor, rankFloor, minSegment, segmentBytes } = options;

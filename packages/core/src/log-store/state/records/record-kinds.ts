@@ -1,4 +1,4 @@
-/** The number of each record kind. See docs/internals/log-format.md and RECORD_DESCRIPTORS. */
+/** The number of each record kind. See docs/reference/log-format.md and RECORD_DESCRIPTORS. */
 export const RECORD = {
   enqueue: 1,
   attempt: 2,

@@ -2,7 +2,7 @@ import { FRAME_TYPE, type FrameHeader } from '../../log/format/frame-codec.js';
 import { LOG_FORMAT_VERSION, type SegmentHeader } from '../../log/format/segment-header.js';
 import type { SurveyedSegment } from '../salvage/log-survey.js';
 
-/** Field names follow docs/internals/log-format.md. Checksums and 64-bit values are hexadecimal strings. */
+/** Field names follow docs/reference/log-format.md. Checksums and 64-bit values are hexadecimal strings. */
 export function describeSegment({ number, name, bytes, header, headerProblem }: SurveyedSegment) {
   const line = { type: 'segment', segment: number, file: name, bytes };
   return header === undefined ? { ...line, problem: headerProblem } : { ...line, ...headerFields(header) };

@@ -36,7 +36,7 @@ interface ItemFields {
 }
 
 /**
- * One line of output: the fields from docs/internals/log-format.md, plus ids and tokens in their public form. Undefined
+ * One line of output: the fields from docs/reference/log-format.md, plus ids and tokens in their public form. Undefined
  * values are omitted from the JSON. Head and body are separate to avoid copying, since a log has millions of records.
  */
 export interface RecordLine {

@@ -47,7 +47,7 @@ export type SegmentEvent = ValidFrame | Damage | TornEnd;
 
 /**
  * Walks a segment from its first frame to its end. It distinguishes damage from a torn write as recovery does (see
- * docs/internals/recovery.md), but continues after damage, at the next valid frame header with this file's salt and the
+ * log-store/README.md), but continues after damage, at the next valid frame header with this file's salt and the
  * right offset.
  */
 export function walkSegment(segment: SurveyedSegment, firstSeq: number, window: ReadWindow): Generator<SegmentEvent> {

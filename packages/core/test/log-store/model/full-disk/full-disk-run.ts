@@ -38,7 +38,7 @@ class DiskWithBackups extends SimDisk {
   }
 }
 
-/** Uses a store on a small disk at random, and checks the full-disk guarantees in docs/internals/recovery.md. */
+/** Uses a store on a small disk at random, and checks the full-disk guarantees in log-store/README.md. */
 export class FullDiskRun {
   rejectedCalls = 0;
   rejectedOpens = 0;
