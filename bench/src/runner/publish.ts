@@ -2,9 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 export const BENCHMARK_PAGE = fileURLToPath(new URL('../../../docs/benchmarks.md', import.meta.url));
+/** Has the results that do not answer a user's first questions. */
+export const BENCH_README = fileURLToPath(new URL('../../README.md', import.meta.url));
 export const README = fileURLToPath(new URL('../../../README.md', import.meta.url));
 
-export const PUBLISH_OPTION = { publish: { default: false, help: 'also write the results into the manual' } };
+export const PUBLISH_OPTION = { publish: { default: false, help: 'also replace the published results' } };
 
 /**
  * Replaces the lines between `<!-- section begin -->` and `<!-- section end -->` in a Markdown file.

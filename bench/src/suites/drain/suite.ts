@@ -2,7 +2,7 @@ import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { formatCount, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose } from '../../runner/options.js';
-import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { BENCH_README, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress } from '../../runner/suite.js';
@@ -41,7 +41,7 @@ export const suite = defineSuite({
     ]);
     const head = [`Drain of ${formatCount(jobsAt(1))} jobs`, 'Groups ÷ plain', 'Flows ÷ plain'];
     const report = [...markdownTable(head, rows), '', reliabilityNote({ rounds, scale })];
-    if (options.publish) publish(BENCHMARK_PAGE, 'drain', [runLine(context.facts), '', ...report]);
+    if (options.publish) publish(BENCH_README, 'drain', [runLine(context.facts), '', ...report]);
     return report;
   },
 });

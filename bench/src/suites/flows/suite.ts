@@ -1,7 +1,7 @@
 import { packageVersion } from '../../peers/queues/package-version.js';
 import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { choose } from '../../runner/options.js';
-import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { BENCH_README, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
 import { storeSubjects, withRedis } from '../store-subjects.js';
@@ -30,7 +30,7 @@ export const suite = defineSuite({
       return port === null ? '' : ` Compared with ${packageVersion('bullmq')} on Redis AOF always.`;
     });
     const report = [...flowsTable(measured, plan), '', reliabilityNote(plan) + compared];
-    if (options.publish) publish(BENCHMARK_PAGE, 'flows', [runLine(context.facts), '', ...report]);
+    if (options.publish) publish(BENCH_README, 'flows', [runLine(context.facts), '', ...report]);
     return report;
   },
 });

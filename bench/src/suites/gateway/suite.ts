@@ -6,7 +6,7 @@ import { freePort, type RunningServer, startServer } from '../../peers/servers/s
 import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose, namesOf, UsageError } from '../../runner/options.js';
-import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { BENCH_README, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress, type SuiteContext } from '../../runner/suite.js';
@@ -72,7 +72,7 @@ export const suite = defineSuite({
     ]);
     const head = [`${CONNECTIONS} connections`, 'Requests/s', 'Compared with', 'Requests/s', 'Ratio'];
     const report = [...markdownTable(head, rows), '', reliabilityNote({ rounds, scale })];
-    if (options.publish) publish(BENCHMARK_PAGE, 'gateway', [runLine(context.facts), '', ...report]);
+    if (options.publish) publish(BENCH_README, 'gateway', [runLine(context.facts), '', ...report]);
     return report;
   },
 });

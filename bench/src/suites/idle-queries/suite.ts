@@ -5,7 +5,7 @@ import { chosenDatabases, DATABASE_OPTIONS, type Database } from '../../runner/d
 import { formatCount } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { positiveNumber, UsageError } from '../../runner/options.js';
-import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { BENCH_README, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { runLine } from '../../runner/run-facts.js';
 import { defineSuite } from '../../runner/suite.js';
 import { type Fleet, MeasuredApplication } from './measured-application.js';
@@ -47,7 +47,7 @@ export const suite = defineSuite({
       save({ seconds, head, rows });
       const compared = postgres === 'none' ? '' : ` Compared with ${packageVersion('bullmq')}.`;
       const report = [...markdownTable(head, rows), '', `Counted for ${seconds} s.${compared}`];
-      if (options.publish) publish(BENCHMARK_PAGE, 'idle', [runLine(facts), '', ...report]);
+      if (options.publish) publish(BENCH_README, 'idle', [runLine(facts), '', ...report]);
       return report;
     } finally {
       await each((application) => application.close()).finally(() => ownServer?.end());

@@ -3,7 +3,7 @@ import { DATABASE_OPTIONS } from '../../runner/databases.js';
 import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose } from '../../runner/options.js';
-import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { BENCH_README, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { stepRunner } from '../../runner/steps.js';
 import { defineSuite, type SuiteContext } from '../../runner/suite.js';
@@ -46,7 +46,7 @@ export const suite = defineSuite({
     const report = [...table, '', reliabilityNote({ rounds, scale })];
     if (subjects.some(({ name }) => name === 'log'))
       report.push('', sleeping(Math.ceil(scale * SLEEPING_JOBS), context));
-    if (options.publish) publish(BENCHMARK_PAGE, 'steps', [runLine(context.facts), '', ...report]);
+    if (options.publish) publish(BENCH_README, 'steps', [runLine(context.facts), '', ...report]);
     return report;
   },
 });
