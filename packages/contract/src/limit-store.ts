@@ -52,11 +52,21 @@ export interface GroupHead {
 
 export interface GroupsRequest {
   readonly queue: string;
-  /** From 1 to 200. */
+  /**
+   * The maximum number of groups to list. Only `queue.groups` has a default; a store requires it.
+   * @defaultValue 50
+   * @range 1 to 200
+   */
   readonly limit: number;
-  /** Only groups whose keys start with this text. Holdfast's stores list an exact match first. */
+  /**
+   * Lists only the groups whose keys start with this text. Holdfast's stores list an exact match first.
+   * @range At most 255 bytes
+   */
   readonly prefix?: string;
-  /** Only groups whose head is dead. */
+  /**
+   * Lists only the ordered groups that a dead job has stopped, which are those whose `head` is dead.
+   * @defaultValue `false`
+   */
   readonly heldByDeadJob?: boolean;
 }
 

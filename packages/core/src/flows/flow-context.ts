@@ -14,27 +14,38 @@ import { type Member, StoredFlow } from './storage/stored-flow.js';
 /** Results are at most 256 KiB, so a page holds at most 64 MiB. */
 const PAGE_DEPENDENCIES = 250;
 
-/** The flow or batch of a job. A job that was added to a batch has no key. */
+/** The flow or batch of a job. */
 export interface JobFlowRef {
+  /** The id of the flow or batch. */
   readonly id: FlowId;
+  /** The job's key in the flow. A batch's callback has the key `'callback'`, and its other jobs have none. */
   readonly key?: string;
 }
 
 /** The methods with which a handler reads its job's flow or batch. */
 export interface FlowMethods {
   /**
-   * Reads how the jobs in this job's `after` ended, by key. Results are decoded with their queue's codec, and are
-   * available even if those jobs are no longer retained. Empty for a job without dependencies.
+   * Resolves with the outcome of each job in this job's `after`, by key. The object is empty if the job has no
+   * dependencies, or is not in a flow. See docs/reference/handlers.md#dependencyoutcome.
+   *
+   * The flow keeps its own copy of each result, so it is available even if retention has deleted that job. Results are
+   * decoded with the codec of their own queue.
    * @typeParam Results Maps keys to result types. It is not checked.
    */
   dependencies<Results extends object = Record<string, unknown>>(): Promise<{
     readonly [Key in keyof Results]: DependencyOutcome<Results[Key]>;
   }>;
 
-  /** Yields what `dependencies` returns, in the order of `after`, without holding all results in memory. */
+  /**
+   * Returns an async iterable of the same outcomes as `dependencies`, as `[key, outcome]` in the order of `after`. It
+   * reads them in pages, which saves memory if there are thousands. Outside a flow, it yields nothing.
+   */
   eachDependency<Result = unknown>(): AsyncIterable<readonly [key: string, outcome: DependencyOutcome<Result>]>;
 
-  /** Reads the counts of this job's batch, which do not include the callback. `undefined` outside a batch. */
+  /**
+   * Resolves with the counts `{ total, completed, dead, cancelled }` of the jobs in this job's batch, without the
+   * callback. It resolves with `undefined` if the job is not in a batch, which includes the jobs of a flow.
+   */
   batch(): Promise<FlowCounts | undefined>;
 }
 

@@ -4,16 +4,27 @@ import { checkedLimits, checkKeys, checkText, STORE_LIMITS as LIMITS } from '@ho
 
 /** The limits that an application declares. A part that is omitted stays as it is stored, and `{}` clears it. */
 export interface LimitDeclaration {
-  /** Limits that several queues share, by name. */
+  /**
+   * Limits that several queues share, by name. A queue uses those that it lists in `limits.limiters`.
+   * @range Names of at most 100 bytes
+   */
   readonly limiters?: Readonly<Record<string, LimiterLimits>> | undefined;
-  /** By the queue's name in the store. */
+  /** The `limits` and `groups` of each queue, by the queue's name in the store. */
   readonly queues?: Readonly<Record<string, DeclaredQueue>> | undefined;
 }
 
 export interface DeclaredQueue {
-  /** Limits on all jobs of the queue, across all processes. */
+  /**
+   * Limits on all jobs of the queue, across all processes. If you omit it, the stored limits stay, and `{}` removes
+   * them.
+   * @defaultValue As stored
+   */
   readonly limits?: QueueLimits | undefined;
-  /** Limits on each of the queue's groups, and whether they are ordered. */
+  /**
+   * Limits on each of the queue's groups, and whether they are ordered. If you omit it, the stored settings stay, and
+   * `{}` removes them.
+   * @defaultValue As stored
+   */
   readonly groups?: GroupDefaults | undefined;
 }
 

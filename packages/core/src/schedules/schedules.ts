@@ -38,7 +38,11 @@ import type { ScheduleChange } from './ticks.js';
 export type ScheduleStore = Partial<EntryStore> & Pick<JobStore, 'enqueue'>;
 
 export interface BackfillOptions extends ActionOrigin {
-  /** Makes the call safe to repeat. See `EnqueueOptions.requestId`. */
+  /**
+   * Makes the call safe to repeat: a call with the same id and the same jobs stores nothing, and returns the original
+   * result. See docs/guides/deduplication.md#request-ids.
+   * @range At most 200 bytes
+   */
   readonly requestId?: string;
 }
 
@@ -56,24 +60,34 @@ export class Schedules {
     this.#table = new ScheduleTable(storeFor('schedules', store, supportsEntries));
   }
 
-  /** @throws ScheduleDeclaredError */
+  /**
+   * Creates or updates a schedule from the result of `Queue.draftSchedule`.
+   * @throws ScheduleDeclaredError
+   */
   async define(draft: ScheduleDraft, by: ActionOrigin): Promise<ScheduleDefined> {
     const mayReplace = (stored: ScheduleRecord) => this.#requireUndeclared(stored).then(() => true);
     const { outcome, record } = await this.#table.define({ ...draft, declared: false }, checkedActor(by), mayReplace);
     return { outcome, ...withoutUndefined({ nextAtMs: record.nextAtMs }) };
   }
 
+  /** Returns a schedule with its next ticks and recent outcomes, or `undefined` if it does not exist. */
   async get(queue: string, key: string): Promise<ScheduleDetail | undefined> {
     const [detail] = await this.#show(await this.#table.get([checkedId(queue, key)]), toDetail);
     return detail;
   }
 
-  /** @throws ScheduleNotFoundError, which names who removed the schedule */
+  /**
+   * Like `get`, for a schedule that must exist.
+   * @throws ScheduleNotFoundError, which names who removed the schedule
+   */
   async getOrThrow(queue: string, key: string): Promise<ScheduleDetail> {
     return (await this.get(queue, key)) ?? this.#throwNotFound(queue, key);
   }
 
-  /** `keyPrefix` requires `queue`. @throws CursorInvalidError */
+  /**
+   * Returns one page of the schedules of one queue, or of all queues. `keyPrefix` requires `queue`.
+   * @throws CursorInvalidError
+   */
   async list(request: SchedulesRequest & { readonly queue?: string } = {}): Promise<SchedulePage> {
     checkKeys(optionsOf('schedules'), request, ['queue', 'keyPrefix', 'limit', 'cursor']);
     const { queue, keyPrefix = '', limit = 50, cursor } = request;
@@ -93,19 +107,30 @@ export class Schedules {
     return schedules.filter(({ warnings }) => warnings.length > 0);
   }
 
-  /** @returns false if it was already paused @throws ScheduleNotFoundError */
+  /**
+   * Stops a schedule's ticks until it is resumed.
+   * @returns false if it was already paused
+   * @throws ScheduleNotFoundError
+   */
   async pause(queue: string, key: string, by: ActionOrigin): Promise<boolean> {
     const pause = (record: ScheduleRecord, origin: Origin) => (record.paused ? { record } : paused(record, origin));
     return (await this.#act(queue, key, by, pause, true)).outcome !== 'unchanged';
   }
 
-  /** @returns false if it was not paused @throws ScheduleNotFoundError */
+  /**
+   * Continues a schedule with its first tick from now.
+   * @returns false if it was not paused
+   * @throws ScheduleNotFoundError
+   */
   async resume(queue: string, key: string, by: ActionOrigin): Promise<boolean> {
     const resume = (record: ScheduleRecord, origin: Origin) => (record.paused ? resumed(record, origin) : { record });
     return (await this.#act(queue, key, by, resume, true)).outcome !== 'unchanged';
   }
 
-  /** @throws ScheduleNotFoundError */
+  /**
+   * Enqueues a schedule's job now, regardless of a pause or the previous job.
+   * @throws ScheduleNotFoundError
+   */
   async runNow(queue: string, key: string, by: ActionOrigin): Promise<Enqueued> {
     const { jobIds } = await this.#act(queue, key, by, async (record, origin) =>
       runNow(record, origin, (await this.#table.liveJobsOf([record]))[0]),
@@ -113,7 +138,11 @@ export class Schedules {
     return { id: jobIds[0]!, state: 'ready', outcome: 'created' };
   }
 
-  /** @throws ScheduleNotFoundError, or InvalidArgumentError if the range has over 10,000 ticks or a future one */
+  /**
+   * Atomically enqueues a job for each tick from `fromMs` up to but not including `toMs`, even if that tick has already
+   * had one.
+   * @throws ScheduleNotFoundError, or InvalidArgumentError if the range has over 10,000 ticks or a future one
+   */
   async backfill(queue: string, key: string, fromMs: number, toMs: number, by: BackfillOptions): Promise<Enqueued[]> {
     checkKeys(optionsOf('backfill'), by, ['actor', 'reason', 'requestId']);
     const origin = checkedActor(by);
@@ -133,7 +162,11 @@ export class Schedules {
     return enqueued;
   }
 
-  /** @returns false if it does not exist @throws ScheduleDeclaredError */
+  /**
+   * Deletes a schedule, but not its jobs.
+   * @returns false if it does not exist
+   * @throws ScheduleDeclaredError
+   */
   async remove(queue: string, key: string, by: ActionOrigin): Promise<boolean> {
     const id = checkedId(queue, key);
     const origin = checkedActor(by);

@@ -23,11 +23,15 @@ import { orderedQueues } from './ordered-queues.js';
 const QUEUES_LISTED = 100;
 
 export interface BatchAddOptions {
-  /** Makes the call safe to repeat, for as long as the batch is kept. */
+  /**
+   * Makes the call safe to repeat, for as long as the batch is kept.
+   * @range At most 200 bytes
+   */
   readonly requestId?: string;
   /**
-   * The running job of this batch whose handler makes the call. It may add jobs to the sealed batch while its attempt
-   * holds the lease.
+   * The job whose handler makes the call. A running job of the batch can add to it even after it is sealed.
+   *
+   * That holds only while the job's attempt still has its lease, and not after the batch was cancelled.
    */
   readonly from?: { readonly id: JobId; readonly attempt: number; readonly token?: LeaseToken };
 }

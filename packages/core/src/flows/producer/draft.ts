@@ -6,9 +6,22 @@ import { checkJobOptions, type JobOptions } from '../../options/job-options.js';
 
 /** The options of `Queue.draft`. */
 export type DraftOptions<After extends string = string> = Omit<JobOptions, 'dedupe'> & {
-  /** The keys of the jobs of the same flow that this job waits for. */
+  /**
+   * The keys of the jobs in the same flow that this job waits for. Not in a batch.
+   *
+   * This job's `delayMs` and `expiresInMs` count from the enqueue, not from the end of those jobs.
+   * @defaultValue None
+   */
   readonly after?: readonly After[];
-  /** What this job does if one of those does not complete. Default: `stop`. */
+  /**
+   * What this job does if one of the jobs in `after` does not complete. With `'stop'`, it ends without running. With
+   * `'run'`, it starts when all of them have ended. See docs/guides/flows.md#failures.
+   *
+   * With `'stop'`, the job is dead if its dependency is dead, and otherwise cancelled. With `'run'`, a job that has not
+   * started waits again if you retry its dependency. The jobs of a batch have no dependencies, so a batch rejects
+   * `'stop'`.
+   * @defaultValue `'stop'`
+   */
   readonly ifFailed?: IfFailed;
 };
 

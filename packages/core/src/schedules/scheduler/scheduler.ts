@@ -26,15 +26,30 @@ interface ScheduledQueue<Jobs extends object> {
 export interface SchedulerOptions {
   /** An open store. Closing the scheduler does not close it. */
   readonly store: SchedulerStore;
-  /** The source of timers. The store's own clock decides when a tick is due. */
+  /**
+   * The source of timers, which a test can replace. The store's own clock decides when a tick is due.
+   * @defaultValue The system clock
+   */
   readonly clock: Clock;
-  /** Unique among the running schedulers that declare schedules. At most 100 bytes. */
+  /**
+   * Identifies this scheduler. It must be unique among the running schedulers that declare schedules.
+   * @defaultValue Random
+   * @range At most 100 bytes
+   */
   readonly id: string;
-  /** Lets the process exit while the scheduler is waiting for a tick. Default: false. */
+  /**
+   * Lets the process exit while the scheduler is waiting for a tick.
+   * @defaultValue `false`
+   */
   readonly unref?: boolean;
   /**
-   * The interval at which the scheduler renews its declarations and checks the clock. It is also the longest sleep,
-   * which bounds the effect of a clock change or a lost notification. From 1 second to 6 hours; default 60 seconds.
+   * The longest time between two checks of the schedules. The schedules that this scheduler declares are renewed at
+   * this interval.
+   *
+   * It bounds the effect of a clock change or a lost notification. If the process crashes, its declarations expire
+   * after at most two and a half intervals.
+   * @defaultValue 60 s
+   * @range 1 s to 6 h
    */
   readonly maintenanceMs?: number;
 }

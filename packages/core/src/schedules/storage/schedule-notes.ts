@@ -15,15 +15,16 @@ interface StoredResults {
 export type LiveDeclarations = ReadonlyMap<string, ReadonlySet<string>>;
 
 const NAMESPACE = HEARTBEAT_NAMESPACES.scheduleNotes;
-/** What one process declares. It expires unless the process renews it. */
+// The key of a note is one of the prefixes below, followed by the id of a schedule unless its comment says otherwise.
+/** What one process declares, by the id of its scheduler. It expires unless the process renews it. */
 const PROCESS = 'process/';
-/** Who removed a schedule. */
+/** Who removed a schedule. It is kept for 30 days. */
 const REMOVED = 'removed/';
 /** Marks a schedule that may need attention but is not in the due list, so that finding those needs no scan. */
 const WATCHED = 'watched/';
-/** An hour in which schedules were written. One in the future reveals that the clock was wrong. */
+/** An hour in which schedules were written, by its time. One in the future reveals that the clock was wrong. */
 const HOUR = 'hour/';
-/** A schedule's `ScheduleResults`. */
+/** A schedule's `ScheduleResults`, which a worker writes after its ack. They are kept for 400 days. */
 const RESULTS = 'results/';
 /** Marks a schedule whose results have `failing`. */
 const FAILING = 'failing/';
