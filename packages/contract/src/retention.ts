@@ -3,13 +3,29 @@
  * first are deleted.
  */
 export interface RetentionBounds {
-  /** The maximum number of jobs. 0 retains none. */
+  /**
+   * The maximum number of jobs. With 0, none are kept.
+   *
+   * By default, a queue keeps 1,000 completed, 1,000 cancelled and 100,000 dead jobs.
+   * @defaultValue Depends on the state
+   * @range 0 to 10,000,000
+   */
   readonly count: number;
   /**
-   * The maximum wall-clock time since the job ended, rounded up slightly (see `keptUntilMs`), or `null` for no limit.
+   * The maximum time since a job ended, or `null` for no limit.
+   *
+   * By default, completed and cancelled jobs are kept for 24 hours, and dead ones for 14 days. The time is measured by
+   * the wall clock. A job can be kept slightly longer, by up to 1% of this time or one minute, whichever is less. The
+   * job's `keptUntilMs` includes that extra time.
+   * @defaultValue Depends on the state
+   * @range 1 ms to 100 years
    */
   readonly ageMs: number | null;
-  /** The maximum total size of payloads and results, excluding storage overhead, or `null` for no limit. */
+  /**
+   * The maximum total size of payloads and results, without the store's overhead, or `null` for no limit.
+   * @defaultValue No limit
+   * @range At least 0
+   */
   readonly bytes: number | null;
 }
 
@@ -22,11 +38,19 @@ export interface QueueRetention {
 
 /** Limits on the request ids that a store remembers. They apply to the whole store. */
 export interface RequestIdBounds {
-  /** How long an id is remembered, in wall-clock time. Default: 24 hours. */
+  /**
+   * How long a request id is remembered, by the wall clock.
+   * @defaultValue 24 h
+   * @range 1 ms to 100 years
+   */
   readonly ageMs: number;
   /**
-   * The maximum number of ids, up to 80 bytes of memory each on the log store. Beyond it the oldest are dropped before
-   * `ageMs`, with a warning. The SQL stores ignore it. Default: 5,000,000.
+   * The maximum number of request ids. Beyond it, the log store drops the oldest ones early, and logs a warning. The
+   * SQL stores ignore it.
+   *
+   * On the log store, each id takes up to 80 bytes of memory.
+   * @defaultValue 5,000,000
+   * @range 1 to 50,000,000
    */
   readonly count: number;
 }
@@ -36,9 +60,15 @@ export interface RequestIdBounds {
  * beyond these limits while one of its dead jobs is retained.
  */
 export interface FlowRetentionOptions {
-  /** Includes cancelled flows. Default: 24 hours. */
+  /**
+   * The bounds on all completed and cancelled flows and batches.
+   * @defaultValue 10,000,000 flows, 24 h
+   */
   readonly completed?: Partial<RetentionBounds>;
-  /** Default: 14 days. */
+  /**
+   * The bounds on all dead flows and batches.
+   * @defaultValue 10,000,000 flows, 14 days
+   */
   readonly dead?: Partial<RetentionBounds>;
 }
 
@@ -51,10 +81,22 @@ export interface Retention extends QueueRetention {
   readonly flows?: FlowRetentionOptions;
 }
 
-/** Omitted limits are inherited from the store-wide settings. */
+/** The retention of a queue. For each bound that a queue omits, it inherits the value of the store. */
 export interface QueueRetentionOptions {
+  /**
+   * The bounds on the completed jobs of a queue.
+   * @defaultValue 1,000 jobs, 24 h
+   */
   readonly completed?: Partial<RetentionBounds>;
+  /**
+   * The bounds on the cancelled jobs of a queue.
+   * @defaultValue 1,000 jobs, 24 h
+   */
   readonly cancelled?: Partial<RetentionBounds>;
+  /**
+   * The bounds on the dead jobs of a queue. The dead jobs of a flow are deleted together.
+   * @defaultValue 100,000 jobs, 14 days
+   */
   readonly dead?: Partial<RetentionBounds>;
 }
 
@@ -64,15 +106,40 @@ export interface QueueRetentionOptions {
  * saved in the store, and a process that states none follows the saved ones. `{}` restores the defaults.
  */
 export interface RetentionOptions extends QueueRetentionOptions {
+  /**
+   * Maps queue names to their own `completed`, `cancelled` and `dead`. See docs/concepts.md#retention.
+   *
+   * A queue inherits the store's value for each bound that it does not set. The `retention` of `registerQueue` takes
+   * precedence over this option.
+   */
   readonly queues?: Readonly<Record<string, QueueRetentionOptions>>;
+  /**
+   * How many request ids the store remembers, and for how long.
+   * @defaultValue 5,000,000 ids, 24 h
+   */
   readonly requestIds?: Partial<RequestIdBounds>;
+  /**
+   * The bounds on the finished flows and batches of the whole store.
+   *
+   * A flow is kept beyond these bounds while one of its dead jobs is retained.
+   * @defaultValue 24 h, or 14 days if dead
+   */
   readonly flows?: FlowRetentionOptions;
 }
 
 /** The retention options of a durable store. */
 export interface StoreRetentionOptions {
-  /** How many finished jobs are kept, and for how long. Default: what is saved in the store. */
+  /**
+   * How many finished jobs are kept, and for how long. See docs/reference/options.md#retention.
+   *
+   * It also applies to jobs that have already finished. `{}` restores the defaults.
+   * @defaultValue As stored
+   */
   readonly retention?: RetentionOptions;
-  /** Saves `retention` in the store, for all processes. Set it to `false` in a tool. Default: true. */
+  /**
+   * Saves `retention` in the store, for all processes. Turn it off in a script that must not change your application's
+   * retention.
+   * @defaultValue `true`
+   */
   readonly saveRetention?: boolean;
 }

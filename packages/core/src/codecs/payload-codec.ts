@@ -3,18 +3,27 @@ import { InvalidArgumentError, type Payload } from '@holdfast/contract';
 /** Converts payloads and results to and from their stored form. A queue and its workers must use the same codec. */
 export interface PayloadCodec {
   /**
-   * Names the stored form, such as `'aes-orders'`, for processes that do not have the codec. Codecs with the same id
-   * must be able to read each other's output.
+   * Names the stored form, such as `'aes-orders'`. Holdfast uses it to decide whether two queues or processes have the
+   * same format. Codecs with the same id must be able to read each other's output, so two encryption keys need two ids.
+   *
+   * A process that lacks this codec can offer only JSON. When Holdfast publishes the codec, it therefore tests with a
+   * sample value whether the codec also reads JSON. If so, the jobs of such a process are stored as JSON, with a
+   * warning, and otherwise they are rejected. If the codec has no id and the test is inconclusive, for example because
+   * the codec throws, they are also stored as JSON, with a warning.
    */
   readonly id?: string;
 
   /**
+   * Returns the stored form of a value. The size limits apply to what it returns, so a codec can compress.
    * @param path The name of the value in error messages: `payload`, `jobs[3].payload` or `result`.
    * @throws An error with the path of the part that cannot be encoded.
    */
   encode(value: unknown, path: string): Payload;
 
-  /** @throws If the payload was not written by this codec. The job is then dead, since no retry could decode it. */
+  /**
+   * Returns the value for which `encode` wrote this payload.
+   * @throws If the payload was not written by this codec. The job is then dead, since no retry could decode it.
+   */
   decode(payload: Payload): unknown;
 }
 

@@ -8,8 +8,19 @@ import { checkState, type QueueStore, storeWith } from './queue-options.js';
 
 /** The options of `Queue.clean`. */
 export interface CleanOptions {
+  /**
+   * The state of the jobs to delete, which cannot be `leased`. Take care with `scheduled`, which includes jobs that
+   * wait for a retry, a step or a dependency.
+   */
   readonly state: Exclude<JobState, 'leased'>;
-  /** The minimum time since a job entered that state, which for a finished job is its end. Default: 0, for all jobs. */
+  /**
+   * Deletes only the jobs that have been in that state for at least this long. For a finished job, that is the time
+   * since it ended.
+   *
+   * An explicit `undefined` is an error, so that a missing setting cannot delete all jobs.
+   * @defaultValue 0
+   * @range At least 0
+   */
   readonly olderThanMs?: number;
 }
 

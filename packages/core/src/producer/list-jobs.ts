@@ -9,15 +9,30 @@ import { type StoredJob, toStoredJob } from './stored-job.js';
 
 /** The options of `Queue.jobs`. */
 export interface ListJobsOptions<Name extends string = string> {
-  /** Default: all states. */
+  /**
+   * Lists only the jobs in these states.
+   *
+   * With several states, the queue's jobs in all states are scanned and filtered. To find a few jobs in a large queue,
+   * ask for one state at a time.
+   * @defaultValue All states
+   */
   readonly states?: readonly JobState[] | undefined;
-  /** Default: all names. */
+  /**
+   * Lists only the jobs with this name, which also determines the type of their payloads.
+   * @defaultValue All names
+   */
   readonly name?: Name | undefined;
-  /** Default: all jobs, with or without a group. An explicit `undefined` is an error. */
+  /**
+   * Lists only the jobs of this group. An explicit `undefined` is an error, so that a missing tenant id cannot select
+   * the jobs of all tenants.
+   * @defaultValue All jobs
+   */
   readonly group?: string;
   /**
-   * Receives each job that is left out because the codec cannot decode it. It is awaited, and an error that it throws
-   * ends the iteration. Default: log a warning.
+   * A function `(job, error)` that receives each job that is left out because the codec cannot decode it.
+   *
+   * It is awaited, and an error that it throws ends the iteration.
+   * @defaultValue Logs a warning
    */
   readonly onUndecodable?: (job: JobDetail, error: unknown) => unknown;
 }

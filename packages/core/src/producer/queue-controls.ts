@@ -30,7 +30,7 @@ import type { QueueStore } from './queue-options.js';
 import { type RescheduleOptions, type RescheduleOutcome, rescheduleJobs, startTimeOf } from './reschedule-jobs.js';
 import { type RunNowOutcome, runJobsNow } from './run-jobs-now.js';
 
-/** The options of `Queue.groups`. `limit` defaults to 50. */
+/** The options of `Queue.groups`. `limit` is from 1 to 200, and defaults to 50. */
 export type GroupsOptions = Partial<Omit<GroupsRequest, 'queue'>>;
 
 /**
@@ -48,8 +48,17 @@ export abstract class QueueControls<Transaction> {
   }
 
   /**
-   * Retries dead jobs: they become ready, and their attempts restart at 0. Takes job ids, or `'allDead'` for all dead
-   * jobs of this queue. `finalFailures` reports the jobs that ended at a step which a retry does not run again.
+   * Retries dead jobs: they become ready, get all their attempts again, and go behind the waiting jobs of their
+   * priority. Takes the ids of jobs in any queue, or `'allDead'` for all dead jobs of this queue. `finalFailures`
+   * reports the jobs that ended at a step which a retry does not run again.
+   *
+   * A debounced job takes its key back, and is skipped in two cases:
+   * - Another unfinished job holds the key, so the two could run at the same time.
+   * - The job is *superseded*: a newer job has had its key, and the old payload would overwrite that job's work. If the
+   *   job is half done, because it has completed a step or spawned jobs, you can still finish it by passing only its
+   *   id. Its remaining steps then run with the old payload.
+   *
+   * Neither case applies to a dead job that stops its ordered group, which you can always retry.
    * @example
    * await orders.redrive('allDead', { resetFailedStep: true, reason: 'The carrier is back.' });
    */
@@ -62,14 +71,20 @@ export abstract class QueueControls<Transaction> {
   }
 
   /**
-   * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes job ids, or all
-   * scheduled or ready jobs of this queue.
+   * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes the ids of jobs in any
+   * queue, or selects all scheduled or ready jobs of this queue.
    */
   cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.#explainMissing(jobs, this.store.cancel(this.#waiting(jobs), withDefaultActor(by)));
   }
 
-  /** Permanently deletes jobs. Running jobs are skipped, so cancel them first. */
+  /**
+   * Permanently deletes jobs. Running jobs are skipped, so cancel them first. Takes the ids of jobs in any queue, or
+   * `'allDead'` for all dead jobs of this queue.
+   *
+   * The next job of a deleted job's ordered group can start, and the jobs of a flow that still wait for it are
+   * cancelled. The data can remain on the disk: see docs/recipes/erasing-personal-data.md.
+   */
   remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.#explainMissing(jobs, new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by)));
   }
@@ -85,16 +100,24 @@ export abstract class QueueControls<Transaction> {
   }
 
   /**
-   * Makes scheduled jobs ready immediately, including those that are waiting for a retry. It skips jobs that wait in
-   * `step.sleep`, `receive` or `spawn`, and lists them in `reasons`.
+   * Makes scheduled jobs ready immediately, by ending a job's delay, its backoff, or the backoff of one of its steps.
+   * Takes the ids of jobs in any queue, or `'allScheduled'` for all scheduled jobs of this queue.
+   *
+   * It skips a job that is suspended until other jobs have ended. It also skips a job that waits in `sleep`, `receive`
+   * or `spawn`, because that job would only wait again, and lists it in `reasons`. If you have deployed a handler that
+   * no longer has that wait, you can make the job continue with `queue.store.runNow({ ids }, { actor })`. The store's
+   * method does not check the job's steps.
    */
   runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<RunNowOutcome> {
     return this.#explainMissing(jobs, runJobsNow(this.store, this.#waiting(jobs), withDefaultActor(by)));
   }
 
   /**
-   * Changes when scheduled or ready jobs start, including those that are waiting for a retry. It skips jobs that wait
-   * in a step or for another job, or that would expire first, and lists them in `reasons`.
+   * Changes when scheduled or ready jobs start, including those that are waiting for a retry. Takes the ids of jobs in
+   * any queue, and either `delayMs` or `runAt`.
+   *
+   * It skips running and finished jobs. It also skips jobs that wait in a step or for another job, or that would expire
+   * first, and lists those in `reasons`. A job in an ordered group keeps its position, so the jobs behind it wait too.
    * @example
    * await mail.reschedule([id], { delayMs: 3_600_000 });
    */
@@ -107,7 +130,11 @@ export abstract class QueueControls<Transaction> {
     return this.#explainMissing(ids, rescheduleJobs(this.store, { ids }, runAtMs, withDefaultActor(by)));
   }
 
-  /** Changes the priority of scheduled or ready jobs. Lower numbers run first. */
+  /**
+   * Changes the priority of scheduled or ready jobs. Takes the ids of jobs in any queue, or selects all scheduled or
+   * ready jobs of this queue.
+   * @param priority From 0 to 4,294,967,295. Jobs with a lower number run first.
+   */
   reprioritise(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
     priority: number,
@@ -117,8 +144,13 @@ export abstract class QueueControls<Transaction> {
   }
 
   /**
-   * Moves scheduled or ready jobs to another queue. They keep their position in the order but release their dedupe
-   * keys.
+   * Moves scheduled or ready jobs to another queue. Takes the ids of jobs in any queue, or selects all scheduled or
+   * ready jobs of this queue.
+   *
+   * A job keeps its options, its history and its position in the order, but releases its dedupe key. It follows the new
+   * queue's pause and retention settings. Its payload is not converted, so the codec of that queue must have the same
+   * `id`, or be able to decode the payload.
+   * @throws InvalidArgumentError if the other queue's codec cannot decode a payload
    */
   async transfer(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
@@ -152,7 +184,10 @@ export abstract class QueueControls<Transaction> {
     return summary?.paused !== undefined;
   }
 
-  /** Like `pause`, for the jobs of one group. The group need not have jobs yet. */
+  /**
+   * Stops the jobs of one group from starting, until `resumeGroup` is called or `forMs` milliseconds have passed.
+   * Running jobs continue. The group need not have jobs yet.
+   */
   async pauseGroup(
     group: string,
     by: Partial<ActionOrigin> & PauseOptions = {},
@@ -169,14 +204,22 @@ export abstract class QueueControls<Transaction> {
   }
 
   /**
-   * Overrides the queue's declared `concurrency` or `rate`, in all processes and across restarts. Each call replaces
-   * the previous override, and `null` clears it. Returns whether anything changed.
+   * Overrides the queue's declared `concurrency` or `rate`, in all processes and across restarts and deployments. Each
+   * call replaces the previous override, and `null` clears it. Returns whether anything changed.
+   *
+   * A field that is `null` means no limit. Changing a limit never aborts a running job.
    */
   async setLimits(limits: LimitBounds | null, by?: Partial<ActionOrigin>): Promise<boolean> {
     return this.#limits.set({ kind: 'queue', queue: this.name }, limits, withDefaultActor(by));
   }
 
-  /** Like `setLimits`, for one group. Fields that are omitted keep the values that the queue has for all groups. */
+  /**
+   * Overrides the `concurrency`, `rate` or `weight` of one group, in all processes and across restarts and deployments.
+   * Each call replaces the group's previous override, and `null` clears it. Returns whether anything changed.
+   *
+   * Fields that are omitted keep the values that the queue has for all groups. A `concurrency` or `rate` of `null`
+   * means no limit for this group.
+   */
   async setGroupLimits(group: string, limits: GroupLimits | null, by?: Partial<ActionOrigin>): Promise<boolean> {
     return this.#limits.set({ kind: 'group', queue: this.name, group }, limits, withDefaultActor(by));
   }
@@ -186,7 +229,10 @@ export abstract class QueueControls<Transaction> {
     return this.#limits.ofQueue(this.name);
   }
 
-  /** Lists the groups with the largest backlogs, followed by groups that have only a pause or limits of their own. */
+  /**
+   * Lists the groups with the largest backlogs, followed by groups that have only a pause or limits of their own. It
+   * returns up to `limit` groups, 50 by default.
+   */
   async groups(options: GroupsOptions = {}): Promise<GroupPage<GroupStatus>> {
     checkKeys(optionsOf('groups'), options, ['limit', 'prefix', 'heldByDeadJob']);
     return this.#limits.groups({ ...options, limit: options.limit ?? 50, queue: this.name });

@@ -62,18 +62,30 @@ export interface QueueOptions<Jobs extends object = JobMap, Transaction = never>
   /** An open store, such as the result of `await openLogStore(...)`. */
   readonly store: QueueStore<Transaction>;
   /**
-   * Default `priority`, `maxAttempts`, `backoff` and `timeoutMs` for this queue's jobs. A job's own options take
-   * precedence. Default: those that an application has registered for the queue.
+   * The `priority`, `maxAttempts`, `backoff` and `timeoutMs` of jobs that do not set their own. See
+   * docs/guides/retries.md#precedence.
+   *
+   * Without this option, the queue uses the defaults that an application has published in the store. It waits up to 2
+   * seconds to read them before it enqueues its first job. Later calls refresh them in the background once they are 10
+   * seconds old.
+   * @defaultValue The published ones
    */
   readonly defaults?: JobDefaults;
   /**
-   * Encodes payloads and decodes results. The queue's workers must use the same codec. Default: the one that they have
-   * published, or else `defaultCodec`.
+   * Serializes payloads and results. The queue's workers must use the same codec. See
+   * docs/guides/payloads.md#other-codecs.
+   *
+   * Without this option, the queue uses the codec that is published in the store, which it reads together with the
+   * published `defaults`.
+   * @defaultValue The published one, or `defaultCodec`
    */
   readonly codec?: PayloadCodec;
   /**
-   * Standard Schema validators (Zod, Valibot, ArkType) by job name, applied before a job is stored. Names without a
-   * schema are not validated.
+   * Maps job names to Standard Schema validators, which check a payload before it is stored. See
+   * docs/guides/payloads.md#validation.
+   *
+   * Names without a schema are not validated. With an asynchronous schema, do not modify a payload until its `enqueue`
+   * has resolved.
    */
   readonly schemas?: InputSchemas<Jobs>;
 }

@@ -20,8 +20,22 @@ import { type QueueStore, storeWith } from './queue-options.js';
 
 /** A delay from now, or a time as a `Date` or epoch milliseconds. A negative delay or a past time means now. */
 export type RescheduleOptions =
-  | { readonly delayMs: number; readonly runAt?: undefined }
-  | { readonly runAt: Date | number; readonly delayMs?: undefined };
+  | {
+      /**
+       * How long from now the jobs can start. A negative delay means now. Not with `runAt`.
+       * @range At most 10 years
+       */
+      readonly delayMs: number;
+      readonly runAt?: undefined;
+    }
+  | {
+      /**
+       * The earliest start, as a `Date` or epoch milliseconds. A time in the past means now. Not with `delayMs`.
+       * @range Any valid date
+       */
+      readonly runAt: Date | number;
+      readonly delayMs?: undefined;
+    };
 
 /** Each text completes "The job was not rescheduled, because …". */
 export const SKIP_REASONS = {
@@ -34,7 +48,14 @@ export const SKIP_REASONS = {
 type SkipReason = keyof typeof SKIP_REASONS;
 
 export interface RescheduleOutcome extends ActionOutcome {
-  /** Why jobs were skipped although they are scheduled or ready. Absent if there are none. */
+  /**
+   * Maps the id of each job that was skipped, although it is scheduled or ready, to the reason. Absent if there are
+   * none.
+   * - `step`: the job waits in `sleep`, `receive` or `spawn`, or for the retry of a step.
+   * - `flow`: it waits for other jobs of its flow.
+   * - `dedupe`: it waits for an earlier job with the same dedupe key.
+   * - `expiry`: it would expire before it could start at the new time.
+   */
   readonly reasons?: Readonly<Record<JobId, SkipReason>>;
 }
 

@@ -9,7 +9,10 @@ import { hasCallback } from '../steps/storage/step-records.js';
 import type { QueueStore } from './queue-options.js';
 
 export interface RunNowOutcome extends ActionOutcome {
-  /** The jobs that were skipped because they wait in `sleep`, `receive` or `spawn`. Absent if there are none. */
+  /**
+   * Maps the id of each job that was skipped, because it waits in `sleep`, `receive` or `spawn`, to `step`. Absent if
+   * there are none.
+   */
   readonly reasons?: Readonly<Record<JobId, 'step'>>;
 }
 

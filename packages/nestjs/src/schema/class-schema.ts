@@ -2,12 +2,19 @@ import { readFlag } from '@holdfast/contract/internal';
 import { type Type } from '@nestjs/common';
 import { type StandardSchemaV1 } from '@standard-schema/spec';
 
-/** Options that are passed to class-validator. */
+/** Options that are passed to class-validator, along with any others that you set. */
 export interface ClassSchemaOptions {
-  /** Strips properties that have no validation decorator. Default: false. */
+  /**
+   * Strips properties that have no validation decorator.
+   * @defaultValue `false`
+   */
   readonly whitelist?: boolean;
-  /** With `whitelist`: rejects such properties instead of stripping them. Default: false. */
+  /**
+   * With `whitelist`, rejects such properties instead of stripping them.
+   * @defaultValue `false`
+   */
   readonly forbidNonWhitelisted?: boolean;
+  /** The validation groups whose decorators apply. */
   readonly groups?: string[];
 }
 
