@@ -1,0 +1,337 @@
+// Writes the manual's reference tables from the source. See "The manual" in CONTRIBUTING.md.
+//   node site/write-reference.mjs [--check] [PAGE...]
+// A line `<!-- generated: KIND ARGUMENT... -->` in a page precedes each table. `TABLES` has the kinds.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
+import ts from 'typescript';
+
+/** @typedef {Record<string, string>} Row The cells by column name. */
+
+const ROOT = join(import.meta.dirname, '..');
+const PACKAGES = join(ROOT, 'packages');
+const MARKED_TABLE = /^<!-- generated: (.+) -->\n(?:\n(?:\|.*\n)+)?/gm;
+
+const { values, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
+const pages = positionals.length > 0 ? positionals.map((page) => resolve(page)) : pagesIn(join(ROOT, 'docs'));
+const program = programOf(pages);
+const checker = program.getTypeChecker();
+/** @type {Set<string>} */
+const problems = new Set();
+
+/**
+ * A FILE is a path under `packages`. The last three kinds read the built packages.
+ *
+ * @type {Record<string, (...words: string[]) => Row[] | Promise<Row[]>>}
+ */
+const TABLES = {
+  /** `options FILE TYPE...` lists the properties of the types, except those of a `-TYPE`. */
+  options: (file, ...types) => propertiesOf(file, types).map(optionRow),
+  /** `members FILE TYPE...` does the same for an object that users receive. */
+  members: (file, ...types) => propertiesOf(file, types).map(memberRow),
+  /** `events FILE TYPE` lists an interface that maps event names to their fields. */
+  events: (file, ...types) =>
+    propertiesOf(file, types).map(({ symbol, type }) => ({
+      Event: code(symbol.name),
+      Fields: fieldsOf(type),
+      Meaning: summaryOf(symbol),
+    })),
+  /** `kinds FILE TYPE` lists a union of strings, or of objects with a `kind`. */
+  kinds: (file, name) => {
+    const union = symbolOf(file, name).declarations?.find(ts.isTypeAliasDeclaration)?.type;
+    if (union === undefined || !ts.isUnionTypeNode(union)) throw new Error(`${name} in ${file} must be a union.`);
+    return union.types.map(kindRow);
+  },
+  /** `errors FILE...` lists the error classes that the files export. */
+  errors: (...files) => {
+    const symbols = new Set(files.flatMap((file) => checker.getExportsOfModule(moduleOf(file)).map(unaliased)));
+    const isError = (/** @type {ts.Symbol} */ symbol) => checker.getDeclaredTypeOfSymbol(symbol).getProperty('stack');
+    return [...symbols]
+      .filter((symbol) => symbol.flags & ts.SymbolFlags.Class && symbol.name !== 'HoldfastError' && isError(symbol))
+      .map((symbol) => ({ Code: errorCodesOf(symbol), Class: code(symbol.name), Meaning: summaryOf(symbol) }))
+      .sort((a, b) => (a.Code + a.Class < b.Code + b.Class ? -1 : 1));
+  },
+  metrics: async () => {
+    /** @type {{ METRICS: { name: string, type: string, labels: string[], help: string }[] }} */
+    const { METRICS } = await built('nestjs/dist/telemetry/metrics.js');
+    return METRICS.map(({ name, type, labels, help }) => ({
+      Metric: code(name),
+      Type: type,
+      Labels: labels.map(code).join(', '),
+      Meaning: help,
+    }));
+  },
+  routes: async () => {
+    /** @type {{ API_ROUTES: { method: string, path: string, role: string, summary: string, deprecated?: true }[] }} */
+    const { API_ROUTES } = await built('nestjs/dist/admin/open-api/api-routes.js');
+    return API_ROUTES.filter(({ deprecated }) => !deprecated).map(({ method, path, role, summary }) => ({
+      Route: code(`${method.toUpperCase()} ${path.replace(/:(\w+)/g, '{$1}')}`),
+      Role: role,
+      Purpose: summary,
+    }));
+  },
+  commands: async () => {
+    /** @type {{ createProgram(runner: object): { commands: Record<'name' | 'usage' | 'summary', () => string>[] } }} */
+    const { createProgram } = await built('cli/dist/commands/program.js');
+    return createProgram({}).commands.map((command) => ({
+      Command: code(command.usage().replace('[options]', command.name())),
+      Purpose: command.summary(),
+    }));
+  },
+};
+
+for (const page of pages) {
+  const text = readFileSync(page, 'utf8');
+  let updated = text;
+  for (const [old, marker = ''] of text.matchAll(MARKED_TABLE)) {
+    const [kind = '', ...words] = marker.split(' ');
+    const rows = await TABLES[kind]?.(...words);
+    if (!rows?.length) throw new Error(`"${marker}" in ${page} has no rows. Check its kind and its arguments.`);
+    updated = updated.replace(old, () => `<!-- generated: ${marker} -->\n\n${tableOf(rows, page)}`);
+  }
+  if (updated === text) continue;
+  if (values.check) problems.add(`${relative(ROOT, page)} is out of date. Run \`npm run reference\`.`);
+  else writeFileSync(page, updated);
+}
+for (const problem of problems) console.error(problem);
+process.exitCode = problems.size === 0 ? 0 : 1;
+
+/** @param {string} folder */
+function pagesIn(folder) {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return paths.filter((path) => path.endsWith('.md')).map((path) => join(folder, path));
+}
+
+/**
+ * Loads the files that the pages name. Imports of other packages lead to their source instead of their build.
+ *
+ * @param {readonly string[]} pages
+ */
+function programOf(pages) {
+  const markers = pages.flatMap((page) => [...readFileSync(page, 'utf8').matchAll(MARKED_TABLE)]);
+  const files = markers.flatMap(([, marker = '']) => marker.split(' ').filter((word) => word.endsWith('.ts')));
+  const paths = readdirSync(PACKAGES).flatMap((name) => {
+    const source = join(PACKAGES, name, 'src');
+    return [
+      [`@holdfast/${name}`, [join(source, 'index.ts')]],
+      [`@holdfast/${name}/*`, [join(source, '*.ts'), join(source, '*', 'index.ts')]],
+    ];
+  });
+  const options = { module: ts.ModuleKind.NodeNext, strict: true, types: [], paths: Object.fromEntries(paths) };
+  return ts.createProgram({ rootNames: files.map((file) => resolve(PACKAGES, file)), options });
+}
+
+/** @param {string} file */
+function built(file) {
+  return import(pathToFileURL(resolve(PACKAGES, file)).href);
+}
+
+/** @param {string} file */
+function moduleOf(file) {
+  const source = program.getSourceFile(resolve(PACKAGES, file));
+  const module = source && checker.getSymbolAtLocation(source);
+  if (module === undefined) throw new Error(`packages/${file} is not a module. Correct the page's marker.`);
+  return module;
+}
+
+/** @param {ts.Symbol} symbol */
+function unaliased(symbol) {
+  return symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+}
+
+/**
+ * @param {string} file
+ * @param {string} name A type that the file exports, declares or imports.
+ */
+function symbolOf(file, name) {
+  const module = moduleOf(file);
+  const symbol =
+    checker.tryGetMemberInModuleExports(name, module) ??
+    checker.resolveName(name, module.valueDeclaration, ts.SymbolFlags.Type, true);
+  if (symbol === undefined) throw new Error(`packages/${file} has no type ${name}. Correct the page's marker.`);
+  return unaliased(symbol);
+}
+
+/**
+ * @typedef {{ symbol: ts.Symbol, type: ts.Type, isRequired: boolean }} Property
+ *
+ * @param {string} file
+ * @param {readonly string[]} names
+ * @returns {Property[]} the properties that are not deprecated, including those of only some members of a union
+ */
+function propertiesOf(file, names) {
+  /** @type {Map<string, Property>} */
+  const properties = new Map();
+  for (const name of names) {
+    const declared = checker.getDeclaredTypeOfSymbol(symbolOf(file, name.replace(/^-/, '')));
+    const variants = declared.isUnion() ? declared.types : [declared];
+    for (const symbol of variants.flatMap((variant) => checker.getPropertiesOfType(variant))) {
+      const type = checker.getNonNullableType(checker.getTypeOfSymbol(symbol));
+      const isRequired = variants.every((variant) => isPresent(variant.getProperty(symbol.name)));
+      if (name.startsWith('-')) properties.delete(symbol.name);
+      else if (type.flags & ts.TypeFlags.Never || tagOf(symbol, 'deprecated') !== undefined) continue;
+      else if (!properties.has(symbol.name)) properties.set(symbol.name, { symbol, type, isRequired });
+    }
+  }
+  return [...properties.values()];
+}
+
+/** @param {ts.Symbol | undefined} symbol */
+function isPresent(symbol) {
+  return symbol !== undefined && !(symbol.flags & ts.SymbolFlags.Optional);
+}
+
+/** @param {Property} property */
+function optionRow({ symbol, type, isRequired }) {
+  const flags = (type.isUnion() ? type.types : [type]).reduce((all, member) => all | member.flags, 0);
+  const [defaultValue, range] = [tagOf(symbol, 'defaultValue'), tagOf(symbol, 'range')];
+  const needsDefault = !isRequired && flags & (ts.TypeFlags.NumberLike | ts.TypeFlags.BooleanLike);
+  if (needsDefault && defaultValue === undefined) report(symbol, 'has no @defaultValue');
+  if (flags & ts.TypeFlags.Number && range === undefined) report(symbol, 'has no @range');
+  return {
+    Option: code(symbol.name),
+    Default: defaultValue ?? (isRequired ? 'Required' : ''),
+    Range: range ?? '',
+    Meaning: summaryOf(symbol),
+  };
+}
+
+/** @param {Property} property */
+function memberRow({ symbol, isRequired }) {
+  const declaration = declarationOf(symbol);
+  const type = ts.isPropertySignature(declaration) ? declaration.type : undefined;
+  const method = ts.isMethodSignature(declaration) ? declaration : type && ts.isFunctionTypeNode(type) && type;
+  if (!method) {
+    const name = symbol.name + (isRequired ? '' : '?');
+    return { Member: code(name), Type: code(type?.getText() ?? ''), Meaning: summaryOf(symbol) };
+  }
+  const parameters = method.parameters.map(({ name, questionToken }) => name.getText() + (questionToken ? '?' : ''));
+  return { Member: code(`${symbol.name}(${parameters.join(', ')})`), Type: '', Meaning: summaryOf(symbol) };
+}
+
+/** @param {ts.TypeNode} node A member of a union. Its comment stands before the `|`. */
+function kindRow(node) {
+  const type = checker.getTypeFromTypeNode(node);
+  const kind = type.getProperty('kind');
+  const names = literalsOf(kind === undefined ? type : checker.getTypeOfSymbol(kind));
+  const before = node.getSourceFile().text.slice(0, node.getStart());
+  const comment = /\/\*\*((?:(?!\*\/).)*)\*\/\s*\|\s*$/s.exec(before.slice(before.lastIndexOf('/**')))?.[1];
+  if (comment === undefined) problems.add(`${node.getSourceFile().fileName}: ${names} has no doc comment.`);
+  const Meaning = firstParagraph((comment ?? '').replace(/^ *\* ?/gm, ''));
+  return { Kind: names, Fields: kind === undefined ? '' : fieldsOf(type), Meaning };
+}
+
+/** @param {ts.Symbol} errorClass */
+function errorCodesOf(errorClass) {
+  const type = checker.getDeclaredTypeOfSymbol(errorClass);
+  const own = type.getProperty('code');
+  if (own === undefined) return '';
+  if (own.valueDeclaration?.parent === errorClass.valueDeclaration) return literalsOf(checker.getTypeOfSymbol(own));
+  /** @type {(node: ts.Node) => ts.Node | undefined} */
+  const firstSuperArgument = (node) =>
+    ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.SuperKeyword
+      ? node.arguments[0]
+      : node.forEachChild(firstSuperArgument);
+  const argument = firstSuperArgument(declarationOf(errorClass));
+  const codes = argument && literalsOf(checker.getTypeAtLocation(argument));
+  if (!codes) report(errorClass, 'must declare its code, or pass it to super');
+  return codes ?? '';
+}
+
+/** @param {ts.Type} type */
+function literalsOf(type) {
+  const members = type.isUnion() ? type.types : [type];
+  return members.flatMap((member) => (member.isStringLiteral() ? code(member.value) : [])).join(', ');
+}
+
+/** @param {ts.Type} type */
+function fieldsOf(type) {
+  const fields = checker.getPropertiesOfType(type).filter(({ name }) => name !== 'kind');
+  return fields.map((field) => code(field.name + (isPresent(field) ? '' : '?'))).join(', ');
+}
+
+/**
+ * Of several overloads, the last one with a comment is the most general.
+ *
+ * @param {ts.Symbol} symbol
+ */
+function declarationOf({ declarations = [], name }) {
+  const declaration = declarations.findLast((each) => ts.getJSDocCommentsAndTags(each).length > 0) ?? declarations[0];
+  if (declaration === undefined) throw new Error(`${name} has no declaration, so it cannot have a doc comment.`);
+  return declaration;
+}
+
+/** @param {ts.Symbol} symbol */
+function commentOf(symbol) {
+  return ts.getJSDocCommentsAndTags(declarationOf(symbol)).findLast(ts.isJSDoc);
+}
+
+/** @param {ts.Symbol} symbol */
+function summaryOf(symbol) {
+  const summary = firstParagraph(ts.getTextOfJSDocComment(commentOf(symbol)?.comment) ?? '');
+  if (summary === '') report(symbol, 'has no doc comment');
+  return summary;
+}
+
+/**
+ * @param {ts.Symbol} symbol
+ * @param {string} name
+ */
+function tagOf(symbol, name) {
+  const tag = commentOf(symbol)?.tags?.find(({ tagName }) => tagName.text === name);
+  return tag && (ts.getTextOfJSDocComment(tag.comment) ?? '');
+}
+
+/**
+ * @param {ts.Symbol} symbol
+ * @param {string} problem
+ */
+function report(symbol, problem) {
+  problems.add(`${relative(ROOT, declarationOf(symbol).getSourceFile().fileName)}: ${symbol.name} ${problem}.`);
+}
+
+/** @param {string} comment */
+function firstParagraph(comment) {
+  return comment.trim().replace(/\n\s*\n.*/s, '');
+}
+
+/** @param {string} text */
+function code(text) {
+  return `\`${text}\``;
+}
+
+/**
+ * Leaves out the columns that are empty in every row.
+ *
+ * @param {readonly Row[]} rows
+ * @param {string} page
+ */
+function tableOf(rows, page) {
+  const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => row[column] !== ''));
+  const cellOf = (text = '') =>
+    withLinks(text, page).replaceAll('\n- ', '<br>• ').replace(/\s+/g, ' ').replaceAll('|', '\\|');
+  const lines = [columns, columns.map(() => '---'), ...rows.map((row) => columns.map((column) => cellOf(row[column])))];
+  return lines.map((cells) => `| ${cells.join(' | ')} |\n`.replaceAll('  ', ' ')).join('');
+}
+
+/**
+ * Turns a path such as `docs/guides/limits.md#groups` into a link that has the heading as its text.
+ *
+ * @param {string} text
+ * @param {string} page
+ */
+function withLinks(text, page) {
+  return text.replace(/\b(docs\/[\w/-]+\.md)(#[\w-]+)?/g, (_, path, anchor = '') => {
+    const target = join(ROOT, path);
+    const headings = existsSync(target) ? (readFileSync(target, 'utf8').match(/(?<=^#+ ).+/gm) ?? []) : [];
+    const slugOf = (/** @type {string} */ heading) =>
+      heading
+        .toLowerCase()
+        .replace(/[^\w -]/g, '')
+        .replaceAll(' ', '-');
+    const title = headings.find((heading) => anchor === '' || anchor === `#${slugOf(heading)}`) ?? basename(path);
+    const link = target === page ? '' : relative(dirname(page), target).replaceAll(sep, '/');
+    return `[${title}](${link}${anchor})`;
+  });
+}
