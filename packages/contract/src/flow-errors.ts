@@ -2,7 +2,7 @@ import { describedValue } from './described-value.js';
 import { HoldfastError } from './errors.js';
 import type { FlowId } from './flow.js';
 
-/** No flow or batch has this id. Nothing was changed. */
+/** No flow or batch has this id, or it is no longer retained. */
 export class FlowNotFoundError extends HoldfastError {
   readonly id: FlowId;
 
@@ -17,7 +17,10 @@ export class FlowNotFoundError extends HoldfastError {
   }
 }
 
-/** A flow or batch cannot be removed while it has unfinished jobs, or while a step needs its outcomes. */
+/**
+ * A flow or batch cannot be removed while it has unfinished jobs, so cancel it first. A flow from `step.spawn` also
+ * cannot be removed until that step has ended.
+ */
 export class FlowRunningError extends HoldfastError {
   readonly id: FlowId;
 
@@ -27,7 +30,7 @@ export class FlowRunningError extends HoldfastError {
   }
 }
 
-/** Jobs were added to a batch that no longer accepts them. None of them was stored. */
+/** The batch is sealed, so only one of its own running jobs can add to it. No job of the call was stored. */
 export class BatchSealedError extends HoldfastError {
   readonly id: FlowId;
 

@@ -1,6 +1,9 @@
 import { HoldfastError } from './errors.js';
 
-/** A payload or result contains a value that JSON cannot represent, or would silently change. */
+/**
+ * A payload or result contains a value that JSON cannot represent, or would silently change. Convert the value, or use
+ * another codec. See docs/guides/payloads.md#other-codecs.
+ */
 export class PayloadNotJsonError extends HoldfastError {
   readonly path: string;
   /** What is wrong, worded to follow the path: `is a BigInt`. */
@@ -17,7 +20,7 @@ export class PayloadNotJsonError extends HoldfastError {
   }
 }
 
-/** A payload or result contains a value that the queue's codec cannot encode. */
+/** A payload or result contains a value that the queue's codec cannot encode. Convert the value. */
 export class PayloadUnsupportedError extends HoldfastError {
   readonly path: string;
 
@@ -35,8 +38,9 @@ export interface PayloadIssue {
 }
 
 /**
- * A payload does not match the schema for its job name. Thrown by `enqueue`, and recorded as the last error of a job
- * whose stored payload no longer matches.
+ * A payload does not match the schema for its job name, for the reasons in `issues`.
+ *
+ * It is thrown by `enqueue`, and recorded as the last error of a job whose stored payload no longer matches.
  */
 export class InvalidPayloadError extends HoldfastError {
   readonly jobName: string;

@@ -2,7 +2,7 @@ import { describedValue } from './described-value.js';
 import { HoldfastError } from './errors.js';
 import type { ActionOrigin } from './job-selection.js';
 
-/** The queue has no schedule with this key. Nothing was changed. */
+/** The queue has no schedule with this key. If it was removed recently, `removed` says by whom. */
 export class ScheduleNotFoundError extends HoldfastError {
   readonly queue: string;
   readonly key: string;
@@ -26,7 +26,10 @@ export class ScheduleNotFoundError extends HoldfastError {
   }
 }
 
-/** A call tried to redefine or remove a schedule that a running process declares, and would write again. */
+/**
+ * A running process declares the schedule, so a call cannot redefine or remove it. Pause it, or change its `@Scheduled`
+ * and deploy.
+ */
 export class ScheduleDeclaredError extends HoldfastError {
   readonly queue: string;
   readonly key: string;

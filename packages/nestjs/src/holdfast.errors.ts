@@ -1,7 +1,7 @@
 import { HoldfastError } from '@holdfast/contract';
 import { connectionToken, getQueueToken } from './holdfast.tokens.js';
 
-/** `forRoot` or `forRootAsync` was called more than once for the same connection. */
+/** `forRoot` was called twice for one connection. Remove one call, or give it its own `connection`. */
 export class SeveralRootsError extends HoldfastError {
   constructor(roots: number, connection?: string) {
     const which = connection === undefined ? 'without a connection name' : `for the connection "${connection}"`;
@@ -15,7 +15,7 @@ export class SeveralRootsError extends HoldfastError {
   }
 }
 
-/** Two handlers are declared for the same job name in one queue. */
+/** Two handlers are declared for the same job name in one queue. `methods` lists them. */
 export class DuplicateHandlerError extends HoldfastError {
   readonly methods: readonly [string, string];
 
@@ -30,7 +30,7 @@ export class DuplicateHandlerError extends HoldfastError {
   }
 }
 
-/** A processor names a queue that no module registers. */
+/** A processor names a queue that no module registers. Import `HoldfastModule.registerQueue` for it. */
 export class QueueNotRegisteredError extends HoldfastError {
   readonly queue: string;
 
@@ -47,7 +47,7 @@ export class QueueNotRegisteredError extends HoldfastError {
   }
 }
 
-/** A processor has no handler that could run. */
+/** A processor has no handler that could run. Give it a method with `@Process`. */
 export class NoHandlerError extends HoldfastError {
   constructor(processor: string, queue: string, problem: string) {
     super('NO_HANDLER', 'rejected', `${processor} is a processor of the queue "${queue}", but ${problem}`);
@@ -114,7 +114,7 @@ export class ConnectionNotFoundError extends HoldfastError {
   }
 }
 
-/** Two modules register the same queue with different settings. */
+/** Two modules register the same queue with different values for a setting. Set it in only one of them. */
 export class QueueConflictError extends HoldfastError {
   readonly queue: string;
   readonly places: readonly [string, string];
@@ -132,8 +132,11 @@ export class QueueConflictError extends HoldfastError {
 }
 
 /**
- * Another application in this process needed this application's log directory before it had started, and they do not
- * both share it. Nest does not report failed boots, so Holdfast assumed that this one had failed and closed its stores.
+ * Two applications in this process use the same log, and one of them does not share it. Await `app.close()` before you
+ * start the next.
+ *
+ * The other application needed the directory before this one had started. Nest does not report failed boots, so Holdfast
+ * assumed that this one had failed, and closed its stores.
  */
 export class StoreTakenOverError extends HoldfastError {
   readonly directory: string;

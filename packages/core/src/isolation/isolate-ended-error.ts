@@ -1,8 +1,8 @@
 import { HoldfastError } from '@holdfast/contract';
 
 /**
- * The thread or process that ran a handler exited before the handler finished. The attempt fails; other jobs are not
- * affected.
+ * The thread or process of an isolated handler exited or could not start. The error has its `exitCode`, `signal` and
+ * `cause`. The attempt fails, and other jobs are not affected.
  */
 export class IsolateEndedError extends HoldfastError {
   readonly isolation: 'thread' | 'process';
