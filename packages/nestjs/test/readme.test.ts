@@ -51,6 +51,33 @@ it('runs the tutorial: one job succeeds on a retry, one dies, and SIGTERM stops 
   expect(await program.ended).toBe('SIGTERM');
 }, 60_000);
 
+it('runs the tutorial as a web process and a separate worker, as the deployment guide describes', async () => {
+  const sources = sourcesOf('../../../docs/tutorial.md');
+  const guide = sourcesOf('../../../docs/operations/deployment.md');
+  const root = /HoldfastModule\.forRoot\(\{.*?\}\),(?=\n {4}[/H])/s;
+  const [forRoot] = root.exec(guide.get('src/app.module.ts')!)!;
+  sources.set('src/app.module.ts', sources.get('src/app.module.ts')!.replace(root, forRoot));
+  sources.set('src/worker.ts', guide.get('src/worker.ts')!);
+  const built = await compileProgram(sources);
+  const port = await freePort();
+  const QUEUE_DIRECTORY = temporaryDirectory();
+  const web = new ChildProgram(join(built, 'main.js'), { PORT: String(port), QUEUE_DIRECTORY, WORKERS: 'false' });
+  await web.waitForOutput(/^Listening on /);
+  await fetch(`http://127.0.0.1:${port}/orders`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ orderId: 'o-1', email: 'ada@example.org' }),
+  });
+
+  const worker = new ChildProgram(join(built, 'worker.js'), { QUEUE_DIRECTORY });
+  await worker.waitForOutput(/Sent receipt o-1 to ada@example.org on attempt 2/);
+
+  for (const program of [worker, web]) {
+    program.signal('SIGTERM');
+    expect(await program.ended).toBe('SIGTERM');
+  }
+}, 60_000);
+
 it('compiles the examples in the guides, the operations pages and the package READMEs', async () => {
   const pagesIn = (folder: string) => readdirSync(join(ROOT, folder)).map((name) => `${folder}/${name}`);
   const packages = ['core', 'gateway', 'nestjs', 'store-mysql', 'store-postgres', 'testing'];
