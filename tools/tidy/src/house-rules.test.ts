@@ -3,7 +3,8 @@ import { type Finding, formatFinding } from './finding.js';
 import { installedWith } from './installed-package.js';
 import { catalogOf, isPublished, membersOf } from './manifest.js';
 import { isTest, projectFiles, projectPaths, type TextFile } from './project-files.js';
-import { DEPENDENCY_PAGE, dependencyPageFindings, unknownLicenceFindings } from './rules/dependency-page.js';
+import { commentLinkFindings } from './rules/comment-links.js';
+import { dependencyReasonFindings, licenceFindings } from './rules/dependencies.js';
 import { exampleManifestFindings } from './rules/example-manifests.js';
 import { gitPackageFindings } from './rules/git-package.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
@@ -58,6 +59,10 @@ it('links to headings point to existing headings', () => {
   expectNone(markdownAnchorFindings(projectFiles(['.md'])));
 });
 
+it('comments name existing pages and headings', () => {
+  expectNone(commentLinkFindings(sources, projectFiles(['.md'])));
+});
+
 it('published packages have complete manifests, and the others are private', () => {
   const { fixed } = JSON.parse(fileAt('.changeset/config.json').text) as {
     readonly fixed: readonly (readonly string[])[];
@@ -69,12 +74,12 @@ it('the root package declares what an installation from git needs', () => {
   expectNone(gitPackageFindings(JSON.parse(fileAt('package.json').text), members, catalog));
 });
 
-it('the dependency page lists every dependency and peer with a reason', () => {
-  expectNone(dependencyPageFindings(fileAt(DEPENDENCY_PAGE), members, catalog, installedWith, bundledIn));
+it('CONTRIBUTING.md gives a reason for every dependency and peer', () => {
+  expectNone(dependencyReasonFindings(fileAt('CONTRIBUTING.md'), members, bundledIn));
 });
 
-it('every direct and transitive dependency declares a licence', () => {
-  expectNone(unknownLicenceFindings(members, installedWith, bundledIn));
+it('every direct and transitive dependency has a permissive licence', () => {
+  expectNone(licenceFindings(members, installedWith, bundledIn));
 });
 
 it('no dependency runs an install script', () => {

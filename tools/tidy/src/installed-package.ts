@@ -1,18 +1,14 @@
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /** A package in node_modules. */
 export interface InstalledPackage {
   readonly name: string;
   readonly licence: string;
-  /** Excludes its dependencies. */
-  readonly bytes: number;
   readonly runsOnInstall: boolean;
   /** Its required dependencies, excluding optional, platform-specific ones. */
   readonly needs: readonly string[];
 }
-
-export const UNKNOWN_LICENCE = 'unknown';
 
 type Licence = string | { readonly type?: string };
 
@@ -56,7 +52,6 @@ function read(folder: string): InstalledPackage {
   return {
     name: manifest.name,
     licence: licenceOf(manifest),
-    bytes: bytesOf(folder),
     // npm builds a package that has binding.gyp even without an install script.
     runsOnInstall: scripts.length > 0 || existsSync(join(folder, 'binding.gyp')),
     needs: Object.keys(manifest.dependencies ?? {}),
@@ -68,14 +63,5 @@ export function licenceOf({ license, licenses = [] }: Licensed): string {
   const types = [license, ...licenses]
     .map((licence) => (typeof licence === 'object' ? licence.type : licence))
     .filter((type) => type !== undefined && type !== '');
-  return types.length === 0 ? UNKNOWN_LICENCE : [...new Set(types)].join(' OR ');
-}
-
-function bytesOf(folder: string): number {
-  return readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => name !== 'node_modules')
-    .reduce((sum, entry) => {
-      const path = join(folder, entry.name);
-      return sum + (entry.isDirectory() ? bytesOf(path) : entry.isFile() ? statSync(path).size : 0);
-    }, 0);
+  return types.length === 0 ? 'unknown' : [...new Set(types)].join(' OR ');
 }

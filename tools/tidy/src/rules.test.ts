@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from './finding.js';
 import { licenceOf } from './installed-package.js';
-import { catalogOf, type Manifest, type Member, membersOf } from './manifest.js';
-import { dependencyPageFindings, unknownLicenceFindings } from './rules/dependency-page.js';
+import { type Manifest, type Member, membersOf } from './manifest.js';
+import { commentLinkFindings } from './rules/comment-links.js';
+import { dependencyReasonFindings, licenceFindings } from './rules/dependencies.js';
 import { exampleManifestFindings } from './rules/example-manifests.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
@@ -161,42 +162,46 @@ describe('published manifests', () => {
   });
 });
 
-describe('the dependency page', () => {
+describe('the reasons for dependencies', () => {
   const manifest = {
     ...complete,
-    dependencies: { zod: 'catalog:' },
+    dependencies: { zod: 'catalog:', '@holdfast/contract': 'workspace:*' },
     peerDependencies: { rxjs: '^7 || ^8' },
     devDependencies: { react: '19.0.0', vite: '8.0.0' },
   };
-  const catalog = catalogOf({ path: 'pnpm-workspace.yaml', text: 'catalog:\n  zod: 4.5.6 # newest\n\nother: 1\n' });
-  const facts = { licence: 'MIT', bytes: 1500, runsOnInstall: false, needs: [] };
-  const lines = (...rows: string[]) => {
-    const react = '| `@holdfast/core` | `react` | 19.0.0 | ISC, MIT | draws |';
-    const text = ['| package | dependency | version |', '| --- | --- | --- |', react, ...rows].join('\n');
-    return dependencyPageFindings(
-      { path: 'docs/internals/dependencies.md', text },
+  const messages = (...rows: string[]) =>
+    dependencyReasonFindings(
+      { path: 'CONTRIBUTING.md', text: ['| Dependency | Reason |', '| --- | --- |', ...rows, ''].join('\n') },
       [{ folder: 'packages/core', manifest }],
-      catalog,
-      () => [
-        { name: 'zod', ...facts },
-        { name: 'is-odd', ...facts, licence: 'ISC' },
-      ],
       () => new Set(['react']),
-    ).map(({ line }) => line);
-  };
-  const zod = '| `@holdfast/core` | `zod` | 4.5.6 | ISC, MIT | 3 kB | is-odd | none |';
-  const rxjs = '| `@holdfast/core` | `rxjs` | ^7 \\|\\| ^8 | needed |';
+    ).map(({ message }) => message);
 
-  it('accepts an accurate page', () => {
-    expect(lines(`${zod} checks |`, `${rxjs} Nest |`)).toEqual([]);
+  it('can be shared by several packages', () => {
+    expect(messages('| `zod` | Validates. |', '| `react`, `rxjs` | Renders. |')).toEqual([]);
   });
 
-  it('finds missing rows, inaccurate rows and missing reasons', () => {
-    expect(lines(`${zod} checks |`)).toEqual([1]);
-    expect(lines(`${zod} checks |`, `${rxjs} Nest |`, '| `@holdfast/core` | `pg` | 1 | needed | why |')).toEqual([6]);
-    expect(lines(`${zod.replace('4.5.6', '4.5.7')} checks |`, `${rxjs} Nest |`)).toEqual([1, 4]);
-    expect(lines(`${zod} |`, `${rxjs} Nest |`)).toEqual([4]);
+  it('are required for installed, bundled and peer dependencies, and for nothing else', () => {
+    expect(messages('| `zod` | |', '| `vite` | Builds. |')).toEqual([
+      'gives no reason for the dependency zod',
+      'gives no reason for the dependency react',
+      'gives no reason for the dependency rxjs',
+      'lists vite, which is not a dependency',
+    ]);
   });
+});
+
+it('finds comments that name a missing page or heading', () => {
+  const pages = [
+    { path: 'docs/workers.md', text: '# Workers\n## Leases\n' },
+    { path: 'packages/core/src/steps/README.md', text: '# Steps\n' },
+  ];
+  const text = [
+    '/** See docs/workers.md#leases and steps/README.md. */',
+    '// See docs/workers.md#crashes.',
+    ' * (docs/lost.md)',
+    "const page = 'docs/lost.md';",
+  ].join('\n');
+  expect(places(commentLinkFindings([{ path: 'a.ts', text }], pages))).toEqual(['a.ts:2', 'a.ts:3']);
 });
 
 describe('licences', () => {
@@ -209,19 +214,20 @@ describe('licences', () => {
     );
   });
 
-  it('are required of both installed and bundled dependencies', () => {
+  it('must be permissive in both installed and bundled dependencies', () => {
     const member = {
       folder: 'packages/core',
       manifest: { ...complete, dependencies: { zod: '4' }, devDependencies: { react: '19', vite: '8' } },
     };
-    const facts = { bytes: 1, runsOnInstall: false, needs: [] };
+    const facts = { runsOnInstall: false, needs: [] };
     const found = (licence: string) =>
-      unknownLicenceFindings(
+      licenceFindings(
         [member],
         (_, name) => [{ name: `${name}-part`, licence, ...facts }],
         () => new Set(['react']),
       );
-    expect(found('MIT')).toEqual([]);
+    expect([...found('MIT'), ...found('GPL-3.0 OR ISC')]).toEqual([]);
+    expect(found('GPL-3.0')).toHaveLength(2);
     expect(found('unknown').map(({ message }) => message)).toEqual([
       'depends on zod-part, whose licence is unknown',
       'depends on react-part, whose licence is unknown',

@@ -21,7 +21,7 @@ export function markdownAnchorFindings(pages: readonly TextFile[]): Finding[] {
 }
 
 /** Derives anchors as GitHub does: lower case, hyphens for spaces, no punctuation. */
-function anchorsOf(text: string): ReadonlySet<string> {
+export function anchorsOf(text: string): ReadonlySet<string> {
   const anchors = new Set<string>();
   for (const [, heading = ''] of withoutCodeBlocks(text).matchAll(/^#{1,6} +(.+?)\s*#*$/gm)) {
     const anchor = heading
