@@ -34,7 +34,10 @@ export interface JobStep<Value = unknown> {
   readonly runMs?: number | undefined;
   /** An attempt timed out or its isolate was killed, and none has succeeded. The step may have had its effect. */
   readonly outcomeUnknown?: true | undefined;
-  /** Another step started after this one had failed, so a redrive does not retry it. */
+  /**
+   * The handler started another step after this one had failed, so an ordinary retry of the job replays the failure.
+   * See docs/guides/steps.md#final-failures.
+   */
   readonly isFinal?: true | undefined;
   /** The end of a `sleep`, the deadline of a `receive`, or the time of the next attempt. */
   readonly untilMs?: number | undefined;
@@ -50,6 +53,7 @@ export interface JobStep<Value = unknown> {
 }
 
 /**
+ * The result of `queue.send`:
  * - `stored`: the message is durable.
  * - `duplicate`: an earlier message had the same `requestId`.
  * - `ended`: the job is completed or cancelled.
@@ -58,7 +62,9 @@ export interface JobStep<Value = unknown> {
 export type SendResult = 'stored' | 'duplicate' | 'ended' | 'missing';
 
 /**
- * A step has failed permanently. `cause` has the name, message and primitive properties of its last error.
+ * A step has failed and will not be retried. `step` is its name, `cause` is its last error, and `outcomeUnknown` is
+ * true if any of its attempts timed out. Unless the handler catches this error, the job is dead. See
+ * docs/guides/steps.md#compensating.
  * @example
  * try {
  *   await step.run('ship', ({ key, signal }) => shop.ship(order, { key, signal }));
@@ -70,9 +76,17 @@ export type SendResult = 'stored' | 'duplicate' | 'ended' | 'missing';
  */
 export class StepFailedError extends UnrecoverableError {
   override readonly code = 'STEP_FAILED';
+  /**
+   * A copy of the callback's last error, with its name, message and primitive properties. It is not an instance of your
+   * error class, so test its `code` or `name`.
+   */
   declare readonly cause: Error & { readonly code?: unknown };
+  /** The name of the step. */
   readonly step: string;
-  /** Whether any attempt of the step, or of one inside it, timed out. Other failures can hide a success too. */
+  /**
+   * Whether any attempt of the step, or of a step inside it, timed out. The step may then have had its effect, even if
+   * a later attempt was rejected. Other failures, such as a lost connection, can hide a success too.
+   */
   readonly outcomeUnknown: boolean;
 
   constructor(step: string, cause: Error, outcomeUnknown = false) {
@@ -82,16 +96,24 @@ export class StepFailedError extends UnrecoverableError {
   }
 }
 
-/** A step's callback did not finish within the step's `timeoutMs`. */
+/**
+ * A step's callback exceeded the step's `timeoutMs`. It may still have had its effect, so pass the step's `key` to
+ * other services as an idempotency key.
+ */
 export class StepTimeoutError extends HoldfastError {
   constructor(step: string, timeoutMs: number) {
     super('STEP_TIMEOUT', 'unknown', `The step ${describedValue(step)} did not finish within ${timeoutMs} ms.`);
   }
 }
 
-/** A step was used incorrectly. The job is dead even if its handler catches this, and keeps its recorded steps. */
+/**
+ * The handler used a step incorrectly. Fix the handler, and retry the job. See docs/guides/steps.md#limits.
+ *
+ * The job is dead even if its handler catches this error, and it keeps its recorded steps.
+ */
 export class StepUsageError extends UnrecoverableError {
   override readonly code = 'STEP_USAGE';
+  /** The name of the step. */
   readonly step: string;
 
   /** @param problem Follows the words "The step <name>". */
@@ -101,7 +123,10 @@ export class StepUsageError extends UnrecoverableError {
   }
 }
 
-/** A job or key has too many unread messages. The new one was not stored. */
+/**
+ * The message was not stored, because the job or key already has 100 unread ones. Check that a `step.receive` accepts
+ * their names.
+ */
 export class MailboxFullError extends HoldfastError {
   constructor(recipient: string, unread: number) {
     super(

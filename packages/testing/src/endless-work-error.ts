@@ -1,9 +1,14 @@
 import type { LeasedJob } from '@holdfast/contract';
 
-/** `drain` or `advance` gave up because new attempts kept starting. */
+/**
+ * In a test, `drain` or `advance` gave up because jobs kept starting while the virtual time stood still. If a job
+ * enqueues itself or retries forever, give it a delay or a limit. If the test needs that many attempts, increase
+ * `attemptsMax`.
+ */
 export class EndlessWorkError extends Error {
   /** The last job that was claimed. */
   readonly job: LeasedJob;
+  /** The limit that was exceeded. */
   readonly attemptsMax: number;
 
   constructor(job: LeasedJob, attemptsMax: number) {

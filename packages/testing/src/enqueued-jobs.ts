@@ -23,14 +23,17 @@ const SHOWN_MAX = 20;
 export class EnqueuedJobs {
   #jobs: EnqueuedJob[] = [];
 
+  /** Records a job. */
   add(job: EnqueuedJob): void {
     this.#jobs.push(job);
   }
 
+  /** Forgets all recorded jobs. */
   clear(): void {
     this.#jobs = [];
   }
 
+  /** Returns the recorded jobs that match a pattern, in order. */
   all(expected: ExpectedJob = {}): EnqueuedJob[] {
     return this.#jobs.filter((job) => matchesPart(job, expected));
   }

@@ -7,21 +7,31 @@ import { settled, type VirtualClock } from './virtual-clock.js';
 
 export interface DrainOptions {
   /**
-   * Real milliseconds after which `drain` rejects and lists the handlers still running. The default of 4,000 is below
-   * the usual test timeout, so that this message is the one reported.
+   * How long `drain` waits for handlers and hooks, in real time. It then throws a `StillWorkingError` that lists those
+   * that are still running.
+   *
+   * The default is below the usual timeout of a test, so that the test reports this error.
+   * @defaultValue 4 s
+   * @range Any positive number
    */
   readonly timeoutMs?: number;
   /**
-   * The maximum number of attempts that may start without the clock advancing. Beyond it, the call assumes an endless
-   * loop and rejects. Default 1,000.
+   * How many attempts can start while the virtual time stands still. More than that is treated as an endless loop, and
+   * the call throws an `EndlessWorkError`.
+   * @defaultValue 1,000
+   * @range Any positive number
    */
   readonly attemptsMax?: number;
 }
 
 export interface AdvanceOptions extends Pick<DrainOptions, 'attemptsMax'> {
   /**
-   * Real milliseconds to wait for a running handler before advancing the clock, so that its I/O takes no virtual time.
-   * A slower handler is assumed to be waiting for the clock or its signal. Default 1,000.
+   * How long `advance` waits for a running handler, in real time, before it moves the clock anyway.
+   *
+   * This wait is why a handler's I/O takes no virtual time. A slower handler is assumed to be waiting for the clock or
+   * its signal.
+   * @defaultValue 1 s
+   * @range Any positive number
    */
   readonly patienceMs?: number;
 }

@@ -8,6 +8,7 @@ export class SeededRandom implements Random {
     this.#state = seed >>> 0;
   }
 
+  /** Returns a number in [0, 1). */
   fraction(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;
@@ -16,6 +17,7 @@ export class SeededRandom implements Random {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
+  /** Returns `count` random bytes. */
   bytes(count: number): Uint8Array {
     const bytes = new Uint8Array(count);
     for (let index = 0; index < count; index++) bytes[index] = this.below(256);
@@ -32,10 +34,12 @@ export class SeededRandom implements Random {
     return min + this.below(max - min + 1);
   }
 
+  /** Returns true with a probability from 0 to 1. */
   chance(probability: number): boolean {
     return this.fraction() < probability;
   }
 
+  /** Returns one of the items, of which there must be at least one. */
   pick<Item>(items: readonly Item[]): Item {
     return items[this.below(items.length)]!;
   }

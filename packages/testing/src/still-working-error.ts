@@ -2,10 +2,16 @@ import type { LeaseRow } from '@holdfast/contract';
 
 const NAMED_MAX = 5;
 
-/** `drain` timed out while handlers or hooks were still running. */
+/**
+ * In a test, handlers or hooks were still running when `drain` reached its `timeoutMs`. If a handler waits for its
+ * signal or its timeout, call `advance` instead. If it is only slow, increase `timeoutMs`.
+ */
 export class StillWorkingError extends Error {
+  /** The jobs whose handlers were still running. */
   readonly jobs: readonly LeaseRow[];
+  /** The names of the hooks that were still running. */
   readonly hooks: readonly string[];
+  /** How long `drain` waited, in real time. */
   readonly timeoutMs: number;
 
   constructor(jobs: readonly LeaseRow[], timeoutMs: number, hooks: readonly string[] = []) {

@@ -11,7 +11,11 @@ interface VirtualTimer extends TimerHandle {
 }
 
 export interface VirtualClockOptions {
-  /** The initial wall-clock time, in epoch milliseconds. */
+  /**
+   * The initial time, in epoch milliseconds.
+   * @defaultValue 1,700,000,000,000
+   * @range Any time
+   */
   readonly wallMs?: number;
 }
 
@@ -34,14 +38,17 @@ export class VirtualClock implements Clock {
     this.#wallOffsetMs = readOptions('VirtualClock', options, { wallMs: 'number' }).wallMs ?? WALL_MS_DEFAULT;
   }
 
+  /** The virtual time, in epoch milliseconds. */
   now(): number {
     return Math.floor(this.#wallOffsetMs + this.#monotonicMs);
   }
 
+  /** How far the clock has advanced since it was created. `setWall` does not change it. */
   monotonicMs(): number {
     return this.#monotonicMs;
   }
 
+  /** Calls `call` once the clock has advanced by `ms`. */
   setTimer(ms: number, call: () => void): TimerHandle {
     const timer: VirtualTimer = { atMs: this.#monotonicMs + Math.max(0, ms), order: this.#order++, call };
     this.#timers.push(timer);
@@ -53,6 +60,7 @@ export class VirtualClock implements Clock {
     return Object.assign(this.setTimer(ms, call), { noticeMs });
   }
 
+  /** Cancels a timer that `setTimer` has returned. */
   clearTimer(timer: TimerHandle): void {
     this.#timers = this.#timers.filter((other) => other !== timer);
   }
@@ -82,12 +90,12 @@ export class VirtualClock implements Clock {
     this.#monotonicMs = endMs;
   }
 
-  /** Advances time without firing timers, as if the thread were blocked. Overdue timers fire on the next advance. */
+  /** Simulates a blocked event loop: advances time without firing timers. Overdue timers fire on the next advance. */
   stall(ms: number): void {
     this.#monotonicMs += ms;
   }
 
-  /** Moves the wall clock forwards or backwards without affecting monotonic time. */
+  /** Simulates a change of the system clock: moves `now()` forwards or backwards, but not the monotonic time. */
   setWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
     for (const timer of this.#timers) {

@@ -4,20 +4,41 @@ export const HOLDFAST_TESTING_OPTIONS = 'HOLDFAST_TESTING_OPTIONS';
 
 export interface HoldfastTestingOptions {
   /**
-   * Makes `enqueue`, outside handlers, resolve only after the job and any jobs that it enqueues have run. Delayed jobs
-   * and retries still need `advance`. Default: false, so jobs run only during `drain` and `advance`.
+   * Runs jobs without a call of `drain`. Outside a handler, `enqueue` then resolves only after its job or flow has run,
+   * together with any jobs that those enqueue.
+   *
+   * In the same way, `send` waits for the job that it wakes, and a batch's `seal` for its callback. You still need
+   * `advance` for delays, retries, rate limits and schedules, and `drain` after `runScheduleNow`.
+   * @defaultValue `false`
    */
   readonly inline?: boolean;
-  /** With `inline`: the maximum number of attempts during one `enqueue`, as for `drain`. Default: 1,000. */
+  /**
+   * With `inline`, how many attempts can start during one `enqueue`. More than that is treated as an endless loop, as
+   * in `drain`.
+   * @defaultValue 1,000
+   * @range Any positive number
+   */
   readonly attemptsMax?: number;
-  /** With `inline`: how long an `enqueue` waits for handlers, in real milliseconds, as for `drain`. Default: 4,000. */
+  /**
+   * With `inline`, how long an `enqueue` waits for handlers, in real time.
+   * @defaultValue 4 s
+   * @range Any positive number
+   */
   readonly timeoutMs?: number;
   /**
    * Suspends a handler after each of its steps and runs it again from the top, as production may. This reveals side
-   * effects outside steps, and resources that `context.defer` does not release. Default: false.
+   * effects outside steps, and resources that `context.defer` does not release.
+   *
+   * Each replay is listed as a `released` run, and counts against the queue's rate. Nested and parallel steps are
+   * replayed when the last of them has ended.
+   * @defaultValue `false`
    */
   readonly replayAfterEachStep?: boolean;
-  /** The initial time of the virtual clock. Default: the current time. */
+  /**
+   * The initial time of the virtual clock, as a `Date` or in epoch milliseconds.
+   * @defaultValue The current time
+   * @range Any time
+   */
   readonly now?: Date | number;
   /**
    * For a test without `HoldfastModule.forRoot`: the options of each connection by name, such as

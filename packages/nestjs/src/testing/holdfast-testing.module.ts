@@ -26,7 +26,10 @@ const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
 /**
  * Import it next to the application's modules in a test. It replaces the store of every connection with an in-memory
  * store on a virtual clock, and leaves everything else unchanged. Use `HoldfastTesting` to run jobs and to inspect
- * them. A feature module can be tested without `HoldfastModule.forRoot`.
+ * them. A feature module can be tested without `HoldfastModule.forRoot`. See docs/guides/testing.md.
+ *
+ * The in-memory store scans all jobs to find the next one, so it suits thousands of jobs, not millions. It ignores the
+ * `transaction` option, so a rollback undoes nothing.
  * @example
  * const app = await Test.createTestingModule({ imports: [MailModule, HoldfastTestingModule] }).compile();
  */
@@ -44,6 +47,7 @@ const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
   exports: [HoldfastTesting, TESTING_OVERRIDES, ...connectionTokens()],
 })
 export class HoldfastTestingModule {
+  /** Import this instead of the plain `HoldfastTestingModule` to set options. */
   static forRoot(given: HoldfastTestingOptions): DynamicModule {
     checkKeys(SUBJECT, given, [...Object.keys(OPTIONS), 'connections']);
     const { connections, ...options } = given;

@@ -46,7 +46,10 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     this.#modules = modules;
   }
 
-  /** The virtual time of stores and workers, in epoch milliseconds. Only `advance` moves it. */
+  /**
+   * The virtual time of stores and workers, in epoch milliseconds. Only `advance` moves it, and `Date.now()` is
+   * unaffected.
+   */
   get now(): number {
     return this.#overrides.clock.now();
   }
@@ -57,11 +60,14 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /**
-   * Runs jobs, including those that flows and batches release, until none is ready and no handler or hook is running.
+   * Runs jobs, including those that flows and batches release, until none is ready and no handler or hook is running. A
+   * handler that fails does not make this call fail, so check the result.
+   *
    * Virtual time does not pass, so delayed jobs and retries do not run. Neither do jobs that wait for a rate or a hold,
-   * jobs of paused queues or groups, of workers that are not started, or without a handler.
-   * @returns a summary of the attempts
-   * @throws StillWorkingError if a handler or hook does not finish in time
+   * jobs of paused queues or groups, of workers that are not started, or without a handler. A chunk that is not full
+   * starts at once, without waiting for its `waitMs`.
+   * @returns the number of attempts with each outcome, and the attempts as `runs`
+   * @throws StillWorkingError if handlers or hooks are still running after `timeoutMs`, 4 seconds by default
    * @throws EndlessWorkError if new jobs keep becoming ready
    */
   async drain(options?: DrainOptions): Promise<WorkDone> {
@@ -69,8 +75,13 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /**
-   * Advances virtual time by `ms` milliseconds, runs the jobs and schedules that become due, and returns a summary of
-   * the attempts.
+   * Advances virtual time by `ms` milliseconds. It runs the ready jobs, and the delayed jobs, retries, sleeping steps
+   * and schedules that become due. A handler that fails does not make this call fail, so check the result.
+   *
+   * A handler's own I/O takes no virtual time, unless it lasts longer than `patienceMs`. A chunk that is not full waits
+   * for its `waitMs`.
+   * @returns the number of attempts with each outcome, and the attempts as `runs`
+   * @throws EndlessWorkError if new jobs keep becoming ready while no time passes
    */
   async advance(ms: number, options?: AdvanceOptions): Promise<WorkDone> {
     if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY))
@@ -78,8 +89,15 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     return this.#work(() => this.#overrides.advance(ms, options));
   }
 
-  /** The jobs that the application's queues, flows and schedules have enqueued, in order, optionally filtered. */
+  /**
+   * Lists the jobs that the application's queues, flows and schedules have enqueued, in order. With a pattern, it lists
+   * only those that match, as in `expectEnqueued`.
+   */
   enqueued(expected?: ExpectedJob): EnqueuedJob[];
+  /**
+   * Lists the jobs that were enqueued in a typed queue, in order. With a pattern, it lists only those that match, as in
+   * `expectEnqueued`.
+   */
   enqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
     queue: Definition,
     expected?: ExpectedOf<Definition, Name>,
@@ -90,10 +108,16 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /**
-   * Asserts that at least one matching job was enqueued, or exactly `times`, and returns the matches.
-   * @throws AssertionError that lists all enqueued jobs
+   * Asserts that at least one matching job was enqueued, or exactly `times`, and returns the matches. Only the
+   * properties that you give are compared, and matchers such as `expect.any(String)` work at any depth.
+   * @throws AssertionError that lists the enqueued jobs
    */
   expectEnqueued(expected: ExpectedJob, options?: Times): EnqueuedJob[];
+  /**
+   * Asserts that at least one matching job was enqueued in a typed queue, or exactly `times`, and returns the matches.
+   * Only the properties that you give are compared, and matchers such as `expect.any(String)` work at any depth.
+   * @throws AssertionError that lists the enqueued jobs
+   */
   expectEnqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
     queue: Definition,
     expected?: ExpectedOf<Definition, Name>,
@@ -104,8 +128,15 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     return this.#overrides.enqueued.expect(expected, times);
   }
 
-  /** Asserts that no matching job was enqueued. @throws AssertionError that lists all enqueued jobs */
+  /**
+   * Asserts that no job was enqueued that matches a pattern, as in `expectEnqueued`.
+   * @throws AssertionError that lists the enqueued jobs
+   */
   expectNotEnqueued(expected?: ExpectedJob): void;
+  /**
+   * Asserts that no job was enqueued in a typed queue that matches a pattern, as in `expectEnqueued`.
+   * @throws AssertionError that lists the enqueued jobs
+   */
   expectNotEnqueued<Definition extends QueueDefinition, Name extends NameOf<Definition>>(
     queue: Definition,
     expected?: ExpectedOf<Definition, Name>,

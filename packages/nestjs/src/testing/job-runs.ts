@@ -2,7 +2,10 @@ import { type JobId } from '@holdfast/contract';
 import { type JobFacts } from '@holdfast/core';
 import { type QueueWorker } from '../worker/queue-worker.js';
 
-/** How an attempt ended. `failed` means that the job will be retried, and `released` that the attempt did not count. */
+/**
+ * How an attempt ended. `failed` means that the job will be retried, and `released` that the attempt did not count. A
+ * run that a step suspends, to wait or to be retried, is `released`.
+ */
 export type RunOutcome = 'completed' | 'failed' | 'dead' | 'cancelled' | 'released';
 
 /** A finished attempt. */

@@ -27,11 +27,18 @@ export interface StoreCall {
 }
 
 export interface FaultOptions {
-  /** How many calls the fault affects, starting with the next one. Default: every call until it is removed. */
+  /**
+   * The number of calls that get the fault, starting with the next one.
+   * @defaultValue Every call
+   * @range Any whole number
+   */
   readonly times?: number;
   /**
-   * `before`: the call has not reached the store yet. `after`: the store has applied the call and only its response is
-   * affected, as when a connection drops after a commit. Default: `before`.
+   * When the fault occurs:
+   * - `'before'`: the call has not reached the store yet.
+   * - `'after'`: the store has applied the call, and only its response is affected, as when a connection drops after a
+   *   commit.
+   * @defaultValue `'before'`
    */
   readonly when?: 'before' | 'after';
 }

@@ -2,13 +2,18 @@ import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
 import { readOptions } from '@holdfast/contract/internal';
 
 export interface MemoryStoreOptions {
+  /** The source of time, usually a `VirtualClock`. */
   readonly clock: Clock;
+  /** The source of randomness, usually a `SeededRandom`. */
   readonly random: Random;
-  /** How many finished jobs to retain, and for how long. */
+  /** How many finished jobs to keep, and for how long. See docs/reference/options.md#retention. */
   readonly retention?: RetentionOptions;
   /**
-   * Ignores the `transaction` option instead of rejecting it, for testing applications that use a SQL store. Calls take
-   * effect immediately, even if the transaction rolls back. Default false.
+   * Ignores the `transaction` option of a call instead of rejecting it. The call then takes effect at once, even if the
+   * transaction rolls back.
+   *
+   * Set it to test an application that uses an SQL store.
+   * @defaultValue `false`
    */
   readonly ignoresTransactions?: boolean;
 }

@@ -108,6 +108,7 @@ export function memoryStore(options: MemoryStoreOptions): MemoryStore {
   return new MemoryStore(options);
 }
 
+/** The in-memory store that `memoryStore` creates. */
 export class MemoryStore implements JobStore {
   readonly capabilities: StoreCapabilities = { kind: 'memory', ...ALL_CAPABILITIES };
   readonly #clock: Clock;
@@ -351,7 +352,9 @@ export class MemoryStore implements JobStore {
   }
 
   /**
-   * Simulates restarting a durable store. With `closed`, leased jobs are released; with `killed`, their attempts fail.
+   * Simulates the restart of a durable store. With `'closed'`, leased jobs are released, as at a shutdown. With
+   * `'killed'`, their attempts fail, as after a crash.
+   *
    * Earlier tokens become stale. The store is usable immediately, even if it was closed, and `retention` replaces its
    * retention options.
    */
