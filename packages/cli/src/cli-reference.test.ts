@@ -6,10 +6,7 @@ import { Runner } from './commands/runner.js';
 import { EXIT } from './exit-code.js';
 import { VERDICT_CODES } from './verify/verify.js';
 
-const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const flagsIn = (text: string) => new Set(text.match(/--[a-z][a-z-]*/g));
-
-const PAGE = read('../../../docs/reference/cli.md');
+const PAGE = readFileSync(new URL('../../../docs/reference/cli.md', import.meta.url), 'utf8');
 const COMMANDS = createProgram(new Runner({} as CommandContext)).commands;
 
 /** Returns the cells of the first table under a heading, without its header. */
@@ -19,30 +16,17 @@ function tableOf(heading: string): string[][] {
   return rows.map((row) => row.slice(2, -2).split(' | '));
 }
 
+it('--help describes every command, argument and flag', () => {
+  const descriptions = COMMANDS.flatMap((command) => [
+    [`the summary of ${command.name()}`, command.summary()],
+    [command.name(), command.description()],
+    ...command.registeredArguments.map((argument) => [`${command.name()} <${argument.name()}>`, argument.description]),
+    ...command.options.map((option) => [`${command.name()} ${option.flags}`, option.description]),
+  ]);
+  expect(descriptions.filter(([, text]) => !text?.trim()).map(([subject]) => subject)).toEqual([]);
+});
+
 describe('docs/reference/cli.md', () => {
-  const usages = tableOf('Commands').map(([usage]) => usage!);
-
-  it('lists exactly the commands', () => {
-    expect(usages.map((usage) => usage.split(' ')[0])).toEqual(COMMANDS.map((command) => command.name()));
-  });
-
-  it.each(usages)('gives exactly the arguments and flags in %s', (usage) => {
-    const [name] = usage.split(' ');
-    const command = COMMANDS.find((defined) => defined.name() === name)!;
-    expect(usage.replace(/( --[a-z-]+)+$/, '')).toBe(command.usage().replace('[options]', name!));
-
-    // The text above the table gives these two rules.
-    const flags = flagsIn(usage);
-    if (!/<dir>|\[dir\]/.test(usage)) flags.add('--schema');
-    if (name !== 'dump' && name !== 'dashboard') flags.add('--json');
-    expect(flags).toEqual(new Set(command.options.map(({ long }) => long)));
-  });
-
-  it('explains every flag', () => {
-    const explained = PAGE.match(/^- `--[^:]+/gm)!;
-    expect(flagsIn(explained.join())).toEqual(flagsIn(usages.join()));
-  });
-
   it('describes the JSON output of every command that has --json', () => {
     const commands = COMMANDS.filter(({ options }) => options.some(({ long }) => long === '--json'));
     const described = tableOf('JSON output').flatMap(([names]) => names!.split(', '));

@@ -5,6 +5,8 @@ import { addRetryOptions, LIMIT, READS, REASON, storeCommand, WRITES } from './s
 import { parseChoice, parseLimit } from './values.js';
 
 const ID = 'the id of a flow or batch';
+const UPDATED_LATER = `The command changes the jobs immediately. The flow's state and counts, and the jobs that depend
+  on the changed ones, are updated when a worker next runs.`;
 
 export const FLOW_COMMANDS = [defineList, defineShow, defineChanges];
 
@@ -37,14 +39,18 @@ function defineShow(program: Command, runner: Runner): void {
 
 function defineChanges(program: Command, runner: Runner): void {
   const changes = [
-    ['retry-flow', "Retries a flow's dead jobs", 'The jobs that died because of them wait for them again.'],
-    ['cancel-flow', "Cancels a flow's unfinished jobs", 'This cannot be undone.'],
+    [
+      'retry-flow',
+      "Retries a flow's dead jobs",
+      `The jobs that died because of them wait for them again. ${UPDATED_LATER}`,
+    ],
+    ['cancel-flow', "Cancels a flow's unfinished jobs", `This cannot be undone. ${UPDATED_LATER}`],
     ['remove-flow', 'Deletes a finished flow', 'Its jobs and results are deleted too.'],
   ] as const;
   for (const [name, summary, details] of changes) {
     const command = storeCommand(program, name)
       .summary(summary)
-      .description(`${details} ${WRITES}`)
+      .description(`${details}\n\n${WRITES}`)
       .argument('<id>', ID)
       .addOption(REASON)
       .action(async (store, id, options) => {

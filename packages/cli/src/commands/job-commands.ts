@@ -8,14 +8,38 @@ import { parseChoice, parseDuration, parseInteger, parseLimit, parsePayload, Usa
 
 const QUEUE = 'the name of the queue';
 const JOB = 'the id of a job';
-const NEW_QUEUE = new Option('--new-queue', 'accepts a new queue whose name resembles an existing one').default(false);
+const DURATIONS = 'such as 30s, 5m, 2h or 1d';
+const NEW_NAME = 'whose name resembles an existing one, which is otherwise rejected as a likely misspelling';
+const NEW_QUEUE = new Option('--new-queue', `accepts a new queue ${NEW_NAME}`).default(false);
 
 const FILTER_SYNTAX = `
 Filters use the dashboard syntax. Quote terms that contain < or >.
   dead webhooks   state:dead queue:webhooks   name:send-receipt   group:acme
   error:timeout   payload.orderId=o-1   'age:<5m'   enqueued:2026-12-26
   state:retrying   flow:ID   schedule:nightly   worker:web-1   key:order-7
-Any other text is searched in payloads, errors and names.`;
+A text search looks in payloads, errors and names. Write it as text:<words>.
+The commands jobs and export also treat any other words as a text search.`;
+
+const SELECTING = `Give ids, a filter or --all. The command does not ask for confirmation. To keep a typing mistake
+  from selecting the wrong jobs, it accepts only complete ids, and a text search must begin with "text:". It skips any
+  job whose state changes while it runs.`;
+
+const CHANGES = [
+  {
+    name: 'retry',
+    summary: 'Makes dead jobs ready again',
+    details: `Their attempts are reset to 0. A job that died because its dependency died is skipped, so retry that
+      dependency, or use retry-flow. Before you use --reset-failed-step, add --dry-run to see which later steps stay in
+      effect.`,
+  },
+  { name: 'cancel', summary: 'Cancels scheduled, ready and running jobs', details: 'This cannot be undone.' },
+  {
+    name: 'reschedule',
+    summary: 'Changes when scheduled and ready jobs start',
+    details: `Give either --delay or --at. A job is skipped if it is waiting in a step or for other jobs, or if it
+      would expire before the new time.`,
+  },
+] as const;
 
 export const JOB_COMMANDS = [
   defineStats,
@@ -48,7 +72,8 @@ function defineStats(program: Command, runner: Runner): void {
 function defineAlerts(program: Command, runner: Runner): void {
   storeCommand(program, 'alerts')
     .summary('Lists the open alerts')
-    .description(`Your application raises and clears them; this command does not check the queues. ${READS}`)
+    .description(`Your application raises and clears them; this command does not check the queues. It warns if
+      no process sends alerts, and exits with 0 whether or not any are open. ${READS}`)
     .action(async (store, options) => {
       const { listAlerts } = await import('../jobs/list-alerts.js');
       await runner.onStore('read', listAlerts, { name: 'alerts', store, ...options });
@@ -81,16 +106,11 @@ function defineShowJob(program: Command, runner: Runner): void {
 }
 
 function defineChanges(program: Command, runner: Runner): void {
-  const changes = [
-    ['retry', 'Makes dead jobs ready again', 'Their attempts are reset to 0.'],
-    ['cancel', 'Cancels scheduled, ready and running jobs', 'This cannot be undone.'],
-    ['reschedule', 'Changes when scheduled and ready jobs start', 'Requires --delay or --at.'],
-  ] as const;
-  for (const [name, summary, details] of changes) {
+  for (const { name, summary, details } of CHANGES) {
     const command = filterCommand(program, name)
       .summary(summary)
-      .description(`${details} Give ids, a filter or --all. To select jobs by text, write text:<words>. ${WRITES}`)
-      .option('--all', 'selects the jobs of every queue', false)
+      .description(`${details}\n\n${SELECTING}\n\n${WRITES}`)
+      .option('--all', 'selects the jobs of every queue; required if you give no filter', false)
       .option('--dry-run', 'only counts the jobs; works while an application has the directory open', false)
       .addOption(REASON)
       .action(async (store, filter, { tz: timeZone, ...options }) => {
@@ -101,8 +121,12 @@ function defineChanges(program: Command, runner: Runner): void {
     if (name === 'retry') addRetryOptions(command);
     if (name === 'reschedule') {
       command
-        .option('--delay <duration>', 'starts the jobs this long from now, such as 30s or 2h')
-        .option('--at <time>', 'starts the jobs at this time, such as "2027-03-01 08:00", in the zone of --tz');
+        .option('--delay <duration>', `starts the jobs this long from now, ${DURATIONS}`)
+        .option(
+          '--at <time>',
+          `starts the jobs at this time, such as '2027-03-01 08:00', 2027-03-01T08:00Z or now; a time without an ` +
+            'offset is in the zone of --tz, and a past time is rejected',
+        );
     }
   }
 }
@@ -131,10 +155,10 @@ function definePause(program: Command, runner: Runner): void {
     .description(`Workers start none of its jobs, but running jobs continue. ${WRITES}`)
     .argument('<queue>', QUEUE)
     .option('--group <key>', 'pauses only this group of the queue')
-    .option('--for <duration>', 'resumes automatically after this time, such as 30m')
+    .option('--for <duration>', `resumes automatically after this time, ${DURATIONS}`)
     .addOption(REASON)
     .addOption(NEW_QUEUE)
-    .option('--new-group', 'accepts a new group whose name resembles an existing one')
+    .option('--new-group', `accepts a new group ${NEW_NAME}`)
     .action(async (store, queue, { for: duration, ...options }) => {
       const forMs = duration === undefined ? undefined : parseDuration('--for', duration);
       const { pause } = await import('../jobs/pause.js');
@@ -162,7 +186,7 @@ function defineEnqueue(program: Command, runner: Runner): void {
     .argument('<queue>', QUEUE)
     .argument('<name>', 'the name of the job')
     .argument('<payload>', `a JSON value, such as '{"id":1}'`, parsePayload)
-    .option('--delay <duration>', 'starts the job no earlier than this, such as 30s or 2h')
+    .option('--delay <duration>', `delays the job by this long, ${DURATIONS}`)
     .option('--priority <n>', 'lower numbers run first (default: that of the queue, or 0)')
     .option('--attempts <n>', 'the maximum number of attempts (default: that of the queue, or 5)')
     .option('--key <key>', 'a dedupe key: enqueues nothing while a job with this key is waiting or running')
@@ -199,11 +223,12 @@ function defineSteps(program: Command, runner: Runner): void {
 function defineSend(program: Command, runner: Runner): void {
   storeCommand(program, 'send')
     .summary('Sends a message to a job')
-    .description(`For a payload in a queue with a custom codec, use the REST API. ${WRITES}`)
+    .description(`The message can have a payload only if the job's queue has a built-in codec. With a custom codec, use
+      the REST API. ${WRITES}`)
     .argument('<id>', JOB)
     .argument('<name>', 'the name of the message')
     .argument('[payload]', `a JSON value, such as '{"by":"ada"}'`, parsePayload)
-    .option('--step <name>', 'the step that waits for the message; required if it reads a key')
+    .option('--step <name>', 'the receive step that waits for the message; required if that step has a key')
     .addOption(REASON)
     .action(async (store, id, name, payload, { step, ...options }) => {
       const message = { name, ...(payload !== undefined && { payload }), ...(step !== undefined && { step }) };
@@ -218,7 +243,7 @@ function defineRetryFrom(program: Command, runner: Runner): void {
     .description(`That step and all later ones run again, even if they had completed. ${WRITES}`)
     .argument('<id>', JOB)
     .argument('<step>', 'the name of a recorded step')
-    .option('--only', 'runs only that failed step again, and keeps the later ones', false)
+    .option('--only', 'runs only that step again, which must have failed, and keeps the later results', false)
     .option('--dry-run', 'only lists the steps that would run again', false)
     .addOption(REASON)
     .action(async (store, id, step, options) => {
@@ -256,10 +281,13 @@ function defineImport(program: Command, runner: Runner): void {
   storeCommand(program, 'import')
     .summary('Enqueues the jobs of a file')
     .description(`Each line is a job, such as {"queue":"mail","name":"welcome","payload":{"userId":7}}.
-      If any line is invalid, nothing is written. Jobs that were imported before are skipped. ${WRITES}`)
+      The file can be in UTF-8 or UTF-16.
+
+      The whole file is validated first, though not with your schemas. If any line is invalid, nothing is written. Jobs
+      that were imported before are skipped. ${WRITES}`)
     .argument('<file>', 'a JSON Lines file, or - for standard input', expandHome)
     .option('--dry-run', 'only checks the file; works while an application has the directory open', false)
-    .option('--keep-keys', 'gives the jobs their business keys', false)
+    .option('--keep-keys', `gives each job its original's dedupe key, if that key has until: 'deleted'`, false)
     .addOption(NEW_QUEUE)
     .action(async (store, file, options) => {
       const { importFile, importSource } = await import('../jobs/import-file.js');
@@ -276,12 +304,18 @@ function defineImportBullmq(program: Command, runner: Runner): void {
   storeCommand(program, 'import-bullmq')
     .summary('Copies jobs from BullMQ')
     .description(`Copies waiting, delayed and failed jobs, and never changes Redis. Stop the BullMQ workers first.
-      Jobs that were imported before are skipped. ${WRITES}`)
+      Jobs that were imported before are skipped. If some jobs cannot be imported, the command lists them and exits
+      with 1.
+
+      For a Redis cluster, the prefix must have a hash tag, such as {bull}, and the URL must name the node that holds
+      it. For TLS, start the URL with rediss://.
+
+      ${WRITES}`)
     .argument('<redis-url>', 'a URL such as redis://localhost:6379/0')
     .option('--prefix <prefix>', "BullMQ's key prefix", 'bull')
     .option(
       '--queue <name>',
-      'imports only this queue, or with name=target into another; can be repeated',
+      'imports only this queue, under another name if you write name=target; can be repeated (default: all queues)',
       (name, names: string[] = []) => [...names, name],
     )
     .option('--dry-run', 'only reports what would be imported', false)

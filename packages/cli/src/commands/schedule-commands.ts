@@ -4,6 +4,9 @@ import type { Runner } from './runner.js';
 import { LIMIT, READS, REASON, storeCommand, WRITES } from './shared.js';
 import { invalidValue, parseLimit, UsageError } from './values.js';
 
+const NO_SCHEDULER = `This command does not run a scheduler. While your application is stopped, it therefore shows
+  schedules as overdue, and those from @Scheduled as undeclared.`;
+
 const CHANGES = [
   {
     name: 'pause-schedule',
@@ -27,7 +30,7 @@ const CHANGES = [
     name: 'remove-schedule',
     action: 'remove',
     summary: 'Removes a schedule',
-    details: 'Its jobs remain. A schedule that a running process declares cannot be removed; pause it.',
+    details: 'Its jobs remain. If a running process declares the schedule, the command exits with 5. Pause it instead.',
   },
 ] as const;
 
@@ -36,7 +39,7 @@ export const SCHEDULE_COMMANDS = [defineList, defineShow, defineChanges, defineB
 function defineList(program: Command, runner: Runner): void {
   storeCommand(program, 'schedules')
     .summary('Lists schedules by queue and key')
-    .description(`Shows the next tick and the last outcome of each. Times are in UTC. ${READS}`)
+    .description(`Shows the next tick and the last outcome of each. Times are in UTC. ${READS}\n\n${NO_SCHEDULER}`)
     .argument('[queue]', 'the name of a queue (default: all queues)')
     .option('--prefix <text>', "lists only the queue's keys that start with this text")
     .option('--warnings', 'lists only the schedules that are overdue, undeclared or skipping their ticks', false)
@@ -55,7 +58,7 @@ function defineShow(program: Command, runner: Runner): void {
   scheduleCommand(program, 'show-schedule')
     .summary('Shows a schedule and its history')
     .description(`Includes its warnings, its next ten ticks, its last twenty outcomes and its last ten actions.
-      Times are in UTC. Secrets in the payload are not redacted. ${READS}`)
+      Times are in UTC. Secrets in the payload are not redacted. ${READS}\n\n${NO_SCHEDULER}`)
     .action(async (store, queue, key, options) => {
       const { showSchedule } = await import('../schedules/show-schedule.js');
       await runner.onStore('read', showSchedule, { name: 'show-schedule', store, queue, key, ...options });
@@ -79,7 +82,9 @@ function defineBackfill(program: Command, runner: Runner): void {
   scheduleCommand(program, 'backfill')
     .summary('Enqueues jobs for past ticks')
     .description(`Enqueues one job for each tick in the range, even if that tick already had a job. It enqueues all
-      of them or none, and at most 10,000. The next tick is unchanged. ${WRITES}`)
+      of them or none, and at most 10,000. The next tick is unchanged. ${WRITES}
+
+      The range includes <from> and excludes <to>. Each can be a date, a date with a time, yesterday, today or now.`)
     .argument('<from>', "the start, such as 2027-01-01, '2027-01-01 08:00', 2027-01-01T08:00Z or yesterday")
     .argument('<to>', 'the end, which is not included, such as 2027-01-08 or now')
     .option('--tz <zone>', "the time zone of <from> and <to> (default: the schedule's, or UTC for an interval)")

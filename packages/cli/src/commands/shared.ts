@@ -2,6 +2,7 @@ import { type Command, Option } from '@commander-js/extra-typings';
 import { isHelpFlag } from './strict-command.js';
 import { parseStore } from './values.js';
 
+/** If a required argument is missing, the error message quotes its description after the word "Give". */
 export const STORE = 'a directory, or a URL such as postgres://app@db/app or mysql://app@db/app';
 export const READS = 'The command only reads, and works while an application has the directory open.';
 export const WRITES =
@@ -13,7 +14,7 @@ export const SCHEMA = new Option(
   "the database schema (default: holdfast, or the holdfast_ tables in a MySQL URL's database)",
 );
 export const LIMIT = new Option('--limit <n>', 'the number of rows to list').default('50');
-export const REASON = new Option('--reason <text>', 'is recorded with the action');
+export const REASON = new Option('--reason <text>', 'records this text with the action');
 
 /** Adds a command that takes `<store>`, `--schema` and `--json`. */
 export function storeCommand(program: Command, name: string) {
@@ -26,8 +27,10 @@ export function storeCommand(program: Command, name: string) {
 }
 
 export function addRetryOptions(command: { addOption(option: Option<string>): unknown }): void {
-  command.addOption(new Option('--skip-unneeded-children', 'skips spawned jobs whose parent has moved on'));
-  command.addOption(
-    new Option('--reset-failed-step', 'also runs a step again whose failure the handler caught and rethrew'),
-  );
+  const skip = 'does not retry a spawned job if the job that spawned it has continued without it';
+  const reset =
+    'also repeats a failed step whose error the handler caught and rethrew after running other steps; ' +
+    'those later steps stay in effect';
+  command.addOption(new Option('--skip-unneeded-children', skip));
+  command.addOption(new Option('--reset-failed-step', reset));
 }
