@@ -11,39 +11,97 @@ import {
 } from '@holdfast/contract/rules';
 import { checkQueue, type JobDefaults } from '@holdfast/core';
 
+/** The options of a gateway. Set `sqs`, `beanstalk` or both. See docs/guides/gateways.md. */
 export interface GatewayOptions {
-  /** The queues that clients may use. `'*'`, also as a key, stands for all except Holdfast's own. */
+  /**
+   * Maps the name of each queue that clients may use to its options. To allow all queues, use `'*'` as the whole value
+   * or as a key. Clients address a queue by its `queueName`, if it has one.
+   *
+   * The options under the key `'*'` apply to the queues that are not listed. Holdfast's own queues are never allowed.
+   */
   readonly queues: '*' | Readonly<Record<string, GatewayQueueOptions>>;
+  /** Opens a port for SQS clients. See docs/reference/gateways.md#sqs. */
   readonly sqs?: SqsOptions | undefined;
+  /** Opens a port for beanstalkd clients. See docs/reference/gateways.md#beanstalkd. */
   readonly beanstalk?: BeanstalkOptions | undefined;
-  /** The address to listen on. Default: 127.0.0.1. */
+  /**
+   * The address to listen on. See docs/guides/gateways.md#access.
+   *
+   * Unless it is a loopback address, SQS requires `credentials`, and beanstalkd requires `allowUnauthenticated`.
+   * @defaultValue `'127.0.0.1'`
+   * @range At most 255 bytes
+   */
   readonly host?: string | undefined;
 }
 
 export interface SqsOptions {
-  /** 0 picks a free port. */
+  /**
+   * The port for SQS clients. With 0, the gateway picks a free port.
+   * @range 0 to 65,535
+   */
   readonly port: number;
-  /** Requests must be signed with these. Required unless `host` is a loopback address. */
+  /**
+   * The `accessKeyId` and `secretAccessKey` with which clients must sign their requests. They are required unless
+   * `host` is a loopback address.
+   * @defaultValue None
+   */
   readonly credentials?: { readonly accessKeyId: string; readonly secretAccessKey: string } | undefined;
 }
 
 export interface BeanstalkOptions {
-  /** 0 picks a free port. */
+  /**
+   * The port for beanstalkd clients. With 0, the gateway picks a free port.
+   * @range 0 to 65,535
+   */
   readonly port: number;
-  /** The protocol has no authentication, so this is required unless `host` is a loopback address. */
+  /**
+   * Confirms that anyone who can reach the port may read and delete jobs. The protocol has no authentication, so this
+   * is required unless `host` is a loopback address.
+   * @defaultValue `false`
+   */
   readonly allowUnauthenticated?: boolean | undefined;
 }
 
 export interface GatewayQueueOptions {
-  /** The job name of messages that have none. Default: `message`. */
+  /**
+   * The job name of messages that have none.
+   *
+   * A message gets a name from its envelope, or from the SQS attribute `holdfast.name`.
+   * @defaultValue `'message'`
+   * @range 1 to 100 bytes
+   */
   readonly name?: string;
-  /** Bodies are `{"name":…,"payload":…}` in both directions, and others are rejected. Default: false. */
+  /**
+   * Makes each message body `{"name":…,"payload":…}`, in both directions. Other bodies are rejected.
+   *
+   * Use it to exchange job names with beanstalkd clients, whose messages have no attributes.
+   * @defaultValue `false`
+   */
   readonly envelope?: boolean;
-  /** The job names that clients receive. They can send any name. Default: all. */
+  /**
+   * The names of the jobs that clients receive. Clients can still send jobs with any name.
+   *
+   * Set it if your application processes the same queue, or clients also take the jobs that were meant for your own
+   * handlers. The array must not be empty.
+   * @defaultValue All names
+   */
   readonly names?: readonly string[];
-  /** How long an SQS client has for a message, unless it sets that itself. At most 12 hours. Default: 30 seconds. */
+  /**
+   * How long an SQS client has to process a message before it is delivered again. A timeout that a client sets, on the
+   * queue or in a request, takes precedence.
+   *
+   * The value is rounded up to whole seconds. At startup, the gateway logs a warning about each listed queue that has
+   * neither this option nor a `VisibilityTimeout` attribute.
+   * @defaultValue 30 s
+   * @range 1 s to 12 h
+   */
   readonly visibilityTimeoutMs?: number;
-  /** Overrides those of `registerQueue`. An unregistered queue defaults to unlimited attempts. */
+  /**
+   * Default job options for the messages that clients send. They override the queue's own `defaults` one by one.
+   *
+   * If the application that runs the gateway has not registered the queue, a message has unlimited attempts, unless
+   * these defaults or those that another process has published set `maxAttempts`.
+   */
   readonly defaults?: JobDefaults;
 }
 

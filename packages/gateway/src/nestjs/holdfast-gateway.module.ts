@@ -17,10 +17,13 @@ import { ApplicationGateway } from './application-gateway.js';
 
 const OPTIONS = 'HoldfastGatewayOptions';
 
+/** Implemented by the class passed as `useClass` or `useExisting` to `HoldfastGatewayModule.forRootAsync`. */
 export interface GatewayOptionsFactory {
+  /** Returns the options of the gateway. Pass `connection` to `forRootAsync` itself. */
   createGatewayOptions(): GatewayOptions | Promise<GatewayOptions>;
 }
 
+/** The options of `HoldfastGatewayModule.forRootAsync`. */
 export type GatewayAsyncOptions = OnConnection & AsyncImports & FromProviders<GatewayOptions, GatewayOptionsFactory>;
 
 /**
