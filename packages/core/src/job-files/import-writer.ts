@@ -3,7 +3,7 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { ValidLine } from './import-lines.js';
 import { jobDetails, matchingJobs } from './matching-jobs.js';
 
-/** How long a repeated import skips a job after it has completed. */
+/** For this long after its import, a repeated import skips a completed job even if retention has deleted it. */
 const DEDUPE_MS = 30 * 86_400_000;
 /** With the largest headers and a last payload of the largest size, a batch stays within the limit of one enqueue. */
 const BATCH_JOBS_MAX = 250;
