@@ -1,6 +1,8 @@
+/** The limits of a store, and the optional features that it supports. */
 export interface StoreCapabilities {
-  /** `log`, `memory`, `postgres`, … */
+  /** The kind of store, such as `log`, `memory` or `postgres`. */
   readonly kind: string;
+  /** The maximum size of an encoded payload. */
   readonly payloadBytesMax: number;
   /** The maximum number of jobs in one enqueue. */
   readonly enqueueJobsMax: number;

@@ -63,6 +63,7 @@ export interface DroppedRequestIds {
   readonly bounds: RequestIdBounds;
 }
 
+/** Describes one of the numbered files that form a log. */
 export interface SegmentReport {
   readonly number: number;
   readonly file: string;
@@ -76,9 +77,11 @@ export interface SegmentReport {
   readonly rememberedBytes?: number;
 }
 
-/** Describes a completed backup. */
+/** Describes a completed snapshot of a log. */
 export interface SnapshotReport {
+  /** The directory that holds the snapshot. */
   readonly directory: string;
+  /** The number of segment files. */
   readonly segments: number;
   /** The total size of the segments. */
   readonly bytes: number;
@@ -146,6 +149,7 @@ export interface DiskReserveReport {
   readonly fullSinceMs?: number;
 }
 
+/** Describes where a store keeps its data, and how much space that takes. */
 export interface StorageReport {
   /** The last 1,000 leases that ended with their process since a log was opened. Absent if there are none. */
   readonly interruptedLeases?: readonly LeaseExpiry[];
@@ -182,6 +186,7 @@ export interface FailingTask {
   readonly sinceMs: number;
 }
 
+/** Says whether a store accepts calls, and which of its background tasks are failing. */
 export interface StoreHealth {
   /** `full` is like `open`, except that new jobs are rejected with `STORE_FULL` until disk space is freed. */
   readonly status: 'opening' | 'open' | 'full' | 'failed' | 'closed';
@@ -199,7 +204,9 @@ export interface StoreHealth {
   readonly backup?: BackupHealth;
 }
 
+/** Says how far a log's continuous backup has got. */
 export interface BackupHealth {
+  /** The backup's location, in the form that `holdfast restore` accepts. It contains no secret. */
   readonly to: string;
   /** The backup has everything that was confirmed before this time. It is 0 until the first copy is complete. */
   readonly copiedAtMs: number;

@@ -14,11 +14,13 @@ import { ProcessDirectory } from './processes/process-directory.js';
 import { startSharedEngine } from './start-shared-engine.js';
 
 /**
- * Connects a tool to the application that shares a log directory. Unlike `openLogStore`, it creates no store and never
- * becomes the owner, so it cannot apply other options, such as a shorter retention, to the application's jobs.
+ * Connects your own script to the log of a running application, which must share its directory. Unlike `openLogStore`,
+ * it creates no store and never takes over the log, so it cannot apply other options, such as a shorter retention, to
+ * the application's jobs.
  *
- * If the owner ends, the store continues with the next one. While no process shares the directory, `health()` reports
- * `failed`, calls are rejected with `StoreFailedError`, and the store keeps trying to reconnect.
+ * If the process that owns the log ends, the store continues with the next owner. While the application is stopped,
+ * `health()` reports `failed`, calls are rejected with `StoreFailedError` (`STORE_FAILED`), and the store keeps trying
+ * to reconnect.
  *
  * @returns `undefined` if no running process shares the directory.
  * @throws StoreOpenError if the directory cannot be read, or its owner does not respond within `openTimeoutMs`.

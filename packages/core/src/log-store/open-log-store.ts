@@ -18,43 +18,94 @@ import { prepareCopyDirectory } from './log/copy-directory.js';
 import { NodeFileSystem } from './log/node-file-system.js';
 import { startSharedEngine } from './start-shared-engine.js';
 
+/** The options of `openLogStore`, and of `logStore` in NestJS. */
 export interface LogStoreOptions extends StoreRetentionOptions {
-  /** The log directory, as a path or `file:` URL. It is created if missing, and must outlast deployments. */
+  /**
+   * The log's directory, as a path or a `file:` URL. It must outlast deployments. See
+   * docs/operations/log-store.md#where-to-put-the-directory.
+   *
+   * `openLogStore` and `logStore` create it if it is missing. A relative path or a symbolic link is resolved once, when
+   * the store opens, so the store keeps working if a deployment later deletes the link.
+   */
   readonly directory: string | URL;
   /**
-   * Lets several processes on this machine open the directory, if all of them set this option. The first one owns the
-   * log and the others connect to it. When the owner ends, another process takes over, and their calls and leases
-   * continue. Apart from `retention`, the log's options are those of its current owner. Default: false.
+   * Lets several processes on this machine open the directory, if all of them share it. See
+   * docs/operations/several-processes.md.
+   *
+   * The first process owns the log, and the others connect to it. When the owner ends, another process takes over, and
+   * their calls and leases continue. Apart from `retention`, the log's options are those of its current owner.
+   *
+   * If the file system cannot hold a socket, the store opens the log exclusively, and emits the process warning
+   * `STORE_NOT_SHARED`.
+   * @defaultValue `true` for `logStore` unless `forRoot` has `lockWaitMs`, and `false` for `openLogStore`
    */
   readonly shared?: boolean;
-  /** Copies the log continuously to a bucket or another disk, from which `holdfast restore` brings it back. */
+  /**
+   * Copies the log continuously to a bucket or another disk, from which `holdfast restore` brings it back. See
+   * docs/operations/backup.md.
+   *
+   * Give it to every process that opens the directory. A process that opens a backed-up log without it emits the
+   * warning `BACKUP_OMITTED`, and so does a `holdfast` command that changes the log while the application is stopped.
+   * Their changes are copied once a process with the option is running. If you have stopped using the backup, delete
+   * the `backup` folder in the log's directory to end the warning.
+   * @defaultValue None
+   */
   readonly backup?: BackupOptions | undefined;
   /**
-   * Size at which the log starts a new segment file: 64 KiB to 1 GiB, default 64 MiB. A log has 2,097,151 segment
-   * numbers, and every open uses one. That limits the total ever written to 128 TiB by default (128 GiB with 64 KiB
-   * segments), until `holdfast repair` renumbers the segments.
+   * The size at which the log starts a new file, called a segment.
+   *
+   * A log has 2,097,151 segment numbers. That allows 128 TiB of writes with the default size, but only 128 GiB with
+   * 64 KiB, until `holdfast repair` renumbers the segments. See
+   * docs/operations/log-store.md#running-out-of-segment-numbers.
+   * @defaultValue 64 MiB
+   * @range 64 KiB to 1 GiB
    */
   readonly segmentBytes?: number;
   /**
-   * Size of a reserve file that lets running jobs finish if something else fills the disk. With a reserve, new jobs are
-   * also rejected early (`StoreFullError`), while there is still space to drain the existing ones. 64 KiB to 1 GiB,
-   * default 8 MiB; 0 disables both.
+   * The size of a file that reserves space, so that running jobs can finish if something else fills the disk. It can
+   * also be 0, for no reserve. See docs/operations/log-store.md#when-the-disk-is-full.
+   *
+   * With a reserve, new jobs are rejected with `StoreFullError` while there is still enough space to finish the
+   * existing ones. With 0, they are accepted until the disk is full.
+   * @defaultValue 8 MiB
+   * @range 64 KiB to 1 GiB
    */
   readonly diskReserveBytes?: number;
   /**
-   * If the log ends in a broken commit, throw `LogCorruptError` instead of truncating it as a torn write (see
-   * `ambiguousTail` in the recovery report). The store may then need manual repair after a power failure, a kill or a
-   * failed write. Default: false.
+   * If the log's last commit is incomplete or broken, opening fails with `LOG_CORRUPT` instead of discarding that
+   * commit. You may then have to repair the log after a crash.
+   *
+   * Such a commit is almost always a write that a power failure, a kill or an I/O error interrupted before it was
+   * confirmed. However, disk damage to the last confirmed commit can look the same. Without this option, the store
+   * moves the bytes to `quarantine/` and sets `ambiguousTail` in its recovery report. A `holdfast` command that opens
+   * the log itself does the same, whatever your application has set.
+   * @defaultValue `false`
    */
   readonly strictTail?: boolean;
-  /** Time limit for opening or taking over the log, which reads all of it. Default: 300,000 ms (5 minutes). */
+  /**
+   * The time limit for opening the log or taking it over from another process, both of which read all of it. It also
+   * limits the wait for the process that owns a shared log. `logStore` defaults to the value in `forRoot`.
+   * @defaultValue 5 min
+   * @range 1 ms to 24 h
+   */
   readonly openTimeoutMs?: number;
   /**
-   * Accepts a relative path inside the working directory, and a directory on tmpfs, a container's overlay or a network
-   * file system. Otherwise, these cause a warning if `NODE_ENV` is `production`. Default: false.
+   * Turns off the warning about a directory that can lose jobs, which is given if `NODE_ENV` is `production`. Set it in
+   * every process that opens the directory. See docs/operations/log-store.md#where-to-put-the-directory.
+   *
+   * The warning is about these locations:
+   * - A relative path inside the working directory, unless it is on another volume or is a symbolic link to a folder
+   *   outside. A new release folder, `rsync --delete` or a fresh disk would lose all jobs.
+   * - On Linux, tmpfs or ramfs, which lose all jobs when the machine restarts or the container is replaced.
+   * - On Linux, a container's overlay, which loses all jobs when the container is replaced.
+   * - On Linux, NFS, SMB, CephFS, Lustre, 9P or FUSE, which may not honour locks and syncs.
+   * @defaultValue `false`
    */
   readonly acceptDataLoss?: boolean;
-  /** Receives warnings about the file system, retention and backup. Default: Nest's logger, or else process warnings. */
+  /**
+   * Receives the warnings about the file system, retention and the backup. For example, pass `console`.
+   * @defaultValue Nest's logger for `logStore`, and process warnings for `openLogStore`
+   */
   readonly logger?: { warn(message: string): void } | undefined;
 }
 
@@ -87,6 +138,8 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * - Claims, acks, failures and releases are written before they resolve, so they survive a process crash. They reach
  *   stable storage with the next sync, which starts within 50 ms or after the running one. A power failure before that
  *   runs the job again.
+ * - While 1,000,000 jobs or 256 MiB are waiting to be synced, further enqueues are rejected with `StoreFailedError`,
+ *   so that they cannot pile up in memory.
  * - When the disk is full, new jobs are rejected with `StoreFullError` and `health()` reports `full` until there is
  *   space again (see `diskReserveBytes`). When almost no space is left, operator actions are rejected too, long errors
  *   are truncated and large results are dropped.

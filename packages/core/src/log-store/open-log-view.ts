@@ -17,7 +17,11 @@ export interface LogViewOptions {
   readonly directory: string | URL;
   /** A sentence for `StoreReadOnlyError` that says why the store is read-only and where to make changes instead. */
   readonly because: string;
-  /** How often to check the log for changes. Default: 5000 ms. */
+  /**
+   * How often to check the log for changes.
+   * @defaultValue 5 s
+   * @range 10 ms to 1 h
+   */
   readonly everyMs?: number;
   /** Which finished jobs to show. Default: as many as the store keeps, regardless of age. */
   readonly retention?: RetentionOptions;
