@@ -41,21 +41,8 @@ it('Vitest runs the examples of the testing guide and exits', async () => {
   const root = await projectOf(sourcesOf(GUIDE));
   const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), {}, ['run', '--root', root]);
   expect(await program.ended, program.lines.join('\n')).toBe(0);
-  await program.waitForOutput(/Tests +6 passed \(6\)/);
+  await program.waitForOutput(/Tests +7 passed \(7\)/);
   expect(program.lines.join('\n')).not.toMatch(/close timed out|hanging/i);
-}, 120_000);
-
-it('Vitest runs the example of the schedules guide', async () => {
-  const root = await projectOf(sourcesOf('../../../docs/guides/schedules.md'));
-  // The example simulates a month, which takes seconds on a busy machine.
-  const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), {}, [
-    'run',
-    '--root',
-    root,
-    '--testTimeout=60000',
-  ]);
-  expect(await program.ended, program.lines.join('\n')).toBe(0);
-  await program.waitForOutput(/Tests +1 passed \(1\)/);
 }, 120_000);
 
 /** Returns Jest's summary line. Runs without --forceExit, so that a leaked handle fails the test. */
@@ -81,7 +68,7 @@ async function runJest(root: string, environment = {}, options: string[] = []): 
 }
 
 it('Jest runs the examples of the testing guide and exits', async () => {
-  expect(await runJest(await projectOf(sourcesOf(GUIDE)))).toMatch(/ 6 passed, 6 total/);
+  expect(await runJest(await projectOf(sourcesOf(GUIDE)))).toMatch(/ 7 passed, 7 total/);
 }, 120_000);
 
 it('Jest exits after unusual application lifecycles on a log store', async () => {
