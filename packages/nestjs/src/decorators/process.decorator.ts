@@ -79,6 +79,9 @@ export function Process<Definition extends QueueDefinition, Name extends NameOf<
  * Can be applied more than once. Jobs that have no handler stay in the queue.
  *
  * The method receives `(job, context)`, unless it uses `@Payload()`, `@CurrentJob()` or `@JobContext()`.
+ *
+ * It can return a value, a promise or an Observable, whose last value is the job's result. Holdfast unsubscribes from
+ * the Observable when the job is cancelled or loses its lease, and when a timeout or a shutdown ends the attempt.
  */
 export function Process(
   ...args: [name?: string] | [name: string, options?: ForSingleJobs]

@@ -16,7 +16,11 @@ import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.j
 /**
  * Marks a class as a processor of a queue. Declare its handlers with `@Process('name')` or by extending `WorkerHost`,
  * and add the class to a module's `providers`. Processors of the same queue share one worker, and their options are
- * merged.
+ * merged. The boot fails if they set an option to different values.
+ *
+ * When a module is loaded lazily, its processors join the existing workers of their queues. Jobs that are already
+ * running continue, and count toward `concurrency`. The hooks of a new processor apply to the attempts that start
+ * afterwards.
  *
  * To read the options, and optionally the queue name, from configuration, pass a factory: `@Processor({ inject:
  * [Config], useFactory: (config: Config) => ({ queue: config.queue }) })`.

@@ -6,8 +6,12 @@ import { type ProcessorFactory, SCHEDULED_METADATA, type ScheduledOptions } from
  * the store, and a tick enqueues at most one job however many processes declare it. Can be applied more than once, with
  * different keys. Invalid options fail the boot.
  *
- * `zone` defaults to UTC, not to the machine's time zone. To read the options from configuration, pass
- * `{ inject, useFactory }`.
+ * Set exactly one of `cron` and `everyMs`. `zone` defaults to UTC, not to the machine's time zone. To read the options
+ * from configuration, pass `{ inject, useFactory }`.
+ *
+ * The process declares the schedule after its last bootstrap hook, unless it has `scheduler: false`. The schedule ticks
+ * only while at least one such process is running. You can pause it, but `queue.schedule` and `removeSchedule` throw
+ * `ScheduleDeclaredError` for its key. See docs/guides/schedules.md#deployments.
  * @example
  * ```ts
  * @Process('report')

@@ -1,8 +1,8 @@
 import { type Job, type JobContext } from '@holdfast/core';
 
 /**
- * A processor that handles all jobs of its queue in one method, whatever their names, but for those that a method with
- * `@Process('name')` asks for.
+ * A processor that handles all jobs of its queue in one method, except those whose names have a method with
+ * `@Process('name')`.
  * @example
  * ```ts
  * @Processor('mail')
@@ -12,5 +12,6 @@ import { type Job, type JobContext } from '@holdfast/core';
  * ```
  */
 export abstract class WorkerHost<Payload = unknown> {
+  /** Handles one job. Its return value is the job's result, and throwing fails the attempt. */
   abstract process(job: Job<Payload>, context: JobContext): unknown;
 }

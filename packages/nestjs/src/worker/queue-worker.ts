@@ -20,8 +20,11 @@ export interface RunawayHandler {
   readonly id: JobId;
   readonly name: string;
   readonly attempt: number;
+  /** The name of the step, if it is a step's callback that is still running. */
   readonly step?: string;
+  /** The time limit that it exceeded. */
   readonly timeoutMs: number;
+  /** The time since it started, including `timeoutMs`. */
   readonly runningMs: number;
 }
 

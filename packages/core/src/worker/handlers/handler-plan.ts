@@ -7,13 +7,24 @@ import type { ChunkHandler, ChunkHandlers, ChunkOptions, StepHandler, StepHandle
 
 /** The options of a worker that say which handler runs each job name, and how. */
 export interface HandlerOptions<Jobs extends object> {
-  /** Handlers by job name. Unless `handler` is also set, jobs with other names are left for other workers. */
+  /** Maps job names to handlers. See docs/reference/handlers.md. */
   readonly handlers?: StepHandlers<Jobs>;
-  /** Handlers that receive many jobs in one call, by job name. */
+  /**
+   * Maps job names to `{ size, waitMs, handler }`, for handlers that receive many jobs in one call. See
+   * docs/guides/workers.md#chunks.
+   */
   readonly chunks?: ChunkHandlers<Jobs>;
-  /** The handler for all job names that are not in `handlers` or `chunks`. */
+  /**
+   * Handles the jobs whose names are not in `handlers` or `chunks`. Without it, this worker leaves those jobs in the
+   * queue.
+   */
   readonly handler?: StepHandler<never>;
-  /** Limits how much of the worker's `concurrency` each of these job names can use. */
+  /**
+   * Maps job names to the number of their handler calls that can run at once. These calls count toward `concurrency`.
+   *
+   * Each name must have a handler. In NestJS, `concurrency` in `@Process` overrides the number for that name.
+   * @range 1 to 1,000 each
+   */
   readonly concurrencyByName?: { readonly [Name in JobName<Jobs>]?: number };
 }
 
