@@ -15,7 +15,11 @@ const VACUUMED_MS = 300_000;
 /** A replica renews its snapshot every ten seconds by default, and a fast queue leaves many dead rows meanwhile. */
 const LONG_MS = 60_000;
 
-/** Reports a long transaction once it does harm, which depends on how many jobs run meanwhile. */
+/**
+ * Reports a long transaction once it does harm: when it is a minute old, and about 10,000 jobs have run since it began.
+ * The age of a transaction of another role or of a replica cannot be read, so it is reported one minute after those
+ * jobs. An idle replica with `hot_standby_feedback` renews its snapshot more often than that, and is not reported.
+ */
 export class VacuumWatch {
   #firstSeen: (Horizon & { readonly atMs: number; harmfulAtMs?: number }) | undefined;
 

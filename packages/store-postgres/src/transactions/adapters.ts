@@ -57,6 +57,7 @@ export interface KnexTransaction {
 
 const PARAMETER = /\$(\d+)/g;
 
+/** Adapts the transaction that `knex.transaction()` provides. */
 export function knexTransaction(transaction: KnexTransaction): PostgresTransaction {
   return {
     source: transaction,
@@ -73,7 +74,10 @@ export interface KyselyTransaction<Query> {
   executeQuery(query: Query): Promise<{ readonly rows: readonly unknown[] }>;
 }
 
-/** @param compiled the `CompiledQuery` export of `kysely` */
+/**
+ * Adapts a Kysely transaction. With MikroORM 7, pass `manager.getTransactionContext()`.
+ * @param compiled the `CompiledQuery` export of `kysely`
+ */
 export function kyselyTransaction<Query>(
   transaction: KyselyTransaction<Query>,
   compiled: { raw(text: string, values: unknown[]): Query },
@@ -98,7 +102,10 @@ export interface DrizzleSql<Query, Part> {
   join(parts: Part[]): Query;
 }
 
-/** @param sql the `sql` export of `drizzle-orm` */
+/**
+ * Adapts the transaction that Drizzle's `db.transaction()` provides.
+ * @param sql the `sql` export of `drizzle-orm`
+ */
 export function drizzleTransaction<Query, Part>(
   transaction: DrizzleTransaction<Query>,
   sql: DrizzleSql<Query, Part>,
@@ -120,6 +127,7 @@ export interface TypeormManager {
   query(text: string, values: unknown[]): Promise<unknown>;
 }
 
+/** Adapts the entity manager of a TypeORM transaction, or a query runner that has started one. */
 export function typeormTransaction(manager: TypeormManager): PostgresTransaction {
   return {
     source: manager,
@@ -135,6 +143,7 @@ export interface PrismaTransaction {
   $queryRawUnsafe(text: string, ...values: unknown[]): PromiseLike<unknown>;
 }
 
+/** Adapts the client of an interactive transaction in Prisma 7. */
 export function prismaTransaction(transaction: PrismaTransaction): PostgresTransaction {
   return {
     source: transaction,
