@@ -14,12 +14,10 @@ const PAGES = [
   'idempotent-handlers',
   'long-jobs',
   'webhooks',
-  'one-mail-per-order',
   'sentry-and-pino',
   'erasing-personal-data',
   'run-until-empty',
   'liveness-probe',
-  'fan-out',
   '../guides/moving-from-bullmq',
 ];
 const PROGRAMS = [
@@ -49,6 +47,8 @@ let noServer: string | undefined;
 
 beforeAll(async () => {
   const sources = new Map(PAGES.flatMap((page) => [...sourcesOf(pathOf(page))]));
+  // Of this guide, only the example of one event for several queues is run.
+  sources.set('src/order-events.ts', sourcesOf(pathOf('../guides/flows')).get('src/order-events.ts')!);
   for (const name of PROGRAMS) {
     const program = readFileSync(new URL(`programs/recipe-${name}.ts`, import.meta.url), 'utf8');
     sources.set(`src/run-${name}.ts`, program);
@@ -68,7 +68,7 @@ beforeAll(async () => {
 afterAll(() => removeBuilt());
 
 /** Creates a temporary schema with the page's tables, and returns a connection URL that uses it. */
-async function schemaOf(page: string, extraSql = ''): Promise<string> {
+async function schemaOf(page: string, blocks = statementsOf(page, 'PostgreSQL')): Promise<string> {
   const schema = `recipe_${Date.now()}_${process.pid}_${page.replaceAll('-', '_')}`.slice(0, 41); // A store's limit.
   const client = new pg.Client({ connectionString: SERVER });
   await client.connect();
@@ -76,8 +76,8 @@ async function schemaOf(page: string, extraSql = ''): Promise<string> {
     await client.query(`DROP SCHEMA ${schema} CASCADE`);
     await client.end();
   });
-  await client.query(`CREATE SCHEMA ${schema}; SET search_path TO ${schema}; ${extraSql}`);
-  for (const statements of statementsOf(page, 'PostgreSQL')) await client.query(statements);
+  await client.query(`CREATE SCHEMA ${schema}; SET search_path TO ${schema}`);
+  for (const statements of blocks) await client.query(statements);
   return `${SERVER}?options=${encodeURIComponent(`-c search_path=${schema}`)}`;
 }
 
@@ -116,7 +116,10 @@ async function run(program: string, word: string, environment: Record<string, st
 describe('recipes', () => {
   it('outbox: stores one job per committed order despite crashes, and none after a rollback', async (context) => {
     context.skip(noServer !== undefined, noServer);
-    const DATABASE_URL = await schemaOf('outbox', 'CREATE TABLE orders (id text PRIMARY KEY, email text NOT NULL)');
+    const orders = 'CREATE TABLE orders (id text PRIMARY KEY, email text NOT NULL)';
+    // The page's trigger would add a second job for each order.
+    const [table] = statementsOf('outbox', 'PostgreSQL');
+    const DATABASE_URL = await schemaOf('outbox', [orders, table!]);
     const environment = { DATABASE_URL, QUEUE_DIRECTORY: temporaryDirectory() };
     const script = join(built, 'run-outbox.js');
     const placing = new ChildProgram(script, { ...environment, STEP: 'place' });
@@ -128,7 +131,7 @@ describe('recipes', () => {
   }, 120_000);
 
   it('outbox: shows the same tables that the SQL functions return', () => {
-    expect(statementsOf('outbox', 'PostgreSQL')).toEqual([`${pgOutboxTable('outbox')}\n`]);
+    expect(statementsOf('outbox', 'PostgreSQL')[0]).toBe(`${pgOutboxTable('outbox')}\n`);
     expect(statementsOf('outbox', 'MySQL')).toEqual([`-- MySQL, MariaDB\n${mysqlOutboxTable('outbox')}\n`]);
   });
 
@@ -246,8 +249,8 @@ describe('recipes', () => {
 
   it('SQL trigger: enqueues one job per committed row, with its exact id and options', async (context) => {
     context.skip(noServer !== undefined, noServer);
-    const tables = `${pgOutboxTable('outbox')} CREATE TABLE orders (id bigint PRIMARY KEY, email text NOT NULL)`;
-    const DATABASE_URL = await schemaOf('sql-trigger', tables);
+    const orders = 'CREATE TABLE orders (id bigint PRIMARY KEY, email text NOT NULL)';
+    const DATABASE_URL = await schemaOf('outbox', [orders, ...statementsOf('outbox', 'PostgreSQL')]);
     expect(await run('trigger', 'jobs', { DATABASE_URL, DIRECTORY: temporaryDirectory() })).toEqual([
       'send 2 "ada"@example.org 8',
       'send 9007199254740993 bob@example.org 8',

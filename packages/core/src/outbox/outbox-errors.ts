@@ -1,8 +1,9 @@
 import { HoldfastError } from '@holdfast/contract';
 
 /**
- * The outbox's database or the job store failed. No row is lost: every row that was not confirmed is retried with the
- * same request id.
+ * The database of an outbox or the job store failed. The relay keeps the rows and retries.
+ *
+ * No row is lost: every row that was not confirmed is retried with the same request id.
  */
 export class OutboxFailedError extends HoldfastError {
   readonly queue: string;
@@ -21,8 +22,11 @@ export class OutboxFailedError extends HoldfastError {
 }
 
 /**
- * The queue rejected an outbox row. The row stays in the table with the reason in its `refused` column, and later rows
- * are still relayed.
+ * The queue rejected a row of an outbox. Fix the row and set its `refused` column to null, or delete it.
+ *
+ * The row stays in the table with the reason in that column, and later rows are still relayed. If the reason is
+ * `REQUEST_MISMATCH`, another version of Holdfast has normally enqueued the job already, and could not delete the row
+ * afterwards. Delete that row yourself.
  */
 export class OutboxRowRejectedError extends HoldfastError {
   readonly queue: string;

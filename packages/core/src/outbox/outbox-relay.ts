@@ -15,26 +15,39 @@ export interface OutboxQueue {
 }
 
 export interface OutboxRelayOptions {
+  /** The queue to which the relay moves the rows. */
   readonly queue: OutboxQueue;
+  /** The outbox from which the relay takes the rows, as returned by `pgOutbox` or `mysqlOutbox`. */
   readonly outbox: Outbox;
   /**
-   * Polling interval in milliseconds. Polling finds rows that were left by a crash or written by other processes.
-   * Default: 5,000.
+   * How often the relay polls for rows, such as those that a crash has left or that other programs have written.
+   * `relay.wake()` makes it poll at once.
+   * @defaultValue 5 s
+   * @range 1 ms to 24 h
    */
   readonly pollIntervalMs?: number;
-  /** Maximum number of rows in one transaction, from 1 to 1,000. Default: 100. */
+  /**
+   * The most rows that the relay locks and moves in one transaction.
+   * @defaultValue 100
+   * @range 1 to 1,000
+   */
   readonly rowsMax?: number;
   /**
-   * Interval in milliseconds at which rejected rows are retried. They are also retried at startup. Default: 3,600,000
-   * (one hour).
+   * How often the relay retries the rows that the queue has rejected. It also retries them when it starts.
+   * @defaultValue 1 h
+   * @range 1 ms to 24 h
    */
   readonly retryRejectedEveryMs?: number;
   /** @deprecated Use `pollIntervalMs`. */
   readonly lookEveryMs?: number;
   /** @deprecated Use `retryRejectedEveryMs`. */
   readonly retryRefusedEveryMs?: number;
-  /** Called for each rejected row, and once for each outage of the database or the store. */
+  /** Called for each row that the queue rejects, and once for each outage of the database or the store. */
   readonly onError: (error: OutboxFailedError | OutboxRowRejectedError) => void;
+  /**
+   * Replaces the clock in tests.
+   * @defaultValue The system clock
+   */
   readonly clock: Clock;
 }
 

@@ -8,11 +8,16 @@ import { newRow } from './new-row.js';
 import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 
 export interface TableOutboxOptions {
-  /** The table name, with an optional schema: `outbox` or `sales.outbox`. */
+  /**
+   * The table's name, optionally with its schema, as in `sales.outbox`.
+   *
+   * Each part can contain ASCII letters, digits and underscores, and cannot begin with a digit.
+   * @range At most 63 characters per part
+   */
   readonly table: string;
   /**
-   * Encodes payloads in the table and must return strings. It is independent of the queue's codec. Default:
-   * `defaultCodec`.
+   * Encodes the payloads in the table, and must return strings. It is independent of the queue's codec.
+   * @defaultValue `defaultCodec`
    */
   readonly codec?: PayloadCodec;
 }
@@ -79,7 +84,8 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
 
   /**
    * Inserts a job within the transaction that is open on `client`, so the job exists only if that transaction commits.
-   * Call the relay's `wake` after the commit. `delayMs` counts from when the relay enqueues the job.
+   * Call the relay's `wake` after the commit. `delayMs` counts from when the relay enqueues the job, so use `runAt` for
+   * a fixed time.
    * @throws InvalidJobError, PayloadNotJsonError before any statement is run
    */
   async add<Name extends JobName<Jobs>>(

@@ -1,10 +1,18 @@
 // Runs docs/recipes/outbox.md on MySQL or MariaDB. STEP selects where the process crashes.
 import 'reflect-metadata';
-import { getQueueToken, getStoreToken, HoldfastModule, type JobStore, logStore, type Queue } from '@holdfast/nestjs';
+import {
+  getQueueToken,
+  getStoreToken,
+  HoldfastModule,
+  type JobStore,
+  logStore,
+  type Queue,
+  startOutboxRelay,
+} from '@holdfast/nestjs';
 import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import mysql, { type RowDataPacket } from 'mysql2/promise';
-import { MysqlOrders } from './outbox/mysql-orders.js';
+import { createOutbox } from './outbox/mysql-outbox.js';
 
 @Module({
   imports: [
@@ -32,17 +40,19 @@ if (STEP === 'killed before delete') {
 }
 
 const app = await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] });
-const orders = new MysqlOrders(pool, app.get<Queue>(getQueueToken('receipts')));
+const queue = app.get<Queue>(getQueueToken('receipts'));
+const outbox = createOutbox(pool);
+const relay = startOutboxRelay({ queue, outbox, onError: (error) => console.error(error.message) });
 
 if (STEP === 'place') {
   // Simulates a crash between commit and enqueue: no relay runs.
-  await orders.relay.close();
-  for (let number = 1; number <= ORDERS; number++) await orders.place(`o-${number}`, 'ada@example.org');
+  await relay.close();
+  for (let number = 1; number <= ORDERS; number++) await place(`o-${number}`, 'ada@example.org');
   // A duplicate order, so the transaction is rolled back together with its job.
-  await orders.place('o-1', 'bob@example.org').catch((error: unknown) => console.log(`rejected: ${error}`));
+  await place('o-1', 'bob@example.org').catch((error: unknown) => console.log(`rejected: ${error}`));
 }
 if (STEP !== 'place') {
-  if (STEP === 'relay') await orders.place('o-live', 'ada@example.org');
+  if (STEP === 'relay') await place('o-live', 'ada@example.org');
   while ((await pool.query<RowDataPacket[]>('SELECT 1 FROM outbox LIMIT 1'))[0].length !== 0) {
     await new Promise((done) => setTimeout(done, 20));
   }
@@ -52,7 +62,23 @@ if (STEP !== 'place') {
   const ids = jobs.map((job) => JSON.parse(String(job?.payload)).orderId);
   console.log(`relayed ${JSON.stringify({ jobs: ids.length, orders: new Set(ids).size })}`);
 }
-await orders.relay.close();
+await relay.close();
 await pool.end();
 await app.close();
 console.log('ended');
+
+async function place(orderId: string, to: string): Promise<void> {
+  const connection = await pool.getConnection();
+  try {
+    await connection.beginTransaction();
+    await outbox.add(connection, 'send', { orderId, to });
+    await connection.query('INSERT INTO orders (id) VALUES (?)', [orderId]);
+    await connection.commit();
+  } catch (error) {
+    await connection.rollback();
+    throw error;
+  } finally {
+    connection.release();
+  }
+  relay.wake();
+}

@@ -1,4 +1,4 @@
-// Runs docs/recipes/sql-trigger.md: plain SQL inserts orders, and the relay of the outbox recipe enqueues the jobs.
+// Runs the trigger of docs/recipes/outbox.md: plain SQL inserts orders, and the relay enqueues the jobs.
 import 'reflect-metadata';
 import { setTimeout } from 'node:timers/promises';
 import { getQueueToken, HoldfastModule, logStore } from '@holdfast/nestjs';
