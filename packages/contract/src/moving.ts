@@ -188,11 +188,15 @@ export interface MovableStore {
   close(): Promise<void>;
 }
 
-/** The source or target store is not in a state that allows the move. Nothing was changed. */
+/**
+ * The source or the target of a move does not meet a requirement, so nothing was changed. Follow the error's
+ * `nextStep`. See docs/operations/moving-stores.md#requirements.
+ */
 export class MoveRejectedError extends HoldfastError {
   readonly location: string;
   /** What is wrong, worded to follow the location: `is not empty`. */
   readonly problem: string;
+  /** What to do about it. */
   readonly nextStep: string;
 
   constructor(location: string, problem: string, nextStep: string) {
@@ -213,7 +217,7 @@ export function occupiedTarget(location: string, alternative: string): MoveRejec
   return new MoveRejectedError(location, 'is not empty', nextStep);
 }
 
-/** The connection to a store was lost during a move. */
+/** The connection to a store was lost during a move. Run the move again. */
 export class MoveInterruptedError extends HoldfastError {
   readonly location: string;
   /** The last error from the store or the network, as a sentence. */

@@ -10,15 +10,22 @@ export interface JobStoreExercise {
   readonly name: string;
   /** Opens a new, empty store for each test, configured with `options.retention`. */
   open(options: { readonly retention: RetentionOptions }): Promise<OpenedStore>;
+  /** The tests that do not apply to the store, with the reasons. */
   readonly skip?: readonly Skip[];
-  /** The timeout of each test. Default 20,000. */
+  /**
+   * The time limit of each test, which is passed to Vitest.
+   * @defaultValue 20 s
+   */
   readonly timeoutMs?: number;
 }
 
 const TIMEOUT_MS_DEFAULT = 20_000;
 
 /**
- * Registers the JobStore conformance suite as Vitest tests for a store.
+ * Registers the JobStore conformance suite as Vitest tests for a store. See docs/reference/writing-a-store.md.
+ *
+ * The suite checks that nothing happens early: 1 ms before each deadline on a virtual clock, and 250 ms before it in
+ * real time. If a busy machine delays a failing check beyond the deadline, the test is reported as skipped.
  * @throws Error if a skip has no reason or names an unknown test
  */
 export function exerciseJobStore(exercise: JobStoreExercise): void {

@@ -3,6 +3,7 @@ import type { VirtualClock } from '../virtual-clock.js';
 
 /** An empty store that belongs to one test. */
 export interface OpenedStore {
+  /** The store under test. */
   readonly store: JobStore;
   /** The store's virtual clock. Without one, the suite waits in real time. */
   readonly clock?: VirtualClock;
@@ -13,10 +14,14 @@ export interface OpenedStore {
   catchUp?(): Promise<void>;
   /**
    * Set if the store applies the retention options that it was opened with. Otherwise the retention tests are skipped.
+   * @defaultValue Not set
    */
   readonly heedsRetention?: true;
   /** Releases all resources. Called after the test, even if the store was closed or reopened. */
   close(): Promise<void>;
-  /** Closes the store cleanly or simulates a crash, then opens it again. Omit it if the store is not persistent. */
+  /**
+   * Closes the store cleanly or simulates a crash, then opens it again. Omit it if the store is not persistent, and the
+   * suite skips the tests of restarts.
+   */
   reopen?(how: 'closed' | 'killed'): Promise<JobStore>;
 }

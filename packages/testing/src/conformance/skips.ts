@@ -2,6 +2,7 @@ import { currentName } from './renamed-tests.js';
 
 /** Tests that do not apply to a store, and the reason. */
 export interface Skip {
+  /** Shown in the test report. It cannot be empty. */
   readonly reason: string;
   /** Full names: `<group>: <test>`. */
   readonly tests: readonly string[];
