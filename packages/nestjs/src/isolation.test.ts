@@ -64,6 +64,16 @@ it.each(['thread', 'process'] as const)(
   },
 );
 
+it('does not report that a file with an empty list of names handles all of them', async () => {
+  @Processor('mail', { isolation: 'thread', file: FILE, names: [] })
+  class Mailer {
+    @Process('here')
+    here() {}
+  }
+  const { app } = await startApp({ imports: [registerMail()], providers: [Mailer] });
+  expect(app.get(HoldfastWorkers).list()).toMatchObject([{ names: ['here'] }]);
+});
+
 it('a file handles some names while methods handle others', { timeout: 60_000 }, async () => {
   @Processor('mail', { isolation: 'thread', file: FILE, names: ['double'] })
   class Mailer {

@@ -185,9 +185,9 @@ export class QueueWorker {
 }
 
 /** The job names that a plan handles with methods or a file, or `all`. */
-function namesOf({ handlers, options: { isolation, names = [] } }: QueueWorkerPlan): readonly string[] | 'all' {
-  if (handlers.has(ANY_JOB) || (isolation !== undefined && names.length === 0)) return 'all';
-  return [...[...handlers.keys()].filter((job) => job !== ANY_JOB), ...names];
+function namesOf({ handlers, options: { isolation, names } }: QueueWorkerPlan): readonly string[] | 'all' {
+  if (handlers.has(ANY_JOB) || (isolation !== undefined && names === undefined)) return 'all';
+  return [...[...handlers.keys()].filter((job) => job !== ANY_JOB), ...(names ?? [])];
 }
 
 /** Returns `undefined` if the plan handles all job names, or is for one of possibly many workers of its queue. */
