@@ -61,7 +61,7 @@ export interface HistoryBacklog {
   readonly oldestMs: number;
 }
 
-/** The percentiles are estimates, to within 3.2%. */
+/** The percentiles are estimates, to within about 10%. */
 export interface HistoryDurations extends DurationPercentiles {
   readonly count: number;
 }

@@ -27,5 +27,5 @@ export interface ImportReport {
   readonly warnings?: readonly string[];
 }
 
-/** `POST imports` */
+/** `POST import` */
 export interface ImportResponse extends ServerTime, ImportReport {}

@@ -146,13 +146,19 @@ export interface JobResponse extends ServerTime {
   readonly why?: readonly WhyReason[];
   /** Present if the job belongs to a flow or batch that is still retained. */
   readonly flow?: JobFlow;
-  /** Present if an operator cancelled the job while it was running. */
+  /**
+   * How the handler ended, if an operator cancelled the job while it was running. Only the process that ran the job
+   * knows this, and only for its last 1,000 such jobs.
+   */
   readonly cancelledRun?: CancelledRun;
   /** Sent to the job, or to a key that it waits on, and not received by any step. Oldest first. */
   readonly unreadMessages?: readonly { readonly name: string; readonly atMs: number }[];
   /**
    * When the job's steps ran, oldest first. Includes running steps that are not recorded yet. Limited to 20 steps with
    * callbacks and 10 waits: the unfinished ones, and then the longest.
+   *
+   * A step that has failed also has `runs`, which are its last 10 attempts, and `runMs`, which is its total running
+   * time without backoffs. These two are not recorded while the job has more than 100 unfinished steps.
    */
   readonly stepTimes?: readonly (Pick<
     JobStep,
@@ -171,7 +177,7 @@ export interface JobResponse extends ServerTime {
     readonly resumes?: { readonly position: 'at' | 'after'; readonly step: string };
     /** The last failed step that a retry does not run again. */
     readonly finalFailure?: string;
-    /** The final failure at which a dead job ended. See `FinalFailures`. */
+    /** The step whose failure a retry of this dead job would replay. */
     readonly blockedAt?: string;
   };
 }
@@ -190,6 +196,18 @@ export interface DeadGroupsResponse extends ServerTime {
 
 /** GET attention?queue, most severe first */
 export interface AttentionResponse extends ServerTime {
+  /**
+   * Up to 50 items of each kind. An item's `kind` is that of an alert, or one of the following, which raise no alert
+   * and have no `severity`:
+   * - `deadJobs`: there are dead jobs.
+   * - `reopened`: the store failed and reopened.
+   * - `skippingSchedules`: schedules skipped three or more ticks in a row.
+   * - `undeclaredSchedules`: no running process declares these schedules any more.
+   * - `unsafeDirectory`: the log is in a location that can lose jobs.
+   *
+   * An alert can still be firing although no item describes its problem, for example during a recovery. It is then
+   * listed with the kind `firingAlert`, and its own kind is in `alertKind`.
+   */
   readonly items: readonly AttentionItem[];
   /** The total number of items, including those not listed. */
   readonly total: number;

@@ -70,23 +70,39 @@ export interface FinalFailures {
   readonly sample: readonly { readonly jobId: JobId; readonly step: string }[];
 }
 
-/** The options of every retry. Both are off by default. */
+/** The options of every retry. */
 export interface RedriveOptions {
-  /** Leaves out the spawned jobs whose parent has moved on without them. */
+  /**
+   * Does not retry a spawned job if its parent has continued without it.
+   * @defaultValue `false`
+   */
   readonly skipUnneededChildren?: boolean;
   /**
-   * Also runs a step again whose final failure the handler has rethrown. Later steps are neither repeated nor undone,
-   * so check that none has compensated for the failure. In the admin API, it requires the admin role.
+   * Gives new attempts to a step whose final failure the handler has rethrown. Later steps are neither repeated nor
+   * undone, so check that none has compensated for the failure. See docs/guides/steps.md#final-failures.
+   *
+   * It does the same in any spawned jobs that are retried with the job. In the admin API, it requires the admin role.
+   * @defaultValue `false`
    */
   readonly resetFailedStep?: boolean;
 }
 
 export interface RedriveOutcome extends ActionOutcome {
-  /** Present if any of the selected jobs is likely to die again. These jobs are not skipped. */
+  /**
+   * The jobs whose retry will replay a failure, so that they will probably die again: their `total`, and a `sample` of
+   * up to 10, each with `jobId` and `step`. They are still retried.
+   */
   readonly finalFailures?: FinalFailures;
-  /** The jobs that `resetFailedStep` applies to, and up to 100 names of steps that ran after their failures. */
+  /**
+   * `total` is the number of jobs that `resetFailedStep` applies to. `completedLater` names up to 100 steps that ran
+   * after the failures, even if they failed too. Numbers in these names are replaced with `<id>`. Check the list for a
+   * step that has compensated for the failure, such as a refund.
+   */
   readonly resettable?: { readonly total: number; readonly completedLater: readonly string[] };
-  /** The spawned jobs whose parent has moved on. A plan always counts them, and a retry only with an option. */
+  /**
+   * The number of spawned jobs whose parent has continued without them. A plan always counts them. The response to a
+   * retry has it only if you set `resetFailedStep` or `skipUnneededChildren`.
+   */
   readonly unneededChildren?: number;
 }
 

@@ -3,11 +3,19 @@ import type { JobId, JobState, Total } from '../job.js';
 import type { LimitReason } from '../limits.js';
 import type { JobStep } from '../step.js';
 
-/** A reason why a job is not running or, for `leased`, the details of its current attempt. */
+/**
+ * A reason why a job is not running or, for `leased`, the details of its current attempt. Each is explained at its
+ * `kind`, because only the comments of fields reach the OpenAPI document.
+ */
 export type WhyReason =
-  /** The store is unavailable, so no job can be claimed. */
-  | { readonly kind: 'storeDown'; readonly status: 'opening' | 'failed' | 'closed'; readonly detail?: string }
   | {
+      /** The store is unavailable, so no job can be claimed. */
+      readonly kind: 'storeDown';
+      readonly status: 'opening' | 'failed' | 'closed';
+      readonly detail?: string;
+    }
+  | {
+      /** `actor` has paused the job's queue. */
       readonly kind: 'queuePaused';
       readonly actor: string;
       readonly reason?: string;
@@ -16,45 +24,85 @@ export type WhyReason =
       readonly untilMs?: number;
     }
   | LimitReason
-  /** A debounced job waits for the end of the job that was running when it was enqueued. */
-  | { readonly kind: 'followsJob'; readonly jobId: JobId }
-  /** The job waits for other jobs of its flow. A batch's callback also waits for the batch to be sealed. */
-  | ({ readonly kind: 'waitsForDependencies'; readonly sealByMs?: number } & NonNullable<JobFlow['waitsFor']>)
-  /** A step waits for a time, a message, spawned jobs or its own next attempt. A `spawn` has no `untilMs`. */
   | {
+      /**
+       * A debounced job waits for the end of `jobId`, which has the same dedupe key and was running when this job was
+       * enqueued.
+       */
+      readonly kind: 'followsJob';
+      readonly jobId: JobId;
+    }
+  | ({
+      /** The job waits for other jobs of its flow. A batch's callback also waits for the batch to be sealed. */
+      readonly kind: 'waitsForDependencies';
+      readonly sealByMs?: number;
+    } & NonNullable<JobFlow['waitsFor']>)
+  | {
+      /** A step waits for a time, a message, spawned jobs or its own next attempt. A `spawn` has no `untilMs`. */
       readonly kind: 'waitsInStep';
       readonly step: string;
       readonly stepKind: JobStep['kind'];
       readonly untilMs?: number;
     }
-  /** The job is scheduled for a later time. */
-  | { readonly kind: 'notDue'; readonly dueAtMs: number }
-  /** An attempt failed, and the retry is due at `dueAtMs`. */
   | {
+      /** The job is delayed until `dueAtMs`. */
+      readonly kind: 'notDue';
+      readonly dueAtMs: number;
+    }
+  | {
+      /** An attempt failed, and the retry is due at `dueAtMs`. */
       readonly kind: 'retry';
       readonly attempts: number;
       readonly maxAttempts: number | null;
       readonly dueAtMs: number;
       readonly error?: { readonly class: string; readonly message: string };
     }
-  /**
-   * No recently active worker claims this queue and job name. `queueWorkers` counts those that claim other names in the
-   * queue. `pausedWorkers` counts those that could run the job, but are inactive because they are paused.
-   */
-  | { readonly kind: 'noHandler'; readonly queueWorkers: number; readonly pausedWorkers?: number }
-  /** All workers that could run the job have a concurrency of 0. Once none is recently active, see `noHandler`. */
-  | { readonly kind: 'workersPaused'; readonly workers: number }
-  /** All workers that could run the job were at full concurrency at their last claim. */
-  | { readonly kind: 'workersBusy'; readonly workers: number; readonly busy: number }
-  /** These workers have reached their `concurrency` for the job's name, which is given in total. Others are busy. */
-  | { readonly kind: 'nameConcurrencyFull'; readonly workers: number; readonly concurrency: number }
-  /** Other ready jobs in the queue are ahead of this one. */
-  | { readonly kind: 'behind'; readonly jobs: Total }
-  /** Stands for `behind` and `next` in a queue with groups, where the order depends on whose turn it is. */
-  | { readonly kind: 'awaitsTurn' }
-  /** The next claim will take this job. */
-  | { readonly kind: 'next' }
   | {
+      /** No recently active worker handles the job's queue and name. */
+      readonly kind: 'noHandler';
+      /** The number of workers that claim other names in the queue. */
+      readonly queueWorkers: number;
+      /** The number of workers that could run the job, but are inactive because they are paused. */
+      readonly pausedWorkers?: number;
+    }
+  | {
+      /**
+       * All `workers` that could run the job have a concurrency of 0. When they have been idle for a minute, the reason
+       * becomes `noHandler`.
+       */
+      readonly kind: 'workersPaused';
+      readonly workers: number;
+    }
+  | {
+      /** All workers that could run the job were at full concurrency at their last claim. */
+      readonly kind: 'workersBusy';
+      readonly workers: number;
+      readonly busy: number;
+    }
+  | {
+      /**
+       * Some `workers` have reached their `concurrency` for the job's name, which is given in total. Any other workers
+       * are busy.
+       */
+      readonly kind: 'nameConcurrencyFull';
+      readonly workers: number;
+      readonly concurrency: number;
+    }
+  | {
+      /** Other ready `jobs` in the queue are ahead of this one. */
+      readonly kind: 'behind';
+      readonly jobs: Total;
+    }
+  | {
+      /** The job waits for its group's turn. In a queue with groups, this reason replaces `behind` and `next`. */
+      readonly kind: 'awaitsTurn';
+    }
+  | {
+      /** The next claim will take this job. */
+      readonly kind: 'next';
+    }
+  | {
+      /** The job is running on `worker`. */
       readonly kind: 'leased';
       readonly worker: string;
       readonly sinceMs: number;

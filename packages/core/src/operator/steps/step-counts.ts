@@ -23,7 +23,7 @@ import { awaitsRetry, type ListedJob, readProgress, type StepProgress, withState
 /** Counts jobs by their steps. Stores do not index steps, so this reads a row and a head for each job. */
 
 const JOBS_MAX = 200_000;
-/** The number of jobs that are sampled in each state, as stated in docs/reference/rest-api.md. */
+/** The number of jobs that are sampled in each state. The OpenAPI description of `GET queues/steps` states it. */
 const SAMPLE_JOBS_MAX = 1000;
 const STEP_NAMES_MAX = 100;
 

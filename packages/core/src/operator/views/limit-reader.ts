@@ -4,7 +4,7 @@ import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { QueueSnapshots } from './queue-snapshots.js';
 import { SharedQueries } from './shared-queries.js';
 
-/** The minimum time for which a listing is reused. Stated in docs/reference/rest-api.md. */
+/** The minimum time for which a listing is reused. The OpenAPI description of `GET groups` states it. */
 const LISTING_SHARED_MS = 2000;
 
 /**

@@ -7,7 +7,7 @@ import { countStepRetries, withStepRetries } from '../steps/step-counts.js';
 import { SharedQueries } from './shared-queries.js';
 import { type VisibleQueues, visibleQueues } from './visible-queues.js';
 
-/** How long a snapshot is reused. Stated in docs/reference/rest-api.md. */
+/** How long a snapshot is reused. The OpenAPI description of `GET overview` states it. */
 export const SNAPSHOT_MAX_AGE_MS = 500;
 const FAILURE_RATES_SHARED_MS = 5000;
 

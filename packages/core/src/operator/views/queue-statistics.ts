@@ -8,7 +8,7 @@ import { sampleQueue } from './queue-sample.js';
 import { SharedQueries } from './shared-queries.js';
 import { summariseSample } from './summarise-sample.js';
 
-/** The minimum time for which a sample is reused. Stated in docs/reference/rest-api.md. */
+/** The minimum time for which a sample is reused. The OpenAPI description of `GET queues/statistics` states it. */
 const SAMPLE_SHARED_MS = 5000;
 
 type Statistics = Omit<QueueStatisticsResponse, 'serverTimeMs'>;

@@ -26,14 +26,32 @@ export function text(lengthMax: number) {
   return z.string({ error }).min(1, { error }).max(lengthMax, { error });
 }
 
+export function optional<Schema extends z.ZodType>(schema: Schema, description: string) {
+  return schema.exactOptional().describe(description);
+}
+
 /** An integer in a query string. */
-export function digits(min: number, max: number) {
+function digits(min: number, max: number) {
   const error = `must be an integer from ${min} to ${max}`;
   return z
     .string({ error })
     .regex(/^[0-9]{1,16}$/, { error })
     .transform(Number)
     .refine((value) => value >= min && value <= max, { error });
+}
+
+/** The schema of a query parameter is that of a string, so only its description can show the range. */
+export function numberParameter(min: number, max: number, description: string) {
+  const range = max === Number.MAX_SAFE_INTEGER ? `at least ${min}` : `${min} to ${max.toLocaleString('en')}`;
+  return optional(digits(min, max), `${description} Range: ${range}.`);
+}
+
+export function timeParameter(description: string) {
+  return optional(digits(0, STORE_LIMITS.runAtMsMax), `${description} The time is in epoch milliseconds.`);
+}
+
+export function limitParameter(defaultRows = 50) {
+  return numberParameter(1, PAGE_ROWS_MAX, `The maximum number of items to return. Default: ${defaultRows}.`);
 }
 
 export function integer(min: number, max: number) {
@@ -48,57 +66,81 @@ const state = z.preprocess(
 export const flag = z.enum(['true', 'false'], { error: 'must be true or false' });
 export const booleanFlag = flag.transform((word) => word === 'true');
 const timeMsMax = STORE_LIMITS.runAtMsMax;
+export const queueName = text(NAME_LENGTH_MAX);
+export const searchText = text(SEARCH_LENGTH_MAX);
 export const groupKey = text(STORE_LIMITS.groupBytesMax);
 /** A concurrency, a number of starts or a cost. */
 export const amount = integer(1, STORE_LIMITS.limitAmountMax);
 
 const PAGE = {
-  limit: digits(1, PAGE_ROWS_MAX).exactOptional(),
-  cursor: text(CURSOR_LENGTH_MAX).exactOptional(),
+  limit: limitParameter(),
+  cursor: optional(text(CURSOR_LENGTH_MAX), 'The `next` value of the previous page.'),
 };
 
 export const PAGE_QUERY = z.strictObject(PAGE);
 export const STEPS_QUERY = z.strictObject({
-  offset: digits(0, Number.MAX_SAFE_INTEGER).exactOptional(),
+  offset: numberParameter(0, Number.MAX_SAFE_INTEGER, 'The number of steps to skip. Default: 0.'),
   limit: PAGE.limit,
 });
 
 /** The string fields of a filter, which are the same in a query and in a body. */
 const FILTER_TEXTS = {
-  state: state.exactOptional(),
-  queue: text(NAME_LENGTH_MAX).exactOptional(),
-  name: text(NAME_LENGTH_MAX).exactOptional(),
-  group: groupKey.exactOptional(),
-  flow: text(STORE_LIMITS.noticeTagBytesMax).exactOptional(),
-  step: text(NAME_LENGTH_MAX).exactOptional(),
-  schedule: text(STORE_LIMITS.scheduleKeyBytesMax).exactOptional(),
-  worker: text(STORE_LIMITS.workerNameBytesMax).exactOptional(),
-  key: text(STORE_LIMITS.dedupeKeyBytesMax).exactOptional(),
-  id: text(ID_LENGTH_MAX).exactOptional(),
-  errorClass: text(NAME_LENGTH_MAX).exactOptional(),
-  errorText: text(SEARCH_LENGTH_MAX).exactOptional(),
-  errorFingerprint: text(ID_LENGTH_MAX).exactOptional(),
-  text: text(SEARCH_LENGTH_MAX).exactOptional(),
+  state: optional(state, 'Only jobs in this state. A running job is `leased`.'),
+  queue: optional(queueName, 'Only jobs of this queue. Internal queues (`holdfast.…`) match only if this names one.'),
+  name: optional(text(NAME_LENGTH_MAX), 'Only jobs with this name.'),
+  group: optional(groupKey, 'Only jobs of this group.'),
+  flow: optional(text(STORE_LIMITS.noticeTagBytesMax), 'Only jobs of the flow or batch with this id.'),
+  step: optional(text(NAME_LENGTH_MAX), 'Only unfinished and dead jobs whose current step has this name.'),
+  schedule: optional(text(STORE_LIMITS.scheduleKeyBytesMax), 'Only jobs of the schedules with this key.'),
+  worker: optional(text(STORE_LIMITS.workerNameBytesMax), 'Only jobs whose latest attempt is on this worker.'),
+  key: optional(text(STORE_LIMITS.dedupeKeyBytesMax), 'Only jobs that were enqueued with this dedupe key.'),
+  id: optional(text(ID_LENGTH_MAX), 'Only the job with this id. A search also accepts the start of an id.'),
+  errorClass: optional(text(NAME_LENGTH_MAX), 'Only jobs whose last error has this class.'),
+  errorText: optional(searchText, 'Only jobs with this text in their last error, ignoring case.'),
+  errorFingerprint: optional(text(ID_LENGTH_MAX), 'Only the dead jobs of this `fingerprint` from `GET dead/groups`.'),
+  text: optional(searchText, 'Only jobs with this text in their name, payload or last error, ignoring case.'),
+};
+
+/** The descriptions of the other fields, whose types differ between a query and a body. */
+const FILTER_MEANINGS = {
+  retrying: 'Only scheduled jobs that have used an attempt, or have a step that waits for its retry.',
+  attemptsMin: 'Only jobs that have started at least this many attempts.',
+  enqueuedFromMs: 'Only jobs that were enqueued at or after this time.',
+  enqueuedBeforeMs: 'Only jobs that were enqueued before this time.',
+  updatedFromMs: 'Only jobs that entered their current state at or after this time.',
+  updatedBeforeMs: 'Only jobs that entered their current state before this time.',
+  path: 'A field of a JSON payload, such as `user.id` or `lines.0.sku`. A redacted field cannot be searched.',
+  value: 'The string that the field must equal, or the JSON form of a number, `true`, `false` or `null`.',
 };
 
 /** The filter parameters of every route that reads jobs by filter. `JobFilters` turns them into a `JobFilter`. */
 export const FILTER_QUERY = z
   .strictObject({
-    q: text(FILTER_LENGTH_MAX).exactOptional(),
-    tz: text(NAME_LENGTH_MAX).exactOptional(),
+    q: optional(
+      text(FILTER_LENGTH_MAX),
+      "A filter in the language of the dashboard's filter bar, such as `dead queue:mail age:<2h`. " +
+        'A job must match it and all other parameters.',
+    ),
+    tz: optional(text(NAME_LENGTH_MAX), 'The IANA time zone of the dates in `q`. Default: `UTC`.'),
     ...FILTER_TEXTS,
-    retrying: z
-      .literal('true')
-      .transform(() => true as const)
-      .exactOptional(),
-    attemptsMin: digits(0, STORE_LIMITS.maxAttemptsMax).exactOptional(),
-    enqueuedFromMs: digits(0, timeMsMax).exactOptional(),
-    enqueuedBeforeMs: digits(0, timeMsMax).exactOptional(),
-    updatedFromMs: digits(0, timeMsMax).exactOptional(),
-    updatedBeforeMs: digits(0, timeMsMax).exactOptional(),
-    olderThanMs: digits(0, timeMsMax).exactOptional(),
-    payloadPath: text(SEARCH_LENGTH_MAX).exactOptional(),
-    payloadValue: z.string().max(SEARCH_LENGTH_MAX).exactOptional(),
+    retrying: optional(
+      z.literal('true').transform(() => true as const),
+      FILTER_MEANINGS.retrying,
+    ),
+    attemptsMin: numberParameter(0, STORE_LIMITS.maxAttemptsMax, FILTER_MEANINGS.attemptsMin),
+    enqueuedFromMs: timeParameter(FILTER_MEANINGS.enqueuedFromMs),
+    enqueuedBeforeMs: timeParameter(FILTER_MEANINGS.enqueuedBeforeMs),
+    updatedFromMs: timeParameter(FILTER_MEANINGS.updatedFromMs),
+    updatedBeforeMs: timeParameter(FILTER_MEANINGS.updatedBeforeMs),
+    olderThanMs: optional(
+      digits(0, timeMsMax),
+      "Only jobs that were enqueued more than this many milliseconds ago, by the server's clock.",
+    ),
+    payloadPath: optional(searchText, `${FILTER_MEANINGS.path} Pass it together with \`payloadValue\`.`),
+    payloadValue: optional(
+      z.string().max(SEARCH_LENGTH_MAX),
+      `${FILTER_MEANINGS.value} Pass it together with \`payloadPath\`.`,
+    ),
   })
   .refine(({ payloadPath, payloadValue }) => (payloadPath === undefined) === (payloadValue === undefined), {
     path: ['payloadPath'],
@@ -106,68 +148,115 @@ export const FILTER_QUERY = z
   });
 
 export const JOBS_QUERY = FILTER_QUERY.safeExtend({
-  preview: flag.exactOptional(),
-  scanMax: digits(1, STORE_LIMITS.pageScanMax).exactOptional(),
+  preview: optional(flag, 'Adds `payloadPreview` and `payloadValues` to each row. Default: `false`.'),
+  scanMax: numberParameter(
+    1,
+    STORE_LIMITS.pageScanMax,
+    'The maximum number of jobs to scan for this page, if the filter uses more than state, queue and name. ' +
+      `Default: ${STORE_LIMITS.pageScanDefault.toLocaleString('en')}.`,
+  ),
   ...PAGE,
 });
 
 export const DEAD_GROUPS_QUERY = z.strictObject({
-  queue: text(NAME_LENGTH_MAX).exactOptional(),
-  name: text(NAME_LENGTH_MAX).exactOptional(),
-  errorClass: text(NAME_LENGTH_MAX).exactOptional(),
-  text: text(SEARCH_LENGTH_MAX).exactOptional(),
-  firstDeadFromMs: digits(0, timeMsMax).exactOptional(),
+  queue: optional(queueName, 'Only the errors of jobs in this queue.'),
+  name: optional(text(NAME_LENGTH_MAX), 'Only the errors of jobs with this name.'),
+  errorClass: optional(text(NAME_LENGTH_MAX), 'Only errors of this class.'),
+  text: optional(searchText, 'Only groups with this text in their class, message or stack frame, ignoring case.'),
+  firstDeadFromMs: timeParameter('Only groups whose first job died at or after this time. Use it to find new errors.'),
   ...PAGE,
 });
 
 export const FLOWS_QUERY = z.strictObject({
-  text: text(NAME_LENGTH_MAX).exactOptional(),
-  createdFromMs: digits(0, timeMsMax).exactOptional(),
-  createdBeforeMs: digits(0, timeMsMax).exactOptional(),
-  state: z
-    .enum(FLOW_STATES as [FlowState, ...FlowState[]], { error: `must be one of ${FLOW_STATES.join(', ')}` })
-    .exactOptional(),
+  text: optional(text(NAME_LENGTH_MAX), 'Text in the name, ignoring case, or the start of the id.'),
+  createdFromMs: timeParameter('Only flows and batches that were created at or after this time.'),
+  createdBeforeMs: timeParameter('Only flows and batches that were created before this time.'),
+  state: optional(
+    z.enum(FLOW_STATES as [FlowState, ...FlowState[]], { error: `must be one of ${FLOW_STATES.join(', ')}` }),
+    'Only flows and batches in this state.',
+  ),
   ...PAGE,
 });
 
-export const QUEUE_STATISTICS_QUERY = z.strictObject({ queue: text(NAME_LENGTH_MAX) });
+export const targetQueue = queueName.describe("The queue's name in the store.");
+export const QUEUE_STATISTICS_QUERY = z.strictObject({ queue: targetQueue });
 
 const STEPS_ERROR = 'must be 1000, 10000 or 60000';
 const STEPS = { '1000': 1000, '10000': 10_000, '60000': 60_000 } as const;
 
 export const LATENCY_QUERY = z.strictObject({
-  measure: z.enum(HISTOGRAM_NAMES as [HistogramName, ...HistogramName[]], {
-    error: `must be one of ${HISTOGRAM_NAMES.join(', ')}`,
-  }),
-  stepMs: z.enum(['1000', '10000', '60000'], { error: STEPS_ERROR }).transform((step) => STEPS[step]),
-  fromMs: digits(0, timeMsMax).exactOptional(),
+  measure: z
+    .enum(HISTOGRAM_NAMES as [HistogramName, ...HistogramName[]], {
+      error: `must be one of ${HISTOGRAM_NAMES.join(', ')}`,
+    })
+    .describe(
+      [
+        'What to measure. Durations are in microseconds.',
+        '- `sync`: the duration of a disk sync.',
+        '- `append`: the time from an enqueue call until the job was on disk.',
+        '- `claim`: the time that a successful claim waited.',
+        '- `queue`: the time from when a job could start until it did.',
+        '- `run`: the time from the lease of a job until its completion.',
+        '- `commitRecords`, `commitBytes`: the size of a commit.',
+      ].join('\n'),
+    ),
+  stepMs: z
+    .enum(['1000', '10000', '60000'], { error: STEPS_ERROR })
+    .transform((step) => STEPS[step])
+    .describe(
+      'The length of the interval of each histogram. With 1000 the response covers the last 5 minutes, ' +
+        'with 10000 the last hour, and with 60000 the last day.',
+    ),
 });
 
 const IDS_ERROR = `must be an array of 1 to ${IDS_MAX} job ids`;
 const REASON_ERROR = `must be a string of at most ${REASON_LENGTH_MAX} characters`;
 export const BODY_ERROR = { error: 'must be a JSON object' };
 
-export const reason = z.string({ error: REASON_ERROR }).max(REASON_LENGTH_MAX, { error: REASON_ERROR });
+export const REASON_MEANING = 'Why you are doing this. It is recorded in the audit trail.';
+export const reason = optional(
+  z.string({ error: REASON_ERROR }).max(REASON_LENGTH_MAX, { error: REASON_ERROR }),
+  REASON_MEANING,
+);
 const ids = z
   .array(text(ID_LENGTH_MAX), { error: IDS_ERROR })
   .min(1, { error: IDS_ERROR })
   .max(IDS_MAX, { error: IDS_ERROR });
 
-const option = z.boolean('must be a boolean').exactOptional();
-const REDRIVE_OPTIONS = { skipUnneededChildren: option, resetFailedStep: option };
+export function option(description: string) {
+  return optional(z.boolean('must be a boolean'), `${description} Default: \`false\`.`);
+}
+
+/** @param repeat What happens if the same user sends the same request again. */
+function requestId(repeat: string) {
+  return optional(
+    text(ID_LENGTH_MAX),
+    `A unique value, such as a random UUID, that makes the request safe to repeat. ` +
+      `If the same user sends the same request again, it ${repeat}.`,
+  );
+}
+
+const REDRIVE_OPTIONS = {
+  skipUnneededChildren: option('Does not retry a spawned job if its parent has continued without it.'),
+  resetFailedStep: option(
+    'Gives new attempts to a step whose final failure the handler has rethrown, also in the spawned jobs that are ' +
+      'retried with the job. Later steps are neither repeated nor undone. It requires the admin role.',
+  ),
+};
 
 export const REDRIVES_BODY = z
   .strictObject(
     {
-      ids: ids.exactOptional(),
+      ids: optional(ids, 'The jobs to retry. Pass either this or `allDead`.'),
       ...REDRIVE_OPTIONS,
-      allDead: z
-        .strictObject(
-          { queue: text(NAME_LENGTH_MAX).exactOptional() },
+      allDead: optional(
+        z.strictObject(
+          { queue: optional(queueName, 'Only the dead jobs of this queue. Default: all queues.') },
           { error: 'must be an object with an optional queue' },
-        )
-        .exactOptional(),
-      reason: reason.exactOptional(),
+        ),
+        'Retries all dead jobs. Pass either this or `ids`.',
+      ),
+      reason,
     },
     BODY_ERROR,
   )
@@ -176,70 +265,88 @@ export const REDRIVES_BODY = z
     error: 'or allDead is required, but not both',
   });
 
-const priority = integer(0, STORE_LIMITS.priorityMax);
-export const queueName = text(NAME_LENGTH_MAX);
-export const allowNewQueue = z.boolean({ error: 'must be a boolean' }).exactOptional();
+const priority = integer(0, STORE_LIMITS.priorityMax).describe('The priority. Jobs with a lower number run first.');
+const destination = queueName.describe('The name in the store of the queue to move to.');
+export const allowNewQueue = option('Accepts a new queue whose name looks like a misspelling of an existing one.');
 
-export const JOB_ACTION_BODY = z.strictObject({ reason: reason.exactOptional() }, BODY_ERROR);
+export const JOB_ACTION_BODY = z.strictObject({ reason }, BODY_ERROR);
 export const RETRY_BODY = JOB_ACTION_BODY.extend(REDRIVE_OPTIONS);
-const runAtMs = integer(0, timeMsMax);
-export const RESCHEDULE_BODY = z.strictObject({ runAtMs, reason: reason.exactOptional() }, BODY_ERROR);
-export const REPRIORITISE_BODY = z.strictObject({ priority, reason: reason.exactOptional() }, BODY_ERROR);
-export const TRANSFER_BODY = z.strictObject(
-  { queue: queueName, allowNewQueue, reason: reason.exactOptional() },
-  BODY_ERROR,
-);
+const runAtMs = integer(0, timeMsMax).describe('The new start time, in epoch milliseconds.');
+export const RESCHEDULE_BODY = z.strictObject({ runAtMs, reason }, BODY_ERROR);
+export const REPRIORITISE_BODY = z.strictObject({ priority, reason }, BODY_ERROR);
+export const TRANSFER_BODY = z.strictObject({ queue: destination, allowNewQueue, reason }, BODY_ERROR);
+const payloadText = z.string().max(PAYLOAD_LENGTH_MAX);
 export const CLONE_BODY = z.strictObject(
   {
-    payload: z.string().max(PAYLOAD_LENGTH_MAX).exactOptional(),
-    reason: reason.exactOptional(),
-    requestId: text(ID_LENGTH_MAX).exactOptional(),
+    payload: optional(payloadText, "The payload of the copy, as text. Default: the original job's payload."),
+    reason,
+    requestId: requestId('returns the first copy'),
   },
   BODY_ERROR,
 );
 export const SEND_MESSAGE_BODY = CLONE_BODY.extend({
-  name: text(NAME_LENGTH_MAX),
-  step: text(NAME_LENGTH_MAX).exactOptional(),
+  payload: optional(
+    payloadText,
+    "The message's payload, as a string that contains JSON. The queue's codec has to encode it, so this application " +
+      "must register the queue, unless another process has published the queue's codec.",
+  ),
+  requestId: requestId('sends nothing a second time'),
+  name: text(NAME_LENGTH_MAX).describe("The message's name."),
+  step: optional(
+    text(NAME_LENGTH_MAX),
+    'The name of a waiting `receive`. The message goes to the job id or the key that this step reads, and the ' +
+      "response is 409 if the step is not waiting. Without `step`, the message goes to the job's id, and is kept " +
+      'until a step receives it. A request without `step` is rejected if the `receive` that waits ' +
+      'for this name reads a key.',
+  ),
 });
-export const RETRY_FROM_BODY = JOB_ACTION_BODY.extend({ step: text(NAME_LENGTH_MAX), only: option, preview: option });
+export const RETRY_FROM_BODY = JOB_ACTION_BODY.extend({
+  step: text(NAME_LENGTH_MAX).describe(
+    'The recorded step that runs again, together with all later ones. If a retry would replay the failure of a step, ' +
+      '`GET jobs/{id}` names that step in `steps.blockedAt`.',
+  ),
+  only: option('Runs only this step again, which must have failed. Later steps keep their results.'),
+  preview: option('Changes nothing, and only lists the steps that would run again.'),
+});
 export const ENQUEUE_BODY = z.strictObject(
   {
-    queue: queueName,
-    name: text(NAME_LENGTH_MAX),
+    queue: queueName.describe('One of the queues that `GET enqueue/queues` lists.'),
+    name: text(NAME_LENGTH_MAX).describe("The job's name."),
     payload: z
       .string({ error: 'must be a string that contains JSON' })
-      .max(PAYLOAD_LENGTH_MAX, { error: `must have at most ${PAYLOAD_LENGTH_MAX} characters` }),
-    delayMs: integer(0, STORE_LIMITS.delayMsMax).exactOptional(),
+      .max(PAYLOAD_LENGTH_MAX, { error: `must have at most ${PAYLOAD_LENGTH_MAX} characters` })
+      .describe('The payload, as a string that contains JSON.'),
+    delayMs: optional(integer(0, STORE_LIMITS.delayMsMax), 'How long the job waits before it becomes ready.'),
     priority: priority.exactOptional(),
-    group: groupKey.exactOptional(),
-    cost: amount.exactOptional(),
-    reason: reason.exactOptional(),
-    requestId: text(ID_LENGTH_MAX).exactOptional(),
+    group: optional(groupKey, "The job's group, such as a tenant."),
+    cost: optional(amount, 'The number of starts that the job counts as in a rate limit.'),
+    reason,
+    requestId: requestId('returns the job that the first request created'),
   },
   BODY_ERROR,
 );
 export const QUEUE_PAUSE_BODY = z.strictObject(
   {
-    queue: text(NAME_LENGTH_MAX),
+    queue: targetQueue,
     allowNewQueue,
-    forMs: integer(1, STORE_LIMITS.delayMsMax).exactOptional(),
-    reason: reason.exactOptional(),
+    forMs: optional(integer(1, STORE_LIMITS.delayMsMax), 'How long the pause lasts. Default: until you resume.'),
+    reason,
   },
   BODY_ERROR,
 );
-export const QUEUE_RESUME_BODY = z.strictObject(
-  { queue: text(NAME_LENGTH_MAX), allowNewQueue, reason: reason.exactOptional() },
-  BODY_ERROR,
-);
+export const QUEUE_RESUME_BODY = z.strictObject({ queue: targetQueue, allowNewQueue, reason }, BODY_ERROR);
 
 const scheduleKey = text(STORE_LIMITS.scheduleKeyBytesMax);
-const SCHEDULE_NAME = { queue: queueName, key: scheduleKey };
+const SCHEDULE_NAME = { queue: targetQueue, key: scheduleKey.describe("The schedule's key within its queue.") };
 
 export const SCHEDULES_QUERY = z
   .strictObject({
-    queue: queueName.exactOptional(),
-    keyPrefix: scheduleKey.exactOptional(),
-    warnings: flag.exactOptional(),
+    queue: optional(queueName, 'Only the schedules of this queue.'),
+    keyPrefix: optional(scheduleKey, 'Only schedules whose key starts with this text. It requires `queue`.'),
+    warnings: optional(
+      flag,
+      'Only schedules that have a warning. The list can be incomplete if more than 1,000 have one. Default: `false`.',
+    ),
     ...PAGE,
   })
   .refine(({ queue, keyPrefix }) => keyPrefix === undefined || queue !== undefined, {
@@ -247,11 +354,13 @@ export const SCHEDULES_QUERY = z
     error: 'applies within one queue, so queue is required too',
   });
 export const SCHEDULE_QUERY = z.strictObject(SCHEDULE_NAME);
-export const SCHEDULE_ACTION_BODY = z.strictObject({ ...SCHEDULE_NAME, reason: reason.exactOptional() }, BODY_ERROR);
+export const SCHEDULE_ACTION_BODY = z.strictObject({ ...SCHEDULE_NAME, reason }, BODY_ERROR);
 export const BACKFILL_BODY = SCHEDULE_ACTION_BODY.safeExtend({
-  fromMs: integer(0, timeMsMax),
-  toMs: integer(0, timeMsMax),
-  requestId: text(ID_LENGTH_MAX).exactOptional(),
+  fromMs: integer(0, timeMsMax).describe('The start of the range, in epoch milliseconds.'),
+  toMs: integer(0, timeMsMax).describe(
+    'The end of the range, which is excluded. The range can have up to 10,000 ticks, and none in the future.',
+  ),
+  requestId: requestId('enqueues no job a second time'),
 }).refine(({ fromMs, toMs }) => fromMs < toMs, { path: ['toMs'], error: 'must be greater than fromMs' });
 
 const FILTER_ERROR = { error: 'must be an object with filter fields' };
@@ -259,15 +368,19 @@ const FILTER_ERROR = { error: 'must be an object with filter fields' };
 const FILTER = z.strictObject(
   {
     ...FILTER_TEXTS,
-    retrying: z.literal(true).exactOptional(),
-    attemptsMin: integer(0, STORE_LIMITS.maxAttemptsMax).exactOptional(),
-    enqueuedFromMs: integer(0, timeMsMax).exactOptional(),
-    enqueuedBeforeMs: integer(0, timeMsMax).exactOptional(),
-    updatedFromMs: integer(0, timeMsMax).exactOptional(),
-    updatedBeforeMs: integer(0, timeMsMax).exactOptional(),
-    payload: z
-      .strictObject({ path: text(SEARCH_LENGTH_MAX), value: z.string().max(SEARCH_LENGTH_MAX) })
-      .exactOptional(),
+    retrying: optional(z.literal(true), FILTER_MEANINGS.retrying),
+    attemptsMin: optional(integer(0, STORE_LIMITS.maxAttemptsMax), FILTER_MEANINGS.attemptsMin),
+    enqueuedFromMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.enqueuedFromMs),
+    enqueuedBeforeMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.enqueuedBeforeMs),
+    updatedFromMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.updatedFromMs),
+    updatedBeforeMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.updatedBeforeMs),
+    payload: optional(
+      z.strictObject({
+        path: searchText.describe(FILTER_MEANINGS.path),
+        value: z.string().max(SEARCH_LENGTH_MAX).describe(FILTER_MEANINGS.value),
+      }),
+      'Only jobs whose payload has this value in this field.',
+    ),
   },
   FILTER_ERROR,
 );
@@ -277,20 +390,41 @@ const ACTION_ERROR =
   'reprioritise with a priority, or transfer with a queue';
 const bulkAction = z.union(
   [
-    z.strictObject({ kind: z.enum(['redrive', 'runNow', 'cancel', 'remove', 'drain']) }),
-    z.strictObject({ kind: z.literal('redrive'), ...REDRIVE_OPTIONS }),
-    z.strictObject({ kind: z.literal('reschedule'), runAtMs }),
-    z.strictObject({ kind: z.literal('reprioritise'), priority }),
-    z.strictObject({ kind: z.literal('transfer'), queue: queueName }),
+    z.strictObject({
+      kind: z
+        .enum(['redrive', 'runNow', 'cancel', 'remove', 'drain'])
+        .describe(
+          '`redrive` retries dead jobs, `runNow` makes scheduled jobs ready, `cancel` cancels jobs, and `remove` ' +
+            'deletes them. `drain` cancels the ready and scheduled jobs of a queue, and needs a filter with ' +
+            'only `queue`.',
+        ),
+    }),
+    z.strictObject({ kind: z.literal('redrive').describe('Retries dead jobs.'), ...REDRIVE_OPTIONS }),
+    z.strictObject({ kind: z.literal('reschedule').describe('Changes the start time of the jobs.'), runAtMs }),
+    z.strictObject({ kind: z.literal('reprioritise').describe('Changes the priority of the jobs.'), priority }),
+    z.strictObject({ kind: z.literal('transfer').describe('Moves the jobs to another queue.'), queue: destination }),
   ],
   { error: ACTION_ERROR },
 );
-const bulkSelection = z.union([z.strictObject({ ids }), z.strictObject({ filter: FILTER })], {
-  error: `must be { ids } with 1 to ${IDS_MAX} job ids, or { filter }`,
-});
+const bulkSelection = z.union(
+  [
+    z.strictObject({ ids: ids.describe('The ids of the jobs.') }),
+    z.strictObject({
+      filter: FILTER.describe('Conditions that a job must all meet. `GET jobs` returns such a filter.'),
+    }),
+  ],
+  { error: `must be { ids } with 1 to ${IDS_MAX} job ids, or { filter }` },
+);
 
 export const BULK_PLAN_BODY = z
-  .strictObject({ act: bulkAction, selection: bulkSelection, allowNewQueue }, BODY_ERROR)
+  .strictObject(
+    {
+      act: bulkAction.describe('The action to apply to each job.'),
+      selection: bulkSelection.describe('The jobs to apply it to.'),
+      allowNewQueue,
+    },
+    BODY_ERROR,
+  )
   .refine(({ act, selection }) => act.kind !== 'drain' || isQueueAlone(selection), {
     path: ['selection'],
     error: 'must be a filter with only a queue when the action is drain',
@@ -298,10 +432,10 @@ export const BULK_PLAN_BODY = z
 
 export const BULK_OPERATION_BODY = z.strictObject(
   {
-    planId: text(PLAN_ID_LENGTH_MAX),
-    ratePerSecond: integer(1, RATE_MAX).exactOptional(),
-    reason: reason.exactOptional(),
-    requestId: text(ID_LENGTH_MAX).exactOptional(),
+    planId: text(PLAN_ID_LENGTH_MAX).describe('The `planId` from `POST bulk/plans`. It is valid for 15 minutes.'),
+    ratePerSecond: optional(integer(1, RATE_MAX), 'The maximum number of jobs to change per second. Default: 50.'),
+    reason: reason.describe(`${REASON_MEANING} A deletion requires it.`),
+    requestId: requestId('returns the operation that the first request started'),
   },
   BODY_ERROR,
 );

@@ -1,16 +1,27 @@
 import { z } from 'zod';
-import { FILTER_QUERY } from '../http/request-schema.js';
+import { FILTER_QUERY, flag, optional, REASON_MEANING } from '../http/request-schema.js';
 
 const REASON_LENGTH_MAX = 500;
-const FLAG = z.enum(['true', 'false'], { error: 'must be true or false' }).exactOptional();
 
 export const EXPORT_QUERY = FILTER_QUERY.safeExtend({
-  format: z.enum(['jsonl', 'csv'], { error: 'must be jsonl or csv' }).exactOptional(),
+  format: optional(
+    z.enum(['jsonl', 'csv'], { error: 'must be jsonl or csv' }),
+    'The format of the file. Only `jsonl` can be imported. Default: `jsonl`.',
+  ),
 });
 
 export const IMPORT_QUERY = z.strictObject({
-  preview: FLAG,
-  newQueue: FLAG,
-  keepKeys: FLAG,
-  reason: z.string().max(REASON_LENGTH_MAX, `must be at most ${REASON_LENGTH_MAX} characters`).exactOptional(),
+  preview: optional(flag, 'Only validates the file, and lists its errors. Default: `false`.'),
+  newQueue: optional(
+    flag,
+    'Accepts a new queue whose name looks like a misspelling of an existing one. Default: `false`.',
+  ),
+  keepKeys: optional(
+    flag,
+    'Gives each job its `businessKey`, and skips the job if another one holds that key. Default: `false`.',
+  ),
+  reason: optional(
+    z.string().max(REASON_LENGTH_MAX, `must be at most ${REASON_LENGTH_MAX} characters`),
+    REASON_MEANING,
+  ),
 });

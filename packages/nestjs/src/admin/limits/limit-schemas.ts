@@ -7,69 +7,99 @@ import {
   flag,
   groupKey,
   integer,
-  PAGE_QUERY,
+  limitParameter,
+  option,
+  optional,
   QUEUE_PAUSE_BODY,
   QUEUE_RESUME_BODY,
-  queueName,
   reason,
+  targetQueue,
   text,
 } from '../http/request-schema.js';
 
-const limiterName = text(STORE_LIMITS.limiterNameBytesMax);
-const queue = z.strictObject({ kind: z.literal('queue'), queue: queueName });
-const groups = z.strictObject({ kind: z.literal('groups'), queue: queueName });
-const group = z.strictObject({ kind: z.literal('group'), queue: queueName, group: groupKey });
-const limiter = z.strictObject({ kind: z.literal('limiter'), limiter: limiterName });
+const targetGroup = groupKey.describe("The group's key.");
+const allowNewGroup = option(
+  'Accepts a new group that differs from an existing one only in case, outer spaces or Unicode form.',
+);
+
+const queue = z.strictObject({ kind: z.literal('queue').describe('A whole queue.'), queue: targetQueue });
+const groups = z.strictObject({
+  kind: z.literal('groups').describe('The default for each group of a queue.'),
+  queue: targetQueue,
+});
+const group = z.strictObject({
+  kind: z.literal('group').describe('One group of a queue.'),
+  queue: targetQueue,
+  group: targetGroup,
+});
+const limiter = z.strictObject({
+  kind: z.literal('limiter').describe('A limiter, which several queues can share.'),
+  limiter: text(STORE_LIMITS.limiterNameBytesMax).describe("The limiter's name."),
+});
 
 const rate = z.strictObject(
   {
-    max: amount,
-    perMs: integer(1, STORE_LIMITS.delayMsMax),
-    spread: z.boolean({ error: 'must be a boolean' }).exactOptional(),
+    max: amount.describe('The maximum number of starts in any span of `perMs`.'),
+    perMs: integer(1, STORE_LIMITS.delayMsMax).describe('The length of that span.'),
+    spread: option('Also keeps starts `perMs / max` apart, instead of allowing all of them at once.'),
   },
   { error: 'must be an object with max and perMs, or null' },
 );
 
 const limits = z.strictObject(
   {
-    concurrency: amount.nullable().exactOptional(),
-    rate: rate.nullable().exactOptional(),
-    weight: integer(1, STORE_LIMITS.groupWeightMax).exactOptional(),
+    concurrency: optional(amount.nullable(), 'The maximum number of running jobs. `null` removes the limit.'),
+    rate: optional(rate.nullable(), 'How often jobs may start. `null` removes the limit.'),
+    weight: optional(
+      integer(1, STORE_LIMITS.groupWeightMax),
+      'The number of jobs that a group starts in each of its turns. Only `group` and `groups` accept it.',
+    ),
   },
   { error: 'must be an object with concurrency, rate or weight, or null to clear the override' },
 );
 
-export const LIMITS_QUERY = z.strictObject({ queue: queueName });
+export const LIMITS_QUERY = z.strictObject({ queue: targetQueue });
 
 export const SET_LIMITS_BODY = z.strictObject(
   {
-    target: z.discriminatedUnion('kind', [queue, groups, group, limiter], {
-      error: 'must name a target of the kind queue, groups, group or limiter',
-    }),
-    limits: limits.nullable(),
+    target: z
+      .discriminatedUnion('kind', [queue, groups, group, limiter], {
+        error: 'must name a target of the kind queue, groups, group or limiter',
+      })
+      .describe('What the limits apply to.'),
+    limits: limits
+      .nullable()
+      .describe(
+        'Replaces any previous override of the target. A field that you omit has the value that your code declares. ' +
+          'Pass `null` to remove the whole override.',
+      ),
     allowNewQueue,
-    allowNewGroup: allowNewQueue,
-    reason: reason.exactOptional(),
+    allowNewGroup,
+    reason,
   },
   BODY_ERROR,
 );
 
+const limiterScope = limiter.extend({ group: optional(groupKey, "The group's key, if the limiter has `perGroup`.") });
+
 export const CLEAR_HOLD_BODY = z.strictObject(
   {
-    scope: z.discriminatedUnion('kind', [queue, group, limiter.extend({ group: groupKey.exactOptional() })], {
-      error: 'must name a scope of the kind queue, group or limiter',
-    }),
-    reason: reason.exactOptional(),
+    scope: z
+      .discriminatedUnion('kind', [queue, group, limiterScope], {
+        error: 'must name a scope of the kind queue, group or limiter',
+      })
+      .describe('What the `RateLimited` error holds.'),
+    reason,
   },
   BODY_ERROR,
 );
 
 export const GROUPS_QUERY = z.strictObject({
-  queue: queueName,
-  prefix: groupKey.exactOptional(),
-  heldByDeadJob: flag.exactOptional(),
-  limit: PAGE_QUERY.shape.limit,
+  queue: targetQueue,
+  prefix: optional(groupKey, 'Only groups whose key starts with this text.'),
+  heldByDeadJob: optional(flag, 'Only ordered groups that a dead job holds. Default: `false`.'),
+  limit: limitParameter(),
 });
 
-export const GROUP_PAUSE_BODY = QUEUE_PAUSE_BODY.safeExtend({ group: groupKey, allowNewGroup: allowNewQueue });
-export const GROUP_RESUME_BODY = QUEUE_RESUME_BODY.safeExtend({ group: groupKey });
+export const GROUP_PAUSE_BODY = QUEUE_PAUSE_BODY.safeExtend({ group: targetGroup, allowNewGroup });
+export const GROUP_RESUME_BODY = QUEUE_RESUME_BODY.safeExtend({ group: targetGroup });

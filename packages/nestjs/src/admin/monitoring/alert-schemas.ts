@@ -3,28 +3,33 @@ import {
   BODY_ERROR,
   booleanFlag,
   integer,
-  LATENCY_QUERY,
-  PAGE_QUERY,
+  limitParameter,
+  optional,
   queueName,
   reason,
   text,
 } from '../http/request-schema.js';
+import { rangeQuery } from './history-schemas.js';
 
 const KEY_LENGTH_MAX = 200;
 const SILENCE_MS_MAX = 30 * 86_400_000;
-const time = LATENCY_QUERY.shape.fromMs;
 
-export const ALERTS_QUERY = z
-  .strictObject({
-    fromMs: time,
-    toMs: time,
-    queue: queueName.exactOptional(),
-    firing: booleanFlag.exactOptional(),
-    limit: PAGE_QUERY.shape.limit,
-  })
-  .refine(({ fromMs = 0, toMs = fromMs }) => fromMs <= toMs, { path: ['toMs'], error: 'must not be before fromMs' });
+export const ALERTS_QUERY = rangeQuery(
+  'Omits the alerts that cleared before this time.',
+  'Omits the alerts that fired after this time.',
+).safeExtend({
+  queue: optional(queueName, 'Omits the alerts about other queues. Alerts that name no queue are still listed.'),
+  firing: optional(booleanFlag, 'Omits the alerts that have cleared. Default: `false`.'),
+  limit: limitParameter(200),
+});
 
 export const SILENCE_ALERT_BODY = z.strictObject(
-  { key: text(KEY_LENGTH_MAX), durationMs: integer(0, SILENCE_MS_MAX), reason: reason.exactOptional() },
+  {
+    key: text(KEY_LENGTH_MAX).describe(
+      'The `key` of an alert. The key `*` silences all alerts, and a key such as `queue:mail` those of one queue.',
+    ),
+    durationMs: integer(0, SILENCE_MS_MAX).describe('How long the silence lasts. A duration of 0 ends a silence.'),
+    reason,
+  },
   BODY_ERROR,
 );

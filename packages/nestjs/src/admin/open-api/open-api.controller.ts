@@ -7,7 +7,16 @@ import { WorksWithoutStore } from '../http/store-failure.interceptor.js';
 import { PACKAGE_VERSION } from '../package-version.js';
 import { API_ROUTES, type ApiRoute } from './api-routes.js';
 
-const OWN_HEADER = { name: 'X-Holdfast-Request', in: 'header', required: true, schema: { const: '1' } };
+const OWN_HEADER = {
+  name: 'X-Holdfast-Request',
+  in: 'header',
+  description: 'Prevents cross-site requests.',
+  required: true,
+  schema: { const: '1' },
+};
+
+/** What the id in a path identifies, by the first segment of the path. */
+const ID_SUBJECTS: Readonly<Record<string, string>> = { jobs: 'job', flows: 'flow or batch', bulk: 'bulk operation' };
 
 const DOCUMENT = JSON.stringify(openApiDocument());
 
@@ -53,6 +62,7 @@ function operationOf({
   path,
   role,
   summary,
+  description,
   query,
   body,
   responseType,
@@ -63,6 +73,7 @@ function operationOf({
   return {
     operationId: `${method} ${path}`.replace(/[^a-z]+(.)/gi, (_, next: string) => next.toUpperCase()),
     summary,
+    description,
     ...(deprecated && { deprecated }),
     'x-holdfast-role': role,
     parameters: [...pathParameters(path), ...queryParameters(query), ...(method === 'post' ? [OWN_HEADER] : [])],
@@ -90,6 +101,7 @@ function pathParameters(path: string): object[] {
   return [...path.matchAll(/:(\w+)/g)].map(([, name]) => ({
     name,
     in: 'path',
+    description: `The ${name} of the ${ID_SUBJECTS[path.split('/')[0]!]}, percent-encoded.`,
     required: true,
     schema: { type: 'string' },
   }));
@@ -98,12 +110,10 @@ function pathParameters(path: string): object[] {
 function queryParameters(query: z.ZodObject | undefined): object[] {
   if (query === undefined) return [];
   const { properties = {}, required = [] } = schemaOf(query);
-  return Object.entries(properties).map(([name, schema]) => ({
-    name,
-    in: 'query',
-    required: required.includes(name),
-    schema,
-  }));
+  return Object.entries(properties).map(([name, property]) => {
+    const { description, ...schema } = property as z.core.JSONSchema.JSONSchema;
+    return { name, in: 'query', description, required: required.includes(name), schema };
+  });
 }
 
 function schemaOf(schema: z.ZodType) {

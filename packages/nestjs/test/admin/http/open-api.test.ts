@@ -9,8 +9,14 @@ import { startRealApp } from '../real-app.js';
 type App = Awaited<ReturnType<typeof startRealApp>>;
 type Content = Record<string, { schema: object } | undefined>;
 
+interface Operation {
+  readonly parameters: readonly { name: string; description?: string }[];
+  readonly requestBody?: object;
+  readonly responses: Record<string, { content?: Content }>;
+}
+
 interface Document {
-  readonly paths: Record<string, Record<string, { responses: Record<string, { content?: Content }> }>>;
+  readonly paths: Record<string, Record<string, Operation>>;
   readonly components: { readonly schemas: Record<string, object> };
 }
 
@@ -165,6 +171,25 @@ function mismatches({ components }: Document, schema: object, value: unknown): u
   );
   return z.fromJSONSchema(closed).safeParse(value).error?.issues ?? [];
 }
+
+/** The names of the fields without a description, at any depth and in every member of a union. */
+function undescribedFields(part: unknown): string[] {
+  if (typeof part !== 'object' || part === null) return [];
+  const { properties = {} } = part as { properties?: Record<string, { description?: string }> };
+  const own = Object.keys(properties).filter((name) => !properties[name]!.description);
+  return [...own, ...Object.values(part).flatMap(undescribedFields)];
+}
+
+it('describes every parameter and request field', async () => {
+  const { document } = await start();
+  const undescribed = Object.entries(document.paths).flatMap(([path, operations]) =>
+    Object.entries(operations).flatMap(([method, { parameters, requestBody }]) => {
+      const names = parameters.filter(({ description }) => !description).map(({ name }) => name);
+      return [...names, ...undescribedFields(requestBody)].map((name) => `${method} ${path}: ${name}`);
+    }),
+  );
+  expect(undescribed).toEqual([]);
+}, 60_000);
 
 it('documents the real response of every route', async () => {
   const { app, document } = await start();
