@@ -27,8 +27,16 @@ const CLOSE_MS = 5000;
 export interface HistoryOptions {
   /** An open store. Closing the history does not close it. */
   readonly store: JobStore;
-  /** From an hour to a year. Default: the last value that any process has set, or 30 days. */
+  /**
+   * How long the history is kept. If you omit it, the last value that any process has set applies.
+   * @defaultValue 30 days
+   * @range 1 h to 366 days
+   */
   readonly maxAgeMs?: number;
+  /**
+   * The source of time and timers. Tests can pass a virtual clock.
+   * @defaultValue The system clock
+   */
   readonly clock?: Clock;
 }
 

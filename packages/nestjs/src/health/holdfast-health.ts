@@ -13,7 +13,14 @@ import { SetupWarnings } from './setup-warnings.js';
 const CONFIRMED_STALLS_MAX = 10;
 
 export interface HealthLimits {
-  /** Reports `down` if a ready job has waited longer, unless a pause or a step's wait intends that. Default: no limit. */
+  /**
+   * Makes the health check report `down` if a ready job has waited longer than this.
+   *
+   * Jobs in a paused queue or group do not count, nor do those in an ordered group whose first job is delayed, sleeping
+   * or waiting for a message.
+   * @defaultValue No limit
+   * @range Any number
+   */
   readonly oldestReadyMsMax?: number;
 }
 
@@ -62,6 +69,7 @@ export class HoldfastHealth {
     throw Object.assign(new Error(report.problems.join('; ')), { isHealthCheckError: true, causes: indicator });
   }
 
+  /** Reports `down`, with the reasons in `problems`, or `up`. See docs/operations/monitoring.md#health-checks. */
   async check(limits: HealthLimits = {}): Promise<HealthReport> {
     const { oldestReadyMsMax = Number.POSITIVE_INFINITY } = readOptions('HoldfastHealth', limits, {
       oldestReadyMsMax: 'number',

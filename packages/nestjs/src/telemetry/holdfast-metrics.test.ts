@@ -267,14 +267,6 @@ it('limits the number of distinct job names', async () => {
   expect(attempts.find(([key]) => key.includes('job_name="other"'))?.[1]).toBe(50);
 });
 
-it('documents the type, labels and meaning of every metric', () => {
-  const page = readFileSync(new URL('../../../../docs/operations/monitoring.md', import.meta.url), 'utf8');
-  const rows = [...page.matchAll(/^\| `(holdfast_\w+)` \| (\w+) \| (.*?) \| (.*?) \|$/gm)].map((row) => row.slice(1));
-  expect(rows).toEqual(
-    METRICS.map(({ name, type, labels, help }) => [name, type, labels.map((label) => `\`${label}\``).join(', '), help]),
-  );
-});
-
 it('uses only existing metrics in the documented alert rules', () => {
   const page = readFileSync(new URL('../../../../docs/operations/monitoring.md', import.meta.url), 'utf8');
   const rules = page.slice(page.indexOf('## Alerts'));

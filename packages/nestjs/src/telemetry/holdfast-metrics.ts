@@ -12,8 +12,10 @@ export interface MetricsRegistry {
 
 export interface MetricsOptions {
   /**
-   * Whether to include the `job` label and the two gauges with a `quantile` label, which break Prometheus conventions.
-   * Set it to `false` unless your queries use them. Default: `true`.
+   * Adds the label `job`, which repeats `job_name`, and the quantile gauges `holdfast_store_sync_seconds` and
+   * `holdfast_event_loop_delay_seconds`. They are deprecated because they break Prometheus naming conventions, so set
+   * this to `false` unless your queries use them.
+   * @defaultValue `true`
    */
   readonly includeDeprecated?: boolean;
 }

@@ -25,7 +25,7 @@ export interface Metric extends MetricKind {
 const QUEUE = ['connection', 'queue'] as const;
 const STORE = ['connection'] as const;
 
-/** A test checks that docs/operations/monitoring.md lists the same metrics. */
+/** The table in docs/operations/monitoring.md is generated from this list. */
 export const METRICS: readonly Metric[] = [
   {
     name: 'holdfast_jobs',
