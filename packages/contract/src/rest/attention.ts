@@ -29,40 +29,103 @@ export interface SchedulesAttention {
   readonly first: { readonly queue: string; readonly key: string };
 }
 
-/** When a condition becomes a warning and an alert. `Infinity` turns a rule off. */
+/**
+ * When a condition raises an alert. `Infinity` turns off every rule that uses the threshold. See
+ * docs/operations/alerts.md#rules.
+ */
 export interface AlertThresholds extends QueueThresholds {
-  /** The median duration of a log's recent syncs, or of a database's recent commits. Default: 500. */
+  /**
+   * Raises `slowSync` when the median duration of a log's recent syncs, or of a database's recent commits, reaches this
+   * time.
+   *
+   * It applies to the whole store, so you cannot set it for one queue.
+   * @defaultValue 500 ms
+   * @range At least 1 ms
+   */
   readonly syncMs?: number;
-  /** The free space on a log's disk. 0 also turns the rule off. Default: 256 MiB. */
+  /**
+   * Raises `lowDisk` when a log's disk has less free space than this. Both 0 and `Infinity` turn the rule off.
+   *
+   * It applies to the whole store, so you cannot set it for one queue.
+   * @defaultValue 256 MiB
+   * @range At least 0
+   */
   readonly diskFreeBytes?: number;
-  /** Overrides, by the queue's name in the store. */
+  /**
+   * Thresholds for single queues, by the queue's name in the store. Those that a queue does not set come from the
+   * enclosing object.
+   */
   readonly queues?: Readonly<Record<string, QueueThresholds>>;
 }
 
 interface QueueThresholds {
   /**
-   * The share of a name's recent jobs that failed, from 0 to 1. If you set this or `minFailures`, a failing name is
-   * critical without an early warning. Default: 0.5.
+   * The share of a job name's recent jobs that must have failed to raise an alert.
+   *
+   * If you set it, even to the default, the alert is critical without an early warning, and failed attempts count even
+   * if their retries succeed.
+   * @defaultValue 0.5
+   * @range 0 to 1, or `Infinity`
    */
   readonly failureRate?: number;
-  /** The number of failures from which `failureRate` applies. Default: 10. */
+  /**
+   * The number of failures from which `failureRate` applies. Half as many are enough if no job has succeeded for two
+   * minutes.
+   *
+   * If you set it, even to the default, the alert is critical without an early warning.
+   * @defaultValue 10
+   * @range At least 1
+   */
   readonly minFailures?: number;
-  /** How long a job has been ready or failing, or has blocked its schedule. Default: 15 minutes. */
+  /**
+   * How long a job may stay ready, keep failing or block its schedule, and how long flows may go without advancing.
+   *
+   * If you set it, even to the default, an old backlog raises a warning even while it is shrinking. A queue in which no
+   * job advances is critical after this time, but after five minutes at the earliest.
+   *
+   * `Infinity` also turns off the alert about jobs that keep expiring.
+   * @defaultValue 15 min
+   * @range At least 1 s
+   */
   readonly backlogMs?: number;
-  /** How long a job without a timeout has been running without progress. Default: one hour. */
+  /**
+   * How long a job without a timeout may run without reporting progress or steps before it raises `longRunning`.
+   * @defaultValue 1 h
+   * @range At least 1 s
+   */
   readonly runningMs?: number;
-  /** How long jobs have kept snoozing while none of their name has completed. Default: one hour. */
+  /**
+   * How long jobs may keep snoozing, while none of their name completes, before they raise `snoozingJobs`.
+   * @defaultValue 1 h
+   * @range At least 1 min
+   */
   readonly snoozingMs?: number;
   /**
-   * How long a job has been ready while none is running, at least a minute. A value that you set is critical when it is
-   * reached. Default: a warning after one minute, and critical after five.
+   * How long a job may be ready, while none is running or its name has no handler, before it raises `nobodyWorks`.
+   *
+   * If you do not set it, the alert is an early warning that becomes critical after five minutes. If you set it, even
+   * to the default, the alert is critical at once.
+   * @defaultValue 1 min
+   * @range At least 1 min
    */
   readonly idleMs?: number;
-  /** After this time, a pause without an end counts as forgotten. Default: one hour. */
+  /**
+   * How long a queue or group may be paused without an end time before it raises a warning.
+   * @defaultValue 1 h
+   * @range At least 0
+   */
   readonly pausedMs?: number;
-  /** The number of a schedule's jobs that died in a row. Default: 1. */
+  /**
+   * The number of a schedule's jobs that must have died in a row to raise `failingSchedule`.
+   * @defaultValue 1
+   * @range At least 1
+   */
   readonly scheduleFailures?: number;
-  /** The number of leases that expired within an hour. Default: 1. */
+  /**
+   * The number of leases of one queue that must have expired within an hour to raise a warning.
+   * @defaultValue 1
+   * @range At least 1
+   */
   readonly leaseExpiries?: number;
 }
 

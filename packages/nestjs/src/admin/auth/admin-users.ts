@@ -16,10 +16,19 @@ export const ROLES: readonly AdminRole[] = ['viewer', 'operator', 'admin'];
 
 /** A user of the built-in login. */
 export interface AdminUser {
-  /** Case-sensitive. Recorded as the actor of each action. */
+  /**
+   * The login name, which is case-sensitive and is recorded as the actor of each action. It must be unique, and have no
+   * colon, control character or surrounding space.
+   * @range 1 to 255 bytes
+   */
   readonly name: string;
-  /** At least 8 characters. The type allows `process.env.X`; the boot fails if the value is `undefined`. */
+  /**
+   * The password, without control characters. The type allows `process.env.X`, but the boot fails if the value is
+   * `undefined`.
+   * @range At least 8 characters
+   */
   readonly password: string | undefined;
+  /** What the user may do. See docs/operations/dashboard.md#access-control. */
   readonly role: AdminRole;
 }
 
