@@ -26,13 +26,16 @@ const problems = new Set();
  * @type {Record<string, (...words: string[]) => Row[] | Promise<Row[]>>}
  */
 const TABLES = {
-  /** `options FILE TYPE...` lists the properties of the types, except those of a `-TYPE`. */
-  options: (file, ...types) => propertiesOf(file, types).map(optionRow),
+  /** `options FILE TYPE...` lists the properties of the types, required ones first, except those of a `-TYPE`. */
+  options: (...words) =>
+    propertiesOf(words)
+      .sort((a, b) => Number(b.isRequired) - Number(a.isRequired))
+      .map(optionRow),
   /** `members FILE TYPE...` does the same for an object that users receive. */
-  members: (file, ...types) => propertiesOf(file, types).map(memberRow),
+  members: (...words) => propertiesOf(words).map(memberRow),
   /** `events FILE TYPE` lists an interface that maps event names to their fields. */
-  events: (file, ...types) =>
-    propertiesOf(file, types).map(({ symbol, type }) => ({
+  events: (...words) =>
+    propertiesOf(words).map(({ symbol, type }) => ({
       Event: code(symbol.name),
       Fields: fieldsOf(type),
       Meaning: summaryOf(symbol),
@@ -154,27 +157,43 @@ function symbolOf(file, name) {
 }
 
 /**
- * @typedef {{ symbol: ts.Symbol, type: ts.Type, isRequired: boolean }} Property
+ * @typedef {{ symbol: ts.Symbol, type: ts.Type, isRequired: boolean, inVariants: (ts.Symbol | undefined)[] }} Property
  *
- * @param {string} file
- * @param {readonly string[]} names
+ * @param {readonly string[]} words Files, each followed by names of its types.
  * @returns {Property[]} the properties that are not deprecated, including those of only some members of a union
  */
-function propertiesOf(file, names) {
+function propertiesOf(words) {
   /** @type {Map<string, Property>} */
   const properties = new Map();
-  for (const name of names) {
+  let file = '';
+  for (const name of words) {
+    if (name.endsWith('.ts')) {
+      file = name;
+      continue;
+    }
     const declared = checker.getDeclaredTypeOfSymbol(symbolOf(file, name.replace(/^-/, '')));
     const variants = declared.isUnion() ? declared.types : [declared];
-    for (const symbol of variants.flatMap((variant) => checker.getPropertiesOfType(variant))) {
+    for (const symbol of variants.flatMap((variant) => checker.getPropertiesOfType(variant)).sort(bySourceOrder)) {
       const type = checker.getNonNullableType(checker.getTypeOfSymbol(symbol));
-      const isRequired = variants.every((variant) => isPresent(variant.getProperty(symbol.name)));
+      const inVariants = variants.map((variant) => variant.getProperty(symbol.name));
+      const property = { symbol, type, isRequired: inVariants.every(isPresent), inVariants };
       if (name.startsWith('-')) properties.delete(symbol.name);
       else if (type.flags & ts.TypeFlags.Never || tagOf(symbol, 'deprecated') !== undefined) continue;
-      else if (!properties.has(symbol.name)) properties.set(symbol.name, { symbol, type, isRequired });
+      else if (!properties.has(symbol.name)) properties.set(symbol.name, property);
     }
   }
   return [...properties.values()];
+}
+
+/**
+ * The compiler's own order depends on which types it has seen before.
+ *
+ * @param {ts.Symbol} a
+ * @param {ts.Symbol} b
+ */
+function bySourceOrder(a, b) {
+  const [first, second] = [declarationOf(a), declarationOf(b)];
+  return first.getSourceFile().fileName.localeCompare(second.getSourceFile().fileName, 'en') || first.pos - second.pos;
 }
 
 /** @param {ts.Symbol | undefined} symbol */
@@ -198,13 +217,14 @@ function optionRow({ symbol, type, isRequired }) {
 }
 
 /** @param {Property} property */
-function memberRow({ symbol, isRequired }) {
+function memberRow({ symbol, isRequired, inVariants }) {
   const declaration = declarationOf(symbol);
   const type = ts.isPropertySignature(declaration) ? declaration.type : undefined;
   const method = ts.isMethodSignature(declaration) ? declaration : type && ts.isFunctionTypeNode(type) && type;
   if (!method) {
-    const name = symbol.name + (isRequired ? '' : '?');
-    return { Member: code(name), Type: code(type?.getText() ?? ''), Meaning: summaryOf(symbol) };
+    const signatures = inVariants.flatMap((each) => each?.declarations?.filter(ts.isPropertySignature) ?? []);
+    const types = [...new Set(signatures.map((signature) => signature.type?.getText()))].join(' | ');
+    return { Member: code(symbol.name + (isRequired ? '' : '?')), Type: code(types), Meaning: summaryOf(symbol) };
   }
   const parameters = method.parameters.map(({ name, questionToken }) => name.getText() + (questionToken ? '?' : ''));
   return { Member: code(`${symbol.name}(${parameters.join(', ')})`), Type: '', Meaning: summaryOf(symbol) };

@@ -62,8 +62,8 @@ ${marker}
 
 | Option | Default | Range | Meaning |
 | --- | --- | --- | --- |
-| \`waitMs\` | 1 s | 0 to 1 h | The wait, as \`a \\| b\`. |
 | \`store\` | Required | | The store. |
+| \`waitMs\` | 1 s | 0 to 1 h | The wait, as \`a \\| b\`. |
 | \`size\` | | | |
 
 After.

@@ -18,7 +18,7 @@ export class ReceiptsProcessor {
 
   /**
    * May run more than once per order, because the process can die between sending the mail and acking the job. The mail
-   * server drops duplicates by Message-ID: see MailStore and docs/recipes/one-mail-per-order.md.
+   * server drops duplicates by Message-ID: see MailStore and docs/recipes/idempotent-handlers.md.
    */
   @Process(RECEIPTS.job)
   async send(job: Job<Order>, context: JobContext) {

@@ -1,4 +1,4 @@
-// Runs docs/recipes/fan-out.md with an event that is published twice, and a subscriber that dies and is retried.
+// Runs docs/guides/flows.md with an event that is published twice, and a subscriber that dies and is retried.
 import 'reflect-metadata';
 import { getFlowsToken, HoldfastModule, HoldfastWorkers, type Job } from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';

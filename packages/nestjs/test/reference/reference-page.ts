@@ -6,21 +6,34 @@ export function readRepositoryFile(path: string): string {
 }
 
 /** Returns the names in backticks. */
-export function namesIn(cell: string): string[] {
+function namesIn(cell: string): string[] {
   return [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name!);
 }
 
-/**
- * Returns the table rows under a heading of a reference page, including its subsections. Each name in a row's first
- * cell maps to the row's other cells.
- */
-export function rowsOf(page: string, heading: string): Map<string, string[]> {
+/** A table row: the names in its first cell, and its cells by column. */
+export interface Row {
+  readonly names: readonly string[];
+  readonly cells: Readonly<Record<string, string>>;
+}
+
+/** Returns the rows of the tables under a heading of a reference page, including its subsections. */
+export function rowsOf(page: string, heading: string): Row[] {
   const section = new RegExp(`^(#+) ${heading}\\n([^]*?)(?=^(?!\\1#)#+ |(?![^]))`, 'm');
   const text = section.exec(readRepositoryFile(`docs/reference/${page}.md`))?.[2] ?? '';
-  const rows = [...text.matchAll(/^\| (`.*) \|$(?!\n\| ---)/gm)].map(([, row]) =>
-    row!.split('|').map((cell) => cell.trim()),
-  );
-  return new Map(rows.flatMap(([first, ...cells]) => namesIn(first!).map((name) => [name, cells])));
+  return (text.match(/(^\|.*\n)+/gm) ?? []).flatMap((table) => {
+    const [columns = [], , ...rows] = table.trim().split('\n').map(cellsOf);
+    return rows.map((row) => ({
+      names: namesIn(row[0]!),
+      cells: Object.fromEntries(columns.map((column, index) => [column, row[index]!])),
+    }));
+  });
+}
+
+function cellsOf(line: string): string[] {
+  return line
+    .split(/(?<!\\)\|/)
+    .slice(1, -1)
+    .map((cell) => cell.trim());
 }
 
 const UNITS: Readonly<Record<string, number>> = {
@@ -39,18 +52,4 @@ export function numbersIn(cell = ''): number[] {
   return [...cell.matchAll(/(\d[\d,]*)(?: (\w+))?/g)].map(
     ([, digits, unit = '']) => Number(digits!.replaceAll(',', '')) * (UNITS[unit] ?? 1),
   );
-}
-
-/** The keys of all members of a union. */
-export type KeysOf<Union> = Union extends unknown ? keyof Union : never;
-
-type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
-type Difference<A, B> = Exclude<A, B> | Exclude<B, A>;
-
-/** Splits a list of names. It compiles only if they are exactly `Keys`; otherwise the error shows the difference. */
-export function exactly<Keys>() {
-  return <Text extends string>(
-    names: Text &
-      ([Difference<Keys, Words<Text>>] extends [never] ? unknown : { differs: Difference<Keys, Words<Text>> }),
-  ) => names.split(' ');
 }
