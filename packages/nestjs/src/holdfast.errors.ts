@@ -135,8 +135,8 @@ export class QueueConflictError extends HoldfastError {
  * Two applications in this process use the same log, and one of them does not share it. Await `app.close()` before you
  * start the next.
  *
- * The other application needed the directory before this one had started. Nest does not report failed boots, so Holdfast
- * assumed that this one had failed, and closed its stores.
+ * The other application needed the directory before this one had started. Nest does not report failed boots, so
+ * Holdfast assumed that this one had failed, and closed its stores.
  */
 export class StoreTakenOverError extends HoldfastError {
   readonly directory: string;

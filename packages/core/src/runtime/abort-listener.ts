@@ -1,3 +1,8 @@
+export type WaitOptions = {
+  /** Ends the wait, which then throws the signal's reason. It does not cancel any job. */
+  readonly signal?: AbortSignal;
+};
+
 /**
  * Listens for the abort of a long-lived signal, and returns a function that stops listening.
  *

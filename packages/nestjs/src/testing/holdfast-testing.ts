@@ -23,7 +23,14 @@ type EnqueuedOf<Definition extends QueueDefinition, Name extends NameOf<Definiti
   [Each in Name]: EnqueuedJob & { readonly name: Each; readonly payload: TypeOf<Definition, Each, 'input'> };
 }[Name];
 
-type Times = { readonly times?: number };
+type Times = {
+  /**
+   * The exact number of jobs that must match.
+   * @defaultValue At least one
+   * @range At least 0
+   */
+  readonly times?: number;
+};
 type Pattern = [expected?: ExpectedJob | undefined, options?: Times | undefined];
 type Arguments = Pattern | [queue: QueueDefinition, ...Pattern];
 
