@@ -111,7 +111,8 @@ const FILTER_MEANINGS = {
   updatedBeforeMs: 'Only jobs that entered their current state before this time.',
   path: 'A field of a JSON payload, such as `user.id` or `lines.0.sku`. A redacted field cannot be searched.',
   value:
-    'The string that the field must equal, or the JSON form of a number, `true`, `false` or `null`. A number that the payload spells differently from `JSON.stringify`, such as `1e3`, may not be found.',
+    'The string that the field must equal, or the JSON form of a number, `true`, `false` or `null`. A number that ' +
+    'the payload spells differently from `JSON.stringify`, such as `1e3`, may not be found.',
 };
 
 /** The filter parameters of every route that reads jobs by filter. `JobFilters` turns them into a `JobFilter`. */
@@ -165,7 +166,8 @@ export const DEAD_GROUPS_QUERY = z.strictObject({
   errorClass: optional(text(NAME_LENGTH_MAX), 'Only errors of this class.'),
   text: optional(
     searchText,
-    'Only groups with this text in their class, message or stack frame, ignoring case. Text after the first line of an error is searched only in the 200 largest groups, whereas `GET jobs` with an `error:` filter has no such limit.',
+    'Only groups with this text in their class, message or stack frame, ignoring case. Text after the first line of ' +
+      'an error is searched only in the 200 largest groups. To search all of it, use `GET jobs` with an `error:` filter.',
   ),
   firstDeadFromMs: timeParameter('Only groups whose first job died at or after this time. Use it to find new errors.'),
   ...PAGE,
