@@ -1,6 +1,12 @@
 import type { JobId, Total } from './job.js';
 
-/** Dead jobs whose last errors appear to have the same cause. */
+/**
+ * Dead jobs whose last errors appear to have the same cause.
+ *
+ * Errors are compared by their class, codes, steps and stack, and by the first line of their message. Quoted text,
+ * numbers, dates, addresses, paths and UUIDs in that line are ignored, as are most Stripe ids, cuids, ULIDs and
+ * nanoids. An id that looks like a name gets a group of its own, unless it is in quotes.
+ */
 export interface DeadGroup {
   /**
    * Identifies the cause. All stores compute the same fingerprint for the same algorithm version, which is its prefix.

@@ -38,7 +38,7 @@ export interface AlertThresholds extends QueueThresholds {
    * Raises `slowSync` when the median duration of a log's recent syncs, or of a database's recent commits, reaches this
    * time.
    *
-   * It applies to the whole store, so you cannot set it for one queue.
+   * They must be that slow for most of a minute. It applies to the whole store, so you cannot set it for one queue.
    * @defaultValue 500 ms
    * @range At least 1 ms
    */
@@ -62,8 +62,8 @@ interface QueueThresholds {
   /**
    * The share of a job name's recent jobs that must have failed to raise an alert.
    *
-   * If you set it, even to the default, the alert is critical without an early warning, and failed attempts count even
-   * if their retries succeed.
+   * If you set it, even to the default, the alert is critical without an early warning, and it also applies to the
+   * share of the queue's attempts that failed in the last one or five minutes, even if their retries succeed.
    * @defaultValue 0.5
    * @range 0 to 1, or `Infinity`
    */
@@ -90,12 +90,16 @@ interface QueueThresholds {
   readonly backlogMs?: number;
   /**
    * How long a job without a timeout may run without reporting progress or steps before it raises `longRunning`.
+   *
+   * If other jobs are waiting for such a job, the queue can be reported as stalled earlier, after `backlogMs`.
    * @defaultValue 1 h
    * @range At least 1 s
    */
   readonly runningMs?: number;
   /**
    * How long jobs may keep snoozing, while none of their name completes, before they raise `snoozingJobs`.
+   *
+   * One of the jobs must have snoozed at least four times. Jobs with steps and snoozes of over an hour do not count.
    * @defaultValue 1 h
    * @range At least 1 min
    */

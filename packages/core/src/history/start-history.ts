@@ -50,6 +50,9 @@ export const localHistoryOf: (store: object) => LocalHistory = perStore(() => ({
 /**
  * Records the history that the dashboard shows, including the attempts of this process's workers on the store. It does
  * nothing if the store is read-only, has no entries or is already being recorded. It never keeps the process alive.
+ *
+ * Alerts use the outcomes that it records by job name and step. Without them, failures are critical without an early
+ * warning, a long wait after `RateLimited` counts as a stall, and snoozes go unnoticed.
  * @throws InvalidArgumentError
  * @example
  * const history = startHistory({ store });

@@ -43,7 +43,7 @@ export function InjectStore(connection?: string): PropertyDecorator & ParameterD
 /**
  * Injects the current `Job` into a processor or one of its dependencies. This makes the class request-scoped: each
  * attempt gets its own instance, shared by the handler and the event hooks. In a hook for a job whose handler never
- * ran, the job has no payload.
+ * ran, the job has no payload. For a handler of chunks, it injects `undefined`.
  * @example
  * ```ts
  * constructor(@InjectJob() private readonly job: Job) {}

@@ -16,8 +16,8 @@ export interface HealthLimits {
   /**
    * Makes the health check report `down` if a ready job has waited longer than this.
    *
-   * Jobs in a paused queue or group do not count, nor do those in an ordered group whose first job is delayed, sleeping
-   * or waiting for a message.
+   * Jobs that a concurrency limit or a rate holds back count too. Jobs in a paused queue or group do not count, nor do
+   * those in an ordered group whose first job is delayed, sleeping or waiting for a message.
    * @defaultValue No limit
    * @range Any number
    */

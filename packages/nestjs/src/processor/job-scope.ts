@@ -13,7 +13,10 @@ export class JobRequest {
   readonly chunk?: readonly Job[];
   /** Absent in a hook for a job whose handler never ran. */
   readonly context?: JobContext;
-  /** The job's headers. Always present, so that strategies that read request headers also work for jobs. */
+  /**
+   * The job's headers, or an empty object for a chunk. Always present, so that strategies that read request headers
+   * also work for jobs.
+   */
   readonly headers: JobHeaders;
 
   constructor(job: Job | Job[] | JobFacts | undefined, context: JobContext | undefined) {

@@ -23,6 +23,9 @@ export interface MetricsOptions {
 /**
  * Prometheus metrics for queues, jobs, workers and stores. Counting starts with the first call of either method, so
  * make that call during startup, for example in a constructor.
+ *
+ * A queue's series are reported only while it has jobs, recent attempts, a pause, limits or a retention of its own, a
+ * registration in this process, or a worker in the last ten minutes.
  * @example
  * const text = await app.get(HoldfastMetrics).text();
  */

@@ -23,6 +23,9 @@ import { WorkerRegistry } from './worker-registry.js';
 /**
  * The workers of the application, one for each queue that has processors. They start after the last
  * `onApplicationBootstrap` hook, unless `autoStart` is false, and stop before the first `onModuleDestroy` hook.
+ *
+ * If you call `app.listen()`, they claim no job until the application listens. If you catch an error from that call and
+ * keep running, they begin after five seconds.
  * @example
  * app.get(HoldfastWorkers).start('mail');
  */
@@ -40,8 +43,8 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
 
   /**
    * Adds a worker without a processor class, for example for a queue per tenant. It has the connection's logging,
-   * metrics, `around`, `onFailure` and shutdown. It starts once the application has booted, unless the connection has
-   * `workers: false`.
+   * metrics, health check, `around`, `onFailure` and shutdown. It starts once the application has booted, unless the
+   * connection has `workers: false`.
    * @throws InvalidArgumentError, ProcessorOptionError, ConnectionNotFoundError; WorkerClosedError during shutdown.
    * @example
    * const worker = workers.create({ queue: `sync-${tenant}`, handler: (job) => sync(job.payload) });
@@ -99,6 +102,8 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
   /**
    * Changes the `concurrency` of a queue's processors in this process, until it exits. A lower value does not interrupt
    * running handlers, and 0 pauses the worker.
+   *
+   * After about a minute, the dashboard and alerts no longer count a paused worker as a worker of its queue.
    * @throws InvalidArgumentError if the value is invalid, or the queue has no processor in this application
    */
   setConcurrency(queue: string, concurrency: number, connection?: string): void {

@@ -14,7 +14,8 @@ export interface LogStore extends Omit<JobStore, OptionalCall>, Required<Pick<Jo
 
   /**
    * Calls the listener with a message, at most once in ten minutes, while this store's enqueues cause request ids to be
-   * dropped early (see `RequestIdBounds`). Without a listener, the message becomes a process warning.
+   * dropped early (see `RequestIdBounds`). Without a listener, the message becomes a process warning with the code
+   * `REQUEST_IDS_DROPPED`.
    * @returns A function that removes the listener.
    */
   onWarning(listener: (message: string) => void): () => void;

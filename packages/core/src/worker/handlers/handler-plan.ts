@@ -23,6 +23,9 @@ export interface HandlerOptions<Jobs extends object> {
    * Maps job names to the number of their handler calls that can run at once. These calls count toward `concurrency`.
    *
    * Each name must have a handler. In NestJS, `concurrency` in `@Process` overrides the number for that name.
+   *
+   * Jobs can then start out of order. The next job in the queue decides which name gets the free slots, and later jobs
+   * with that name may fill them ahead of earlier jobs with other names.
    * @range 1 to 1,000 each
    */
   readonly concurrencyByName?: { readonly [Name in JobName<Jobs>]?: number };

@@ -292,7 +292,8 @@ export const API_ROUTES: readonly ApiRoute[] = [
       status: 202,
     },
     `A deletion starts after the admin module's \`undoWindowMs\`. A retry with \`resetFailedStep\` needs the admin role
-    too.`,
+    too. A retry takes the oldest jobs first, except that the jobs of a flow follow their dependencies, and spawned jobs
+    precede their parent.`,
   ),
   described(
     get('bulk/operations', 'List the last 100 bulk operations, and all unfinished ones', 'BulkOperationsResponse'),
