@@ -36,6 +36,16 @@ const POSITIONS_PER_MS = 1000;
 /** A job's id, or a key that any job of the queue can read. */
 export type Recipient = JobId | { readonly key: string };
 
+export interface SendOptions<Transaction = never> extends EnqueueOptions<Transaction> {
+  /**
+   * Makes the call safe to repeat for 24 hours. A second message to the same recipient with this id is not stored, even
+   * if its name or payload differs, and the result is `duplicate`.
+   * @defaultValue None
+   * @range 1 to 200 bytes
+   */
+  readonly requestId?: string;
+}
+
 interface Outgoing extends Pick<Message, 'jobId' | 'name' | 'payload'> {
   readonly to: Recipient;
   readonly mailbox: string;
@@ -59,7 +69,7 @@ export class Mailboxes {
     this.#codec = codec;
   }
 
-  async send(to: Recipient, name: string, value: unknown, options: EnqueueOptions<unknown>): Promise<SendResult> {
+  async send(to: Recipient, name: string, value: unknown, options: SendOptions<unknown>): Promise<SendResult> {
     checkRecipient(to);
     checkText('name', name, STEP_LIMITS.nameBytesMax);
     checkKeys(optionsOf('send'), options, ['requestId', 'transaction']);

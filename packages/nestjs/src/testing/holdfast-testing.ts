@@ -87,6 +87,8 @@ export class HoldfastTesting implements OnApplicationBootstrap {
    *
    * A handler's own I/O takes no virtual time, unless it lasts longer than `patienceMs`. A chunk that is not full waits
    * for its `waitMs`.
+   *
+   * Every tick of a schedule takes real time, so pause a frequent schedule before you advance by days.
    * @returns the number of attempts with each outcome, and the attempts as `runs`
    * @throws EndlessWorkError if new jobs keep becoming ready while no time passes
    */
