@@ -15,9 +15,7 @@ import { mountPath } from './mount.js';
 import { ActionDialogProvider } from './routes/actions/action-dialog-provider.js';
 import { OperationCards } from './routes/bulk/operation-cards.js';
 import { CheckedParameters } from './routes/checked-parameters.js';
-
 import { JobSplitView } from './routes/job-detail/job-split-view.js';
-import { JobsPage } from './routes/jobs/jobs-page.js';
 import { OverviewPage } from './routes/overview/overview-page.js';
 import { CommandPalette } from './routes/palette/command-palette.js';
 import { togglePalette } from './routes/palette/palette-open.js';
@@ -28,6 +26,7 @@ import { timeZoneSetting } from './settings/time-zone.js';
 const ActivityPage = lazy(() => import('./routes/activity/activity-page.js').catch(chunkLoadFailed));
 const AlertsPage = lazy(() => import('./routes/alerts/alerts-page.js').catch(chunkLoadFailed));
 const DeadPage = lazy(() => import('./routes/dead/dead-page.js').catch(chunkLoadFailed));
+const JobsPage = lazy(() => import('./routes/jobs/jobs-page.js').catch(chunkLoadFailed));
 const QueuesPage = lazy(() => import('./routes/queues/queues-page.js').catch(chunkLoadFailed));
 const QueuePage = lazy(() => import('./routes/queue/queue-page.js').catch(chunkLoadFailed));
 const FlowsPage = lazy(() => import('./routes/flows/list/flows-page.js').catch(chunkLoadFailed));
@@ -92,12 +91,12 @@ function Pages() {
       </Route>
       <Route path="/jobs">
         <JobSplitView>
-          <JobsPage />
+          <LazyPage page={JobsPage} />
         </JobSplitView>
       </Route>
       <Route path="/dead">
         <JobSplitView>
-          <DeadPage />
+          <LazyPage page={DeadPage} />
         </JobSplitView>
       </Route>
       <Route path="/flows">

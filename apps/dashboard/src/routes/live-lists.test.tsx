@@ -7,7 +7,7 @@ import { deadJob } from '../testing/job-samples.js';
 import { mockApi } from '../testing/mock-api.js';
 import { refreshPage, renderInPage } from '../testing/render-in-page.js';
 import { DeadGroups } from './dead/dead-groups.js';
-import { JobsPage } from './jobs/jobs-page.js';
+import JobsPage from './jobs/jobs-page.js';
 import LeasesPage from './leases/leases-page.js';
 
 afterEach(() => {

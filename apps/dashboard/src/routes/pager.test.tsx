@@ -9,7 +9,7 @@ import { deadJob } from '../testing/job-samples.js';
 import { Audit } from './activity/audit.js';
 import { DeadGroups } from './dead/dead-groups.js';
 import DeadPage from './dead/dead-page.js';
-import { JobsPage } from './jobs/jobs-page.js';
+import JobsPage from './jobs/jobs-page.js';
 
 interface PagedList {
   readonly name: string;

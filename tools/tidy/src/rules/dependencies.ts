@@ -10,6 +10,8 @@ export type InstalledWith = (folder: string, name: string) => readonly Installed
 export type BundledIn = (folder: string) => ReadonlySet<string>;
 
 const ALLOWED_LICENCE = /^(MIT|ISC|0BSD|BSD-[23]-Clause|Apache-2\.0|Unlicense)$/;
+/** It lets any software bundle a font, but is not meant for code. */
+const FONT_LICENCE = 'OFL-1.1';
 const REASON_TABLE = /^\| Dependency \| Reason \|\n.*\n((?:\|.*\n)+)/m;
 
 /** Checks that the page's table gives a reason for exactly the dependencies, peers and bundled packages. */
@@ -38,6 +40,7 @@ export function licenceFindings(
     shippedWith(member, bundledIn)
       .flatMap((name) => installedWith(member.folder, name))
       .filter(({ licence }) => !licence.split(' OR ').some((choice) => ALLOWED_LICENCE.test(choice)))
+      .filter(({ name, licence }) => !(name.startsWith('@fontsource') && licence === FONT_LICENCE))
       .map(({ name, licence }) => ({
         path: `${member.folder}/package.json`,
         line: 1,

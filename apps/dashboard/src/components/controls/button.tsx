@@ -3,7 +3,8 @@ import { classNames } from '../class-names.js';
 import styles from './button.module.css';
 
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'className' | 'style'> {
-  readonly variant?: 'plain' | 'primary' | 'quiet' | 'danger';
+  /** `item` is a row of a menu. */
+  readonly variant?: 'plain' | 'primary' | 'quiet' | 'danger' | 'item';
   readonly size?: 'small' | 'regular';
   /** For icon-only buttons, which also need an `aria-label`. */
   readonly square?: boolean;

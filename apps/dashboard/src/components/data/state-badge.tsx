@@ -14,15 +14,12 @@ export function displayState(
   return job.state === 'scheduled' && (job.retrying || (job.attempts ?? 0) > 0) ? 'retrying' : job.state;
 }
 
-/**
- * Shows the state by icon, text and colour, so it does not depend on colour alone. All badges are filled, so they
- * align.
- */
+/** Shows the state by icon, text and colour, so it does not depend on colour alone. */
 export function StateBadge({ state }: { readonly state: DisplayState }) {
   return (
-    <span className={classNames(styles.badge, styles[state])}>
+    <span className={classNames(styles.badge, styles[state], styles.plain)}>
       <Icon name={state} size={13} />
-      {stateLabel(state)}
+      <span>{stateLabel(state)}</span>
     </span>
   );
 }

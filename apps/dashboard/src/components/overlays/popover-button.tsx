@@ -1,17 +1,19 @@
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { Button } from '../controls/button.js';
+import { classNames } from '../class-names.js';
+import { Button, type ButtonProps } from '../controls/button.js';
 import { Icon } from '../icon.js';
 import styles from './popover-button.module.css';
 
-interface PopoverButtonProps {
-  readonly label: string;
+interface PopoverButtonProps extends Pick<ButtonProps, 'variant' | 'size'> {
+  /** Without a label, the button shows three dots and is named by `title`. */
+  readonly label?: ReactNode;
   /** The accessible name of the popover. */
   readonly title: string;
   readonly children: (close: () => void) => ReactNode;
 }
 
 /** A button that opens a popover. Escape, a click outside or moving focus away closes it. */
-export function PopoverButton({ label, title, children }: PopoverButtonProps) {
+export function PopoverButton({ label, title, variant = 'quiet', size = 'small', children }: PopoverButtonProps) {
   const [open, setOpen] = useState(false);
   const container = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
@@ -32,17 +34,24 @@ export function PopoverButton({ label, title, children }: PopoverButtonProps) {
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble from its children.
-    <div ref={container} className={styles.frame} onKeyDown={onKeyDown} onBlur={onBlur}>
+    <div
+      ref={container}
+      className={classNames(styles.frame, variant === 'quiet' && styles.flush)}
+      onKeyDown={onKeyDown}
+      onBlur={onBlur}
+    >
       <Button
         ref={button}
-        variant="quiet"
-        size="small"
+        variant={variant}
+        size={size}
+        square={label === undefined}
+        aria-label={label === undefined ? title : undefined}
         aria-expanded={open}
         aria-controls={open ? panelId : undefined}
         onClick={() => setOpen(!open)}
       >
         {label}
-        <Icon name="down" size={10} />
+        {label === undefined ? <Icon name="more" /> : <Icon name="down" size={10} />}
       </Button>
       {open && (
         <section id={panelId} aria-label={title} className={styles.panel}>

@@ -26,7 +26,7 @@ import { SearchProgress } from './search-progress.js';
 import { SelectableJobs } from './selectable-jobs.js';
 import { ViewsButton } from './views/views-button.js';
 
-export function JobsPage() {
+export default function JobsPage() {
   const view = parseJobsView(useSearch());
   const pagination = usePagination();
   const query = useJobsFilter(view);
