@@ -189,6 +189,7 @@ export type { AlertThresholds, AttentionFact, AttentionItem, SchedulesAttention 
 export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
 export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
 export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest/enqueue.js';
+export type { FacetsQuery, FacetsResponse } from './rest/facets.js';
 export type { FlowActionBody, FlowActionResponse, FlowResponse, FlowsQuery, FlowsResponse } from './rest/flows.js';
 export type {
   HistoryBacklog,

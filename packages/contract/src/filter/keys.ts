@@ -1,6 +1,7 @@
 import { JOB_STATES } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
 import { isInternalQueue } from '../rules/filter-matching.js';
+import { STORE_LIMITS } from '../rules/limits.js';
 import { folded, nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
 import { comparisonOf, durationMs, FINGERPRINT_SHAPE, FLOW_ID_SHAPE, jobIdOf, knownName, stateOf } from './values.js';
@@ -44,6 +45,7 @@ const KEYS: Readonly<Record<string, Key>> = {
   cause: { read: (errorFingerprint) => ({ errorFingerprint }) },
   attempts: { spans: 'quantity', read: readAttempts },
   age: { spans: 'quantity', read: readAge },
+  took: { spans: 'quantity', read: readDuration },
   enqueued: timeKey('enqueuedFromMs', 'enqueuedBeforeMs'),
   changed: timeKey('updatedFromMs', 'updatedBeforeMs'),
 };
@@ -51,6 +53,7 @@ const KEYS: Readonly<Record<string, Key>> = {
 const ALIASES: ReadonlyMap<string, string> = new Map([
   ['status', 'state'],
   ['payload', 'text'],
+  ['duration', 'took'],
 ]);
 
 /** Keys are case-insensitive; the path after `payload.` is not. */
@@ -108,6 +111,17 @@ function readAge(value: string, { nowMs }: FilterContext): Meaning {
   if (ageMs === undefined) return `"${value}" is not an age. Use a number and a unit, such as age:<5m or age:>2h.`;
   const atMs = Math.max(0, Math.floor(nowMs) - ageMs);
   return operator.startsWith('>') ? { enqueuedBeforeMs: atMs } : { enqueuedFromMs: atMs };
+}
+
+/** Without an operator, `took:2s` means at least two seconds. Durations are whole milliseconds. */
+function readDuration(value: string): Meaning {
+  const [operator, duration] = comparisonOf(value);
+  const tookMs = durationMs(duration);
+  if (tookMs === undefined || tookMs >= STORE_LIMITS.runAtMsMax) {
+    return `"${value}" is not a duration. Use a number and a unit, such as took:>2s or took:<100ms.`;
+  }
+  if (!operator.startsWith('<')) return { durationMinMs: operator === '>' ? tookMs + 1 : tookMs };
+  return { durationMaxMs: operator === '<' ? tookMs - 1 : tookMs };
 }
 
 function timeKey(from: keyof JobFilter, before: keyof JobFilter): Key {

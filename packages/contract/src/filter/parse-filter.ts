@@ -47,7 +47,7 @@ function narrowed(filter: JobFilter, added: JobFilter, source: string): JobFilte
   for (const [field, value] of Object.entries(added)) {
     const earlier = fields[field] ?? value;
     if (typeof value === 'number') {
-      fields[field] = (field.endsWith('BeforeMs') ? Math.min : Math.max)(Number(earlier), value);
+      fields[field] = (/(Before|Max)Ms$/.test(field) ? Math.min : Math.max)(Number(earlier), value);
     } else if (JSON.stringify(earlier) === JSON.stringify(value)) {
       fields[field] = value;
     } else {
@@ -55,6 +55,10 @@ function narrowed(filter: JobFilter, added: JobFilter, source: string): JobFilte
     }
   }
   const next: JobFilter = fields;
+  const isDuration = (added.durationMinMs ?? added.durationMaxMs) !== undefined;
+  if (isDuration && (next.durationMinMs ?? 0) > (next.durationMaxMs ?? Number.POSITIVE_INFINITY)) {
+    return `"${source}" makes the range of durations empty, so no job can match.`;
+  }
   const isEmpty = RANGES.some(([from, before]) => (next[from] ?? -1) >= (next[before] ?? Number.POSITIVE_INFINITY));
   return isEmpty ? `"${source}" makes the time range empty: it must end after it starts.` : next;
 }

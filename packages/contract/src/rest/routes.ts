@@ -90,8 +90,13 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
   readonly q?: string;
   /** The IANA time zone of the dates in `q`. Default `UTC`. */
   readonly tz?: string;
-  /** Adds `payloadPreview` and `payloadValues` to the rows. */
+  /** Adds `payloadPreview`, `payloadValues`, `durationMs` and `progress` to the rows. */
   readonly preview?: boolean;
+  /**
+   * Default `newest`. With `slowest`, a response has the slowest of the jobs that it scanned, and its `next` continues
+   * the scan with older jobs. The caller keeps the slowest of all responses, and may raise `durationMinMs` as it goes.
+   */
+  readonly sort?: 'newest' | 'slowest';
   readonly payloadPath?: string;
   readonly payloadValue?: string;
   /** Only jobs enqueued at least this long ago, by the server's clock. */
@@ -116,6 +121,8 @@ export interface JobsResponse extends ServerTime {
     readonly payloadPreview?: string;
     /** Accompanies `payloadPreview`: the value that the filter matches, and the first 12 others. */
     readonly payloadValues?: readonly PayloadValue[];
+    /** The latest progress of a running job, as JSON. */
+    readonly progress?: string;
     readonly step?: CurrentStep;
     /** Present if `state:retrying` selects the job. */
     readonly retrying?: true;

@@ -1,5 +1,7 @@
 import type {
   Clock,
+  FacetsQuery,
+  FacetsResponse,
   JobStore,
   QueueNamesResponse,
   QueueRow,
@@ -94,6 +96,15 @@ export class QueueList {
       ...(paused && { isPaused: true }),
       ...(counts.dead > 0 && { hasDeadJobs: true }),
     }));
+  }
+
+  async counts({ state, retrying }: Omit<FacetsQuery, 'queue'>): Promise<FacetsResponse['queues']> {
+    const countOf = (queue: ListedQueue): number => {
+      if (retrying) return (state ?? 'scheduled') === 'scheduled' ? queue.retrying : 0;
+      return state ? queue.counts[state] : Object.values(queue.counts).reduce((sum, count) => sum + count);
+    };
+    const queues = (await this.#readQueues()).sort((one, other) => byName(one.name, other.name));
+    return queues.map((queue) => ({ name: queue.name, count: countOf(queue) }));
   }
 
   /** Also finds a queue that is no longer in use. */

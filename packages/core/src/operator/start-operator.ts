@@ -20,6 +20,7 @@ import type { Application } from './checks/application.js';
 import { EnqueueTargets } from './checks/enqueue-targets.js';
 import { JobFilters } from './checks/job-filters.js';
 import { SimilarNames } from './checks/similar-names.js';
+import { Facets } from './facets.js';
 import { QueueList } from './queue-list.js';
 import { ErrorGroups } from './redaction/error-groups.js';
 import { RedactedJobs } from './redaction/redacted-jobs.js';
@@ -63,6 +64,7 @@ export class Operator {
   readonly activity: ActivityLog;
   readonly warnings: Warnings;
   readonly queueList: QueueList;
+  readonly facets: Facets;
   readonly alerts: Alerts;
   readonly events: HistoryEvents;
   readonly views: {
@@ -126,6 +128,7 @@ export class Operator {
     const sources = { store: monitored, views: this.views, processName, redaction, redacted, thresholds, clock };
     this.warnings = new Warnings(sources, () => this.alerts.open(), systemClock);
     this.queueList = new QueueList({ ...this.views, warnings: this.warnings, store: monitored, application }, clock);
+    this.facets = new Facets(monitored, this.queueList);
     const onChange = () => queues.invalidate();
     const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });
     this.activity = activity;

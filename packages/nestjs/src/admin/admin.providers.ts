@@ -22,6 +22,7 @@ import { ExportsController } from './job-files/exports.controller.js';
 import { ImportsController } from './job-files/imports.controller.js';
 import { UploadParser } from './job-files/uploaded-file.js';
 import { DeadGroupsController } from './jobs/dead-groups.controller.js';
+import { FacetsController } from './jobs/facets.controller.js';
 import { JobActionsController } from './jobs/job-actions.controller.js';
 import { JobsController } from './jobs/jobs.controller.js';
 import { RedrivesController } from './jobs/redrives.controller.js';
@@ -55,6 +56,7 @@ export const API_CONTROLLERS = [
   StorageController,
   RedrivesController,
   DeadGroupsController,
+  FacetsController,
   WorkersController,
   LatencyController,
   HistoryController,

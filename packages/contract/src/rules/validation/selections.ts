@@ -33,7 +33,14 @@ const TEXTS = {
   text: LIMITS.searchTextBytesMax,
 } as const;
 
-const TIMES = ['enqueuedFromMs', 'enqueuedBeforeMs', 'updatedFromMs', 'updatedBeforeMs'] as const;
+const TIMES = [
+  'enqueuedFromMs',
+  'enqueuedBeforeMs',
+  'updatedFromMs',
+  'updatedBeforeMs',
+  'durationMinMs',
+  'durationMaxMs',
+] as const;
 
 export function checkedPage(page: PageRequest): PageRequest {
   checkInteger('page.limit', page.limit, 1, LIMITS.pageRowsMax);

@@ -6,7 +6,7 @@ import { OperatorError, unsupported } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { EnqueueTargets } from './enqueue-targets.js';
 
-export type FilterQuery = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview'>;
+export type FilterQuery = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview' | 'sort'>;
 
 /** Builds a validated filter from search parameters. Run it on the store that `withRedactedSearch` returns. */
 export class JobFilters {

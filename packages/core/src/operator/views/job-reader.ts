@@ -70,16 +70,31 @@ export class JobReader {
 
   async list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
     const { store, searchable, filters, redacted, clock } = this.#parts;
-    const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, ...wanted } = query;
+    const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort, ...wanted } = query;
     const filter = await filters.fromQuery(wanted);
-    const found = await searchable.browse(filter, {
-      limit,
+    const { durationMinMs, durationMaxMs, ...plain } = filter;
+    const isTimed = sort === 'slowest' || (durationMinMs ?? durationMaxMs) !== undefined;
+    const page = await searchable.browse(plain, {
+      limit: sort === 'slowest' ? 200 : limit,
       ...(cursor === undefined ? {} : { cursor }),
       ...(scanMax === undefined ? {} : { scanMax }),
       ...(preview && searchable.capabilities.listsPayloads === true
         ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX }
         : {}),
     });
+    const timed = await mapInBatches(page.rows, async (row): Promise<JobRow> => {
+      const job = await store.job(row.id);
+      const last = job?.attemptLog.at(-1);
+      if (last?.endedAtMs === undefined) return { ...row, ...(job?.progress && { progress: job.progress }) };
+      return { ...row, durationMs: last.endedAtMs - last.startedAtMs };
+    });
+    const kept = timed.filter(
+      ({ durationMs = -1 }) =>
+        !isTimed || (durationMs >= (durationMinMs ?? 0) && durationMs <= (durationMaxMs ?? 1e15)),
+    );
+    if (sort === 'slowest') kept.sort((one, other) => other.durationMs! - one.durationMs!);
+    const scan = { scanned: page.rows.length, exhausted: !page.next, candidates: page.total.value };
+    const found = { ...page, rows: kept.slice(0, limit), ...(isTimed && { scan }) };
     const warnings =
       found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
     const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview, filter);

@@ -65,6 +65,7 @@ const state = z.preprocess(
 );
 export const flag = z.enum(['true', 'false'], { error: 'must be true or false' });
 export const booleanFlag = flag.transform((word) => word === 'true');
+const trueFlag = z.literal('true').transform(() => true as const);
 const timeMsMax = STORE_LIMITS.runAtMsMax;
 export const queueName = text(NAME_LENGTH_MAX);
 export const searchText = text(SEARCH_LENGTH_MAX);
@@ -109,6 +110,9 @@ const FILTER_MEANINGS = {
   enqueuedBeforeMs: 'Only jobs that were enqueued before this time.',
   updatedFromMs: 'Only jobs that entered their current state at or after this time.',
   updatedBeforeMs: 'Only jobs that entered their current state before this time.',
+  durationMinMs:
+    'Only jobs whose `durationMs` is at least this. A job without one, such as a running job, never matches.',
+  durationMaxMs: 'Only jobs whose `durationMs` is at most this.',
   path: 'A field of a JSON payload, such as `user.id` or `lines.0.sku`. A redacted field cannot be searched.',
   value:
     'The string that the field must equal, or the JSON form of a number, `true`, `false` or `null`. A number that ' +
@@ -125,15 +129,14 @@ export const FILTER_QUERY = z
     ),
     tz: optional(text(NAME_LENGTH_MAX), 'The IANA time zone of the dates in `q`. Default: `UTC`.'),
     ...FILTER_TEXTS,
-    retrying: optional(
-      z.literal('true').transform(() => true as const),
-      FILTER_MEANINGS.retrying,
-    ),
+    retrying: optional(trueFlag, FILTER_MEANINGS.retrying),
     attemptsMin: numberParameter(0, STORE_LIMITS.maxAttemptsMax, FILTER_MEANINGS.attemptsMin),
     enqueuedFromMs: timeParameter(FILTER_MEANINGS.enqueuedFromMs),
     enqueuedBeforeMs: timeParameter(FILTER_MEANINGS.enqueuedBeforeMs),
     updatedFromMs: timeParameter(FILTER_MEANINGS.updatedFromMs),
     updatedBeforeMs: timeParameter(FILTER_MEANINGS.updatedBeforeMs),
+    durationMinMs: optional(digits(0, timeMsMax), FILTER_MEANINGS.durationMinMs),
+    durationMaxMs: optional(digits(0, timeMsMax), FILTER_MEANINGS.durationMaxMs),
     olderThanMs: optional(
       digits(0, timeMsMax),
       "Only jobs that were enqueued more than this many milliseconds ago, by the server's clock.",
@@ -150,7 +153,14 @@ export const FILTER_QUERY = z
   });
 
 export const JOBS_QUERY = FILTER_QUERY.safeExtend({
-  preview: optional(flag, 'Adds `payloadPreview` and `payloadValues` to each row. Default: `false`.'),
+  preview: optional(
+    flag,
+    'Adds `payloadPreview`, `payloadValues`, `durationMs` and `progress` to the rows that have them. Default: `false`.',
+  ),
+  sort: optional(
+    z.enum(['newest', 'slowest'], { error: 'must be newest or slowest' }),
+    'The order of the rows. `slowest` lists only jobs that have a `durationMs`. Default: `newest`.',
+  ),
   scanMax: numberParameter(
     1,
     STORE_LIMITS.pageScanMax,
@@ -158,6 +168,12 @@ export const JOBS_QUERY = FILTER_QUERY.safeExtend({
       `Default: ${STORE_LIMITS.pageScanDefault.toLocaleString('en')}.`,
   ),
   ...PAGE,
+});
+
+export const FACETS_QUERY = z.strictObject({
+  state: optional(state, 'Counts only the jobs in this state. A running job is `leased`.'),
+  retrying: optional(trueFlag, 'Counts only the jobs that `GET jobs` lists with `retrying`.'),
+  queue: optional(queueName, 'Lists only the job names of this queue.'),
 });
 
 export const DEAD_GROUPS_QUERY = z.strictObject({
@@ -380,6 +396,8 @@ const FILTER = z.strictObject(
     enqueuedBeforeMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.enqueuedBeforeMs),
     updatedFromMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.updatedFromMs),
     updatedBeforeMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.updatedBeforeMs),
+    durationMinMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.durationMinMs),
+    durationMaxMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.durationMaxMs),
     payload: optional(
       z.strictObject({
         path: searchText.describe(FILTER_MEANINGS.path),

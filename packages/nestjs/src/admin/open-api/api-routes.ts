@@ -7,6 +7,7 @@ import {
   CLONE_BODY,
   DEAD_GROUPS_QUERY,
   ENQUEUE_BODY,
+  FACETS_QUERY,
   FLOWS_QUERY,
   JOB_ACTION_BODY,
   JOBS_QUERY,
@@ -207,6 +208,10 @@ export const API_ROUTES: readonly ApiRoute[] = [
     get('jobs', 'List or search jobs, newest first', 'JobsResponse', JOBS_QUERY),
     `One request scans at most \`scanMax\` jobs, for at most 250 ms. If it stops early, its \`total\` is marked as
     \`atLeast\`, and the page can be empty and still have a \`next\`.`,
+  ),
+  described(
+    get('facets', 'List the queues and job names to filter jobs by', 'FacetsResponse', FACETS_QUERY),
+    'The counts are those of `GET overview`.',
   ),
   described(
     get('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),
