@@ -93,6 +93,7 @@ test('a bulk action on 20,001 jobs processes all of them', async ({ page, app, s
     Array.from({ length: count }, () => ({ delayMs: 3_600_000 })),
   );
   await page.goto(`${app.url}jobs?state=scheduled`);
+  await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
   await page.getByRole('button', { name: 'Select all 20,001 matching jobs' }).click();
   await page.getByRole('button', { name: 'Run 20,001 jobs now' }).click();
   const dialog = page.getByRole('dialog');
@@ -120,6 +121,7 @@ test('lists show their total, actions show how many jobs qualify, and an empty s
   await page.keyboard.press('#');
   await expect(page.getByText('Select jobs first.')).toBeVisible();
 
+  await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
   await page.getByRole('button', { name: 'Select all 57 matching jobs' }).click();
   await actions.last().click();
   await expect(page.getByRole('dialog')).toContainText('54 can be deleted');

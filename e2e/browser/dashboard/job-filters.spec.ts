@@ -23,12 +23,20 @@ test('a filter applies as it is typed, and an invalid one shows no list', async 
   const rows = page.locator('tr[data-row]');
   await page.goto(`${app.url}jobs?state=failed`);
   await expect(rows).toHaveCount(2);
-  await expect(rows.first()).toContainText('orderId o-1 token [redacted]');
+  await expect(rows.first()).toContainText('The hook was removed · orderId o-1 · token [redacted]');
   const name = rows.first().getByText('deliver-subscription-renewal-notice');
   expect(await name.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
 
-  await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
+  await filter.fill('attempts:>0 queue:');
+  await expect(page).toHaveURL(/q=attempts%3A%3E0$/);
+  await expect(page.getByRole('option')).toHaveText(['queue:mail', 'queue:webhooks']);
+  await expect(page.getByText('“queue:” is not applied yet.')).toBeAttached();
+  await expect(filter).toHaveAttribute('aria-invalid', 'false');
+
+  await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).press('Space');
+  await expect(page.getByRole('region', { name: 'Selection' })).toBeVisible();
   await filter.fill('queue:webhook');
+  await filter.press('Enter');
   await expect(page.getByText('Unknown queue "webhook". Did you mean "webhooks"?')).toBeVisible();
   await expect(rows).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Selection' })).toHaveCount(0);
@@ -64,8 +72,8 @@ test('a search continues until it is stopped or complete', async ({ page, app })
   await expect(progress).toContainText('0 jobs found, 200');
   await expect(page.getByText('No job matches')).toHaveCount(0);
   await expectAccessible(page, 'a running search');
-  await progress.getByRole('combobox', { name: 'Queue' }).selectOption('orders');
-  await expect(page.getByRole('combobox', { name: 'Filter' })).toHaveValue('queue:orders payload.orderId:o-0');
+  await page.getByRole('link', { name: 'orders', exact: true }).click();
+  await expect(page).toHaveURL(/jobs\?queue=orders&q=payload.orderId%3Ao-0$/);
   await expect(progress).toContainText('0 jobs found, 200');
   await progress.getByRole('button', { name: 'Stop' }).click();
   openGate();
@@ -82,11 +90,63 @@ test('a search continues until it is stopped or complete', async ({ page, app })
   await expect(progress).toContainText('0 jobs found, 1,000 checked');
 });
 
-test('the active tab is visible on a phone', async ({ page, app }) => {
-  await app.enqueue('mail', [{}]);
+test('a mouse narrows the list by facets, which become menus on a phone', async ({ page, app }) => {
+  await app.createDeadJobs('webhooks', [REMOVED, REMOVED], { name: 'deliver' });
+  await app.enqueue('mail', [{ name: 'welcome' }, { name: 'receipt' }, { name: 'receipt' }]);
+  const rows = page.locator('tr[data-row]');
+  const facet = (name: string) => page.getByRole('navigation', { name }).getByRole('link');
+  await page.goto(`${app.url}jobs`);
+  await expect(facet('Queues to list')).toHaveText(['All 5', 'mail 3', 'webhooks 2']);
+  await facet('States').filter({ hasText: 'Ready 3' }).click();
+  await expect(facet('Queues to list')).toHaveText(['All 3', 'mail 3', 'webhooks 0']);
+  await facet('Queues to list').filter({ hasText: 'mail' }).click();
+  await expect(facet('Job names')).toHaveText(['All', 'receipt', 'welcome']);
+  await facet('Job names').filter({ hasText: 'receipt' }).click();
+  await expect(page).toHaveURL(/jobs\?state=ready&queue=mail&name=receipt$/);
+  await expect(rows).toHaveCount(2);
+  // Stores do not count jobs by name.
+  await expect(facet('Queues to list')).toHaveText(['All', 'mail', 'webhooks']);
+
   await page.setViewportSize({ width: 390, height: 800 });
-  await page.goto(`${app.url}jobs?state=dead`);
-  await expect(
-    page.getByRole('navigation', { name: 'States' }).getByRole('link', { name: /^Dead\s*0/ }),
-  ).toBeInViewport({ ratio: 0.99 });
+  await page.getByRole('combobox', { name: 'Filter' }).fill('name:deliver failed');
+  await page.getByRole('button', { name: 'mail' }).click();
+  const menu = page.getByRole('region', { name: 'Queues to list' });
+  await expect(menu).toBeInViewport({ ratio: 1 });
+  await expectAccessible(page, 'a menu of queues');
+  await menu.getByRole('link', { name: 'webhooks' }).click();
+  await expect(page).toHaveURL(/jobs\?queue=webhooks&q=name%3Adeliver\+failed$/);
+  await expect(page.getByRole('button', { name: 'Dead', exact: true })).toBeVisible();
+  await expect(rows.first().getByText(REMOVED.message)).toBeInViewport({ ratio: 0.99 });
+});
+
+test('the slowest jobs are collected from every batch of a scan', { tag: '@postgres' }, async ({ page, app }) => {
+  const [slowest = ''] = await app.enqueue('orders', [{}]);
+  const slow = await app.lease('orders', 1);
+  await app.enqueue('orders', Array(120).fill({}));
+  await app.store.ack(await app.lease('orders', 120));
+  // Durations are whole milliseconds, so this one must last longer by at least one.
+  const endedAtMs = Date.now();
+  await expect.poll(() => Date.now()).toBeGreaterThan(endedAtMs + 1);
+  await app.store.ack(slow);
+  // Small batches stand in for a large store.
+  await page.route(/api\/v1\/jobs\?/, (route) => {
+    const url = new URL(route.request().url());
+    url.searchParams.set('scanMax', '55');
+    return route.continue({ url: url.href });
+  });
+  await page.goto(`${app.url}jobs`);
+  await page.getByRole('link', { name: 'Duration' }).click();
+  await expect(page).toHaveURL(/jobs\?sort=slowest$/);
+  await expect(page.getByRole('region', { name: 'Search progress' })).toContainText('The slowest of 121 jobs');
+  const rows = page.locator('tr[data-row]');
+  await expect(rows).toHaveCount(50);
+  await expect(rows.first()).toHaveAttribute('data-row', slowest);
+
+  await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
+  const selection = page.getByRole('region', { name: 'Selection' });
+  await expect(selection).toContainText('50 jobs selected');
+  await expect(selection).not.toContainText('matching');
+  await page.getByRole('button', { name: 'Sort: Slowest' }).click();
+  await page.getByRole('button', { name: 'Newest first' }).click();
+  await expect(page).toHaveURL(/jobs$/);
 });

@@ -5,16 +5,16 @@ test('column choices and saved views survive a reload, and a view opens by URL',
   await page.goto(`${dashboard.url}jobs?state=dead&q=class%3ATimeoutError`);
   await expect(page.getByRole('row').nth(1)).toBeVisible();
   await page.getByRole('button', { name: 'Columns' }).click();
-  await page.getByRole('checkbox', { name: 'Payload' }).check();
+  await page.getByRole('checkbox', { name: 'Priority' }).check();
   await page.getByRole('checkbox', { name: 'Queue', exact: true }).uncheck();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('columnheader', { name: 'Payload' })).toBeVisible();
+  await expect(page.getByRole('columnheader', { name: 'Priority' })).toBeVisible();
   await page.getByRole('button', { name: 'Views' }).click();
   await page.getByRole('textbox', { name: 'Save this view as' }).fill('Timeouts');
   await page.keyboard.press('Enter');
 
   await page.goto(`${dashboard.url}jobs`);
-  await expect(page.getByRole('columnheader', { name: 'Payload' })).toBeVisible();
+  await expect(page.getByRole('columnheader', { name: 'Priority' })).toBeVisible();
   await expect(page.getByRole('columnheader', { name: 'Queue' })).toHaveCount(0);
   await page.keyboard.press('Control+k');
   await page.keyboard.type('timeouts');

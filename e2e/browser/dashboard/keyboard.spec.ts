@@ -71,13 +71,14 @@ test.describe('the filter bar', () => {
     await page.keyboard.type('exp');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/queue=exports/);
+    await expect(page).toHaveURL(/q=queue%3Aexports/);
     await page.keyboard.type('attempts:3');
+    await page.keyboard.press('Enter');
     await expect(page.getByText('such as attempts:>3')).toBeVisible();
     await page.keyboard.press('Backspace');
     await page.keyboard.type('>3');
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/q=attempts/);
+    await expect(page).toHaveURL(/attempts%3A%3E3/);
     await page.reload();
     await expect(page.getByRole('combobox', { name: 'Filter' })).toHaveValue('queue:exports attempts:>3');
   });

@@ -102,7 +102,7 @@ test('a long error takes two lines in the overview, with its count first', async
 test.describe('an invalid filter', () => {
   test.use({ expectedErrors: [/ 400 /] });
 
-  test('shows an error that does not cover the state tabs', async ({ page, app }) => {
+  test('shows an error that does not cover the states', async ({ page, app }) => {
     await page.goto(`${app.url}jobs`);
     await page.getByRole('combobox', { name: 'Filter' }).fill('foo:bar');
     const problem = page.getByText(/^Unknown key "foo"/);
@@ -140,21 +140,6 @@ test('the resume button is disabled for a viewer', async ({ page, app }) => {
   await page.goto(`${app.url}jobs?job=${id}`);
   await expect(page.getByRole('button', { name: 'Resume mail' })).toHaveAttribute('aria-disabled', 'true');
 });
-
-for (const theme of ['light', 'dark'] as const) {
-  test(`state badges have a background in the ${theme} theme`, async ({ page, app }) => {
-    await page.emulateMedia({ colorScheme: theme });
-    const [first = '', second = ''] = await app.enqueue('mail', [{}, {}]);
-    const [lease] = await app.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
-    await app.store.ack([lease!]);
-    await app.store.cancel({ ids: [first, second] }, { actor: 'ada' });
-    await page.goto(`${app.url}jobs`);
-    for (const state of ['completed', 'cancelled']) {
-      const badge = page.getByRole('cell', { name: state }).locator('span').first();
-      expect(await badge.evaluate((shown) => getComputedStyle(shown).backgroundColor)).not.toBe('rgba(0, 0, 0, 0)');
-    }
-  });
-}
 
 async function boxOf(shown: Locator): Promise<{ x: number; y: number; width: number; height: number }> {
   await expect(shown).toBeVisible();

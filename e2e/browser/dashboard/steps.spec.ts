@@ -32,7 +32,7 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await page.goto(`${url}queue?name=orders`);
     await page.getByRole('region', { name: 'Jobs by step' }).getByRole('link', { name: 'review' }).click();
     const row = page.getByRole('row').filter({ hasText: id });
-    await expect(row).toContainText(/scheduled.*review: waits for yes or no/i);
+    await expect(row).toContainText(/scheduled.*Waits for “yes” or “no” for up to/);
     await queue.send(id, 'maybe', null);
     await row.getByRole('link').first().click();
     await expect(panel.getByRole('region', { name: 'Unread messages' })).toContainText('maybe');
@@ -120,6 +120,7 @@ test('an operator finds the jobs whose step is being retried, and cancels them',
     await page.goto(`${url}queue?name=orders`);
     await page.getByRole('link', { name: '60 retrying' }).click();
     await expect(page.getByRole('link', { name: /^Retrying\s*60/ })).toHaveAttribute('aria-current', 'true');
+    await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
     await page.getByRole('button', { name: /^Select all .*matching/ }).click();
     await page.getByRole('button', { name: /^Cancel/ }).click();
     await page

@@ -25,23 +25,42 @@ export function jobsQuery(filter: JobsFilter, cursor: string | undefined, refres
   });
 }
 
+interface BatchParameters {
+  readonly cursor: string | undefined;
+  readonly limit: number;
+  readonly durationMinMs?: number | undefined;
+}
+
 /** The requests that together fill one page of search results. Changing `run` restarts the search. */
 export function jobSearchQuery(filter: JobsFilter, cursor: string | undefined, run: number) {
   return infiniteQueryOptions({
     queryKey: ['jobSearch', filter, cursor, run],
     queryFn: ({ pageParam, signal }) => getJobs({ ...filter, ...pageParam, scanMax: SEARCH_SCAN_MAX }, signal),
-    initialPageParam: { cursor, limit: PAGE_ROWS },
-    getNextPageParam: ({ rows, next }, _, { limit }) =>
-      next === undefined || rows.length >= limit ? undefined : { cursor: next, limit: limit - rows.length },
+    initialPageParam: { cursor, limit: PAGE_ROWS } as BatchParameters,
+    getNextPageParam: ({ rows, next }, batches, { limit }): BatchParameters | undefined => {
+      if (next === undefined) return undefined;
+      if (filter.sort !== 'slowest')
+        return rows.length < limit ? { cursor: next, limit: limit - rows.length } : undefined;
+      // Only a job that is at least as slow as the last row can still enter the page.
+      return { cursor: next, limit, durationMinMs: slowestOf(batches)[PAGE_ROWS - 1]?.durationMs };
+    },
     gcTime: 0,
     refetchOnWindowFocus: false,
     refetchOnReconnect: false,
   });
 }
 
+/** One page of the slowest jobs in all responses, each of which has the slowest of the jobs that it scanned. */
+export function slowestOf(batches: readonly JobsResponse[]): JobsResponse['rows'] {
+  return batches
+    .flatMap(({ rows }) => rows)
+    .sort((one, other) => (other.durationMs ?? 0) - (one.durationMs ?? 0))
+    .slice(0, PAGE_ROWS);
+}
+
 /** Whether the server stopped before it had filled the page or checked every job. */
-export function isUnfinished(response: JobsResponse | undefined): boolean {
-  if (response?.next === undefined) return false;
+export function isUnfinished(response: JobsResponse): boolean {
+  if (response.next === undefined) return false;
   return response.rows.length < (response.scan === undefined ? 1 : PAGE_ROWS);
 }
 

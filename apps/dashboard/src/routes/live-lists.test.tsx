@@ -81,9 +81,9 @@ it('unfreezes the error list after the expanded group is retried', async () => {
   expect(shownIds()).toEqual(['c', 'b']);
 });
 
-it('keeps the bulk action bar when all rows are removed during hover', async () => {
+it('keeps the bulk action bar when all rows are removed during a selection', async () => {
   const { refreshTo } = await showList(<JobsPage />);
-  hover();
+  await userEvent.keyboard('jx');
   await refreshTo();
   expect(screen.queryByRole('region', { name: 'Selection' })).not.toBeNull();
 });

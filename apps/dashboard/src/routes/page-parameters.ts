@@ -14,7 +14,7 @@ const PAGES: Readonly<Record<string, Parameters>> = {
   '/': TIME_RANGE,
   '/queues': { ...TIME_RANGE, ...LIST, sort: QUEUE_SORTS, reverse: ['true'] },
   '/queue': { ...TIME_RANGE, name: ANY, q: ANY, groups: ['held'] },
-  '/jobs': { ...LIST, state: ANY, queue: ANY, name: ANY, job: ANY },
+  '/jobs': { ...LIST, state: ANY, queue: ANY, name: ANY, sort: ['newest', 'slowest'], job: ANY },
   '/dead': { ...LIST, queue: ANY, view: ['jobs'], job: ANY },
   '/flows': { ...LIST, view: ['running', 'dead', 'completed', 'cancelled'], created: ANY },
   '/flow': { ...LIST, id: ANY, view: ['table'], state: MEMBER_STATES, node: ANY, job: ANY },

@@ -1,7 +1,7 @@
 import { Link, useLocation, useSearch } from 'wouter';
 import { classNames } from '../components/class-names.js';
-import tabs from './jobs/filter/state-tabs.module.css';
 import { withParams } from './search-params.js';
+import tabs from './view-tabs.module.css';
 
 interface ViewTabsProps {
   readonly label: string;

@@ -23,3 +23,12 @@ export function StateBadge({ state }: { readonly state: DisplayState }) {
     </span>
   );
 }
+
+/** For a state whose name is beside it. */
+export function StateIcon({ state }: { readonly state: DisplayState }) {
+  return (
+    <span className={classNames(styles.badge, styles[state], styles.plain)}>
+      <Icon name={state} size={13} />
+    </span>
+  );
+}

@@ -9,11 +9,20 @@ interface PopoverButtonProps extends Pick<ButtonProps, 'variant' | 'size'> {
   readonly label?: ReactNode;
   /** The accessible name of the popover. */
   readonly title: string;
+  /** The edge of the button with which the popover aligns. */
+  readonly align?: 'start' | 'end';
   readonly children: (close: () => void) => ReactNode;
 }
 
 /** A button that opens a popover. Escape, a click outside or moving focus away closes it. */
-export function PopoverButton({ label, title, variant = 'quiet', size = 'small', children }: PopoverButtonProps) {
+export function PopoverButton({
+  label,
+  title,
+  variant = 'quiet',
+  size = 'small',
+  align = 'end',
+  children,
+}: PopoverButtonProps) {
   const [open, setOpen] = useState(false);
   const container = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
@@ -54,7 +63,11 @@ export function PopoverButton({ label, title, variant = 'quiet', size = 'small',
         {label === undefined ? <Icon name="more" /> : <Icon name="down" size={10} />}
       </Button>
       {open && (
-        <section id={panelId} aria-label={title} className={styles.panel}>
+        <section
+          id={panelId}
+          aria-label={title}
+          className={classNames(styles.panel, align === 'start' && styles.start)}
+        >
           {children(close)}
         </section>
       )}

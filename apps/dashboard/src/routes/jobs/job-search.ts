@@ -1,27 +1,36 @@
 import type { JobsResponse } from '@holdfast/contract';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { type UseQueryResult, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { isUnfinished, type JobsFilter, jobSearchQuery, jobsQuery } from '../../api/jobs.js';
+import { isUnfinished, type JobsFilter, jobSearchQuery, jobsQuery, slowestOf } from '../../api/jobs.js';
 import type { RefreshOptions } from '../../live/refresh.js';
 
-/** A search that needs more than one request to fill a page. */
+/** A search that needs more than one request to fill a page, or a search for the slowest jobs. */
 export interface LongSearch {
   readonly status: 'running' | 'stopped' | 'done';
   /** Everything found so far, as one page. */
   readonly response: JobsResponse;
+  readonly isSorted: boolean;
   readonly error: Error | null;
   stop(): void;
   resume(): void;
   restart(): void;
 }
 
+export interface JobSearch {
+  readonly first: UseQueryResult<JobsResponse>;
+  readonly search?: LongSearch;
+}
+
 /**
  * One page of jobs. If the first response does not fill it, the search continues until the page is full, every job
- * has been checked, or the user stops it. Such a page is not refreshed periodically, because that would never end.
+ * has been checked, or the user stops it. A search for the slowest jobs continues even then, because any job may be
+ * slower. Such a page is not refreshed periodically, because that would never end.
  */
-export function useJobSearch(filter: JobsFilter, cursor: string | undefined, refresh: RefreshOptions) {
-  const first = useQuery({ ...jobsQuery(filter, cursor, refresh), enabled: ({ state }) => !isUnfinished(state.data) });
-  const start = !first.isPlaceholderData && isUnfinished(first.data) ? first.data : undefined;
+export function useJobSearch(filter: JobsFilter, cursor: string | undefined, refresh: RefreshOptions): JobSearch {
+  const isSorted = filter.sort === 'slowest';
+  const isLong = (response: JobsResponse | undefined) => response !== undefined && (isSorted || isUnfinished(response));
+  const first = useQuery({ ...jobsQuery(filter, cursor, refresh), enabled: ({ state }) => !isLong(state.data) });
+  const start = !first.isPlaceholderData && isLong(first.data) ? first.data : undefined;
   const name = JSON.stringify([filter, cursor]);
   const [stoppedName, setStoppedName] = useState<string>();
   if (stoppedName !== undefined && stoppedName !== name) setStoppedName(undefined);
@@ -37,7 +46,8 @@ export function useJobSearch(filter: JobsFilter, cursor: string | undefined, ref
   const isDone = data !== undefined && !hasNextPage;
   const search: LongSearch = {
     status: isDone ? 'done' : isStopped ? 'stopped' : 'running',
-    response: joined(data?.pages ?? [start], cursor === undefined),
+    response: joined(data?.pages ?? [start], cursor === undefined, isSorted),
+    isSorted,
     error,
     stop: () => setStoppedName(name),
     resume() {
@@ -52,11 +62,11 @@ export function useJobSearch(filter: JobsFilter, cursor: string | undefined, ref
   return { first, search };
 }
 
-function joined(batches: readonly JobsResponse[], isFirstPage: boolean): JobsResponse {
+function joined(batches: readonly JobsResponse[], isFirstPage: boolean, isSorted: boolean): JobsResponse {
   const last = batches.at(-1)!;
-  const rows = batches.flatMap((batch) => batch.rows);
+  const rows = isSorted ? slowestOf(batches) : batches.flatMap((batch) => batch.rows);
   const scanned = batches.reduce((sum, { scan }) => sum + (scan?.scanned ?? 0), 0);
   const exhausted = last.next === undefined;
   const total = { value: rows.length, relation: isFirstPage && exhausted ? 'exact' : 'atLeast' } as const;
-  return { ...last, rows, total, scan: { ...batches[0]?.scan, scanned, exhausted } };
+  return { ...(isSorted ? batches[0]! : last), rows, total, scan: { ...batches[0]?.scan, scanned, exhausted } };
 }

@@ -1,8 +1,6 @@
-import type { JobFilter } from '@holdfast/contract';
 import { useRef } from 'react';
 import { Link, useLocation, useSearch } from 'wouter';
 import type { JobsFilter } from '../../api/jobs.js';
-import { useQueueNames } from '../../api/overview.js';
 import { ApiProblem } from '../../api/problem.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
@@ -16,49 +14,74 @@ import { timeZoneSetting } from '../../settings/time-zone.js';
 import { EnqueueButton } from '../enqueue/enqueue-button.js';
 import { JobFileButtons } from '../job-files/job-file-buttons.js';
 import { usePagination, withLoadingState } from '../pagination.js';
+import { Facets } from './facets/facets.js';
+import { useFacets } from './facets/use-facets.js';
 import { FilterBar } from './filter/filter-bar.js';
 import { summaryOf } from './filter/filter-summary.js';
-import { StateTabs } from './filter/state-tabs.js';
-import { type LongSearch, useJobSearch } from './job-search.js';
+import { type JobSearch, type LongSearch, useJobSearch } from './job-search.js';
+import styles from './jobs-page.module.css';
 import { jobsText } from './jobs-text.js';
-import { filterText, formatJobsView, type JobsView, parseJobsView, withFilter, withFilterText } from './jobs-view.js';
+import {
+  filterText,
+  formatJobsView,
+  type JobsView,
+  parseJobsView,
+  stateFilter,
+  withFilter,
+  withFilterText,
+} from './jobs-view.js';
 import { SearchProgress } from './search-progress.js';
 import { SelectableJobs } from './selectable-jobs.js';
+import { SortButton } from './sort-button.js';
+import { ColumnsButton } from './table/columns-button.js';
 import { ViewsButton } from './views/views-button.js';
 
 export default function JobsPage() {
+  const [path, navigate] = useLocation();
   const view = parseJobsView(useSearch());
-  const pagination = usePagination();
   const query = useJobsFilter(view);
   const refresh = useRefresh(view.q === undefined && !query.retrying ? SLOW_REFRESH_MS : SEARCH_REFRESH_MS);
-  const { first, search } = useJobSearch(query, view.cursor, refresh);
-  const problem = filterProblemOf(first.error);
-  const filterKey = JSON.stringify(query);
-  const filter = problem === undefined ? (search?.response ?? first.data)?.filter : undefined;
+  // The slowest jobs are one page.
+  const found = useJobSearch(
+    { ...query, ...(view.sort && { sort: view.sort }) },
+    view.sort ? undefined : view.cursor,
+    refresh,
+  );
+  const problem = filterProblemOf(found.first.error);
+  const filter = problem === undefined ? found.first.data?.filter : undefined;
+  const { facets, known } = useFacets(view, filter);
+  const field = useRef<HTMLInputElement>(null);
+  useShortcuts({ '/': () => field.current?.focus() });
   return (
-    <>
-      <JobsHeader view={view} filter={filter} problem={problem} search={search} />
-      {problem === undefined ? (
-        <QueryBoundary key={filterKey} query={first} loading={<Skeleton rows={12} label={jobsText.loading} />}>
-          {(response) => (
-            <SelectableJobs
-              response={search?.response ?? response}
-              filterKey={filterKey}
-              revision={search?.response.rows.length}
-              state={filter?.state ?? query.state}
-              matching={filter && (() => filter)}
-              label={jobsText.title}
-              pages={withLoadingState(pagination, first.isPlaceholderData)}
-              empty={<NoJobs view={view} search={search} warnings={(search?.response ?? response).warnings} />}
-            />
+    <div className={styles.page}>
+      <PageHeader title={jobsText.title}>
+        <SortButton view={view} />
+        <ViewsButton view={view} />
+        <ColumnsButton />
+        <JobFileButtons filter={problem === undefined ? { ...query } : undefined} />
+        <EnqueueButton queue={(filter ?? view).queue} />
+      </PageHeader>
+      <FilterBar
+        ref={field}
+        text={view.q ?? ''}
+        known={known}
+        problem={problem}
+        summary={view.q === undefined ? '' : summaryOf(filter ?? {})}
+        onText={(next) => navigate(`${path}${formatJobsView(withFilterText(view, next, known))}`)}
+      />
+      <div className={styles.body}>
+        <Facets facets={facets} />
+        <div>
+          {problem === undefined ? (
+            <Results view={view} query={query} {...found} />
+          ) : (
+            <EmptyState title={jobsText.invalidFilter}>
+              <ClearFilterLink view={view} />
+            </EmptyState>
           )}
-        </QueryBoundary>
-      ) : (
-        <EmptyState title={jobsText.invalidFilter}>
-          <ClearFilterLink view={view} />
-        </EmptyState>
-      )}
-    </>
+        </div>
+      </div>
+    </div>
   );
 }
 
@@ -67,7 +90,7 @@ function useJobsFilter(view: JobsView): JobsFilter {
   const isUtc = useSetting(timeZoneSetting) === 'utc';
   const q = filterText(view);
   return {
-    ...(view.state === 'retrying' ? { state: 'scheduled', retrying: true } : view.state && { state: view.state }),
+    ...stateFilter(view.state),
     ...(q === '' ? {} : { q }),
     ...(view.q === undefined || isUtc ? {} : { tz: new Intl.DateTimeFormat().resolvedOptions().timeZone }),
   };
@@ -78,44 +101,40 @@ function filterProblemOf(error: Error | null): string | undefined {
   return error.status === 400 || error.code === 'NOT_SUPPORTED' ? error.detail : undefined;
 }
 
-interface JobsHeaderProps {
+interface ResultsProps extends JobSearch {
   readonly view: JobsView;
-  /** The filter as the server parsed it. Absent while it is loading or invalid. */
-  readonly filter: JobFilter | undefined;
-  readonly problem: string | undefined;
-  readonly search: LongSearch | undefined;
+  readonly query: JobsFilter;
 }
 
-function JobsHeader({ view, filter, problem, search }: JobsHeaderProps) {
-  const [path, navigate] = useLocation();
-  const field = useRef<HTMLInputElement>(null);
-  useShortcuts({ '/': () => field.current?.focus() });
-  const text = filterText(view);
-  const query = useJobsFilter(view);
-  const names = useQueueNames();
+function Results({ view, query, first, search }: ResultsProps) {
+  const [path] = useLocation();
+  const pagination = usePagination();
+  const isSorted = view.sort !== undefined;
+  const filterKey = JSON.stringify([query, view.sort]);
+  const sortHref = `${path}${formatJobsView(withFilter(view, { sort: isSorted ? undefined : 'slowest' }))}`;
   return (
     <>
-      <PageHeader title={jobsText.title}>
-        <EnqueueButton queue={view.queue} />
-        <JobFileButtons filter={problem === undefined ? { ...query } : undefined} />
-        <ViewsButton view={view} />
-      </PageHeader>
-      <FilterBar
-        ref={field}
-        text={text}
-        queues={names}
-        problem={problem}
-        summary={view.q === undefined ? '' : summaryOf(filter ?? {})}
-        onText={(next) => navigate(`${path}${formatJobsView(withFilterText(view, next))}`)}
-      />
-      <StateTabs view={view} filter={filter} />
-      {search !== undefined && (
-        <SearchProgress
-          search={search}
-          queues={names}
-          onQueue={(queue) => navigate(`${path}${formatJobsView(withFilter(view, { queue }))}`)}
-        />
-      )}
+      {search !== undefined && <SearchProgress search={search} />}
+      <QueryBoundary key={filterKey} query={first} loading={<Skeleton rows={12} label={jobsText.loading} />}>
+        {(firstResponse) => {
+          const response = search?.response ?? firstResponse;
+          const { filter } = response;
+          return (
+            <SelectableJobs
+              response={response}
+              filterKey={filterKey}
+              revision={search?.response.scan?.scanned}
+              state={filter?.state ?? query.state}
+              // The slowest jobs are not all that match, so an action on the filter would reach jobs that are not listed.
+              matching={isSorted ? undefined : filter && (() => filter)}
+              label={jobsText.title}
+              pages={isSorted ? undefined : withLoadingState(pagination, first.isPlaceholderData)}
+              bySlowest={{ isSorted, href: sortHref }}
+              empty={<NoJobs view={view} search={search} warnings={response.warnings} />}
+            />
+          );
+        }}
+      </QueryBoundary>
     </>
   );
 }
@@ -128,8 +147,9 @@ interface NoJobsProps {
 
 function NoJobs({ view, search, warnings }: NoJobsProps) {
   if (search !== undefined && search.status !== 'done') return <EmptyState title={jobsText.search.noneYet} />;
+  if (view.sort !== undefined) return <EmptyState title={jobsText.emptySorted} />;
   if (filterText(view) === '') {
-    const title = view.state === undefined ? jobsText.emptyAll : jobsText.emptyState(jobsText.tab[view.state]);
+    const title = view.state === undefined ? jobsText.emptyAll : jobsText.emptyState(jobsText.state[view.state]);
     return <EmptyState title={title} />;
   }
   return (
@@ -143,5 +163,6 @@ function NoJobs({ view, search, warnings }: NoJobsProps) {
 
 function ClearFilterLink({ view }: { readonly view: JobsView }) {
   const [path] = useLocation();
-  return <Link href={`${path}${formatJobsView(withFilterText(view, ''))}`}>{jobsText.clearFilter}</Link>;
+  const cleared = withFilter(view, { queue: undefined, name: undefined, q: undefined });
+  return <Link href={`${path}${formatJobsView(cleared)}`}>{jobsText.clearFilter}</Link>;
 }

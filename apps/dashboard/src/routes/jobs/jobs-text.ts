@@ -1,27 +1,25 @@
-import type { CurrentStep, JobRow } from '@holdfast/contract';
+import type { CurrentStep } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { actionLabels } from '../actions/action-text.js';
 
 const matchingJobs = (total?: number) => `${total === undefined ? '' : `${formatCount(total)} `}matching jobs`;
 
+const covered = (checked: number, total: number | undefined) =>
+  `${formatCount(checked)}${total === undefined ? '' : ` of about ${formatCount(Math.max(total, checked))}`}`;
+
 export const jobsText = {
-  atStep({ name, kind, state, messages = [] }: CurrentStep, job: Pick<JobRow, 'state' | 'lastError'>): string {
-    const waits = {
-      sleep: ' sleeping',
-      receive: ` waits for ${messages.join(' or ')}`,
-      spawn: ' waits for its jobs',
-      run: '',
-      transaction: '',
-    };
-    const wait = state === 'waiting' && job.state === 'scheduled' ? waits[kind] : '';
-    return wait || job.lastError ? `${name}:${wait}` : name;
-  },
   title: 'Jobs',
   loading: 'Loading jobs',
-  tabs: 'States',
-  tab: {
+  facets: {
+    state: { title: 'State', list: 'States', any: 'Any state', find: 'Find a state' },
+    queue: { title: 'Queue', list: 'Queues to list', any: 'Any queue', find: 'Find a queue' },
+    name: { title: 'Job name', list: 'Job names', any: 'Any name', find: 'Find a name' },
     all: 'All',
+    more: (count: number) => `${formatCount(count)} more`,
+    fewer: 'Show fewer',
+  },
+  state: {
     scheduled: 'Scheduled',
     ready: 'Ready',
     leased: 'Running',
@@ -33,14 +31,14 @@ export const jobsText = {
   queue: 'Queue',
   allQueues: 'All queues',
   filter: 'Filter',
-  filterPlaceholder: 'Search or filter, for example: dead queue:receipts error:ECONNREFUSED age:<1h payload.user.id:42',
+  filterPlaceholder: 'Search or filter: text in a payload or error, an id, took:>2s',
   filterCompletions: 'Filter suggestions',
+  notApplied: (term: string) => `“${term}” is not applied yet. Finish it, or press Enter.`,
   invalidFilter: 'Correct the filter to see jobs',
   selection: 'Selection',
   selected: (count: number) => `${formatNoun(count, 'job')} selected`,
   allSelected: (total?: number) => `All ${matchingJobs(total)} are selected`,
   selectAll: (total?: number) => `Select all ${matchingJobs(total)}`,
-  selectHint: 'Select jobs to see actions.',
   selectFirst: 'Select jobs first.',
   tooMany: 'Select at most 1,000 individual jobs, or select all matching jobs.',
   bulkUnsupported: 'This store does not support bulk operations.',
@@ -59,13 +57,30 @@ export const jobsText = {
     attempt: 'Attempt',
     priority: 'Priority',
     enqueued: 'Enqueued',
+    duration: 'Duration',
     when: 'When',
     size: 'Size',
     preview: 'Payload',
     worker: 'Worker',
-    error: 'Step or last error',
+    error: 'Step, wait or error',
   },
-  jobAndPayload: 'Job and payload',
+  sort: {
+    title: 'Order of the jobs',
+    button: (order: string) => `Sort: ${order}`,
+    item: (order: string) => `${order} first`,
+    newest: 'Newest',
+    slowest: 'Slowest',
+  },
+  line: {
+    step: (name: string) => `Step: ${name}`,
+    wait({ name, kind, messages = [] }: CurrentStep): string {
+      if (kind === 'receive') return `Waits for ${messages.map((message) => `“${message}”`).join(' or ')}`;
+      return kind === 'sleep' ? `Sleeps in “${name}”` : `Waits for the jobs of “${name}”`;
+    },
+    upTo: 'for up to',
+    progress: (json: string) => `Progress: ${json}`,
+  },
+  progress: 'Progress',
   columnsButton: 'Columns',
   columnsTitle: 'Visible columns',
   resetColumns: 'Reset to default',
@@ -79,10 +94,8 @@ export const jobsText = {
   attempts: (attempts: number, max: number | null) => `${attempts}/${max ?? '∞'}`,
   when: {
     dueIn: 'in',
-    dueNow: 'now',
+    now: 'now',
     waiting: 'waiting',
-    blocked: 'blocked',
-    running: 'running',
     ago: 'ago',
   },
   removed: 'moved on',
@@ -91,16 +104,18 @@ export const jobsText = {
   selectPage: 'Select all jobs of this page',
   emptyAll: 'No jobs yet',
   emptyState: (state: string) => `No ${state.toLowerCase()} jobs`,
+  emptySorted: 'No matching job has finished an attempt',
   search: {
     label: 'Search progress',
     status: { running: 'Searching…', stopped: 'Search stopped.', done: 'Search finished.' },
     button: { running: 'Stop', stopped: 'Continue', done: 'Search again' },
     failed: (cause: string) => `Search failed: ${cause}`,
-    count: (found: number, checked: number, total: number | undefined) => {
-      const of = total === undefined ? '' : ` of about ${formatCount(Math.max(total, checked))}`;
-      return `${formatNoun(found, 'job')} found, ${formatCount(checked)}${of} checked`;
-    },
-    narrow: 'Searching one queue is faster:',
+    count: (found: number, checked: number, total: number | undefined) =>
+      `${formatNoun(found, 'job')} found, ${covered(checked, total)} checked`,
+    slowest: (checked: number, isAll: boolean, total: number | undefined) =>
+      isAll
+        ? `The slowest of ${formatNoun(checked, 'job')}`
+        : `The slowest of the newest ${covered(checked, total)} jobs`,
     noneYet: 'Nothing found so far',
   },
   emptyFiltered: 'No job matches the filter',

@@ -3,18 +3,18 @@ import { describe, expect, it } from 'vitest';
 import { withParams } from '../search-params.js';
 import {
   formatJobsView,
+  JOB_STATES,
   type JobsView,
   parseJobsView,
-  TAB_STATES,
+  withFacet,
   withFilter,
   withFilterText,
-  withState,
 } from './jobs-view.js';
 
 describe('the URL of a view', () => {
   const views: readonly JobsView[] = [
     {},
-    { state: 'dead' },
+    { state: 'dead', sort: 'slowest' },
     { queue: 'évil/queue ?#%+&= \u202e<b>', name: 'send/../%2F', cursor: 'a+b/c==', job: 'abcde-1' },
     { state: 'scheduled', queue: ' ', name: '+' },
   ];
@@ -33,7 +33,7 @@ describe('the URL of a view', () => {
   });
 });
 
-it('has a tab for every job state', () => {
+it('has a choice for every job state', () => {
   const states: Record<JobState, true> = {
     scheduled: true,
     ready: true,
@@ -42,7 +42,7 @@ it('has a tab for every job state', () => {
     dead: true,
     cancelled: true,
   };
-  expect([...TAB_STATES].sort()).toEqual(Object.keys(states).sort());
+  expect([...JOB_STATES].sort()).toEqual(Object.keys(states).sort());
 });
 
 it('resets the page but keeps the open job when the filter changes', () => {
@@ -56,8 +56,35 @@ it('changes the given parameters and keeps the others', () => {
   expect(withParams('?job=1', { job: undefined })).toBe('');
 });
 
-it('lets a typed state and a tab replace each other', () => {
-  const typed = withFilterText({ state: 'ready' }, 'queue:mail failed error:hook was removed');
-  expect(typed).toEqual({ queue: 'mail', q: 'failed error:hook was removed' });
-  expect(withState(typed, 'ready')).toEqual({ state: 'ready', queue: 'mail', q: 'error:hook was removed' });
+describe('a facet and the search field', () => {
+  const known = { queues: ['mail', 'orders'], names: ['send'] };
+
+  it.each([
+    ['state', 'failed', 'ready'],
+    ['state', 'state:retrying', 'ready'],
+    ['queue', 'queue:mail', 'orders'],
+    ['queue', 'Mail', 'orders'],
+    ['name', 'name:other', 'send'],
+  ] as const)('replace the %s of each other: %s', (facet, term, choice) => {
+    const typed = withFilterText({ [facet]: choice, sort: 'slowest' }, `${term} error:hook was removed`, known);
+    expect(typed).toEqual({ q: `${term} error:hook was removed`, sort: 'slowest' });
+    expect(withFacet(typed, facet, choice, known)).toEqual({
+      [facet]: choice,
+      q: 'error:hook was removed',
+      sort: 'slowest',
+    });
+  });
+
+  it('keep the other facets', () => {
+    const view: JobsView = { state: 'dead', queue: 'mail' };
+    expect(withFilterText(view, 'ada@example.org', known)).toEqual({ ...view, q: 'ada@example.org' });
+    expect(withFacet({ ...view, q: 'name:send' }, 'queue', undefined, known)).toEqual({
+      state: 'dead',
+      q: 'name:send',
+    });
+  });
+
+  it('lets a choice replace a misspelt term', () => {
+    expect(withFacet({ q: 'queue:mial took:>2s' }, 'queue', 'mail', known)).toEqual({ queue: 'mail', q: 'took:>2s' });
+  });
 });

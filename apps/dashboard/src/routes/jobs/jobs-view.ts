@@ -3,24 +3,30 @@ import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/c
 import { token } from './filter/filter-tokens.js';
 
 /** Retrying jobs are also scheduled. */
-export type StateTab = JobState | 'retrying';
+export type StateChoice = JobState | 'retrying';
 
 /** The state of the Jobs page that is stored in the URL, so that it survives a reload and can be shared. */
 export interface JobsView {
-  readonly state?: StateTab;
+  readonly state?: StateChoice;
   readonly queue?: string;
   readonly name?: string;
-  /** The rest of the filter, in the syntax of the filter bar. */
+  /** The text of the search field. */
   readonly q?: string;
+  /** Without it, the newest jobs come first. */
+  readonly sort?: 'slowest';
   readonly cursor?: string;
   /** The job whose panel is open. */
   readonly job?: string;
 }
 
-/** The job states in tab order. */
-export const TAB_STATES: readonly JobState[] = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'];
-/** A dummy context, sufficient for splitting a filter into clauses. Only the server evaluates filters. */
-const LOCAL: FilterContext = { nowMs: 0 };
+/** The parts of the filter that can be chosen from a list, as well as typed. */
+export type Facet = 'state' | 'queue' | 'name';
+
+/** The words that the server reads as a queue or a job name when they are typed without a key. */
+export type KnownNames = Pick<FilterContext, 'queues' | 'names'>;
+
+export const JOB_STATES: readonly JobState[] = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'];
+const FACETS: readonly Facet[] = ['state', 'queue', 'name'];
 const TEXTS = ['queue', 'name', 'q', 'cursor', 'job'] as const;
 
 /** An unknown state becomes part of the filter text, where it is reported instead of being ignored. */
@@ -30,7 +36,7 @@ export function parseJobsView(search: string): JobsView {
     const value = params.get(name);
     return value === null || value === '' ? [] : [[name, value] as const];
   });
-  const view: JobsView = Object.fromEntries(texts);
+  const view: JobsView = { ...Object.fromEntries(texts), ...(params.get('sort') === 'slowest' && { sort: 'slowest' }) };
   const word = params.get('state') ?? '';
   const state = word === 'retrying' ? word : stateOf(word);
   if (state !== undefined) return { state, ...view };
@@ -41,7 +47,7 @@ export function parseJobsView(search: string): JobsView {
 /** Returns the query string for a view, or `''` for the default view. */
 export function formatJobsView(view: JobsView): string {
   const params = new URLSearchParams();
-  for (const name of ['state', ...TEXTS] as const) {
+  for (const name of [...FACETS, 'q', 'sort', 'cursor', 'job'] as const) {
     const value = view[name];
     if (value !== undefined && value !== '') params.set(name, value);
   }
@@ -49,17 +55,17 @@ export function formatJobsView(view: JobsView): string {
   return text === '' ? '' : `?${text}`;
 }
 
-/** Changes the filter and returns to the first page. The open job stays open. */
+/** Changes the filter or the order, and returns to the first page. The open job stays open. */
 export function withFilter(
   view: JobsView,
-  change: { readonly [Name in 'state' | 'queue' | 'name' | 'q']?: JobsView[Name] | undefined },
+  change: { readonly [Name in Facet | 'q' | 'sort']?: JobsView[Name] | undefined },
 ): JobsView {
   const { cursor: _, ...rest } = view;
   const merged = { ...rest, ...change };
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== undefined && value !== ''));
 }
 
-/** What the filter bar shows for a view. */
+/** The queue, name and search of a view as one text, in which the server corrects and reports misspelt names. */
 export function filterText({ queue, name, q }: JobsView): string {
   return [
     ...(queue === undefined ? [] : [token('queue', queue)]),
@@ -68,30 +74,22 @@ export function filterText({ queue, name, q }: JobsView): string {
   ].join(' ');
 }
 
-/**
- * The view for a text in the filter bar. A leading queue and name get parameters of their own, so that URLs stay
- * readable. A state in the text replaces that of the tab.
- */
-export function withFilterText(view: JobsView, text: string): JobsView {
-  const clauses = [...clausesOf(text, LOCAL)];
-  const lift = (field: 'queue' | 'name') => {
-    const meaning = clauses[0]?.meaning;
-    const value = typeof meaning === 'object' ? meaning[field] : undefined;
-    if (value !== undefined) clauses.shift();
-    return value;
-  };
-  const own = { queue: lift('queue'), name: lift('name') };
-  const state = parseFilter(text, LOCAL).filter.state === undefined ? view.state : undefined;
-  return withFilter(view, { ...own, state, q: clauses.map(({ source }) => source).join(' ') });
+/** The view for a text in the search field. A state, queue or name in the text replaces the chosen one. */
+export function withFilterText(view: JobsView, text: string, known: KnownNames = {}): JobsView {
+  const { filter } = parseFilter(text, { ...known, nowMs: 0 });
+  const replaced = FACETS.filter((facet) => filter[facet] !== undefined).map((facet) => [facet, undefined]);
+  return withFilter(view, { ...Object.fromEntries(replaced), q: text });
 }
 
-/** The view of a state's tab, which replaces any state in the filter text. */
-export function withState(view: JobsView, state: StateTab | undefined): JobsView {
-  const others = clausesOf(view.q ?? '', LOCAL).filter(({ meaning }) => typeof meaning === 'string' || !meaning.state);
-  return withFilter(view, { state, q: others.map(({ source }) => source).join(' ') });
+/** The view for a choice in a facet, which replaces any term for that facet in the search field. */
+export function withFacet(view: JobsView, facet: Facet, value: string | undefined, known: KnownNames = {}): JobsView {
+  const others = clausesOf(view.q ?? '', { ...known, nowMs: 0 }).filter(({ source, meaning }) =>
+    typeof meaning === 'string' ? !source.toLowerCase().startsWith(`${facet}:`) : meaning[facet] === undefined,
+  );
+  return withFilter(view, { [facet]: value, q: others.map(({ source }) => source).join(' ') });
 }
 
-/** Whether the filter selects by more than a tab, a queue and a name. */
+/** Whether the filter selects by more than a state, a queue and a name. */
 export function isSearch({
   state: _state,
   retrying: _retrying,
@@ -100,4 +98,9 @@ export function isSearch({
   ...rest
 }: JobFilter): boolean {
   return Object.keys(rest).length > 0;
+}
+
+/** The conditions of the API for a choice of state. */
+export function stateFilter(state: StateChoice | undefined): Pick<JobFilter, 'state' | 'retrying'> {
+  return state === 'retrying' ? { state: 'scheduled', retrying: true } : { ...(state && { state }) };
 }

@@ -1,24 +1,18 @@
 import { Button } from '../../components/controls/button.js';
 import { ProgressBar } from '../../components/feedback/progress-bar.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { QueueFilter } from './filter/queue-filter.js';
 import type { LongSearch } from './job-search.js';
 import { jobsText } from './jobs-text.js';
 import styles from './search-progress.module.css';
 
 const text = jobsText.search;
 
-interface SearchProgressProps {
-  readonly search: LongSearch;
-  /** The queues to which the search can be narrowed. */
-  readonly queues?: readonly string[];
-  readonly onQueue?: (queue: string | undefined) => void;
-}
-
-export function SearchProgress({ search, queues = [], onQueue }: SearchProgressProps) {
-  const { status, response, error } = search;
+/** Says how many jobs a search has covered, and stops, continues or repeats it. */
+export function SearchProgress({ search }: { readonly search: LongSearch }) {
+  const { status, response, error, isSorted } = search;
   const { scanned = 0, candidates } = response.scan ?? {};
   const isDone = status === 'done';
+  const total = isDone ? undefined : candidates;
   // The same button serves every status, so that it keeps focus.
   const onClick = { running: search.stop, stopped: search.resume, done: search.restart }[status];
   return (
@@ -27,15 +21,9 @@ export function SearchProgress({ search, queues = [], onQueue }: SearchProgressP
         <span role="status" className={styles.status}>
           {error === null ? text.status[status] : text.failed(visibleText(error.message))}
         </span>{' '}
-        {text.count(response.rows.length, scanned, isDone ? undefined : candidates)}
-        {!isDone && candidates !== undefined && <ProgressBar value={scanned} max={candidates} label={text.label} />}
+        {isSorted ? text.slowest(scanned, isDone, total) : text.count(response.rows.length, scanned, total)}
+        {total !== undefined && <ProgressBar value={scanned} max={total} label={text.label} />}
       </div>
-      {onQueue && !isDone && response.filter?.queue === undefined && queues.length > 1 && (
-        <div className={styles.narrow}>
-          {text.narrow}
-          <QueueFilter queues={queues} queue={undefined} onQueue={onQueue} />
-        </div>
-      )}
       <Button size="small" onClick={onClick}>
         {text.button[status]}
       </Button>

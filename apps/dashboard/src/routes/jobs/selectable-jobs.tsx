@@ -4,17 +4,19 @@ import type { Pagination } from '../pagination.js';
 import { BulkBar } from './selection/bulk-bar.js';
 import { useJobSelection } from './selection/selection.js';
 import { JobList } from './table/job-list.js';
+import type { SlowestLink } from './table/job-table.js';
 
 interface SelectableJobsProps {
   readonly response: JobsResponse;
   /** Identifies the filter. The selection persists across pages until it changes. */
   readonly filterKey: string;
   readonly state: JobState | undefined;
-  /** Changes when a search appends rows, so that they appear even while the row order is frozen. */
+  /** Changes when a search finds more rows, so that they appear even while the row order is frozen. */
   readonly revision?: number | undefined;
   readonly matching: (() => JobFilter) | undefined;
   readonly label: string;
-  readonly pages: Pagination;
+  readonly pages: Pagination | undefined;
+  readonly bySlowest?: SlowestLink;
   readonly empty: ReactNode;
   readonly showState?: boolean;
 }
@@ -26,9 +28,10 @@ export function SelectableJobs(props: SelectableJobsProps) {
   return (
     <JobList
       response={response}
-      listKey={JSON.stringify([filterKey, pages.cursor, pages.isLoading, props.revision])}
+      listKey={JSON.stringify([filterKey, pages?.cursor, pages?.isLoading, props.revision])}
       label={label}
       pages={pages}
+      bySlowest={props.bySlowest}
       empty={empty}
       selection={selection}
       showState={showState}

@@ -1,4 +1,3 @@
-import { termsOf } from '@holdfast/contract/filter';
 import { type KeyboardEvent, type Ref, useEffect, useRef, useState } from 'react';
 import { classNames } from '../../../components/class-names.js';
 import { Button } from '../../../components/controls/button.js';
@@ -6,15 +5,16 @@ import { type Listbox, useListbox } from '../../../components/controls/use-listb
 import { Icon } from '../../../components/icon.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { jobsText } from '../jobs-text.js';
-import { filterText, withFilterText } from '../jobs-view.js';
+import type { KnownNames } from '../jobs-view.js';
+import { type Completion, completionsOf } from './completions.js';
 import styles from './filter-bar.module.css';
-import { FILTER_KEYS, token } from './filter-tokens.js';
+import { splitUnfinished, type TypedFilter } from './unfinished-term.js';
 
 const TYPING_MS = 450;
 
 interface FilterBarProps {
   readonly text: string;
-  readonly queues: readonly string[];
+  readonly known: KnownNames;
   /** Why `text` was rejected. */
   readonly problem: string | undefined;
   /** Describes how the server interpreted `text`. */
@@ -23,23 +23,13 @@ interface FilterBarProps {
   readonly ref: Ref<HTMLInputElement>;
 }
 
-interface Completion {
-  /** The suggested token or token prefix. */
-  readonly insert: string;
-  readonly meaning: string;
-  /** The full filter text after accepting the suggestion. Ends in a space if the token is complete. */
-  readonly fullText: string;
-}
-
-const COMPLETIONS_MAX = 10;
-
-export function FilterBar({ text, queues, problem, summary, onText, ref }: FilterBarProps) {
-  const { typed, setTyped, apply } = useDebouncedText(text, onText);
+export function FilterBar({ text, known, problem, summary, onText, ref }: FilterBarProps) {
+  const { typed, setTyped, apply, finished, unfinished } = useDebouncedText(text, known, onText);
   const [open, setOpen] = useState(false);
-  const completions = open ? completionsOf(typed, queues) : [];
-  const accept = ({ fullText }: Completion) => {
+  const completions = open ? completionsOf(typed, known) : [];
+  const accept = ({ fullText }: Pick<Completion, 'fullText'>) => {
     setTyped(fullText);
-    if (fullText.endsWith(' ')) apply(fullText);
+    if (/(^| )$/.test(fullText)) apply(fullText);
   };
   const choices = completions.map(({ insert }) => insert).join(' ');
   const list = useListbox(completions.length, choices, -1, (index) => {
@@ -52,9 +42,10 @@ export function FilterBar({ text, queues, problem, summary, onText, ref }: Filte
     if (event.key === 'Enter' || event.key === 'Escape') setOpen(false);
     if (event.key === 'Escape' && completions.length === 0) event.currentTarget.blur();
   };
+  const note = unfinished === undefined ? summary : jobsText.notApplied(unfinished.source);
   return (
     <div className={styles.bar}>
-      <Icon name="filter" size={14} />
+      <Icon name="search" size={14} />
       <input
         ref={ref}
         {...list.field}
@@ -68,7 +59,7 @@ export function FilterBar({ text, queues, problem, summary, onText, ref }: Filte
         onFocus={() => setOpen(true)}
         onBlur={() => {
           setOpen(false);
-          apply(typed);
+          apply(unfinished?.hasValue ? typed : finished);
         }}
         onChange={(event) => {
           setOpen(true);
@@ -76,18 +67,21 @@ export function FilterBar({ text, queues, problem, summary, onText, ref }: Filte
         }}
         onKeyDown={onKeyDown}
       />
-      {typed !== '' && <ClearButton onClear={() => apply('')} />}
+      {typed !== '' && <ClearButton onClear={() => accept({ fullText: '' })} />}
       <Completions list={list} completions={completions} onAccept={accept} />
       <p role="status" className={styles.problem}>
         {visibleText(problem ?? '')}
       </p>
-      {summary !== '' && <p className={styles.summary}>{visibleText(summary)}</p>}
+      {note !== '' && <p className={styles.summary}>{visibleText(note)}</p>}
     </div>
   );
 }
 
-/** Applies the text after a pause in typing, even if it is invalid, so that the list always matches the input. */
-function useDebouncedText(text: string, onText: (text: string) => void) {
+/**
+ * Applies the text after a pause in typing, even if it is invalid, so that the list always matches the input. Only an
+ * unfinished last term is held back.
+ */
+function useDebouncedText(text: string, known: KnownNames, onText: (text: string) => void) {
   const [typed, setTyped] = useState(text);
   const applied = useRef(text);
   useEffect(() => {
@@ -96,21 +90,17 @@ function useDebouncedText(text: string, onText: (text: string) => void) {
     applied.current = text;
   }, [text]);
   const apply = (next: string) => {
-    applied.current = next === text ? text : normalised(next);
-    setTyped(next);
-    if (applied.current !== text) onText(next.trim());
+    applied.current = next.trim();
+    if (applied.current !== text) onText(applied.current);
   };
+  const { finished, unfinished }: TypedFilter =
+    typed.trim() === text.trim() ? { finished: text } : splitUnfinished(typed, known);
   useEffect(() => {
-    if (typed === text || normalised(typed) === text) return undefined;
-    const timer = setTimeout(() => apply(typed), TYPING_MS);
+    if (finished === text) return undefined;
+    const timer = setTimeout(() => apply(finished), TYPING_MS);
     return () => clearTimeout(timer);
   });
-  return { typed, setTyped, apply };
-}
-
-/** The text as it is read back from the URL. */
-function normalised(text: string): string {
-  return filterText(withFilterText({}, text));
+  return { typed, setTyped, apply, finished, unfinished };
 }
 
 function ClearButton({ onClear }: { readonly onClear: () => void }) {
@@ -155,23 +145,5 @@ function Completions({ list, completions, onAccept }: CompletionsProps) {
         </div>
       ))}
     </div>
-  );
-}
-
-/** Suggests completions for the last word: filter keys, or queue names after `queue:`. */
-function completionsOf(text: string, queues: readonly string[]): readonly Completion[] {
-  const inWord = text !== '' && !/\s$/.test(text);
-  const word = inWord ? (termsOf(text).at(-1)?.source ?? '') : '';
-  const before = text.slice(0, text.length - word.length);
-  if (word.toLowerCase().startsWith('queue:')) {
-    const prefix = word.slice('queue:'.length).replaceAll('"', '').toLowerCase();
-    return queues
-      .filter((queue) => queue.toLowerCase().includes(prefix) && token('queue', queue) !== word)
-      .slice(0, COMPLETIONS_MAX)
-      .map((queue) => ({ insert: token('queue', queue), meaning: '', fullText: `${before}${token('queue', queue)} ` }));
-  }
-  if (word.includes(':')) return [];
-  return FILTER_KEYS.filter(([key]) => key.startsWith(word.toLowerCase()) && key !== word).map(
-    ([key, example, meaning]) => ({ insert: key, meaning: `${meaning} · ${example}`, fullText: `${before}${key}` }),
   );
 }

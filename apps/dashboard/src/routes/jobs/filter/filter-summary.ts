@@ -5,7 +5,7 @@ import { jobsText } from '../jobs-text.js';
 type Phrases = { readonly [Field in keyof JobFilter]-?: (value: NonNullable<JobFilter[Field]>) => string };
 
 const PHRASES: Phrases = {
-  state: (state) => `state is ${jobsText.tab[state]}`,
+  state: (state) => `state is ${jobsText.state[state]}`,
   retrying: () => 'the job or one of its steps is being retried',
   queue: (queue) => `queue is “${queue}”`,
   name: (name) => `name is “${name}”`,

@@ -16,6 +16,7 @@ export const FILTER_KEYS: readonly (readonly [key: string, example: string, mean
   ['error:', 'error:ECONNREFUSED', 'Last error contains'],
   ['class:', 'class:TimeoutError', 'Last error has this class'],
   ['attempts:', 'attempts:>3', 'Number of attempts'],
+  ['took:', 'took:>2s', 'Duration of the last attempt'],
   ['age:', 'age:>10m', 'Time since it was enqueued'],
   ['enqueued:', 'enqueued:2026-11-29', 'Enqueued on a date or in a range'],
   ['changed:', 'changed:..2026-11-29', 'Last changed on a date or in a range'],

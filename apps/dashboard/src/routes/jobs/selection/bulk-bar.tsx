@@ -13,7 +13,6 @@ import { actionOf } from '../../bulk/incomplete-action.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
 import { useRedriveIfAllowed } from '../../redrive/redrive-button.js';
 import { jobsText } from '../jobs-text.js';
-import { ColumnsButton } from '../table/columns-button.js';
 import styles from './bulk-bar.module.css';
 import type { JobSelection } from './selection.js';
 
@@ -30,38 +29,27 @@ interface BulkBarProps {
   readonly shown: number;
 }
 
-/** Always rendered, so that the table does not shift when the first job is selected. */
+/** Appears with the first selected job. Its keys also work without a selection. */
 export function BulkBar({ selection, state, total, matching, shown }: BulkBarProps) {
   const exactTotal = total.relation === 'exact' ? total.value : undefined;
   const currentSelection = () => (selection.all && matching ? { filter: matching() } : { ids: selection.ids });
-  const any = selection.all || selection.size > 0;
   useBarKeys(selection, state, currentSelection);
+  if (!selection.all && selection.size === 0) return null;
   return (
     <section className={styles.bar} aria-label={jobsText.selection}>
-      <span role="status" className={any ? styles.count : styles.hint}>
-        {selection.all
-          ? jobsText.allSelected(exactTotal)
-          : any
-            ? jobsText.selected(selection.size)
-            : jobsText.selectHint}
+      <span role="status" className={styles.count}>
+        {selection.all ? jobsText.allSelected(exactTotal) : jobsText.selected(selection.size)}
       </span>
-      {any && (
-        <BulkActions
-          selection={selection}
-          state={state}
-          count={selection.all ? exactTotal : selection.size}
-          currentSelection={currentSelection}
-        />
-      )}
+      <BulkActions
+        selection={selection}
+        state={state}
+        count={selection.all ? exactTotal : selection.size}
+        currentSelection={currentSelection}
+      />
       {!selection.all && matching && exactTotal !== shown && <SelectAll selection={selection} total={exactTotal} />}
-      {any && (
-        <Button variant="quiet" size="small" onClick={selection.clear}>
-          {jobsText.clear}
-        </Button>
-      )}
-      <span className={styles.columns}>
-        <ColumnsButton />
-      </span>
+      <Button variant="quiet" size="small" onClick={selection.clear}>
+        {jobsText.clear}
+      </Button>
     </section>
   );
 }

@@ -1,55 +1,47 @@
-import type { JobFilter, JobRow, JobsResponse } from '@holdfast/contract';
+import type { JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { displayState, StateBadge } from '../../../components/data/state-badge.js';
 import table from '../../../components/data/table.module.css';
+import { ProgressBar } from '../../../components/feedback/progress-bar.js';
 import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
-import { Age } from '../../../components/text/relative-time.js';
+import { Age, Until } from '../../../components/text/relative-time.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
-import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatBytes, formatCount } from '../../../format/number.js';
-import { visibleText } from '../../../format/untrusted-text.js';
+import { formatDuration } from '../../../format/time.js';
+import { useServerNow } from '../../../live/server-now.js';
+import { parseFraction } from '../../job-detail/attempt-notes.js';
 import { groupJobsHref } from '../filter-hrefs.js';
 import { jobsText } from '../jobs-text.js';
-import type { JobColumn, OptionalColumn } from './job-columns.js';
+import type { JobColumn } from './job-columns.js';
+import { waitOf } from './job-line.js';
 import styles from './job-table.module.css';
-import { JobTime } from './job-time.js';
-import { MarkedText } from './payload-summary.js';
 
+type Row = JobsResponse['rows'][number];
+
+const { when } = jobsText;
 /** Right-aligned columns. */
-const NUMBERS: readonly JobColumn[] = ['attempt', 'priority', 'enqueued', 'when', 'size'];
+const NUMBERS: readonly JobColumn[] = ['attempt', 'priority', 'enqueued', 'duration', 'when', 'size'];
 
 export function columnClass(column: JobColumn): string {
   return classNames(styles[column], NUMBERS.includes(column) && table.number);
 }
 
 interface JobCellProps {
-  readonly column: Exclude<OptionalColumn, 'preview'>;
-  readonly row: JobsResponse['rows'][number];
-  readonly filter: JobFilter | undefined;
+  readonly column: Exclude<JobColumn, 'job'>;
+  readonly row: Row;
   /** The job has left the list, but its row is still shown. */
   readonly removed: boolean;
 }
 
-export function JobCell({ column, row, filter, removed }: JobCellProps) {
-  const quiet = column === 'queue' || column === 'worker';
+export function JobCell({ column, row, removed }: JobCellProps) {
   return (
-    <td className={classNames(columnClass(column), quiet && table.muted)}>
-      {column === 'when' && removed ? (
-        <span className={table.muted}>{jobsText.removed}</span>
-      ) : (
-        contentOf(column, row, filter)
-      )}
-    </td>
+    <td className={columnClass(column)}>{column === 'when' && removed ? jobsText.removed : contentOf(column, row)}</td>
   );
 }
 
-function contentOf(
-  column: OptionalColumn,
-  row: JobsResponse['rows'][number],
-  filter: JobFilter | undefined,
-): ReactNode {
+function contentOf(column: JobCellProps['column'], row: Row): ReactNode {
   switch (column) {
     case 'state':
       return <StateBadge state={displayState(row)} />;
@@ -58,38 +50,21 @@ function contentOf(
     case 'group':
       return row.group === undefined ? null : <GroupLink queue={row.queue} group={row.group} />;
     case 'attempt':
-      return jobsText.attempts(row.attempts + Number(isPausedInStep(row)), row.maxAttempts);
+      return <Attempts row={row} />;
     case 'priority':
       return formatCount(row.priority);
     case 'enqueued':
-      return (
-        <>
-          <Age atMs={row.enqueuedAtMs} /> {jobsText.when.ago}
-        </>
-      );
+      return <Ago atMs={row.enqueuedAtMs} />;
+    case 'duration':
+      if (row.state === 'leased') return <Elapsed row={row} />;
+      return row.durationMs === undefined ? null : row.durationMs < 1 ? '<1 ms' : formatDuration(row.durationMs);
     case 'when':
-      return <JobTime row={row} />;
+      return <When row={row} />;
     case 'size':
       return formatBytes(row.payloadBytes);
     case 'worker':
       return row.lease === undefined ? '–' : <MiddleEllipsis text={row.lease.worker} />;
-    default:
-      return (
-        <span className={styles.errorLine}>
-          {row.step && (
-            <span className={table.muted} title={visibleText(jobsText.atStep(row.step, row))}>
-              <VisibleText text={jobsText.atStep(row.step, row)} />{' '}
-            </span>
-          )}
-          {row.lastError && <ErrorLine error={row.lastError} wanted={filter?.errorText ?? filter?.text} />}
-        </span>
-      );
   }
-}
-
-/** A store does not count an attempt while it waits in a step. */
-function isPausedInStep({ state, step }: JobCellProps['row']): boolean {
-  return step?.state === 'waiting' && (state === 'scheduled' || state === 'ready');
 }
 
 function GroupLink({ queue, group }: { readonly queue: string; readonly group: string }) {
@@ -100,19 +75,49 @@ function GroupLink({ queue, group }: { readonly queue: string; readonly group: s
   );
 }
 
-function ErrorLine({
-  error,
-  wanted,
-}: {
-  readonly error: NonNullable<JobRow['lastError']>;
-  readonly wanted: string | undefined;
-}) {
+function Attempts({ row: { attempts, maxAttempts, state, step } }: { readonly row: Row }) {
+  // A store does not count an attempt while it waits in a step.
+  const started = attempts + Number(step?.state === 'waiting' && (state === 'scheduled' || state === 'ready'));
+  return <span className={started > 1 ? styles.repeated : undefined}>{jobsText.attempts(started, maxAttempts)}</span>;
+}
+
+function Elapsed({ row: { lease, updatedAtMs, progress } }: { readonly row: Row }) {
+  const seconds = Math.floor((useServerNow() - (lease?.leasedAtMs ?? updatedAtMs)) / 1_000);
+  const fraction = progress === undefined ? undefined : parseFraction(progress);
   return (
-    <span title={visibleText(`${error.class}: ${error.message}`)}>
-      <span className={styles.class}>
-        <VisibleText text={error.class} />
-      </span>{' '}
-      <MarkedText text={error.message} wanted={wanted} />
-    </span>
+    <>
+      {seconds < 1 ? '<1 s' : formatDuration(seconds * 1_000)}
+      {fraction !== undefined && <ProgressBar value={fraction} max={1} label={jobsText.progress} />}
+    </>
+  );
+}
+
+/** The most relevant time for the job's state: when it is due, how long it has waited, or when it last changed. */
+function When({ row }: { readonly row: Row }) {
+  const nowMs = useServerNow();
+  if (row.state === 'leased') return when.now;
+  if (row.state === 'ready') {
+    return (
+      <>
+        {when.waiting} <Age atMs={row.runAtMs} />
+      </>
+    );
+  }
+  // The `runAtMs` of a job that waits for a message or for other jobs is only a deadline.
+  const isDue = row.state === 'scheduled' && !row.suspended && (waitOf(row)?.kind ?? 'sleep') === 'sleep';
+  if (!isDue) return <Ago atMs={row.updatedAtMs} />;
+  return (
+    <>
+      {row.runAtMs > nowMs && `${when.dueIn} `}
+      <Until atMs={row.runAtMs} due={when.now} />
+    </>
+  );
+}
+
+function Ago({ atMs }: { readonly atMs: number }) {
+  return (
+    <>
+      <Age atMs={atMs} /> {when.ago}
+    </>
   );
 }

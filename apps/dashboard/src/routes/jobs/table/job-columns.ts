@@ -1,26 +1,29 @@
 import { StoredSetting, useSetting } from '../../../settings/stored-setting.js';
 
 /** In display order. */
-const ALL = [
+const COLUMNS = [
   'state',
   'job',
   'queue',
   'group',
-  'attempt',
+  'worker',
   'priority',
+  'size',
+  'attempt',
+  'duration',
   'enqueued',
   'when',
-  'size',
-  'worker',
-  'preview',
-  'error',
 ] as const;
 
-export type JobColumn = (typeof ALL)[number];
-/** The `job` column cannot be hidden. `preview` is chosen like a column, but is the second line of a row. */
-export type OptionalColumn = Exclude<JobColumn, 'job'>;
+export type JobColumn = (typeof COLUMNS)[number];
+/** `error` and `preview` are chosen like columns, but are the two parts of the line below a job's name. */
+export type OptionalColumn = Exclude<JobColumn, 'job' | 'duration'> | 'error' | 'preview';
 
-export const OPTIONAL_COLUMNS: readonly OptionalColumn[] = ALL.filter((column) => column !== 'job');
+export const OPTIONAL_COLUMNS: readonly OptionalColumn[] = [
+  ...COLUMNS.filter((column) => column !== 'job' && column !== 'duration'),
+  'error',
+  'preview',
+];
 const DEFAULT_COLUMNS: readonly OptionalColumn[] = ['state', 'queue', 'group', 'attempt', 'when', 'preview', 'error'];
 
 /** The visible columns, stored in this browser. */
@@ -34,9 +37,14 @@ export const jobColumnsSetting = new StoredSetting<readonly OptionalColumn[]>(
 /**
  * @param applicable False for a column that says nothing about the listed jobs, which hides it even if it is chosen.
  */
-export function useJobColumns(applicable: Readonly<Partial<Record<OptionalColumn, boolean>>>): readonly JobColumn[] {
+export function useJobColumns(applicable: Readonly<Partial<Record<JobColumn, boolean>>>) {
   const chosen = useSetting(jobColumnsSetting);
-  return ALL.filter((column) => column === 'job' || (chosen.includes(column) && applicable[column] !== false));
+  const isChosen = (column: JobColumn) => column === 'job' || column === 'duration' || chosen.includes(column);
+  return {
+    columns: COLUMNS.filter((column) => isChosen(column) && applicable[column] !== false),
+    showStatus: chosen.includes('error'),
+    showPayload: chosen.includes('preview'),
+  };
 }
 
 export function toggleJobColumn(column: OptionalColumn): void {

@@ -1,3 +1,4 @@
+import type { JobsResponse } from '@holdfast/contract';
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
@@ -13,7 +14,7 @@ afterEach(cleanup);
 const rows = ['abcde-3', 'abcde-2', 'abcde-1'].map((id) => deadJob({ id }));
 const pages = { cursor: undefined, number: 1, isLoading: false, next() {}, previous() {}, first() {} };
 
-function List({ only = rows }: { only?: typeof rows }) {
+function List({ only = rows }: { only?: JobsResponse['rows'] }) {
   const selection = useJobSelection('all');
   const response = { rows: only, total: { value: only.length, relation: 'exact' as const }, serverTimeMs: 0 };
   return (
@@ -82,13 +83,14 @@ it('moves focus to the row that replaces a removed one', async () => {
 it('shows the selected columns and always the job column', () => {
   const heads = () => screen.getAllByRole('columnheader').map((head) => head.textContent);
   renderInPage(<List />, '/jobs');
-  expect(heads().slice(1)).toEqual(['State', 'Job and payload', 'Queue', 'Attempt', 'When', 'Step or last error']);
+  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'Duration', 'When']);
   act(() => {
     for (const column of ['queue', 'error', 'priority', 'size', 'worker'] as const) toggleJobColumn(column);
   });
-  expect(heads().slice(1)).toEqual(['State', 'Job and payload', 'Attempt', 'Priority', 'When', 'Size', 'Worker']);
+  expect(heads().slice(1)).toEqual(['State', 'Job', 'Worker', 'Priority', 'Size', 'Attempt', 'Duration', 'When']);
+  expect(screen.queryByText('refused')).toBeNull();
   act(resetJobColumns);
-  expect(heads().slice(1)).toEqual(['State', 'Job and payload', 'Queue', 'Attempt', 'When', 'Step or last error']);
+  expect(heads().slice(1)).toEqual(['State', 'Job', 'Queue', 'Attempt', 'Duration', 'When']);
 });
 
 it('renders markup in job names as text', () => {
@@ -99,16 +101,58 @@ it('renders markup in job names as text', () => {
   expect(within(row).getByText('\\u202e')).toBeDefined();
 });
 
-it('shows the match first, and then the values that tell the jobs apart', () => {
-  const orders = rows.map((row, index) => ({
+it('shows the match first, then the readable values that tell the jobs apart, and shortened ids last', () => {
+  const orders = rows.map(({ lastError: _, ...row }, index) => ({
     ...row,
     payloadValues: [
       { path: 'user.name', text: '<b>Ada (', isMatch: true },
-      { path: 'shop', text: 'eu' },
+      { path: 'orderId', text: `${index}081e4bd-b126-4f66-af82-f4a1360765a0` },
+      { path: 'customer', text: 'cus_NffrFeUfNV2Hib' },
+      { path: 'placedAtMs', text: `179898276321${index}` },
+      { path: 'gift', text: 'false' },
+      { path: 'file', text: 'spring-2027-catalog' },
       { path: 'ids.0', text: `${index}` },
     ],
   }));
   renderInPage(<List only={orders} />);
-  const cell = screen.getByRole('cell', { name: /name.*ids\s*1\s*shop\s*eu$/ });
-  expect(cell.querySelector('mark')?.textContent).toBe('<b>Ada (');
+  const line = screen.getByRole('link', { name: /abcde-2/ }).nextElementSibling!;
+  expect(line.textContent.replaceAll('\u00a0', ' ').split(' · ')).toEqual([
+    'name <b>Ada (',
+    'ids 1',
+    'file spring-2027-catalog',
+    'gift false',
+    'placedAtMs 1798982763211',
+    'orderId 1081e4bd…',
+    'customer cus_NffrFeUf…',
+  ]);
+  expect(line.querySelector('mark')?.textContent).toBe('<b>Ada (');
+});
+
+const step = { name: 'charge', kind: 'run', state: 'running', startedAtMs: 0 };
+const waiting = (change) => ({ state: 'scheduled', attempts: 0, step: { ...step, state: 'waiting', ...change } });
+const inDays = (days) => Date.now() + days * 86_400_000;
+
+it.each([
+  ['a dead job', { lastError: { class: 'Error', message: 'Gone' }, durationMs: 2_040 }, /Gonereceipts5\/52.04 s/],
+  ['an error without a message', { lastError: { class: 'AbortError', message: '' } }, /AbortErrorreceipts/],
+  ['a failed step', { state: 'scheduled', step, lastError: { class: 'E', message: 'No' } }, /Step: charge · No/],
+  ['a sleeping job', { ...waiting({ kind: 'sleep' }), runAtMs: inDays(3.5) }, /Sleeps in “charge”.*1\/5in 3 d$/],
+  [
+    'a job that waits for a message',
+    { ...waiting({ kind: 'receive', messages: ['yes', 'no'] }), runAtMs: inDays(3.5) },
+    /Waits for “yes” or “no” for up to 3 d.*ago$/,
+  ],
+  [
+    'a running job',
+    { state: 'leased', step, progress: '{"rows":4}', updatedAtMs: Date.now() - 7_230_000 },
+    /Step: charge · Progress: \{"rows":4\}.*2 h( 1 min)?now$/,
+  ],
+])('says how %s is doing', (_, change, expected) => {
+  renderInPage(<List only={[deadJob({ lastError: undefined, payloadPreview: '{}', ...change })]} />);
+  expect(screen.getByRole('row', { name: /abcde-1/ }).textContent).toMatch(expected);
+});
+
+it('shows the progress of a running job as a bar', () => {
+  renderInPage(<List only={[deadJob({ state: 'leased', progress: '0.25' })]} />);
+  expect(screen.getByRole('progressbar', { name: 'Progress' }).getAttribute('aria-valuenow')).toBe('0.25');
 });

@@ -15,7 +15,8 @@ import type { Pagination } from '../../pagination.js';
 import { jobsText } from '../jobs-text.js';
 import type { JobSelection } from '../selection/selection.js';
 import { SelectionBox, SelectPageBox } from '../selection/selection-box.js';
-import { JobTable } from './job-table.js';
+import styles from './job-list.module.css';
+import { JobTable, type SlowestLink } from './job-table.js';
 
 interface JobListProps {
   readonly response: JobsResponse;
@@ -24,17 +25,20 @@ interface JobListProps {
    */
   readonly listKey: string;
   readonly label: string;
-  readonly pages: Pagination;
+  /** Absent if the list has only one page. */
+  readonly pages: Pagination | undefined;
+  readonly bySlowest?: SlowestLink | undefined;
   readonly empty: ReactNode;
   readonly selection?: JobSelection;
-  /** Shown above the table as long as it has rows, even removed ones, so that the rows do not shift. */
+  /** The actions for the selected jobs. */
   readonly bar?: ReactNode;
   /** Pass `false` if all jobs in the list have the same state. */
   readonly showState?: boolean;
 }
 
 /** The job table with pagination and keyboard navigation. Its row order freezes during hover and selection. */
-export function JobList({ response, listKey, label, pages, empty, selection, bar, showState = true }: JobListProps) {
+export function JobList(props: JobListProps) {
+  const { response, listKey, label, pages, empty, selection, bar, showState = true } = props;
   const container = useRef<HTMLDivElement>(null);
   const [hovered, setHovered] = useState(false);
   const { openId, open, hrefOf } = useOpenJob();
@@ -46,13 +50,13 @@ export function JobList({ response, listKey, label, pages, empty, selection, bar
   if (ids.length === 0) {
     return (
       <>
-        {selected && bar}
         <NoRows response={response} pages={pages} empty={empty} />
+        {selected && bar}
       </>
     );
   }
   return (
-    <>
+    <div className={styles.list}>
       {bar}
       <LiveTableContainer
         ref={container}
@@ -64,6 +68,7 @@ export function JobList({ response, listKey, label, pages, empty, selection, bar
           filter={response.filter}
           removed={stable.removed}
           showState={showState}
+          bySlowest={props.bySlowest}
           label={label}
           openId={openId}
           hrefOf={hrefOf}
@@ -81,14 +86,14 @@ export function JobList({ response, listKey, label, pages, empty, selection, bar
         />
       </LiveTableContainer>
       <ListPager response={response} pages={pages} />
-    </>
+    </div>
   );
 }
 
 type Paged = Pick<JobListProps, 'response' | 'pages'>;
 
 function NoRows({ response, pages, empty }: Paged & Pick<JobListProps, 'empty'>) {
-  const isLater = pages.cursor !== undefined;
+  const isLater = pages?.cursor !== undefined;
   const isEnd = isLater && response.next === undefined;
   return (
     <>
@@ -100,7 +105,7 @@ function NoRows({ response, pages, empty }: Paged & Pick<JobListProps, 'empty'>)
 
 function ListPager({ response, pages }: Paged) {
   const { rows, next, total, scan } = response;
-  return <Pager pages={pages} rows={rows.length} pageRows={PAGE_ROWS} next={next} total={total} scan={scan} />;
+  return pages && <Pager pages={pages} rows={rows.length} pageRows={PAGE_ROWS} next={next} total={total} scan={scan} />;
 }
 
 /** `j` and `k` move between rows. If the job panel is open, it follows the focus. `x` selects a row. */

@@ -1,18 +1,23 @@
 import type { JobFilter, JobRow, JobsResponse } from '@holdfast/contract';
-import { type CSSProperties, type MouseEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
+import { Icon } from '../../../components/icon.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { jobsText } from '../jobs-text.js';
 import { columnClass, JobCell } from './job-cell.js';
-import { useJobColumns } from './job-columns.js';
+import { type JobColumn, useJobColumns } from './job-columns.js';
+import { JobLine } from './job-line.js';
 import styles from './job-table.module.css';
-import { PayloadSummary, withDistinctValuesFirst } from './payload-summary.js';
+import { withReadableValuesFirst } from './readable-values.js';
 
-/** Fits an error's class and the first words of its message. */
-const MIN_ERROR_PIXELS = 240;
+/** Makes the heading of the durations a link that turns the order by slowest on or off. */
+export interface SlowestLink {
+  readonly isSorted: boolean;
+  readonly href: string;
+}
 
 interface JobTableProps {
   readonly rows: JobsResponse['rows'];
@@ -21,6 +26,7 @@ interface JobTableProps {
   /** IDs of jobs that have left the list but are still shown. */
   readonly removed: ReadonlySet<string>;
   readonly showState: boolean;
+  readonly bySlowest?: SlowestLink | undefined;
   readonly label: string;
   readonly openId: string | undefined;
   readonly hrefOf: (id: string) => string;
@@ -37,30 +43,27 @@ interface JobTableProps {
 /** One row per job. Clicking a row opens the job. Keyboard users use the link in the job column. */
 export function JobTable(props: JobTableProps) {
   const { rows, filter, label, openId, onOpen, dimmed, selection } = props;
-  const hasSuspended = rows.some(({ suspended }) => suspended);
-  const chosen = useJobColumns({ state: props.showState, group: rows.some(({ group }) => group !== undefined) });
-  const columns = chosen.filter((column) => column !== 'preview');
-  const jobPixels = Math.max(132, ...rows.map(({ name, id }) => (name.length + id.length) * 7.5 + 32));
-  const { head, isErrorBelow } = useErrorPlacement(columns.includes('error'), jobPixels);
+  const { columns, ...lineParts } = useJobColumns({
+    state: props.showState,
+    queue: filter?.queue === undefined,
+    group: filter?.group === undefined && rows.some(({ group }) => group !== undefined),
+  });
   return (
     <table
-      className={classNames(table.table, styles.jobs, hasSuspended && styles.wideState, dimmed && styles.dimmed)}
-      style={columnSizesOf(rows, jobPixels)}
-      data-error={isErrorBelow ? 'below' : 'beside'}
+      className={classNames(table.table, styles.jobs, dimmed && styles.dimmed)}
+      style={columnSizesOf(rows)}
       aria-label={label}
     >
-      <thead ref={head}>
+      <thead>
         <tr>
           {selection !== undefined && <th className={styles.check}>{selection.head}</th>}
           {columns.map((column) => (
-            <th key={column} scope="col" className={columnClass(column)}>
-              {column === 'job' && chosen.includes('preview') ? jobsText.jobAndPayload : jobsText.columns[column]}
-            </th>
+            <ColumnHead key={column} column={column} link={column === 'duration' ? props.bySlowest : undefined} />
           ))}
         </tr>
       </thead>
       <tbody>
-        {withDistinctValuesFirst(rows).map((row) => (
+        {withReadableValuesFirst(rows).map((row) => (
           <tr
             key={row.id}
             data-row={row.id}
@@ -70,12 +73,12 @@ export function JobTable(props: JobTableProps) {
             {selection !== undefined && <td className={styles.check}>{selection.cell(row)}</td>}
             {columns.map((column) =>
               column === 'job' ? (
-                <td key={column} className={styles.job} title={visibleText(`${row.name} ${row.id}`)}>
+                <td key={column} className={styles.job}>
                   <JobLink row={row} href={props.hrefOf(row.id)} open={row.id === openId} onOpen={onOpen} />
-                  {chosen.includes('preview') && <PayloadSummary row={row} filter={filter} />}
+                  <JobLine row={row} filter={filter} {...lineParts} />
                 </td>
               ) : (
-                <JobCell key={column} column={column} row={row} filter={filter} removed={props.removed.has(row.id)} />
+                <JobCell key={column} column={column} row={row} removed={props.removed.has(row.id)} />
               ),
             )}
           </tr>
@@ -85,32 +88,24 @@ export function JobTable(props: JobTableProps) {
   );
 }
 
-/**
- * Errors move to a line of their own if their column would be too narrow. That depends on the names and the chosen
- * columns, which a container query cannot see. The job and error columns have the same total width in both layouts.
- */
-function useErrorPlacement(hasColumn: boolean, jobPixels: number) {
-  const head = useRef<HTMLTableSectionElement>(null);
-  const [isErrorBelow, setErrorBelow] = useState(false);
-  useLayoutEffect(() => {
-    if (!hasColumn || head.current === null) return undefined;
-    const cells = [...head.current.querySelectorAll(`.${styles.job}, .${styles.error}`)];
-    const measure = () => {
-      const total = cells.reduce((sum, cell) => sum + cell.getBoundingClientRect().width, 0);
-      setErrorBelow(total - jobPixels < MIN_ERROR_PIXELS);
-    };
-    measure();
-    const observer = new ResizeObserver(measure);
-    for (const cell of cells) observer.observe(cell);
-    return () => observer.disconnect();
-  }, [hasColumn, jobPixels]);
-  return { head, isErrorBelow };
+function ColumnHead({ column, link }: { readonly column: JobColumn; readonly link: SlowestLink | undefined }) {
+  return (
+    <th scope="col" className={columnClass(column)} aria-sort={link?.isSorted ? 'descending' : undefined}>
+      {link === undefined ? (
+        <span>{jobsText.columns[column]}</span>
+      ) : (
+        <Link href={link.href} className={styles.sort}>
+          {jobsText.columns[column]}
+          {link.isSorted && <Icon name="down" size={10} />}
+        </Link>
+      )}
+    </th>
+  );
 }
 
-/** The style sheet sizes the job, queue and group columns by their longest text. */
-function columnSizesOf(rows: readonly JobRow[], jobPixels: number): CSSProperties & Record<`--${string}`, number> {
+/** The style sheet sizes the queue and group columns by their longest text. */
+function columnSizesOf(rows: readonly JobRow[]): CSSProperties & Record<`--${string}`, number> {
   return {
-    '--job-pixels': jobPixels,
     '--group-length': Math.max(...rows.map(({ group = '' }) => group.length)),
     '--queue-length': Math.max(...rows.map(({ queue }) => queue.length)),
   };
@@ -140,6 +135,7 @@ function JobLink({ row, href, open, onOpen }: JobLinkProps) {
       data-row-target=""
       aria-current={open ? 'true' : undefined}
       className={styles.link}
+      title={visibleText(`${row.name} ${row.id}`)}
       onClick={openHere}
     >
       <span className={styles.name}>

@@ -1,0 +1,88 @@
+import type { JobFilter } from '@holdfast/contract';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useLocation } from 'wouter';
+import { facetsQuery } from '../../../api/facets.js';
+import { useCounts } from '../../../api/overview.js';
+import { FAST_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
+import { jobsText } from '../jobs-text.js';
+import {
+  type Facet,
+  formatJobsView,
+  isSearch,
+  JOB_STATES,
+  type JobsView,
+  type KnownNames,
+  type StateChoice,
+  stateFilter,
+  withFacet,
+} from '../jobs-view.js';
+
+export interface Choice {
+  readonly value: string;
+  readonly label: string;
+  /** Absent if it cannot be known without a search. */
+  readonly count?: number | undefined;
+}
+
+export interface FacetModel {
+  readonly facet: Facet;
+  readonly choices: readonly Choice[];
+  /** The count of all choices together. */
+  readonly total?: number | undefined;
+  readonly chosen: string | undefined;
+  hrefOf(value: string | undefined): string;
+}
+
+const STATES = JOB_STATES.flatMap((state): StateChoice[] => (state === 'leased' ? [state, 'retrying'] : [state]));
+
+/**
+ * The states, queues and job names to choose from. Stores count jobs only by queue and state, so any other condition
+ * hides the counts.
+ * @param filter as the server parsed it, or `undefined` while it is loading or invalid
+ */
+export function useFacets(view: JobsView, filter: JobFilter | undefined) {
+  const [path] = useLocation();
+  const { queue, name } = filter ?? view;
+  const state = filter?.retrying ? 'retrying' : (filter ?? view).state;
+  const query = facetsQuery({ ...stateFilter(state), ...(queue && { queue }) }, useRefresh(FAST_REFRESH_MS));
+  const { data } = useQuery({ ...query, placeholderData: keepPreviousData });
+  const { queues = [], names = [] } = data ?? {};
+  const isCounted = name === undefined && (view.q === undefined || (filter !== undefined && !isSearch(filter)));
+  const ofQueue = useCounts(queue);
+  const byState = isCounted ? ofQueue : undefined;
+  const known: KnownNames = {
+    queues: queues.map((one) => one.name),
+    names: [...names.map((one) => one.name), ...(name === undefined ? [] : [name])],
+  };
+  const model = (facet: Facet, chosen: string | undefined, choices: Choice[], total?: number): FacetModel => ({
+    facet,
+    chosen,
+    total,
+    // What the URL asks for is listed even if it does not exist, so that the reader sees why there are no jobs.
+    choices:
+      chosen === undefined || choices.some(({ value }) => value === chosen)
+        ? choices
+        : [{ value: chosen, label: chosen }, ...choices],
+    hrefOf: (value) => `${path}${formatJobsView(withFacet(view, facet, value, known))}`,
+  });
+  const stateChoices = STATES.map((value) => ({
+    value,
+    label: jobsText.state[value],
+    count: value === 'retrying' ? byState?.retrying : byState?.counts[value],
+  }));
+  const queueChoices = queues.map((one) => ({ ...choiceOf(one), count: isCounted ? one.count : undefined }));
+  const facets = [
+    model('state', state, stateChoices, byState && sum(JOB_STATES.map((one) => byState.counts[one]))),
+    model('queue', queue, queueChoices, isCounted && data ? sum(queues.map(({ count }) => count)) : undefined),
+    model('name', name, names.map(choiceOf)),
+  ];
+  return { facets, known };
+}
+
+function choiceOf({ name }: { readonly name: string }): Choice {
+  return { value: name, label: name };
+}
+
+function sum(counts: readonly number[]): number {
+  return counts.reduce((total, count) => total + count, 0);
+}
