@@ -76,7 +76,8 @@ test('a job id is shortened before the name, and never disappears', async ({ pag
     await expect(shownId, String(width)).toBeInViewport({ ratio: 0.5 });
     // On a phone, the id has a line of its own.
     if (width === 390) expect(await isTruncated(shownId)).toBe(false);
-    else if (await isTruncated(page.getByText(LONG_NAME))) expect(await isTruncated(shownId), String(width)).toBe(true);
+    else if (await isTruncated(page.getByRole('table').getByText(LONG_NAME)))
+      expect(await isTruncated(shownId), String(width)).toBe(true);
   }
 });
 
@@ -107,7 +108,7 @@ test.describe('an invalid filter', () => {
     await page.getByRole('combobox', { name: 'Filter' }).fill('foo:bar');
     const problem = page.getByText(/^Unknown key "foo"/);
     const { y, height } = await boxOf(problem);
-    const states = await boxOf(page.getByRole('link', { name: /^All/ }));
+    const states = await boxOf(page.getByRole('navigation', { name: 'States' }));
     expect(y + height).toBeLessThanOrEqual(states.y);
   });
 });

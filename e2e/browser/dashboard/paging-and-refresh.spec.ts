@@ -49,7 +49,7 @@ appTest(
     );
     const proxy = await ReverseProxy.start(app.url);
     await page.goto(`${proxy.url}jobs?queue=mail`);
-    const rows = page.getByRole('row').filter({ has: page.getByRole('link') });
+    const rows = page.locator('tr[data-row]');
     await expect(rows).toHaveCount(50);
     await rows.nth(30).scrollIntoViewIfNeeded();
     await rows.nth(30).hover();
@@ -106,7 +106,12 @@ seededTest.describe('in a browser whose clock is two months fast', () => {
       await expect(page.locator('main')).not.toContainText(/\b\d{2,} d (ago|overdue)\b/);
     }
     await page.goto(`${dashboard.url}jobs?state=leased`);
-    await expect(page.getByRole('row').nth(1)).toContainText(/running (\d+ s|[12] min)/);
+    await expect(
+      page
+        .getByRole('row')
+        .nth(1)
+        .getByRole('cell', { name: /^(<?\d+ s|[12] min.*)$/ }),
+    ).toBeVisible();
 
     await page.goto(`${dashboard.url}storage?span=5m`);
     await expectLoaded(page);

@@ -51,7 +51,7 @@ export function JobTable(props: JobTableProps) {
   return (
     <table
       className={classNames(table.table, styles.jobs, dimmed && styles.dimmed)}
-      style={columnSizesOf(rows)}
+      style={columnSizesOf(rows, columns.length)}
       aria-label={label}
     >
       <thead>
@@ -103,9 +103,10 @@ function ColumnHead({ column, link }: { readonly column: JobColumn; readonly lin
   );
 }
 
-/** The style sheet sizes the queue and group columns by their longest text. */
-function columnSizesOf(rows: readonly JobRow[]): CSSProperties & Record<`--${string}`, number> {
+/** The style sheet sizes the table by its columns, and the queue and group columns by their longest text. */
+function columnSizesOf(rows: readonly JobRow[], columns: number): CSSProperties & Record<`--${string}`, number> {
   return {
+    '--columns': columns,
     '--group-length': Math.max(...rows.map(({ group = '' }) => group.length)),
     '--queue-length': Math.max(...rows.map(({ queue }) => queue.length)),
   };
