@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { type Job, openLogStore, Queue, startWorker } from '@holdfast/core';
+import { Operator } from '@holdfast/core/internal/operator';
 import { expect, it, onTestFinished, type TestContext } from 'vitest';
 import { RELEASES, Release } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
@@ -23,11 +24,20 @@ it.for(RELEASES.slice(FIRST_WITH_THREAD))(
   },
 );
 
-/**
- * Completes a job whose first attempt blocks the event loop for two leases, while the release owns the log. Several
- * shorter jobs would not do, because a worker renews its leases between them.
- */
-async function computeBeside(release: Release, { skip }: TestContext) {
+it.for(RELEASES.slice(FIRST_WITH_THREAD))('filters by duration beside an owner of $name', async (release, context) => {
+  const store = await openBeside(release, context);
+  await store.enqueue(['ran', 'waits'].map((name) => ({ queue: 'reports', name, payload: '{}' })));
+  const leased = await store.claim({ queues: ['reports'], limit: 1, leaseMs: 60_000, worker: 'web' });
+  await store.ack(leased.map(({ id, token }) => ({ id, token })));
+  const { views, actions } = new Operator({ store, warn: expect.fail });
+  const { rows, filter = {} } = await views.jobs.list({ q: 'took:<1h', sort: 'slowest' });
+  expect(rows).toMatchObject([{ name: 'ran', durationMs: expect.any(Number) }]);
+  const { summary } = await actions.bulk.plan({ act: { kind: 'remove' }, selection: { filter } });
+  expect(summary.states).toEqual({ completed: 1 });
+});
+
+/** Opens a log that the release owns. */
+async function openBeside(release: Release, { skip }: TestContext) {
   const unbuildable = whyNotBuildable(release);
   if (unbuildable !== undefined) skip(unbuildable);
   const { path, remove } = await temporaryDirectory();
@@ -35,6 +45,15 @@ async function computeBeside(release: Release, { skip }: TestContext) {
   const options = { directory: join(path, 'queue'), shared: true };
   const [owner, store] = [await loadRelease(release, 'core').openLogStore(options), await openLogStore(options)];
   for (const each of [owner, store]) onTestFinished(() => each.close());
+  return store;
+}
+
+/**
+ * Completes a job whose first attempt blocks the event loop for two leases, while the release owns the log. Several
+ * shorter jobs would not do, because a worker renews its leases between them.
+ */
+async function computeBeside(release: Release, context: TestContext) {
+  const store = await openBeside(release, context);
   const warnings: string[] = [];
   Object.assign(backgroundTasksOf(store).logger, { warn: (line: string) => warnings.push(line) });
   const queue = new Queue('reports', { store, defaults: { backoff: { kind: 'fixed', baseMs: 0 } } });

@@ -38,6 +38,15 @@ it('reads a log that an application holds, and rejects changes to it', async () 
   expect(rejected).toMatchObject({ code: 5, err: expect.stringContaining('has it open') });
 });
 
+it('lists and changes jobs by their duration', async () => {
+  const { directory } = await sampleLog();
+  const slowest = await holdfast(['jobs', directory, 'webhooks', '--sort', 'slowest', '--limit', '39']);
+  expect(slowest.out).toMatch(/ TOOK .*\n.* dead +1\/\d+ +\d+m?s /);
+  expect(slowest.err).toContain('Showing the slowest 39 jobs.');
+  expect(await json('retry', directory, 'webhooks', 'took:<1h', '--dry-run')).toMatchObject({ matched: 40 });
+  expect(await json('jobs', directory, 'took:>1h')).toEqual({ jobs: [], hasMore: false });
+});
+
 it('escapes stored text, and writes nothing when it reads', async () => {
   const { directory } = await sampleLog();
   const before = stateOf(directory);

@@ -91,6 +91,7 @@ export {
   type JobId,
   type JobRow,
   type JobState,
+  type LastAttempt,
   type LeasedJob,
   type LeaseFacts,
   type LeaseToken,

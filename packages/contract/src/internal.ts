@@ -36,6 +36,7 @@ export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
+export { filtersByDuration, matchesDuration, summarizeAttempt } from './rules/last-attempts.js';
 export { memoizeRecent } from './rules/memoize.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
 export {

@@ -19,10 +19,10 @@ export {
 export { loggerOf, type StoreLogger } from './opening/store-logger.js';
 export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
 export { waitForDatabase } from './opening/wait-for-database.js';
-export { type BatchReads, type SizedRow, SMALL_PAYLOAD_BYTES_MAX } from './queries/batch-reads.js';
+export { type BatchReads, type LastAttemptRow, type SizedRow, SMALL_PAYLOAD_BYTES_MAX } from './queries/batch-reads.js';
 export type { DeathsPage, WholeGroupRow } from './queries/query-statements.js';
 export { OLDEST_SEARCH, RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
-export type { Sieve } from './queries/sieve.js';
+export type { Sieve, TextSieve } from './queries/sieve.js';
 export { LOST_QUEUE } from './queue-registry.js';
 export { byNumber } from './rows/by-number.js';
 export { callerRows } from './rows/caller-rows.js';

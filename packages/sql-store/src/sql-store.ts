@@ -29,6 +29,7 @@ import {
   type JobRow,
   type JobState,
   type JobStore,
+  type LastAttempt,
   type LeasedJob,
   type LeaseExpiry,
   type LeaseRef,
@@ -266,6 +267,11 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   async jobDetails(ids: readonly JobId[]): Promise<(JobDetail | undefined)[]> {
     const checked = checkedJobIds('ids', ids);
     return this.#read(() => this.#runtime.reader.jobDetails(checked));
+  }
+
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[] | undefined> {
+    const checked = checkedJobIds('ids', ids);
+    return this.#read(() => this.#runtime.reader.lastAttempts(checked));
   }
 
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {

@@ -17,6 +17,7 @@ Filters use the dashboard syntax. Quote terms that contain < or >.
   dead webhooks   state:dead queue:webhooks   name:send-receipt   group:acme
   error:timeout   payload.orderId=o-1   'age:<5m'   enqueued:2026-12-26
   state:retrying   flow:ID   schedule:nightly   worker:web-1   key:order-7
+  'took:>2s'   'took:<100ms'
 A text search looks in payloads, errors and names. Write it as text:<words>.
 The commands jobs and export also treat any other words as a text search.`;
 
@@ -82,13 +83,15 @@ function defineAlerts(program: Command, runner: Runner): void {
 
 function defineJobs(program: Command, runner: Runner): void {
   filterCommand(program, 'jobs')
-    .summary('Lists jobs, newest first')
+    .summary('Lists jobs, newest or slowest first')
     .description(READS)
     .addOption(LIMIT)
+    .option('--sort <order>', 'newest, or slowest by the duration of the last attempt', 'newest')
     .action(async (store, filter, { tz: timeZone, ...options }) => {
       const limit = parseLimit(options.limit);
+      const sort = parseChoice('--sort', options.sort, ['newest', 'slowest']);
       const { listJobs } = await import('../jobs/list-jobs.js');
-      await runner.onStore('read', listJobs, { name: 'jobs', store, filter, timeZone, ...options, limit });
+      await runner.onStore('read', listJobs, { name: 'jobs', store, filter, timeZone, ...options, limit, sort });
     });
 }
 

@@ -3,7 +3,7 @@ import { jobIdOf } from '@holdfast/contract/filter';
 import { storeTime } from '@holdfast/contract/internal';
 import { checkedMs, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 import type { RescheduleOutcome } from '@holdfast/core';
-import { jobDetails, SKIP_REASONS, withStepSearch } from '@holdfast/core/internal/operator';
+import { jobDetails, SKIP_REASONS, withFullSearch } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -115,7 +115,7 @@ async function selectionOf(command: ChangeCommand, store: JobStore, nowMs: numbe
   requireDeliberate(filter, command);
   if (filter.id === undefined) return { filter };
   // A filter matches the start of an id, but "abcde-1" must not change "abcde-10".
-  for await (const { id } of matchingJobs(withStepSearch(store), filter)) if (id === filter.id) return { ids: [id] };
+  for await (const { id } of matchingJobs(withFullSearch(store), filter)) if (id === filter.id) return { ids: [id] };
   throw noSuchJob(filter.id);
 }
 

@@ -3,7 +3,7 @@ import { rename, rm } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import type { JobStore } from '@holdfast/contract';
 import { JobDependencies } from '@holdfast/core/internal';
-import { withStepSearch } from '@holdfast/core/internal/operator';
+import { withFullSearch } from '@holdfast/core/internal/operator';
 import { type ExportFormat, exportJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -27,7 +27,7 @@ export async function exportFile(command: ExportCommand, store: JobStore, contex
     throw new CommandError(EXIT.rejected, `${output} already exists.`, 'Choose another name, or delete it first.');
   }
   const filter = await jobFilter(command, store, context.now());
-  const records = await exportJobs(withStepSearch(store), filter, { format, dependencies: new JobDependencies(store) });
+  const records = await exportJobs(withFullSearch(store), filter, { format, dependencies: new JobDependencies(store) });
   if (output === undefined) {
     await print(records, out);
     return EXIT.ok;

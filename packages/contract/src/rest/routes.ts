@@ -6,7 +6,7 @@
 import type { DeadGroupFilter, ShownDeadGroup } from '../dead-group.js';
 import type { FlowId, JobFlow } from '../flow.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
-import type { Attempt, JobDetail, JobId, JobRow, JobState, Total } from '../job.js';
+import type { Attempt, JobDetail, JobId, JobRow, JobState, LastAttempt, Total } from '../job.js';
 import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
 import type { GroupLimits } from '../limits.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
@@ -117,19 +117,21 @@ export interface PayloadValue {
 
 export interface JobsResponse extends ServerTime {
   /** `payloadPreview` is the start of the redacted payload. Binary payloads and those above 64 KiB have none. */
-  readonly rows: readonly (JobRow & {
-    readonly payloadPreview?: string;
-    /** Accompanies `payloadPreview`: the value that the filter matches, and the first 12 others. */
-    readonly payloadValues?: readonly PayloadValue[];
-    /** The latest progress of a running job, as JSON. */
-    readonly progress?: string;
-    readonly step?: CurrentStep;
-    /** Present if `state:retrying` selects the job. */
-    readonly retrying?: true;
-  })[];
+  readonly rows: readonly (JobRow &
+    LastAttempt & {
+      readonly payloadPreview?: string;
+      /** Accompanies `payloadPreview`: the value that the filter matches, and the first 12 others. */
+      readonly payloadValues?: readonly PayloadValue[];
+      readonly step?: CurrentStep;
+      /** Present if `state:retrying` selects the job. */
+      readonly retrying?: true;
+    })[];
   /** Suggestions for unknown names that resemble known ones. */
   readonly warnings?: readonly string[];
-  /** The parsed query, with absolute times. Can be passed to a bulk plan as `selection.filter`. */
+  /**
+   * The parsed query, with absolute times. Can be passed to a bulk plan as `selection.filter`. With `sort=slowest` it
+   * always has a `durationMinMs`, because that order lists only the jobs that have a duration.
+   */
   readonly filter?: JobFilter;
   readonly next?: string;
   readonly total: Total;

@@ -8,6 +8,7 @@ import { type JobToExport, jobsWithSteps } from '../job-files/jobs-with-steps.js
 import { matchingJobs } from '../job-files/matching-jobs.js';
 import { printable } from '../job-files/printable.js';
 import { type RuleReader, ruleReader } from '../queue-rules/rule-table.js';
+import { withDurationSearch } from './search/duration-search.js';
 
 export type ExportFormat = 'jsonl' | 'csv';
 
@@ -41,7 +42,7 @@ export async function exportJobs(
       `This store cannot filter by ${relation}. Use another filter.`,
     );
   }
-  const jobs = jobsWithSteps(store, await oldestFirst(store, filter, options.signal));
+  const jobs = jobsWithSteps(store, await oldestFirst(withDurationSearch(store), filter, options.signal));
   return records(jobs, ruleReader(store), filter, options);
 }
 

@@ -1,6 +1,6 @@
 // The operator layer, for Holdfast's own packages. It may change in any release.
 
-export { jobDetails } from '../job-files/matching-jobs.js';
+export { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
 export { SKIP_REASONS } from '../producer/reschedule-jobs.js';
 export type { JobChange } from './actions/job-actions.js';
 export type { AlertMonitor } from './alerts/alert-monitor.js';
@@ -18,10 +18,12 @@ export {
   unsupported,
 } from './operator-error.js';
 export { QUEUE_SORTS } from './queue-list.js';
+export { timedRows } from './search/duration-search.js';
+export { withFullSearch } from './search/full-search.js';
+export { slowestJobs } from './search/slowest-jobs.js';
 export { Operator } from './start-operator.js';
 export { countStepRetries, withStepRetries } from './steps/step-counts.js';
 export { withSteps } from './steps/step-progress.js';
-export { withStepSearch } from './steps/step-search.js';
 export { EVENT_KINDS } from './views/history-events.js';
 export { SNAPSHOT_MAX_AGE_MS } from './views/queue-snapshots.js';
 export { visibleWorkers } from './views/visible-queues.js';

@@ -1,7 +1,5 @@
 import type {
   Clock,
-  FacetsQuery,
-  FacetsResponse,
   JobStore,
   QueueNamesResponse,
   QueueRow,
@@ -21,7 +19,7 @@ import type { Warnings } from './warnings/warnings.js';
 
 const DEFAULT_LIMIT = 50;
 const CONFIGURED_QUEUES_SHARED_MS = 10_000;
-const byName = new Intl.Collator('en', { numeric: true }).compare;
+export const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 /** Each order compares these numbers in turn, largest first, and then the names. */
 const SORT_KEYS: Record<NonNullable<QueuesQuery['sort']>, (queue: QueueRow, urgency: number) => number[]> = {
@@ -71,7 +69,7 @@ export class QueueList {
     const { search = '', sort = 'status', reverse, offset = 0, limit = DEFAULT_LIMIT } = query;
     // The counts are still listed if the rest cannot be read. Its own routes report the error.
     const [queues, problems, historyOf] = await Promise.all([
-      this.#readQueues(),
+      this.inUse(),
       this.#sources.warnings.worstByQueue(),
       this.#readHistory(query).catch(() => undefined),
     ]);
@@ -90,7 +88,7 @@ export class QueueList {
   }
 
   async names(): Promise<QueueNamesResponse['queues']> {
-    const queues = (await this.#readQueues()).sort((one, other) => (one.name < other.name ? -1 : 1));
+    const queues = (await this.inUse()).sort((one, other) => (one.name < other.name ? -1 : 1));
     return queues.map(({ name, paused, counts }) => ({
       name,
       ...(paused && { isPaused: true }),
@@ -98,22 +96,14 @@ export class QueueList {
     }));
   }
 
-  async counts({ state, retrying }: Omit<FacetsQuery, 'queue'>): Promise<FacetsResponse['queues']> {
-    const countOf = (queue: ListedQueue): number => {
-      if (retrying) return (state ?? 'scheduled') === 'scheduled' ? queue.retrying : 0;
-      return state ? queue.counts[state] : Object.values(queue.counts).reduce((sum, count) => sum + count);
-    };
-    const queues = (await this.#readQueues()).sort((one, other) => byName(one.name, other.name));
-    return queues.map((queue) => ({ name: queue.name, count: countOf(queue) }));
-  }
-
   /** Also finds a queue that is no longer in use. */
   async find(queue: string): Promise<ListedQueue | undefined> {
     const stored = (await this.#sources.queues.shared()).shown.queues.find(({ name }) => name === queue);
-    return stored ?? (await this.#readQueues()).find(({ name }) => name === queue);
+    return stored ?? (await this.inUse()).find(({ name }) => name === queue);
   }
 
-  async #readQueues(): Promise<ListedQueue[]> {
+  /** In no particular order. Includes the queues that are registered or have a worker, but have had no job. */
+  async inUse(): Promise<ListedQueue[]> {
     const { store, application, queues } = this.#sources;
     const [{ shown }, ofWorkers] = await Promise.all([
       queues.shared(),

@@ -24,9 +24,8 @@ import { Facets } from './facets.js';
 import { QueueList } from './queue-list.js';
 import { ErrorGroups } from './redaction/error-groups.js';
 import { RedactedJobs } from './redaction/redacted-jobs.js';
-import { withRedactedSearch } from './redaction/redacted-search.js';
 import { Redaction, type RedactionOptions } from './redaction/redaction.js';
-import { withStepSearch } from './steps/step-search.js';
+import { withFullSearch } from './search/full-search.js';
 import { FlowReader } from './views/flow-reader.js';
 import { HistoryEvents } from './views/history-events.js';
 import { HistoryReader } from './views/history-reader.js';
@@ -101,7 +100,7 @@ export class Operator {
 
     const redaction = new Redaction(options.redaction ?? {});
     const redacted = new RedactedJobs(store, redaction);
-    const searchable = withStepSearch(withRedactedSearch(store, redaction), redaction);
+    const searchable = withFullSearch(store, redaction);
     const enqueueTargets = new EnqueueTargets(application);
     const filters = new JobFilters(store, redaction, enqueueTargets, clock);
 
@@ -128,7 +127,7 @@ export class Operator {
     const sources = { store: monitored, views: this.views, processName, redaction, redacted, thresholds, clock };
     this.warnings = new Warnings(sources, () => this.alerts.open(), systemClock);
     this.queueList = new QueueList({ ...this.views, warnings: this.warnings, store: monitored, application }, clock);
-    this.facets = new Facets(monitored, this.queueList);
+    this.facets = new Facets({ ...this.views, store: monitored, queueList: this.queueList }, clock);
     const onChange = () => queues.invalidate();
     const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });
     this.activity = activity;
@@ -138,7 +137,7 @@ export class Operator {
     this.bulkRunner = new BulkRunner(searchable, this.bulkOperations, { clock: systemClock, warn, onChange });
     this.actions = {
       job: new JobActions(store, activity, redacted),
-      selection: new SelectionActions(withStepSearch(store), activity),
+      selection: new SelectionActions(withFullSearch(store), activity),
       enqueue: new EnqueueActions(store, activity, enqueueTargets, names, clock),
       queue: new QueueActions(store, activity, names),
       limit: new LimitActions(store, activity, names),

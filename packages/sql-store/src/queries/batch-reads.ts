@@ -14,7 +14,17 @@ export interface SizedRow {
   readonly bytes: number | null;
 }
 
-/** Lets a store learn the sizes of jobs before it reads them. A dialect that has it must apply `JobScope.among`. */
+/** See `LastAttempt`. */
+export interface LastAttemptRow {
+  readonly number: number;
+  readonly duration_ms: number | null;
+  readonly progress: string | null;
+}
+
+/**
+ * Lets a store learn the sizes of jobs before it reads them. A dialect that has it must apply `JobScope.among` and
+ * `JobScope.withDuration`.
+ */
 export interface BatchReads {
   /** The jobs that `page` would list, with the size of each payload unless the sieve rules the job out. */
   scan(scope: JobScope, below: number | null, limit: number, sieve: Sieve): Promise<readonly SizedRow[]>;
@@ -22,6 +32,8 @@ export interface BatchReads {
   sizes(numbers: readonly number[]): Promise<readonly SizedRow[]>;
   /** Like the statement `detail`, in any order. */
   details(numbers: readonly number[]): Promise<readonly JobDetailRow[]>;
+  /** In any order. */
+  lastAttempts(numbers: readonly number[]): Promise<readonly LastAttemptRow[]>;
 }
 
 /** Splits the jobs, in order, into batches that one statement may read. */

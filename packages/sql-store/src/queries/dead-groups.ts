@@ -5,7 +5,7 @@ import type { QueueRegistry } from '../queue-registry.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { SqlDatabase } from '../statements.js';
 import type { DeadGroupRow, DeathsPage, WholeGroupRow } from './query-statements.js';
-import { sieveOf } from './sieve.js';
+import { textSieveOf } from './sieve.js';
 
 type Row = DeadGroupRow | WholeGroupRow;
 type Group = Omit<DeadGroup, 'samples'>;
@@ -28,7 +28,9 @@ export async function deadGroupList(parts: DeadGroupParts, query: DeadGroupQuery
   const read = (page: DeathsPage) =>
     parts.database.run('deaths', [queueId, name, errorClass, { ...conditions, ...page }]);
   // The database can only narrow a search, so it can neither page nor count the matches.
-  const rows = await read(text === undefined ? { after, limit: limit + 1 } : { patterns: sieveOf({ text })?.patterns });
+  const rows = await read(
+    text === undefined ? { after, limit: limit + 1 } : { patterns: textSieveOf({ text })?.patterns },
+  );
   const page = pageOfGroups(groupsOf(rows, query), query);
   const queueIds = queueId === null ? rows.flatMap((row) => ('total' in row ? [] : row.queue_id)) : [queueId];
   const groups = await withSamples(parts, page.groups, [...new Set(queueIds)], name);

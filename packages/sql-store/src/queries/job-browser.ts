@@ -1,5 +1,13 @@
-import type { JobFilter, JobRow, JobState, Page, PageRequest, Payload } from '@holdfast/contract';
-import { listsPayload } from '@holdfast/contract/internal';
+import {
+  InvalidArgumentError,
+  type JobFilter,
+  type JobRow,
+  type JobState,
+  type Page,
+  type PageRequest,
+  type Payload,
+} from '@holdfast/contract';
+import { filtersByDuration, listsPayload } from '@holdfast/contract/internal';
 import { type IdMatch, isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
 import type { QueueRegistry } from '../queue-registry.js';
@@ -142,13 +150,25 @@ export class JobBrowser {
     const isListed = page?.withPayload === true;
     const withText = isListed || searchesPayloads(filter);
     const withRelations = (filter.schedule ?? filter.worker ?? filter.key) !== undefined;
+    const duration = filtersByDuration(filter) && { withDuration: true };
     return (scope) => (rows, below) =>
-      this.#parts.database.run('page', [scope, below, rows, withText, isListed, withRelations, bytesMax]);
+      this.#parts.database.run('page', [
+        { ...scope, ...duration },
+        below,
+        rows,
+        withText,
+        isListed,
+        withRelations,
+        bytesMax,
+      ]);
   }
 
   #source(filter: JobFilter, scope: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): SearchSource {
     const { database, jobIds } = this.#parts;
     const [reads, sieve] = [database.batchReads, sieveOf(filter)];
+    if (reads === undefined && filtersByDuration(filter)) {
+      throw new InvalidArgumentError('filter', 'This store cannot filter by duration. Use another filter.');
+    }
     const withId = <Row extends { readonly number: number }>(sliceOf: SliceOf<Row>): Slice<Row> =>
       filter.id === undefined
         ? sliceOf(scope)

@@ -1,5 +1,5 @@
 import type { JobFilter, JobRow } from '@holdfast/contract';
-import { matchesRelations, realTime } from '@holdfast/contract/internal';
+import { matchesDuration, matchesRelations, realTime } from '@holdfast/contract/internal';
 import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { headersOf, type RowReader } from '../rows/job-rows.js';
 import { BATCH_ROWS, inBatches, numbersToRead, type SizedRow } from './batch-reads.js';
@@ -136,7 +136,11 @@ export function sliceOfRanges<Row extends { readonly number: number }>(
 export function rowMatcher(filter: JobFilter, rows: RowReader): (row: SearchRow) => boolean {
   if (!isSearch(filter)) return () => true;
   const textsMatch = textMatcher(filter);
-  return (row) => hasRelations(row, filter) && plainMatches(rows.job(row), filter) && textsMatch(row);
+  return (row) =>
+    matchesDuration(row.duration_ms ?? undefined, filter) &&
+    hasRelations(row, filter) &&
+    plainMatches(rows.job(row), filter) &&
+    textsMatch(row);
 }
 
 function hasRelations(row: SearchRow, filter: JobFilter): boolean {

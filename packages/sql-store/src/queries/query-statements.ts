@@ -73,6 +73,8 @@ export interface JobScope {
   readonly numbers?: IdRange;
   /** Only these jobs, which are looked up one by one. Set only for `page`, in a dialect with `BatchReads`. */
   readonly among?: readonly number[];
+  /** Adds `duration_ms` to the rows of `page`. Set only in a dialect with `BatchReads`. */
+  readonly withDuration?: boolean;
   /** Only jobs of this flow. Ignoring it makes a search slower, but not wrong. */
   readonly flow?: string;
   /**
@@ -107,6 +109,8 @@ export interface SearchRow extends StoredJobRow {
   readonly headers?: string | null;
   readonly last_worker?: string | null;
   readonly dedupe_key?: string | null;
+  /** See `LastAttempt.durationMs`. */
+  readonly duration_ms?: number | null;
 }
 
 /** The dead jobs of one fingerprint, queue and name. */
@@ -126,7 +130,7 @@ export interface DeadGroupRow {
 /** Selects groups of dead jobs, ordered by descending count and then by fingerprint. */
 export interface DeathsPage {
   readonly fingerprints?: readonly string[] | undefined;
-  /** The `Sieve.patterns` for `Class: message frame`. */
+  /** The `TextSieve.patterns` for `Class: message frame`. */
   readonly patterns?: readonly string[] | undefined;
   readonly firstDeadFromMs?: number;
   readonly lastDeadFromMs?: number;

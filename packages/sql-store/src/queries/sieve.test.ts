@@ -1,6 +1,6 @@
 import { TextSearch } from '@holdfast/contract/rules';
 import { expect, it } from 'vitest';
-import { sieveOf } from './sieve.js';
+import { textSieveOf } from './sieve.js';
 
 it.each([
   [{ text: 'Order_7%' }, [String.raw`%order\_7\%%`, String.raw`%\\u%`]],
@@ -8,7 +8,7 @@ it.each([
   [{ text: '東京' }, undefined],
   [{ group: 'shop' }, undefined],
 ])('looks for the longest certain part of %j', (filter, patterns) => {
-  expect(sieveOf(filter)?.patterns).toEqual(patterns);
+  expect(textSieveOf(filter)?.patterns).toEqual(patterns);
 });
 
 it('passes every other character that a search takes for an ASCII one', () => {
@@ -20,6 +20,6 @@ it('passes every other character that a search takes for an ASCII one', () => {
   expect(lookalikes).not.toEqual([]);
   for (const [other, text] of lookalikes) {
     expect(new TextSearch(text).inText(other)).toBe(true);
-    expect(sieveOf({ text })?.patterns.includes(`%${other}%`) ?? true, other).toBe(true);
+    expect(textSieveOf({ text })?.patterns.includes(`%${other}%`) ?? true, other).toBe(true);
   }
 });

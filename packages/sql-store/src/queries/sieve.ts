@@ -1,11 +1,22 @@
 import type { JobFilter } from '@holdfast/contract';
+import { filtersByDuration } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 
 /**
- * A cheap test with which the database rules out most jobs of a search. A job passes if one of its texts, with ASCII
- * letters in lower case, matches one of the patterns. Every match passes, and the store decides which are real.
- * A payload of more than `SMALL_PAYLOAD_BYTES_MAX` passes unread, which bounds the work of one statement.
+ * Cheap tests with which the database rules out most jobs of a search. Every match passes all of them, and the store
+ * decides which matches are real.
  */
 export interface Sieve {
+  readonly text: TextSieve | undefined;
+  /** A job passes if its `LastAttempt.durationMs` is in this range, which includes both ends. */
+  readonly duration: { readonly minMs: number; readonly maxMs: number } | undefined;
+}
+
+/**
+ * A job passes if one of its texts, with ASCII letters in lower case, matches one of the patterns. A payload of more
+ * than `SMALL_PAYLOAD_BYTES_MAX` passes unread, which bounds the work of one statement.
+ */
+export interface TextSieve {
   /** For `LIKE`. */
   readonly patterns: readonly string[];
   /** Whether to test the name and the payload. */
@@ -19,8 +30,15 @@ const UNCERTAIN = /[^ -~]|["\\/;`]/;
 /** The characters whose lower case has an ASCII letter: the dotted capital I and the Kelvin sign. */
 const LOOKALIKES: Readonly<Record<string, string>> = { i: '\u0130', k: '\u212a' };
 
+/** Returns `undefined` if the filter has nothing that a database could test. */
+export function sieveOf(filter: JobFilter): Sieve | undefined {
+  const { durationMinMs: minMs = 0, durationMaxMs: maxMs = STORE_LIMITS.runAtMsMax } = filter;
+  const [text, duration] = [textSieveOf(filter), filtersByDuration(filter) ? { minMs, maxMs } : undefined];
+  return text || duration ? { text, duration } : undefined;
+}
+
 /** Returns `undefined` if the filter has no text that a database could look for. */
-export function sieveOf({ text, errorText, payload }: JobFilter): Sieve | undefined {
+export function textSieveOf({ text, errorText, payload }: JobFilter): TextSieve | undefined {
   const term = payload?.value ?? errorText ?? text ?? '';
   const parts = term.toLowerCase().normalize().split(UNCERTAIN);
   const longest = parts.reduce((one, other) => (other.length > one.length ? other : one));

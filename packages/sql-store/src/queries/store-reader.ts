@@ -4,6 +4,7 @@ import type {
   JobId,
   JobRow,
   JobState,
+  LastAttempt,
   LeaseExpiry,
   LeaseRow,
   Page,
@@ -96,6 +97,18 @@ export class StoreReader {
     const jobs = ids.map((id) => ({ number: this.#jobIds.number(id) }));
     const located = await locate(this.#database, jobs);
     return jobs.map(({ number }) => located.get(number)?.state ?? 'missing');
+  }
+
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[] | undefined> {
+    const reads = this.#database.batchReads;
+    if (reads === undefined) return undefined;
+    const numbers = ids.map((id) => this.#jobIds.number(id));
+    const rows = numbers.length === 0 ? [] : await reads.lastAttempts(numbers);
+    const found = new Map(rows.map((row) => [row.number, row]));
+    return numbers.map((number) => {
+      const { duration_ms: durationMs = null, progress = null } = found.get(number) ?? {};
+      return { ...(durationMs !== null && { durationMs }), ...(progress !== null && { progress }) };
+    });
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {

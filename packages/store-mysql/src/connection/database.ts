@@ -29,7 +29,7 @@ import type { Scope } from '../sql/statement.js';
 import { type Environment, insertionIn, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
-import { jobDetails, jobSizes, scanJobs } from '../statements/job-queries.js';
+import { jobDetails, jobSizes, lastAttempts, scanJobs } from '../statements/job-queries.js';
 import { isLockTimeout, isReadOnly, mysqlErrors } from './database-errors.js';
 import { lowerLockWait, lowerTimeouts, RESTORE_LOCK_WAIT, RESTORE_TIMEOUTS } from './idle-timeouts.js';
 import { IN_TRANSACTION, type MysqlPool, type MysqlPoolConnection } from './pool.js';
@@ -92,6 +92,7 @@ export class Database implements SqlDatabase {
   readonly batchReads: BatchReads = {
     scan: (...values) => this.connected((rows) => scanJobs({ ...this.#options.environment, rows }, ...values)),
     sizes: (numbers) => jobSizes(this.latest, numbers),
+    lastAttempts: (numbers) => lastAttempts(this.latest, numbers),
     details: (numbers) =>
       this.begun(BEGIN.snapshot, (rows) => jobDetails({ ...this.#options.environment, rows }, numbers), this.#idleMs),
   };

@@ -10,7 +10,13 @@ import type {
   SearchRow,
   StoredLeaseRow,
 } from '@holdfast/sql-store';
-import { type BatchReads, byNumber, type SizedRow, SMALL_PAYLOAD_BYTES_MAX } from '@holdfast/sql-store/internal';
+import {
+  type BatchReads,
+  byNumber,
+  type LastAttemptRow,
+  type SizedRow,
+  SMALL_PAYLOAD_BYTES_MAX,
+} from '@holdfast/sql-store/internal';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { STATE_ROWS } from '../sql/job-tables.js';
 import { isRareName } from '../sql/name-indexes.js';
@@ -140,6 +146,14 @@ function lastWorker(state: JobState | undefined): SqlText {
   return new SqlText(`coalesce(${[...current.map((alias) => `${alias}.worker`), earlier].join(', ')})`);
 }
 
+/** See `LastAttempt.durationMs`. An attempt that completed is in `ended`, and one that ended otherwise in `attempt`. */
+const DURATION = sql`coalesce(
+  (select greatest(0, d.ended_at_ms - d.leased_at_ms) from hf.ended d force index (ended_number)
+    where d.number = j.number and d.state = 'completed'),
+  if((select 1 from hf.lease d force index (lease_number) where d.number = j.number) is null,
+    (select greatest(0, d.ended_at_ms - d.started_at_ms) from hf.attempt d force index (primary)
+      where d.number = j.number and d.attempt > 0 order by d.token desc limit 1), null))`;
+
 /** Builds the `where` condition. Internal queues are listed only by name. */
 function wanted({ state, queueId, name, errorFingerprint, since, numbers, flow }: JobScope): SqlText {
   const at = state === undefined ? 'j' : STATE_TABLES[state].alias;
@@ -187,7 +201,8 @@ export const page: Statement<'page'> = {
     const payload = withPayload ? sql`, p.payload_text` : sql``;
     const bytes = withBytes ? sql`, p.payload_bytes` : sql``;
     const relations = withRelations ? sql`, j.headers, j.dedupe_key, ${lastWorker(scope.state)} as last_worker` : sql``;
-    const columns = sql`${rowColumns(db, scope.state)}${payload}${bytes}${relations}`;
+    const duration = scope.withDuration ? sql`, ${DURATION} as duration_ms` : sql``;
+    const columns = sql`${rowColumns(db, scope.state)}${payload}${bytes}${relations}${duration}`;
     return db.rows<SearchRow>(await selectNewest(db, columns, scope, { below, limit, payloadBytesMax }));
   },
 };
@@ -205,19 +220,21 @@ export function likeAny(text: SqlText, patterns: readonly string[]): SqlText {
 /** See `BatchReads.scan`. It lists changed jobs too, which saves joining the state tables. */
 export async function scanJobs(
   db: StatementContext,
-  ...[{ since: _, ...scope }, below, limit, { patterns, inJob, inErrors }]: Parameters<BatchReads['scan']>
+  ...[{ since: _, ...scope }, below, limit, { text, duration }]: Parameters<BatchReads['scan']>
 ): Promise<readonly SizedRow[]> {
-  const has = (text: SqlText): SqlText => likeAny(text, patterns);
+  const has = (column: SqlText): SqlText => likeAny(column, text?.patterns ?? []);
   const payload = sql`j.payload_size > ${SMALL_PAYLOAD_BYTES_MAX} or ${has(sql`p.payload_text`)}`;
   const error = has(sql`concat(a.error_class, ': ', coalesce(a.error_message, ''))`);
-  const columns = sql`j.number, j.payload_size, (${inJob ? sql`${has(sql`j.name`)} or ${payload}` : false}) as passes`;
+  const passes = text?.inJob ? sql`${has(sql`j.name`)} or ${payload}` : text === undefined;
+  const isInRange = duration ? sql`${DURATION} between ${duration.minMs} and ${duration.maxMs}` : true;
+  const columns = sql`j.number, if(${isInRange}, j.payload_size, null) as payload_size, (${passes}) as passes`;
   const jobs = scope.state === undefined ? sql`hf.job j force index (${jobIndex(scope)})` : undefined;
   const bounds = { below, limit, payloadBytesMax: SMALL_PAYLOAD_BYTES_MAX };
   // A subquery for each job would cost more than all the rest.
   return db.rows(sql`
     select distinct straight_join x.number, if(x.passes or a.token is not null, x.payload_size, null) as bytes
     from (${await selectNewest(db, columns, scope, bounds, jobs)}) x
-      left join hf.attempt a force index (primary) on a.number = x.number and (${inErrors ? error : false})
+      left join hf.attempt a force index (primary) on a.number = x.number and (${text?.inErrors ? error : false})
     order by x.number desc`);
 }
 
@@ -346,6 +363,15 @@ export function jobSizes(db: StatementContext, numbers: readonly number[]): Prom
       + ${total('coalesce(length(error_message), 0) + coalesce(length(error_stack), 0)', 'attempt')}
       + ${total('length(log_lines)', 'note')} as signed) as bytes
     from hf.job j force index (primary) where j.number in (${numbers})`);
+}
+
+/** See `BatchReads.lastAttempts`. */
+export function lastAttempts(db: StatementContext, numbers: readonly number[]): Promise<readonly LastAttemptRow[]> {
+  return db.rows(sql`
+    select straight_join j.number, ${DURATION} as duration_ms, n.progress from hf.job j force index (primary)
+      left join hf.lease l force index (lease_number) on l.number = j.number
+      left join hf.note n force index (primary) on n.number = l.number and n.token = l.token
+    where j.number in (${numbers})`);
 }
 
 export const leases: Statement<'leases'> = {

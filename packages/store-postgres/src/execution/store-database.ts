@@ -44,6 +44,7 @@ export class StoreDatabase implements SqlDatabase {
       return this.#database.run({ text: inSchema(text, this.#calls.schema) }, values);
     },
     sizes: (numbers) => this.#database.run(this.#calls.statements.sizes, [numbers]),
+    lastAttempts: (numbers) => this.#database.run(this.#calls.statements.lastAttempts, [numbers]),
     details: (numbers) => this.#database.run(this.#calls.statements.details, [numbers]),
   };
 

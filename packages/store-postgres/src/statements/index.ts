@@ -32,7 +32,16 @@ import {
 import { MARK, MOVE_TO_BACK } from './group-positions.js';
 import { PROTECT_IDS, SINCE_SKIP, withoutIdProtection } from './id-protection.js';
 import { POLL_IDLE } from './idle-poll.js';
-import { DEAD_JOBS, DETAIL, DETAILS, ENDED_CONTENTS, LEASE_EXPIRIES, LEASES, SIZES } from './job-queries.js';
+import {
+  DEAD_JOBS,
+  DETAIL,
+  DETAILS,
+  ENDED_CONTENTS,
+  LAST_ATTEMPTS,
+  LEASE_EXPIRIES,
+  LEASES,
+  SIZES,
+} from './job-queries.js';
 import * as keys from './keys-and-requests.js';
 import * as lanes from './lanes.js';
 import * as limits from './limits.js';
@@ -137,6 +146,7 @@ const TEXTS = {
   detail: DETAIL,
   details: DETAILS,
   sizes: SIZES,
+  lastAttempts: LAST_ATTEMPTS,
   leases: LEASES,
   deadJobs: DEAD_JOBS,
   endedContents: ENDED_CONTENTS,

@@ -1,6 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import type { JobScope as SharedScope } from '@holdfast/sql-store';
-import { type Sieve, SMALL_PAYLOAD_BYTES_MAX } from '@holdfast/sql-store/internal';
+import { type Sieve, SMALL_PAYLOAD_BYTES_MAX, type TextSieve } from '@holdfast/sql-store/internal';
 import {
   ALL_JOBS,
   fromAnyState,
@@ -45,6 +45,14 @@ const LAST_ERROR = `
 const LAST_WORKER = `coalesce(l.worker, e.worker, (
   select a.worker from hf.attempt a where a.number = j.number and a.attempt > 0 order by a.token desc limit 1))`;
 
+/** See `LastAttempt.durationMs`. An attempt that completed is in `ended`, and one that ended otherwise in `attempt`. */
+const DURATION = `coalesce(
+  (select case when state = 'completed' then greatest(0, ended_at_ms - leased_at_ms) end
+    from hf.ended where number = p.number),
+  (select case when (select true from hf.lease where number = p.number) is null
+      then greatest(0, a.ended_at_ms - a.started_at_ms) end
+    from hf.attempt a where a.number = p.number and a.attempt > 0 order by a.token desc limit 1))`;
+
 /** The transaction that moved the job to its current state. */
 const CHANGED_IN = `(select changed_in from ${ALL_JOBS} o where number = j.number)`;
 
@@ -85,6 +93,12 @@ select p.number, j.payload_size + coalesce((select result_size from hf.ended whe
     from hf.attempt where number = p.number)
   + (select coalesce(sum(octet_length(lines)), 0) from hf.note where number = p.number) as bytes
 from ${GIVEN_JOBS} ${jobOf('p')}`;
+
+/** $1 job numbers. */
+export const LAST_ATTEMPTS = `
+select p.number, ${DURATION} as duration_ms, n.progress from unnest($1::int8[]) as p(number)
+  left ${lookUp('hf.lease', 'l', 'number = p.number')}
+  left ${lookUp('hf.note', 'n', 'number = p.number and token = l.token')}`;
 
 /** $1 job numbers. `offset 0` forces a lookup for each. */
 export const DEAD_JOBS = `
@@ -130,24 +144,29 @@ export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
   const column = (name: string): string => `, case when ${fits} then j.${name} end as ${name}`;
   const payload = `${bounds.withPayload ? column('payload_text') : ''}${bounds.withBytes ? column('payload_bytes') : ''}`;
   const relations = bounds.withRelations ? `, j.headers, j.dedupe_key, ${LAST_WORKER} as last_worker` : '';
+  const duration = scope.withDuration ? `, ${DURATION} as duration_ms` : '';
   const text = `
 with ${MOMENT},
 ${numbers}
-select ${ROW}${payload}${relations} from p ${EACH_OF} ${LAST_ERROR} cross join moment m order by p.number desc`;
+select ${ROW}${payload}${relations}${duration}
+from p ${EACH_OF} ${LAST_ERROR} cross join moment m order by p.number desc`;
   return { text, values };
 }
 
 /** See `BatchReads.scan`. */
-export function scanText(scope: JobScope, bounds: Bounds, sieve: Sieve): BoundSql {
+export function scanText(scope: JobScope, bounds: Bounds, { text, duration }: Sieve): BoundSql {
   const { text: numbers, values } = newestNumbers(scope, bounds);
-  const passes = passesSieve(sieve, `$${values.push(sieve.patterns)}::text[]`);
-  const text = `
-with ${numbers}
-select p.number, case when ${passes} then j.payload_size end as bytes from p ${jobOf('p')} order by p.number desc`;
-  return { text, values };
+  const add = (value: unknown): string => `$${values.push(value)}`;
+  const hasText = text ? passesSieve(text, `${add(text.patterns)}::text[]`) : 'true';
+  const size = `(select case when ${hasText} then j.payload_size end
+    from hf.job j where j.queue_id = p.queue_id and j.number = p.number)`;
+  // `between` would look up the duration twice. A range excludes its end, which must not precede its start.
+  const range = duration && `int8range(${add(duration.minMs)}, ${add(Math.max(duration.minMs, duration.maxMs + 1))})`;
+  const bytes = range ? `case when ${DURATION} <@ ${range} then ${size} end` : size;
+  return { text: `with ${numbers}\nselect p.number, ${bytes} as bytes from p order by p.number desc`, values };
 }
 
-function passesSieve({ inJob, inErrors }: Sieve, patterns: string): string {
+function passesSieve({ inJob, inErrors }: TextSieve, patterns: string): string {
   const has = (text: string): string => `lower(${text} collate "C") like any(${patterns})`;
   const payload = `case when j.payload_size > ${SMALL_PAYLOAD_BYTES_MAX} then true else ${has('j.payload_text')} end`;
   const error = has("(a.error_class || ': ' || coalesce(a.error_message, ''))");

@@ -91,6 +91,7 @@ const ERRORS: readonly JobError[] = [
   { class: 'TypeError', message: 'box 7 is full', stack: 'TypeError\n    at send (/app/src/mail.js:3:1)' },
 ];
 const RELATION_FILTERS = [{ flow: 'flow-0' }, { schedule: 'nightly' }, { worker: 'worker' }, { worker: 'waiting' }];
+const DURATION_FILTERS = [{ durationMinMs: 500 }, { durationMaxMs: 1500 }];
 const HEADERS = { trace: 'a', 'holdfast-schedule': '1000 nightly' };
 const PLAN_FILTERS = [
   {},
@@ -99,6 +100,7 @@ const PLAN_FILTERS = [
   { attemptsMin: 1 },
   { queue: 'b', errorClass: 'TypeError' },
   ...RELATION_FILTERS,
+  ...DURATION_FILTERS,
 ];
 const BROWSE_FILTERS: readonly JobFilter[] = [
   {},
@@ -108,6 +110,7 @@ const BROWSE_FILTERS: readonly JobFilter[] = [
   { state: 'completed', name: 'x' },
   { state: 'scheduled', attemptsMin: 1 },
   ...RELATION_FILTERS,
+  ...DURATION_FILTERS,
 ];
 
 const COMMON: readonly Weighted[] = [

@@ -245,6 +245,8 @@ async function read(store: Store): Promise<void> {
   for (const filter of filters) {
     const { rows } = await store.browse(filter, { limit: 5 });
     await store.jobDetails(rows.map(({ id }) => id));
+    await store.lastAttempts(rows.map(({ id }) => id));
+    await store.browse({ ...filter, durationMinMs: 0 }, { limit: 5, scanMax: 100 });
     await store.browse({ ...filter, text: 'send' }, { limit: 5, scanMax: 100, withPayload: true });
   }
   await store.plan({ all: { queue: 'mail' } });

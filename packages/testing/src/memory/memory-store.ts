@@ -28,6 +28,7 @@ import {
   type JobRow,
   type JobState,
   type JobStore,
+  type LastAttempt,
   type LeasedJob,
   type LeaseExpiry,
   type LeaseRef,
@@ -272,6 +273,10 @@ export class MemoryStore implements JobStore {
 
   async jobDetails(ids: readonly JobId[]): Promise<(JobDetail | undefined)[]> {
     return checkedJobIds('ids', ids).map((id) => this.#queries.job(id));
+  }
+
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[]> {
+    return this.#queries.lastAttempts(ids);
   }
 
   jobInTransaction(id: JobId): Promise<JobDetail | undefined> {

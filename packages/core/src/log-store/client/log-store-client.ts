@@ -31,6 +31,7 @@ import {
   type JobId,
   type JobRow,
   type JobState,
+  type LastAttempt,
   type LeasedJob,
   type LeaseExpiry,
   type LeaseRef,
@@ -73,6 +74,7 @@ import {
   checkEndWait,
   checkedEvents,
   checkedFilter,
+  checkedJobIds,
   checkedPage,
   checkedPlanned,
   checkedQueueNames,
@@ -238,6 +240,10 @@ export class LogStoreClient implements LogStore, PublicCalls {
         reject(signal?.reason);
       });
     });
+  }
+
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[] | undefined> {
+    return this.#engine.call('lastAttempts', checkedJobIds('ids', ids)).catch(ignoreUnknownCall);
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {

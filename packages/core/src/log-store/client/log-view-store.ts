@@ -13,6 +13,7 @@ import {
   type JobRow,
   type JobState,
   type JobStore,
+  type LastAttempt,
   type LeaseExpiry,
   type LeaseRow,
   type LimitScope,
@@ -118,6 +119,10 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
   /** The listener is called after every new replay, because a replay does not show what has changed. */
   onEntriesChanged(namespace: string, listener: () => void): () => void {
     return this.#changedEntries.add(namespace, listener);
+  }
+
+  lastAttempts(ids: readonly string[]): Promise<LastAttempt[] | undefined> {
+    return this.#request((store) => store.lastAttempts(ids));
   }
 
   browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {

@@ -8,6 +8,8 @@ import {
   type JobStore,
   StoreFullError,
 } from '@holdfast/contract';
+import { filtersByDuration } from '@holdfast/contract/internal';
+import { supportsEntries } from '@holdfast/contract/rules';
 import { checkTransfer } from '../../queue-rules/check-transfer.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';
@@ -16,7 +18,7 @@ import type { BulkRunner } from '../bulk/bulk-runner.js';
 import type { RequestedState } from '../bulk/operation-record.js';
 import type { JobFilters } from '../checks/job-filters.js';
 import { checkQueueName, rejectInternalTarget } from '../checks/queue-names.js';
-import { EmptyPlanError, OperatorError } from '../operator-error.js';
+import { EmptyPlanError, OperatorError, unsupported } from '../operator-error.js';
 
 const RATE_DEFAULT = 50;
 /** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
@@ -92,7 +94,10 @@ export class BulkActions {
 
   /** Also applied to a submitted plan, because it comes back from the client and can be forged. */
   async #rejectForbidden(target: BulkTarget): Promise<void> {
-    this.#filters.check(filterOf(target) ?? {}, 'selection.filter.payload.path');
+    const filter = filterOf(target) ?? {};
+    this.#filters.check(filter, 'selection.filter.payload.path');
+    // Without entries, nothing keeps an operation from an earlier release, which would apply it to all durations.
+    if (filtersByDuration(filter) && !supportsEntries(this.#store)) throw unsupported('bulk actions by duration');
     await rejectInternalTarget(this.#store, target);
   }
 }

@@ -21,7 +21,13 @@ import {
   type StoredOperation,
   toResponse,
 } from './operation-record.js';
-import { EntryOperationStorage, isExtended, JobOperationStorage, type OperationStorage } from './operation-storage.js';
+import {
+  ENTRY_RUN_NAMES,
+  EntryOperationStorage,
+  entryRunName,
+  JobOperationStorage,
+  type OperationStorage,
+} from './operation-storage.js';
 
 export const RUNS_QUEUE = 'holdfast.operation-runs';
 const LISTED_MAX = 100;
@@ -52,10 +58,8 @@ export class BulkOperations {
   readonly #groups: ErrorGroups;
   readonly #redaction: Redaction;
   readonly #jobs: JobOperationStorage;
-  /** Where new operations are stored. */
-  readonly #primary: OperationStorage;
-  /** Replaces `#primary` for the actions that `isExtended` selects. */
-  readonly #extended: OperationStorage;
+  /** Where new operations are stored. Empty if the store has no entries. */
+  readonly #entries: readonly OperationStorage[];
   readonly #storages: readonly OperationStorage[];
   readonly #requests = new SerialQueue();
 
@@ -72,9 +76,8 @@ export class BulkOperations {
     this.#groups = groups;
     this.#redaction = redaction;
     this.#jobs = new JobOperationStorage(store);
-    this.#primary = supportsEntries(store) ? new EntryOperationStorage(store, 'runEntry') : this.#jobs;
-    this.#extended = supportsEntries(store) ? new EntryOperationStorage(store, 'runExtended') : this.#jobs;
-    this.#storages = [...new Set([this.#primary, this.#extended, this.#jobs])];
+    this.#entries = supportsEntries(store) ? ENTRY_RUN_NAMES.map((name) => new EntryOperationStorage(store, name)) : [];
+    this.#storages = [...this.#entries, this.#jobs];
   }
 
   /**
@@ -92,11 +95,10 @@ export class BulkOperations {
     const key = requestKey(by.actor, requestId);
     const start = { ...target, ...by, asOf: plan.asOf, planned: plan.planned, ratePerSecond };
     // The first attempt of the request may have reached a process of the first release.
-    const asJob = this.#primary === this.#jobs ? undefined : await this.#jobs.records.findRecent(key);
+    const asJob = this.#entries.length === 0 ? undefined : await this.#jobs.records.findRecent(key);
     if (asJob !== undefined) return this.#repeated(asJob, start);
     const storage = this.#storageOf(target);
-    const other = storage === this.#primary ? this.#extended : this.#primary;
-    if (other !== storage && (await other.has(key))) throw requestMismatch();
+    for (const other of this.#entries) if (other !== storage && (await other.has(key))) throw requestMismatch();
     // If an earlier attempt's record has survived, so has everything that its plan saw.
     if ((await predatesFailover(this.#store, plan, nowMs)) && !(await storage.has(key))) {
       const problem = 'The database has restarted or failed over since the plan was made.';
@@ -178,9 +180,9 @@ export class BulkOperations {
     return { id, record, requested: await this.#storageOf(record).requestedState(record) };
   }
 
-  #storageOf({ wishId, act }: Pick<OperationRecord, 'wishId' | 'act'>): OperationStorage {
-    if (wishId !== undefined) return this.#jobs;
-    return isExtended(act) ? this.#extended : this.#primary;
+  #storageOf(record: Pick<OperationRecord, 'wishId' | 'act' | 'selection'>): OperationStorage {
+    if (record.wishId !== undefined) return this.#jobs;
+    return this.#entries.find(({ runName }) => runName === entryRunName(record)) ?? this.#jobs;
   }
 
   /**

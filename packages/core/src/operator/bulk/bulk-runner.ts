@@ -100,7 +100,7 @@ export class BulkRunner {
       queue: RUNS_QUEUE,
       concurrency: CONCURRENCY,
       scheduler: false,
-      handlers: { run, runEntry: run, runExtended: run },
+      handlers: { run, runEntry: run, runExtended: run, runTimed: run },
     });
     const { warn } = this.#options;
     worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));

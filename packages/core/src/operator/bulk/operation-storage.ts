@@ -1,7 +1,9 @@
-import type { EntryStore, JobStore } from '@holdfast/contract';
+import type { BulkTarget, EntryStore, JobStore } from '@holdfast/contract';
+import { filtersByDuration } from '@holdfast/contract/internal';
 import { EntryRecords } from '../records/entry-records.js';
 import { JobRecords } from '../records/job-records.js';
 import type { CreatedRecord, Records } from '../records/records.js';
+import { filterOf } from './bulk-plan.js';
 import { isOver, type OperationRecord, type RequestedState } from './operation-record.js';
 
 /** How long an operation is retained after its last change. */
@@ -10,14 +12,24 @@ const RETENTION_MS = 30 * 86_400_000;
 const UNFINISHED = 'unfinished';
 
 /** A release claims only the names that it knows, so it leaves alone the operations whose records it cannot read. */
-export type RunName = 'run' | keyof typeof NAMESPACES;
+export type RunName = 'run' | EntryRunName;
+type EntryRunName = keyof typeof NAMESPACES;
 
-const NAMESPACES = { runEntry: 'holdfast.operations', runExtended: 'holdfast.operations.extended' } as const;
+const NAMESPACES = {
+  runEntry: 'holdfast.operations',
+  runExtended: 'holdfast.operations.extended',
+  runTimed: 'holdfast.operations.timed',
+} as const;
+export const ENTRY_RUN_NAMES = Object.keys(NAMESPACES) as EntryRunName[];
 const FIRST_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
 
-/** Release 0.1.0 runs an unknown action as a deletion and ignores unknown options, so it must never read these. */
-export function isExtended(action: OperationRecord['act']): boolean {
-  return !FIRST_ACTIONS.includes(action.kind) || (action.kind === 'redrive' && action.resetFailedStep === true);
+export function entryRunName(target: BulkTarget): EntryRunName {
+  // Releases up to 0.3.0 pass the bounds of a duration to stores that may ignore them.
+  if (filtersByDuration(filterOf(target) ?? {})) return 'runTimed';
+  const { act } = target;
+  // Release 0.1.0 runs an unknown action as a deletion, and ignores unknown options.
+  const isExtended = !FIRST_ACTIONS.includes(act.kind) || (act.kind === 'redrive' && act.resetFailedStep === true);
+  return isExtended ? 'runExtended' : 'runEntry';
 }
 
 /** Keeps the progress and the requested state of operations. Writing one never overwrites the other. */
@@ -38,7 +50,7 @@ export class EntryOperationStorage implements OperationStorage {
   readonly runName: RunName;
   readonly records: EntryRecords<OperationRecord>;
 
-  constructor(store: EntryStore, runName: keyof typeof NAMESPACES) {
+  constructor(store: EntryStore, runName: EntryRunName) {
     this.runName = runName;
     const isUnfinished = (record: OperationRecord) => !isOver(record);
     this.records = new EntryRecords(store, {

@@ -8,7 +8,7 @@ import type { EnqueueTargets } from './enqueue-targets.js';
 
 export type FilterQuery = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview' | 'sort'>;
 
-/** Builds a validated filter from search parameters. Run it on the store that `withRedactedSearch` returns. */
+/** Builds a validated filter from search parameters. Run it on the store that `withFullSearch` returns. */
 export class JobFilters {
   readonly #store: JobStore;
   readonly #redaction: Redaction;

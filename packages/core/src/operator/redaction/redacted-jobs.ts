@@ -9,6 +9,7 @@ import type {
   JobRow,
   JobStore,
   JobsResponse,
+  LastAttempt,
   LeaseRow,
   LimitReason,
   RecentError,
@@ -47,9 +48,12 @@ export class RedactedJobs {
     this.#redaction = redaction;
   }
 
-  rows(rows: readonly JobRow[], withPreview: boolean, filter: JobFilter = {}): Promise<ShownRow[]> {
+  rows(rows: readonly (JobRow & LastAttempt)[], withPreview: boolean, filter: JobFilter = {}): Promise<ShownRow[]> {
     const rulesOf = ruleReader(this.#store);
-    return mapInBatches(rows, (row) => this.row(row, withPreview, filter, rulesOf));
+    return mapInBatches(rows, async ({ progress, ...row }) => ({
+      ...(await this.row(row, withPreview, filter, rulesOf)),
+      ...(await this.#progress(row.id, progress)),
+    }));
   }
 
   /** A row as it is sent: without its payload, and with a preview of it if requested. */
@@ -81,13 +85,18 @@ export class RedactedJobs {
   }
 
   leases(leases: readonly LeaseRow[]): Promise<LeaseRow[]> {
-    return mapInBatches(leases, async ({ progress, ...lease }) => {
-      if (progress === undefined) return lease;
-      const shown = this.#redaction.needsWholeJob
-        ? await this.#read(lease.id, { progress })
-        : this.#redaction.progress({ progress });
-      return shown?.progress === undefined ? lease : { ...lease, progress: shown.progress };
-    });
+    return mapInBatches(leases, async ({ progress, ...lease }) => ({
+      ...lease,
+      ...(await this.#progress(lease.id, progress)),
+    }));
+  }
+
+  async #progress(id: JobId, progress: string | undefined): Promise<Pick<LastAttempt, 'progress'>> {
+    if (progress === undefined) return {};
+    const shown = this.#redaction.needsWholeJob
+      ? await this.#read(id, { progress })
+      : this.#redaction.progress({ progress });
+    return shown?.progress === undefined ? {} : { progress: shown.progress };
   }
 
   async flow(flow: FlowDetail): Promise<FlowDetail> {

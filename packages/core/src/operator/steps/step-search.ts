@@ -4,9 +4,10 @@ import { STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { countListed } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
+import { narrowedPage, searchPage } from '../search/narrowed-page.js';
 import { isAtStep, isRetrying, readFailingSteps, readProgress, type StepProgress } from './step-progress.js';
 
-const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
+const { pageScanDefault } = STORE_LIMITS;
 /** Followed by the id of the last job that was listed for the error of its step. */
 const STEP_CURSOR = 'steps:';
 /** Keeps each page quick, although it reads the head of every scheduled job that it passes. */
@@ -17,11 +18,15 @@ export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore
   const browse: JobStore['browse'] = async (wanted, page) => {
     const { step, retrying, ...filter } = await simplified(store, wanted);
     const read = (request: PageRequest) => browseWithStepErrors(store, redaction, filter, request);
-    const isMatch: RowTest = (row, progress) =>
-      (step === undefined || isAtStep(progress, step)) && (!retrying || isRetrying(row, progress?.unfinished));
     if (step === undefined && !retrying) return read(page);
+    const isMatch = (row: JobRow, progress: StepProgress | undefined): boolean =>
+      (step === undefined || isAtStep(progress, step)) && (!retrying || isRetrying(row, progress?.unfinished));
+    const narrow = async (rows: readonly JobRow[]): Promise<JobRow[]> => {
+      const progress = await readProgress(store, rows);
+      return rows.filter((row) => isMatch(row, progress.get(row.id)));
+    };
     const scanMax = Math.min(page.scanMax ?? pageScanDefault, RETRYING_SCAN_MAX);
-    return browseByProgress(store, read, isMatch, retrying ? { ...page, scanMax } : page);
+    return narrowedPage(read, narrow, retrying ? { ...page, scanMax } : page);
   };
   return storeView(store, {
     browse,
@@ -50,34 +55,6 @@ async function simplified(store: JobStore, filter: JobFilter): Promise<JobFilter
     state,
     ...(failing?.entries.length ? { retrying, attemptsMin } : { attemptsMin: attemptsMin || 1 }),
   };
-}
-
-type RowTest = (row: JobRow, progress: StepProgress | undefined) => boolean;
-
-async function browseByProgress(
-  store: JobStore,
-  browse: (page: PageRequest) => Promise<Page<JobRow>>,
-  isMatch: RowTest,
-  page: PageRequest,
-): Promise<Page<JobRow>> {
-  const rows: JobRow[] = [];
-  let { cursor: next, limit } = page;
-  let scanned = 0;
-  for (;;) {
-    const batch = await browse({ ...page, limit, ...(next && { cursor: next }) });
-    const progress = await readProgress(store, batch.rows);
-    const matches = batch.rows.filter((row) => isMatch(row, progress.get(row.id)));
-    const surplus = matches[page.limit - rows.length];
-    // A batch that goes past the end of the page is read again, to get the cursor of that place.
-    limit = surplus === undefined ? pageRowsMax : batch.rows.indexOf(surplus);
-    if (surplus !== undefined) continue;
-    rows.push(...matches);
-    scanned += batch.scan?.scanned ?? batch.rows.length;
-    next = batch.next;
-    if (next === undefined || rows.length === page.limit || scanned >= (page.scanMax ?? pageScanDefault)) {
-      return searchPage(rows, page, next, scanned);
-    }
-  }
 }
 
 /** Lists the jobs that match only by the error of a step, and then those that the store finds. */
@@ -110,14 +87,4 @@ async function browseWithStepErrors(
 
 function mayMatchStepErrors({ errorText, state = 'scheduled' }: JobFilter): boolean {
   return errorText !== undefined && isUnfinished({ state });
-}
-
-function searchPage(
-  rows: readonly JobRow[],
-  { cursor }: PageRequest,
-  next: string | undefined,
-  scanned: number,
-): Page<JobRow> {
-  const total = { value: rows.length, relation: (cursor ?? next) === undefined ? 'exact' : 'atLeast' } as const;
-  return { rows, ...(next && { next }), total, scan: { scanned, exhausted: next === undefined } };
 }

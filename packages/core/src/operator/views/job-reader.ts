@@ -3,6 +3,7 @@ import type {
   CancelledRun,
   Clock,
   JobDetail,
+  JobFilter,
   JobId,
   JobResponse,
   JobRow,
@@ -10,9 +11,11 @@ import type {
   JobsQuery,
   JobsResponse,
   LeasesResponse,
+  Page,
+  PageRequest,
   StepsResponse,
 } from '@holdfast/contract';
-import { withVisibleHeaders } from '@holdfast/contract/internal';
+import { filtersByDuration, withVisibleHeaders } from '@holdfast/contract/internal';
 import { isInternalQueue, retentionOf, STORE_LIMITS, scheduleOfHeaders, supportsFlows } from '@holdfast/contract/rules';
 import { chunkSizeOf } from '../../errors/job-error.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
@@ -35,6 +38,8 @@ import { mapInBatches } from '../redaction/map-in-batches.js';
 import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
+import { type TimedRow, timedRows } from '../search/duration-search.js';
+import { slowestJobs } from '../search/slowest-jobs.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
 import { isRetrying, withSteps } from '../steps/step-progress.js';
 import { stepTimes, storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
@@ -44,11 +49,13 @@ import { SharedQueries } from './shared-queries.js';
 import { whyFacts, whyNotRunning } from './why-not-running.js';
 
 const PAGE_ROWS_DEFAULT = 50;
+/** After this long, a search for the slowest jobs returns those that it has found so far. */
+const SLOWEST_SCAN_MS = 250;
 const LEASES_SHOWN_MAX = 1000;
 
 interface JobReaderParts {
   readonly store: JobStore;
-  /** The store, as `withRedactedSearch` returns it. Every filter runs on this one. */
+  /** The store, as `withFullSearch` returns it. Every filter runs on this one. */
   readonly searchable: JobStore;
   readonly filters: JobFilters;
   readonly redaction: Redaction;
@@ -71,35 +78,36 @@ export class JobReader {
   async list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
     const { store, searchable, filters, redacted, clock } = this.#parts;
     const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort, ...wanted } = query;
-    const filter = await filters.fromQuery(wanted);
-    const { durationMinMs, durationMaxMs, ...plain } = filter;
-    const isTimed = sort === 'slowest' || (durationMinMs ?? durationMaxMs) !== undefined;
-    const page = await searchable.browse(plain, {
-      limit: sort === 'slowest' ? 200 : limit,
+    const filter = { ...(sort === 'slowest' && { durationMinMs: 0 }), ...(await filters.fromQuery(wanted)) };
+    const page = {
+      limit,
       ...(cursor === undefined ? {} : { cursor }),
       ...(scanMax === undefined ? {} : { scanMax }),
       ...(preview && searchable.capabilities.listsPayloads === true
         ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX }
         : {}),
-    });
-    const timed = await mapInBatches(page.rows, async (row): Promise<JobRow> => {
-      const job = await store.job(row.id);
-      const last = job?.attemptLog.at(-1);
-      if (last?.endedAtMs === undefined) return { ...row, ...(job?.progress && { progress: job.progress }) };
-      return { ...row, durationMs: last.endedAtMs - last.startedAtMs };
-    });
-    const kept = timed.filter(
-      ({ durationMs = -1 }) =>
-        !isTimed || (durationMs >= (durationMinMs ?? 0) && durationMs <= (durationMaxMs ?? 1e15)),
-    );
-    if (sort === 'slowest') kept.sort((one, other) => other.durationMs! - one.durationMs!);
-    const scan = { scanned: page.rows.length, exhausted: !page.next, candidates: page.total.value };
-    const found = { ...page, rows: kept.slice(0, limit), ...(isTimed && { scan }) };
+    };
+    const found = await (sort === 'slowest' ? this.#slowest(filter, page) : this.#newest(filter, page, preview));
     const warnings =
       found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
     const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview, filter);
     const shownRows = await withSteps(store, rows, (id, error) => redacted.errorLine(id, error));
     return { ...found, rows: shownRows, filter, ...(warnings.length > 0 && { warnings }) };
+  }
+
+  async #newest(filter: JobFilter, page: PageRequest, preview: boolean): Promise<Page<TimedRow>> {
+    const { store, searchable } = this.#parts;
+    const found = await searchable.browse(filter, page);
+    return preview || filtersByDuration(filter)
+      ? { ...found, rows: await timedRows(store, found.rows, filter) }
+      : found;
+  }
+
+  #slowest(filter: JobFilter, page: PageRequest): Promise<Page<TimedRow>> {
+    const { searchable, clock } = this.#parts;
+    const untilMs = clock.monotonicMs() + SLOWEST_SCAN_MS;
+    const bounded = { scanMax: STORE_LIMITS.pageScanMax, ...page };
+    return slowestJobs(searchable, filter, bounded, () => clock.monotonicMs() >= untilMs);
   }
 
   /** The job with its whole payload and result. @throws OperatorError if it does not exist */

@@ -165,7 +165,7 @@ export const JOBS_QUERY = FILTER_QUERY.safeExtend({
     1,
     STORE_LIMITS.pageScanMax,
     'The maximum number of jobs to scan for this page, if the filter uses more than state, queue and name. ' +
-      `Default: ${STORE_LIMITS.pageScanDefault.toLocaleString('en')}.`,
+      `Default: ${STORE_LIMITS.pageScanDefault.toLocaleString('en')}, or the maximum with \`sort=slowest\`.`,
   ),
   ...PAGE,
 });

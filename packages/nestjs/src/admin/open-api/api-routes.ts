@@ -205,13 +205,19 @@ export const API_ROUTES: readonly ApiRoute[] = [
   operatorAction('queues/resume', 'Resume a queue', 'QueueResumeResponse', QUEUE_RESUME_BODY),
 
   described(
-    get('jobs', 'List or search jobs, newest first', 'JobsResponse', JOBS_QUERY),
+    get('jobs', 'List or search jobs, newest or slowest first', 'JobsResponse', JOBS_QUERY),
     `One request scans at most \`scanMax\` jobs, for at most 250 ms. If it stops early, its \`total\` is marked as
-    \`atLeast\`, and the page can be empty and still have a \`next\`.`,
+    \`atLeast\`, and the page can be empty and still have a \`next\`.
+
+    With \`sort=slowest\`, a request scans the newest jobs for up to half a second, and returns the slowest of those.
+    Its \`next\` continues the scan with older jobs, so keep the slowest rows of all responses. To make later requests
+    faster, pass the shortest duration that you have kept as \`durationMinMs\`.`,
   ),
   described(
     get('facets', 'List the queues and job names to filter jobs by', 'FacetsResponse', FACETS_QUERY),
-    'The counts are those of `GET overview`.',
+    `The counts are those of \`GET overview\`. The names are those that registered queues and workers declare, those of
+    dead jobs and of the newest 200 jobs in each state, and with \`queue\` those in its history of the last day. Up to
+    500 are listed, and they are cached for at least 10 seconds.`,
   ),
   described(
     get('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),

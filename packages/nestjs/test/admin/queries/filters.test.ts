@@ -29,7 +29,7 @@ async function start(payloads: readonly object[], settings: HoldfastAdminSetting
       return operation;
     }, 20_000);
   };
-  return { store, ids, get, list, post, run };
+  return { app, store, ids, get, list, post, run };
 }
 
 const idsOf = ({ rows }: JobsResponse) => rows.map(({ id }) => id);
@@ -51,6 +51,7 @@ describe('GET jobs', () => {
     [{ q: 'webhooks colour:red' }, 'FILTER_INVALID', 'Unknown key "colour"'],
     [{ q: 'queue:webhook' }, 'FILTER_INVALID', 'Did you mean "webhooks"?'],
     [{ q: 'ready', state: 'dead' }, 'FILTER_INVALID', 'only one state'],
+    [{ sort: 'oldest' }, 'INVALID_REQUEST', 'newest or slowest'],
     [{ tz: 'Nowhere' }, 'FILTER_INVALID', 'Unknown time zone'],
     [{ q: 'payload.password:x' }, 'FIELD_REDACTED', 'payload.password'],
   ])('rejects %j', async (query, code, detail) => {
@@ -69,6 +70,17 @@ describe('GET jobs', () => {
     });
     expect(await run(body.planId)).toMatchObject({ done: 1 });
     expect(idsOf(await list({ state: 'cancelled' }))).toEqual([tick?.id]);
+  });
+
+  it('lists and cancels only the jobs of a duration', async () => {
+    const { store, ids, list, post, run } = await start([{}, {}]);
+    const leased = await store.claim({ queues: ['webhooks'], limit: 1, leaseMs: 60_000, worker: 'web' });
+    await store.release(leased.map(({ id, token }) => ({ id, token })));
+    const { rows, filter } = await list({ q: 'took:<1s', sort: 'slowest', durationMinMs: 0 });
+    expect(rows).toMatchObject([{ id: ids[0], durationMs: 0 }]);
+    const { body } = await post('bulk/plans', { act: { kind: 'cancel' }, selection: { filter } });
+    expect(await run(body.planId)).toMatchObject({ done: 1 });
+    expect(idsOf(await list({ state: 'cancelled' }))).toEqual([ids[0]]);
   });
 
   it('does not match a schedule that is redacted', async () => {
@@ -92,6 +104,13 @@ describe('GET jobs', () => {
     expect(response.rows[0]?.payloadPreview).toMatch(/^{"password":"\[redacted\]","note":"x{167}…$/);
     expect(JSON.stringify(response)).not.toContain('hunter2');
   });
+});
+
+it('GET facets counts the jobs of a state by queue, and lists their names', async () => {
+  const { app } = await start([{}, {}]);
+  const { body } = await app.http.get(`${API}/facets?state=waiting&queue=webhooks`).expect(200);
+  expect(body).toMatchObject({ queues: [{ name: 'webhooks', count: 2 }], names: [{ name: 'fetch-user' }] });
+  await app.http.get(`${API}/facets?state=asleep`).expect(400);
 });
 
 describe('a text search', () => {

@@ -50,6 +50,7 @@ import { settlingRules } from './processing/settling.js';
 import { waitingRules } from './processing/waiting-claims.js';
 import { browsingRules } from './queries/browse.js';
 import { deadGroupRules } from './queries/dead-groups.js';
+import { durationRules } from './queries/durations.js';
 import { eventRules } from './queries/events.js';
 import { optionalSearchRules } from './queries/optional-search.js';
 import { relationRules } from './queries/relations.js';
@@ -93,6 +94,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   search: searchingRules,
   find: optionalSearchRules,
   relations: relationRules,
+  durations: durationRules,
   deadGroups: deadGroupRules,
   plan: planningRules,
   queries: statusRules,

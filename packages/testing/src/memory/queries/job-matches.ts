@@ -1,5 +1,5 @@
 import type { JobError, JobFilter } from '@holdfast/contract';
-import { matchesRelations } from '@holdfast/contract/internal';
+import { matchesDuration, matchesRelations, summarizeAttempt } from '@holdfast/contract/internal';
 import { errorKind, isInternalQueue, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import type { MemoryJob } from '../jobs/memory-job.js';
 
@@ -52,6 +52,7 @@ function hasContents(job: MemoryJob, filter: JobFilter): boolean {
     (filter.id === undefined || id.startsWith(filter.id)) &&
     (filter.group === undefined || filter.group === job.group) &&
     matchesRelations({ noticeTag, headers: extras.headers, lastWorker, dedupeKey: job.dedupe?.key }, filter) &&
+    matchesDuration(summarizeAttempt(attemptLog.at(-1)).durationMs, filter) &&
     attempts >= (filter.attemptsMin ?? 0) &&
     (filter.payload === undefined || payloadHas(payload, filter.payload)) &&
     (filter.text === undefined ||

@@ -8,6 +8,7 @@ import {
   type JobFilter,
   type JobRow,
   type JobState,
+  type LastAttempt,
   type LeaseRow,
   type Page,
   type PageRequest,
@@ -15,10 +16,11 @@ import {
   type QueueSummary,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { checkedDeadGroupQuery } from '@holdfast/contract/internal';
+import { checkedDeadGroupQuery, summarizeAttempt } from '@holdfast/contract/internal';
 import {
   checkedDeadGroupFilter,
   checkedFilter,
+  checkedJobIds,
   checkedPage,
   checkedPlanned,
   checkedQueueNames,
@@ -59,6 +61,12 @@ export class JobQueries {
       const job = this.#table.find(id);
       return job && toDetail(this.#table, job, monotonicMs);
     });
+  }
+
+  lastAttempts(ids: readonly string[]): LastAttempt[] {
+    const run = this.#openRun();
+    const checked = checkedJobIds('ids', ids);
+    return run.read(() => checked.map((id) => summarizeAttempt(this.#table.find(id)?.attemptLog.at(-1))));
   }
 
   browse(filter: JobFilter, page: PageRequest): Page<JobRow> {

@@ -25,7 +25,7 @@ const PHRASES: Phrases = {
   enqueuedBeforeMs: (atMs) => `enqueued before ${formatDateTime(atMs)}`,
   updatedFromMs: (atMs) => `changed since ${formatDateTime(atMs)}`,
   updatedBeforeMs: (atMs) => `changed before ${formatDateTime(atMs)}`,
-  durationMinMs: (ms) => `last attempt took ≥ ${ms.toLocaleString('en')} ms`,
+  durationMinMs: (ms) => (ms === 0 ? 'last attempt has ended' : `last attempt took ≥ ${ms.toLocaleString('en')} ms`),
   durationMaxMs: (ms) => `last attempt took ≤ ${ms.toLocaleString('en')} ms`,
   payload: ({ path, value }) => `payload.${path} is “${value}”`,
 };

@@ -1,6 +1,5 @@
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
-import type { LogRecord } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
@@ -16,46 +15,13 @@ import {
 import { RecordError, readU64 } from '../../state/records/record-body.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from '../commit/commits.js';
-import { type CollectedHistory, collectHistory, isBatchRecord } from '../history/collect-history.js';
+import { type CollectedHistory, collectHistory } from '../history/collect-history.js';
+import { RecordCache } from '../history/record-cache.js';
 import { decodingAt } from '../recovery/corrupt-record.js';
 
 /** Record kinds that hold a complete job, payload included. */
 const HOMES: ReadonlySet<number> = new Set([RECORD.enqueue, RECORD.replace, RECORD.move]);
 const NO_LEASE = { leasedAtMs: 0, leaseMs: 0, worker: '' };
-
-/** The largest records are acks with results, at 1 to 2 MiB. */
-const CACHE_BYTES_MAX = 8 * 1024 * 1024;
-
-/** Caches recently read records that cover several jobs, because compaction reads such a record once for each job. */
-class RecordCache {
-  readonly #log: Pick<SegmentedLog, 'readRecord'>;
-  readonly #records = new Map<number, LogRecord>();
-  #bytes = 0;
-
-  constructor(log: Pick<SegmentedLog, 'readRecord'>) {
-    this.#log = log;
-  }
-
-  /**
-   * I/O errors propagate.
-   * @throws LogCorruptError
-   */
-  readRecord(location: number): LogRecord {
-    const known = this.#records.get(location);
-    if (known !== undefined) return known;
-    const record = this.#log.readRecord(location);
-    if (!isBatchRecord(record.kind)) return record;
-    if (this.#bytes >= CACHE_BYTES_MAX) this.clear();
-    this.#records.set(location, record);
-    this.#bytes += record.buffer.length;
-    return record;
-  }
-
-  clear(): void {
-    this.#records.clear();
-    this.#bytes = 0;
-  }
-}
 
 /** Copies a job and its history into a MOVE record, which makes its old records obsolete. */
 export class JobMover {

@@ -89,6 +89,16 @@ export function readLastError(log: RecordSource, lastLocation: number, id: numbe
   return undefined;
 }
 
+/** The last entry of the job's `attemptLog`, without its texts. Reads no record before the start of that attempt. */
+export function readLastAttempt(log: RecordSource, lastLocation: number, id: number): Attempt | undefined {
+  const walk = new HistoryWalk(id, 'onlyTimes');
+  let location = lastLocation;
+  for (let read = 0; location !== 0 && read < RECORDS_READ_MAX && walk.lastAttempt === undefined; read++) {
+    location = stepAt(log, walk, location);
+  }
+  return walk.lastAttempt;
+}
+
 function stepAt(log: RecordSource, walk: HistoryWalk, location: number): number {
   const record = log.readRecord(location);
   return decodingAt(location, () => checkedLink(location, walk.step(record)));
@@ -119,11 +129,16 @@ export class HistoryWalk {
   readonly #allowance: LineAllowance | undefined;
   readonly #withTexts: boolean;
 
-  /** @param of `withoutTexts` skips errors and results, for callers that only follow the chain */
-  constructor(id: number, of: 'full' | 'withoutLines' | 'withoutTexts' = 'full') {
+  /** @param of `withoutTexts` skips errors and results, and `onlyTimes` skips log lines too */
+  constructor(id: number, of: 'full' | 'withoutLines' | 'withoutTexts' | 'onlyTimes' = 'full') {
     this.#id = id;
-    this.#allowance = of === 'withoutLines' ? undefined : new LineAllowance();
-    this.#withTexts = of !== 'withoutTexts';
+    this.#allowance = of === 'full' || of === 'withoutTexts' ? new LineAllowance() : undefined;
+    this.#withTexts = of === 'full' || of === 'withoutLines';
+  }
+
+  /** Valid until `history` is called. */
+  get lastAttempt(): Attempt | undefined {
+    return this.#attempts[0];
   }
 
   history(): JobHistory {

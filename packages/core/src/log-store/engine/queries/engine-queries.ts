@@ -11,6 +11,7 @@ import type {
   JobFilter,
   JobRow,
   JobState,
+  LastAttempt,
   LeaseExpiry,
   LeaseRow,
   LimitScope,
@@ -61,6 +62,10 @@ export abstract class EngineQueries {
   /** @throws LogCorruptError if a record of the job is corrupt */
   job(id: string): JobDetail | undefined {
     return this.sources().reads.job(id);
+  }
+
+  lastAttempts(ids: readonly string[]): LastAttempt[] {
+    return this.sources().reads.lastAttempts(ids);
   }
 
   keyHolder(queue: string, key: string): string | undefined {

@@ -1,16 +1,19 @@
 import type { Clock, JobError, JobFilter, PageRequest, Payload, PayloadField } from '@holdfast/contract';
-import { matchesRelations, relationIn } from '@holdfast/contract/internal';
+import { filtersByDuration, matchesDuration, matchesRelations, relationIn } from '@holdfast/contract/internal';
 import { type IdMatch, idRanges, OTHER_ERRORS, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { parseId } from '../../identity.js';
+import type { RecordSource } from '../../log/log-record.js';
 import { type AsOf, unchangedSince } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import type { ScanFilter } from '../../state/jobs/job-scan.js';
 import { STATE, stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
+import { RecordCache } from '../history/record-cache.js';
 import type { JobReader } from './job-reader.js';
 
 export interface JobMatcherParts {
   readonly table: JobTable;
+  readonly log: RecordSource;
   readonly reads: JobReader;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   readonly storeTag: string;
@@ -141,6 +144,7 @@ export class JobMatcher {
   #readingTests(filter: JobFilter): Test[] {
     const { errorClass, errorText, payload, text } = filter;
     const tests: Test[] = [];
+    if (filtersByDuration(filter)) tests.push(this.#durationTest(filter));
     if (relationIn(filter) !== undefined) tests.push((slot) => this.#hasRelations(slot, filter));
     if (errorClass !== undefined) tests.push((slot) => this.#errorClassOf(slot) === errorClass);
     if (errorText !== undefined) {
@@ -153,6 +157,23 @@ export class JobMatcher {
       tests.push((slot) => this.#hasText(slot, search));
     }
     return tests;
+  }
+
+  /** The index has no start times. Jobs that are scanned together often share the records that have them. */
+  #durationTest(filter: JobFilter): Test {
+    const { log, reads } = this.#parts;
+    const records = new RecordCache({
+      readRecord: (location) => {
+        const record = log.readRecord(location);
+        this.#readBytes += record.recordBytes;
+        return record;
+      },
+    });
+    return (slot) => {
+      const { durationMs } = reads.lastAttempt(slot, records);
+      this.#countRead(0);
+      return matchesDuration(durationMs, filter);
+    };
   }
 
   /** The error class of most dead jobs is known without reading a record. */

@@ -4,6 +4,7 @@ import type {
   JobError,
   JobRow,
   JobState,
+  LastAttempt,
   LeaseFacts,
   LeaseRow,
   OperatorAction,
@@ -11,7 +12,7 @@ import type {
   QueueSummary,
   Total,
 } from '@holdfast/contract';
-import { backoffDetail, errorSummary } from '@holdfast/contract/internal';
+import { backoffDetail, errorSummary, summarizeAttempt } from '@holdfast/contract/internal';
 import { DEFAULT_COST, type JobExtras, type JobOutcome } from '@holdfast/contract/rules';
 import { formatId, formatToken, parseId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
@@ -25,7 +26,8 @@ import { ranksBefore } from '../../state/scheduling/job-heaps.js';
 import type { QueueLanes } from '../../state/scheduling/lane.js';
 import { oldestReadyAtMs } from '../../state/scheduling/oldest-ready.js';
 import { toQueuePause } from '../actions/pauses.js';
-import { readHistory, readLastError } from '../history/history.js';
+import { readHistory, readLastAttempt, readLastError } from '../history/history.js';
+import { RecordCache } from '../history/record-cache.js';
 import { extrasIn, type Payloads, payloadIn } from '../payloads/payloads.js';
 
 /** The part of a log that queries need. Both a writable and a frozen log provide it. */
@@ -242,6 +244,24 @@ export class JobReader {
     const { columns } = table;
     if (columns.state[slot] === STATE.leased) return table.leases.worker[columns.position[slot]!];
     return ifReadable(() => readHistory(log, columns.id[slot]!, columns.history[slot]!).attempts.at(-1)?.worker);
+  }
+
+  lastAttempts(ids: readonly string[]): LastAttempt[] {
+    const { table, log, storeTag } = this.#parts;
+    const records = new RecordCache(log);
+    return ids.map((id) => {
+      const slot = table.ids.find(parseId(storeTag, id) ?? 0);
+      return slot === NONE ? {} : this.lastAttempt(slot, records);
+    });
+  }
+
+  lastAttempt(slot: number, records: RecordSource): LastAttempt {
+    const { columns, leases } = this.#parts.table;
+    if (columns.state[slot] !== STATE.leased) {
+      return summarizeAttempt(ifReadable(() => readLastAttempt(records, columns.history[slot]!, columns.id[slot]!)));
+    }
+    const progress = leases.notes(columns.position[slot]!)?.progress;
+    return progress ? { progress } : {};
   }
 
   /** Returns the last error of a dead or retrying job. */

@@ -35,7 +35,7 @@ import type { JobReader } from './job-reader.js';
 
 export interface SearchParts {
   readonly table: JobTable;
-  readonly log: Pick<SegmentedLog, 'nextLocation'>;
+  readonly log: Pick<SegmentedLog, 'nextLocation' | 'readRecord'>;
   readonly reads: JobReader;
   readonly clock: Clock;
   readonly storeTag: string;

@@ -1,0 +1,48 @@
+import type { JobRow, Page, PageRequest } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+
+const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
+
+/**
+ * One page of a search for a condition that the store cannot apply. Its cursors are those of `browse`.
+ * @param narrow returns the rows that match, in their order
+ */
+export async function narrowedPage(
+  browse: (page: PageRequest) => Promise<Page<JobRow>>,
+  narrow: (rows: readonly JobRow[]) => Promise<readonly JobRow[]>,
+  page: PageRequest,
+): Promise<Page<JobRow>> {
+  const rows: JobRow[] = [];
+  let { cursor: next, limit } = page;
+  let scanned = 0;
+  for (;;) {
+    const batch = await browse({ ...page, limit, ...(next && { cursor: next }) });
+    const matches = await narrow(batch.rows);
+    const surplus = matches[page.limit - rows.length];
+    // A batch that goes past the end of the page is read again, to get the cursor of that place.
+    limit = surplus === undefined ? pageRowsMax : batch.rows.indexOf(surplus);
+    if (surplus !== undefined) continue;
+    rows.push(...matches);
+    scanned += batch.scan?.scanned ?? batch.rows.length;
+    next = batch.next;
+    if (next === undefined || rows.length === page.limit || scanned >= (page.scanMax ?? pageScanDefault)) {
+      return searchPage(rows, page, next, scanned, candidatesOf(batch));
+    }
+  }
+}
+
+function candidatesOf({ scan, total }: Page<JobRow>): number | undefined {
+  return scan === undefined && total.relation === 'exact' ? total.value : scan?.candidates;
+}
+
+export function searchPage<Row>(
+  rows: readonly Row[],
+  { cursor }: Pick<PageRequest, 'cursor'>,
+  next: string | undefined,
+  scanned: number,
+  candidates?: number,
+): Page<Row> {
+  const total = { value: rows.length, relation: (cursor ?? next) === undefined ? 'exact' : 'atLeast' } as const;
+  if (next === undefined) return { rows, total, scan: { scanned, exhausted: true } };
+  return { rows, next, total, scan: { scanned, exhausted: false, ...(candidates !== undefined && { candidates }) } };
+}
