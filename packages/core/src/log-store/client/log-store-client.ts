@@ -243,7 +243,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
   }
 
   async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[] | undefined> {
-    return this.#engine.call('lastAttempts', checkedJobIds('ids', ids)).catch(ignoreUnknownCall);
+    return this.#searches.lastAttempts(checkedJobIds('ids', ids)).catch(ignoreUnknownCall);
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {

@@ -2,7 +2,9 @@ import {
   type Clock,
   InvalidArgumentError,
   type JobFilter,
+  type JobId,
   type JobRow,
+  type LastAttempt,
   type Page,
   type PageRequest,
   type SelectionPlan,
@@ -45,6 +47,14 @@ export class Searches {
     // The totals came from the counters in one slice, which did not reach enough jobs for the samples.
     const { rows } = await this.page(planned.all, { limit: SAMPLES_MAX });
     return { ...plan, samples: rows.map(({ id }) => id) };
+  }
+
+  /** Asks the engine even if there are no ids, so that the caller learns whether the log's owner knows the call. */
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[]> {
+    const attempts: LastAttempt[] = [];
+    do attempts.push(...(await this.#engine.call('lastAttempts', ids.slice(attempts.length))));
+    while (attempts.length < ids.length);
+    return attempts;
   }
 
   #slice<Result>(filter: JobFilter | undefined, request: () => Promise<Result>): Promise<Result> {

@@ -65,7 +65,7 @@ export abstract class EngineQueries {
   }
 
   lastAttempts(ids: readonly string[]): LastAttempt[] {
-    return this.sources().reads.lastAttempts(ids);
+    return this.sources().search.lastAttempts(ids);
   }
 
   keyHolder(queue: string, key: string): string | undefined {

@@ -1,4 +1,4 @@
-import type { Clock, JobError, JobFilter, PageRequest, Payload, PayloadField } from '@holdfast/contract';
+import type { Clock, JobError, JobFilter, LastAttempt, PageRequest, Payload, PayloadField } from '@holdfast/contract';
 import { filtersByDuration, matchesDuration, matchesRelations, relationIn } from '@holdfast/contract/internal';
 import { type IdMatch, idRanges, OTHER_ERRORS, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { parseId } from '../../identity.js';
@@ -75,6 +75,26 @@ export class JobMatcher {
   }
 
   /**
+   * Returns a function that reads a job's last attempt, which counts against the slice. The index has no start times,
+   * but jobs that are read together often share the records that have them.
+   */
+  attemptReader(): (slot: number) => LastAttempt {
+    const { log, reads } = this.#parts;
+    const records = new RecordCache({
+      readRecord: (location) => {
+        const record = log.readRecord(location);
+        this.#readBytes += record.recordBytes;
+        return record;
+      },
+    });
+    return (slot) => {
+      const attempt = reads.lastAttempt(slot, records);
+      this.#countRead(0);
+      return attempt;
+    };
+  }
+
+  /**
    * Counts matches from the dead-job counters. Returns `undefined` unless the filter has an error fingerprint and
    * otherwise only state, queue and name.
    */
@@ -144,7 +164,10 @@ export class JobMatcher {
   #readingTests(filter: JobFilter): Test[] {
     const { errorClass, errorText, payload, text } = filter;
     const tests: Test[] = [];
-    if (filtersByDuration(filter)) tests.push(this.#durationTest(filter));
+    if (filtersByDuration(filter)) {
+      const lastAttemptOf = this.attemptReader();
+      tests.push((slot) => matchesDuration(lastAttemptOf(slot).durationMs, filter));
+    }
     if (relationIn(filter) !== undefined) tests.push((slot) => this.#hasRelations(slot, filter));
     if (errorClass !== undefined) tests.push((slot) => this.#errorClassOf(slot) === errorClass);
     if (errorText !== undefined) {
@@ -157,23 +180,6 @@ export class JobMatcher {
       tests.push((slot) => this.#hasText(slot, search));
     }
     return tests;
-  }
-
-  /** The index has no start times. Jobs that are scanned together often share the records that have them. */
-  #durationTest(filter: JobFilter): Test {
-    const { log, reads } = this.#parts;
-    const records = new RecordCache({
-      readRecord: (location) => {
-        const record = log.readRecord(location);
-        this.#readBytes += record.recordBytes;
-        return record;
-      },
-    });
-    return (slot) => {
-      const { durationMs } = reads.lastAttempt(slot, records);
-      this.#countRead(0);
-      return matchesDuration(durationMs, filter);
-    };
   }
 
   /** The error class of most dead jobs is known without reading a record. */

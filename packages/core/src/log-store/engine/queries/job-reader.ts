@@ -27,7 +27,6 @@ import type { QueueLanes } from '../../state/scheduling/lane.js';
 import { oldestReadyAtMs } from '../../state/scheduling/oldest-ready.js';
 import { toQueuePause } from '../actions/pauses.js';
 import { readHistory, readLastAttempt, readLastError } from '../history/history.js';
-import { RecordCache } from '../history/record-cache.js';
 import { extrasIn, type Payloads, payloadIn } from '../payloads/payloads.js';
 
 /** The part of a log that queries need. Both a writable and a frozen log provide it. */
@@ -246,15 +245,7 @@ export class JobReader {
     return ifReadable(() => readHistory(log, columns.id[slot]!, columns.history[slot]!).attempts.at(-1)?.worker);
   }
 
-  lastAttempts(ids: readonly string[]): LastAttempt[] {
-    const { table, log, storeTag } = this.#parts;
-    const records = new RecordCache(log);
-    return ids.map((id) => {
-      const slot = table.ids.find(parseId(storeTag, id) ?? 0);
-      return slot === NONE ? {} : this.lastAttempt(slot, records);
-    });
-  }
-
+  /** Empty if a record is corrupt. */
   lastAttempt(slot: number, records: RecordSource): LastAttempt {
     const { columns, leases } = this.#parts.table;
     if (columns.state[slot] !== STATE.leased) {

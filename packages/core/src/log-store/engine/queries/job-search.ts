@@ -6,6 +6,7 @@ import {
   type JobId,
   type JobRow,
   type JobState,
+  type LastAttempt,
   type Page,
   type PageRequest,
   type PlannedBatch,
@@ -131,6 +132,19 @@ export class JobSearch {
       ids: slots.map((slot) => table.columns.id[slot]!),
       next: nextBelowId === 0 ? undefined : formatId(storeTag, nextBelowId),
     };
+  }
+
+  /** Returns the last attempts of as many of the first jobs as one slice reads, and of at least one. */
+  lastAttempts(ids: readonly JobId[]): LastAttempt[] {
+    const { table, storeTag } = this.#parts;
+    const [isReadEnough, lastAttemptOf] = [this.#matcher.readingSlice(), this.#matcher.attemptReader()];
+    const attempts: LastAttempt[] = [];
+    for (const id of ids) {
+      const slot = table.ids.find(parseId(storeTag, id) ?? 0);
+      attempts.push(slot === NONE ? {} : lastAttemptOf(slot));
+      if (isReadEnough()) break;
+    }
+    return attempts;
   }
 
   #row(slot: number, page: PageRequest): JobRow {

@@ -55,6 +55,7 @@ export function scanJobs(
   let nextBelowId = 0;
   let visited = 0;
   let scanned = 0;
+  let scannedToLastMatch = 0;
   walkRanges(table, filter, belowId, (slot) => {
     if (scanned === candidates) return false;
     if (visited === budget.slots || scanned === budget.jobs || budget.isReadEnough?.()) {
@@ -66,10 +67,14 @@ export function scanJobs(
     const matches = (filter.test?.(slot) ?? true) && (filter.readingTest?.(slot) ?? true);
     if (matches && slots.length === limit) {
       nextBelowId = columns.id[slots[limit - 1]!]!;
+      // The next page scans the jobs after the last match again.
+      scanned = scannedToLastMatch;
       return false;
     }
     scanned++;
-    if (matches) slots.push(slot);
+    if (!matches) return true;
+    slots.push(slot);
+    scannedToLastMatch = scanned;
     return true;
   });
   return { slots, nextBelowId, scanned, candidates };

@@ -56,6 +56,19 @@ export const durationRules: TestGroup = {
     }
   },
 
+  async 'reports the last attempts of jobs with large results, in input order'(fixture) {
+    const read = await readerOf(fixture);
+    const ids: JobId[] = [];
+    for (let count = 0; count < 4; count++) {
+      const job = await fixture.leased();
+      await fixture.time.advance(count * TICK_MS);
+      await fixture.ack(job, 'x'.repeat(300_000));
+      ids.unshift(job.id);
+    }
+    const logged = await Promise.all(ids.map((id) => loggedMs(fixture, id)));
+    expect(await read(...ids)).toEqual(logged.map((durationMs) => ({ durationMs })));
+  },
+
   async 'has no duration for a job that is running or has never started'(fixture) {
     const read = await readerOf(fixture);
     const first = await fixture.leased();
