@@ -1,16 +1,19 @@
-import type { Clock, JobError, JobFilter, PageRequest, Payload, PayloadField } from '@holdfast/contract';
-import { matchesRelations, relationIn } from '@holdfast/contract/internal';
+import type { Clock, JobError, JobFilter, LastAttempt, PageRequest, Payload, PayloadField } from '@holdfast/contract';
+import { filtersByDuration, matchesDuration, matchesRelations, relationIn } from '@holdfast/contract/internal';
 import { type IdMatch, idRanges, OTHER_ERRORS, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { parseId } from '../../identity.js';
+import type { RecordSource } from '../../log/log-record.js';
 import { type AsOf, unchangedSince } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import type { ScanFilter } from '../../state/jobs/job-scan.js';
 import { STATE, stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
+import { RecordCache } from '../history/record-cache.js';
 import type { JobReader } from './job-reader.js';
 
 export interface JobMatcherParts {
   readonly table: JobTable;
+  readonly log: RecordSource;
   readonly reads: JobReader;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   readonly storeTag: string;
@@ -69,6 +72,26 @@ export class JobMatcher {
     this.#untilMs = this.#parts.clock.monotonicMs() + SLICE_MS;
     this.#isReadEnough = false;
     return () => this.#isReadEnough;
+  }
+
+  /**
+   * Returns a function that reads a job's last attempt, which counts against the slice. The index has no start times,
+   * but jobs that are read together often share the records that have them.
+   */
+  attemptReader(): (slot: number) => LastAttempt {
+    const { log, reads } = this.#parts;
+    const records = new RecordCache({
+      readRecord: (location) => {
+        const record = log.readRecord(location);
+        this.#readBytes += record.recordBytes;
+        return record;
+      },
+    });
+    return (slot) => {
+      const attempt = reads.lastAttempt(slot, records);
+      this.#countRead(0);
+      return attempt;
+    };
   }
 
   /**
@@ -141,6 +164,10 @@ export class JobMatcher {
   #readingTests(filter: JobFilter): Test[] {
     const { errorClass, errorText, payload, text } = filter;
     const tests: Test[] = [];
+    if (filtersByDuration(filter)) {
+      const lastAttemptOf = this.attemptReader();
+      tests.push((slot) => matchesDuration(lastAttemptOf(slot).durationMs, filter));
+    }
     if (relationIn(filter) !== undefined) tests.push((slot) => this.#hasRelations(slot, filter));
     if (errorClass !== undefined) tests.push((slot) => this.#errorClassOf(slot) === errorClass);
     if (errorText !== undefined) {
