@@ -6,6 +6,16 @@ export function mountPath(baseUri: string = baseOfPage()): string {
   return new URL('.', baseUri).pathname.replace(/\/$/, '');
 }
 
+/**
+ * The page's address without its user name and password, or `undefined` if it has neither. Browsers hide them in
+ * `location`, but not in the base URL.
+ */
+export function addressWithoutLogin(baseUri = document.baseURI, address = window.location.href): string | undefined {
+  const { username, password } = new URL(baseUri);
+  if (username === '' && password === '') return undefined;
+  return Object.assign(new URL(address), { username: '', password: '' }).href;
+}
+
 export type QueryParameters = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /** Builds the URL of an API route. Escapes the path segments and omits empty parameters. */

@@ -54,6 +54,10 @@ describe('the compressed bundle', () => {
   });
 });
 
+it("includes the font's licence", () => {
+  expect(readFileSync(join(DIST, 'licences.txt'), 'utf8')).toMatch(/Inter Project Authors.*SIL OPEN FONT LICENSE/s);
+});
+
 it('loads nothing from other origins', () => {
   const texts = assets.filter((name) => /\.(js|css)$/.test(name)).map(readAsset);
   // Match only URLs that are fetched, not XML namespaces or links in library messages.

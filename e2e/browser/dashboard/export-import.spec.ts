@@ -7,11 +7,13 @@ import { temporaryStore } from '../../dashboard/temporary-store.js';
 import { expectAccessible } from '../fixtures/accessibility.js';
 import { test as base, closePages, expect } from '../fixtures/base.js';
 
+const PASSWORD = 'correct-horse';
+
 const test = base.extend<{ readonly app: { readonly url: string; readonly store: JobStore } }>({
   app: async ({ context }, use) => {
     const { source, remove } = await temporaryStore('log');
-    const authorize = () => ({ role: 'admin' as const, actor: 'ada' });
-    const admin = HoldfastAdminModule.forRoot({ path: '/admin', authorize, allowEnqueue: true });
+    const users = [{ name: 'ada', password: PASSWORD, role: 'admin' as const }];
+    const admin = HoldfastAdminModule.forRoot({ path: '/admin', users, allowEnqueue: true });
     const root = { module: class FilesModule {}, imports: [HoldfastModule.forRoot({ store: source }), admin] };
     const app = await NestFactory.create(root, { logger: false, forceCloseConnections: true });
     await app.listen(0, '127.0.0.1');
@@ -22,10 +24,17 @@ const test = base.extend<{ readonly app: { readonly url: string; readonly store:
   },
 });
 
-test('an admin exports a filter, edits the file and imports it', async ({ page, app }) => {
+test('an admin with a login in the address exports a filter, edits the file and imports it', async ({ page, app }) => {
   await app.store.enqueue(['mail', 'reports'].map((queue) => ({ queue, name: 'send', payload: '{"to":"ada"}' })));
-  await page.goto(`${app.url}jobs?queue=mail`);
+  const stream = page.waitForResponse((response) => response.url().includes('/api/v1/events') && response.ok());
+  await page.goto(`${app.url.replace('//', `//ada:${PASSWORD}@`)}jobs?queue=mail`, { waitUntil: 'commit' });
+  await stream;
+  await page.getByRole('link', { name: 'Leases' }).click();
+  await expect(page).toHaveURL(`${app.url}leases`);
+  await page.goBack();
   await page.getByRole('button', { name: 'Export' }).click();
+  const links = await page.locator('a').evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href));
+  expect(links.join()).not.toContain(PASSWORD);
   await expectAccessible(page, 'the export panel');
   const downloading = page.waitForEvent('download');
   await page.getByRole('link', { name: /^JSON Lines/ }).click();

@@ -15,6 +15,27 @@ test('the scripts and styles of the first render transfer less than 170 kB', asy
   expect(bytes).toBeLessThan(170_000);
 });
 
+test('the page renders before its font arrives, redraws its charts in it, and cannot be translated', async ({
+  page,
+  app,
+}) => {
+  let releaseFont = () => {};
+  const released = new Promise<void>((resolve) => {
+    releaseFont = resolve;
+  });
+  await page.route('**/*.woff2', (route) => released.then(() => route.continue()));
+  await page.goto(`${app.url}leases?from=2026-01-01T00:00Z&to=2026-01-02T00:00Z`, { waitUntil: 'commit' });
+  await expectLoaded(page);
+  // Any other value hides the text while the font loads.
+  expect(await page.evaluate(() => [...new Set([...document.fonts].map(({ display }) => display))])).toEqual(['swap']);
+  const picture = () => page.locator('canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  await page.getByRole('button', { name: 'Pause refresh' }).click();
+  const inFallbackFont = await picture();
+  releaseFont();
+  await expect.poll(picture).not.toBe(inFallbackFont);
+  expect(await page.evaluate(() => document.body.translate)).toBe(false);
+});
+
 test('a client gets the best encoding that it accepts', async ({ app }) => {
   const [, script] = /"([^"]*assets[^"]+\.js)"/.exec(await (await fetch(app.url)).text())!;
   const responses = await Promise.all(

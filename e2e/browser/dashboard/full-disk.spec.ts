@@ -10,7 +10,7 @@ test('the storage page shows one full-disk warning, with its start time and the 
   await page.goto(`${dashboard.url}storage`);
   await expectLoaded(page);
   await expect(page.getByRole('alert').filter({ hasText: 'The disk is full' })).toHaveCount(1);
-  await expect(page.getByText(/^since .+ 9 MB of 16\.8 MB reserve left$/)).toBeVisible();
+  await expect(page.getByText(/full since .+ 9 MB of 16\.8 MB are left/)).toBeVisible();
 });
 
 test('the job panel does not cover the full-disk warning', async ({ page, dashboard }) => {

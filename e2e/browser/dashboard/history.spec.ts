@@ -30,9 +30,11 @@ test("last night's outage is on every page, over one time range", { tag: '@postg
   await expect(region(page, 'Wait and run time').getByRole('row', { name: /^Run/ })).toContainText(/ ms.* s$/);
   await page.getByRole('link', { name: 'Leases', exact: true }).click();
   await expect(page.getByRole('img', { name: /last 7 days: 6 leases expired/ })).toBeVisible();
-  await expect(region(page, 'What expired, and why')).toContainText('shop-a:4100 lost 6 leases in webhooks');
+  await expect(region(page, 'Lost leases')).toContainText('shop-a:4100 lost 6 leases in webhooks');
   await page.keyboard.type('gs');
   await expect(page.getByRole('img', { name: /latency, last 7 days: at most/ })).toBeVisible();
+  // The alert of the webhook outage does not concern the disk.
+  await expect(page.locator('[data-marker]')).toHaveAttribute('data-marker', 'failure');
 
   await expect(region(page, 'Incidents')).toHaveCount(0);
   await page.getByRole('link', { name: 'Overview' }).click();

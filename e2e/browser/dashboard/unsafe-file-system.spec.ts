@@ -14,7 +14,7 @@ test('the Overview and the storage page warn of a production log on tmpfs', asyn
     await page.goto(app.url);
     await page.getByRole('link', { name: 'its jobs can be lost' }).click();
     await expectLoaded(page);
-    await expect(page.getByText('Jobs can be lost on this file system')).toBeVisible();
+    await expect(page.getByRole('alert').filter({ hasText: 'its jobs can be lost' })).toBeVisible();
     await expect(page.getByText(`${directory} is on tmpfs`)).toBeVisible();
   } finally {
     await page.close();

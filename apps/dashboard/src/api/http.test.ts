@@ -39,6 +39,48 @@ it("converts a proxy's error page to an ApiProblem", async () => {
   await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 502, code: 'HTTP_502', retryable: true });
 });
 
+it.each([
+  ["Nest's message", '{"statusCode":429,"message":"Slow down"}', 'Slow down'],
+  ['a list of messages', '{"message":["a is missing","b is too long"]}', 'a is missing; b is too long'],
+  ['an error field', '{"error":"Quota used up"}', 'Quota used up'],
+  ['a nested error', '{"error":{"message":"Quota used up"}}', 'Quota used up'],
+  ['plain text', 'Rate limit exceeded\n', 'Rate limit exceeded'],
+])('shows %s of a response that is not from Holdfast', async (_what, body, message) => {
+  vi.stubGlobal('fetch', async () => new Response(body, { status: 429 }));
+  await expect(postJson(['redrives'], {})).rejects.toMatchObject({
+    code: 'HTTP_429',
+    message: `The server returned status 429: ${message}.`,
+  });
+});
+
+it.each(['', '{}', 'null', '{"message":7}', '\n<!doctype html><h1>Error</h1>'])('finds no message in %j', async (body) => {
+  vi.stubGlobal('fetch', async () => new Response(body, { status: 500 }));
+  await expect(getJson(['meta'], {}, signal)).rejects.toThrow('The server returned status 500 with no details.');
+});
+
+it('shortens a long message', async () => {
+  vi.stubGlobal('fetch', async () => new Response('x'.repeat(5_000), { status: 500 }));
+  await expect(getJson(['meta'], {}, signal)).rejects.toThrow(/: x{300}…$/);
+});
+
+it.each([
+  [true, 'POST', 403, { message: 'invalid csrf token' }],
+  [true, 'POST', 403, {}],
+  [true, 'POST', 403, { code: 'FORBIDDEN', detail: 'Bad token' }],
+  [true, 'POST', 400, { message: 'XSRF token mismatch' }],
+  [true, 'POST', 403, { code: 'REFUSED_BY_APPLICATION', detail: 'No CSRF token', requestId: 'r-1' }],
+  [false, 'POST', 403, { code: 'REFUSED_BY_APPLICATION', detail: 'Staff only', requestId: 'r-1' }],
+  [false, 'POST', 403, { code: 'ROLE_TOO_LOW', detail: 'Your role is viewer.', requestId: 'r-1' }],
+  [false, 'POST', 404, { code: 'QUEUE_NOT_FOUND', detail: 'No queue "csrf".', requestId: 'r-1' }],
+  [false, 'POST', 502, { message: 'No upstream' }],
+  [false, 'GET', 403, { message: 'Forbidden' }],
+])('advises a CSRF exemption (%s) after a %s with status %i and %j', async (isAdvised, method, status, body) => {
+  mockApi({ [`${method} redrives`]: () => ({ status, body }) });
+  const sent = method === 'GET' ? getJson(['redrives'], {}, signal) : postJson(['redrives'], {});
+  const { message } = await sent.catch((error) => error);
+  expect(message.includes("exempt the dashboard's path")).toBe(isAdvised);
+});
+
 it('converts a network failure to an ApiProblem', async () => {
   vi.stubGlobal('fetch', async () => Promise.reject(new TypeError('failed to fetch')));
   await expect(getJson(['meta'], {}, signal)).rejects.toMatchObject({ status: 0, code: 'NO_ANSWER', retryable: true });

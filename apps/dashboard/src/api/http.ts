@@ -50,7 +50,7 @@ async function request<Data extends ServerTime>(
       ...{ signal: timeout.signal, credentials: 'same-origin', cache: 'no-store', redirect: 'manual' },
     });
     if (isLoginPage(response)) throw sessionExpired();
-    if (!response.ok) throw await parseProblem(response);
+    if (!response.ok) throw await parseProblem(response, init.method === 'POST');
     const body = (await response.json()) as Data;
     serverClock.observe(body.serverTimeMs, sentAtMs, serverClock.localNow());
     return body;

@@ -4,6 +4,10 @@ import { formatDuration } from '../format/time.js';
 const TIMEOUT_CODE = 'ANSWER_LATE';
 /** Not Implemented and Insufficient Storage: the 5xx statuses that guarantee that nothing was changed. */
 const NOT_APPLIED_STATUSES: readonly number[] = [501, 507];
+const MESSAGE_LENGTH_MAX = 300;
+const CSRF_ADVICE =
+  "If the application requires a CSRF token, exempt the dashboard's path from that check, as its guide shows under " +
+  '“Access control”. This is safe, because Holdfast rejects cross-site requests itself.';
 
 /** A failed API request, with the server's problem details. `status` is 0 if there was no response. */
 export class ApiProblem extends Error implements Problem {
@@ -50,19 +54,54 @@ export function isAccessDenied(error: unknown): error is ApiProblem {
   return error instanceof ApiProblem && error.accessDenied;
 }
 
-/** Parses an error response. Every field has a fallback, because the response may come from a proxy. */
-export async function parseProblem(response: Response): Promise<ApiProblem> {
-  const body: unknown = await response.json().catch(() => undefined);
-  const fields = typeof body === 'object' && body !== null ? (body as Partial<Record<keyof Problem, unknown>>) : {};
+/** Parses an error response, which may come from Holdfast, the application's middleware or a proxy. */
+export async function parseProblem(response: Response, isAction: boolean): Promise<ApiProblem> {
+  const { status } = response;
+  const body = parseBody(await response.text().catch(() => ''));
+  const fields: Partial<Record<keyof Problem, unknown>> = Object(body);
   const text = (value: unknown, fallback: string) => (typeof value === 'string' && value !== '' ? value : fallback);
+  const detail = text(fields.detail, describeBody(status, body));
+  const namesCsrf = /[cx]srf/i.test(detail);
+  // Only Holdfast sends a request id. It never sees what middleware has rejected, but reports a guard's rejection.
+  const mayBeCsrf =
+    fields.requestId === undefined ? status === 403 || namesCsrf : fields.code === 'REFUSED_BY_APPLICATION' && namesCsrf;
   return new ApiProblem({
     type: text(fields.type, 'about:blank'),
-    title: text(fields.title, response.statusText || `Status ${response.status}`),
-    status: response.status,
-    detail: text(fields.detail, `The server returned status ${response.status} with no details.`),
-    code: text(fields.code, `HTTP_${response.status}`),
+    title: text(fields.title, response.statusText || `Status ${status}`),
+    status,
+    detail: isAction && mayBeCsrf ? `${asSentence(detail)} ${CSRF_ADVICE}` : detail,
+    code: text(fields.code, `HTTP_${status}`),
     requestId: text(fields.requestId, ''),
   });
+}
+
+/** Returns JSON as its value and plain text as it is. A web page has no message that can be picked out reliably. */
+function parseBody(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return /^\s*</.test(text) ? undefined : text;
+  }
+}
+
+/** Finds the message in the usual forms of an error body. Returns '' if there is none. */
+function messageOf(body: unknown): string {
+  if (typeof body === 'string') return body.trim();
+  if (typeof body !== 'object' || body === null) return '';
+  if (Array.isArray(body)) return body.map(messageOf).filter(Boolean).join('; ');
+  const { message, error } = body as Record<string, unknown>;
+  return messageOf(message) || messageOf(error);
+}
+
+function describeBody(status: number, body: unknown): string {
+  const message = messageOf(body);
+  if (message === '') return `The server returned status ${status} with no details.`;
+  const shown = message.length > MESSAGE_LENGTH_MAX ? `${message.slice(0, MESSAGE_LENGTH_MAX)}…` : message;
+  return `The server returned status ${status}: ${asSentence(shown)}`;
+}
+
+function asSentence(text: string): string {
+  return /[.!?…]$/.test(text) ? text : `${text}.`;
 }
 
 /** The server could not be reached, or the response was truncated. */

@@ -19,11 +19,13 @@ export interface ChartFrameProps {
   readonly data: ChartData;
   readonly markers: readonly Marker[];
   readonly onZoom: (period: Period) => void;
+  /** Controls beside the title. */
+  readonly tools?: ReactNode;
   readonly footer?: ReactNode;
 }
 
 /** A time chart with a title, a legend that shows the values at the cursor, and an alternative table view. */
-export default function ChartFrame({ title, note, summary, data, markers, onZoom, footer }: ChartFrameProps) {
+export default function ChartFrame({ title, note, summary, data, markers, onZoom, tools, footer }: ChartFrameProps) {
   const [asTable, setAsTable] = useState(false);
   const [cursor, setCursor] = useState<number | null>(null);
   const titleId = useId();
@@ -32,6 +34,7 @@ export default function ChartFrame({ title, note, summary, data, markers, onZoom
     <section className={styles.frame} aria-labelledby={titleId}>
       <header className={styles.header}>
         <h2 id={titleId}>{title}</h2>
+        {tools}
         <Button variant="quiet" size="small" onClick={() => setAsTable(!asTable)}>
           {asTable ? chartText.chart : chartText.table}
         </Button>

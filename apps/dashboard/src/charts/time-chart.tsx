@@ -58,7 +58,10 @@ function mountPlot(
   const observer = new ResizeObserver(() => plot.current?.setSize(size()));
   observer.observe(element);
   const unsubscribe = onThemeChange(make);
+  // Unlike other text, that on a canvas stays in the fallback font until it is drawn again.
+  document.fonts.addEventListener('loadingdone', make);
   return () => {
+    document.fonts.removeEventListener('loadingdone', make);
     unsubscribe();
     observer.disconnect();
     plot.current?.destroy();

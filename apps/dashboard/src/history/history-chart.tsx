@@ -5,6 +5,7 @@ import type { ChartFrameProps } from '../charts/chart-frame.js';
 import { Skeleton } from '../components/feedback/skeleton.js';
 import { chunkLoadFailed } from '../errors/chunk-load-error.js';
 import { QueryBoundary } from '../errors/query-boundary.js';
+import { type ChartTopic, concernsChart } from './chart-events.js';
 import { markersOf } from './event-markers.js';
 import styles from './history.module.css';
 import { historyText } from './history-text.js';
@@ -18,16 +19,19 @@ export type ChartContent = Omit<ChartFrameProps, 'markers' | 'onZoom'>;
 
 interface HistoryChartProps<Data> {
   readonly query: UseQueryResult<Data>;
-  /** Omits the markers of other queues. */
+  /** With `queue`, decides which events the chart marks. Default: `jobs`. */
+  readonly topic?: ChartTopic;
   readonly queue?: string | undefined;
   readonly content: (response: Data, rangeName: string) => ChartContent;
 }
 
 /** A chart of the page's time range. It marks incidents, and zooming it changes the range of the whole page. */
-export function HistoryChart<Data extends ServerTime>({ query, queue, content }: HistoryChartProps<Data>) {
+export function HistoryChart<Data extends ServerTime>(props: HistoryChartProps<Data>) {
+  const { query, topic = 'jobs', queue, content } = props;
   const { range, setRange } = useTimeRange();
   const events = useHistoryEvents(queue);
-  const markers = events.isPlaceholderData || query.isPlaceholderData ? [] : markersOf(events.data?.events ?? []);
+  const inRange = events.isPlaceholderData || query.isPlaceholderData ? [] : (events.data?.events ?? []);
+  const markers = markersOf(inRange.filter((event) => concernsChart(event, topic, queue)));
   const loading = (
     <div className={styles.placeholder}>
       <Skeleton rows={6} label={historyText.loading} />

@@ -50,7 +50,8 @@ export function AppLayout({ children, notices, palette, onCommands }: AppLayoutP
           <main ref={main} tabIndex={-1} className={styles.main}>
             {accessError === undefined ? (
               <>
-                <StoreHealthBanner />
+                {/* The Storage page leads with the same message. */}
+                {location !== '/storage' && <StoreHealthBanner />}
                 <ReadOnlyBanner />
                 <ErrorBoundary page={location}>{children}</ErrorBoundary>
               </>

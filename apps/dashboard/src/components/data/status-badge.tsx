@@ -15,10 +15,10 @@ interface StatusBadgeProps {
   readonly label: string;
 }
 
-/** Each tone has its own icon, and only a critical badge is solid, so severity does not depend on colour. */
+/** Each tone has its own icon, so severity does not depend on colour. */
 export function StatusBadge({ tone, icon = TONES[tone].icon, label }: StatusBadgeProps) {
   return (
-    <span className={classNames(styles.badge, TONES[tone].style)}>
+    <span className={classNames(styles.badge, TONES[tone].style, styles.plain)}>
       <Icon name={icon} size={13} />
       <span>{label}</span>
     </span>

@@ -19,7 +19,7 @@ export function ExpiryCauses({ expiries }: Pick<LeasesResponse, 'expiries'>) {
   }
   const { rows, more } = useFirstRows([...groups]);
   return (
-    <Panel title={leasesText.causes} note={leasesText.causesNote(expiries.length)}>
+    <Panel title={leasesText.expiries} note={leasesText.expiriesNote}>
       <ul>
         {rows.map(([key, group]) => {
           const [{ cause = 'notRenewed', worker, process = worker, atMs }] = group;

@@ -11,7 +11,7 @@ const text = leasesText.chart;
 
 export function ExpiryChart() {
   const query = useHistory();
-  return query.data?.recording === false ? null : <HistoryChart query={query} content={expiryChart} />;
+  return query.data?.recording === false ? null : <HistoryChart query={query} topic="leases" content={expiryChart} />;
 }
 
 function expiryChart(response: HistoryResponse, rangeName: string): ChartContent {
@@ -27,7 +27,7 @@ function expiryChart(response: HistoryResponse, rangeName: string): ChartContent
   return {
     title: text.title,
     note: text.note(history.stepMs),
-    summary: `${text.title}, ${rangeName}: ${total}.`,
+    summary: `${text.title}, ${rangeName}: ${total ?? text.none}.`,
     data: {
       ...axisOf(history),
       scale: 'linear',
@@ -39,7 +39,7 @@ function expiryChart(response: HistoryResponse, rangeName: string): ChartContent
     },
     footer: (
       <>
-        <p>{total}</p>
+        {total !== undefined && <p>{total}</p>}
         <ZoomLinks />
       </>
     ),

@@ -18,7 +18,6 @@ export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExp
   const { rows, more } = useFirstRows(expiries);
   return (
     <div className={table.frame}>
-      {' '}
       <table className={classNames(table.table, styles.leases)} aria-label={leasesText.expiries}>
         <thead>
           <tr>

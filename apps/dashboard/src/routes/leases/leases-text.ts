@@ -7,12 +7,12 @@ export const leasesText = {
   note: (count: number) => `${formatCount(count)} active`,
   loading: 'Loading leases',
   columns: {
-    ends: 'Ends in',
+    ends: 'Expires in',
     job: 'Job',
     queue: 'Queue',
     worker: 'Worker',
     attempt: 'Attempt',
-    elapsed: 'Elapsed',
+    elapsed: 'Running for',
     extensions: 'Renewals',
   },
   endUnknown: 'unknown',
@@ -23,8 +23,8 @@ export const leasesText = {
   stalledTitle: 'Jobs are ready, but none are running',
   stalledNote: (ready: number) =>
     `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
-  expiries: 'Lease expiries',
-  expiriesNote: 'A lease expires when its worker does not renew it in time, or its process crashes.',
+  expiries: 'Lost leases',
+  expiriesNote: 'A worker holds a lease on each job that it runs. The lease is lost if the worker crashes or stops renewing it.',
   expiryColumns: {
     when: 'When',
     job: 'Job',
@@ -42,25 +42,23 @@ export const leasesText = {
     ready === 0
       ? 'A worker appears here once it polls for jobs.'
       : `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
-  workerColumns: { process: 'Process', status: 'Status', queues: 'Queues', busy: 'Busy', seen: 'Last seen' },
+  workerColumns: { process: 'Process', status: 'Status', queues: 'Queues', busy: 'Slots in use', seen: 'Last seen' },
   status: { running: 'Running', stopped: 'Stopped', unresponsive: 'Unresponsive', crashed: 'Crashed' },
   paused: 'Paused',
   somePaused: (count: number) => `${formatCount(count)} paused`,
   workerCount: (count: number) => formatNoun(count, 'worker'),
-  moreWorkers: (count: number) => `${formatCount(count)} more. The page of a queue lists its own.`,
+  moreWorkers: (count: number) => `${formatCount(count)} more. A queue's page lists its workers.`,
   slots: (busy: string, all: string) => `${busy} of ${all}`,
   waiting: 'waiting for jobs',
   live: 'Active leases',
   chart: {
-    title: 'Expiries over time',
+    title: 'Lost leases over time',
     note: (stepMs: number) => `In intervals of ${formatDuration(stepMs)}.`,
     series: 'Expired',
     interrupted: 'Ended by a crash',
-    total: ({ leaseExpiries, interruptedLeases }: HistoryResponse['totals']) =>
-      `${formatNoun(leaseExpiries, 'lease')} expired${interruptedLeases ? `, and ${formatCount(interruptedLeases)} ended by a crash` : ''}`,
+    total: lostTotal,
+    none: 'none',
   },
-  causes: 'What expired, and why',
-  causesNote: (count: number) => `Based on the ${formatNoun(count, 'lost lease')} listed below.`,
   cause: {
     processEnded: {
       label: 'Crashed',
@@ -75,14 +73,23 @@ export const leasesText = {
   lost,
   queueList,
   next: { scheduled: 'retrying', dead: 'dead' },
-  noExpiries: 'No lease expiries were recorded in this time range',
+  noExpiries: 'No leases were lost in this time range',
   ago: 'ago',
 } as const;
+
+/** `undefined` if none was lost. */
+function lostTotal({ leaseExpiries, interruptedLeases = 0 }: HistoryResponse['totals']): string | undefined {
+  const parts = [
+    leaseExpiries > 0 && `${formatNoun(leaseExpiries, 'lease')} expired`,
+    interruptedLeases > 0 && `${formatNoun(interruptedLeases, 'lease')} ended by a crash`,
+  ];
+  return parts.filter(Boolean).join(', ') || undefined;
+}
 
 function lost(expiries: readonly LeaseExpiry[]): string {
   const where = queueList(expiries.map(({ queue }) => queue));
   const dead = expiries.filter((expiry) => expiry.then === 'dead').length;
-  return `lost ${formatNoun(expiries.length, 'lease')} in ${where}.${dead > 0 ? ` ${formatNoun(dead, 'job')} died of it.` : ''}`;
+  return `lost ${formatNoun(expiries.length, 'lease')} in ${where}.${dead > 0 ? ` ${formatNoun(dead, 'job')} died as a result.` : ''}`;
 }
 
 function queueList(names: readonly string[]): string {

@@ -21,9 +21,9 @@ export function ScheduleBadge({ schedule }: { readonly schedule: Pick<ScheduleRo
   const condition = schedule.warnings[0]?.kind ?? schedule.status;
   const [icon, colour] = BADGES[condition];
   return (
-    <span className={classNames(badge.badge, colour)}>
+    <span className={classNames(badge.badge, colour, badge.plain)}>
       <Icon name={icon} size={13} />
-      {condition}
+      <span>{condition === 'undeclared' ? 'not declared' : condition}</span>
     </span>
   );
 }

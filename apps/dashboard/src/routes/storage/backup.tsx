@@ -3,7 +3,7 @@ import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { Timestamp } from '../job-detail/job-properties.js';
 import { Property } from './compaction.js';
-import styles from './recovery.module.css';
+import styles from './storage.module.css';
 import { storageText } from './storage-text.js';
 
 const text = storageText.backup;
@@ -13,14 +13,12 @@ export function Backup({ health: { backup, failingTasks } }: { readonly health: 
   const failure = failingTasks?.find(({ task }) => task === 'backup');
   const timeOf = (atMs: number | undefined) => (atMs ? <Timestamp atMs={atMs} /> : text.notYet);
   return (
-    <section className={styles.recovery} aria-label={text.title}>
+    <section className={styles.backup} aria-label={text.title}>
       <h2>{text.title}</h2>
       {failure !== undefined && (
-        <div className={styles.stopped}>
           <Banner tone="danger" title={text.failing}>
             <VisibleText text={failure.message} />
           </Banner>
-        </div>
       )}
       <dl className={styles.properties}>
         <Property label={text.to} value={<VisibleText text={backup.to} />} />

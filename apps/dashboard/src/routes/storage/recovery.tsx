@@ -1,39 +1,32 @@
 import type { RecoveryReport, StorageResponse } from '@holdfast/contract';
 import { CopyButton } from '../../components/controls/copy-button.js';
+import { Fold } from '../../components/fold.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { formatBytes, formatCount } from '../../format/number.js';
+import { formatBytes } from '../../format/number.js';
 import { formatDateTime, formatDuration } from '../../format/time.js';
-import styles from './recovery.module.css';
+import { Property } from './compaction.js';
+import styles from './storage.module.css';
 import { storageText } from './storage-text.js';
 
 /** Summarises the last startup. Crash recovery is routine for the log, so it is not styled as an alert. */
 export function Recovery({ response }: { readonly response: StorageResponse }) {
   const { recovery } = response.report;
   return (
-    <section className={styles.recovery}>
-      <header className={styles.header}>
-        <h2>{recovery.kind === 'read' ? storageText.reading : storageText.recovery}</h2>
+    <Fold title={storageText.recovery} note={storageText.recoveryKinds[recovery.kind]}>
+      <p className={styles.note}>
+        {storageText.recoverySentence(recovery)}{' '}
         <CopyButton
           text={JSON.stringify(recovery, undefined, 2)}
           label={storageText.copyRecovery}
           copiedLabel={storageText.copied}
         />
-      </header>
-      <p className={styles.sentence}>{storageText.recoverySentence(recovery)}</p>
-      <details className={styles.details}>
-        <summary>{storageText.recoveryDetails}</summary>
-        <dl className={styles.properties}>
-          {propertiesOf(response).map(([label, value]) => (
-            <div key={label} className={styles.property}>
-              <dt>{label}</dt>
-              <dd>
-                <VisibleText text={value} />
-              </dd>
-            </div>
-          ))}
-        </dl>
-      </details>
-    </section>
+      </p>
+      <dl className={styles.properties}>
+        {propertiesOf(response).map(([label, value]) => (
+          <Property key={label} label={label} value={<VisibleText text={value} />} />
+        ))}
+      </dl>
+    </Fold>
   );
 }
 
@@ -42,14 +35,10 @@ function propertiesOf({ report, metrics }: StorageResponse): readonly (readonly 
   const labels = storageText.recoveryProperties;
   return [
     [labels.at, formatDateTime(recovery.atMs)],
-    [labels.took, formatDuration(recovery.tookMs)],
-    [labels.segments, formatCount(recovery.segments)],
     [labels.bytes, formatBytes(recovery.bytesRead)],
-    [labels.records, formatCount(recovery.recordsReplayed)],
     ...changeProperties(recovery),
     [labels.epoch, String(recovery.epoch)],
     [labels.store, report.storeId],
-    [labels.location, report.location],
     [labels.written, formatBytes(metrics.totals.bytesWritten)],
     [labels.stall, formatDuration(metrics.engineStallMsMax)],
     ...(metrics.applicationStallMsMax === undefined

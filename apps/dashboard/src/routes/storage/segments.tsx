@@ -1,6 +1,7 @@
 import type { SegmentReport, StorageReport } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
+import { Fold } from '../../components/fold.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatBytes } from '../../format/number.js';
 import { visibleText } from '../../format/untrusted-text.js';
@@ -13,11 +14,8 @@ const columns = storageText.segmentColumns;
 export function Segments({ report }: { readonly report: StorageReport }) {
   const { segments, durableSeq } = report;
   return (
-    <section className={styles.segments}>
-      <h2>
-        {storageText.segments} <span className={styles.size}>{storageText.durable(durableSeq)}</span>
-      </h2>
-      <p className={styles.note}>{storageText.segmentsNote}</p>
+    <Fold title={storageText.segments} note={storageText.segmentsSize(report)}>
+      <p className={styles.note}>{storageText.segmentsNote(durableSeq)}</p>
       <SegmentCells segments={segments} />
       <div className={table.frame}>
         <table className={classNames(table.table, table.figures, styles.table)} aria-label={storageText.segments}>
@@ -57,7 +55,7 @@ export function Segments({ report }: { readonly report: StorageReport }) {
           </tbody>
         </table>
       </div>
-    </section>
+    </Fold>
   );
 }
 

@@ -5,7 +5,7 @@ import { formatAge } from '../../format/time.js';
 export const sharingText = {
   processes: 'Processes',
   processesNote: 'The owner writes the log. When it ends, a connected process takes over.',
-  processColumns: { process: 'Process', role: 'Role', leases: 'Running', since: 'Uptime' },
+  processColumns: { process: 'Process', role: 'Role', leases: 'Jobs', since: 'Uptime' },
   roles: { owner: 'Owner', connected: 'Connected', tool: 'Tool' } satisfies Record<SharingProcess['role'], string>,
   unresponsive: (ms: number) => `No response for ${formatAge(ms)}`,
   unresponsiveTitle: (processes: readonly ProcessIdentity[]) =>
@@ -17,7 +17,7 @@ export const sharingText = {
       leases === 0 ? '' : ` This affects ${formatNoun(leases, 'running job')}.`
     }`,
   takeovers: 'Takeovers',
-  takeoversNote: 'Charts and counters restart with each new owner.',
+  takeoversNote: 'Each time that another process became the owner. Figures since startup restart then.',
   takeoverColumns: { at: 'When', from: 'From', to: 'To', cause: 'Cause', took: 'Duration' },
   causes: { closed: 'Shutdown', crashed: 'Crash' } satisfies Record<Takeover['cause'], string>,
   ago: 'ago',

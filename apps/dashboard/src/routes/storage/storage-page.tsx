@@ -1,10 +1,8 @@
 import type { StorageResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
-import { attentionQuery } from '../../api/attention.js';
 import { useFeature, useReadOnly } from '../../api/meta.js';
+import { overviewQuery } from '../../api/overview.js';
 import { storageQuery } from '../../api/storage.js';
-import { Banner } from '../../components/feedback/banner.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
@@ -12,90 +10,60 @@ import { QueryBoundary } from '../../errors/query-boundary.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { Backup } from './backup.js';
-import { Compaction } from './compaction.js';
-import { DatabaseStats } from './database-stats.js';
-import { Heatmaps } from './heatmap/heatmaps.js';
+import { Compaction, CompactionBanner } from './compaction.js';
+import { HealthSummary } from './health-summary.js';
+import { CommitSizes, LatencyHeatmap } from './heatmap/heatmaps.js';
 import { Recovery } from './recovery.js';
 import { Segments } from './segments.js';
 import { Sharing, UnresponsiveBanner } from './sharing.js';
 import styles from './storage.module.css';
-import { StorageStats } from './storage-stats.js';
 import { storageText } from './storage-text.js';
 import { SyncChart } from './sync-chart.js';
 
 export default function StoragePage() {
   const storage = useQuery(storageQuery(useRefresh(SLOW_REFRESH_MS)));
+  // A store that has failed cannot report on its storage, but the overview still has its health.
+  const overview = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data;
+  const health = overview?.health ?? storage.data?.health;
+  const location = storage.data?.report.location;
   return (
-    <>
-      <PageHeader title={storageText.title}>
+    <div className={styles.page}>
+      <PageHeader title={storageText.title} note={location && <VisibleText text={location} />}>
         <RangePicker />
       </PageHeader>
       <RangeNotice />
-      <DiskWarnings />
-      <QueryBoundary query={storage} loading={<Skeleton rows={10} label={storageText.loading} />}>
-        {(response) => <Storage response={response} />}
-      </QueryBoundary>
-    </>
-  );
-}
-
-function DiskWarnings() {
-  const items = useQuery(attentionQuery(useRefresh(SLOW_REFRESH_MS))).data?.items ?? [];
-  return items.map(
-    ({ kind, severity, text }) =>
-      (kind === 'slowSync' || kind === 'lowDisk') && (
-        <Banner key={kind} tone={severity === 'critical' ? 'danger' : 'caution'} title={text}>
-          {storageText.advice[kind]}
-        </Banner>
-      ),
+      {health !== undefined && health.status !== 'open' && health.status !== 'full' ? (
+        <HealthSummary health={health} />
+      ) : (
+        <QueryBoundary query={storage} loading={<Skeleton rows={10} label={storageText.loading} />}>
+          {(response) => <Storage response={response} />}
+        </QueryBoundary>
+      )}
+    </div>
   );
 }
 
 function Storage({ response }: { readonly response: StorageResponse }) {
-  return response.report.segments.length === 0 ? (
-    <>
-      <DatabaseStats response={response} />
-      <Timeline>{response.report.kind !== 'memory' && <SyncChart />}</Timeline>
-    </>
-  ) : (
-    <LogStorage response={response} />
-  );
-}
-
-/** Charts, followed by the incidents that they mark. */
-function Timeline({ children }: { readonly children: ReactNode }) {
-  return <div className={styles.sections}>{children}</div>;
-}
-
-function LogStorage({ response }: { readonly response: StorageResponse }) {
-  const latency = useFeature('latency');
-  // Engine metrics and the recovery report exist only in the process that owns the store.
-  if (useReadOnly() !== undefined) {
-    return (
-      <>
-        <Timeline>
-          <SyncChart />
-        </Timeline>
-        <Segments report={response.report} />
-      </>
-    );
-  }
-  const { sharing, fileSystemWarning } = response.report;
+  const { health, report } = response;
+  const { sharing, compaction } = report;
+  const isLog = report.segments.length > 0;
+  // Engine metrics and the recovery report exist only while a process has the log open.
+  const hasEngine = useReadOnly() === undefined && isLog;
+  const hasHeatmaps = useFeature('latency') && hasEngine;
   return (
     <>
-      {fileSystemWarning !== undefined && (
-        <Banner tone="caution" title={storageText.unsafeFileSystem}>
-          <VisibleText text={fileSystemWarning} />
-        </Banner>
-      )}
+      <HealthSummary health={health} response={response} />
       {sharing !== undefined && <UnresponsiveBanner report={sharing} />}
-      <StorageStats response={response} />
-      <Backup health={response.health} />
-      <Timeline>{latency ? <Heatmaps recovery={response.report.recovery} /> : <SyncChart />}</Timeline>
+      {compaction !== undefined && <CompactionBanner report={compaction} />}
+      <div className={styles.latency}>
+        {hasHeatmaps ? <LatencyHeatmap recovery={report.recovery} /> : report.kind !== 'memory' && <SyncChart />}
+      </div>
+      <Backup health={health} />
       {sharing !== undefined && <Sharing report={sharing} />}
-      <Segments report={response.report} />
-      {response.report.compaction !== undefined && <Compaction report={response.report.compaction} />}
-      <Recovery response={response} />
+      {hasHeatmaps && <CommitSizes response={response} />}
+      {isLog && <Segments report={report} />}
+      {hasEngine && compaction !== undefined && <Compaction report={compaction} />}
+      {hasEngine && <Recovery response={response} />}
     </>
   );
 }

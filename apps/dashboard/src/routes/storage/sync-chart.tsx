@@ -12,7 +12,7 @@ const text = storageText.latency;
 /** The recorded latency of commits, for a store that cannot provide a heatmap. */
 export function SyncChart() {
   const query = useHistory();
-  return query.data?.recording === false ? null : <HistoryChart query={query} content={syncChart} />;
+  return query.data?.recording === false ? null : <HistoryChart query={query} topic="storage" content={syncChart} />;
 }
 
 function syncChart(response: HistoryResponse, rangeName: string): ChartContent {
@@ -33,6 +33,15 @@ function syncChart(response: HistoryResponse, rangeName: string): ChartContent {
         { label: text.samples, format: formatCount, values: valuesOf(history, ({ sync }) => sync?.count) },
       ],
     },
-    footer: <ZoomLinks />,
+    footer: <SyncFooter history={history} />,
   };
+}
+
+export function SyncFooter({ history: { totals } }: { readonly history: HistoryResponse }) {
+  return (
+    <>
+      {totals.sync !== undefined && <p>{text.totals(totals.sync)}</p>}
+      <ZoomLinks />
+    </>
+  );
 }

@@ -1,4 +1,5 @@
-import type { Histogram, HistogramName, LatencyResponse, RecoveryReport } from '@holdfast/contract';
+import type { Histogram, LatencyResponse, RecoveryReport } from '@holdfast/contract';
+import type { ReactNode } from 'react';
 import { serverClock } from '../../../api/server-clock.js';
 import { gapsOf, largestOf, type Series } from '../../../charts/series.js';
 import { percentile } from '../../../format/histogram.js';
@@ -8,8 +9,8 @@ import { type ChartContent, HistoryChart } from '../../../history/history-chart.
 import { DEFAULT_RANGE, periodAt } from '../../../history/time-range.js';
 import { useHistory, useRangeQuery } from '../../../history/use-history.js';
 import { useTimeRange } from '../../../history/use-time-range.js';
-import { ZoomLinks } from '../../../history/zoom-links.js';
 import { storageText } from '../storage-text.js';
+import { SyncFooter } from '../sync-chart.js';
 import { heatmapOf } from './heatmap.js';
 
 const text = storageText.latency;
@@ -20,16 +21,18 @@ const FINE_STEPS = [
 ];
 const COARSE_STEP = { stepMs: 60_000, keptMs: 86_400_000 };
 const PERIOD_MS_MIN = 10_000;
+const OF_JOBS: readonly Measure[] = ['claim', 'queue', 'run'];
+
+type Measure = keyof typeof storageText.heatmap.measures;
 
 interface HeatmapChartProps {
-  readonly title: string;
-  readonly note: string;
-  readonly measure: HistogramName;
+  readonly measure: Measure;
   readonly recovery: RecoveryReport;
+  readonly tools?: ReactNode;
 }
 
 /** A distribution over time. It reveals what percentiles hide, such as two peaks or a long tail. */
-export function HeatmapChart({ title, note, measure, recovery }: HeatmapChartProps) {
+export function HeatmapChart({ measure, recovery, tools }: HeatmapChartProps) {
   const openedAtMs = recovery.atMs;
   const { range } = useTimeRange();
   const history = useHistory().data;
@@ -48,6 +51,8 @@ export function HeatmapChart({ title, note, measure, recovery }: HeatmapChartPro
   const gaps = isStored ? gapsOf(history, history.points) : [{ fromMs: 0, toMs: Math.max(openedAtMs, nowMs - keptMs) }];
 
   const content = (response: LatencyResponse, rangeName: string): ChartContent => {
+    // The previous metric stays visible until the chosen one has loaded.
+    const { title, note } = storageText.heatmap.measures[response.measure as Measure];
     const { histograms, ...grid } = heatmapOf(response.points, response.stepMs, periodUntil(response.serverTimeMs));
     const format = response.unit === 'microseconds' ? (value: number) => formatDuration(value / 1_000) : formatCount;
     const values = (read: (histogram: Histogram) => number | undefined) =>
@@ -64,8 +69,9 @@ export function HeatmapChart({ title, note, measure, recovery }: HeatmapChartPro
       note,
       summary: text.summary(title, rangeName, response.points.length === 0 ? undefined : format(largestOf(max))),
       data: { ...grid, scale: 'log', format, series, gaps },
-      footer: isStored ? <ZoomLinks /> : text.notStored,
+      tools,
+      footer: isStored ? <SyncFooter history={history} /> : text.notStored,
     };
   };
-  return <HistoryChart query={query} content={content} />;
+  return <HistoryChart query={query} topic={OF_JOBS.includes(measure) ? 'jobs' : 'storage'} content={content} />;
 }
