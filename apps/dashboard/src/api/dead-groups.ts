@@ -1,4 +1,4 @@
-import type { DeadGroupsQuery, DeadGroupsResponse } from '@holdfast/contract';
+import type { DeadGroupsQuery, DeadGroupsResponse, JobResponse } from '@holdfast/contract';
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { getJson } from './http.js';
@@ -15,5 +15,16 @@ export function deadGroupsQuery(filter: DeadGroupsFilter, cursor: string | undef
     placeholderData: (previous, previousQuery) =>
       JSON.stringify(previousQuery?.queryKey[1]) === JSON.stringify(filterKey) ? keepPreviousData(previous) : undefined,
     ...refresh,
+  });
+}
+
+/** The job whose stack stands for a group. A dead job's error does not change, so it is read once. */
+export function exampleJobQuery(id: string) {
+  return queryOptions({
+    queryKey: ['deadGroupExample', id],
+    queryFn: ({ signal }) => getJson<JobResponse>(['jobs', id], {}, signal),
+    placeholderData: keepPreviousData,
+    staleTime: 'static',
+    gcTime: 0,
   });
 }

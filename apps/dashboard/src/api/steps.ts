@@ -11,12 +11,10 @@ import type { RefreshOptions } from '../live/refresh.js';
 import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
 
-export const PAGE_STEPS = 20;
-
-export function stepsQuery(id: string, offset: number, refresh: RefreshOptions) {
+export function stepsQuery(id: string, offset: number, limit: number, refresh: RefreshOptions) {
   return queryOptions({
-    queryKey: ['job', id, 'steps', offset],
-    queryFn: ({ signal }) => getJson<StepsResponse>(['jobs', id, 'steps'], { offset, limit: PAGE_STEPS }, signal),
+    queryKey: ['job', id, 'steps', offset, limit],
+    queryFn: ({ signal }) => getJson<StepsResponse>(['jobs', id, 'steps'], { offset, limit }, signal),
     placeholderData: keepPreviousData,
     ...refresh,
   });

@@ -33,7 +33,7 @@ const ATTEMPT_COLUMNS: readonly Column<Attempt>[] = [
 export async function showJob(command: ShowJobCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { out, err } = context;
   const { jobs } = operatorOn(store, context).views;
-  const { steps: summary, stepTimes: _times, ...shown } = await jobs.show(jobIdOf(command.id));
+  const { steps: summary, stepTimes: _times, waitingStep: _waiting, ...shown } = await jobs.show(jobIdOf(command.id));
   const { id, attemptLog } = shown.job;
   const steps = summary?.isUnreadable ? null : (await jobs.steps(id, { limit: Number.POSITIVE_INFINITY })).steps;
   if (command.json) return out.jsonLines({ ...shown, steps });

@@ -18,7 +18,7 @@ import type { AttentionItem } from './attention.js';
 import type { BulkOperation, BulkTarget } from './bulk.js';
 import type { CancelledRun } from './cancelled-run.js';
 import type { AdminRole, PayloadText, ServerTime } from './shared.js';
-import type { CurrentStep, RedriveOptions, RedriveOutcome, RetryFindings } from './steps.js';
+import type { CurrentStep, RedriveOptions, RedriveOutcome, RetryFindings, ShownStep } from './steps.js';
 import type { WhyReason } from './why.js';
 
 /** GET meta */
@@ -33,6 +33,8 @@ export interface MetaResponse extends ServerTime {
   /** The features that this server and its store support. The dashboard disables the controls for the others. */
   readonly features?: {
     readonly search: boolean;
+    /** `text` in filters, which searches payloads. */
+    readonly textSearch?: boolean;
     readonly deadGroups: boolean;
     readonly bulk: boolean;
     readonly activity: boolean;
@@ -144,6 +146,13 @@ export interface JobResponse extends ServerTime {
   };
   /** Why the job is in its current state, most important reason first. Empty for a finished job. */
   readonly why?: readonly WhyReason[];
+  /** The step that the reason `waitsInStep` names. */
+  readonly waitingStep?: ShownStep;
+  /**
+   * Present if other jobs, in any queue, died of this dead or retrying job's last error. The filter `errorFingerprint`
+   * lists them, together with this job if it is dead.
+   */
+  readonly sameError?: { readonly fingerprint: string; readonly otherJobs: number };
   /** Present if the job belongs to a flow or batch that is still retained. */
   readonly flow?: JobFlow;
   /**

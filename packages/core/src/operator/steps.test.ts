@@ -69,7 +69,9 @@ describe('showing steps', () => {
     const { start, jobs } = setUp(async (step) =>
       step.receive('review', { ...REVIEW, key: `order ${await step.run(name, () => 'o-7')}` }),
     );
-    expect((await jobs.steps(await start({}, payload), {})).steps[1]!.mailbox!.key).toBe(shown);
+    const id = await start({}, payload);
+    expect((await jobs.steps(id, {})).steps[1]!.mailbox!.key).toBe(shown);
+    expect((await jobs.show(id)).waitingStep).toMatchObject({ name: 'review', mailbox: { key: shown } });
   });
 
   it("redacts a spawned result by its own job's rules, and hides it once that job is gone", async () => {

@@ -35,6 +35,7 @@ export class MetaController extends OperatorController {
       ...(environment === undefined ? {} : { environment }),
       features: {
         search: true,
+        textSearch: store.capabilities.searchesText === true,
         deadGroups: has(store.deadGroups),
         bulk: has(store.plan),
         activity: true,

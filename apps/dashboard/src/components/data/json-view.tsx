@@ -12,6 +12,9 @@ const OPEN_DEPTH = 3;
 /** Limits the total number of children that start expanded, so that a large payload renders quickly. */
 const OPEN_CHILDREN_MAX = 500;
 
+/** A nested object or array of scalars takes one line if its keys and values have at most this many characters. */
+const INLINE_LENGTH_MAX = 60;
+
 export interface JsonViewText {
   readonly collapse: string;
   readonly expand: string;
@@ -28,7 +31,7 @@ interface JsonViewProps {
 /** Renders JSON as a collapsible tree. Literals appear exactly as in the source text. */
 export function JsonView({ node, text }: JsonViewProps) {
   const open = useMemo(() => initiallyOpen(node), [node]);
-  return <Node node={node} text={text} open={open} />;
+  return <Node node={node} text={text} open={open} isRoot />;
 }
 
 /** Chooses the nodes that start expanded, breadth first, within the depth and size limits. */
@@ -55,20 +58,56 @@ interface NodeProps extends JsonViewProps {
   readonly open: ReadonlySet<JsonNode>;
   readonly name?: string;
   readonly last?: boolean;
+  readonly isRoot?: boolean;
 }
 
-function Node({ node, text, open, name, last = true }: NodeProps) {
+function Node({ node, text, open, name, last = true, isRoot = false }: NodeProps) {
   const label = name === undefined ? null : <Key name={name} />;
   const comma = last ? '' : ',';
-  if (isContainer(node)) return <Container node={node} text={text} open={open} label={label} comma={comma} />;
+  if (isContainer(node) && !(open.has(node) && !isRoot && fitsOneLine(node))) {
+    return <Container node={node} text={text} open={open} label={label} comma={comma} />;
+  }
   return (
     <div className={styles.line}>
       {label}
+      <InlineValue node={node} />
+      {comma}
+    </div>
+  );
+}
+
+function fitsOneLine(node: JsonContainer): boolean {
+  const children = childrenOf(node);
+  let length = 0;
+  for (const { key = '', value } of children) {
+    if (isContainer(value)) return false;
+    length += key.length + value.literal.length;
+  }
+  return children.length > 0 && length <= INLINE_LENGTH_MAX;
+}
+
+function InlineValue({ node }: { readonly node: JsonNode }) {
+  if (!isContainer(node)) {
+    return (
       <span className={styles[node.kind]}>
         <VisibleText text={node.literal} />
       </span>
-      {comma}
-    </div>
+    );
+  }
+  const children = childrenOf(node);
+  const [start, end] = node.kind === 'object' ? ['{ ', ' }'] : ['[', ']'];
+  return (
+    <>
+      {start}
+      {children.map(({ key, value }, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: JSON keys can be duplicated.
+        <span key={index} className={styles.member}>
+          {key !== undefined && <Key name={key} />}
+          <InlineValue node={value} />
+          {index < children.length - 1 ? ', ' : end}
+        </span>
+      ))}
+    </>
   );
 }
 

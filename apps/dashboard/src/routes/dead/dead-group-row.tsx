@@ -33,17 +33,19 @@ export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: 
   return (
     <>
       <tr data-row={group.fingerprint} className={classNames(open && styles.open, nested && styles.nested)}>
-        <td className={classNames(styles.count, table.number)}>{formatCount(group.count)}</td>
+        <td className={classNames(styles.count, table.number)} data-noun={deadText.jobs(group.count)}>
+          {formatCount(group.count)}
+        </td>
         <td className={styles.error}>
           <button type="button" data-row-target="" aria-expanded={open} className={styles.toggle} onClick={onToggle}>
             <span className={classNames(styles.chevron, open && styles.expanded)}>
               <Icon name="next" size={12} />
             </span>
-            <ErrorText group={group} />
+            <ErrorText group={group} open={open} />
           </button>
         </td>
         <td className={classNames(styles.queues, table.muted)}>
-          <TwoLineText text={deadText.queuesOf(group.queues)} />
+          <TwoLineText text={deadText.countsOf(group.queues)} />
         </td>
         <td className={styles.last}>
           {removed ? <span className={table.muted}>{jobsText.removed}</span> : <LastDead group={group} />}
@@ -63,8 +65,10 @@ export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: 
       {open && (
         <tr className={styles.details}>
           <td colSpan={5}>
-            <DeadGroupDetails group={group} />
-            <GroupActions group={group} queue={queue} />
+            <div className={styles.content}>
+              <DeadGroupDetails group={group} />
+              <GroupActions group={group} queue={queue} />
+            </div>
           </td>
         </tr>
       )}
@@ -72,9 +76,9 @@ export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: 
   );
 }
 
-function ErrorText({ group }: Pick<DeadGroupRowProps, 'group'>) {
+function ErrorText({ group, open }: Pick<DeadGroupRowProps, 'group' | 'open'>) {
   const { errorClass, example, frame } = group;
-  const message = example?.representative ? example.message : commonMessage(group);
+  const { message, isExample } = messageOf(group);
   return (
     <span className={styles.text}>
       <span className={styles.message}>
@@ -83,9 +87,9 @@ function ErrorText({ group }: Pick<DeadGroupRowProps, 'group'>) {
         </span>{' '}
         <VisibleText text={message === '' ? deadText.noMessage : message} />
       </span>
-      {message !== commonMessage(group) && <span className={styles.example}>{deadText.example(group.count)}</span>}
+      {isExample && <span className={styles.example}>{deadText.example}</span>}
       {group.count > 1 && example?.representative === false && <span className={styles.mixed}>{deadText.mixed}</span>}
-      {frame !== undefined && (
+      {frame !== undefined && !open && (
         <span className={styles.frame}>
           <VisibleText text={frame} />
         </span>
@@ -141,15 +145,16 @@ export function useRedriveGroup(queue: string | undefined): (group: DeadGroup) =
     });
 }
 
-/** The message that holds for every job of the group: its pattern, unless there is only one job. */
-function commonMessage({ count, example, message }: ShownDeadGroup): string {
-  return count === 1 ? (example?.message ?? message) : message;
+/** A real message of the group. A mixed group has its general one instead, because an example would hide the others. */
+function messageOf({ count, example, message: pattern }: ShownDeadGroup): { message: string; isExample: boolean } {
+  if (example === undefined || !(example.representative || count === 1)) return { message: pattern, isExample: false };
+  return { message: example.message, isExample: count > 1 && example.message !== pattern };
 }
 
 function titleOf(group: ShownDeadGroup): string {
-  const { errorClass } = group;
-  const message = commonMessage(group);
-  return visibleText(message === '' ? errorClass : `${errorClass}: ${message}`);
+  const { message, isExample } = messageOf(group);
+  const error = visibleText(message === '' ? group.errorClass : `${group.errorClass}: ${message}`);
+  return isExample ? deadText.errorsLike(error) : error;
 }
 
 function filterOf(group: DeadGroup, queue: string | undefined) {

@@ -1,7 +1,7 @@
 import type { DeadGroup, DeadGroupsResponse, ShownDeadGroup } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { type RefObject, useRef, useState } from 'react';
-import { deadGroupsQuery } from '../../api/dead-groups.js';
+import { type DeadGroupsFilter, deadGroupsQuery } from '../../api/dead-groups.js';
 import { PAGE_ROWS } from '../../api/jobs.js';
 import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
@@ -19,7 +19,7 @@ import { type Pagination, usePagination, withLoadingState } from '../pagination.
 import { DeadGroupRow, useRedriveGroup } from './dead-group-row.js';
 import styles from './dead-groups.module.css';
 import { deadText } from './dead-text.js';
-import { NoDeadJobs, NoMatchingErrors } from './empty-states.js';
+import { NoDeadJobs } from './empty-states.js';
 
 const { columns } = deadText;
 
@@ -28,10 +28,14 @@ export interface DeadFilter {
   readonly text: string | undefined;
 }
 
+export function groupsFilter({ queue, text }: DeadFilter): DeadGroupsFilter {
+  return { ...(queue === undefined ? {} : { queue }), ...(text === undefined ? {} : { text }) };
+}
+
 /** Dead jobs grouped by error. An outage usually produces many dead jobs but only a few distinct errors. */
 export function DeadGroups({ queue, text }: DeadFilter) {
   const pagination = usePagination();
-  const filter = { ...(queue === undefined ? {} : { queue }), ...(text === undefined ? {} : { text }) };
+  const filter = groupsFilter({ queue, text });
   const groups = useQuery(deadGroupsQuery(filter, pagination.cursor, useRefresh(SLOW_REFRESH_MS)));
   const pages = withLoadingState(pagination, groups.isPlaceholderData);
   return (
@@ -83,13 +87,7 @@ function GroupTable({ response, pages, queue, text }: GroupTableProps) {
   if (rows.length === 0) {
     return (
       <div className={table.frame}>
-        {pages.cursor !== undefined ? (
-          <EmptyState title={pagerText.emptyPage} />
-        ) : text !== undefined ? (
-          <NoMatchingErrors queue={queue} text={text} />
-        ) : (
-          <NoDeadJobs queue={queue} />
-        )}
+        {pages.cursor === undefined ? <NoDeadJobs queue={queue} /> : <EmptyState title={pagerText.emptyPage} />}
       </div>
     );
   }

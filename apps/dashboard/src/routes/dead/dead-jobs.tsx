@@ -11,12 +11,14 @@ import { usePagination, withLoadingState } from '../pagination.js';
 import { deadText } from './dead-text.js';
 
 interface DeadJobsProps {
-  readonly scope: Pick<JobFilter, 'queue' | 'errorText' | 'flow'>;
+  readonly scope: Pick<JobFilter, 'queue' | 'text' | 'errorText' | 'flow'>;
+  /** Shown above the list, unless it is empty. */
+  readonly note?: ReactNode;
   readonly empty: ReactNode;
 }
 
 /** Lists dead jobs one by one, with selection and bulk actions. */
-export function DeadJobs({ scope, empty }: DeadJobsProps) {
+export function DeadJobs({ scope, note, empty }: DeadJobsProps) {
   const pagination = usePagination();
   const filter = { state: 'dead' as const, ...scope };
   const filterKey = JSON.stringify(filter);
@@ -24,6 +26,7 @@ export function DeadJobs({ scope, empty }: DeadJobsProps) {
   const { first, search } = useJobSearch(filter, pagination.cursor, refresh);
   return (
     <>
+      {((search?.response ?? first.data)?.rows.length ?? 0) > 0 && note}
       {search !== undefined && <SearchProgress search={search} />}
       <QueryBoundary key={filterKey} query={first} loading={<Skeleton rows={12} label={deadText.loading} />}>
         {(response) => (

@@ -1,19 +1,23 @@
-import { useLocation, useSearch } from 'wouter';
-import { useFeature } from '../../api/meta.js';
+import { useQuery } from '@tanstack/react-query';
+import { Link, useLocation, useSearch } from 'wouter';
+import { deadGroupsQuery } from '../../api/dead-groups.js';
+import { useFeature, useIsMetaLoading } from '../../api/meta.js';
 import { useCounts, useQueueNames } from '../../api/overview.js';
+import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { QueueFilter } from '../jobs/filter/queue-filter.js';
 import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
 import { redriveText } from '../redrive/redrive-text.js';
 import { SearchField } from '../search-field.js';
 import { paramOf, withParams } from '../search-params.js';
 import { ViewTabs } from '../view-tabs.js';
-import { type DeadFilter, DeadGroups } from './dead-groups.js';
+import { type DeadFilter, DeadGroups, groupsFilter } from './dead-groups.js';
 import styles from './dead-groups.module.css';
 import { DeadJobs } from './dead-jobs.js';
 import { deadText } from './dead-text.js';
-import { NoDeadJobs, NoMatchingErrors } from './empty-states.js';
+import { NoDeadJobs, NoMatchingJobs } from './empty-states.js';
 
 const REDRIVE_ALL_KEY = 'R';
 
@@ -25,16 +29,19 @@ const VIEWS = [
 /** Lists dead jobs, either grouped by error or individually. */
 export default function DeadPage() {
   const search = useSearch();
-  const filter = { queue: paramOf(search, 'queue'), text: paramOf(search, 'q') };
+  const typed = paramOf(search, 'q');
+  // A pasted address often has a space around it.
+  const filter = { queue: paramOf(search, 'queue'), text: typed?.trim() || undefined };
   const grouped = useFeature('deadGroups') && paramOf(search, 'view') !== 'jobs';
   return (
     <>
       <DeadHeader {...filter} />
       <DeadTabs grouped={grouped} />
       <div className={styles.search}>
-        <SearchField text={filter.text} label={deadText.searchLabel} placeholder={deadText.searchPlaceholder} />
+        <SearchField text={typed} label={deadText.searchLabel} placeholder={deadText.searchPlaceholder} />
       </div>
-      {grouped ? <DeadGroups {...filter} /> : <ByJob {...filter} />}
+      {!grouped && <ByJob {...filter} />}
+      {grouped && (filter.text === undefined ? <DeadGroups {...filter} /> : <ErrorSearch {...filter} />)}
     </>
   );
 }
@@ -61,11 +68,36 @@ function DeadHeader({ queue, text }: DeadFilter) {
   );
 }
 
-function ByJob({ queue, text }: DeadFilter) {
+/**
+ * Shows the groups whose error matches, or else the jobs that match. A match in a payload holds for only some jobs of a
+ * group, so the group's count and buttons would cover jobs that the user did not search for.
+ */
+function ErrorSearch(filter: DeadFilter) {
+  const search = useSearch();
+  const searchesPayloads = useFeature('textSearch');
+  const groups = useQuery(deadGroupsQuery(groupsFilter(filter), undefined, useRefresh(SLOW_REFRESH_MS)));
+  if (groups.data?.groups.length === 0) return <ByJob {...filter} note={deadText.jobsFound} />;
+  return (
+    <>
+      {groups.data !== undefined && searchesPayloads && (
+        <p className={styles.found}>
+          {deadText.errorsFound}{' '}
+          <Link href={`/dead${withParams(search, { view: 'jobs', cursor: undefined })}`}>{deadText.searchJobs}</Link>
+        </p>
+      )}
+      <DeadGroups {...filter} />
+    </>
+  );
+}
+
+function ByJob({ queue, text, note }: DeadFilter & { readonly note?: string }) {
+  const field = useFeature('textSearch') ? 'text' : 'errorText';
+  if (useIsMetaLoading()) return <Skeleton rows={12} label={deadText.loading} />;
   return (
     <DeadJobs
-      scope={{ ...(queue && { queue }), ...(text && { errorText: text }) }}
-      empty={text === undefined ? <NoDeadJobs queue={queue} /> : <NoMatchingErrors queue={queue} text={text} />}
+      scope={{ ...(queue && { queue }), ...(text && { [field]: text }) }}
+      note={note && <p className={styles.found}>{note}</p>}
+      empty={text === undefined ? <NoDeadJobs queue={queue} /> : <NoMatchingJobs />}
     />
   );
 }

@@ -1,3 +1,4 @@
+import type { DeadGroup } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 
 export const deadText = {
@@ -14,26 +15,34 @@ export const deadText = {
   groupsLoading: 'Loading errors',
   columns: { count: 'Jobs', error: 'Error', queues: 'Queues', last: 'Last failure', actions: 'Actions' },
   noMessage: '(no message)',
-  searchLabel: 'Search errors',
-  searchPlaceholder: 'Error class, code, message or file',
-  noneFound: 'No error matches',
-  noneFoundNote: 'A search by error ignores the ids, addresses and quoted text that differ from job to job.',
+  searchLabel: 'Search dead letters',
+  searchPlaceholder: 'Search errors and payloads, such as an email address',
+  errorsFound: 'These errors match. Each row has all jobs of its error.',
+  searchJobs: 'Search the payloads too',
+  jobsFound: 'No group of errors matches, so these are the dead jobs whose payload, error or name does.',
+  noneFound: 'No dead job matches',
   retention: 'Older dead jobs may have been deleted under the retention settings of their queues.',
-  searchJobs: 'Search the full error messages',
   redrive: (count: number) => (count === 1 ? 'Retry' : 'Retry all'),
   redriveGroup: (error: string) => `Retry all: ${error}`,
   retryCause: 'These jobs never ran. Retry the dead jobs that they depend on, or their flows.',
   removeAll: 'Delete all',
   open: (count: number) => `View ${formatNoun(count, 'job')}`,
   since: 'First failure',
-  until: 'Last failure',
   ago: 'ago',
   newer: (errors: number) => `${formatCount(errors)} newer: show`,
-  queuesOf: (parts: readonly { readonly queue: string; readonly count: number }[]) =>
-    parts.map(({ queue, count }) => `${queue} ${formatCount(count)}`).join(', '),
+  countsOf: (parts: DeadGroup['queues'] | DeadGroup['names']) =>
+    parts
+      .map(
+        (part) =>
+          `${'queue' in part ? part.queue : part.name}${parts.length > 1 ? ` (${formatCount(part.count)})` : ''}`,
+      )
+      .join(', '),
   names: 'Job names',
   samples: 'Latest jobs',
-  pattern: 'Message pattern',
-  example: (count: number) => `Example from one of ${formatNoun(count, 'job')}`,
+  stackLoading: 'Loading the stack trace',
+  stackOf: (id: string) => `Stack trace of job ${id}`,
+  example: 'One example: the numbers and names differ from job to job',
+  errorsLike: (error: string) => `Errors like “${error}”`,
+  jobs: (count: number) => (count === 1 ? 'job' : 'jobs'),
   mixed: 'Mixed group: these jobs may have failed in different steps or with different codes.',
 } as const;

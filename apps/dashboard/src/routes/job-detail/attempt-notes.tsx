@@ -1,52 +1,65 @@
 import type { Attempt, LogLine } from '@holdfast/contract';
+import { Link } from 'wouter';
 import { ProgressBar } from '../../components/feedback/progress-bar.js';
+import { Fold } from '../../components/fold.js';
 import { ScrollRegion } from '../../components/scroll-region.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatClock, isoTime } from '../../format/time.js';
+import { workerJobsHref } from '../jobs/filter-hrefs.js';
 import styles from './attempt-notes.module.css';
+import { Property } from './job-properties.js';
 import { jobText } from './job-text.js';
 
-/** The progress and log lines that the handler reported during an attempt. */
-export function AttemptNotes({ attempt, open }: { readonly attempt: Attempt; readonly open: boolean }) {
-  const { progress, lines, droppedLines = 0 } = attempt;
+/** The lines that the handler logged, by attempt. */
+export function JobLogs({ attempts }: { readonly attempts: readonly Attempt[] }) {
+  const logged = attempts.filter(({ lines }) => lines !== undefined);
+  if (logged.length === 0) return null;
   return (
-    <>
-      {progress !== undefined && <Progress json={progress} />}
-      {lines !== undefined && (
-        <details className={styles.log} open={open}>
-          <summary>{jobText.log(lines.length)}</summary>
-          {droppedLines > 0 && <p className={styles.dropped}>{jobText.droppedLines(droppedLines)}</p>}
-          <ScrollRegion className={styles.scroll} label={jobText.logOf(attempt.attempt)}>
+    <Fold title={jobText.logs} note={jobText.logLines(logged.flatMap(({ lines = [] }) => lines).length)}>
+      <ScrollRegion className={styles.log} label={jobText.logs}>
+        {logged.map(({ attempt, startedAtMs, lines = [], droppedLines = 0 }) => (
+          <div key={`${attempt} ${startedAtMs}`}>
+            {attempts.length > 1 && <p className={styles.attempt}>{jobText.attempt(attempt)}</p>}
+            {droppedLines > 0 && <p className={styles.attempt}>{jobText.droppedLines(droppedLines)}</p>}
             <ol className={styles.lines}>
               {lines.map((line, index) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: the index counts dropped lines, so it is stable.
                 <Line key={droppedLines + index} line={line} />
               ))}
             </ol>
-          </ScrollRegion>
-        </details>
-      )}
-    </>
+          </div>
+        ))}
+      </ScrollRegion>
+    </Fold>
+  );
+}
+
+export function WorkerLink({ worker }: { readonly worker: string }) {
+  return (
+    <Link href={workerJobsHref(worker)}>
+      <code>
+        <VisibleText text={worker} />
+      </code>
+    </Link>
   );
 }
 
 /** Shows a number from 0 to 1 as a progress bar, and any other value as JSON. */
-function Progress({ json }: { readonly json: string }) {
+export function Progress({ json }: { readonly json: string }) {
   const fraction = parseFraction(json);
   return (
-    <div className={styles.progress}>
-      <span>{jobText.progress}</span>
+    <Property label={jobText.progress}>
       {fraction === undefined ? (
-        <code className={styles.value}>
+        <code>
           <VisibleText text={json} />
         </code>
       ) : (
-        <>
+        <span className={styles.progress}>
           <ProgressBar value={fraction} max={1} label={jobText.progress} />
           <span>{jobText.share(fraction)}</span>
-        </>
+        </span>
       )}
-    </div>
+    </Property>
   );
 }
 

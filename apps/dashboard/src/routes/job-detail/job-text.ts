@@ -1,4 +1,4 @@
-import type { AttemptOutcome, JobDetail, OperatorAction } from '@holdfast/contract';
+import type { AttemptOutcome, OperatorAction } from '@holdfast/contract';
 import { formatBytes, formatCount, formatNoun } from '../../format/number.js';
 import { formatAge, formatDuration } from '../../format/time.js';
 
@@ -8,7 +8,7 @@ const outcomes: Readonly<Record<AttemptOutcome, string>> = {
   failed: 'failed',
   leaseExpired: 'lease expired',
   processEnded: 'process ended',
-  released: 'released, not counted',
+  released: 'paused',
   cancelled: 'cancelled',
 };
 
@@ -31,6 +31,12 @@ export const jobText = {
   close: 'Close',
   copyId: 'Copy job ID',
   copied: 'Copied',
+  more: 'More',
+  moreActions: 'More actions',
+  ended: { dead: 'Died', completed: 'Completed', cancelled: 'Cancelled' },
+  ago: 'ago',
+  options: 'Options and headers',
+  storage: 'Storage',
   internal: 'This is an internal Holdfast job and cannot be changed.',
   properties: {
     queue: 'Queue',
@@ -39,7 +45,6 @@ export const jobText = {
     attempts: 'Attempts',
     priority: 'Priority',
     enqueued: 'Enqueued',
-    due: 'Due',
     readyAt: 'Ready at',
     changed: 'Updated',
     lease: 'Lease ends in',
@@ -47,37 +52,34 @@ export const jobText = {
     started: 'Started',
     expires: 'Expires',
     kept: 'Kept until',
-    cancelled: 'Cancelled',
+    waited: 'Waited',
+    step: 'Step',
     timeout: 'Time limit',
     dedupeKey: 'Dedupe key',
     clonedFrom: 'Cloned from',
     schedule: 'Schedule',
-    tick: 'Tick',
+    tick: 'Scheduled for',
     flow: 'Flow',
     batch: 'Batch',
     flowKey: 'Key in flow',
   },
   cost: (cost: number) => `${formatCount(cost)} starts in rate limits`,
-  suspended: 'After the jobs that it waits for',
   expiresNote: 'Cancelled then if it has not started.',
   keptNote: 'Deleted then, or sooner if the retention limit is reached.',
-  timeout: (ms: number) => `${formatDuration(ms)} per attempt`,
+  timeout: (ms: number | undefined) => (ms === undefined ? 'Not set on this job' : `${formatDuration(ms)} per attempt`),
   cancelCauses: {
-    operator: 'by an operator',
-    expired: 'because it expired before it started',
-    handler: 'by its handler',
-    dependency: 'because a job that it depends on was cancelled or deleted',
-  } satisfies Record<NonNullable<JobDetail['cancelCause']>, string>,
+    operator: 'It was cancelled by an operator.',
+    expired: 'It expired before it started.',
+    handler: 'It was cancelled by its handler.',
+    parent: 'It was cancelled with the job that spawned it.',
+  },
   headers: 'Headers',
   attempts: (attempts: number, max: number | null) =>
     max === null ? `${attempts}, no limit` : `${attempts} of ${max}`,
-  pausedNote: 'Waits and retries of steps use no further attempts.',
-  retriedNote: 'Counted since the job was last retried.',
+  retriedNote: 'since it was retried',
   wholeChunk: (size: number) =>
     `The whole chunk of ${formatNoun(size, 'job')} failed with this error, so another job may have caused it.`,
-  details: 'Details',
   overdue: (text: string) => `${text} overdue`,
-  leaseNote: 'If the lease expires, the job is retried, or becomes a dead letter after its last attempt.',
   cancelSteps: {
     title: 'Cancellation progress',
     requested: 'Cancellation requested',
@@ -93,35 +95,28 @@ export const jobText = {
     later: (ms: number) => `${formatDuration(ms)} later`,
     for: (ms: number) => `for ${formatAge(ms)}`,
   },
-  timeline: 'Attempts',
-  noAttempts: 'Not started yet.',
-  neverStarted: 'It never started.',
   attempt: (number: number) => `Attempt ${formatCount(number)}`,
   outcomes,
-  paused: 'paused',
   unread: 'Unread messages',
   unreadNote: 'A message stays here until a step asks for its name.',
-  took: (ms: number) => `after ${formatDuration(ms)}`,
   stack: 'Stack trace',
   stackOf: (attempt: number) => `Stack trace of attempt ${attempt}`,
   progress: 'Progress',
   share: (share: number) => `${Math.floor(share * 100)} %`,
-  logOf: (attempt: number) => `Log of attempt ${attempt}`,
-  log: (lines: number) => `Log, ${formatNoun(lines, 'line')}`,
+  logs: 'Logs',
+  logLines: (lines: number) => formatNoun(lines, 'line'),
   droppedLines: (lines: number) => `${formatNoun(lines, 'earlier line')} discarded.`,
-  action: ({ act: action, actor, priority }: OperatorAction) => {
-    if (actor === STEPS_ACTOR) return action === 'runNow' ? 'Woken up' : 'Cancelled with the job that spawned it';
-    return priority === undefined
+  action: ({ act: action, actor, priority }: OperatorAction) =>
+    priority === undefined
       ? `${actionLabels[action]} by ${actor}`
-      : `Priority set to ${formatCount(priority)} by ${actor}`;
-  },
-  earlier: (count: number) => `Show ${formatCount(count)} earlier`,
+      : `Priority set to ${formatCount(priority)} by ${actor}`,
   payload: 'Payload',
   result: 'Result',
   resultLost: 'Not saved: the result could not be stored, or the disk was full',
+  noResult: 'It completed without a result.',
   bytes: (bytes: number) => formatBytes(bytes),
   record: 'Log record',
-  recordAt: (offset: number, bytes: number) => `@ ${formatCount(offset)}, ${formatNoun(bytes, 'byte')}`,
+  recordAt: (offset: number, bytes: number) => `${formatNoun(bytes, 'byte')} at offset ${formatCount(offset)}`,
   missingTitle: 'Job not found',
   missingNote: 'It may have been deleted or passed its retention period, or the ID may be wrong.',
   payloadView: {

@@ -165,14 +165,7 @@ export class ErrorGroups {
       .catch(() => undefined);
     const cause = place?.cause && (await this.#store.job(place.cause.jobId));
     if (cause?.state !== 'dead') return undefined;
-    const { fingerprint } = errorKind(lastErrorOf(cause));
-    // A SQL store keeps the fingerprint from the release under which the job died.
-    for (const earlier of new Set(['2-', '1-'].map((each) => errorKindAs(each, lastErrorOf(cause)).fingerprint))) {
-      if (earlier === fingerprint) continue;
-      const { rows } = await this.#store.browse({ id: cause.id, errorFingerprint: earlier }, { limit: 1 });
-      if (rows[0]?.id === cause.id) return earlier;
-    }
-    return fingerprint;
+    return (await storedFingerprint(this.#store, cause)) ?? errorKind(lastErrorOf(cause)).fingerprint;
   }
 
   /** Finds a job of a group whose sample jobs have all been deleted. */
@@ -181,6 +174,20 @@ export class ErrorGroups {
     const page = await this.#store.browse({ ...scope, state: 'dead', errorFingerprint }, { limit: 1 });
     return page.rows[0]?.id;
   }
+}
+
+/**
+ * The fingerprint under which a dead job is listed, or `undefined` if its group mixes errors. A SQL store keeps the
+ * fingerprint from the release under which the job died.
+ */
+export async function storedFingerprint(store: JobStore, job: JobDetail): Promise<string | undefined> {
+  const error = lastErrorOf(job);
+  const kinds = [errorKind(error), errorKindAs('2-', error), errorKindAs('1-', error)];
+  for (const errorFingerprint of new Set(kinds.map(({ fingerprint }) => fingerprint))) {
+    const { rows } = await store.browse({ id: job.id, errorFingerprint }, { limit: 1 });
+    if (rows[0]?.id === job.id) return errorFingerprint;
+  }
+  return undefined;
 }
 
 /** Whether the group has a more general message than this error, and so may contain others too. */

@@ -6,14 +6,25 @@ import type {
   JobId,
   JobResponse,
   JobRow,
+  JobStep,
   JobStore,
   JobsQuery,
   JobsResponse,
   LeasesResponse,
+  Payload,
+  ShownStep,
   StepsResponse,
+  WhyReason,
 } from '@holdfast/contract';
 import { withVisibleHeaders } from '@holdfast/contract/internal';
-import { isInternalQueue, retentionOf, STORE_LIMITS, scheduleOfHeaders, supportsFlows } from '@holdfast/contract/rules';
+import {
+  errorKind,
+  isInternalQueue,
+  retentionOf,
+  STORE_LIMITS,
+  scheduleOfHeaders,
+  supportsFlows,
+} from '@holdfast/contract/rules';
 import { chunkSizeOf } from '../../errors/job-error.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { holdingQueues, membersKeptUntilMs } from '../../flows/retention/dead-members.js';
@@ -31,6 +42,7 @@ import type { SimilarNames } from '../checks/similar-names.js';
 import { flowsOf } from '../checks/store-support.js';
 import { exportJobs } from '../export-jobs.js';
 import { noSuchJob } from '../operator-error.js';
+import { allGroups, lastErrorOf, storedFingerprint } from '../redaction/error-groups.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
@@ -62,10 +74,12 @@ interface JobReaderParts {
 export class JobReader {
   readonly #parts: JobReaderParts;
   readonly #stepCounts: SharedQueries<StepCounts>;
+  readonly #deadCounts: SharedQueries<number>;
 
   constructor(parts: JobReaderParts) {
     this.#parts = parts;
     this.#stepCounts = new SharedQueries(parts.clock, 0);
+    this.#deadCounts = new SharedQueries(parts.clock, 0);
   }
 
   async list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
@@ -97,12 +111,13 @@ export class JobReader {
     const { store, redaction, redacted, limits, clock } = this.#parts;
     const job = await this.#find(id);
     const safe = redaction.job(job);
-    const [facts, flow, steps, running] = await Promise.all([
+    const [facts, flow, steps, running, sameError] = await Promise.all([
       whyFacts(store, limits, job, clock.now()),
       job.noticeTag === undefined ? undefined : flowsOf(store).ofJob(job),
       // The job is still shown, and `steps` reports the error.
       storedSteps(store, job).catch(() => undefined),
       readRunningSteps(store, job),
+      this.#sameError(job),
     ]);
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
@@ -110,11 +125,14 @@ export class JobReader {
     const [blocked] =
       job.state === 'dead' && steps?.length && supportsSteps(store) ? await findBlockedJobs(store, [job.id]) : [];
     const cancelledRun = cancelledRunOf(store, job, redaction);
+    const waitingStep = await this.#waitingStep(job, steps ?? [], why);
     return {
       job: { ...shown(safe), ...(isRetrying(job, steps) && { retrying: true }) },
       why,
       ...(flow && { flow }),
       ...(cancelledRun && { cancelledRun }),
+      ...(sameError && { sameError }),
+      ...(waitingStep && { waitingStep }),
       ...summariseSteps(steps, blocked?.step),
       ...stepTimes(steps ?? [], running),
       ...(unreadMessages.length > 0 && { unreadMessages }),
@@ -153,6 +171,29 @@ export class JobReader {
     const redact = (job: JobDetail) => redaction.job(job).job;
     const dependencies = new JobDependencies(searchable);
     return exportJobs(searchable, await filters.fromQuery(query), { format, redact, signal, dependencies });
+  }
+
+  async #sameError(job: JobDetail): Promise<JobResponse['sameError']> {
+    const { store } = this.#parts;
+    if (job.lastError === undefined || store.deadGroups === undefined || isInternalQueue(job.queue)) return undefined;
+    const isDead = job.state === 'dead';
+    const fingerprint = isDead ? await storedFingerprint(store, job) : errorKind(lastErrorOf(job)).fingerprint;
+    if (fingerprint === undefined) return undefined;
+    const count = async () => (await allGroups(store, { fingerprints: [fingerprint] }))[0]?.count ?? 0;
+    const otherJobs = (await this.#deadCounts.get(fingerprint, count)) - Number(isDead);
+    return otherJobs > 0 ? { fingerprint, otherJobs } : undefined;
+  }
+
+  async #waitingStep(
+    job: JobDetail,
+    steps: readonly JobStep<Payload>[],
+    why: readonly WhyReason[],
+  ): Promise<ShownStep | undefined> {
+    const { store, redaction } = this.#parts;
+    const wait = why.find((reason) => reason.kind === 'waitsInStep');
+    if (wait === undefined) return undefined;
+    const index = steps.findIndex(({ name }) => name === wait.step);
+    return (await new RedactedSteps(store, redaction, job, steps).page(index, 1))[0];
   }
 
   async #find(id: JobId): Promise<JobDetail> {

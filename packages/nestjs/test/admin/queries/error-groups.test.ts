@@ -59,6 +59,18 @@ it('shows a real, redacted message for each group, also when its samples are gon
   ]);
 });
 
+it('counts the other jobs that died of the error of a dead or retrying job', async () => {
+  const { store, ids, get } = await startWithDead([NOT_FOUND, UNAVAILABLE, UNAVAILABLE]);
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+  const [{ id, token }] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
+  // biome-ignore lint/suspicious/noThenProperty: a field of the contract.
+  await store.fail([{ id, token, error: UNAVAILABLE, then: { retryInMs: 60_000 } }]);
+  const { fingerprint } = errorKind(UNAVAILABLE);
+  expect((await get(`jobs/${ids[0]}`)).sameError).toBeUndefined();
+  expect((await get(`jobs/${ids[1]}`)).sameError).toEqual({ fingerprint, otherJobs: 1 });
+  expect((await get(`jobs/${id}`)).sameError).toEqual({ fingerprint, otherJobs: 2 });
+});
+
 it('scans for an example again only after the group has changed', async () => {
   const { store, ids, get } = await startWithDead(Array<JobError>(7).fill(UNAVAILABLE), withoutSamples);
   await store.remove({ ids: ids.slice(2) }, { actor: 'ada' });

@@ -1,78 +1,83 @@
-import type { JobResponse, RetryFromBody, ShownStep } from '@holdfast/contract';
+import type { JobResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { PAGE_STEPS, stepsQuery } from '../../../api/steps.js';
+import { stepsQuery } from '../../../api/steps.js';
 import { Button } from '../../../components/controls/button.js';
 import { Skeleton } from '../../../components/feedback/skeleton.js';
+import { Fold } from '../../../components/fold.js';
+import { VisibleText } from '../../../components/text/visible-text.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
+import { formatCount } from '../../../format/number.js';
+import { formatDuration } from '../../../format/time.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
-import panel from '../job-panel.module.css';
-import { MessageDialog } from './message-dialog.js';
-import { RetryFromDialog } from './retry-from-dialog.js';
-import { StepEntry } from './step-entry.js';
+import { StepDetails } from './step-details.js';
 import styles from './steps.module.css';
 import { stepsText } from './steps-text.js';
 
-/** A step that was selected in the timeline. Each selection is a new object, so that it moves the focus again. */
-export interface OpenedStep {
-  readonly name: string;
-  readonly index: number;
-}
+const PAGE_STEPS = 20;
 
-interface JobStepsProps {
-  readonly job: JobResponse['job'];
-  readonly total: number;
-  readonly opened: OpenedStep | undefined;
-  /** Called when the user turns to another page. */
-  readonly onTurn: () => void;
-}
+type JobProps = Pick<JobResponse, 'job'>;
 
-/** The job's steps, oldest first. Follows the latest ones unless the user has turned to an earlier page. */
-export default function JobSteps({ job, total, opened, onTurn }: JobStepsProps) {
-  const [chosen, setChosen] = useState(Number.POSITIVE_INFINITY);
-  const [receiver, setReceiver] = useState<ShownStep>();
-  const [retried, setRetried] = useState<RetryFromBody>();
-  const last = Math.max(0, total - PAGE_STEPS);
-  const offset = Math.min(opened ? opened.index - (opened.index % PAGE_STEPS) : chosen, last);
-  const turnTo = (next: number) => {
-    onTurn();
-    setChosen(next >= last ? Number.POSITIVE_INFINITY : Math.max(0, next));
-  };
-  const query = useQuery(stepsQuery(job.id, offset, useRefresh(FAST_REFRESH_MS)));
+/** Fetches and shows one step, by its position among the job's steps. */
+export function StepAt({ job, index }: JobProps & { readonly index: number }) {
+  const query = useQuery(stepsQuery(job.id, index, 1, useRefresh(FAST_REFRESH_MS)));
   return (
-    <section className={panel.section} aria-label={stepsText.title}>
-      <div className={styles.header}>
-        <h3>{stepsText.title}</h3>
-        {last > 0 && (
-          <>
-            <span className={styles.meta}>{stepsText.range(offset, PAGE_STEPS, total)}</span>
-            <Button size="small" aria-disabled={offset === 0} onClick={() => turnTo(offset - PAGE_STEPS)}>
-              {stepsText.earlier}
-            </Button>
-            <Button size="small" aria-disabled={offset === last} onClick={() => turnTo(offset + PAGE_STEPS)}>
-              {stepsText.later}
-            </Button>
-          </>
-        )}
-      </div>
+    <QueryBoundary query={query} loading={<Skeleton rows={2} label={stepsText.loading} />}>
+      {({ steps: [step] }) => step && <StepDetails job={job} step={step} />}
+    </QueryBoundary>
+  );
+}
+
+/** For a job with more steps than its timeline shows. If they are unreadable, the request for them says why. */
+export function AllSteps({ response: { job, steps, stepTimes = [] } }: { readonly response: JobResponse }) {
+  if (steps?.isUnreadable) return <StepAt job={job} index={0} />;
+  if (steps === undefined || steps.total <= stepTimes.filter(({ index }) => index !== undefined).length) return null;
+  return (
+    <Fold title={stepsText.title} note={formatCount(steps.total)}>
+      <StepPages job={job} total={steps.total} />
+    </Fold>
+  );
+}
+
+/** The steps, oldest first. Follows the latest ones unless the user has turned to an earlier page. */
+function StepPages({ job, total }: JobProps & { readonly total: number }) {
+  const [chosen, setChosen] = useState(Number.POSITIVE_INFINITY);
+  const last = Math.max(0, total - PAGE_STEPS);
+  const offset = Math.min(chosen, last);
+  const turnTo = (next: number) => setChosen(next >= last ? Number.POSITIVE_INFINITY : Math.max(0, next));
+  const query = useQuery(stepsQuery(job.id, offset, PAGE_STEPS, useRefresh(FAST_REFRESH_MS)));
+  return (
+    <>
+      {last > 0 && (
+        <div className={styles.pager}>
+          <span className={styles.meta}>{stepsText.range(offset, PAGE_STEPS, total)}</span>
+          <Button size="small" aria-disabled={offset === 0} onClick={() => turnTo(offset - PAGE_STEPS)}>
+            {stepsText.earlier}
+          </Button>
+          <Button size="small" aria-disabled={offset === last} onClick={() => turnTo(offset + PAGE_STEPS)}>
+            {stepsText.later}
+          </Button>
+        </div>
+      )}
       <QueryBoundary query={query} loading={<Skeleton rows={3} label={stepsText.loading} />}>
         {({ steps }) => (
           <ol>
             {steps.map((step) => (
-              <StepEntry
-                key={step.name}
-                step={step}
-                selection={step.name === opened?.name && !query.isPlaceholderData ? opened : undefined}
-                jobState={job.state}
-                onSend={() => setReceiver(step)}
-                onRetry={setRetried}
-              />
+              <li key={step.name} className={styles.entry}>
+                <p className={styles.head}>
+                  <strong>
+                    <VisibleText text={step.name} />
+                  </strong>{' '}
+                  <span className={styles.meta}>
+                    {step.endedAtMs !== undefined && formatDuration(step.runMs ?? step.endedAtMs - step.startedAtMs)}
+                  </span>
+                </p>
+                <StepDetails job={job} step={step} />
+              </li>
             ))}
           </ol>
         )}
       </QueryBoundary>
-      {retried && <RetryFromDialog jobId={job.id} request={retried} onClose={() => setRetried(undefined)} />}
-      {receiver && <MessageDialog jobId={job.id} step={receiver} onClose={() => setReceiver(undefined)} />}
-    </section>
+    </>
   );
 }

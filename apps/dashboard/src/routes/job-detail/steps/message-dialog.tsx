@@ -2,9 +2,11 @@ import type { ShownStep } from '@holdfast/contract';
 import { useState } from 'react';
 import { newRequestId } from '../../../api/request-id.js';
 import { useSendMessage } from '../../../api/steps.js';
+import type { ButtonProps } from '../../../components/controls/button.js';
 import { showToast } from '../../../components/feedback/toasts.js';
 import { Dialog } from '../../../components/overlays/dialog.js';
 import { visibleText } from '../../../format/untrusted-text.js';
+import { ActionButton } from '../../actions/action-button.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
@@ -17,8 +19,25 @@ interface MessageDialogProps {
   readonly onClose: () => void;
 }
 
+export function SendMessageButton({
+  jobId,
+  step,
+  ...look
+}: Omit<MessageDialogProps, 'onClose'> & Pick<ButtonProps, 'variant' | 'size'>) {
+  // The dialog keeps the step for which it was opened, even if the job moves on to another.
+  const [receiver, setReceiver] = useState<ShownStep>();
+  return (
+    <>
+      <ActionButton {...look} requiredRole="admin" onAction={() => setReceiver(step)}>
+        {stepsText.send}
+      </ActionButton>
+      {receiver && <MessageDialog jobId={jobId} step={receiver} onClose={() => setReceiver(undefined)} />}
+    </>
+  );
+}
+
 /** If the step accepts several names, none is preselected, so that Enter cannot approve something by accident. */
-export function MessageDialog({ jobId, step, onClose }: MessageDialogProps) {
+function MessageDialog({ jobId, step, onClose }: MessageDialogProps) {
   const names = [...new Set(step.messages)];
   const [name, setName] = useState(names.length === 1 ? names[0]! : '');
   const [payload, setPayload] = useState('');

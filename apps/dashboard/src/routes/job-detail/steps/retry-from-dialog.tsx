@@ -7,6 +7,7 @@ import { showToast } from '../../../components/feedback/toasts.js';
 import { Dialog } from '../../../components/overlays/dialog.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { visibleText } from '../../../format/untrusted-text.js';
+import { ActionButton } from '../../actions/action-button.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
@@ -22,7 +23,19 @@ interface RetryFromDialogProps {
 
 const text = stepsText.retryFrom;
 
-export function RetryFromDialog({ jobId, request, onClose }: RetryFromDialogProps) {
+export function RetryStepButton({ jobId, request }: Omit<RetryFromDialogProps, 'onClose'>) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <ActionButton requiredRole="admin" size="small" onAction={() => setOpen(true)}>
+        {request.only ? stepsText.retryOnly.button : text.button}
+      </ActionButton>
+      {isOpen && <RetryFromDialog jobId={jobId} request={request} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function RetryFromDialog({ jobId, request, onClose }: RetryFromDialogProps) {
   const [reason, setReason] = useState('');
   const preview = useQuery(retryPreviewQuery(jobId, request));
   const { title, description } = request.only ? stepsText.retryOnly : text;

@@ -4,7 +4,8 @@ import { formatCount, formatNoun } from '../../../format/number.js';
 const NAMES_SHOWN = 10;
 
 export const stepsText = {
-  title: 'Steps',
+  title: 'All steps',
+  status: 'Status',
   loading: 'Loading the steps',
   range: (offset: number, count: number, total: number) =>
     `${formatCount(offset + 1)}–${formatCount(offset + count)} of ${formatCount(total)}`,

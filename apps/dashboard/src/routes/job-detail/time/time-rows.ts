@@ -6,7 +6,10 @@ import { lengthOf, type Span } from './time-axis.js';
 type Job = JobResponse['job'];
 type Step = NonNullable<JobResponse['stepTimes']>[number];
 
-export const ATTEMPTS_DRAWN = 10;
+/** A shorter wait for an attempt does not get a row of its own. */
+const NOTABLE_WAIT_MS = 1000;
+const IN_QUEUE = 'in the queue';
+const WAIT_NOTES = { receive: 'message', sleep: 'sleep', spawn: 'other jobs' } as const;
 
 export interface TimeRow extends Span {
   readonly label: string;
@@ -17,6 +20,10 @@ export interface TimeRow extends Span {
   readonly runs: readonly (Span & { readonly tone?: TimeRow['tone'] })[];
   /** The duration of a step with a callback excludes its backoffs, and is absent if that was not recorded. */
   readonly step?: Step & { readonly durationMs?: number };
+  /** The latest run of an attempt. */
+  readonly attempt?: Job['attemptLog'][number];
+  /** The waits before an attempt that are drawn in its row. */
+  readonly waits?: readonly TimeRow[];
 }
 
 const ATTEMPT_TONES: Readonly<Record<Attempt['outcome'], TimeRow['tone']>> = {
@@ -30,7 +37,7 @@ const ATTEMPT_TONES: Readonly<Record<Attempt['outcome'], TimeRow['tone']>> = {
 };
 
 /** A job's waits, latest attempts and steps, in the order in which they began. */
-export function timeRows({ job, stepTimes = [] }: JobResponse, nowMs: number) {
+export function timeRows({ job, stepTimes = [] }: JobResponse, nowMs: number, attemptsMax = Number.POSITIVE_INFINITY) {
   const isFinished = job.state === 'completed' || job.state === 'dead' || job.state === 'cancelled';
   const endMs = isFinished ? job.updatedAtMs : nowMs;
   const attempts = attemptRows(job, endMs);
@@ -40,29 +47,45 @@ export function timeRows({ job, stepTimes = [] }: JobResponse, nowMs: number) {
   if (first && (first.attempt > 1 || (stepTimes[0]?.endedAtMs ?? endMs) < first.startedAtMs)) rows[0] = [attempts[0]!];
   const runs = attempts.flatMap((attempt) => attempt.runs);
   const all = [
-    ...rows.slice(-ATTEMPTS_DRAWN).flat(),
+    ...rows.slice(-attemptsMax).flat(),
     ...(job.state === 'completed' ? [] : waitRows(job, attempts.at(-1), endMs)),
     ...stepTimes.map((step) => stepRow(step, job, runs, endMs)),
   ];
   return {
     rows: all.toSorted((a, b) => a.fromMs - b.fromMs),
-    omitsAttempts: attempts.length > ATTEMPTS_DRAWN || stepTimes.some(omitsRuns),
+    omittedAttempts: Math.max(0, attempts.length - attemptsMax),
   };
 }
 
-function omitsRuns({ runs, failures = 0 }: Step): boolean {
-  return runs !== undefined && failures > runs.filter(({ failed }) => failed).length;
+/** Moves backoffs and brief waits into the row of the attempt that follows them. */
+export function withWaitsInAttempts(rows: readonly TimeRow[]): TimeRow[] {
+  const shown: TimeRow[] = [];
+  let waits: TimeRow[] = [];
+  for (const row of rows) {
+    if (row.step) shown.push(row);
+    else if (row.attempt === undefined) waits.push(row);
+    else {
+      const isRetry = row.attempt.attempt > 1;
+      const isNotable = (wait: TimeRow) => lengthOf(wait) >= NOTABLE_WAIT_MS && (!isRetry || wait.note === IN_QUEUE);
+      const ownRows = waits.findLastIndex(isNotable) + 1;
+      shown.push(...waits.slice(0, ownRows), { ...row, waits: waits.slice(ownRows) });
+      waits = [];
+    }
+  }
+  return [...shown, ...waits];
 }
 
 /** A run that ends in a release, such as the wait of a step, is continued by the next run of the same attempt. */
 function attemptRows({ attemptLog, state }: Job, endMs: number): TimeRow[] {
   const rows: TimeRow[] = [];
-  for (const [index, { attempt, outcome, startedAtMs, endedAtMs = endMs, chunkSize }] of attemptLog.entries()) {
+  for (const [index, attempt] of attemptLog.entries()) {
+    const { outcome, startedAtMs, endedAtMs = endMs, chunkSize } = attempt;
     const earlier = attemptLog[index - 1]?.outcome === 'released' ? rows.pop() : undefined;
     const status = outcome === 'released' && state === 'cancelled' ? state : outcome;
-    const note = status === 'released' ? jobText.paused : jobText.outcomes[status];
+    const note = jobText.outcomes[status];
     rows.push({
-      label: jobText.attempt(attempt),
+      attempt,
+      label: jobText.attempt(attempt.attempt),
       note: chunkSize === undefined ? note : `chunk ${note}`,
       tone: ATTEMPT_TONES[status],
       fromMs: earlier?.fromMs ?? startedAtMs,
@@ -87,7 +110,7 @@ function waitRows(job: Job, previous: TimeRow | undefined, toMs: number): TimeRo
   return [
     ...wait('as a dead letter', sinceMs, fromMs),
     ...(isDueKnown && !mayBeBlocked
-      ? [...wait(previous && !retry ? 'in backoff' : 'until due', fromMs, dueMs), ...wait('in the queue', dueMs, toMs)]
+      ? [...wait(previous && !retry ? 'in backoff' : 'until due', fromMs, dueMs), ...wait(IN_QUEUE, dueMs, toMs)]
       : wait(undefined, fromMs, toMs)),
   ];
 }
@@ -96,7 +119,8 @@ function stepRow(step: Step, job: Job, jobRuns: readonly Span[], endMs: number):
   const { name: label, kind, state, startedAtMs: fromMs, endedAtMs: toMs = endMs, failures } = step;
   const row = { label, fromMs, toMs, step, note: failures ? formatNoun(failures, 'failure') : undefined };
   const lasting = (spans: readonly Span[]) => ({ ...row, step: { ...step, durationMs: totalMs(spans) } });
-  if (kind !== 'run' && kind !== 'transaction') return { ...lasting([row]), note: kind, tone: 'waiting', runs: [] };
+  if (kind !== 'run' && kind !== 'transaction')
+    return { ...lasting([row]), note: WAIT_NOTES[kind], tone: 'waiting', runs: [] };
   if (step.runs !== undefined) return { ...row, ...recordedRuns(step, endMs) };
   const runs = jobRuns
     .map((run) => ({ fromMs: Math.max(fromMs, run.fromMs), toMs: Math.min(toMs, run.toMs) }))

@@ -1,10 +1,10 @@
 import type { CancelledRun } from '@holdfast/contract';
-import { classNames } from '../../components/class-names.js';
-import { VisibleText } from '../../components/text/visible-text.js';
-import { formatClock, isoTime } from '../../format/time.js';
-import { useServerNow } from '../../live/server-now.js';
+import { classNames } from '../../../components/class-names.js';
+import { VisibleText } from '../../../components/text/visible-text.js';
+import { formatClock, isoTime } from '../../../format/time.js';
+import { useServerNow } from '../../../live/server-now.js';
+import { jobText } from '../job-text.js';
 import styles from './cancel-steps.module.css';
-import { jobText } from './job-text.js';
 
 interface CancelStep {
   /** `open`: the step has not happened. `ignored`: the handler returned or threw instead of stopping. */

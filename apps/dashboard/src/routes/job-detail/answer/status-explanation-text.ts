@@ -1,14 +1,19 @@
 import type { JobFlow, JobRow, QueuePause, WhyReason } from '@holdfast/contract';
-import { formatRateLimit, formatScope } from '../../format/limits.js';
-import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
-import { formatAge, formatMoment } from '../../format/time.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { formatRateLimit, formatScope } from '../../../format/limits.js';
+import { formatCount, formatNoun, formatTotal } from '../../../format/number.js';
+import { formatAge, formatMoment } from '../../../format/time.js';
+import { visibleText } from '../../../format/untrusted-text.js';
 
 export const statusText = {
   title: 'Why is it not running?',
   running: 'Running',
+  runningFor: 'Running for',
   neverRan: 'Why did it not run?',
   died: 'Why did it fail?',
+  errorMessage: 'Error message',
+  sameError: (jobs: number) => `${formatNoun(jobs, 'other job')} died of this error`,
+  blockedAt: (step: string) => `The failure of the step “${step}” is final, so Retry would not run that step again.`,
+  viewJobs: 'View these jobs',
   openCause: (key: string) => `Open ${key}`,
   viewFlow: { flow: 'View flow', batch: 'View batch' },
   moreDependencies: (count: number) => `and ${formatCount(count)} more`,
@@ -20,8 +25,8 @@ export const statusText = {
   },
 } as const;
 
-/** `nowMs` is server time. `endsKnown` is false for a read-only store, which does not know when leases end. */
-export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true): string {
+/** `nowMs` is server time. `messages` are the names that the waiting step accepts. */
+export function explainReason(reason: WhyReason, nowMs: number, messages: readonly string[] = []): string {
   switch (reason.kind) {
     case 'storeDown':
       return `No jobs can be claimed (store status: ${reason.status}).${reason.detail === undefined ? '' : ` ${visibleText(reason.detail)}`}`;
@@ -42,11 +47,11 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
     case 'awaitsTurn':
       return 'It is waiting for its turn. The groups of this queue take turns, and jobs without a group count as one group.';
     case 'waitsInStep':
-      return stepSentence(reason, nowMs);
+      return stepSentence(reason, nowMs, messages);
     case 'notDue':
       return `It is due ${moment(reason.dueAtMs, nowMs)}.`;
     case 'retry':
-      return retrySentence(reason, nowMs);
+      return `The next attempt is due ${moment(reason.dueAtMs, nowMs)}.`;
     case 'workersPaused':
       return `${capableWorkersAre(reason.workers)} paused. A worker resumes when the application raises its concurrency above 0.`;
     case 'noHandler':
@@ -63,7 +68,7 @@ export function explainReason(reason: WhyReason, nowMs: number, endsKnown = true
     case 'next':
       return 'It is next in line.';
     case 'leased':
-      return leasedSentence(reason, nowMs, endsKnown);
+      return `Last heartbeat ${formatAge(reason.heartbeatAgeMs)} ago. If the lease expires, the job ${reason.then === 'dead' ? 'becomes a dead letter' : 'is retried'}.`;
     default:
       return unknownReason(reason);
   }
@@ -101,10 +106,17 @@ function dependenciesSentence({ total, sealByMs }: Reason<'waitsForDependencies'
   return `It is waiting for its batch to be sealed${total.value === 0 ? '' : `, and for ${jobs}`}. Unless the batch is sealed or grows, this job becomes a dead letter ${moment(sealByMs, nowMs)}.`;
 }
 
-function stepSentence({ step, stepKind, untilMs }: Reason<'waitsInStep'>, nowMs: number): string {
+function stepSentence(
+  { step, stepKind, untilMs }: Reason<'waitsInStep'>,
+  nowMs: number,
+  messages: readonly string[],
+): string {
   const subject = `The step “${visibleText(step)}”`;
   if (untilMs === undefined) return `${subject} is waiting for its jobs to end.`;
-  if (stepKind === 'receive') return `${subject} is waiting for a message, and times out ${moment(untilMs, nowMs)}.`;
+  if (stepKind === 'receive') {
+    const names = [...new Set(messages)].map((name) => `“${visibleText(name)}”`).join(' or ');
+    return `${subject} is waiting for a message${names && `: ${names}`}. It times out ${moment(untilMs, nowMs)}.`;
+  }
   return `${subject} ${stepKind === 'sleep' ? 'is sleeping, and wakes' : 'is retried'} ${moment(untilMs, nowMs)}.`;
 }
 
@@ -124,23 +136,6 @@ function pausedSentence(subject: string, { actor, sinceMs, untilMs, reason }: Qu
   const until = untilMs === undefined ? 'until it is resumed' : `until ${formatMoment(untilMs, nowMs)}`;
   const why = reason === undefined ? '' : `: ${visibleText(reason)}`;
   return `${subject} was paused by ${visibleText(actor)} at ${formatMoment(sinceMs, nowMs)}, ${until}${why}`;
-}
-
-function retrySentence({ attempts, maxAttempts, dueAtMs, error }: Reason<'retry'>, nowMs: number): string {
-  const of = maxAttempts === null ? '' : ` of ${formatCount(maxAttempts)}`;
-  const why = error === undefined ? '' : ` with ${visibleText(error.class)}: ${visibleText(error.message.trimEnd())}`;
-  const stop = /[.!?…]$/.test(why) ? '' : '.';
-  return `Attempt ${formatCount(attempts)}${of} failed${why}${stop} The next attempt is due ${moment(dueAtMs, nowMs)}.`;
-}
-
-function leasedSentence(
-  { worker, sinceMs, heartbeatAgeMs, then }: Reason<'leased'>,
-  nowMs: number,
-  endsKnown: boolean,
-) {
-  if (!endsKnown) return `Running on ${visibleText(worker)} for ${formatAge(nowMs - sinceMs)}.`;
-  const end = then === 'dead' ? 'becomes a dead letter' : 'is retried';
-  return `Running on ${visibleText(worker)} for ${formatAge(nowMs - sinceMs)}, last heartbeat ${formatAge(heartbeatAgeMs)} ago. If the lease expires, the job ${end}.`;
 }
 
 function moment(atMs: number, nowMs: number): string {
