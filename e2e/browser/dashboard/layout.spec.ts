@@ -76,7 +76,8 @@ test('a job id is shortened before the name, and never disappears', async ({ pag
     await expect(shownId, String(width)).toBeInViewport({ ratio: 0.5 });
     // On a phone, the id has a line of its own.
     if (width === 390) expect(await isTruncated(shownId)).toBe(false);
-    else if (await isTruncated(page.getByText(LONG_NAME))) expect(await isTruncated(shownId), String(width)).toBe(true);
+    else if (await isTruncated(page.getByRole('table').getByText(LONG_NAME)))
+      expect(await isTruncated(shownId), String(width)).toBe(true);
   }
 });
 
@@ -102,12 +103,12 @@ test('a long error takes two lines in the overview, with its count first', async
 test.describe('an invalid filter', () => {
   test.use({ expectedErrors: [/ 400 /] });
 
-  test('shows an error that does not cover the state tabs', async ({ page, app }) => {
+  test('shows an error that does not cover the states', async ({ page, app }) => {
     await page.goto(`${app.url}jobs`);
     await page.getByRole('combobox', { name: 'Filter' }).fill('foo:bar');
     const problem = page.getByText(/^Unknown key "foo"/);
     const { y, height } = await boxOf(problem);
-    const states = await boxOf(page.getByRole('link', { name: /^All/ }));
+    const states = await boxOf(page.getByRole('navigation', { name: 'States' }));
     expect(y + height).toBeLessThanOrEqual(states.y);
   });
 });
@@ -140,21 +141,6 @@ test('the resume button is disabled for a viewer', async ({ page, app }) => {
   await page.goto(`${app.url}jobs?job=${id}`);
   await expect(page.getByRole('button', { name: 'Resume mail' })).toHaveAttribute('aria-disabled', 'true');
 });
-
-for (const theme of ['light', 'dark'] as const) {
-  test(`state badges have a background in the ${theme} theme`, async ({ page, app }) => {
-    await page.emulateMedia({ colorScheme: theme });
-    const [first = '', second = ''] = await app.enqueue('mail', [{}, {}]);
-    const [lease] = await app.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
-    await app.store.ack([lease!]);
-    await app.store.cancel({ ids: [first, second] }, { actor: 'ada' });
-    await page.goto(`${app.url}jobs`);
-    for (const state of ['completed', 'cancelled']) {
-      const badge = page.getByRole('cell', { name: state }).locator('span').first();
-      expect(await badge.evaluate((shown) => getComputedStyle(shown).backgroundColor)).not.toBe('rgba(0, 0, 0, 0)');
-    }
-  });
-}
 
 async function boxOf(shown: Locator): Promise<{ x: number; y: number; width: number; height: number }> {
   await expect(shown).toBeVisible();

@@ -5,7 +5,7 @@ import { jobsText } from '../jobs-text.js';
 type Phrases = { readonly [Field in keyof JobFilter]-?: (value: NonNullable<JobFilter[Field]>) => string };
 
 const PHRASES: Phrases = {
-  state: (state) => `state is ${jobsText.tab[state]}`,
+  state: (state) => `state is ${jobsText.state[state]}`,
   retrying: () => 'the job or one of its steps is being retried',
   queue: (queue) => `queue is “${queue}”`,
   name: (name) => `name is “${name}”`,
@@ -25,6 +25,8 @@ const PHRASES: Phrases = {
   enqueuedBeforeMs: (atMs) => `enqueued before ${formatDateTime(atMs)}`,
   updatedFromMs: (atMs) => `changed since ${formatDateTime(atMs)}`,
   updatedBeforeMs: (atMs) => `changed before ${formatDateTime(atMs)}`,
+  durationMinMs: (ms) => `last attempt took ≥ ${ms.toLocaleString('en')} ms`,
+  durationMaxMs: (ms) => `last attempt took ≤ ${ms.toLocaleString('en')} ms`,
   payload: ({ path, value }) => `payload.${path} is “${value}”`,
 };
 
