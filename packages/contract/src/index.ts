@@ -185,7 +185,13 @@ export type {
   SilenceAlertResponse,
   TestAlertResponse,
 } from './rest/alerts.js';
-export type { AlertThresholds, AttentionFact, AttentionItem, SchedulesAttention } from './rest/attention.js';
+export type {
+  AlertThresholds,
+  AttentionFact,
+  AttentionItem,
+  ProblemSummary,
+  SchedulesAttention,
+} from './rest/attention.js';
 export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
 export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
 export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest/enqueue.js';

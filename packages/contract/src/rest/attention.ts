@@ -10,6 +10,8 @@ export type AttentionItem = AttentionFact & {
   readonly id: string;
   /** A redacted description. */
   readonly text: string;
+  /** The same in two parts, if jobs have failed with an error. */
+  readonly summary?: ProblemSummary | undefined;
   /** The dashboard page that shows the problem, relative to the dashboard's root. */
   readonly path: string;
   /** `critical` means that work is failing or has stopped. Absent if the item raises no alert. */
@@ -20,6 +22,14 @@ export type AttentionItem = AttentionFact & {
   /** The `id` of an earlier item that stands for the same problem. Skip such items to list each problem once. */
   readonly partOf?: string;
 };
+
+/** A problem with failed jobs, for display. */
+export interface ProblemSummary {
+  /** The redacted error of one of the jobs, never a pattern. Absent once they have all been retried or deleted. */
+  readonly error?: { readonly class: string; readonly message: string };
+  /** What happened to the jobs, such as "68 jobs (notify) died in webhooks". */
+  readonly impact: string;
+}
 
 /** Schedules that have the same warning. GET schedules?warnings=true lists them. */
 export interface SchedulesAttention {

@@ -33,10 +33,13 @@ export interface LimitActionResponse extends ServerTime {
 }
 
 /** GET groups. `limit` defaults to 50. */
-export type GroupsQuery = Omit<GroupsRequest, 'limit'> & { readonly limit?: number };
+export type GroupsQuery = Omit<GroupsRequest, 'limit'> & { readonly limit?: number; readonly exact?: boolean };
 
 /** Groups held by a dead job, paused groups, the largest backlogs, and then groups that only have their own limits. */
-export interface GroupsResponse extends ServerTime, GroupPage<GroupStatus> {}
+export interface GroupsResponse extends ServerTime, GroupPage<GroupStatus> {
+  /** With `exact`: the group whose key is `prefix`, even if it has no jobs. Absent if redaction hides that key. */
+  readonly exact?: GroupStatus | undefined;
+}
 
 /** POST groups/pause (operator). Returns a `QueuePauseResponse`. */
 export interface GroupPauseBody extends QueuePauseBody {

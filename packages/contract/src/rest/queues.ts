@@ -35,7 +35,7 @@ export interface QueueRow extends Omit<QueueSummary, 'throughput'> {
   /** The queue is registered or has a worker, but the store does not know it yet, so it has had no job. */
   readonly isNew?: true;
   /** The most severe of the queue's problems that would raise an alert. */
-  readonly problem?: Pick<AttentionItem, 'kind' | 'severity' | 'text' | 'path'>;
+  readonly problem?: Pick<AttentionItem, 'kind' | 'severity' | 'text' | 'summary' | 'path'>;
   /** Absent if it was not recorded. */
   readonly history?: HistoryResponse['queues'][number];
 }

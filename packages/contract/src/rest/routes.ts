@@ -343,6 +343,7 @@ export type BulkPlanBody = BulkTarget & Pick<TransferBody, 'allowNewQueue'>;
 export interface BulkPlanResponse extends ServerTime {
   /** Pass this to POST bulk/operations. It is opaque and self-contained: the server stores nothing for a plan. */
   readonly planId: string;
+  /** `queues` and `samples` cover only the eligible jobs. `matched` and `states` cover the whole selection. */
   readonly plan: Omit<SelectionPlan, 'asOf' | 'superseded'> &
     RetryFindings & {
       /** The number of jobs whose state allows the action, without skipped children. */

@@ -1,6 +1,7 @@
 /** Combines stored settings with the usage that the store reports. */
 import type {
   GroupPage,
+  GroupRow,
   GroupStatus,
   GroupsRequest,
   LimitBounds,
@@ -24,7 +25,7 @@ import {
   startedCost,
 } from '@holdfast/contract/rules';
 import type { LimitTable } from './limit-table.js';
-import { readStoppedGroups } from './stopped-groups.js';
+import { readGroupRow, readStoppedGroups } from './stopped-groups.js';
 
 /** The limiters that a queue lists, with their settings. */
 export async function readLimiters(table: LimitTable, names: readonly string[] = []): Promise<LimiterStatus[]> {
@@ -67,24 +68,46 @@ export async function readGroups(
   ]);
   const stopped = stoppedFirst && !heldByDeadJob ? await readStoppedGroups(store, table, request, page) : [];
   const rows = new Map([...stopped, ...page.groups].map((row) => [row.group, row]));
-  const keys = new Set([...rows.keys(), ...configured.groups]);
-  const scopes = [...keys].map((group) => ({ kind: 'group', queue, group }) as const);
-  const defaults = { kind: 'groups', queue } as const;
-  const [stored, { usage, nowMs }] = await Promise.all([table.read([defaults, ...scopes]), store.limitUsage(scopes)]);
-  const groups = scopes.flatMap((scope, index): GroupStatus[] => {
-    const row = rows.get(scope.group);
+  const states = await readGroupStates(store, table, queue, [...new Set([...rows.keys(), ...configured.groups])]);
+  const groups = states.flatMap(({ group, usage, state }): GroupStatus[] => {
+    const row = rows.get(group);
     // A group with jobs that is not on the store's page is already part of its total.
-    if (row === undefined && usage[index]!.head !== undefined) return [];
-    const { declared, ...settings } = stored.of(scope);
-    const limits = limitsOfGroup(limitsInForce(stored.of(defaults)), limitsInForce(stored.of(scope)));
-    const backlog = row ?? { group: scope.group, waiting: 0, leased: 0 };
-    return [{ ...backlog, ...settings, limits, use: limitUse(usage[index]!, limits, nowMs) }];
+    if (row === undefined && usage.head !== undefined) return [];
+    return [{ ...(row ?? { group, waiting: 0, leased: 0 }), ...state }];
   });
   const value = page.total.value + groups.filter(({ head }) => head === undefined).length;
   return {
     groups: groups.slice(0, limit),
     total: { value, relation: configured.more ? 'atLeast' : page.total.relation },
   };
+}
+
+/** Any key has a status, even one that no job has had. */
+export async function readGroup(
+  store: LimitStore,
+  table: LimitTable,
+  queue: string,
+  group: string,
+): Promise<GroupStatus> {
+  const { usage, state } = (await readGroupStates(store, table, queue, [group]))[0]!;
+  return { ...(await readGroupRow(store, queue, group, usage)), ...state };
+}
+
+async function readGroupStates(
+  store: LimitStore,
+  table: LimitTable,
+  queue: string,
+  keys: readonly string[],
+): Promise<{ group: string; usage: ScopeUsage; state: Omit<GroupStatus, keyof GroupRow> }[]> {
+  const scopes = keys.map((group) => ({ kind: 'group', queue, group }) as const);
+  const defaults = { kind: 'groups', queue } as const;
+  const [stored, { usage, nowMs }] = await Promise.all([table.read([defaults, ...scopes]), store.limitUsage(scopes)]);
+  return scopes.map((scope, index) => {
+    const { declared, ...settings } = stored.of(scope);
+    const limits = limitsOfGroup(limitsInForce(stored.of(defaults)), limitsInForce(stored.of(scope)));
+    const use = limitUse(usage[index]!, limits, nowMs);
+    return { group: scope.group, usage: usage[index]!, state: { ...settings, limits, use } };
+  });
 }
 
 /** The total cost that counts against a rate, and the earliest time from `nowMs` on at which it allows `cost` more. */

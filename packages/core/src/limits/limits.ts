@@ -31,7 +31,7 @@ import {
 import { storeFor } from '../runtime/checked-store.js';
 import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from './limit-declaration.js';
 import { readReasons } from './limit-reasons.js';
-import { readGroups, readQueueStatus } from './limit-status.js';
+import { readGroup, readGroups, readQueueStatus } from './limit-status.js';
 import { type LimitChange, LimitTable } from './limit-table.js';
 
 /** The store methods that limits use. */
@@ -134,6 +134,13 @@ export class Limits {
   async ofQueue(queue: string): Promise<QueueLimitStatus> {
     checkText('queue', queue, LIMITS.queueNameBytesMax);
     return readQueueStatus(this.#store, this.#table, queue);
+  }
+
+  /** Returns the backlog, pause and limits of one group, which need not have jobs. */
+  async ofGroup(queue: string, group: string): Promise<GroupStatus> {
+    checkText('queue', queue, LIMITS.queueNameBytesMax);
+    checkText('group', group, LIMITS.groupBytesMax);
+    return readGroup(this.#store, this.#table, queue, group);
   }
 
   /**

@@ -24,12 +24,13 @@ export async function readStoppedGroups(
   if (paused.length === 0) return rows;
   const { usage } = await store.limitUsage(paused.map((group) => ({ kind: 'group', queue, group })));
   for (const [index, group] of paused.entries()) {
-    rows.push(largest.groups.find((row) => row.group === group) ?? (await readRow(store, queue, group, usage[index]!)));
+    const listed = largest.groups.find((row) => row.group === group);
+    rows.push(listed ?? (await readGroupRow(store, queue, group, usage[index]!)));
   }
   return rows;
 }
 
-async function readRow(
+export async function readGroupRow(
   store: LimitStore,
   queue: string,
   group: string,

@@ -108,7 +108,7 @@ export class Operator {
     const queues = new QueueSnapshots(history, clock);
     const errors = new ErrorGroups(monitored, redaction);
     const limits = new LimitReader(monitored, redacted, queues, clock);
-    const names = new SimilarNames(store, limits, application);
+    const names = new SimilarNames(searchable, limits, redacted, application);
     this.views = {
       jobs: new JobReader({ store: monitored, searchable, filters, redaction, redacted, limits, names, clock }),
       errors,

@@ -48,7 +48,7 @@ async function jobsToCheck(store: QueueStore<unknown>, filter: JobFilter): Promi
 }
 
 /** Reads only the jobs that have steps. The backoff of a step does not count, because `runNow` ends it. */
-async function* waitingInStep(store: QueueStore<unknown>, ids: readonly JobId[]): AsyncGenerator<JobId> {
+export async function* waitingInStep(store: QueueStore<unknown>, ids: readonly JobId[]): AsyncGenerator<JobId> {
   // Any text can be passed as an id, but not as the key of a head.
   const jobs = ids.filter((id) => !textProblem(stepKeys.head(id), STORE_LIMITS.entryKeyBytesMax)).map((id) => ({ id }));
   const heads = new Map([...(await readHeads(store, jobs))].map(([{ id }, head]) => [id, head]));

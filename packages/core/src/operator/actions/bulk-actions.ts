@@ -10,6 +10,7 @@ import {
 } from '@holdfast/contract';
 import { checkTransfer } from '../../queue-rules/check-transfer.js';
 import type { ActingPerson } from '../audit/acting-person.js';
+import { affectedJobs } from '../bulk/affected-jobs.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';
 import { countTarget, filterOf, missingIds, PLAN_VALID_MS, type Plan, planRequest } from '../bulk/bulk-plan.js';
 import type { BulkRunner } from '../bulk/bulk-runner.js';
@@ -57,10 +58,13 @@ export class BulkActions {
       await checkTransfer(this.#store, planRequest(target), target.act.queue);
     }
     const nowMs = this.#clock.now();
-    const { selection, ...eligibility } = await countTarget(this.#store, target, { scanMax: PLAN_SCAN_MAX });
+    const limit = { scanMax: PLAN_SCAN_MAX };
+    const counted = await countTarget(this.#store, target, limit);
+    const affected = await affectedJobs(this.#store, target, counted, limit);
+    const { selection, skipped: _skipped, ...eligibility } = counted;
     const { asOf, superseded: _superseded, ...counts } = selection;
     const plan = { target, asOf, planned: eligibility.eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
-    return { plan, summary: { ...counts, ...eligibility, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
+    return { plan, summary: { ...counts, ...affected, ...eligibility, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
   }
 
   /** @throws OperatorError */

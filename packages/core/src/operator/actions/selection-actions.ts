@@ -71,7 +71,7 @@ export class SelectionActions {
         : { kind: 'reschedule', ...change };
     const target = { act: action, selection };
     await rejectInternalTarget(this.#store, target);
-    const { selection: plan, ...counts } = await countTarget(this.#store, target);
+    const { selection: plan, skipped: _skipped, ...counts } = await countTarget(this.#store, target);
     const states = eligibleStates(target).filter((state) => plan.states[state]);
     return { ...plan, ...counts, action, selection, eligibleStates: states };
   }

@@ -27,7 +27,8 @@ function setUp(processes = 2) {
   const check = vi.fn(async () => checkWith([]));
   const deliver = vi.fn<Deliver>();
   const { activity } = new Operator({ store, clock, warn: expect.unreachable });
-  const parts = { warnings: { check }, activity, redaction: new Redaction({}), processName: 'web:1', clock };
+  const warnings = { check, withSummaries: async (alerts) => alerts };
+  const parts = { warnings, activity, redaction: new Redaction({}), processName: 'web:1', clock };
   const start = (own = {}) => new Alerts(store, { ...parts, ...own }).monitor({ deliver, label: 'shop' });
   const messages = (): AlertMessage[] => deliver.mock.calls.map(([message]) => message);
   return {

@@ -9,6 +9,7 @@ import type { ActivityLog } from '../audit/activity-log.js';
 import { OperatorError, unsupported } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { FiringAlert } from '../warnings/problem-list.js';
+import type { Warnings } from '../warnings/warnings.js';
 import { AlertMonitor, type MonitorOptions } from './alert-monitor.js';
 import {
   ALERTS_MAX,
@@ -37,7 +38,8 @@ interface AlertsQuery {
   readonly limit: number;
 }
 
-type AlertsParts = Pick<MonitorOptions, 'warnings' | 'redaction' | 'processName' | 'clock'> & {
+type AlertsParts = Pick<MonitorOptions, 'redaction' | 'processName' | 'clock'> & {
+  readonly warnings: Pick<Warnings, 'check' | 'withSummaries'>;
   readonly activity: ActivityLog;
 };
 
@@ -67,10 +69,11 @@ export class Alerts {
     const matching = allAlerts(state, query.firing ? [] : await storage.history()).filter((alert) =>
       matches(alert, query),
     );
+    const page = await this.#parts.warnings.withSummaries(matching.slice(0, query.limit));
     const deliveryError = state.outgoing?.error;
     return {
       configured: hasSender(state, nowMs),
-      alerts: matching.slice(0, query.limit).map((alert) => shown(alert, this.#parts.redaction)),
+      alerts: page.map((alert) => shown(alert, this.#parts.redaction)),
       more: matching.length > query.limit,
       silences: state.silences.filter(({ untilMs }) => untilMs > nowMs),
       ...(deliveryError !== undefined && { deliveryError }),

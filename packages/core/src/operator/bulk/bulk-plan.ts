@@ -30,10 +30,12 @@ export interface Plan {
   readonly expiresAtMs: number;
 }
 
-interface TargetCounts extends RetryFindings {
+export interface TargetCounts extends RetryFindings {
   readonly selection: SelectionPlan;
   readonly eligible: number;
   readonly ineligible: SelectionPlan['states'];
+  /** The jobs in an eligible state that `eligible` does not count. */
+  readonly skipped?: ReadonlySet<JobId>;
   readonly suspendedMax?: number;
   readonly halfDone?: Total;
 }
@@ -54,8 +56,10 @@ export async function countTarget(
     if (states.some((fitting) => fitting === state)) eligible += count;
     else ineligible[state as JobState] = count;
   }
-  if (target.act.kind === 'redrive')
-    return { selection, ineligible, ...(await new JobRetry(store, target.act).preview(planRequest(target), eligible)) };
+  if (target.act.kind === 'redrive') {
+    const retry = new JobRetry(store, target.act);
+    return { selection, ineligible, ...(await retry.preview(planRequest(target), eligible)), skipped: retry.skipped };
+  }
   const changesTime = target.act.kind === 'runNow' || target.act.kind === 'reschedule';
   const suspendedMax = changesTime ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
   const endsJobs = eventOf(target) === 'cancel' || eventOf(target) === 'remove';

@@ -62,6 +62,14 @@ it('skips the descendants of a debounced parent that a newer job has superseded'
   expect(shipped).toEqual(['debounced, new']);
 });
 
+it('leaves the skipped children out of the examples and counts of a preview', async () => {
+  const { f, bulk } = await afterOutage('died', 'refunded');
+  const act = { kind: 'redrive', skipUnneededChildren: true } as const;
+  const { summary } = await bulk.plan({ act, selection: { filter: { name: 'parcel' } } });
+  expect(summary.queues).toEqual([{ queue: 'work', count: 1 }]);
+  expect(await Promise.all(summary.samples.map((id) => f.store.job(id)))).toMatchObject([{ payload: '"died"' }]);
+});
+
 it('deletes the descendants of the dead parents in a bulk deletion', async () => {
   const { f, bulk } = await afterOutage('died', 'refunded', 'completed');
   const { plan } = await bulk.plan({ act: { kind: 'remove' }, selection: { filter: { name: 'main', state: 'dead' } } });

@@ -3,6 +3,9 @@ import { knownName, nearMiss } from '@holdfast/contract/filter';
 import { hasLimits } from '@holdfast/contract/internal';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { MisspelledGroupError } from '../operator-error.js';
+import { mapInBatches } from '../redaction/map-in-batches.js';
+import { REDACTED } from '../redaction/redact-json.js';
+import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { LimitReader } from '../views/limit-reader.js';
 import type { Application } from './application.js';
 
@@ -14,11 +17,14 @@ export type TypedNames = Pick<JobFilter, 'queue' | 'name' | 'group'>;
 export class SimilarNames {
   readonly #store: JobStore;
   readonly #limits: LimitReader;
+  readonly #redacted: RedactedJobs;
   readonly #application: Application;
 
-  constructor(store: JobStore, limits: LimitReader, application: Application) {
+  /** @param store Its searches must ignore redacted values. */
+  constructor(store: JobStore, limits: LimitReader, redacted: RedactedJobs, application: Application) {
     this.#store = store;
     this.#limits = limits;
+    this.#redacted = redacted;
     this.#application = application;
   }
 
@@ -51,7 +57,7 @@ export class SimilarNames {
     return (await this.#store.browse({ ...scope, name }, { limit: 1 })).rows.length > 0 ? undefined : similar;
   }
 
-  /** Compares with the largest groups and those that begin alike. Redacted keys are not among them. */
+  /** Compares with the largest groups, those that begin alike and those of the newest jobs, except redacted keys. */
   async #similarGroup(queue: string, group: string): Promise<string | undefined> {
     if (!hasLimits(this.#store)) return undefined;
     const known: string[] = [];
@@ -61,7 +67,17 @@ export class SimilarNames {
       known.push(...groups.map((row) => row.group));
       if (known.includes(group)) return undefined;
     }
-    return nearMiss(group, known);
+    known.push(...(await this.#recentGroups(queue)));
+    const similar = known.includes(group) ? undefined : nearMiss(group, known);
+    if (similar === undefined) return undefined;
+    return (await this.#store.browse({ queue, group }, { limit: 1 })).rows.length > 0 ? undefined : similar;
+  }
+
+  async #recentGroups(queue: string): Promise<string[]> {
+    const { rows } = await this.#store.browse({ queue }, { limit });
+    const oneOfEach = new Map(rows.filter(({ group }) => group !== undefined).map((row) => [row.group, row]));
+    const shown = await mapInBatches([...oneOfEach.values()], (row) => this.#redacted.row(row));
+    return shown.flatMap(({ group = REDACTED }) => (group === REDACTED ? [] : [group]));
   }
 }
 

@@ -86,11 +86,18 @@ export class ErrorGroups {
     };
   }
 
+  /** By fingerprint. A group without jobs is absent. */
+  async find(fingerprints: readonly string[]): Promise<Map<string, ShownDeadGroup>> {
+    if (fingerprints.length === 0) return new Map();
+    const groups = await allGroups(this.#store, { fingerprints: [...new Set(fingerprints)] });
+    return new Map(await mapInBatches(groups, async (group) => [group.fingerprint, await this.#shown(group, {})]));
+  }
+
   /** The class and message pattern of a group, or `undefined` if it has no jobs. */
   async label(fingerprint: string): Promise<string | undefined> {
-    const [group] = await allGroups(this.#store, { fingerprints: [fingerprint] });
+    const group = (await this.find([fingerprint])).get(fingerprint);
     if (group === undefined) return undefined;
-    const { errorClass, message } = await this.#shown(group, {});
+    const { errorClass, message } = group;
     return message === '' ? errorClass : `${errorClass}: ${message}`;
   }
 

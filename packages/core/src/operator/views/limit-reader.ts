@@ -28,6 +28,15 @@ export class LimitReader {
     return limitsOf(this.#store).ofQueue(queue);
   }
 
+  /** `undefined` if redaction hides the key. If it does so only in the group's jobs, the group seems to have none. */
+  async ofGroup(queue: string, group: string): Promise<GroupStatus | undefined> {
+    const status = await limitsOf(this.#store).ofGroup(queue, group);
+    const { head: _head, ...withoutHead } = status;
+    const idle = { ...withoutHead, waiting: 0, leased: 0, use: { leased: 0, started: 0 } };
+    for (const shown of [status, idle]) if ((await this.#redacted.groupKey(queue, shown)) === group) return shown;
+    return undefined;
+  }
+
   groups(request: GroupsRequest): Promise<GroupPage<GroupStatus>> {
     return this.#redacted.groups(request, (listing) => this.unredactedGroups(listing, { stoppedFirst: true }));
   }

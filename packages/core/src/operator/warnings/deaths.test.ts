@@ -19,6 +19,28 @@ it('quotes the redacted error of a single job, but alerts only its pattern', asy
   expect(sent.join()).not.toContain('part7');
 });
 
+it('summarizes deaths with a real message for as long as a job has one, and sends none in an alert', async () => {
+  const f = stepFixture((_, { payload }) => Promise.reject(new Error(`No part${payload}, password=swordfish`)));
+  const { warnings, alerts } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
+  const sent: unknown[] = [];
+  const ids = [await f.start({}, 7), await f.start({}, 8)];
+  const monitor = alerts.monitor({ clock: f.clock, label: 'shop', deliver: (message) => void sent.push(message) });
+  onTestFinished(() => monitor.stop());
+  const error = { class: 'Error', message: expect.stringMatching(/^No part[78], password=\[redacted\]$/) };
+  const impact = '2 jobs (main) died in work';
+  const problem = async () => (await warnings.list()).items[0]?.summary;
+  const alert = async () => (await alerts.list({ limit: 10 })).alerts[0]?.summary;
+  await f.advance(60_000);
+  expect([await problem(), await alert()]).toEqual(Array(2).fill({ error, impact }));
+  await f.advance(20 * 60_000);
+  expect(await problem()).toEqual({ error, impact: `${impact}. The alert is still firing` });
+  await f.store.remove({ ids }, { actor: 'ada' });
+  await f.advance(5 * 60_000);
+  expect(await alert()).toEqual({ impact });
+  expect(sent).not.toEqual([]);
+  expect(JSON.stringify(sent)).not.toMatch(/part[78]|summary/);
+});
+
 it('quotes the job that has just died, not an earlier one of its group', async () => {
   const f = stepFixture((_, { payload }) => Promise.reject(new Error(`No part${payload}`)));
   const { warnings } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });

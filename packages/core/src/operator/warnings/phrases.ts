@@ -1,5 +1,5 @@
 /** The parts of the texts and links of warnings. */
-import type { JobRow } from '@holdfast/contract';
+import type { JobRow, ProblemSummary } from '@holdfast/contract';
 import { errorSummary, maskAddresses } from '@holdfast/contract/internal';
 
 export function counted(count: number, noun: string): string {
@@ -24,6 +24,10 @@ export function nameOf({ id, name }: Pick<JobRow, 'id' | 'name'>): string {
 export function withError(problem: string, error: JobRow['lastError']): string {
   if (error === undefined) return `${problem}.`;
   return `${problem} with ${error.class}${error.message === '' ? '.' : `: ${maskAddresses(errorSummary(error.message))}`}`;
+}
+
+export function summaryOf(impact: string, error: JobRow['lastError']): ProblemSummary | undefined {
+  return error && { error: { class: error.class, message: errorSummary(error.message) }, impact };
 }
 
 export function pagePath(page: string, parameters: Readonly<Record<string, string>>): string {

@@ -66,9 +66,22 @@ function warningOf(alert: FiringAlert): Warning {
     incident,
     evidence,
   } = alert;
-  const text = `${alert.isRecovering ? 'Recovering from' : 'Still firing'}: ${alert.text}`;
+  const { isRecovering, summary } = alert;
+  const text = `${isRecovering ? 'Recovering from' : 'Still firing'}: ${alert.text}`;
+  const status = isRecovering ? 'The alert is about to clear' : 'The alert is still firing';
+  const shown = { text, ...(summary && { summary: { ...summary, impact: `${summary.impact}. ${status}` } }) };
   const subject = { ...(queue && { queue }), jobName, step, cause: evidence?.cause };
-  return { kind: 'firingAlert', alertKind, id, tone, severity, text, path, ...subject, alert: { incident, evidence } };
+  return {
+    kind: 'firingAlert',
+    alertKind,
+    id,
+    tone,
+    severity,
+    ...shown,
+    path,
+    ...subject,
+    alert: { incident, evidence },
+  };
 }
 
 /** Sets `partOf` where several warnings describe one problem. The first of them stands for it. */

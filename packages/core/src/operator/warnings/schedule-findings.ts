@@ -5,7 +5,7 @@ import type { Facts } from './facts.js';
 import { failureIncident } from './failure-level.js';
 import { causeOf, lastErrorOf } from './failures.js';
 import { type Finding, STALL_CONFIRM_MS } from './finding.js';
-import { counted, nameOf, pagePath, withError } from './phrases.js';
+import { counted, nameOf, pagePath, summaryOf, withError } from './phrases.js';
 import { isActive, stallAtMsOf } from './progress.js';
 import { hasWaited } from './stalled-jobs.js';
 import { ITEMS_PER_KIND_MAX, LASTING_MS, oldAtMsOf, threshold } from './thresholds.js';
@@ -20,13 +20,15 @@ export async function failingSchedules(facts: Facts): Promise<Finding[]> {
     const runs = `The last ${failedInRow === 1 ? 'run' : counted(failedInRow, 'run')} of the schedule ${key} in ${queue} failed`;
     const isCritical = failedInRow > 2 || nextAtMs - facts.nowMs > HOUR_MS;
     const incident = failureIncident({ queue, name: job?.name });
+    const error = lastErrorOf(facts, job);
     findings.push({
       ...scheduleFields(queue, key),
       kind: 'failingSchedule',
       jobName: job?.name,
       cause: causeOf(job),
       severity: isCritical ? 'critical' : 'warning',
-      text: withError(job ? `${runs}. ${nameOf(job)} died` : runs, lastErrorOf(facts, job)),
+      text: withError(job ? `${runs}. ${nameOf(job)} died` : runs, error),
+      summary: summaryOf(runs, error),
       alert: isCritical ? { incident } : { isDaily: true },
     });
   }

@@ -5,7 +5,7 @@ import { LIMITS_NAMESPACE, parseLimitEntry } from '@holdfast/contract/rules';
 import type { Facts } from './facts.js';
 import { causeOf, lastErrorOf } from './failures.js';
 import type { Finding } from './finding.js';
-import { counted, duration, nameOf, pagePath, queuePath, withError } from './phrases.js';
+import { counted, duration, nameOf, pagePath, queuePath, summaryOf, withError } from './phrases.js';
 import { isForgotten, RECENT_MS } from './thresholds.js';
 
 type GroupPauses = Map<string, QueuePause[]>;
@@ -20,6 +20,8 @@ export async function heldGroups(facts: Facts, { name: queue }: QueueSummary): P
   const first = { group: await redacted.groupKey(queue, groups[0]!), jobId: job.id, waiting: groups[0]!.waiting };
   const ofAll = `Dead jobs hold ${total.relation === 'exact' ? '' : 'at least '}${counted(total.value, 'ordered group')} in ${queue}. Retry or delete them.`;
   const ofOne = `A dead job holds the group ${first.group} in ${queue}, with ${counted(first.waiting, 'job')} waiting. Retry or delete it.`;
+  const text = total.value === 1 ? ofOne : ofAll;
+  const error = lastErrorOf(facts, job);
   return [
     {
       kind: 'groupsHeldByDeadJobs',
@@ -29,11 +31,12 @@ export async function heldGroups(facts: Facts, { name: queue }: QueueSummary): P
       jobName: job.name,
       cause: causeOf(job),
       severity: first.waiting > 0 ? 'critical' : 'warning',
-      text: total.value === 1 ? ofOne : ofAll,
+      text,
+      summary: summaryOf(text, error),
       path: total.value === 1 ? pagePath('/jobs', { job: job.id }) : `${queuePath(queue)}&groups=held`,
       alert: {
         confirmMs: first.waiting > 0 ? 0 : RECENT_MS,
-        text: withError(`${ofAll} ${nameOf(job)} died`, lastErrorOf(facts, job)),
+        text: withError(`${ofAll} ${nameOf(job)} died`, error),
       },
     },
   ];
@@ -43,7 +46,7 @@ export async function pausedGroups(facts: Facts): Promise<Finding[]> {
   return [...(hasLimits(facts.store) ? await readGroupPauses(facts.store) : [])].map(([queue, pauses]) => {
     const forgotten = pauses.find((pause) => isForgotten(facts, queue, pause));
     const text = `${queue} has ${counted(pauses.length, 'paused group')}.`;
-    const finding = { kind: 'pausedGroups', queue, text, path: queuePath(queue) } as const;
+    const finding = { kind: 'pausedGroups', queue, text, path: `${queuePath(queue)}&section=groups` } as const;
     if (forgotten === undefined) return finding;
     const reminder = `A pause without an end began ${duration(facts.nowMs - forgotten.sinceMs)} ago.`;
     return { ...finding, forgotten: true, severity: 'warning', text: `${text} ${reminder}` };

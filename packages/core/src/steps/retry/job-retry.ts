@@ -39,6 +39,8 @@ interface InspectedJobs {
 export class JobRetry {
   /** What is known of the jobs that have been previewed or retried so far. */
   readonly findings: { -readonly [Key in keyof RetryFindings]: RetryFindings[Key] } = {};
+  /** The unneeded children that `preview` has left out. */
+  readonly skipped = new Set<JobId>();
   readonly #store: RetryStore;
   /** Absent if the store does not support steps. */
   readonly #steps: StepStore | undefined;
@@ -61,9 +63,11 @@ export class JobRetry {
   async preview(jobs: PlanRequest, dead: number): Promise<RetryFindings & { eligible: number }> {
     if (dead === 0) return { eligible: 0 };
     this.#spawns = await this.#dependencies.deadChildren();
-    for await (const ids of 'ids' in jobs ? [jobs.ids] : this.#pagesToInspect(jobs.all)) await this.#inspect(ids);
-    const { unneededChildren = 0 } = this.#options.skipUnneededChildren ? this.findings : {};
-    return { ...this.findings, eligible: Math.max(0, dead - unneededChildren) };
+    for await (const ids of 'ids' in jobs ? [jobs.ids] : this.#pagesToInspect(jobs.all)) {
+      const kept = new Set((await this.#inspect(ids)).ids);
+      for (const id of ids) if (!kept.has(id)) this.skipped.add(id);
+    }
+    return { ...this.findings, eligible: Math.max(0, dead - this.skipped.size) };
   }
 
   /** Like `JobStore.redrive`, with the options, and no job is retried before its dependencies. */

@@ -14,10 +14,12 @@ const PAGE_ROWS_DEFAULT = 50;
 export class GroupsController extends OperatorController {
   @Get()
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { limit = PAGE_ROWS_DEFAULT, heldByDeadJob, ...query } = validate(GROUPS_QUERY, request.query, 'query');
-    const wanted = { ...query, limit, heldByDeadJob: heldByDeadJob === 'true' };
-    const page = await this.operator.views.limits.groups(wanted);
-    this.reply.json<GroupsResponse>(response, page);
+    const { limits } = this.operator.views;
+    const { exact, heldByDeadJob, ...query } = validate(GROUPS_QUERY, request.query, 'query');
+    const { queue, prefix, limit = PAGE_ROWS_DEFAULT } = query;
+    const page = await limits.groups({ ...query, limit, heldByDeadJob: heldByDeadJob === 'true' });
+    const group = exact === 'true' && prefix ? await limits.ofGroup(queue, prefix) : undefined;
+    this.reply.json<GroupsResponse>(response, { ...page, exact: group });
   }
 
   @Post('pause')

@@ -97,6 +97,7 @@ export const CLEAR_HOLD_BODY = z.strictObject(
 export const GROUPS_QUERY = z.strictObject({
   queue: targetQueue,
   prefix: optional(groupKey, 'Only groups whose key starts with this text.'),
+  exact: optional(flag, 'Also return the group whose key is `prefix`, even if it has no jobs. Default: `false`.'),
   heldByDeadJob: optional(flag, 'Only ordered groups that a dead job holds. Default: `false`.'),
   limit: limitParameter(),
 });

@@ -272,6 +272,8 @@ it('hidden group keys neither shorten a page nor change the total of a search', 
   expect((await list('limit=2')).groups).toMatchObject([{ group: 'a-visible' }, { group: 'b-public' }]);
   expect((await list('prefix=b-')).total).toEqual((await list('prefix=b-p')).total);
   expect((await list('prefix=b-s')).total).toEqual((await list('prefix=b-x')).total);
+  expect((await list('exact=true&prefix=a-visible')).exact).toMatchObject({ waiting: 1 });
+  expect(await list(`exact=true&prefix=a-${SECRET}`)).not.toHaveProperty('exact');
 });
 
 it('lists still respond, without any text of a job, if redact throws', async () => {

@@ -48,6 +48,26 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   });
 });
 
+it('shows, pauses and limits a group without unfinished jobs, and rejects a misspelling of it', async () => {
+  const { store, limits, add, claim, get, post } = await start();
+  await limits.declare({ queues: { sync: { groups: { concurrency: 2 } } } });
+  await add({ group: 'acme' });
+  await store.ack(await claim());
+  await add({ group: 'acme-eu' });
+  const acme = { queue: 'sync', group: 'acme' };
+  const find = async () => (await get('groups?queue=sync&prefix=acme&exact=true&limit=1').expect(200)).body;
+  expect(await find()).toMatchObject({
+    groups: [{ group: 'acme-eu' }],
+    exact: { group: 'acme', waiting: 0, leased: 0, limits: { concurrency: 2 } },
+  });
+  expect((await post('groups/pause', { ...acme, group: 'Acme' }).expect(400)).body.detail).toContain('mean "acme"?');
+  await post('limits/set', { target: { kind: 'group', ...acme }, limits: { concurrency: 1 } }).expect(200);
+  expect((await find()).exact).toMatchObject({ override: { actor: 'olga' }, limits: { concurrency: 1 } });
+  await post('groups/pause', acme).expect(200);
+  expect((await find()).exact).toMatchObject({ paused: { actor: 'olga' } });
+  expect((await get('groups?queue=sync&prefix=acme')).body).not.toHaveProperty('exact');
+});
+
 it('clears a hold', async () => {
   const { store, add, claim, get, post } = await start();
   await add(GROUP);
