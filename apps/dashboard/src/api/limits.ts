@@ -1,8 +1,16 @@
-import type { GroupsResponse, LimitActionResponse, LimitsResponse, SetLimitsBody } from '@holdfast/contract';
+import type {
+  GroupsResponse,
+  JobsResponse,
+  LimitActionResponse,
+  LimitsResponse,
+  SetLimitsBody,
+} from '@holdfast/contract';
 import { keepPreviousData, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
+
+const SCAN_MAX = 100_000;
 
 export function limitsQuery(queue: string, refresh: RefreshOptions) {
   return queryOptions({
@@ -19,12 +27,28 @@ export interface GroupsFilter {
 }
 
 export function groupsQuery(filter: GroupsFilter, refresh: RefreshOptions) {
-  const parameters = { ...filter, heldByDeadJob: filter.heldByDeadJob ? 'true' : undefined };
+  const parameters = { ...filter, heldByDeadJob: filter.heldByDeadJob || undefined, exact: !filter.heldByDeadJob };
   return queryOptions({
     queryKey: ['groups', filter],
     queryFn: ({ signal }) => getJson<GroupsResponse>(['groups'], parameters, signal),
     placeholderData: keepPreviousData,
     ...refresh,
+  });
+}
+
+/** Searches all retained jobs if it must, so it is not polled. The response has at most one row. */
+export function lastJobOfGroupQuery(queue: string, group: string) {
+  return queryOptions({
+    queryKey: ['lastJobOfGroup', queue, group],
+    async queryFn({ signal }) {
+      for (let cursor: string | undefined; ; ) {
+        const parameters = { queue, group, cursor, limit: 1, scanMax: SCAN_MAX };
+        const page: JobsResponse = await getJson(['jobs'], parameters, signal);
+        if (page.rows.length > 0 || page.next === undefined) return page;
+        cursor = page.next;
+      }
+    },
+    refetchOnWindowFocus: false,
   });
 }
 

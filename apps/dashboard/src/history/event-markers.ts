@@ -1,6 +1,6 @@
 import type { ActivityEntry, HistoryEvent, ProcessIdentity } from '@holdfast/contract';
 import type { Marker } from '../charts/markers.js';
-import { withoutPlaceholders } from '../format/error-pattern.js';
+import { problemLine } from '../format/problem.js';
 import { formatDuration } from '../format/time.js';
 import { visibleText } from '../format/untrusted-text.js';
 import { activityText } from '../routes/activity/activity-text.js';
@@ -53,10 +53,10 @@ function describe(event: HistoryEvent): Description {
     case 'leaseInterrupted':
       return { kind: 'failure', title: `The lease of job ${event.id} expired`, detail: event.worker };
     case 'alert': {
-      const { text, firedAtMs, clearedAtMs } = event.alert;
+      const { firedAtMs, clearedAtMs } = event.alert;
       const detail =
         clearedAtMs === undefined ? 'Still firing' : `Cleared after ${formatDuration(clearedAtMs - firedAtMs)}`;
-      return { kind: 'alert', title: `Alert: ${withoutPlaceholders(text)}`, detail };
+      return { kind: 'alert', title: `Alert: ${problemLine(event.alert)}`, detail };
     }
     case 'action':
       return describeAction(event.action);

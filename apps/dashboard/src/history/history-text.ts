@@ -33,8 +33,8 @@ export const historyText = {
   incidents: {
     title: 'Incidents',
     loading: 'Loading incidents',
-    note: 'Restarts, crashes, alerts and operator actions. Select a time to zoom in on it.',
+    note: 'Restarts, crashes, past alerts and operator actions. Select a time to zoom in on it.',
     truncated: 'Some older incidents are not shown. Zoom in to see them.',
-    empty: 'No restarts, crashes, alerts or operator actions were recorded in this time range.',
+    empty: 'No restarts, crashes, past alerts or operator actions were recorded in this time range.',
   },
 } as const;

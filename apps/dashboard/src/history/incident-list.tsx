@@ -16,7 +16,7 @@ const text = historyText.incidents;
 const MINUTE_MS = 60_000;
 const CONTEXT_MS = 30 * MINUTE_MS;
 
-/** The events that the charts mark, newest first. */
+/** What has happened, newest first. An alert that is still firing is left to the Overview's list of problems. */
 export default function IncidentList() {
   return (
     <QueryBoundary query={useHistoryEvents()} loading={<Skeleton rows={2} label={text.loading} />}>
@@ -27,7 +27,8 @@ export default function IncidentList() {
 
 function Incidents({ response }: { readonly response: HistoryEventsResponse }) {
   const { hrefOf } = useTimeRange();
-  const { rows, more } = useFirstRows(markersOf(response.events));
+  const past = response.events.filter((event) => event.kind !== 'alert' || event.alert.clearedAtMs !== undefined);
+  const { rows, more } = useFirstRows(markersOf(past));
   if (rows.length === 0) return <Panel title={text.title} note={text.empty} />;
   return (
     <Panel title={text.title} note={response.more ? `${text.note} ${text.truncated}` : text.note}>

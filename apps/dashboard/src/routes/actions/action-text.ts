@@ -59,11 +59,11 @@ export const actionLabels: Readonly<Record<ActionKind, ActionLabels>> = {
     description: 'The jobs are permanently deleted, with their payloads and history.',
   },
   drain: {
-    verb: 'Drain',
-    doing: 'Draining',
+    verb: 'Cancel waiting jobs',
+    doing: 'Cancelling',
     done: 'cancelled',
     can: 'be cancelled',
-    description: 'All ready and scheduled jobs in the queue are cancelled. Running jobs continue.',
+    description: "The queue's ready, scheduled and retrying jobs are cancelled. Running jobs continue.",
   },
   transfer: {
     verb: 'Move',

@@ -30,9 +30,10 @@ export function PauseDialog({ request: { queue, group }, onClose }: PauseDialogP
   const name = visibleText(group ?? queue);
   const send = useSubmitAction({
     send: pause.mutateAsync,
-    onSuccess: () => {
+    onSuccess: ({ warnings }) => {
       const undo = { label: actionText.undo, run: () => resume(queue, group) };
-      showToast({ tone: 'done', text: actionText.paused(name), action: undo });
+      const detail = warnings && { detail: warnings.join(' ') };
+      showToast({ tone: 'done', text: actionText.paused(name), action: undo, ...detail });
     },
     onSuccessIfMounted: onClose,
   });

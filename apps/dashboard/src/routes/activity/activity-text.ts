@@ -9,7 +9,7 @@ const actionLabels: Readonly<Record<string, string>> = {
   reschedule: 'Reschedule',
   cancel: 'Cancel',
   remove: 'Delete',
-  drain: 'Drain',
+  drain: 'Cancel waiting jobs',
   reprioritise: 'Change priority',
   transfer: 'Move',
   clone: 'Clone',

@@ -5,7 +5,7 @@ import { StatusBadge } from '../../components/data/status-badge.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { withoutPlaceholders } from '../../format/error-pattern.js';
+import { problemLine } from '../../format/problem.js';
 import { ActionButton, useDeniedReason } from '../actions/action-button.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
@@ -17,7 +17,7 @@ interface AlertItemProps {
 
 export function AlertItem({ alert, silence }: AlertItemProps) {
   const isFiring = alert.clearedAtMs === undefined;
-  const description = <VisibleText text={withoutPlaceholders(alert.text)} />;
+  const description = <VisibleText text={problemLine(alert)} />;
   return (
     <li className={styles.alert}>
       <span>

@@ -9,6 +9,7 @@ type Plan = BulkPlanResponse['plan'];
 
 /** Dialog titles for the actions that do not fit the pattern "<verb> jobs". */
 const titles: Readonly<Record<string, string>> = {
+  drain: actionLabels.drain.verb,
   runNow: 'Run jobs now',
   reprioritise: 'Change the priority of jobs',
   transfer: 'Move jobs to another queue',
@@ -54,6 +55,7 @@ export const bulkText = {
   count: 'Continue',
   confirm: (action: BulkOperation['act'], { eligible, suspendedMax }: Plan) => {
     const jobs = formatNoun(eligible, 'job');
+    if (action.kind === 'drain') return `Cancel ${formatNoun(eligible, 'waiting job')}`;
     if (action.kind === 'runNow') return `Run ${suspendedMax === undefined ? '' : 'up to '}${jobs} now`;
     if (action.kind === 'reschedule') return `Reschedule to ${formatDayAndMinute(action.runAtMs)}`;
     if (action.kind === 'transfer') return `Move ${jobs} to ${visibleText(action.queue)}`;

@@ -45,9 +45,10 @@ interface PlanViewProps {
   readonly onAction: (action: BulkAction) => void;
 }
 
-/** Shows how many jobs are eligible or skipped, their queues and a few sample IDs. */
+/** Shows how many jobs are eligible or skipped, and the queues and a few IDs of the eligible ones. */
 export function PlanView({ plan, action, onAction }: PlanViewProps) {
-  const ineligible = bulkText.ineligible(plan);
+  // The server plans a drain for the whole queue, but the operator has selected only its waiting jobs.
+  const ineligible = action.kind === 'drain' ? undefined : bulkText.ineligible(plan);
   return (
     <div className={styles.plan}>
       <p className={styles.count}>

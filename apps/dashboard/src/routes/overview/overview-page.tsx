@@ -45,18 +45,18 @@ function Overview({ response }: { readonly response: OverviewResponse }) {
   // New queues are sorted last, so the first page shows whether there are any others.
   const isFirstVisit = queues.data?.queues.every(({ isNew }) => isNew);
   return (
-    <>
-      {response.totals && <OverviewStats totals={response.totals} />}
+    <div className={styles.sections}>
       {(!isFirstVisit || Boolean(attention.data?.total)) && (
         <AttentionList response={attention.data} failed={attention.isError} />
       )}
+      {response.totals && <OverviewStats totals={response.totals} />}
       {queues.data && isFirstVisit ? (
-        <div className={styles.sections}>
+        <>
           {queues.data.total.value > 0 && <TopQueues response={queues.data} />}
           <FirstJob {...(queues.data.total.value > 0 ? overviewText.noJobs : overviewText.noQueues)} />
-        </div>
+        </>
       ) : (
-        <div className={styles.sections}>
+        <>
           <ThroughputChart />
           <QueryBoundary query={queues} loading={<Skeleton rows={4} label={overviewText.loading} />}>
             {(page) => <TopQueues response={page} />}
@@ -64,9 +64,9 @@ function Overview({ response }: { readonly response: OverviewResponse }) {
           <Suspense>
             <IncidentList />
           </Suspense>
-        </div>
+        </>
       )}
-    </>
+    </div>
   );
 }
 
@@ -76,7 +76,7 @@ function TopQueues({ response }: { readonly response: QueuesResponse }) {
   return (
     <div>
       <Suspense fallback={<Skeleton rows={4} label={overviewText.loading} />}>
-        <QueueTable response={response} />
+        <QueueTable response={response} showStatus={false} />
       </Suspense>
       {total > QUEUES_SHOWN && (
         <p className={styles.allQueues}>

@@ -11,6 +11,7 @@ import { useKeepRange, useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
 import { overviewText } from './overview-text.js';
 
+/** The work that is waiting or running. Dead jobs are reported as problems instead. */
 export function OverviewStats({ totals }: Required<Pick<OverviewResponse, 'totals'>>) {
   const counts = { ...totals.counts, retrying: totals.retrying };
   const oldestAtMs = totals.oldestReadyAtMs;
@@ -30,7 +31,7 @@ export function OverviewStats({ totals }: Required<Pick<OverviewResponse, 'total
     <Link href={keepRange(href)}>{formatCount(counts[name])}</Link>
   );
   return (
-    <StatGroup columns="five" dimmed={dimmed}>
+    <StatGroup columns="four" dimmed={dimmed}>
       <Stat
         label={overviewText.stats.ready}
         value={count('ready', '/jobs?state=ready')}
@@ -41,12 +42,6 @@ export function OverviewStats({ totals }: Required<Pick<OverviewResponse, 'total
         label={overviewText.stats.retrying}
         value={count('retrying', '/jobs?state=retrying')}
         chart={spark('retrying', 'caution')}
-      />
-      <Stat
-        label={overviewText.stats.dead}
-        tone={counts.dead > 0 ? 'danger' : undefined}
-        value={count('dead', '/dead')}
-        chart={spark('dead', 'danger')}
       />
       <Stat
         label={overviewText.stats.oldest}

@@ -42,7 +42,7 @@ it('pauses an active queue and resumes a paused one', () => {
 
 it('offers a viewer only read-only commands', () => {
   const labels = commandsOf(context({ canOperate: false })).map(({ label }) => label);
-  expect(labels.filter((label) => /pause receipts|drain|retry/i.test(label))).toEqual([]);
+  expect(labels.filter((label) => /pause receipts|cancel waiting|retry/i.test(label))).toEqual([]);
   expect(labels).toContain('Jobs in receipts');
 });
 

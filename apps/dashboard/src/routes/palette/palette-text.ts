@@ -14,7 +14,7 @@ export const paletteText = {
   redriveAll: 'Retry all dead jobs',
   pause: (queue: string) => `Pause ${queue}`,
   resume: (queue: string) => `Resume ${queue}`,
-  drain: (queue: string) => `Drain ${queue}`,
+  drain: (queue: string) => `Cancel waiting jobs in ${queue}`,
   pauseRefresh: 'Pause or resume refresh',
   theme: { light: 'Light theme', dark: 'Dark theme', system: 'System theme' },
   timeZone: 'Switch between local time and UTC',

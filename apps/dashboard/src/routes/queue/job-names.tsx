@@ -1,14 +1,20 @@
 import type { HistoryResponse, QueueStatisticsResponse } from '@holdfast/contract';
+import { useQuery } from '@tanstack/react-query';
 import { Link } from 'wouter';
+import { queueStatisticsQuery } from '../../api/queue-statistics.js';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
+import { Skeleton } from '../../components/feedback/skeleton.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
+import { QueryBoundary } from '../../errors/query-boundary.js';
 import { formatCount } from '../../format/number.js';
 import { useHistory } from '../../history/use-history.js';
+import { SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { withParams } from '../search-params.js';
-import { Panel, useFirstRows } from './panel.js';
+import { useFirstRows } from './panel.js';
 import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
+import { SectionBody } from './section.js';
 
 const text = queueText.names;
 
@@ -19,17 +25,26 @@ interface Column {
   readonly cell: (name: string) => string | undefined;
 }
 
-export function JobNames({ statistics }: { readonly statistics: QueueStatisticsResponse }) {
+export function JobNames({ queue }: { readonly queue: string }) {
+  const query = useQuery(queueStatisticsQuery(queue, useRefresh(SEARCH_REFRESH_MS)));
+  return (
+    <QueryBoundary query={query} loading={<Skeleton rows={3} label={queueText.loadingStatistics} />}>
+      {(statistics) => <NameTable statistics={statistics} />}
+    </QueryBoundary>
+  );
+}
+
+function NameTable({ statistics }: { readonly statistics: QueueStatisticsResponse }) {
   const { queue } = statistics;
   const history = useHistory(queue).data;
   const names = new Set([...(history?.names ?? []), ...statistics.names].map(({ name }) => name));
   const { rows, more } = useFirstRows([...names]);
   if (history === undefined) return null;
-  if (names.size === 0) return <Panel title={text.title} note={text.empty} />;
+  if (names.size === 0) return <SectionBody note={text.empty} />;
   const columns = columnsOf(statistics, history);
   const classOf = ({ optional }: Column) => classNames(table.number, optional && styles.optional);
   return (
-    <Panel title={text.title} note={history.recording ? text.basis(statistics) : text.sampleBasis(statistics)}>
+    <SectionBody note={history.recording ? text.basis(statistics) : text.sampleBasis(statistics)}>
       <table className={classNames(table.table, table.figures)}>
         <thead>
           <tr>
@@ -63,7 +78,7 @@ export function JobNames({ statistics }: { readonly statistics: QueueStatisticsR
         </tbody>
       </table>
       {more}
-    </Panel>
+    </SectionBody>
   );
 }
 

@@ -1,21 +1,50 @@
-import type { HistoryResponse } from '@holdfast/contract';
+import type { HistoryResponse, QueueTimings } from '@holdfast/contract';
+import { useQuery } from '@tanstack/react-query';
+import { queueStatisticsQuery } from '../../api/queue-statistics.js';
 import { largestOf } from '../../charts/series.js';
 import { formatCount } from '../../format/number.js';
 import { type ChartContent, HistoryChart } from '../../history/history-chart.js';
 import { axisOf, byMinute, valuesOf } from '../../history/history-series.js';
 import { useHistory } from '../../history/use-history.js';
+import { SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
+import { Section } from './section.js';
 
-const { backlog, latency, stats } = queueText;
+const { backlog, latency, stats, timings: text } = queueText;
 
+/** With history turned off there are no charts, and the percentiles come from a sample of retained jobs. */
 export function QueueCharts({ queue }: { readonly queue: string }) {
   const query = useHistory(queue);
-  if (query.data?.recording !== true) return null;
+  const statistics = useQuery(queueStatisticsQuery(queue, useRefresh(SEARCH_REFRESH_MS))).data;
+  if (query.data?.recording !== false) {
+    return (
+      <Section title={latency.withBacklog} note={text.summary(query.data?.totals)}>
+        <div className={styles.pair}>
+          <HistoryChart query={query} queue={queue} content={latencyChart} />
+          <HistoryChart query={query} queue={queue} content={backlogChart} />
+        </div>
+      </Section>
+    );
+  }
   return (
-    <div className={styles.pair}>
-      <HistoryChart query={query} queue={queue} content={backlogChart} />
-      <HistoryChart query={query} queue={queue} content={latencyChart} />
+    <Section title={latency.title} note={text.summary(statistics?.timings)}>
+      {statistics && <Percentiles timings={statistics.timings} basis={text.sampleBasis(statistics)} />}
+    </Section>
+  );
+}
+
+interface PercentilesProps {
+  readonly timings: Partial<Pick<QueueTimings, 'wait' | 'run'>> | undefined;
+  readonly basis: string;
+}
+
+function Percentiles({ timings: { wait, run } = {}, basis }: PercentilesProps) {
+  return (
+    <div className={styles.percentiles}>
+      {wait && <p>{text.percentiles(text.wait, wait)}</p>}
+      {run && <p>{text.percentiles(text.run, run)}</p>}
+      <p className={styles.note}>{basis}</p>
     </div>
   );
 }
@@ -49,10 +78,11 @@ function latencyChart(response: HistoryResponse, rangeName: string): ChartConten
     title: latency.title,
     note: latency.note,
     summary: `${latency.title}, ${rangeName}.`,
+    footer: <Percentiles timings={response.totals} basis={text.basis(response.totals.run?.count ?? 0)} />,
     data: {
       ...axisOf(history),
       scale: 'log',
-      format: queueText.timings.duration,
+      format: text.duration,
       series: [
         { label: latency.waitP95, tone: 'muted', values: valuesOf(history, ({ wait }) => wait?.p95Ms) },
         { label: latency.runP50, tone: 'accent', values: valuesOf(history, ({ run }) => run?.p50Ms) },

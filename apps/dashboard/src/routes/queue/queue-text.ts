@@ -1,10 +1,24 @@
-import type { QueueStatisticsResponse, QueueSummary, QueueTimings, RecentError } from '@holdfast/contract';
+import type {
+  DurationPercentiles,
+  QueueStatisticsResponse,
+  QueueTimings,
+  RecentError,
+  WorkerProcess,
+} from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { formatDuration, formatMoment } from '../../format/time.js';
+
+/** Attempts are timed in whole milliseconds, so 0 means "less than one". */
+const duration = (ms: number) => (ms < 1 ? '<1 ms' : formatDuration(ms));
 
 export const queueText = {
   steps: {
     title: 'Jobs by step',
+    summary: (steps: readonly { readonly name: string; readonly jobs: number }[]) =>
+      steps
+        .slice(0, 3)
+        .map(({ name, jobs }) => `${formatCount(jobs)} in ${name}`)
+        .join(', '),
     note: 'The unfinished jobs that are in a step.',
     partialNote: (sampled: number | undefined) =>
       sampled === undefined
@@ -20,10 +34,10 @@ export const queueText = {
   notFoundNote: (queue: string) =>
     queue === '' ? 'This link does not name a queue.' : `There is no queue named "${queue}". Names are case-sensitive.`,
   allQueues: 'View all queues',
-  viewJobs: 'View jobs',
   pause: 'Pause',
   resume: 'Resume',
-  drain: 'Drain',
+  more: 'More',
+  sectionItems: { groups: 'Pause or limit a group', limits: 'Change limits' },
   paused: 'This queue is paused. No jobs will start.',
   stats: {
     ready: 'Ready',
@@ -35,6 +49,17 @@ export const queueText = {
     retrying: (count: number) => `${formatCount(count)} retrying`,
     retained: 'still retained',
   },
+  errorImpact: ({ dead, retrying, jobName }: RecentError, isPartial: boolean) => {
+    const jobs = [dead > 0 && formatNoun(dead, 'dead job'), retrying > 0 && formatNoun(retrying, 'retrying job')];
+    return `${isPartial ? 'At least ' : ''}${jobs.filter(Boolean).join(' and ')} (${jobName})`;
+  },
+  jobs: {
+    title: 'Recent jobs',
+    loading: 'Loading jobs',
+    all: 'All jobs',
+    slowest: 'Slowest jobs',
+    empty: 'This queue has no jobs',
+  },
   showMore: (count: number) => `Show ${formatCount(count)} more`,
   noData: '–',
   backlog: {
@@ -44,27 +69,28 @@ export const queueText = {
   },
   latency: {
     title: 'Latency',
-    note: 'The wait from enqueue to first attempt, and the run time of all attempts.',
+    withBacklog: 'Latency and backlog',
+    note: 'The wait from enqueue to first attempt, including any delay, and the run time of all attempts.',
     waitP95: 'Wait p95',
     runP50: 'Run p50',
     runP99: 'Run p99',
   },
   timings: {
-    title: 'Wait and run time',
+    summary: ({ wait, run }: Partial<Pick<QueueTimings, 'wait' | 'run'>> = {}) =>
+      wait && run && `Median wait ${duration(wait.p50Ms)}, median run ${duration(run.p50Ms)}`,
+    percentiles: (measure: string, { p50Ms, p95Ms, p99Ms, maxMs }: DurationPercentiles) =>
+      `${measure}: p50 ${duration(p50Ms)} · p95 ${duration(p95Ms)} · p99 ${duration(p99Ms)} · max ${duration(maxMs)}`,
+    wait: 'Wait',
+    run: 'Run',
     basis: (attempts: number) =>
       attempts === 0
         ? 'No finished attempts were recorded in this time range.'
         : `Based on the ${formatNoun(attempts, 'attempt')} that finished in this time range, successful or not.`,
-    sampleBasis: (jobs: number, { fromMs, toMs }: QueueTimings, nowMs: number) =>
-      `Based on the ${newest(jobs, 'completed job')}, finished from ${formatMoment(fromMs, nowMs)} to ${formatMoment(toMs, nowMs)}.`,
-    definition: 'Wait time runs from when a job is enqueued until its first attempt starts, including any delay.',
-    sampleDefinition:
-      'Wait time runs from when a job is ready until a worker starts it, so it excludes delays and backoff.',
-    columns: { measure: 'Time', p50Ms: 'p50', p95Ms: 'p95', p99Ms: 'p99', maxMs: 'Max' },
-    rows: { wait: 'Wait', run: 'Run' },
-    /** Attempts are timed in whole milliseconds, so 0 means "less than one". */
-    duration: (ms: number) => (ms < 1 ? '<1 ms' : formatDuration(ms)),
-    empty: 'No completed jobs are retained, so there is nothing to measure.',
+    sampleBasis: ({ sample, timings, serverTimeMs }: QueueStatisticsResponse) =>
+      timings === undefined
+        ? 'No completed jobs are retained, so there is nothing to measure.'
+        : `Based on the ${newest(sample.completed, 'completed job')}, finished from ${formatMoment(timings.fromMs, serverTimeMs)} to ${formatMoment(timings.toMs, serverTimeMs)}. The wait begins when a job is ready, so it excludes delays and backoff.`,
+    duration,
   },
   names: {
     title: 'Job names',
@@ -77,19 +103,12 @@ export const queueText = {
     others: 'Other names',
     empty: 'This queue has no jobs.',
   },
-  errors: {
-    title: 'Recent errors',
-    basis: errorBasis,
-    jobs: ({ dead, retrying }: RecentError) =>
-      [dead > 0 && `${formatCount(dead)} dead`, retrying > 0 && `${formatCount(retrying)} retrying`]
-        .filter(Boolean)
-        .join(', '),
-    ago: 'ago',
-    empty: 'No jobs are dead or waiting for a retry.',
-    notSampled: 'The sample contains no failed jobs. Use the counts above to list them.',
-  },
   workers: {
     title: 'Workers',
+    summary: (processes: readonly WorkerProcess[]) => {
+      const running = processes.filter(({ status }) => status === 'running').length;
+      return running === 0 ? 'None running' : `${formatCount(running)} ${running === 1 ? 'process' : 'processes'}`;
+    },
     basis: 'Workers that recently asked this queue for jobs. Their load includes any other queues they serve.',
     loading: 'Loading workers',
     empty: 'No worker has asked this queue for jobs recently.',
@@ -99,11 +118,4 @@ export const queueText = {
 
 function newest(count: number, noun: string): string {
   return count === 1 ? `newest ${noun}` : `newest ${formatNoun(count, noun)}`;
-}
-
-/** The totals are fresher than the sample, so they are mentioned only when the sample is smaller. */
-function errorBasis({ sample }: QueueStatisticsResponse, { counts, retrying }: QueueSummary): string {
-  const part = (sampled: number, total: number, noun: string) =>
-    sampled < total ? `the newest ${formatCount(sampled)} of ${formatNoun(total, noun)}` : formatNoun(sampled, noun);
-  return `Based on the last error of ${part(sample.dead, counts.dead, 'dead job')} and ${part(sample.retrying, retrying, 'retrying job')}.`;
 }

@@ -1,44 +1,57 @@
 import type { QueueSummary } from '@holdfast/contract';
+import type { ReactNode } from 'react';
 import { useFeature } from '../../api/meta.js';
 import { Icon } from '../../components/icon.js';
+import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { ActionButton } from '../actions/action-button.js';
 import { useActionDialog } from '../actions/action-dialog-provider.js';
-import { actionText } from '../actions/action-text.js';
+import { actionLabels, actionText } from '../actions/action-text.js';
 import { useResume } from '../actions/use-resume.js';
 import { jobsText } from '../jobs/jobs-text.js';
 import { queuesText } from './queues-text.js';
 
 interface QueueButtonProps {
   readonly queue: Pick<QueueSummary, 'name' | 'counts' | 'paused'>;
-  /** Shown beside the icon. Without it the button is a small icon that fits a table row. */
+  /** Without a label, the button is a small icon that fits a table row. */
   readonly label?: string;
 }
 
 const ICON_ONLY = { variant: 'quiet', size: 'small', square: true } as const;
 
-export function DrainButton({ queue, label }: QueueButtonProps) {
+interface QueueMenuProps extends QueueButtonProps {
+  /** Items that come before the destructive one. */
+  readonly children?: (close: () => void) => ReactNode;
+}
+
+export function QueueMenu({ queue, label, children }: QueueMenuProps) {
   const openDialog = useActionDialog();
   const canPlan = useFeature('bulk');
-  const whenEmpty = queue.counts.ready + queue.counts.scheduled === 0 ? queuesText.nothingToDrain : undefined;
-  const description = queuesText.drain(visibleText(queue.name));
+  const whenEmpty = queue.counts.ready + queue.counts.scheduled === 0 ? queuesText.noWaitingJobs : undefined;
+  const target = { action: { kind: 'drain' }, selection: { filter: { queue: queue.name } } } as const;
   return (
-    <ActionButton
-      {...(label === undefined && ICON_ONLY)}
-      requiredRole="operator"
-      aria-label={description}
-      title={description}
-      disabledReason={canPlan ? whenEmpty : jobsText.bulkUnsupported}
-      onAction={() =>
-        openDialog({
-          kind: 'bulk',
-          target: { action: { kind: 'drain' }, selection: { filter: { queue: queue.name } } },
-        })
-      }
+    <PopoverButton
+      title={queuesText.moreActions(visibleText(queue.name))}
+      {...(label !== undefined && { label, variant: 'plain', size: 'regular' })}
     >
-      <Icon name="drain" size={14} />
-      {label}
-    </ActionButton>
+      {(close) => (
+        <>
+          {children?.(close)}
+          <ActionButton
+            variant="item"
+            requiredRole="operator"
+            disabledReason={canPlan ? whenEmpty : jobsText.bulkUnsupported}
+            onAction={() => {
+              close();
+              openDialog({ kind: 'bulk', target });
+            }}
+          >
+            <Icon name="drain" size={14} />
+            {actionLabels.drain.verb}
+          </ActionButton>
+        </>
+      )}
+    </PopoverButton>
   );
 }
 

@@ -13,10 +13,11 @@ const { columns } = queuesText;
 interface QueueTableHeadProps {
   /** Makes the headers links that change the order. */
   readonly order: QueueOrder | undefined;
+  readonly showStatus: boolean;
   readonly supportsActions: boolean;
 }
 
-export function QueueTableHead({ order, supportsActions }: QueueTableHeadProps) {
+export function QueueTableHead({ order, showStatus, supportsActions }: QueueTableHeadProps) {
   const search = useSearch();
   const head = (sort: QueueOrder['sort'], className: string | undefined, hint?: string): ReactNode => {
     const label = sort === 'rate' ? <RateLegend /> : columns[sort];
@@ -40,7 +41,7 @@ export function QueueTableHead({ order, supportsActions }: QueueTableHeadProps) 
     <thead>
       <tr>
         {head('name', styles.name)}
-        {head('status', styles.status)}
+        {showStatus && head('status', styles.status)}
         {head('ready', classNames(table.number, styles.count))}
         {head('leased', classNames(table.number, styles.count, styles.running))}
         {head('retrying', classNames(table.number, styles.roomy), columns.retryingHint)}

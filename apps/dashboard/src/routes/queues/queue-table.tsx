@@ -4,18 +4,19 @@ import { Link } from 'wouter';
 import { useSupportsActions } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
 import { Sparkline } from '../../components/data/sparkline.js';
-import { StatusBadge } from '../../components/data/status-badge.js';
 import table from '../../components/data/table.module.css';
+import { Icon } from '../../components/icon.js';
 import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { formatCount, formatRate } from '../../format/number.js';
+import { problemLine } from '../../format/problem.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { historyText } from '../../history/history-text.js';
 import { describeRange } from '../../history/time-range.js';
 import { useKeepRange, useTimeRange } from '../../history/use-time-range.js';
 import { useStableRows } from '../../live/stable-rows.js';
 import { queueHref } from '../queue/queue-href.js';
-import { DrainButton, PauseButton } from './queue-actions.js';
+import { PauseButton, QueueMenu } from './queue-actions.js';
 import type { QueueOrder } from './queue-order.js';
 import styles from './queue-table.module.css';
 import { QueueTableHead } from './queue-table-head.js';
@@ -27,11 +28,13 @@ interface QueueTableProps {
   readonly order?: QueueOrder;
   /** Changes when the response is that of another search, order or page. */
   readonly listKey?: string;
+  /** Pass `false` if the page already lists the problems and pauses. */
+  readonly showStatus?: boolean;
 }
 
 /** Rows keep their places while the pointer is on a link or button, so that a click cannot reach another queue. */
-export default function QueueTable({ response, order, listKey = '' }: QueueTableProps) {
-  const supportsActions = useSupportsActions();
+export default function QueueTable({ response, order, listKey = '', showStatus = true }: QueueTableProps) {
+  const columns = { showStatus, supportsActions: useSupportsActions() };
   const [isAiming, setIsAiming] = useState(false);
   const { rows } = useStableRows(
     listKey,
@@ -41,13 +44,13 @@ export default function QueueTable({ response, order, listKey = '' }: QueueTable
   return (
     <div className={table.frame}>
       <table className={classNames(table.table, table.figures, styles.queues)} aria-label={queuesText.title}>
-        <QueueTableHead order={order} supportsActions={supportsActions} />
+        <QueueTableHead order={order} {...columns} />
         <tbody
           onPointerMove={({ target }) => setIsAiming((target as Element).closest('a, button') !== null)}
           onPointerLeave={() => setIsAiming(false)}
         >
           {rows.map(({ id, queue }) => (
-            <Row key={id} queue={queue} nowMs={response.serverTimeMs} supportsActions={supportsActions} />
+            <Row key={id} queue={queue} nowMs={response.serverTimeMs} {...columns} />
           ))}
         </tbody>
       </table>
@@ -58,11 +61,12 @@ export default function QueueTable({ response, order, listKey = '' }: QueueTable
 interface RowProps {
   readonly queue: QueueRow;
   readonly nowMs: number;
+  readonly showStatus: boolean;
   /** Whether the server supports queue actions. */
   readonly supportsActions: boolean;
 }
 
-function Row({ queue, nowMs, supportsActions }: RowProps) {
+function Row({ queue, nowMs, showStatus, supportsActions }: RowProps) {
   const keepRange = useKeepRange();
   const { history } = queue;
   const address = encodeURIComponent(queue.name);
@@ -74,7 +78,7 @@ function Row({ queue, nowMs, supportsActions }: RowProps) {
           <TwoLineText text={queue.name} />
         </Link>
       </th>
-      <Status queue={queue} nowMs={nowMs} />
+      {showStatus && <Status queue={queue} nowMs={nowMs} />}
       <Count value={queue.counts.ready} href={jobs('ready')} />
       <Count value={queue.counts.leased} href={jobs('leased')} className={styles.running} />
       <Count value={queue.retrying} href={jobs('retrying')} className={styles.roomy} />
@@ -89,7 +93,7 @@ function Row({ queue, nowMs, supportsActions }: RowProps) {
       ) : (
         <td className={classNames(table.number, styles.widest)}>–</td>
       )}
-      <td className={classNames(table.number, styles.oldest)}>
+      <td className={classNames(table.number, styles.oldest, queue.oldestReadyAtMs === undefined && table.muted)}>
         {queue.oldestReadyAtMs === undefined ? '–' : <Age atMs={queue.oldestReadyAtMs} />}
       </td>
       <td className={classNames(table.number, styles.rate)}>
@@ -98,10 +102,10 @@ function Row({ queue, nowMs, supportsActions }: RowProps) {
       <td className={styles.spark}>{history?.trend.some(Boolean) && <Trend history={history} />}</td>
       {supportsActions && (
         <td className={styles.actions}>
-          <span className={styles.wide}>
-            <DrainButton queue={queue} />
-          </span>
-          <PauseButton queue={queue} />
+          <div className={styles.buttons}>
+            <PauseButton queue={queue} />
+            <QueueMenu queue={queue} />
+          </div>
         </td>
       )}
     </tr>
@@ -109,22 +113,26 @@ function Row({ queue, nowMs, supportsActions }: RowProps) {
 }
 
 /** The tooltips describe the problem, and say who paused the queue, until when and why. */
-function Status({ queue: { name, problem, paused }, nowMs }: Omit<RowProps, 'supportsActions'>) {
+function Status({ queue: { name, problem, paused }, nowMs }: Pick<RowProps, 'queue' | 'nowMs'>) {
   const keepRange = useKeepRange();
+  const isCritical = problem?.severity === 'critical';
   return (
     <td className={classNames(styles.status, table.muted)}>
       {problem !== undefined && (
-        <Link href={keepRange(queueHref(name))} title={visibleText(problem.text)}>
-          <StatusBadge tone={problem.severity ?? 'notice'} label={queuesText.problem(problem.kind)} />
+        <Link href={keepRange(queueHref(name))} title={visibleText(problemLine(problem))}>
+          <span className={classNames(styles.condition, isCritical ? styles.critical : styles.warning)}>
+            <Icon name={isCritical ? 'dead' : 'warning'} size={13} />
+            {queuesText.problem(problem.kind)}
+          </span>
           <span className={styles.hidden}>, {problem.severity}</span>
         </Link>
       )}
       {paused !== undefined && problem?.kind !== 'pausedQueue' && (
-        <span title={visibleText(queuesText.pausedBy(paused, nowMs))}>
-          <StatusBadge tone="notice" icon="pause" label={queuesText.paused} />
+        <span className={styles.condition} title={visibleText(queuesText.pausedBy(paused, nowMs))}>
+          <Icon name="pause" size={13} />
+          {queuesText.paused}
         </span>
       )}
-      {(problem ?? paused) === undefined && '–'}
     </td>
   );
 }
@@ -162,14 +170,19 @@ function Trend({ history }: { readonly history: NonNullable<QueueRow['history']>
   );
 }
 
+/** An idle queue is grey, so that colour marks the queues that are working. */
 function RateText({ rates }: { readonly rates: QueueRates }) {
+  const rate = (perSecond: number, className?: string) => (
+    <span className={perSecond > 0 ? className : table.muted}>{formatRate(perSecond)}</span>
+  );
+  const dot = <span className={table.muted}> · </span>;
   return (
     <>
-      {formatRate(rates.enqueuedPerSecond)} <span className={table.muted}>·</span>{' '}
-      <span className={styles.out}>{formatRate(rates.completedPerSecond)}</span> <span className={table.muted}>·</span>{' '}
-      <span className={rates.failedPerSecond > 0 ? styles.failed : table.muted}>
-        {formatRate(rates.failedPerSecond)}
-      </span>
+      {rate(rates.enqueuedPerSecond)}
+      {dot}
+      {rate(rates.completedPerSecond, styles.out)}
+      {dot}
+      {rate(rates.failedPerSecond, styles.failed)}
     </>
   );
 }

@@ -2,20 +2,20 @@ import type { AttentionItem, QueuePause } from '@holdfast/contract';
 import { formatMoment } from '../../format/time.js';
 
 const PROBLEMS: Partial<Record<AttentionItem['kind'], string>> = {
-  failureRate: 'failing',
-  failingSteps: 'failing',
-  failingJobs: 'failing',
-  nobodyWorks: 'stalled',
-  longRunning: 'hung job',
-  oldBacklog: 'behind',
-  groupsHeldByDeadJobs: 'blocked',
-  snoozingJobs: 'snoozing',
-  newError: 'jobs died',
-  deletedDeadJobs: 'jobs died',
-  failingSchedule: 'jobs died',
-  blockedSchedule: 'blocked',
-  pausedQueue: 'paused',
-  pausedGroups: 'paused group',
+  failureRate: 'Failing',
+  failingSteps: 'Failing',
+  failingJobs: 'Failing',
+  nobodyWorks: 'Stalled',
+  longRunning: 'Hung job',
+  oldBacklog: 'Behind',
+  groupsHeldByDeadJobs: 'Blocked',
+  snoozingJobs: 'Snoozing',
+  newError: 'Jobs died',
+  deletedDeadJobs: 'Jobs died',
+  failingSchedule: 'Jobs died',
+  blockedSchedule: 'Blocked',
+  pausedQueue: 'Paused',
+  pausedGroups: 'Paused group',
 };
 
 export const queuesText = {
@@ -24,7 +24,7 @@ export const queuesText = {
   search: 'Filter by name',
   empty: 'No queues yet',
   noMatch: 'No queue has that text in its name',
-  problem: (kind: AttentionItem['kind']) => PROBLEMS[kind] ?? 'problem',
+  problem: (kind: AttentionItem['kind']) => PROBLEMS[kind] ?? 'Problem',
   columns: {
     name: 'Queue',
     status: 'Status',
@@ -42,9 +42,9 @@ export const queuesText = {
     throughput: 'Throughput',
     actions: 'Actions',
   },
-  drain: (queue: string) => `Drain ${queue}: cancel all waiting jobs`,
-  nothingToDrain: 'This queue has no waiting jobs.',
-  paused: 'paused',
+  moreActions: (queue: string) => `More actions for ${queue}`,
+  noWaitingJobs: 'This queue has no waiting jobs.',
+  paused: 'Paused',
   pausedBy: (pause: QueuePause, nowMs: number) =>
     [
       `Paused by ${pause.actor} since ${formatMoment(pause.sinceMs, nowMs)}`,

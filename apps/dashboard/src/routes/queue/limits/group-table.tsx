@@ -1,7 +1,6 @@
 import type { GroupDefaults, GroupStatus } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
-import badge from '../../../components/data/state-badge.module.css';
 import table from '../../../components/data/table.module.css';
 import { TableHead } from '../../../components/data/table-head.js';
 import { Icon } from '../../../components/icon.js';
@@ -18,32 +17,35 @@ import { useResume } from '../../actions/use-resume.js';
 import { groupJobsHref } from '../../jobs/filter-hrefs.js';
 import { queuesText } from '../../queues/queues-text.js';
 import styles from './groups.module.css';
+import { LastJob } from './last-job.js';
 import { LimitNotes, type SubjectProps } from './limit-notes.js';
 import { groupSubject, holdOf } from './limit-subject.js';
 import notes from './limits.module.css';
 import { limitsText, groupsText as text } from './limits-text.js';
 
 const COLUMNS = ['group', 'waiting', 'running', 'oldest', 'state', 'actions'] as const;
-const ICON_ONLY = { requiredRole: 'operator', variant: 'quiet', size: 'small', square: true } as const;
+const BUTTON = { requiredRole: 'operator', variant: 'quiet', size: 'small' } as const;
 
 const COLOURS: Readonly<Record<GroupCondition, string | undefined>> = {
-  'held by dead job': badge.dead,
-  paused: badge.retrying,
-  'rate limited': badge.scheduled,
-  'at limit': badge.scheduled,
-  running: badge.leased,
-  queued: badge.ready,
-  idle: badge.cancelled,
+  'Held by dead job': styles.dead,
+  Paused: styles.paused,
+  'Rate limited': styles.limited,
+  'At limit': styles.limited,
+  Running: styles.busy,
+  Queued: undefined,
+  Idle: table.muted,
 };
 
 export interface GroupContext extends Pick<SubjectProps, 'onRequest'> {
   readonly queue: string;
   readonly defaults: GroupDefaults;
+  /** The key that the operator has typed. */
+  readonly typedKey?: string | undefined;
 }
 
 type RowProps = GroupContext & { readonly status: GroupStatus };
 
-type GroupCondition = 'held by dead job' | 'paused' | 'rate limited' | 'at limit' | 'running' | 'queued' | 'idle';
+type GroupCondition = 'Held by dead job' | 'Paused' | 'Rate limited' | 'At limit' | 'Running' | 'Queued' | 'Idle';
 
 export function GroupTable({ groups, ...context }: GroupContext & { readonly groups: readonly GroupStatus[] }) {
   return (
@@ -75,9 +77,7 @@ function GroupRow(props: RowProps) {
         {limits.concurrency ? limitsText.used(leased, formatCount(limits.concurrency)) : formatCount(leased)}
       </td>
       <td className={styles.oldest}>{head !== undefined && <Age atMs={head.enqueuedAtMs} />}</td>
-      <td className={styles.state}>
-        <span className={classNames(badge.badge, COLOURS[condition])}>{condition}</span>
-      </td>
+      <td className={classNames(styles.state, COLOURS[condition])}>{condition}</td>
       <td className={styles.actions}>
         <GroupButtons {...props} />
       </td>
@@ -94,35 +94,33 @@ function GroupButtons({ queue, defaults, status, onRequest }: RowProps) {
   const toggle = (paused === undefined ? actionText.pauseQueue : actionText.resumeQueue)(visibleText(group));
   return (
     <>
-      <ActionButton
-        {...ICON_ONLY}
-        aria-label={change}
-        title={change}
-        onAction={() => onRequest({ kind: 'change', subject })}
-      >
+      <ActionButton {...BUTTON} aria-label={change} onAction={() => onRequest({ kind: 'change', subject })}>
         <Icon name="limit" size={14} />
+        {text.limit}
       </ActionButton>
       <ActionButton
-        {...ICON_ONLY}
+        {...BUTTON}
         aria-label={toggle}
-        title={toggle}
         onAction={() => (paused === undefined ? openDialog({ kind: 'pause', queue, group }) : resume(queue, group))}
       >
         <Icon name={paused === undefined ? 'pause' : 'play'} size={14} />
+        {paused === undefined ? text.pause : text.resume}
       </ActionButton>
     </>
   );
 }
 
-/** Says who paused the group or changed its limits, and what holds it. */
-function NotesRow({ queue, defaults, status, onRequest }: RowProps) {
+/** Says who paused the group or changed its limits, what holds it, and whether a typed key has had a job. */
+function NotesRow({ queue, defaults, typedKey, status, onRequest }: RowProps) {
   const nowMs = useServerNow();
-  const { head, paused, override } = status;
+  const { group, head, paused, override } = status;
+  const mayBeTypo = group === typedKey && head === undefined;
   const subject = groupSubject(queue, status, defaults);
-  if (head?.state !== 'dead' && (paused ?? override ?? holdOf(subject, nowMs)) === undefined) return null;
+  if (!mayBeTypo && head?.state !== 'dead' && (paused ?? override ?? holdOf(subject, nowMs)) === undefined) return null;
   return (
     <tr className={styles.notes}>
       <td colSpan={COLUMNS.length}>
+        {mayBeTypo && <LastJob queue={queue} group={group} />}
         {head?.state === 'dead' && (
           <p className={notes.note}>
             <Link href={`/jobs?job=${encodeURIComponent(head.id)}`}>{text.deadJob}</Link>
@@ -142,10 +140,10 @@ function NotesRow({ queue, defaults, status, onRequest }: RowProps) {
 /** The most important fact about a group. Limits of the queue and its limiters are not considered. */
 function conditionOf(group: GroupStatus, { ordered }: GroupDefaults, nowMs: number): GroupCondition {
   const { head, paused, limits, use, leased, waiting } = group;
-  if (head?.state === 'dead') return 'held by dead job';
-  if (paused !== undefined) return 'paused';
-  if ((use.heldUntilMs ?? 0) > nowMs || (waiting > 0 && (use.nextStartAtMs ?? 0) > nowMs)) return 'rate limited';
-  if (!ordered && waiting > 0 && leased >= (limits.concurrency ?? Number.POSITIVE_INFINITY)) return 'at limit';
-  if (leased > 0) return 'running';
-  return waiting > 0 ? 'queued' : 'idle';
+  if (head?.state === 'dead') return 'Held by dead job';
+  if (paused !== undefined) return 'Paused';
+  if ((use.heldUntilMs ?? 0) > nowMs || (waiting > 0 && (use.nextStartAtMs ?? 0) > nowMs)) return 'Rate limited';
+  if (!ordered && waiting > 0 && leased >= (limits.concurrency ?? Number.POSITIVE_INFINITY)) return 'At limit';
+  if (leased > 0) return 'Running';
+  return waiting > 0 ? 'Queued' : 'Idle';
 }

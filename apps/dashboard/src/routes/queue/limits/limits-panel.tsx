@@ -8,7 +8,7 @@ import { formatCount } from '../../../format/number.js';
 import { countdown } from '../../../format/time.js';
 import { useServerNow } from '../../../live/server-now.js';
 import { ActionButton } from '../../actions/action-button.js';
-import { Panel } from '../panel.js';
+import { SectionBody } from '../section.js';
 import { LimitNotes, type SubjectProps } from './limit-notes.js';
 import type { LimitSubject } from './limit-subject.js';
 import styles from './limits.module.css';
@@ -20,13 +20,13 @@ interface LimitsPanelProps extends Pick<SubjectProps, 'onRequest'> {
 
 export function LimitsPanel({ subjects, onRequest }: LimitsPanelProps) {
   return (
-    <Panel title={text.title} note={text.note}>
+    <SectionBody note={text.note}>
       <ul>
         {subjects.map((subject) => (
           <Subject key={text.subject(subject.target)} subject={subject} onRequest={onRequest} />
         ))}
       </ul>
-    </Panel>
+    </SectionBody>
   );
 }
 

@@ -1,15 +1,21 @@
-import type { GroupDefaults, LimitOverride, LimitScope, LimitTarget, Total } from '@holdfast/contract';
+import type { GroupDefaults, GroupStatus, LimitOverride, LimitScope, LimitTarget, Total } from '@holdfast/contract';
 import { formatLimits, formatScope } from '../../../format/limits.js';
 import { formatCount, formatTotal } from '../../../format/number.js';
 import { formatMoment } from '../../../format/time.js';
 import { visibleText } from '../../../format/untrusted-text.js';
+import type { LimitSubject } from './limit-subject.js';
 
 export const limitsText = {
   title: 'Limits',
   note: 'These limits hold across all processes. A job that is held back keeps its place and uses no attempt.',
-  add: 'Set limits',
-  subject: (target: LimitTarget) =>
-    target.kind === 'limiter' ? `Limiter ${target.limiter}` : target.kind === 'queue' ? 'This queue' : 'Each group',
+  summary: (subjects: readonly LimitSubject[]) =>
+    subjects
+      .map(({ target, limits }) => {
+        const words = [limits.ordered && 'in order', formatLimits(limits)].filter(Boolean).join(', ');
+        return `${subjectOf(target)}: ${words || 'no limit'}`;
+      })
+      .join(' · ') || 'None',
+  subject: subjectOf,
   shared: 'Shared by all queues that list it.',
   perGroup: 'Counts each group separately, across all queues that list it.',
   ordered: ({ onDead }: GroupDefaults) =>
@@ -55,11 +61,22 @@ export const limitsText = {
 export const groupsText = {
   title: 'Groups',
   loading: 'Loading groups',
+  summary: (groups: readonly GroupStatus[]) => {
+    const counts = {
+      'held by a dead job': groups.filter(({ head }) => head?.state === 'dead').length,
+      paused: groups.filter(({ paused }) => paused).length,
+      'with changed limits': groups.filter(({ override }) => override).length,
+    };
+    return Object.entries(counts)
+      .flatMap(([condition, count]) => (count > 0 ? `${formatCount(count)} ${condition}` : []))
+      .join(', ');
+  },
   note: (listed: number, total: Total | undefined) =>
     total === undefined || (total.value <= listed && total.relation === 'exact')
-      ? 'Groups take turns. Held and paused groups are listed first, then the largest backlogs.'
+      ? 'Groups, such as tenants, take turns. To pause or limit one that is not listed, type its key.'
       : `${formatCount(listed)} of ${formatTotal(total)} groups: held, paused, then largest. Search to find the others.`,
-  search: 'Group key starts with',
+  search: 'Group key',
+  recent: 'In recent jobs:',
   show: 'Groups to show',
   all: 'All groups',
   held: 'Held by a dead job',
@@ -73,8 +90,28 @@ export const groupsText = {
   },
   empty: 'No group has queued or running jobs.',
   noMatch: 'No group matches.',
+  hidden: 'Redaction hides this key, so its group cannot be shown here. Use the command line to pause or limit it.',
+  lastJob: {
+    searching: 'Looking for a job with this key…',
+    failed: 'Could not check whether a job has had this key.',
+    found: 'Its newest job',
+    enqueued: 'was enqueued',
+    ago: 'ago.',
+    none: 'No retained job in this queue has exactly this key. Check the spelling.',
+  },
+  limit: 'Limit',
+  pause: 'Pause',
+  resume: 'Resume',
   deadJob: 'View the dead job',
 } as const;
+
+function subjectOf(target: LimitTarget): string {
+  return target.kind === 'limiter'
+    ? `Limiter ${target.limiter}`
+    : target.kind === 'queue'
+      ? 'This queue'
+      : 'Each group';
+}
 
 function nameOf(target: LimitTarget): string {
   return target.kind === 'groups' ? `each group of ${visibleText(target.queue)}` : formatScope(target as LimitScope);
