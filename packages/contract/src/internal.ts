@@ -34,6 +34,7 @@ export { generalStep, stepLines, stepsOfError, stepsSuffix } from './rules/error
 export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
+export { JOB_NAMES } from './rules/job-names.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
 export { filtersByDuration, matchesDuration, summarizeAttempt } from './rules/last-attempts.js';

@@ -274,6 +274,11 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#read(() => this.#runtime.reader.lastAttempts(checked));
   }
 
+  async jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[] | undefined> {
+    const checked = checkedFilter(filter);
+    return this.#read(() => this.#runtime.reader.jobNames(checked));
+  }
+
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
     this.#requireOpen();
     checkEndWait(queue, id, signal);

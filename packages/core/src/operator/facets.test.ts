@@ -1,10 +1,11 @@
+import { storeView } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
 import { Operator } from './start-operator.js';
 
-function setUp() {
+function setUp(overrides = {}) {
   const clock = new VirtualClock();
-  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  const store = storeView(memoryStore({ clock, random: new SeededRandom(1) }), overrides);
   const application = { queues: () => new Map([['billing', { settings: {} }]]), handledNames: () => ['charge'] };
   const { facets } = new Operator({ store, clock, application, warn: expect.unreachable });
   const add = (queue, name, length = 1) => store.enqueue(Array.from({ length }, () => ({ queue, name, payload: '1' })));
@@ -31,8 +32,15 @@ it('counts the jobs of a state in every queue, except the internal ones', async 
   expect(await counts({ state: 'dead', retrying: true })).toEqual(['billing 0', 'mail 0']);
 });
 
-it('lists the names that are declared, recent or dead', async () => {
-  const { store, add, fail, names } = setUp();
+it('lists a name that nobody declares, behind many newer jobs', async () => {
+  const { add, names } = setUp();
+  await add('mail', 'rare');
+  await add('mail', 'send', 300);
+  expect(await names({ queue: 'mail' })).toEqual(['rare', 'send']);
+});
+
+it('lists the names that are declared, recent or dead on a store without jobNames', async () => {
+  const { store, add, fail, names } = setUp({ jobNames: undefined });
   await fail('mail', 'rare', 1, 'dead');
   await fail('mail', 'send', 200, 'dead');
   await Promise.all([add('images', 'resize'), add('holdfast.activity', 'note')]);
@@ -45,14 +53,14 @@ it('lists the names that are declared, recent or dead', async () => {
 });
 
 it('reads the names once for all polls of ten seconds', async () => {
-  const { clock, store, add, names } = setUp();
+  const jobNames = vi.fn(async () => []);
+  const { clock, add, names } = setUp({ jobNames });
   await add('mail', 'send');
-  const browse = vi.spyOn(store, 'browse');
   await Promise.all([names(), names({ state: 'dead' })]);
   await add('mail', 'remind');
   await clock.advance(9000);
   expect(await names()).toEqual(['charge', 'send']);
-  expect(browse).toHaveBeenCalledOnce();
+  expect(jobNames).toHaveBeenCalledOnce();
   await clock.advance(1000);
   expect(await names()).toEqual(['charge', 'remind', 'send']);
 });

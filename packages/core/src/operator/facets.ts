@@ -53,11 +53,12 @@ export class Facets {
     };
   }
 
-  /** No store lists its job names, so they are collected from what is cheap to read, the most reliable source first. */
+  /** A store may omit its common names or list none, so they are also collected from whatever else is cheap to read. */
   async #readNames(queue: string | undefined, states: readonly JobState[]): Promise<string[]> {
     const { store } = this.#sources;
     const scope = queue === undefined ? {} : { queue };
     const names = await this.#declaredNames(queue);
+    names.push(...((await store.jobNames?.(scope)) ?? []));
     // One at a time, to leave a database's connections to the workers.
     for (const state of states) {
       const { rows } = await store.browse({ ...scope, state }, PAGE);

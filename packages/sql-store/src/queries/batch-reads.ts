@@ -34,6 +34,8 @@ export interface BatchReads {
   details(numbers: readonly number[]): Promise<readonly JobDetailRow[]>;
   /** In any order. */
   lastAttempts(numbers: readonly number[]): Promise<readonly LastAttemptRow[]>;
+  /** See `JobStore.jobNames`. `undefined` without the index of names. */
+  names(queueId: number | null): Promise<readonly { readonly name: string }[] | undefined>;
 }
 
 /** Splits the jobs, in order, into batches that one statement may read. */

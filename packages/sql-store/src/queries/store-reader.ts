@@ -111,6 +111,12 @@ export class StoreReader {
     });
   }
 
+  async jobNames(filter: JobFilter): Promise<string[] | undefined> {
+    const scope = await this.#queues.scopeOf(filter);
+    if (scope === undefined) return [];
+    return (await this.#database.batchReads?.names(scope.queueId ?? null))?.map(({ name }) => name);
+  }
+
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     const found = await this.browser.browse(filter, page);
     return { ...found, rows: await this.#withRetention(found.rows) };

@@ -23,6 +23,7 @@ import {
   type PipelineDriver,
   withoutNewTraces,
 } from '@holdfast/sql-store/internal';
+import { storedNames } from '../sql/name-indexes.js';
 import type { Schema } from '../sql/schema.js';
 import { bytesOf, joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Scope } from '../sql/statement.js';
@@ -93,6 +94,7 @@ export class Database implements SqlDatabase {
     scan: (...values) => this.connected((rows) => scanJobs({ ...this.#options.environment, rows }, ...values)),
     sizes: (numbers) => jobSizes(this.latest, numbers),
     lastAttempts: (numbers) => lastAttempts(this.latest, numbers),
+    names: (queueId) => this.connected((rows) => storedNames({ ...this.#options.environment, rows }, queueId)),
     details: (numbers) =>
       this.begun(BEGIN.snapshot, (rows) => jobDetails({ ...this.#options.environment, rows }, numbers), this.#idleMs),
   };

@@ -1,6 +1,7 @@
+import { JOB_NAMES } from '@holdfast/contract/internal';
 import { RARE_NAME_JOBS_MAX } from '@holdfast/sql-store/internal';
 import { distinctKeys } from './index-keys.js';
-import { atMost, SqlText, sql } from './sql-text.js';
+import { atMost, joined, SqlText, sql } from './sql-text.js';
 import type { StatementContext } from './statement-context.js';
 
 /** Each name needs its own branch of a `union`. */
@@ -47,6 +48,28 @@ export function namesOfQueue(
   if (!db.hasNameIndexes)
     return db.rows(sql`select distinct name from hf.ready where queue_id = ${queueId} ${atMost(most)}`);
   return distinctKeys<NameKey>(db, ['queue_id', 'name'], sql`${READY_BY_NAME} where queue_id = ${queueId}`, most);
+}
+
+/** See `BatchReads.names`. The index has no queues, so the first jobs of each name are read. */
+export async function storedNames(
+  db: StatementContext,
+  queueId: number | null,
+): Promise<readonly { name: string }[] | undefined> {
+  if (!db.hasNameIndexes) return undefined;
+  const byName = sql`from hf.job force index (job_name)`;
+  const all = await distinctKeys<{ name: string }>(db, ['name'], sql`${byName} where name > ''`, JOB_NAMES.listedMax);
+  const isWanted =
+    queueId === null
+      ? sql`j.queue_id not in (select id from hf.queue where name like 'holdfast.%')`
+      : sql`j.queue_id = ${queueId}`;
+  const branches = all.map(
+    ({ name }) => sql`(select j.name from (
+      select name, queue_id ${byName} where name = ${name} ${atMost(JOB_NAMES.rareJobsMax)}) j where ${isWanted} limit 1)`,
+  );
+  const found: { name: string }[] = [];
+  while (branches.length > 0)
+    found.push(...(await db.rows<{ name: string }>(joined(branches.splice(0, NAMES_MAX), ' union all '))));
+  return found;
 }
 
 export async function isRareName(db: StatementContext, name: string | undefined): Promise<boolean> {

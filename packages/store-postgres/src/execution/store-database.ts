@@ -45,6 +45,8 @@ export class StoreDatabase implements SqlDatabase {
     },
     sizes: (numbers) => this.#database.run(this.#calls.statements.sizes, [numbers]),
     lastAttempts: (numbers) => this.#database.run(this.#calls.statements.lastAttempts, [numbers]),
+    names: async (queueId) =>
+      this.#calls.hasNameIndexes ? this.#database.run(this.#calls.statements.storedNames, [queueId]) : undefined,
     details: (numbers) => this.#database.run(this.#calls.statements.details, [numbers]),
   };
 

@@ -1,3 +1,4 @@
+import { JOB_NAMES } from '@holdfast/contract/internal';
 import { RARE_NAME_JOBS_MAX } from '@holdfast/sql-store/internal';
 
 /** The group in `ready_name`, which is empty for a job without one. */
@@ -11,6 +12,24 @@ export const JOBS_OF_NAME = "from hf.job where name = $1 and name <> ''";
 
 /** Returns no row if the name $1 is rare. */
 export const IS_COMMON_NAME = `select ${JOBS_OF_NAME} offset ${RARE_NAME_JOBS_MAX} limit 1`;
+
+/**
+ * See `BatchReads.names`; $1 is the queue or null. The index has no queues, so the first jobs of each name are read.
+ * With `=` for `between`, the planner would drop the order, and could then scan the table for a rare name.
+ */
+export const STORED_NAMES = `
+with recursive n(name) as (
+  select ''::text
+  union all
+  select (select j.name from hf.job j where j.name > n.name and j.name <> '' order by j.name limit 1)
+  from n where n.name is not null)
+select name from (select name from n where name <> '' limit ${JOB_NAMES.listedMax}) n
+where (
+  select true from (
+    select queue_id from hf.job j where j.name between n.name and n.name and j.name <> ''
+    order by j.name limit ${JOB_NAMES.rareJobsMax}) j
+  where coalesce(queue_id = $1::int4, queue_id not in (select id from hf.queue q where q.name like 'holdfast.%'))
+  limit 1)`;
 
 /** The ready jobs of a queue that have the name `n.name`, from `ready_name`. */
 function readyOfName(queueId: string): string {

@@ -1,4 +1,4 @@
-import { IS_COMMON_NAME, READY_NAMES } from '../sql/name-indexes.js';
+import { IS_COMMON_NAME, READY_NAMES, STORED_NAMES } from '../sql/name-indexes.js';
 import { statementsIn } from '../sql/schema.js';
 import * as actions from './actions.js';
 import * as awaited from './awaited-jobs.js';
@@ -147,6 +147,7 @@ const TEXTS = {
   details: DETAILS,
   sizes: SIZES,
   lastAttempts: LAST_ATTEMPTS,
+  storedNames: STORED_NAMES,
   leases: LEASES,
   deadJobs: DEAD_JOBS,
   endedContents: ENDED_CONTENTS,

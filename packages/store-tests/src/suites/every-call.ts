@@ -249,6 +249,7 @@ async function read(store: Store): Promise<void> {
     await store.browse({ ...filter, durationMinMs: 0 }, { limit: 5, scanMax: 100 });
     await store.browse({ ...filter, text: 'send' }, { limit: 5, scanMax: 100, withPayload: true });
   }
+  await Promise.all([store.jobNames({}), store.jobNames({ queue: 'mail' })]);
   await store.plan({ all: { queue: 'mail' } });
   await store.deadGroups({}, { limit: 5 });
   await Promise.all([store.queues(), store.queues(['mail']), store.workers(), store.leases(5)]);

@@ -279,6 +279,10 @@ export class MemoryStore implements JobStore {
     return this.#queries.lastAttempts(ids);
   }
 
+  async jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[]> {
+    return this.#queries.jobNames(filter);
+  }
+
   jobInTransaction(id: JobId): Promise<JobDetail | undefined> {
     return this.job(id);
   }

@@ -246,6 +246,10 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#searches.lastAttempts(checkedJobIds('ids', ids)).catch(ignoreUnknownCall);
   }
 
+  async jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[] | undefined> {
+    return this.#searches.jobNames(checkedFilter(filter)).catch(ignoreUnknownCall);
+  }
+
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     return this.#searches.page(checkedFilter(filter), checkedPage(page));
   }

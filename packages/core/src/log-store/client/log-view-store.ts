@@ -125,6 +125,10 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
     return this.#request((store) => store.lastAttempts(ids));
   }
 
+  jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[] | undefined> {
+    return this.#request((store) => store.jobNames(filter));
+  }
+
   browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     return this.#request((store) => store.browse(filter, page));
   }

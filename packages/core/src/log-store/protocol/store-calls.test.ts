@@ -19,6 +19,7 @@ const VALID: { [Call in Name]: StoreCalls[Call]['args'] } = {
   browse: [{ queue: 'mail' }, { limit: 201, cursor: 'abcde-9' }],
   plan: [{ planned: IDS, asOf: '1.1.1', jobsMax: Number.POSITIVE_INFINITY }],
   deadGroups: [{ text: 'timeout' }, { limit: 10 }],
+  jobNames: [{ queue: 'mail' }],
   lastAttempts: [['k7vqm-1']],
   findDeadGroups: [{ fingerprints: ['1-0'], lastDeadFromMs: 1, limit: 10 }],
   workers: [],

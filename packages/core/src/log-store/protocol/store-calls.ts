@@ -202,6 +202,7 @@ export const STORE_CALLS = {
   job: query<[JobId], JobDetail | undefined>((id) => [checkedString('id', id, 'a job id')], withOwnBuffers),
   jobStates: query<[readonly JobId[]], (JobState | 'missing')[]>((ids) => [checkedJobIds('ids', ids)]),
   lastAttempts: query<[readonly JobId[]], LastAttempt[]>((ids) => [checkedJobIds('ids', ids)]),
+  jobNames: query<[JobFilter], string[]>((filter) => [checkedFilter(filter)]),
   keyHolder: query<[queue: string, key: string], JobId | undefined>(checkedKeyLookup),
   browse: query<[JobFilter, PageRequest], Page<JobRow>>((filter, page) => [checkedFilter(filter), checkedSlice(page)]),
   plan: query<[EnginePlan], PlanPart>((plan) => [checkedPlanSlice(plan)]),

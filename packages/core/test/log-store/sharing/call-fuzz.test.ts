@@ -72,6 +72,7 @@ function validCalls(id: string, ids: Float64Array, tokens: Float64Array) {
     job: [id],
     keyHolder: ['mail', 'key'],
     jobStates: [[id, 'unknown']],
+    jobNames: [{ queue: 'mail' }],
     lastAttempts: [[id, 'unknown']],
     entries: [{ namespace: 'app', prefix: '', limit: 10, after: 'z', descending: true, count: true }],
     browse: [{ state: 'ready', queue: 'mail' }, { limit: 10 }],

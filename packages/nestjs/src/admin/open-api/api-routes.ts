@@ -215,9 +215,9 @@ export const API_ROUTES: readonly ApiRoute[] = [
   ),
   described(
     get('facets', 'List the queues and job names to filter jobs by', 'FacetsResponse', FACETS_QUERY),
-    `The counts are those of \`GET overview\`. The names are those that registered queues and workers declare, those of
-    dead jobs and of the newest 200 jobs in each state, and with \`queue\` those in its history of the last day. Up to
-    500 are listed, and they are cached for at least 10 seconds.`,
+    `The counts are those of \`GET overview\`. The names are those that registered queues and workers declare, and those
+    of stored jobs. An SQL or third-party store can miss a name that only older jobs have. Up to 500 are listed, and
+    they are cached for at least 10 seconds.`,
   ),
   described(
     get('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),

@@ -16,7 +16,7 @@ import {
   type QueueSummary,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { checkedDeadGroupQuery, summarizeAttempt } from '@holdfast/contract/internal';
+import { checkedDeadGroupQuery, JOB_NAMES, summarizeAttempt } from '@holdfast/contract/internal';
 import {
   checkedDeadGroupFilter,
   checkedFilter,
@@ -32,6 +32,7 @@ import type { MemoryJob } from '../jobs/memory-job.js';
 import type { StoreRun } from '../store-run.js';
 import { browsePage } from './browse-page.js';
 import { deadGroupList } from './dead-groups.js';
+import { matchesScope } from './job-matches.js';
 import { toDetail, toLeaseRow } from './job-rows.js';
 import { planOf } from './selected-jobs.js';
 
@@ -67,6 +68,15 @@ export class JobQueries {
     const run = this.#openRun();
     const checked = checkedJobIds('ids', ids);
     return run.read(() => checked.map((id) => summarizeAttempt(this.#table.find(id)?.attemptLog.at(-1))));
+  }
+
+  jobNames(filter: JobFilter): string[] {
+    const run = this.#openRun();
+    const wanted = checkedFilter(filter);
+    return run.read(() => {
+      const jobs = [...this.#table.jobs].filter((job) => matchesScope(job, wanted));
+      return [...new Set(jobs.map(({ shape }) => shape.name))].slice(0, JOB_NAMES.listedMax);
+    });
   }
 
   browse(filter: JobFilter, page: PageRequest): Page<JobRow> {

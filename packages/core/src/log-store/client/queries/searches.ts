@@ -57,6 +57,10 @@ export class Searches {
     return attempts;
   }
 
+  jobNames(filter: JobFilter): Promise<string[]> {
+    return this.#engine.call('jobNames', filter);
+  }
+
   #slice<Result>(filter: JobFilter | undefined, request: () => Promise<Result>): Promise<Result> {
     if (filter === undefined || !isSearch(filter)) return request();
     return this.#inTurn(request).catch((error: unknown) => {

@@ -68,6 +68,10 @@ export abstract class EngineQueries {
     return this.sources().search.lastAttempts(ids);
   }
 
+  jobNames({ queue }: JobFilter): string[] {
+    return this.sources().search.jobNames(queue);
+  }
+
   keyHolder(queue: string, key: string): string | undefined {
     return this.sources().reads.keyHolder(queue, key);
   }

@@ -12,7 +12,7 @@ import {
   type PlannedBatch,
   type Total,
 } from '@holdfast/contract';
-import { listsPayload } from '@holdfast/contract/internal';
+import { JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
 import { isSearch } from '@holdfast/contract/rules';
 import { formatId, parseId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
@@ -145,6 +145,17 @@ export class JobSearch {
       if (isReadEnough()) break;
     }
     return attempts;
+  }
+
+  jobNames(queue: string | undefined): string[] {
+    const names = new Set<string>();
+    for (const lanes of this.#parts.table.shapes.queues()) {
+      if (queue === undefined ? lanes.isInternal : lanes.name !== queue) continue;
+      for (const { name, counts } of lanes.lanesNow()) {
+        if (counts.some(Boolean) && names.add(name).size === JOB_NAMES.listedMax) return [...names];
+      }
+    }
+    return [...names];
   }
 
   #row(slot: number, page: PageRequest): JobRow {
