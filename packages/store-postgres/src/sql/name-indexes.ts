@@ -19,7 +19,7 @@ export const IS_COMMON_NAME = `select ${JOBS_OF_NAME} offset ${RARE_NAME_JOBS_MA
  */
 export const STORED_NAMES = `
 with recursive n(name) as (
-  select ''::text
+  select ''::text collate "C"
   union all
   select (select j.name from hf.job j where j.name > n.name and j.name <> '' order by j.name limit 1)
   from n where n.name is not null)

@@ -62,7 +62,7 @@ export const durationRules: TestGroup = {
     for (let count = 0; count < 4; count++) {
       const job = await fixture.leased();
       await fixture.time.advance(count * TICK_MS);
-      await fixture.ack(job, 'x'.repeat(300_000));
+      await fixture.ack(job, 'x'.repeat(250_000));
       ids.unshift(job.id);
     }
     const logged = await Promise.all(ids.map((id) => loggedMs(fixture, id)));
