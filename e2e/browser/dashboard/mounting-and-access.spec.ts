@@ -62,7 +62,7 @@ for (const { name, appOptions, proxyOptions } of MOUNTS) {
         expect(page.url().startsWith(reverseProxy.url)).toBe(true);
       }
       await expect.poll(() => reverseProxy.streams).toBe(1);
-      expect(await page.evaluate(() => document.fonts.load('1em "Inter Variable"'))).toHaveLength(1);
+      expect(await page.evaluate(() => document.fonts.load('1em "Inter Variable"', 'a'))).toHaveLength(1);
       await page.getByRole('button', { name: /^Retry all:/ }).click();
       await page.getByRole('dialog').getByRole('button', { name: 'Retry 1 job' }).click();
       await expect(page.getByText('1 job retried')).toBeVisible();

@@ -106,12 +106,8 @@ seededTest.describe('in a browser whose clock is two months fast', () => {
       await expect(page.locator('main')).not.toContainText(/\b\d{2,} d (ago|overdue)\b/);
     }
     await page.goto(`${dashboard.url}jobs?state=leased`);
-    await expect(
-      page
-        .getByRole('row')
-        .nth(1)
-        .getByRole('cell', { name: /^(<?\d+ s|[12] min.*)$/ }),
-    ).toBeVisible();
+    const cells = page.getByRole('row').nth(1).getByRole('cell');
+    await expect(cells.filter({ hasText: /^(<?\d+\ss|[12]\smin.*)$/ })).toBeVisible();
 
     await page.goto(`${dashboard.url}storage?span=5m`);
     await expectLoaded(page);

@@ -5,7 +5,7 @@ import { StatusBadge } from '../../components/data/status-badge.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { problemLine } from '../../format/problem.js';
+import { problemParts } from '../../format/problem.js';
 import { ActionButton, useDeniedReason } from '../actions/action-button.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
@@ -17,7 +17,8 @@ interface AlertItemProps {
 
 export function AlertItem({ alert, silence }: AlertItemProps) {
   const isFiring = alert.clearedAtMs === undefined;
-  const description = <VisibleText text={problemLine(alert)} />;
+  const { headline, details } = problemParts(alert);
+  const description = <VisibleText text={headline} />;
   return (
     <li className={styles.alert}>
       <span>
@@ -29,6 +30,11 @@ export function AlertItem({ alert, silence }: AlertItemProps) {
       </span>
       <div className={styles.text}>
         {alert.path === undefined ? description : <Link href={alert.path}>{description}</Link>}
+        {details.length > 0 && (
+          <p className={styles.detail}>
+            <VisibleText text={details.join(' · ')} />
+          </p>
+        )}
         <p className={styles.detail}>
           {text.period(alert.firedAtMs, alert.clearedAtMs)}
           {silence && <VisibleText text={text.silenced(silence.actor, silence.untilMs)} />}

@@ -42,7 +42,7 @@ export const leasesText = {
     ready === 0
       ? 'A worker appears here once it polls for jobs.'
       : `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
-  workerColumns: { process: 'Process', status: 'Status', queues: 'Queues', busy: 'Slots in use', seen: 'Last seen' },
+  workerColumns: { process: 'Process', status: 'Status', queues: 'Queues', busy: 'Busy slots', seen: 'Last seen' },
   status: { running: 'Running', stopped: 'Stopped', unresponsive: 'Unresponsive', crashed: 'Crashed' },
   paused: 'Paused',
   somePaused: (count: number) => `${formatCount(count)} paused`,
