@@ -148,7 +148,8 @@ export function filterSummary(filter: JobFilter, errorLabel: string | undefined)
 
 /** The conditions of a filter, as labels and values. */
 export function filterConditions(filter: JobFilter): readonly (readonly [name: string, value: string])[] {
-  const { payload, enqueuedFromMs, enqueuedBeforeMs, updatedFromMs, updatedBeforeMs, attemptsMin, ...rest } = filter;
+  const { durationMinMs, durationMaxMs, ...untimed } = filter;
+  const { payload, enqueuedFromMs, enqueuedBeforeMs, updatedFromMs, updatedBeforeMs, attemptsMin, ...rest } = untimed;
   const texts = { ...rest, ...(rest.state === 'leased' && { state: 'running' }), retrying: rest.retrying && 'yes' };
   const names: Readonly<Record<string, string>> = {
     state: 'state',
@@ -170,6 +171,9 @@ export function filterConditions(filter: JobFilter): readonly (readonly [name: s
       value === undefined ? [] : [[names[name] ?? name, visibleText(String(value))] as const],
     ),
     ...(attemptsMin === undefined ? [] : [['attempts', `at least ${formatCount(attemptsMin)}`] as const]),
+    ...Object.entries({ 'at least': durationMinMs, 'at most': durationMaxMs }).flatMap(([bound, ms]) =>
+      ms === undefined ? [] : [[`took ${bound}`, `${ms.toLocaleString('en')} ms`] as const],
+    ),
     ...Object.entries(times).flatMap(([name, atMs]) =>
       atMs === undefined ? [] : [[name, formatDateTime(atMs)] as const],
     ),
