@@ -50,6 +50,7 @@ test('reschedules one job, and then all selected jobs', async ({ page, app }) =>
   const dialog = page.getByRole('dialog');
   await page.goto(`${app.url}jobs?job=${ids[0]}`);
   const panel = page.getByRole('complementary', { name: 'Job' });
+  await panel.getByRole('button', { name: 'More', exact: true }).click();
   await panel.getByRole('button', { name: 'Reschedule' }).click();
   await dialog.getByLabel(/^Start time/).fill('2090-06-01T08:00');
   await dialog.getByRole('button', { name: 'Reschedule' }).click();
@@ -72,6 +73,7 @@ test.describe('a job that changed after it was displayed', () => {
     const [id = ''] = await app.enqueue('mail', [{}]);
     await page.goto(`${app.url}jobs?job=${id}`);
     const panel = page.getByRole('complementary', { name: 'Job' });
+    await panel.getByRole('button', { name: 'More', exact: true }).click();
     await panel.getByRole('button', { name: 'Change priority' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox', { name: /^Priority/ }).fill('7');

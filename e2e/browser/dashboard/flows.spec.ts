@@ -85,7 +85,9 @@ test('an operator watches a batch and cancels it', async ({ page, app, media }) 
   await page.goto(`${app.url}jobs?state=scheduled`);
   await page.getByRole('row', { name: 'blocked by other jobs' }).getByRole('link').click();
   await expect(panel).toContainText('It is waiting for its batch to be sealed, and for 1 job to end.');
+  await panel.getByRole('button', { name: 'More', exact: true }).click();
   await expect(panel.getByRole('button', { name: 'Run now' })).toBeHidden();
+  await page.keyboard.press('Escape');
   await panel.getByRole('link', { name: 'Import' }).click();
   await expect(progress).toHaveAttribute('aria-valuetext', '2 of 4 jobs completed, 1 dead');
   await expect(page.locator('tbody tr')).toHaveText([/encode.*No such codec/]);

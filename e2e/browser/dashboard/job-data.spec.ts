@@ -29,6 +29,7 @@ test('numbers keep their exact digits when shown, copied and cloned', async ({ p
   await panel.getByRole('button', { name: 'Copy', exact: true }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(NUMBERS);
 
+  await panel.getByRole('button', { name: 'More', exact: true }).click();
   await panel.getByRole('button', { name: /^Clone/ }).click();
   const payload = page.getByRole('dialog').getByRole('textbox', { name: 'Payload' });
   await payload.fill(NUMBERS.replace('1.10', '1.20'));

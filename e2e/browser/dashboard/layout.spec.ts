@@ -116,9 +116,13 @@ test.describe('an invalid filter', () => {
 test('a dialog focuses its first input', async ({ page, app }) => {
   const [id = ''] = await app.enqueue('mail', [{}]);
   await page.goto(`${app.url}jobs?job=${id}`);
+  const more = page.getByRole('complementary', { name: 'Job' }).getByRole('button', { name: 'More', exact: true });
+  await more.click();
   await page.getByRole('button', { name: 'Move', exact: true }).click();
   await expect(page.getByLabel('Destination queue')).toBeFocused();
   await page.keyboard.press('Escape');
+  await expect(more).toBeFocused();
+  await more.click();
   await page.getByRole('button', { name: 'Change priority' }).click();
   await expect(page.getByLabel(/^Priority/)).toBeFocused();
 });

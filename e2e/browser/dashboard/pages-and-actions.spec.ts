@@ -25,25 +25,31 @@ test.describe('actions on one job', () => {
     const [dead = ''] = await app.createDeadJobs(QUEUE, [GONE]);
     const [ready = '', later = ''] = await app.enqueue(QUEUE, [{}, { delayMs: 3_600_000 }]);
     const panel = page.getByRole('complementary', { name: 'Job' });
+    const more = panel.getByRole('button', { name: 'More', exact: true });
 
     await open(page, app, ready);
+    await more.click();
     await runAction(page, 'Change priority', 'Change the priority', async (dialog) => {
       await dialog.getByRole('textbox', { name: /^Priority/ }).fill('7');
     });
     await expect(panel.getByText('Priority set to 7')).toBeVisible();
+    await more.click();
     await runAction(page, 'Move', 'Move this job', async (dialog) => {
       await dialog.getByRole('combobox', { name: 'Destination queue' }).fill('mail-slow');
     });
     await expect(panel).toContainText('mail-slow');
+    await more.click();
     await runAction(page, 'Cancel job', 'Cancel this job');
     await expectState(app, ready, 'cancelled');
     await expect(panel).toContainText('by an operator');
+    await more.click();
     await runAction(page, 'Delete', 'Delete this job');
     await expect.poll(() => app.store.job(ready)).toBeUndefined();
 
     await open(page, app, later);
     await runAction(page, 'Run now', 'Run this job now');
     await expectState(app, later, 'ready');
+    await more.click();
     await panel.getByRole('button', { name: 'Clone' }).click();
     await page.getByRole('dialog').getByRole('textbox', { name: 'Payload' }).fill('{"again":true}');
     await page.getByRole('dialog').getByRole('button', { name: 'Enqueue the copy' }).click();

@@ -13,20 +13,23 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
   };
   const worker = startWorker({ store, queue: 'orders', steps: true, handlers: { order, pack: () => 'packed' } });
   const panel = page.getByRole('complementary', { name: 'Job' });
-  const steps = panel.getByRole('region', { name: 'Steps' });
+  const timeline = panel.getByRole('region', { name: 'Timeline' });
+  const send = panel
+    .getByRole('region', { name: 'Why is it not running?' })
+    .getByRole('button', { name: 'Send message' });
   const dialog = page.getByRole('dialog');
   try {
     const { id } = await queue.enqueue('order', { id: 'o-7' });
     await page.goto(`${url}jobs?job=${id}`);
     await expect(panel).toContainText('The step “review” is waiting for a message');
-    await expect(steps).toContainText(/<b>charge<\/b> completed.*"token":"\[redacted\]".*2 of 2\sjobs completed.*o-7/);
-    await expect(steps.getByRole('link', { name: 'View flow' })).toBeVisible();
+    await expect(send).toBeInViewport();
     await expect(panel.getByText('"o-7"')).toBeInViewport();
-    await expect(panel.getByRole('region', { name: 'Timeline' })).toContainText(/Longest step: <b>charge.*review/);
     await expect(panel).toContainText(/Attempts1 of 1.*Attempt 1 paused/);
-    await panel.getByRole('button', { name: '<b>charge</b>' }).press('Enter');
-    await expect(steps.getByRole('listitem').first()).toBeFocused();
-    await expect(steps.getByRole('listitem').first()).toBeInViewport();
+    for (const name of [/^<b>charge/, /^pack/, /^review/]) await timeline.getByRole('button', { name }).press('Enter');
+    await expect(timeline).toContainText(
+      /<b>charge<\/b>.*completed.*"token":"\[redacted\]".*2 of 2\sjobs completed.*o-7/,
+    );
+    await expect(timeline.getByRole('link', { name: 'View flow' })).toBeVisible();
     await expectAccessible(page, 'a waiting job');
 
     await page.goto(`${url}queue?name=orders`);
@@ -37,15 +40,17 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await row.getByRole('link').first().click();
     await expect(panel.getByRole('region', { name: 'Unread messages' })).toContainText('maybe');
 
-    await steps.getByRole('button', { name: 'Send message' }).click();
+    await send.click();
     await dialog.getByRole('combobox').selectOption('yes');
     await dialog.getByRole('button', { name: 'Send message' }).click();
-    await expect(panel).toContainText(/received yes.*No carrier.*Woken up/s);
+    await expect(panel.getByRole('region', { name: 'Why did it fail?' })).toContainText('No carrier');
+    await timeline.getByRole('button', { name: /^review/ }).click();
+    await expect(timeline).toContainText('received yes');
     await panel.getByRole('button', { name: 'Retry', exact: true }).click();
     await expect(dialog).toContainText('It resumes at the step “ship”.');
     await page.keyboard.press('Escape');
 
-    await steps
+    await timeline
       .getByRole('listitem')
       .filter({ hasText: 'review' })
       .getByRole('button', { name: /^Retry from/ })
@@ -76,16 +81,20 @@ test('a retry warns of a final failure, and an admin retries only that step', as
     await expect(dialog).toContainText(/1\sjob will probably die again/);
 
     await page.goto(`${url}jobs?job=${id}`);
-    await expect(panel).toContainText(/ship failed, 1\sfailure, outcome unknown/);
+    await panel.getByRole('button', { name: /^ship/ }).click();
+    await expect(panel).toContainText(/failed, 1\sfailure, outcome unknown/);
     await panel.getByRole('button', { name: 'Retry', exact: true }).click();
     await expect(dialog).toContainText(/the step “ship” is final.*Retry anyway/);
     await page.keyboard.press('Escape');
 
-    await panel.getByRole('button', { name: 'Retry only this step' }).click();
+    const failure = panel.getByRole('region', { name: 'Why did it fail?' });
+    await failure.getByRole('button', { name: 'Retry only this step' }).click();
     await expect(dialog).toContainText(/Later steps stay in effect.*report/);
     await expectAccessible(page, 'the retry of one step');
     await dialog.getByRole('button', { name: /^Retry/ }).click();
-    await expect(panel).toContainText('ship completed');
+    await expect(failure).toBeHidden();
+    await panel.getByRole('button', { name: /^ship/ }).click();
+    await expect(panel).toContainText('Statuscompleted');
 
     calls = 0;
     const second = await new Queue('orders', { store }).enqueue('order', null);

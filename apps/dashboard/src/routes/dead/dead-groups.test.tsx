@@ -7,6 +7,7 @@ import { TooltipProvider } from '../../components/overlays/tooltip.js';
 import { mockApi } from '../../testing/mock-api.js';
 import { renderInPage } from '../../testing/render-in-page.js';
 import { DeadGroups } from './dead-groups.js';
+import DeadPage from './dead-page.js';
 
 afterEach(() => {
   cleanup();
@@ -61,7 +62,7 @@ it('says that a message is an example, unless it holds for the whole group', asy
   ].map(([pattern, message]) => ({ ...group(pattern), count: 5000, example: { message, representative: true } }));
   mockApi({ 'GET dead/groups': () => ({ body: { groups, total: { value: 2, relation: 'exact' } } }) });
   renderInPage(<DeadGroups queue={undefined} />, '/dead');
-  await screen.findByRole('button', { name: /example.org\/7.*Example from one of 5,000/ });
+  await screen.findByRole('button', { name: /example.org\/7.*One example/ });
   await screen.findByRole('button', { name: 'Error Timed out' });
 });
 
@@ -74,12 +75,16 @@ it('shows no pattern for a single job', async () => {
   expect(screen.queryByLabelText(/<number>/)).toBeNull();
 });
 
-it('links to a search of full error messages when no group matches', async () => {
+it('searches full error messages when no group matches and the store cannot search payloads', async () => {
+  const none = { value: 0, relation: 'exact' };
   mockApi({
-    'GET meta': () => ({ body: { role: 'viewer', features: { search: true } } }),
-    'GET dead/groups': () => ({ body: { groups: [], total: { value: 0, relation: 'exact' } } }),
+    'GET meta': () => ({ body: { role: 'viewer', features: { search: true, deadGroups: true } } }),
+    'GET dead/groups': () => ({ body: { groups: [], total: none } }),
+    'GET jobs': () => ({ body: { rows: [], total: none } }),
   });
-  renderInPage(<DeadGroups queue="mail" text="SMTP 421" />, '/dead?q=SMTP+421');
-  const link = await screen.findByRole('link', { name: 'Search the full error messages' });
-  expect(link.getAttribute('href')).toBe('/jobs?state=dead&queue=mail&q=error%3A%22SMTP+421%22');
+  const fetched = vi.spyOn(globalThis, 'fetch');
+  renderInPage(<DeadPage />, '/dead?queue=mail&q=SMTP+421');
+  await screen.findByText('No dead job matches');
+  const searches = fetched.mock.calls.map(([url]) => new URL(String(url))).filter((url) => /jobs$/.test(url.pathname));
+  expect(Object.fromEntries(searches[0]!.searchParams)).toMatchObject({ queue: 'mail', errorText: 'SMTP 421' });
 });

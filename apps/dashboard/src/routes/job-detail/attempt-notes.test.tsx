@@ -1,31 +1,32 @@
 import type { Attempt } from '@holdfast/contract';
+import { cleanup, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { describe, expect, it } from 'vitest';
-import { AttemptNotes, parseFraction } from './attempt-notes.js';
+import { afterEach, describe, expect, it } from 'vitest';
+import { JobLogs, Progress, parseFraction } from './attempt-notes.js';
 
 const ATTEMPT: Attempt = { attempt: 1, worker: 'host:1/imports', startedAtMs: 1_700_000_000_000, outcome: 'running' };
 
-function shown(notes: Partial<Attempt>): string {
-  return renderToStaticMarkup(<AttemptNotes attempt={{ ...ATTEMPT, ...notes }} open />);
-}
+afterEach(cleanup);
 
-describe('AttemptNotes', () => {
-  it('renders nothing if the handler reported nothing', () => {
-    expect(shown({})).toBe('');
+it('shows a fraction as a progress bar and any other progress as JSON', () => {
+  expect(renderToStaticMarkup(<Progress json="0.425" />)).toMatch(/role="progressbar".*42.?%/s);
+  const other = renderToStaticMarkup(<Progress json='{"row":12}' />);
+  expect(other).not.toContain('progressbar');
+  expect(other).toContain('{&quot;row&quot;:12}');
+});
+
+describe('JobLogs', () => {
+  it('renders nothing if the handler logged nothing', () => {
+    expect(renderToStaticMarkup(<JobLogs attempts={[ATTEMPT]} />)).toBe('');
   });
 
-  it('shows a fraction as a progress bar and any other progress as JSON', () => {
-    expect(shown({ progress: '0.425' })).toMatch(/role="progressbar".*42.?%/s);
-    const other = shown({ progress: '{"row":12}' });
-    expect(other).not.toContain('progressbar');
-    expect(other).toContain('{&quot;row&quot;:12}');
-  });
-
-  it('shows log lines as text, with the number of dropped lines', () => {
-    const html = shown({ lines: [{ atMs: 1_700_000_000_000, text: '<b>half\u202e</b>' }], droppedLines: 7 });
-    expect(html).toContain('7');
-    expect(html).not.toContain('<b>');
-    expect(html).toContain('u202e');
+  it('shows log lines as text, with the number of dropped lines', async () => {
+    const lines = [{ atMs: 1_700_000_000_000, text: '<b>half\u202e</b>' }];
+    render(<JobLogs attempts={[{ ...ATTEMPT, lines, droppedLines: 7 }]} />);
+    await userEvent.click(screen.getByText('Logs'));
+    const { textContent } = await screen.findByRole('region', { name: 'Logs' });
+    expect(textContent).toMatch(/^7.earlier lines discarded.*<b>half\\u202e<\/b>$/);
   });
 });
 

@@ -34,13 +34,39 @@ function Page() {
   );
 }
 
-it('keeps a stack trace expanded when the next attempt arrives', async () => {
-  const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue(jobAfter(1, 2));
-  mockApi({ 'GET jobs/a': job });
+it('leads with the latest error, and keeps an attempt expanded when the next one arrives', async () => {
+  const job = vi.fn().mockReturnValueOnce(jobAfter(1, 2));
+  mockApi({ 'GET jobs/a': job.mockReturnValue(jobAfter(1, 2, 3)) });
   const { client } = renderInPage(<Page />);
-  await screen.findByText('stack 1');
+  await userEvent.click(await screen.findByRole('button', { name: /^Attempt 1/ }));
   await refreshPage(client);
-  expect(screen.getAllByText(/^stack \d/).map((stack) => stack.closest('details')?.open)).toEqual([true, true]);
+  await screen.findByText('stack 3');
+  expect(screen.getAllByText(/^stack \d/).map(({ textContent }) => textContent)).toEqual(['stack 3', 'stack 1']);
+});
+
+it('offers no actions on an internal job and explains why', async () => {
+  const job = { ...jobAfter().body.job, queue: 'holdfast.activity' };
+  mockApi({ 'GET meta': () => ({ body: { role: 'admin', features: {} } }), 'GET jobs/a': () => ({ body: { job } }) });
+  renderInPage(<Page />);
+  await screen.findByText(/internal Holdfast job/);
+  expect(screen.queryByRole('button', { name: /^(Retry|More)/ })).toBeNull();
+});
+
+it.each([
+  [undefined, true],
+  [{ reason: 'The log is open in another process.' }, false],
+])('shows the heartbeat of a running job, unless the store is read-only: %j', async (readOnly, isShown) => {
+  const lease = { worker: 'shop-a:1', leasedAtMs: 0, leaseMs: 15_000, remainingMs: 11_000 };
+  const job = { ...jobAfter().body.job, state: 'leased', lease };
+  mockApi({
+    'GET meta': () => ({ body: { role: 'admin', features: {}, readOnly } }),
+    'GET jobs/a': () => ({ body: { job, why: [{ kind: 'leased', heartbeatAgeMs: 4000 }], serverTimeMs: 0 } }),
+  });
+  renderInPage(<Page />);
+  await screen.findByRole('button', { name: 'More' });
+  const { textContent } = await screen.findByRole('region', { name: 'Running' });
+  expect(textContent).toContain('shop-a:1');
+  expect(textContent.includes('Last heartbeat')).toBe(isShown);
 });
 
 it('hides the actions of an open job that was deleted, and does not mark the page stale', async () => {
@@ -48,6 +74,7 @@ it('hides the actions of an open job that was deleted, and does not mark the pag
   mockApi({ 'GET jobs/a': job });
   const { client } = renderInPage(<Page />);
   await screen.findByRole('button', { name: /^Retry/ });
+  await screen.findByText('stack 1');
   await refreshPage(client);
   expect(screen.queryByRole('button', { name: /^Retry/ })).toBeNull();
   expect(screen.getByLabelText('freshness').textContent).toBe('waiting');
@@ -77,16 +104,18 @@ it('says that a whole chunk failed', async () => {
   expect(await screen.findByText(/^The whole chunk of 40.jobs failed/)).not.toBeNull();
 });
 
-it('opens a step of an earlier page from the timeline', async () => {
-  const step = (name: string) => ({ name, kind: 'run', state: 'completed', startedAtMs: 1, endedAtMs: 2 });
+it('expands a step in the timeline, and pages through the steps that the timeline leaves out', async () => {
+  const step = (name: string) => ({ name, kind: 'run', state: 'completed', startedAtMs: 1, endedAtMs: 1 });
   const body = { ...jobAfter(1).body, steps: { total: 50 }, stepTimes: [{ ...step('charge'), index: 3 }] };
-  const pageOf = (name: string) => ({ body: { steps: [step(name)] } });
-  const steps = vi.fn().mockReturnValue(pageOf('ship'));
+  const result = { encoding: 'text', text: '"paid"', bytes: 6 };
+  const steps = vi.fn().mockReturnValue({ body: { steps: [{ ...step('charge'), result }] } });
   mockApi({ 'GET jobs/a': () => ({ body }), 'GET jobs/a/steps': steps });
   renderInPage(<Page />);
+  await userEvent.click(await screen.findByRole('button', { name: /^charge <1.ms$/ }));
+  await screen.findByText('"paid"');
+  steps.mockReturnValue({ body: { steps: [step('ship')] } });
+  await userEvent.click(screen.getByText('Steps'));
   await screen.findByText('ship');
-  steps.mockReturnValue(pageOf('charge'));
-  await userEvent.click(await screen.findByRole('button', { name: 'charge' }));
-  await screen.findByText('1–20 of 50');
-  await expect.poll(() => document.activeElement?.textContent).toMatch(/^charge completed/);
+  await userEvent.click(screen.getByRole('button', { name: /^Earlier/ }));
+  await screen.findByText('11–30 of 50');
 });

@@ -97,6 +97,8 @@ export const jobText = {
   },
   attempt: (number: number) => `Attempt ${formatCount(number)}`,
   outcomes,
+  /** Times are stored in whole milliseconds. */
+  duration: (ms: number) => (ms === 0 ? '<1 ms' : formatDuration(ms)),
   unread: 'Unread messages',
   unreadNote: 'A message stays here until a step asks for its name.',
   stack: 'Stack trace',

@@ -134,13 +134,12 @@ export class JobReader {
     const { store, redaction, redacted, limits, clock } = this.#parts;
     const job = await this.#find(id);
     const safe = redaction.job(job);
-    const [facts, flow, steps, running, sameError] = await Promise.all([
+    const [facts, flow, steps, running] = await Promise.all([
       whyFacts(store, limits, job, clock.now()),
       job.noticeTag === undefined ? undefined : flowsOf(store).ofJob(job),
       // The job is still shown, and `steps` reports the error.
       storedSteps(store, job).catch(() => undefined),
       readRunningSteps(store, job),
-      this.#sameError(job),
     ]);
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
@@ -148,7 +147,11 @@ export class JobReader {
     const [blocked] =
       job.state === 'dead' && steps?.length && supportsSteps(store) ? await findBlockedJobs(store, [job.id]) : [];
     const cancelledRun = cancelledRunOf(store, job, redaction);
-    const waitingStep = await this.#waitingStep(job, steps ?? [], why);
+    const [sameError, waitingStep] = await Promise.all([
+      // The count can take a scan of many dead jobs, and the job is worth showing without it.
+      this.#sameError(job, why).catch(() => undefined),
+      this.#waitingStep(job, steps ?? [], why),
+    ]);
     return {
       job: { ...shown(safe), ...(isRetrying(job, steps) && { retrying: true }) },
       why,
@@ -196,10 +199,11 @@ export class JobReader {
     return exportJobs(searchable, await filters.fromQuery(query), { format, redact, signal, dependencies });
   }
 
-  async #sameError(job: JobDetail): Promise<JobResponse['sameError']> {
+  async #sameError(job: JobDetail, why: readonly WhyReason[]): Promise<JobResponse['sameError']> {
     const { store } = this.#parts;
     if (job.lastError === undefined || store.deadGroups === undefined || isInternalQueue(job.queue)) return undefined;
     const isDead = job.state === 'dead';
+    if (!isDead && !why.some(({ kind }) => kind === 'retry')) return undefined;
     const fingerprint = isDead ? await storedFingerprint(store, job) : errorKind(lastErrorOf(job)).fingerprint;
     if (fingerprint === undefined) return undefined;
     const count = async () => (await allGroups(store, { fingerprints: [fingerprint] }))[0]?.count ?? 0;

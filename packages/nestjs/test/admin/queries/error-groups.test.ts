@@ -69,6 +69,8 @@ it('counts the other jobs that died of the error of a dead or retrying job', asy
   expect((await get(`jobs/${ids[0]}`)).sameError).toBeUndefined();
   expect((await get(`jobs/${ids[1]}`)).sameError).toEqual({ fingerprint, otherJobs: 1 });
   expect((await get(`jobs/${id}`)).sameError).toEqual({ fingerprint, otherJobs: 2 });
+  await store.cancel({ ids: [id] }, { actor: 'ada' });
+  expect((await get(`jobs/${id}`)).sameError).toBeUndefined();
 });
 
 it('scans for an example again only after the group has changed', async () => {

@@ -45,7 +45,7 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
   [{ kind: 'notDue', dueAtMs: NOW + 120_000 }, /^It is due in 2 min \(/],
   [
     { kind: 'retry', attempts: 2, maxAttempts: 5, dueAtMs: NOW - 1, error: { class: 'TimeoutError', message: 'slow' } },
-    /^Attempt 2 of 5 failed with TimeoutError: slow\. The next attempt is due now\.$/,
+    /^The next attempt is due now\.$/,
   ],
   [{ kind: 'noHandler', queueWorkers: 0 }, /^No worker is polling this queue/],
   [{ kind: 'noHandler', queueWorkers: 0, pausedWorkers: 1 }, /^The only worker that can run it is paused/],
@@ -65,7 +65,7 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
       // biome-ignore lint/suspicious/noThenProperty: the API defines this field name.
       then: 'dead',
     },
-    /^Running on shop-a:1 for 1 min, last heartbeat 4 s ago\. .* the job becomes a dead letter\.$/,
+    /^Last heartbeat 4 s ago\. .* the job becomes a dead letter\.$/,
   ],
 ];
 
@@ -73,15 +73,7 @@ it.each(reasons)('explains %j', (reason, sentence) => {
   expect(explainReason(reason, NOW)).toMatch(sentence);
 });
 
-it('omits lease details for a read-only store', () => {
-  const leased = reasons.map(([reason]) => reason).find(({ kind }) => kind === 'leased');
-  expect(explainReason(leased!, NOW, false)).toBe('Running on shop-a:1 for 1 min.');
+it('names the messages that a waiting step accepts', () => {
+  const reason = { kind: 'waitsInStep', step: 'review', stepKind: 'receive', untilMs: NOW + 120_000 } as const;
+  expect(explainReason(reason, NOW, ['yes', 'no'])).toMatch(/a message: “yes” or “no”\. It times out in 2/);
 });
-
-it.each(['Database unavailable', 'Database unavailable.', 'Database unavailable.\n'])(
-  'ends %j with one full stop',
-  (message) => {
-    const reason = { kind: 'retry', attempts: 1, maxAttempts: 5, dueAtMs: NOW, error: { class: 'Error', message } };
-    expect(explainReason(reason, NOW)).toContain('Database unavailable. The next');
-  },
-);

@@ -8,8 +8,8 @@ import { Fold } from '../../../components/fold.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
 import { formatCount } from '../../../format/number.js';
-import { formatDuration } from '../../../format/time.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
+import { jobText } from '../job-text.js';
 import { StepDetails } from './step-details.js';
 import styles from './steps.module.css';
 import { stepsText } from './steps-text.js';
@@ -69,7 +69,7 @@ function StepPages({ job, total }: JobProps & { readonly total: number }) {
                     <VisibleText text={step.name} />
                   </strong>{' '}
                   <span className={styles.meta}>
-                    {step.endedAtMs !== undefined && formatDuration(step.runMs ?? step.endedAtMs - step.startedAtMs)}
+                    {step.endedAtMs !== undefined && jobText.duration(step.runMs ?? step.endedAtMs - step.startedAtMs)}
                   </span>
                 </p>
                 <StepDetails job={job} step={step} />

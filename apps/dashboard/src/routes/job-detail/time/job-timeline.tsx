@@ -6,7 +6,6 @@ import { Icon } from '../../../components/icon.js';
 import { Age } from '../../../components/text/relative-time.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatCount } from '../../../format/number.js';
-import { formatDuration } from '../../../format/time.js';
 import { useServerNow } from '../../../live/server-now.js';
 import { currentError } from '../answer/job-answer.js';
 import { jobText, STEPS_ACTOR } from '../job-text.js';
@@ -24,7 +23,6 @@ const text = {
   compressed: 'Dotted waits are not to scale',
   earlier: (count: number) => `Show ${formatCount(count)} earlier`,
   someSteps: (total: number) => `Of ${formatCount(total)} steps, only the longest and the unfinished are shown.`,
-  instant: '<1 ms',
 } as const;
 
 type Axis = ReturnType<typeof timeAxis>;
@@ -60,7 +58,7 @@ export function JobTimeline({ response }: { readonly response: JobResponse }) {
     <section aria-label={text.title}>
       <div className={styles.header}>
         <h3>
-          {text.title} <span className={styles.note}>{formatDuration(lengthOf(whole))}</span>
+          {text.title} <span className={styles.note}>{jobText.duration(lengthOf(whole))}</span>
         </h3>
         {axis.compressed.length > 0 && <p className={styles.note}>{text.compressed}</p>}
       </div>
@@ -92,9 +90,7 @@ function Row({ row, axis, details }: { readonly row: TimeRow; readonly axis: Axi
         <VisibleText text={row.label} /> <span className={styles.note}>{row.note}</span>
       </span>{' '}
       <Track row={row} axis={axis} />
-      <span className={styles.duration}>
-        {durationMs === undefined ? '–' : durationMs === 0 ? text.instant : formatDuration(durationMs)}
-      </span>
+      <span className={styles.duration}>{durationMs === undefined ? '–' : jobText.duration(durationMs)}</span>
     </>
   );
   if (details === undefined) return <li className={styles.row}>{cells}</li>;
