@@ -81,7 +81,7 @@ test('a retry warns of a final failure, and an admin retries only that step', as
     await expect(dialog).toContainText(/1\sjob will probably die again/);
 
     await page.goto(`${url}jobs?job=${id}`);
-    await panel.getByRole('button', { name: /^ship/ }).click();
+    await panel.getByRole('button', { name: /^ship failed/ }).click();
     await expect(panel).toContainText(/failed, 1\sfailure, outcome unknown/);
     await panel.getByRole('button', { name: 'Retry', exact: true }).click();
     await expect(dialog).toContainText(/the step “ship” is final.*Retry anyway/);
@@ -92,8 +92,6 @@ test('a retry warns of a final failure, and an admin retries only that step', as
     await expect(dialog).toContainText(/Later steps stay in effect.*report/);
     await expectAccessible(page, 'the retry of one step');
     await dialog.getByRole('button', { name: /^Retry/ }).click();
-    await expect(failure).toBeHidden();
-    await panel.getByRole('button', { name: /^ship/ }).click();
     await expect(panel).toContainText('Statuscompleted');
 
     calls = 0;

@@ -63,7 +63,7 @@ it.each([
     'GET jobs/a': () => ({ body: { job, why: [{ kind: 'leased', heartbeatAgeMs: 4000 }], serverTimeMs: 0 } }),
   });
   renderInPage(<Page />);
-  await screen.findByRole('button', { name: 'More' });
+  await screen.findByRole('button', { name: 'Cancel job' });
   const { textContent } = await screen.findByRole('region', { name: 'Running' });
   expect(textContent).toContain('shop-a:1');
   expect(textContent.includes('Last heartbeat')).toBe(isShown);
@@ -114,7 +114,7 @@ it('expands a step in the timeline, and pages through the steps that the timelin
   await userEvent.click(await screen.findByRole('button', { name: /^charge <1.ms$/ }));
   await screen.findByText('"paid"');
   steps.mockReturnValue({ body: { steps: [step('ship')] } });
-  await userEvent.click(screen.getByText('Steps'));
+  await userEvent.click(screen.getByText('All steps'));
   await screen.findByText('ship');
   await userEvent.click(screen.getByRole('button', { name: /^Earlier/ }));
   await screen.findByText('11–30 of 50');

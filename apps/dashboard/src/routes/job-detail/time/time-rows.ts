@@ -117,7 +117,7 @@ function waitRows(job: Job, previous: TimeRow | undefined, toMs: number): TimeRo
 
 function stepRow(step: Step, job: Job, jobRuns: readonly Span[], endMs: number): TimeRow {
   const { name: label, kind, state, startedAtMs: fromMs, endedAtMs: toMs = endMs, failures } = step;
-  const row = { label, fromMs, toMs, step, note: failures ? formatNoun(failures, 'failure') : undefined };
+  const row = { label, fromMs, toMs, step, note: failureNote(state, failures) };
   const lasting = (spans: readonly Span[]) => ({ ...row, step: { ...step, durationMs: totalMs(spans) } });
   if (kind !== 'run' && kind !== 'transaction')
     return { ...lasting([row]), note: WAIT_NOTES[kind], tone: 'waiting', runs: [] };
@@ -146,11 +146,17 @@ function recordedRuns(step: Step, endMs: number): Pick<TimeRow, 'tone' | 'runs' 
   // The retry of a dead job resets the count of failures, but keeps the runs.
   const failures = Math.max(step.failures ?? 0, runs.filter(({ failed }) => failed).length);
   return {
-    note: `${running.length > 0 ? 'running, ' : ''}${formatNoun(failures, 'failure')}`,
+    note: [running.length > 0 && 'running', failureNote(state, failures)].filter(Boolean).join(', '),
     tone: 'waiting',
     runs: [...ended, ...running],
     step: { ...step, durationMs: runMs + totalMs(running) },
   };
+}
+
+/** Distinguishes a step that gave up from one that failed and then completed. */
+function failureNote(state: Step['state'], failures = 0): string | undefined {
+  if (state === 'failed') return failures > 1 ? `failed ${formatNoun(failures, 'time')}` : 'failed';
+  return failures > 0 ? formatNoun(failures, 'failure') : undefined;
 }
 
 function totalMs(spans: readonly Span[]): number {
