@@ -21,13 +21,16 @@ test.describe('with a destination', () => {
     await expect(page.getByRole('link', { name: 'sync has 1 paused group' })).toBeVisible();
     await expect.poll(() => received.join(), { timeout: 60_000 }).toContain(outage);
     await expect(page.getByRole('link', { name: 'Alerts 1' })).toBeVisible();
-    const deaths = page.getByRole('link', { name: '3 jobs (send) in mail died' });
+    const deaths = page.getByRole('link', { name: 'The mail server is down 3 jobs (send) died in mail' });
     await expect(deaths).toBeHidden();
     await page.getByText('Related').click();
     await expect(deaths).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Incidents' })).not.toContainText('Alert:');
 
     await page.goto(`${app.url}queue?name=mail`);
-    await expect(page.getByRole('region', { name: 'Needs attention' })).toContainText(`Critical${outage}`);
+    const problem = page.getByRole('region', { name: 'Needs attention' }).getByRole('listitem');
+    await expect(problem).toContainText([`The mail server is down ${outage}`]);
+    await expect(problem.getByRole('img', { name: 'Critical' })).toBeVisible();
     await page.getByRole('link', { name: /^Alerts \d/ }).click();
     const alert = page.getByRole('list', { name: 'Alerts' }).getByRole('listitem').filter({ hasText: outage });
     await alert.getByRole('button', { name: 'Silence' }).click();

@@ -27,7 +27,8 @@ test("last night's outage is on every page, over one time range", { tag: '@postg
 
   await page.getByRole('link', { name: 'webhooks', exact: true }).click();
   await expect(page.getByRole('main')).toContainText(`Completed${total}last 7 days`);
-  await expect(region(page, 'Wait and run time').getByRole('row', { name: /^Run/ })).toContainText(/ ms.* s$/);
+  await page.getByRole('heading', { name: 'Latency and backlog' }).click();
+  await expect(page.getByText(/^Run: p50/)).toContainText(/ ms.* s$/);
   await page.getByRole('link', { name: 'Leases', exact: true }).click();
   await expect(page.getByRole('img', { name: /last 7 days: 6 leases expired/ })).toBeVisible();
   await expect(region(page, 'Lost leases')).toContainText('shop-a:4100 lost 6 leases in webhooks');
@@ -147,7 +148,8 @@ test.describe('with history turned off', () => {
     await page.goto(`${app.url}queue?name=mail`);
     await expect(page.getByText('History is turned off')).toBeVisible();
     await expect(region(page, 'Throughput')).toContainText('2 completed');
-    await expect(region(page, 'Wait and run time')).toContainText('Based on the newest 2 completed jobs');
+    await page.getByRole('heading', { name: 'Latency' }).click();
+    await expect(region(page, 'Latency')).toContainText('Based on the newest 2 completed jobs');
   });
 });
 

@@ -12,7 +12,9 @@ test('an operator limits a queue, follows the explanation and resets the limit',
   const dialog = page.getByRole('dialog');
 
   await page.goto(`${app.url}queue?name=sync`);
-  await page.getByRole('button', { name: 'Set limits' }).click();
+  await page.getByRole('main').getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('button', { name: 'Change limits', exact: true }).click();
+  await limits.getByRole('button', { name: 'Change limits' }).first().click();
   await dialog.getByLabel('Concurrency').selectOption('Custom');
   await dialog.getByLabel('Jobs at once').fill('1');
   await dialog.getByLabel('Rate').selectOption('Custom');
@@ -21,7 +23,7 @@ test('an operator limits a queue, follows the explanation and resets the limit',
   await expectAccessible(page, 'the form for limits');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(limits).toContainText(/Concurrency1 of 1.*by grace@example.org at .*: The CRM is slow/);
-  await expect(page.getByRole('region', { name: 'Groups' })).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Groups' }).getByRole('searchbox')).toBeHidden();
   expect(await app.lease('sync', 1)).toEqual([]);
 
   await page.goto(`${app.url}jobs?job=${waiting}`);
@@ -33,13 +35,39 @@ test('an operator limits a queue, follows the explanation and resets the limit',
   await page.getByRole('link', { name: 'View limits' }).click();
   await limits.getByRole('button', { name: 'Reset' }).click();
   await dialog.getByRole('button', { name: 'Reset' }).click();
-  await expect(limits).toHaveCount(0);
+  await expect(limits.locator('summary')).toHaveText('Limits None');
 
   await page.getByRole('link', { name: 'Activity' }).click();
   await expect(page.getByRole('row', { name: 'Change limits' })).toHaveText([
     /reset/,
     /concurrency 1, rate 30 per 1 s/,
   ]);
+});
+
+test('an operator limits and pauses a group that has no unfinished jobs @postgres', async ({ page, app }) => {
+  await app.enqueue('sync', [{ group: 'acme' }]);
+  await app.store.ack(await app.lease('sync', 1));
+  const groups = page.getByRole('region', { name: 'Groups' });
+  const dialog = page.getByRole('dialog');
+
+  await page.goto(`${app.url}queue?name=sync`);
+  await groups.getByRole('searchbox').fill('Acme');
+  await expect(groups).toContainText('Check the spelling.');
+  await groups.getByRole('link', { name: 'acme', exact: true }).click();
+  await expect(groups).toContainText('Its newest job was enqueued');
+  await groups.getByRole('button', { name: 'Change limits' }).click();
+  await dialog.getByLabel('Concurrency').selectOption('Custom');
+  await dialog.getByLabel('Jobs at once').fill('1');
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  await groups.getByRole('button', { name: 'Pause acme' }).click();
+  await dialog.getByRole('button', { name: 'Pause' }).click();
+  await expect(groups).toContainText('Paused by grace@example.org');
+
+  await app.enqueue('sync', [{ group: 'acme' }, { group: 'acme' }]);
+  expect(await app.lease('sync', 2)).toEqual([]);
+  await groups.getByRole('button', { name: 'Resume acme' }).click();
+  await expect(groups).not.toContainText('Paused by');
+  expect(await app.lease('sync', 2)).toHaveLength(1);
 });
 
 test('an operator finds, pauses and unblocks groups', async ({ page, app }) => {
@@ -57,7 +85,7 @@ test('an operator finds, pauses and unblocks groups', async ({ page, app }) => {
 
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${app.url}queue?name=sync`);
-  await expect(groups).toContainText(/stuck.*held by dead job.*rate limited/);
+  await expect(groups).toContainText(/stuck.*Held by dead job.*Rate limited/);
   await expectAccessible(page, 'limits and groups on a narrow screen');
   await groups.getByRole('searchbox').fill('<b>');
   await expect(groups).not.toContainText('stuck');

@@ -55,8 +55,9 @@ test.describe('actions on one job', () => {
     await expectState(app, dead, 'ready');
 
     await page.goto(app.url);
-    await page.getByRole('button', { name: `Drain ${QUEUE}:` }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Drain 3 jobs' }).click();
+    await page.getByRole('button', { name: `More actions for ${QUEUE}`, exact: true }).click();
+    await page.getByRole('button', { name: 'Cancel waiting jobs' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel 3 waiting jobs' }).click();
     await expect(page.getByText('3 jobs cancelled')).toBeVisible();
     await expectState(app, dead, 'cancelled');
   });

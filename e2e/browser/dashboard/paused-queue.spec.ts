@@ -7,7 +7,7 @@ for (const [width, height] of [
 ] as const) {
   test(`the name of a paused queue is not truncated by its badge at ${width} px`, async ({ page, dashboard }) => {
     await page.setViewportSize({ width, height });
-    await page.goto(dashboard.url);
+    await page.goto(`${dashboard.url}queues`);
     const name = page.getByRole('rowheader', { name: 'exports' }).getByRole('link');
     await expect(name).toBeVisible();
     const cut = await name.evaluate((link) => link.scrollWidth - link.clientWidth);

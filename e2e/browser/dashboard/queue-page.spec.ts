@@ -4,14 +4,16 @@ import { expect, test } from '../fixtures/app.js';
 
 /** Decoding it twice, or treating it as a path, gives another name. */
 const QUEUE = '../eu/mail.v2 %41+&#';
+/** It is part of a dead job's fingerprint, but not of a listed job. */
+const STACK = 'SmtpError: mailbox is full\n    at send (/app/src/mailer.ts:7:11)';
 
 test('a queue has a page with its statistics and actions', { tag: '@postgres' }, async ({ page, app }) => {
-  await app.enqueue(QUEUE, [{ name: 'receipt' }, { name: 'receipt' }]);
+  const finished = await app.enqueue(QUEUE, [{ name: 'receipt' }, { name: 'receipt' }]);
   const worker = startWorker({ store: app.store, queue: QUEUE, name: 'mailer:1', handler: async () => {} });
   await expect.poll(async () => (await app.store.queues())[0]?.counts.completed).toBe(2);
   await worker.close();
-  await app.createDeadJobs(QUEUE, [{ class: 'SmtpError', message: 'mailbox is full' }]);
-  await app.enqueue(QUEUE, [{ name: 'digest' }]);
+  await app.createDeadJobs(QUEUE, [{ class: 'SmtpError', message: 'mailbox is full', stack: STACK }]);
+  const [waiting = ''] = await app.enqueue(QUEUE, [{ name: 'digest' }]);
   await app.enqueue('print', [{ name: 'poster' }]);
   await app.lease('print', 1, 'printer:1');
   const region = (name: string) => page.getByRole('region', { name, exact: true });
@@ -22,7 +24,11 @@ test('a queue has a page with its statistics and actions', { tag: '@postgres' },
   await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(QUEUE);
   await expect(region('Throughput').locator('canvas')).toBeVisible();
-  await expect(region('Wait and run time')).toContainText('Based on the 2 attempts');
+  await expect(region('Needs attention').getByRole('listitem')).toHaveText([/^mailbox is full 1 job/]);
+  const jobs = region('Recent jobs').locator('tbody tr');
+  await expect(jobs).toHaveText([/digest/, /send.*mailbox is full/, /receipt/, /receipt/]);
+  for (const name of ['Latency and backlog', 'Job names', 'Workers']) await page.getByRole('heading', { name }).click();
+  await expect(region('Latency and backlog')).toContainText('Based on the 2 attempts');
   await expect(region('Job names').getByRole('row')).toHaveText([/^Name/, /^receipt2 of 4/, /^digest1 of 4/, /^send/]);
   await expect(region('Workers')).toContainText('mailer:1');
   await expect(region('Workers')).not.toContainText('printer:1');
@@ -31,14 +37,19 @@ test('a queue has a page with its statistics and actions', { tag: '@postgres' },
   await page.getByRole('button', { name: `Pause ${QUEUE}` }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('This queue is paused.')).toBeVisible();
-  await page.getByRole('button', { name: `Drain ${QUEUE}` }).click();
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'Drain 1 job' })).toBeVisible();
+  await page.getByRole('main').getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('button', { name: 'Cancel waiting jobs' }).click();
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Cancel 1 waiting job' })).toBeVisible();
+  await expect(page.getByRole('dialog')).toContainText(waiting);
+  for (const id of finished) await expect(page.getByRole('dialog')).not.toContainText(id);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: `Resume ${QUEUE}` }).click();
   await expect(page.getByText('This queue is paused.')).toBeHidden();
 
-  await region('Recent errors').getByRole('link', { name: 'SmtpError: mailbox is full' }).click();
+  await expect(region('Needs attention').getByRole('listitem')).toHaveCount(1);
+  await jobs.nth(1).getByRole('link').first().click();
   await expect(page.getByRole('complementary', { name: 'Job' })).toContainText('mailbox is full');
+  await region('Recent jobs').getByRole('link', { name: 'All jobs' }).click();
   await expect(page.getByText('1–4 of 4', { exact: true })).toBeVisible();
 });
 

@@ -21,9 +21,11 @@ test('an operator finds the worst of 300 queues, and no page downloads them all 
 
   await page.goto(app.url);
   await expect(names).toHaveCount(8);
-  await expect(page.getByRole('row').nth(1)).toContainText('tenant-217failing');
+  await expect(page.getByRole('row').nth(1)).toContainText('tenant-217');
+  await expect(page.getByRole('region', { name: 'Needs attention' })).toContainText(/^The token has expired/);
   expect(JSON.parse(await firstCounts)).toMatchObject({ queues: [], totals: { counts: { ready: 302 } } });
   await page.getByRole('link', { name: 'View all 300 queues' }).click();
+  await expect(page.getByRole('row').nth(1)).toContainText(/tenant-217failing/i);
   await page.getByRole('button', { name: 'Next' }).click();
   await expect(page.getByText('26–50 of 300')).toBeVisible();
   await page.getByRole('link', { name: 'Ready', exact: true }).click();

@@ -30,6 +30,7 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await expectAccessible(page, 'a waiting job');
 
     await page.goto(`${url}queue?name=orders`);
+    await page.getByRole('heading', { name: 'Jobs by step' }).click();
     await page.getByRole('region', { name: 'Jobs by step' }).getByRole('link', { name: 'review' }).click();
     const row = page.getByRole('row').filter({ hasText: id });
     await expect(row).toContainText(/scheduled.*Waits for “yes” or “no” for up to/);

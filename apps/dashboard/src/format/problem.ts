@@ -1,6 +1,7 @@
-import type { AttentionItem } from '@holdfast/contract';
+import type { AttentionItem, ProblemSummary, RecentError } from '@holdfast/contract';
 
 const PLACEHOLDERS = /(?:<(?:address|date|hex|id|ip|number|path|text|url|uuid)>)+/g;
+const HTTP_STATUS = /^[45]\d\d\W?$/;
 
 type Problem = Pick<AttentionItem, 'text' | 'summary'>;
 
@@ -18,4 +19,18 @@ export function problemParts({ text, summary }: Problem): { headline: string; de
 export function problemLine(problem: Problem): string {
   const { headline, details } = problemParts(problem);
   return [headline, ...details].join(' · ');
+}
+
+/** The two come from different jobs, so their values may differ. Only a problem's message has codes appended. */
+export function isSameError(
+  shown: ProblemSummary['error'],
+  recent: Pick<RecentError, 'errorClass' | 'message'>,
+): boolean {
+  if (shown?.class !== recent.errorClass) return false;
+  const [one, other] = [withoutValues(shown.message), withoutValues(recent.message)];
+  return one === other || one.startsWith(`${other} (`);
+}
+
+function withoutValues(message: string): string {
+  return message.replace(/"[^"]*"|\S+/g, (word) => (/[\d@/"]/.test(word) && !HTTP_STATUS.test(word) ? '…' : word));
 }

@@ -52,8 +52,6 @@ export interface JobNameStatistics {
 }
 
 export interface RecentError {
-  /** Identifies the error, as in the groups of dead jobs. */
-  readonly fingerprint: string;
   /** The number of sampled jobs with this error, by state. */
   readonly dead: number;
   readonly retrying: number;

@@ -18,8 +18,10 @@ export function QueueCharts({ queue }: { readonly queue: string }) {
   const query = useHistory(queue);
   const statistics = useQuery(queueStatisticsQuery(queue, useRefresh(SEARCH_REFRESH_MS))).data;
   if (query.data?.recording !== false) {
+    const totals = query.data?.totals;
     return (
-      <Section title={latency.withBacklog} note={text.summary(query.data?.totals)}>
+      <Section title={latency.withBacklog} note={text.summary(totals)}>
+        {totals && <Percentiles timings={totals} basis={text.basis(totals.run?.count ?? 0)} />}
         <div className={styles.pair}>
           <HistoryChart query={query} queue={queue} content={latencyChart} />
           <HistoryChart query={query} queue={queue} content={backlogChart} />
@@ -78,7 +80,6 @@ function latencyChart(response: HistoryResponse, rangeName: string): ChartConten
     title: latency.title,
     note: latency.note,
     summary: `${latency.title}, ${rangeName}.`,
-    footer: <Percentiles timings={response.totals} basis={text.basis(response.totals.run?.count ?? 0)} />,
     data: {
       ...axisOf(history),
       scale: 'log',

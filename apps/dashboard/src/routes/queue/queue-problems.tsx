@@ -2,6 +2,7 @@ import type { AttentionItem, QueueStatisticsResponse, QueueSummary, RecentError 
 import { useQuery } from '@tanstack/react-query';
 import { attentionQuery } from '../../api/attention.js';
 import { queueStatisticsQuery } from '../../api/queue-statistics.js';
+import { isSameError } from '../../format/problem.js';
 import { SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { AttentionList } from '../overview/attention-list.js';
 import type { Problem } from '../overview/problem-list.js';
@@ -21,7 +22,7 @@ export function QueueProblems({ queue }: { readonly queue: QueueSummary }) {
   const statistics = useQuery(queueStatisticsQuery(queue.name, useRefresh(SEARCH_REFRESH_MS))).data;
   const items = data?.items.filter(({ kind }) => !SHOWN_ELSEWHERE.includes(kind)) ?? [];
   const others = statistics?.errors
-    .filter((error) => !items.some((item) => describes(item, error)))
+    .filter((error) => !items.some(({ summary }) => isSameError(summary?.error, error)))
     .map((error) => problemOf(error, statistics));
   // "Nothing needs attention" would contradict the banner.
   if (queue.paused !== undefined && items.length === 0 && !others?.length && !isError) return null;
@@ -29,18 +30,12 @@ export function QueueProblems({ queue }: { readonly queue: QueueSummary }) {
   return <AttentionList response={response} failed={isError} others={others ?? []} initialRows={INITIAL_ROWS} />;
 }
 
-function describes(item: AttentionItem, { fingerprint, errorClass, jobName }: RecentError): boolean {
-  if (item.kind === 'newError') return item.error.fingerprint === fingerprint;
-  if (item.kind === 'firingAlert' && item.alertKind === 'newError') return item.id === `newError:${fingerprint}`;
-  return item.summary?.error?.class === errorClass && (item.jobName ?? jobName) === jobName;
-}
-
 function problemOf(error: RecentError, { queue, sample }: QueueStatisticsResponse): Problem {
-  const { fingerprint, errorClass, message, dead, retrying, jobId } = error;
+  const { errorClass, message, dead, retrying, jobId } = error;
   const isPartial = (dead > 0 && sample.dead >= SAMPLE_MAX) || (retrying > 0 && sample.retrying >= SAMPLE_MAX);
   const state = retrying === 0 ? 'dead' : dead === 0 ? 'retrying' : undefined;
   return {
-    id: fingerprint,
+    id: jobId,
     kind: 'recentError',
     text: message,
     summary: { error: { class: errorClass, message }, impact: queueText.errorImpact(error, isPartial) },

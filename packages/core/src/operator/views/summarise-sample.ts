@@ -58,7 +58,6 @@ function errorsOf(failed: readonly JobRow[]): RecentError[] {
     if (lastError === undefined) continue;
     const { fingerprint } = errorKind(lastError);
     const group = groups.get(fingerprint) ?? {
-      fingerprint,
       dead: 0,
       retrying: 0,
       jobId: id,
