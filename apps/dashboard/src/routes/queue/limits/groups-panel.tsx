@@ -29,7 +29,9 @@ export function GroupsPanel({ filter, query, recentKeys, ...context }: GroupsPan
   const [path, navigate] = useLocation();
   const search = useSearch();
   const { ordered, onDead } = context.defaults;
-  const offered = recentKeys.filter((key) => key.toLowerCase().startsWith(filter.prefix?.trim().toLowerCase() ?? ''));
+  const typed = filter.prefix?.trim().toLowerCase() ?? '';
+  const listed = new Set([filter.prefix, ...(query.data?.groups.map(({ group }) => group) ?? [])]);
+  const offered = recentKeys.filter((key) => !listed.has(key) && key.toLowerCase().startsWith(typed));
   return (
     <SectionBody note={text.note(query.data?.groups.length ?? 0, query.data?.total)}>
       <div className={styles.filters}>
@@ -44,7 +46,7 @@ export function GroupsPanel({ filter, query, recentKeys, ...context }: GroupsPan
             <option value="held">{text.held}</option>
           </SelectField>
         )}
-        {offered.some((key) => key !== filter.prefix) && (
+        {offered.length > 0 && (
           <p className={styles.recent}>
             {text.recent}
             {offered.slice(0, RECENT_KEYS_MAX).map((key) => (

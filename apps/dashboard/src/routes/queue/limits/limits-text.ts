@@ -99,7 +99,7 @@ export const groupsText = {
     ago: 'ago.',
     none: 'No retained job in this queue has exactly this key. Check the spelling.',
   },
-  limit: 'Limit',
+  limit: 'Limits',
   pause: 'Pause',
   resume: 'Resume',
   deadJob: 'View the dead job',
