@@ -19,9 +19,10 @@ test('a job that keeps killing its process ends up dead, and its attempts and cr
     await page.goto(`${await supervisor.url()}${DASHBOARD}/dead?view=jobs`);
     const row = page.getByRole('row').filter({ hasText: dead.id });
     await expect(row).toContainText('4/4');
-    await expect(row).toContainText('ProcessEnded');
+    await expect(row).toContainText(/The process of worker \S+ ended/);
     await row.getByRole('link').first().click();
     const detail = page.getByRole('complementary', { name: 'Job' });
+    await expect(detail.getByRole('region', { name: 'Why did it fail?' })).toContainText('ProcessEnded');
     await expect(detail.getByText('process ended', { exact: true })).toHaveCount(4);
 
     await page.getByRole('link', { name: 'Overview' }).click();
