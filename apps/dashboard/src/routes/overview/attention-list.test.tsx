@@ -1,5 +1,5 @@
 import type { AttentionResponse } from '@holdfast/contract';
-import { cleanup, screen } from '@testing-library/react';
+import { cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { renderInPage } from '../../testing/render-in-page.js';
 import { AttentionList } from './attention-list.js';
@@ -32,12 +32,28 @@ it('says that nothing needs attention if the server reports no alerts', () => {
   expect(screen.queryByText(UNKNOWN)).toBeNull();
 });
 
+it('reports recent deaths once, beginning with their error', () => {
+  const summary = { error: { class: 'SmtpError', message: 'No mailbox 7' }, impact: '2 jobs died in mail' };
+  const deaths = {
+    id: 'newError:1',
+    kind: 'firingAlert',
+    alertKind: 'newError',
+    text: 'A pattern',
+    summary,
+    path: '/',
+  };
+  renderInPage(<AttentionList response={{ ...quiet, items: [deaths, ...dead.items], total: 2 }} failed={false} />);
+  expect(screen.getByRole('listitem').textContent).toBe('No mailbox 7 2 jobs died in mail · SmtpError');
+});
+
 it('names the severity, and does not let many problems of one kind hide another', () => {
   const stall = (id) => ({ id, kind: 'nobodyWorks', severity: 'critical', text: 'A stall', path: '/' });
   const crash = { id: 'crash', kind: 'crash', severity: 'warning', text: 'A crash', path: '/leases' };
   const items = [...[...'abcdefghij'].map(stall), crash, ...dead.items];
   renderInPage(<AttentionList response={{ ...quiet, items, total: items.length }} failed={false} />);
-  const lines = screen.getAllByRole('listitem').map(({ textContent }) => textContent);
-  expect(lines).toEqual([...Array(6).fill('CriticalA stall'), 'WarningA crash']);
+  const lines = screen
+    .getAllByRole('listitem')
+    .map((row) => [within(row).getByRole('img').getAttribute('aria-label'), row.textContent.trim()]);
+  expect(lines).toEqual([...Array(6).fill(['Critical', 'A stall']), ['Warning', 'A crash']]);
   expect(screen.getByRole('button').textContent).toBe('Show 5 more');
 });
