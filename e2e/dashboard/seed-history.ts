@@ -107,11 +107,12 @@ function incidentsOf(shop: SimulatedShop): Incident[] {
     // biome-ignore lint/suspicious/noThenProperty: `then` is a field of LeaseExpiry.
     then: 'scheduled',
   });
+  const [crashMs, restartMs] = [shop.timeOf(AGO.crash), shop.timeOf(AGO.restart)];
   return [
     { kind: 'started', atMs: shop.timeOf(AGO.start), process },
     ...Array.from({ length: EXPIRIES }, (_, index) => expiry(index)),
-    { kind: 'crashed', atMs: shop.timeOf(AGO.restart), lastSeenAtMs: shop.timeOf(AGO.crash), process },
-    { kind: 'started', atMs: shop.timeOf(AGO.restart) + 1, process: { ...process, pid: 4388 } },
+    { kind: 'crashed', atMs: restartMs, lastSeenAtMs: crashMs, downMs: restartMs - crashMs, process },
+    { kind: 'started', atMs: restartMs + 1, process: { ...process, pid: 4388 } },
   ];
 }
 
