@@ -54,7 +54,7 @@ export function DeadGroupRow({ group, queue, nested, removed, open, onToggle }: 
           <ActionButton
             requiredRole="operator"
             size="small"
-            aria-label={deadText.redriveGroup(titleOf(group))}
+            aria-label={deadText.redriveGroup(errorOf(group))}
             disabledReason={group.errorClass === 'DependencyDead' ? deadText.retryCause : undefined}
             onAction={() => redrive(group)}
           >
@@ -151,10 +151,13 @@ function messageOf({ count, example, message: pattern }: ShownDeadGroup): { mess
   return { message: example.message, isExample: count > 1 && example.message !== pattern };
 }
 
+function errorOf(group: ShownDeadGroup): string {
+  const { message } = messageOf(group);
+  return visibleText(message === '' ? group.errorClass : `${group.errorClass}: ${message}`);
+}
+
 function titleOf(group: ShownDeadGroup): string {
-  const { message, isExample } = messageOf(group);
-  const error = visibleText(message === '' ? group.errorClass : `${group.errorClass}: ${message}`);
-  return isExample ? deadText.errorsLike(error) : error;
+  return messageOf(group).isExample ? deadText.errorsLike(errorOf(group)) : errorOf(group);
 }
 
 function filterOf(group: DeadGroup, queue: string | undefined) {

@@ -41,7 +41,7 @@ export const deadText = {
   samples: 'Latest jobs',
   stackLoading: 'Loading the stack trace',
   stackOf: (id: string) => `Stack trace of job ${id}`,
-  example: 'One example: the numbers and names differ from job to job',
+  example: 'One example: numbers and ids may differ in the other jobs',
   errorsLike: (error: string) => `Errors like “${error}”`,
   jobs: (count: number) => (count === 1 ? 'job' : 'jobs'),
   mixed: 'Mixed group: these jobs may have failed in different steps or with different codes.',
