@@ -43,7 +43,7 @@ export function JobAnswer({ response }: AnswerProps) {
 }
 
 /** Whether the job's flow ended it before it became ready. */
-export function wasStoppedByFlow(job: JobResponse['job']): boolean {
+function wasStoppedByFlow(job: JobResponse['job']): boolean {
   return diedWithoutRunning(job) || job.cancelCause === 'dependency';
 }
 

@@ -1,4 +1,4 @@
-export interface Frame {
+interface Frame {
   /** Empty for an anonymous function. */
   readonly called: string;
   /** The last two parts of the path, and the line. */
