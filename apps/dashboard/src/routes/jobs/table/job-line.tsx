@@ -7,7 +7,7 @@ import { visibleText } from '../../../format/untrusted-text.js';
 import { parseFraction } from '../../job-detail/attempt-notes.js';
 import { jobsText } from '../jobs-text.js';
 import styles from './job-table.module.css';
-import { shortened } from './readable-values.js';
+import { labelOf, shortened } from './readable-values.js';
 
 type Row = JobsResponse['rows'][number];
 
@@ -94,16 +94,15 @@ function ErrorText({ error, isFinal, wanted }: ErrorTextProps) {
   );
 }
 
-/** Each value follows the last name of its path. */
 function valuesOf(row: Row, filter: JobFilter | undefined): ReactNode[] {
   const { payloadValues = [], payloadPreview = formatBytes(row.payloadBytes) } = row;
   if (payloadValues.length === 0) return /^(\{\}|\[\]|0 B|)$/.test(payloadPreview) ? [] : [visibleText(payloadPreview)];
   return payloadValues.map(({ path, text: value, isMatch }) => {
-    const key = path.split('.').findLast((part) => /\D/.test(part));
+    const key = labelOf(path);
     return (
       // biome-ignore lint/correctness/useJsxKeyInIterable: `JobLine` gives each part its key.
       <span title={visibleText(value)}>
-        {key !== undefined && <bdi>{visibleText(key)}&nbsp;</bdi>}
+        {key !== '' && <bdi>{visibleText(key)}&nbsp;</bdi>}
         {isMatch ? (
           <MarkedText text={value} wanted={filter?.text ?? value} />
         ) : (

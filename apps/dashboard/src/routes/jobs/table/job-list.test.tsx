@@ -112,6 +112,7 @@ it('shows the match first, then the readable values that tell the jobs apart, an
       { path: 'gift', text: 'false' },
       { path: 'file', text: 'spring-2027-catalog' },
       { path: 'ids.0', text: `${index}` },
+      { path: 'order.items.0.id', text: `${index}` },
     ],
   }));
   renderInPage(<List only={orders} />);
@@ -119,6 +120,7 @@ it('shows the match first, then the readable values that tell the jobs apart, an
   expect(line.textContent.replaceAll('\u00a0', ' ').split(' · ')).toEqual([
     'name <b>Ada (',
     'ids 1',
+    'items.id 1',
     'file spring-2027-catalog',
     'gift false',
     'placedAtMs 1798982763211',

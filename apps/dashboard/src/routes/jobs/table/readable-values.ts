@@ -32,3 +32,9 @@ export function shortened(text: string): string {
   const id = LONG_ID.exec(text)?.[2];
   return id === undefined ? text : `${text.slice(0, text.lastIndexOf(id) + ID_CHARACTERS_SHOWN)}…`;
 }
+
+/** The last name of a value's path. `id` also gets the name before it, or it would read as the job's own. */
+export function labelOf(path: string): string {
+  const names = path.split('.').filter((part) => /\D/.test(part));
+  return names.slice(names.at(-1) === 'id' ? -2 : -1).join('.');
+}
