@@ -32,7 +32,7 @@ function Page() {
 }
 
 it('reports a failed resume after the calling component has unmounted', async () => {
-  mockApi({ 'POST queues/resume': () => ({ status: 403, body: { detail: 'Permission denied.' } }) });
+  mockApi({ 'POST queues/resume': () => ({ status: 403, body: { requestId: 'r-1', detail: 'Permission denied.' } }) });
   renderInPage(<Page />);
   await userEvent.click(screen.getByRole('button', { name: 'Resume mail' }));
   await screen.findByText('Permission denied.');

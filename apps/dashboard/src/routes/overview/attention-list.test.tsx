@@ -49,11 +49,12 @@ it('reports recent deaths once, beginning with their error', () => {
 it('names the severity, and does not let many problems of one kind hide another', () => {
   const stall = (id) => ({ id, kind: 'nobodyWorks', severity: 'critical', text: 'A stall', path: '/' });
   const crash = { id: 'crash', kind: 'crash', severity: 'warning', text: 'A crash', path: '/leases' };
-  const items = [...[...'abcdefghij'].map(stall), crash, ...dead.items];
+  const pause = { id: 'pause', kind: 'pausedQueue', text: 'A pause', path: '/' };
+  const items = [...[...'abcdefghij'].map(stall), crash, ...dead.items, pause];
   renderInPage(<AttentionList response={{ ...quiet, items, total: items.length }} failed={false} />);
   const lines = screen
     .getAllByRole('listitem')
     .map((row) => [within(row).getByRole('img').getAttribute('aria-label'), row.textContent.trim()]);
-  expect(lines).toEqual([...Array(6).fill(['Critical', 'A stall']), ['Warning', 'A crash']]);
+  expect(lines).toEqual([...Array(6).fill(['Critical', 'A stall']), ['Warning', 'A crash'], ['Notice', 'A pause']]);
   expect(screen.getByRole('button').textContent).toBe('Show 5 more');
 });

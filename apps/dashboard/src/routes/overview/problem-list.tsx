@@ -32,11 +32,12 @@ interface ProblemListProps {
   readonly unlisted: number;
 }
 
-/** The first problem of each kind is always shown, so that many of one kind cannot hide another. */
+/** The first problem of each kind and the first pause are always shown, so that many of one kind cannot hide them. */
 export function ProblemList({ items, initialRows, unlisted }: ProblemListProps) {
   const [all, setAll] = useState(false);
   const problems = items.filter(({ partOf }) => !items.some(({ id }) => id === partOf));
-  const isFirstOfKind = (item: Problem) => item.severity && problems.find(({ kind }) => kind === item.kind) === item;
+  const isFirstOfKind = (item: Problem) =>
+    (item.severity || item.kind === 'pausedQueue') && problems.find(({ kind }) => kind === item.kind) === item;
   const shown = problems.filter((item, index) => all || index < initialRows || isFirstOfKind(item));
   return (
     <div className={table.frame}>
@@ -91,10 +92,12 @@ function ProblemLink({ item }: { readonly item: Problem }) {
         <span className={styles.details}>
           <VisibleText text={details.join(' · ')} />
           {item.lastAtMs !== undefined && (
-            <span className={styles.age}>
+            <>
               {' · '}
-              <Age atMs={item.lastAtMs} /> {overviewText.ago}
-            </span>
+              <span className={styles.age}>
+                <Age atMs={item.lastAtMs} /> {overviewText.ago}
+              </span>
+            </>
           )}
         </span>
       )}
