@@ -190,10 +190,10 @@ test('a queue with special characters in its name can be listed, filtered, opene
   const row = page.getByRole('row').filter({ hasText: 'évil/queue' });
   await row.getByRole('button', { name: /^Pause/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();
-  await expect(row).toContainText('paused');
+  await expect(row.getByRole('button', { name: /^Resume/ })).toBeVisible();
   expect((await app.store.queues()).find(({ name }) => name === AWKWARD_QUEUE)?.paused).toBeDefined();
   await row.getByRole('button', { name: /^Resume/ }).click();
-  await expect(row).not.toContainText('paused');
+  await expect(row.getByRole('button', { name: /^Pause/ })).toBeVisible();
 
   await row.getByRole('rowheader').getByRole('link').click();
   await page.getByRole('link', { name: 'View jobs' }).click();

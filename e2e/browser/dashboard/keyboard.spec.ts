@@ -30,7 +30,7 @@ test('the command palette runs actions and opens pages', async ({ page, dashboar
   await expect(page.getByRole('dialog', { name: 'Pause receipts' })).toBeVisible();
   await page.keyboard.type('SMTP is down');
   await page.keyboard.press('Control+Enter');
-  await expect(page.getByRole('row').filter({ hasText: 'receipts' })).toContainText('paused');
+  await expect(page.getByRole('button', { name: 'Resume receipts' })).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.keyboard.type('stora');
   await page.keyboard.press('Enter');

@@ -99,6 +99,7 @@ test('an operator finds, pauses and unblocks groups', async ({ page, app }) => {
   await expect(page.getByText(/^2 jobs found/)).toBeVisible();
   await page.getByRole('link', { name: job!.id }).click();
   const panel = page.getByRole('complementary', { name: 'Job' });
+  await panel.getByRole('heading', { name: 'Options and headers' }).click();
   await expect(panel).toContainText('3 starts in rate limits');
   await panel.getByRole('button', { name: `Resume ${KEY}` }).click();
   await expect(panel).not.toContainText('Its group was paused');

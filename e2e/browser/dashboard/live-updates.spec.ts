@@ -105,5 +105,5 @@ test('a page with live updates paused ignores server events', async ({ page, app
 
 /** The Ready cell in the queue's row. */
 function readyJobs(page: Page) {
-  return page.getByRole('row').filter({ hasText: QUEUE }).getByRole('cell').nth(1);
+  return page.getByRole('row').filter({ hasText: QUEUE }).getByRole('cell').first();
 }

@@ -48,7 +48,7 @@ test('an operator pauses a queue, resumes it, retries dead letters and checks th
     await dialog.getByRole('combobox', { name: 'Duration' }).selectOption('1 hour');
     await dialog.getByRole('textbox', { name: /^Reason/ }).fill('The mail server moves');
     await dialog.getByRole('button', { name: 'Pause' }).click();
-    await expect(page.getByRole('row').filter({ hasText: QUEUE })).toContainText('paused');
+    await expect(page.getByRole('region', { name: 'Needs attention' })).toContainText('paused');
   });
 
   const [waiting = ''] = await app.enqueue(QUEUE, jobs(1, 'send'));
@@ -65,7 +65,7 @@ test('an operator pauses a queue, resumes it, retries dead letters and checks th
     mailWorker.mailServerUp = true;
     await page.goto(app.url);
     await page.getByRole('button', { name: `Resume ${QUEUE}` }).click();
-    await expect(page.getByRole('row').filter({ hasText: QUEUE })).not.toContainText('paused');
+    await expect(page.getByRole('button', { name: `Pause ${QUEUE}` })).toBeVisible();
     await expect.poll(async () => (await app.store.job(waiting))?.state).toBe('completed');
   });
 
