@@ -53,10 +53,13 @@ it.each([
   });
 });
 
-it.each(['', '{}', 'null', '{"message":7}', '\n<!doctype html><h1>Error</h1>'])('finds no message in %j', async (body) => {
-  vi.stubGlobal('fetch', async () => new Response(body, { status: 500 }));
-  await expect(getJson(['meta'], {}, signal)).rejects.toThrow('The server returned status 500 with no details.');
-});
+it.each(['', '{}', 'null', '{"message":7}', '\n<!doctype html><h1>Error</h1>'])(
+  'finds no message in %j',
+  async (body) => {
+    vi.stubGlobal('fetch', async () => new Response(body, { status: 500 }));
+    await expect(getJson(['meta'], {}, signal)).rejects.toThrow('The server returned status 500 with no details.');
+  },
+);
 
 it('shortens a long message', async () => {
   vi.stubGlobal('fetch', async () => new Response('x'.repeat(5_000), { status: 500 }));

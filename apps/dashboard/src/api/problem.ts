@@ -64,7 +64,9 @@ export async function parseProblem(response: Response, isAction: boolean): Promi
   const namesCsrf = /[cx]srf/i.test(detail);
   // Only Holdfast sends a request id. It never sees what middleware has rejected, but reports a guard's rejection.
   const mayBeCsrf =
-    fields.requestId === undefined ? status === 403 || namesCsrf : fields.code === 'REFUSED_BY_APPLICATION' && namesCsrf;
+    fields.requestId === undefined
+      ? status === 403 || namesCsrf
+      : fields.code === 'REFUSED_BY_APPLICATION' && namesCsrf;
   return new ApiProblem({
     type: text(fields.type, 'about:blank'),
     title: text(fields.title, response.statusText || `Status ${status}`),

@@ -1,6 +1,8 @@
 import type { DeadGroup } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 
+const COUNTS_SHOWN = 12;
+
 export const deadText = {
   title: 'Dead letters',
   loading: 'Loading dead jobs',
@@ -30,13 +32,7 @@ export const deadText = {
   since: 'First failure',
   ago: 'ago',
   newer: (errors: number) => `${formatCount(errors)} newer: show`,
-  countsOf: (parts: DeadGroup['queues'] | DeadGroup['names']) =>
-    parts
-      .map(
-        (part) =>
-          `${'queue' in part ? part.queue : part.name}${parts.length > 1 ? ` (${formatCount(part.count)})` : ''}`,
-      )
-      .join(', '),
+  countsOf,
   names: 'Job names',
   samples: 'Latest jobs',
   stackLoading: 'Loading the stack trace',
@@ -46,3 +42,9 @@ export const deadText = {
   jobs: (count: number) => (count === 1 ? 'job' : 'jobs'),
   mixed: 'Mixed group: these jobs may have failed in different steps or with different codes.',
 } as const;
+
+/** The largest parts. A group does not report how many it has in all. */
+function countsOf(parts: DeadGroup['queues'] | DeadGroup['names']): string {
+  const counts = parts.map((part) => `${'queue' in part ? part.queue : part.name} ${formatCount(part.count)}`);
+  return (counts.length > COUNTS_SHOWN ? [...counts.slice(0, COUNTS_SHOWN), 'and others'] : counts).join(' · ');
+}

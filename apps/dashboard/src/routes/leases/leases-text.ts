@@ -24,7 +24,8 @@ export const leasesText = {
   stalledNote: (ready: number) =>
     `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
   expiries: 'Lost leases',
-  expiriesNote: 'A worker holds a lease on each job that it runs. The lease is lost if the worker crashes or stops renewing it.',
+  expiriesNote:
+    'A worker holds a lease on each job that it runs. The lease is lost if the worker crashes or stops renewing it.',
   expiryColumns: {
     when: 'When',
     job: 'Job',

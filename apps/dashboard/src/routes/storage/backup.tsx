@@ -16,9 +16,9 @@ export function Backup({ health: { backup, failingTasks } }: { readonly health: 
     <section className={styles.backup} aria-label={text.title}>
       <h2>{text.title}</h2>
       {failure !== undefined && (
-          <Banner tone="danger" title={text.failing}>
-            <VisibleText text={failure.message} />
-          </Banner>
+        <Banner tone="danger" title={text.failing}>
+          <VisibleText text={failure.message} />
+        </Banner>
       )}
       <dl className={styles.properties}>
         <Property label={text.to} value={<VisibleText text={backup.to} />} />

@@ -40,7 +40,10 @@ it.each([
   ],
   [{ health: { ...open, status: 'failed' }, report: undefined, warnings: undefined }, 'danger: The store has failed.'],
   [{ report: DATABASE }, 'good: PostgreSQL is healthy: a commit takes about 4 ms, and the tables take up 2 kB.'],
-  [{ report: { ...DATABASE, bytes: 0, unknown: ['bytes'] } }, 'good: PostgreSQL is healthy: a commit takes about 4 ms.'],
+  [
+    { report: { ...DATABASE, bytes: 0, unknown: ['bytes'] } },
+    'good: PostgreSQL is healthy: a commit takes about 4 ms.',
+  ],
   [
     { report: { ...DATABASE, unknown: ['durableSeq'] } },
     'good: PostgreSQL is healthy: a commit takes about 4 ms, and the tables take up 2 kB.',

@@ -1,4 +1,12 @@
-import type { CompactionReport, DiskReserveReport, HistoryDurations, RecoveryReport, SegmentReport, StorageReport, StorageResponse } from '@holdfast/contract';
+import type {
+  CompactionReport,
+  DiskReserveReport,
+  HistoryDurations,
+  RecoveryReport,
+  SegmentReport,
+  StorageReport,
+  StorageResponse,
+} from '@holdfast/contract';
 import { formatBytes, formatCount, formatNoun, formatRate } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
 
