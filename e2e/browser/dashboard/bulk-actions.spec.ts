@@ -19,7 +19,7 @@ test('a bulk action changes exactly the planned jobs, not other or later ones', 
   await page.keyboard.press('Escape');
 
   await page.goto(`${app.url}dead`);
-  await page.getByRole('button', { name: /^Retry all: TimeoutError/ }).click();
+  await page.getByRole('button', { name: /^Retry all: .*TimeoutError/ }).click();
   await expect(confirm).toBeVisible();
   // Two more jobs die of the same error after the plan was made.
   await app.createDeadJobs('mail', [TIMEOUT, TIMEOUT]);

@@ -196,7 +196,7 @@ test('a queue with special characters in its name can be listed, filtered, opene
   await expect(row.getByRole('button', { name: /^Pause/ })).toBeVisible();
 
   await row.getByRole('rowheader').getByRole('link').click();
-  await page.getByRole('link', { name: 'View jobs' }).click();
+  await page.getByRole('link', { name: 'All jobs' }).click();
   await expect(page.getByLabel('Queues to list').locator('[aria-current]')).toHaveText(/^évil\/queue/);
   await expect(page.getByText('1–2 of 2', { exact: true })).toBeVisible();
   await page.reload();

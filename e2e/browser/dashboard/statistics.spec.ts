@@ -13,7 +13,7 @@ test('dead letters are grouped by status code, and the audit trail names the ret
   const groups = page.getByRole('table', { name: 'Errors' }).locator('tbody tr');
   await expect(groups).toContainText([/HTTP 503 from https:\S+ for order \d/, /HTTP 404 from https:\S+ for order 1/]);
 
-  await page.getByRole('button', { name: /^Retry all: WebhookError: HTTP 503/ }).click();
+  await page.getByRole('button', { name: /^Retry all: .*WebhookError: HTTP 503/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Retry 2 jobs' }).click();
   await expect(page.getByText('2 jobs retried')).toBeVisible();
 
