@@ -70,7 +70,10 @@ test.describe('a lost connection', () => {
   });
 
   test('shows an error on a page that has no data yet', async ({ page, reverseProxy }) => {
-    await page.goto(reverseProxy.url);
+    // Another filter loads the page's script, but not its data.
+    await page.goto(`${reverseProxy.url}jobs?state=dead`);
+    await expect(page.getByRole('heading', { name: 'Jobs' })).toBeVisible();
+    await page.getByRole('link', { name: 'Overview' }).click();
     await expect(page.getByText('No queues yet')).toBeVisible();
     await expectLoaded(page);
     // Pause live updates, or an automatic retry could remove the button before the click.
