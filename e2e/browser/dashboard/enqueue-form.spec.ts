@@ -73,5 +73,5 @@ test('a registered queue is listed and has a page before its first job', async (
   await page.goto(app.url);
   await expect(page.getByText('No jobs yet')).toBeVisible();
   await page.getByRole('link', { name: 'reports', exact: true }).click();
-  await expect(page.getByText('This queue has no jobs.')).toBeVisible();
+  await expect(page.getByText('This queue has no jobs')).toBeVisible();
 });

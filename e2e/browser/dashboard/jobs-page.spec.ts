@@ -53,7 +53,9 @@ appTest(
     await expect(page.getByText('3 jobs moved to another queue')).toBeVisible();
 
     await page.goto(`${app.url}jobs?job=${last}`);
-    await page.getByRole('complementary', { name: 'Job' }).getByRole('button', { name: 'Move', exact: true }).click();
+    const panel = page.getByRole('complementary', { name: 'Job' });
+    await panel.getByRole('button', { name: 'More', exact: true }).click();
+    await panel.getByRole('button', { name: 'Move', exact: true }).click();
     await dialog.getByRole('combobox', { name: 'Destination queue' }).fill('mail');
     await dialog.getByRole('button', { name: 'Move', exact: true }).click();
     await expect(page.getByText('1 job moved to another queue')).toBeVisible();

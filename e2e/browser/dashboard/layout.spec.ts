@@ -92,12 +92,13 @@ test("long names leave space for a job's error at every width", async ({ page, a
   }
 });
 
-test('a long error takes two lines in the overview, with its count first', async ({ page, app }) => {
+test('a long error takes three lines in the overview, and does not hide its count', async ({ page, app }) => {
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'x'.repeat(400), stack: '' }]);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(app.url);
-  const line = page.getByRole('link', { name: /^1 job \(.+\) in .+ died of Error: x/ });
-  expect((await boxOf(line)).height).toBeLessThan(3 * LINE_PX);
+  const problem = page.getByRole('link', { name: /^x+/ });
+  expect((await boxOf(problem.getByText(/^x+/))).height).toBeLessThanOrEqual(3 * LINE_PX);
+  await expect(problem.getByText(/^1 job \(.+\) died in mail/)).toBeInViewport({ ratio: 1 });
 });
 
 test.describe('an invalid filter', () => {

@@ -107,13 +107,7 @@ test('every page renders its data', { tag: ['@main', '@postgres'] }, async ({ pa
     await expectLoaded(page);
     await expect(page.getByRole('alert')).toHaveCount(0);
   };
-  await expectPage(
-    '',
-    '1 job (send) in mail died',
-    'TypeError: no mailbox',
-    '1 dead job in mail',
-    'quiet was paused by ada: too loud',
-  );
+  await expectPage('', 'no mailbox 1 job (send) died in mail · TypeError', 'quiet was paused by ada: too loud');
   await expectPage('jobs', leased?.id ?? '', '1–3 of 3');
   await expectPage('dead', 'TypeError', 'no mailbox');
   await expectPage('leases', 'shop-a:4100', leased?.id ?? '');

@@ -145,7 +145,7 @@ function scrollPositions(page: Page): Promise<number[]> {
 appTest('an alert in the overview keeps focus while its text changes', async ({ page, app }) => {
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
   await page.goto(app.url);
-  const line = page.getByRole('link', { name: /in mail died of/ });
+  const line = page.getByRole('link', { name: /died in mail/ });
   await line.focus();
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
   await expect(line).toContainText('2 jobs');
