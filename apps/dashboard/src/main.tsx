@@ -9,8 +9,8 @@ import './styles/base.css';
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root".');
 
-// Every relative URL inherits a login in the address, so `fetch` rejects it and a copied link reveals the password. Only
-// a new page load can remove it. By now the browser remembers the login, and keeps sending it.
+// Every relative URL inherits a login in the address, so `fetch` rejects it and a copied link reveals the password.
+// Only a new page load can remove it. By now the browser remembers the login, and keeps sending it.
 const address = addressWithoutLogin();
 if (address === undefined) {
   createRoot(root).render(

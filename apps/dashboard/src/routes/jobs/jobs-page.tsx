@@ -125,7 +125,7 @@ function Results({ view, query, first, search }: ResultsProps) {
               filterKey={filterKey}
               revision={search?.response.scan?.scanned}
               state={filter?.state ?? query.state}
-              // The slowest jobs are not all that match, so an action on the filter would reach jobs that are not listed.
+              // An action on the filter would reach more jobs than the slowest ones, which are all that is listed.
               matching={isSorted ? undefined : filter && (() => filter)}
               label={jobsText.title}
               pages={isSorted ? undefined : withLoadingState(pagination, first.isPlaceholderData)}
