@@ -24,7 +24,7 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await expect(panel).toContainText('The step “review” is waiting for a message');
     await expect(send).toBeInViewport();
     await expect(panel.getByText('"o-7"')).toBeInViewport();
-    await expect(panel).toContainText(/Attempts1 of 1.*Attempt 1 paused/);
+    await expect(panel).toContainText(/Attempts1 of 1.*Attempt 1 suspended/);
     for (const name of [/^<b>charge/, /^pack/, /^review/]) await timeline.getByRole('button', { name }).press('Enter');
     await expect(timeline).toContainText(
       /<b>charge<\/b>.*completed.*"token":"\[redacted\]".*2 of 2\sjobs completed.*o-7/,

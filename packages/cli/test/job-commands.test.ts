@@ -42,6 +42,7 @@ it('lists and changes jobs by their duration', async () => {
   const { directory } = await sampleLog();
   const slowest = await holdfast(['jobs', directory, 'webhooks', '--sort', 'slowest', '--limit', '39']);
   expect(slowest.out).toMatch(/ TOOK .*\n.* dead +1\/\d+ +\d+m?s /);
+  expect((await holdfast(['jobs', directory, 'webhooks'])).out).toMatch(/ ATTEMPTS +ENQUEUED /);
   expect(slowest.err).toContain('Showing the slowest 39 jobs.');
   expect(await json('retry', directory, 'webhooks', 'took:<1h', '--dry-run')).toMatchObject({ matched: 40 });
   expect(await json('jobs', directory, 'took:>1h')).toEqual({ jobs: [], hasMore: false });

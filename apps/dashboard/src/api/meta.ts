@@ -13,8 +13,9 @@ export const metaQuery = queryOptions({
 
 /** Whether the first `meta` request is in flight. Does not start a request. */
 export function useIsMetaLoading(): boolean {
-  const { isPending, isFetching } = useQuery({ ...metaQuery, enabled: false });
-  return isPending && isFetching;
+  // `isPending` would be true again whenever a failed request is repeated.
+  const { isFetched, isFetching } = useQuery({ ...metaQuery, enabled: false });
+  return !isFetched && isFetching;
 }
 
 /** The current user's role, or `undefined` until it has loaded. */

@@ -6,8 +6,8 @@ const TIMEOUT_CODE = 'ANSWER_LATE';
 const NOT_APPLIED_STATUSES: readonly number[] = [501, 507];
 const MESSAGE_LENGTH_MAX = 300;
 const CSRF_ADVICE =
-  "If the application requires a CSRF token, exempt the dashboard's path from that check, as its guide shows under " +
-  '“Access control”. This is safe, because Holdfast rejects cross-site requests itself.';
+  "If the application requires a CSRF token, exempt the dashboard's path from that check, as its guide shows in " +
+  '“Under CSRF middleware”. This is safe, because Holdfast rejects cross-site requests itself.';
 
 /** A failed API request, with the server's problem details. `status` is 0 if there was no response. */
 export class ApiProblem extends Error implements Problem {

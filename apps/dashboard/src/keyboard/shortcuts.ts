@@ -29,7 +29,7 @@ export function useShortcuts(shortcuts: Shortcuts): void {
 function dispatch(event: KeyboardEvent): void {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || ignoresShortcuts(event.target))
     return;
-  if (event.key !== 'Escape' && !shortcutsEnabled.get()) return;
+  if (event.key !== 'Escape' && (!shortcutsEnabled.get() || isPopoverOpen())) return;
   const inSequence = event.timeStamp < prefixUntilMs;
   prefixUntilMs = 0;
   if (event.key === PREFIX && !inSequence) {
@@ -44,6 +44,11 @@ function dispatch(event: KeyboardEvent): void {
 
 function handlerOf(name: string): (() => void) | undefined {
   return registered.findLast((entry) => entry.current[name] !== undefined)?.current[name];
+}
+
+/** Letters that are typed to find an item of a menu must not act on a job. Safari does not focus a clicked button. */
+function isPopoverOpen(): boolean {
+  return document.querySelector('[data-popover]') !== null;
 }
 
 /** Shortcuts are ignored in form fields (except checkboxes) and in dialogs. */

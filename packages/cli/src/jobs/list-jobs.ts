@@ -1,5 +1,5 @@
 import type { JobFilter, JobStore, JobsResponse } from '@holdfast/contract';
-import { errorSummary } from '@holdfast/contract/internal';
+import { errorSummary, filtersByDuration } from '@holdfast/contract/internal';
 import { matchingPages, slowestJobs, timedRows, withFullSearch, withSteps } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -18,6 +18,11 @@ type Row = JobsResponse['rows'][number];
 
 const GROUP: Column<Row> = { title: 'GROUP', text: ({ group = '' }) => group };
 
+const TOOK: Column<Row> = {
+  title: 'TOOK',
+  alignRight: true,
+  text: ({ durationMs }) => (durationMs === undefined ? '' : durationText(durationMs)),
+};
 const COLUMNS: readonly Column<Row>[] = [
   { title: 'ID', text: ({ id }) => id },
   { title: 'QUEUE', text: ({ queue }) => queue },
@@ -25,11 +30,7 @@ const COLUMNS: readonly Column<Row>[] = [
   GROUP,
   { title: 'STATE', text: (job) => jobStateText(job) + (job.step ? ` (step ${job.step.name})` : '') },
   { title: 'ATTEMPTS', alignRight: true, text: ({ attempts, maxAttempts }) => `${attempts}/${maxAttempts ?? '∞'}` },
-  {
-    title: 'TOOK',
-    alignRight: true,
-    text: ({ durationMs }) => (durationMs === undefined ? '' : durationText(durationMs)),
-  },
+  TOOK,
   { title: 'ENQUEUED', text: ({ enqueuedAtMs }) => timeText(enqueuedAtMs) },
   { title: 'LAST ERROR', text: ({ lastError }) => errorText(lastError) },
 ];
@@ -38,13 +39,17 @@ const COLUMNS: readonly Column<Row>[] = [
 export async function listJobs(command: JobsCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { out, err } = context;
   const { limit, sort } = command;
-  const found = await findJobs(withFullSearch(store), await jobFilter(command, store, context.now()), sort, limit + 1);
+  const filter = await jobFilter(command, store, context.now());
+  const found = await findJobs(withFullSearch(store), filter, sort, limit + 1);
   const hasMore = found.length > limit;
   const jobs = await withSteps(store, found.slice(0, limit), async (_, error) => ({
     ...error,
     message: errorSummary(error.message),
   }));
-  const columns = COLUMNS.filter((column) => column !== GROUP || jobs.some(({ group }) => group !== undefined));
+  const hasGroups = jobs.some(({ group }) => group !== undefined);
+  // Only on request, because scripts read the other columns by position.
+  const hasDurations = sort === 'slowest' || filtersByDuration(filter);
+  const columns = COLUMNS.filter((column) => (column !== GROUP || hasGroups) && (column !== TOOK || hasDurations));
   if (command.json) out.jsonLines({ jobs, hasMore });
   else if (jobs.length === 0) err.line('No job matches.');
   else for (const line of tableLines(columns, jobs)) out.line(line);

@@ -6,20 +6,21 @@ import styles from './toasts.module.css';
 
 export interface Toast {
   readonly id: number;
-  readonly tone: 'done' | 'failed';
+  readonly tone: 'done' | 'notice' | 'failed';
   readonly text: string;
   readonly detail?: string;
   /** An optional button, such as Undo. */
   readonly action?: { readonly label: string; readonly run: () => void };
 }
 
+const ICONS = { done: 'completed', notice: 'info', failed: 'warning' } as const;
 const SHOWN_MAX = 3;
 const DONE_MS = 10_000;
 let toasts: readonly Toast[] = [];
 let lastId = 0;
 const listeners = new Set<() => void>();
 
-/** Reports the result of an action. Success toasts expire, but failures stay until they are dismissed. */
+/** Reports the result of an action. Failures stay until they are dismissed, and the others expire. */
 export function showToast(toast: Omit<Toast, 'id'>): void {
   lastId += 1;
   change([...toasts, { ...toast, id: lastId }].slice(-SHOWN_MAX));
@@ -70,7 +71,7 @@ function ToastCard({ toast, dismissLabel }: { readonly toast: Toast; readonly di
   return (
     <div className={classNames(styles.toast, styles[toast.tone])}>
       <span className={styles.icon}>
-        <Icon name={toast.tone === 'done' ? 'completed' : 'warning'} />
+        <Icon name={ICONS[toast.tone]} />
       </span>
       <div className={styles.text}>
         <p>{toast.text}</p>

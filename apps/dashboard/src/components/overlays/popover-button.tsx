@@ -66,6 +66,7 @@ export function PopoverButton({
         <section
           id={panelId}
           aria-label={title}
+          data-popover=""
           className={classNames(styles.panel, align === 'start' && styles.start)}
         >
           {children(close)}

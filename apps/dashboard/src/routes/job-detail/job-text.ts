@@ -8,7 +8,7 @@ const outcomes: Readonly<Record<AttemptOutcome, string>> = {
   failed: 'failed',
   leaseExpired: 'lease expired',
   processEnded: 'process ended',
-  released: 'paused',
+  released: 'suspended',
   cancelled: 'cancelled',
 };
 

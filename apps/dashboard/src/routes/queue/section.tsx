@@ -29,7 +29,9 @@ export function revealSection(id: 'groups' | 'limits'): void {
   if (details === null || (details.open && details.contains(document.activeElement))) return;
   const show = () => {
     details.scrollIntoView({ block: 'center' });
-    (details.querySelector('input') ?? details.querySelector('summary'))?.focus({ preventScroll: true });
+    const field = details.querySelector('input');
+    (field ?? details.querySelector('summary'))?.focus({ preventScroll: true });
+    field?.select();
   };
   // The content is rendered in response to the toggle event.
   if (details.open) show();

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Link } from 'wouter';
+import { Link, useLocation } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { TextField } from '../../../components/controls/field.js';
 import { StateIcon } from '../../../components/data/state-badge.js';
@@ -27,9 +27,16 @@ export function FacetList({ model, isComplete = false, onChosen }: FacetListProp
   const text = jobsText.facets[facet];
   const [isExpanded, setExpanded] = useState(isComplete);
   const [wanted, setWanted] = useState('');
+  const [, navigate] = useLocation();
   // The link that reveals more takes a line too.
   const isLong = choices.length > SHORT_LIST + 1;
   const shown = !isLong ? choices : isExpanded ? matching(choices, wanted) : largest(choices, chosen);
+  const chooseFirst = () => {
+    const first = shown.find(({ label }) => label === wanted.trim()) ?? shown[0];
+    if (first === undefined || wanted.trim() === '') return;
+    navigate(model.hrefOf(first.value));
+    onChosen?.();
+  };
   const item = (value: string | undefined, label: string, count: number | undefined) => (
     <li key={value}>
       <Link
@@ -50,16 +57,7 @@ export function FacetList({ model, isComplete = false, onChosen }: FacetListProp
   );
   return (
     <>
-      {isLong && isExpanded && (
-        <div className={styles.find}>
-          <TextField
-            label={text.find}
-            placeholder={text.find}
-            value={wanted}
-            onChange={(event) => setWanted(event.target.value)}
-          />
-        </div>
-      )}
+      {isLong && isExpanded && <FindField label={text.find} text={wanted} onText={setWanted} onEnter={chooseFirst} />}
       <ul className={styles.choices}>
         {item(undefined, jobsText.facets.all, model.total)}
         {shown.map(({ value, label, count }) => item(value, label, count))}
@@ -78,13 +76,41 @@ export function FacetList({ model, isComplete = false, onChosen }: FacetListProp
   );
 }
 
+interface FindFieldProps {
+  readonly label: string;
+  readonly text: string;
+  readonly onText: (text: string) => void;
+  readonly onEnter: () => void;
+}
+
+/** Takes the focus, except on a touch screen, whose keyboard would cover the choices. */
+function FindField({ label, text, onText, onEnter }: FindFieldProps) {
+  return (
+    <div className={styles.find}>
+      <TextField
+        autoFocus={!matchMedia('(pointer: coarse)').matches}
+        label={label}
+        placeholder={label}
+        value={text}
+        onChange={(event) => onText(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+          // Otherwise the same key press would reopen the menu, whose button gets the focus.
+          event.preventDefault();
+          onEnter();
+        }}
+      />
+    </div>
+  );
+}
+
 function matching(choices: readonly Choice[], wanted: string): readonly Choice[] {
   return choices.filter(({ label }) => label.toLowerCase().includes(wanted.trim().toLowerCase()));
 }
 
 /** The chosen one and the largest others. They keep their order, so that changing counts do not shuffle them. */
 function largest(choices: readonly Choice[], chosen: string | undefined): readonly Choice[] {
-  const weight = ({ value, count = 0 }: Choice) => (value === chosen ? Number.MAX_SAFE_INTEGER : count);
+  const weight = ({ value, size = 0 }: Choice) => (value === chosen ? Number.MAX_SAFE_INTEGER : size);
   const kept = choices.toSorted((one, other) => weight(other) - weight(one)).slice(0, SHORT_LIST);
   return choices.filter((choice) => kept.includes(choice));
 }

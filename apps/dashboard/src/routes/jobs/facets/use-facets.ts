@@ -22,6 +22,8 @@ export interface Choice {
   readonly label: string;
   /** Absent if it cannot be known without a search. */
   readonly count?: number | undefined;
+  /** The count without the search. A short list has the largest choices. */
+  readonly size?: number;
 }
 
 export interface FacetModel {
@@ -70,7 +72,11 @@ export function useFacets(view: JobsView, filter: JobFilter | undefined) {
     label: jobsText.state[value],
     count: value === 'retrying' ? byState?.retrying : byState?.counts[value],
   }));
-  const queueChoices = queues.map((one) => ({ ...choiceOf(one), count: isCounted ? one.count : undefined }));
+  const queueChoices = queues.map((one) => ({
+    ...choiceOf(one),
+    size: one.count,
+    count: isCounted ? one.count : undefined,
+  }));
   const facets = [
     model('state', state, stateChoices, byState && sum(JOB_STATES.map((one) => byState.counts[one]))),
     model('queue', queue, queueChoices, isCounted && data ? sum(queues.map(({ count }) => count)) : undefined),

@@ -122,15 +122,16 @@ function useBarKeys(
   const redriveTargets = () => {
     const ids = targetIds();
     const onDone = selection.clear;
-    if (deniedReason !== undefined) showToast({ tone: 'done', text: deniedReason });
+    if (deniedReason !== undefined) showToast({ tone: 'notice', text: deniedReason });
     else if (selection.all && supportsBulk)
       openDialog({ kind: 'bulk', target: { action: { kind: 'redrive' }, selection: currentSelection() }, onDone });
-    else if (ids.length === 0) showToast({ tone: 'done', text: jobsText.selectFirst });
+    else if (ids.length === 0) showToast({ tone: 'notice', text: jobsText.selectFirst });
     else redrive({ kind: 'ids', ids, onDone });
   };
   const removeTargets = () => {
     const ids = targetIds();
-    if (!supportsBulk || (ids.length === 0 && !selection.all)) showToast({ tone: 'done', text: jobsText.selectFirst });
+    if (!supportsBulk || (ids.length === 0 && !selection.all))
+      showToast({ tone: 'notice', text: jobsText.selectFirst });
     else {
       const jobs = selection.all ? currentSelection() : { ids };
       openDialog({ kind: 'bulk', target: { action: { kind: 'remove' }, selection: jobs }, onDone: selection.clear });

@@ -23,9 +23,18 @@ interface JobLineProps {
 
 /** The line below a job's name: its step, wait or error, and then the values of its payload. */
 export function JobLine({ row, filter, showStatus, showPayload }: JobLineProps) {
-  const parts = [...(showStatus ? statusOf(row, filter) : []), ...(showPayload ? valuesOf(row, filter) : [])];
   return (
     <div className={styles.line}>
+      {showStatus && <Parts className={styles.status} parts={statusOf(row, filter)} />}
+      {showPayload && <Parts className={styles.values} parts={valuesOf(row, filter)} />}
+    </div>
+  );
+}
+
+function Parts({ className, parts }: { readonly className: string | undefined; readonly parts: readonly ReactNode[] }) {
+  if (parts.length === 0) return null;
+  return (
+    <div className={className}>
       {parts.map((part, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity and no state.
         <Fragment key={index}>
@@ -100,7 +109,7 @@ function valuesOf(row: Row, filter: JobFilter | undefined): ReactNode[] {
   return payloadValues.map(({ path, text: value, isMatch }) => {
     const key = labelOf(path);
     return (
-      // biome-ignore lint/correctness/useJsxKeyInIterable: `JobLine` gives each part its key.
+      // biome-ignore lint/correctness/useJsxKeyInIterable: `Parts` gives each part its key.
       <span title={visibleText(value)}>
         {key !== '' && <bdi>{visibleText(key)}&nbsp;</bdi>}
         {isMatch ? (

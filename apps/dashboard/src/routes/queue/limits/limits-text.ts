@@ -39,7 +39,7 @@ export const limitsText = {
     description: (target: LimitTarget) =>
       `The change applies to the next job that starts${target.kind === 'limiter' ? ' in any queue that lists this limiter' : ''}, and outlasts restarts until it is reset. Running jobs continue.`,
     inherit: (target: LimitTarget, value: string | undefined) =>
-      `${target.kind === 'group' ? 'As for each group' : 'As declared'}: ${value ?? 'no limit'}`,
+      `${target.kind === 'group' ? 'Default for groups' : 'As declared'}: ${value ?? 'no limit'}`,
     custom: 'Custom',
     concurrency: 'Jobs at once',
     max: 'Starts',
