@@ -89,7 +89,8 @@ test('a short range shows new jobs and operator actions as they happen', async (
   await expect(throughput(page).locator('[data-marker=action]')).toBeVisible();
 });
 
-test('the fsync chart of a new store starts with the store', async ({ page, app }) => {
+test('the fsync chart of a new store starts with the store', async ({ page, app, storeKind }) => {
+  test.skip(storeKind !== 'log', 'only the log store has an fsync chart');
   await app.enqueue('mail', [{}]);
   await page.goto(`${app.url}storage`);
   const chart = region(page, 'fsync latency').getByRole('img');

@@ -23,7 +23,9 @@ test('a filter applies as it is typed, and an invalid one shows no list', async 
   const rows = page.locator('tr[data-row]');
   await page.goto(`${app.url}jobs?state=failed`);
   await expect(rows).toHaveCount(2);
-  await expect(rows.first()).toContainText('The hook was removed · orderId o-1 · token [redacted]');
+  await expect(rows.first()).toContainText('The hook was removed orderId o-1 · token [redacted]', {
+    useInnerText: true,
+  });
   const name = rows.first().getByText('deliver-subscription-renewal-notice');
   expect(await name.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
 
