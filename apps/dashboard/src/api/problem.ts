@@ -86,7 +86,7 @@ function parseBody(text: string): unknown {
   }
 }
 
-/** Finds the message in the usual forms of an error body. Returns '' if there is none. */
+/** Finds the message in a typical error body. Returns '' if there is none. */
 function messageOf(body: unknown): string {
   if (typeof body === 'string') return body.trim();
   if (typeof body !== 'object' || body === null) return '';
