@@ -30,6 +30,7 @@ export function pendingCall<Name extends CallName>(
 /** A connection to a store's engine that survives reopens. It sends the calls in `STORE_CALLS` and receives notices. */
 export class EngineConnection {
   readonly calls: PortClient<StoreCalls>;
+  readonly clock: Clock;
   readonly supervisor: EngineSupervisor<StoreCalls>;
   /** Notified of leases that an operator's cancel has ended. */
   readonly cancelledLeases = new Listeners<readonly LeaseRef[]>();
@@ -42,6 +43,7 @@ export class EngineConnection {
   #process: EngineProcess | undefined;
 
   constructor(options: EngineConnectionOptions) {
+    this.clock = options.clock;
     this.calls = new PortClient(options.afterOverdueWork, (busy) => this.supervisor.setBusy(busy));
     this.supervisor = new EngineSupervisor<StoreCalls>({
       ...options,

@@ -1,5 +1,5 @@
 import { type SharingReport, StoreReadOnlyError } from '@holdfast/contract';
-import type { Applied, Cancellable, Done, EngineLeaseRef, JobShape } from '../engine/engine-calls.js';
+import type { Applied, Cancellable, Done, EngineLeaseRef, EnqueueResult, JobShape } from '../engine/engine-calls.js';
 import type { LogEngine } from '../engine/log-engine.js';
 import { withKnownShapes, writeEnqueued } from '../protocol/enqueue-batch.js';
 import {
@@ -28,7 +28,7 @@ type EngineLifecycle = Pick<LogEngine, 'storeTag' | 'full' | 'endTurn' | 'catchU
 type ReadOnlyEngine = EngineLifecycle & EngineMethods<'query' | 'wait'> & { readonly readOnly: true };
 export type WritableEngine = EngineLifecycle &
   EngineMethods<MethodKind> &
-  Pick<LogEngine, HotCall | 'releaseOwnLeases'> & { readonly readOnly?: false };
+  Pick<LogEngine, HotCall | 'releaseOwnLeases' | 'latestSyncMs'> & { readonly readOnly?: false };
 
 /** What a host needs from an engine. Most of it is derived from `STORE_CALLS`. */
 export type HostedEngine = ReadOnlyEngine | WritableEngine;
@@ -105,10 +105,11 @@ function hotHandlers(engine: WritableEngine, host: HostServices): Pick<StoreCall
     shapes.intern(shape.queue, shape.name, shape.priority, shape.maxAttempts, shape.backoff, () => shape);
   const settled = (reply: Reply<SettledBatch>, call: number) =>
     [encoding(reply, writeSettled), receipt(host, call, writeSettled)] as const;
+  const enqueued = (result: EnqueueResult) => writeEnqueued(result, engine.latestSyncMs);
   return {
     enqueue(batch, reply, call) {
       const jobs = withKnownShapes(batch, intern);
-      engine.enqueue(jobs, encoding(reply, writeEnqueued), receipt(host, call, writeEnqueued));
+      engine.enqueue(jobs, encoding(reply, enqueued), receipt(host, call, writeEnqueued));
       return undefined;
     },
     claim: host.claim,

@@ -154,9 +154,11 @@ export function withKnownShapes(batch: EnqueueBatch, intern: (shape: JobShape) =
   return { shapes, payloads, delaysMs, runAtsMs, expiresInMs, costs, extras, dedupes, groups, cloneOrigins, requests };
 }
 
-export function writeEnqueued({ firstId, scheduled, each, rejected, dropped }: EnqueueResult): EnqueuedBatch {
+export function writeEnqueued(result: EnqueueResult, syncMs?: number): EnqueuedBatch {
+  const { firstId, scheduled, each, rejected, dropped } = result;
   return {
     firstId,
+    ...(syncMs !== undefined && { syncMs }),
     ...(each && { each }),
     ...(scheduled.includes(1) && { scheduled: Uint8Array.from(scheduled) }),
     ...(rejected && { rejected: rejected.map((jobs) => ({ ...jobs, error: toErrorData(jobs.error) })) }),

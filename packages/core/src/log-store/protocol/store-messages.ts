@@ -51,6 +51,8 @@ export interface EnqueuedBatch {
   /** See `EnqueueResult`. */
   readonly rejected?: readonly { readonly from: number; readonly to: number; readonly error: ErrorData }[];
   readonly dropped?: DroppedRequestIds;
+  /** How long the engine's latest sync took. Receipts omit it. */
+  readonly syncMs?: number;
 }
 
 /** The jobs leased to one claim. A claim without jobs returns `undefined` instead. */

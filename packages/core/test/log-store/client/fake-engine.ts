@@ -48,6 +48,7 @@ export class FakeEngine implements Partial<WritableEngine> {
   onEnqueue: () => void = () => {};
 
   full: string | undefined;
+  latestSyncMs: number | undefined;
   #due: (() => void)[] = [];
   #nextId = 1;
 

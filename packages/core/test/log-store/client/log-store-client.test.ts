@@ -95,6 +95,26 @@ describe('calls of one turn', () => {
     expect(harness.engine.calls).toEqual(['enqueue 100']);
   });
 
+  it.for([
+    { when: 'they take longer to encode than a sync', syncMs: 0.5, bytes: 20_000, batches: [4, 4, 2] },
+    { when: 'they take longer to encode than a slower sync', syncMs: 5, bytes: 20_000, batches: [7, 3] },
+    { when: 'a sync takes longer than encoding them', syncMs: 20, bytes: 20_000, batches: [10] },
+    { when: 'they are small', syncMs: 0.5, bytes: 200, batches: [10] },
+    { when: 'the engine does not report its syncs', syncMs: undefined, bytes: 20_000, batches: [10] },
+  ])('are sent in batches of $batches jobs if $when', async ({ syncMs, bytes, batches }) => {
+    const harness = new ClientHarness();
+    const store = await harness.open();
+    harness.engine.latestSyncMs = syncMs;
+    await store.enqueue([JOB]);
+    harness.clock.leap(1000);
+    const calls = Array.from({ length: 10 }, () => {
+      harness.clock.leap(1);
+      return store.enqueue([{ ...JOB, payload: 'p'.repeat(bytes) }]);
+    });
+    expect((await Promise.all(calls)).map(([job]) => job.id)).toEqual([...'23456789ab'].map((last) => `abcde-${last}`));
+    expect(harness.engine.calls.slice(1)).toEqual(batches.map((jobs) => `enqueue ${jobs}`));
+  });
+
   it('do not reach the engine if they are empty', async () => {
     const harness = new ClientHarness();
     const store = await harness.open();

@@ -1,4 +1,5 @@
 import {
+  type Clock,
   type DroppedRequestIds,
   type Enqueued,
   type HoldfastError,
@@ -28,7 +29,11 @@ import type { Batching, IdentifiedRequest } from './merged-calls.js';
 interface EngineFacts {
   readonly storeTag: string;
   readonly hasLastingKeys: boolean;
+  readonly clock: Pick<Clock, 'monotonicMs'>;
 }
+
+/** A lighter batch is too little work for the engine to be worth a message and a sync of its own. */
+const EARLY_WEIGHT_MIN = 64 * 1024;
 
 const OLDER_OWNER =
   'cannot have until or windowMs while an older version of Holdfast owns this log; upgrade that process';
@@ -39,6 +44,10 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
   readonly #shapes = new CheckedShapes();
   readonly #engine: EngineFacts;
   readonly #onDropped: ((dropped: DroppedRequestIds) => void) | undefined;
+  /** When the first call of the batch was appended. */
+  #startedAtMs: number | undefined;
+  /** How long the latest sync took. Engines up to version 0.3.0 do not report it. */
+  #syncMs = Number.POSITIVE_INFINITY;
 
   /** @param onDropped Called when a batch has displaced request ids that had not expired. */
   constructor(engine: EngineFacts, onDropped?: (dropped: DroppedRequestIds) => void) {
@@ -52,6 +61,16 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
 
   get weight(): number {
     return this.#writer.weight;
+  }
+
+  /**
+   * Sending a batch early lets the engine write it while the application encodes the next jobs. Those jobs then need a
+   * second sync, so it pays only if the application takes longer to produce a batch than the disk takes to sync one.
+   */
+  isDue(): boolean {
+    const { clock } = this.#engine;
+    this.#startedAtMs ??= clock.monotonicMs();
+    return this.weight >= EARLY_WEIGHT_MIN && clock.monotonicMs() - this.#startedAtMs > this.#syncMs;
   }
 
   begin(jobs: readonly NewJob[]): void {
@@ -87,10 +106,12 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
 
   take(): { args: EnqueueBatch; transfer: readonly ArrayBuffer[] } {
     const args = this.#writer.take();
+    this.#startedAtMs = undefined;
     return { args, transfer: buffersOf(args.payloads) };
   }
 
-  received({ rejected, dropped }: EnqueuedBatch): ((index: number) => HoldfastError | undefined) | undefined {
+  received({ rejected, dropped, syncMs }: EnqueuedBatch): ((index: number) => HoldfastError | undefined) | undefined {
+    this.#syncMs = syncMs ?? Number.POSITIVE_INFINITY;
     if (dropped !== undefined) this.#onDropped?.(dropped);
     if (rejected === undefined) return undefined;
     const errors = rejected.map(({ error }) => fromErrorData(error));

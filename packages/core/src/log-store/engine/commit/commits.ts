@@ -146,6 +146,10 @@ export class Commits {
     return this.#framed.length > 0 || this.#undurableFrom < this.#undurable.length;
   }
 
+  get latestSyncMs(): number | undefined {
+    return this.#syncLatency.latestMs;
+  }
+
   /** Writes the pending records as one frame. */
   write(): void {
     const records = this.#log.pendingRecords;

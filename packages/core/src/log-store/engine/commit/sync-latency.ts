@@ -15,8 +15,10 @@ export class SyncLatency {
   /** Whether each of the recent syncs was slow, oldest first. */
   readonly #recent: boolean[] = new Array<boolean>(WINDOW).fill(true);
   #slowSyncs = WINDOW;
+  #latestMs: number | undefined;
 
   took(ms: number): void {
+    this.#latestMs = ms;
     const isSlow = ms >= FAST_MS;
     if (ms >= STALL_MS) {
       this.#recent.fill(true);
@@ -25,6 +27,10 @@ export class SyncLatency {
     }
     this.#slowSyncs += Number(isSlow) - Number(this.#recent.shift());
     this.#recent.push(isSlow);
+  }
+
+  get latestMs(): number | undefined {
+    return this.#latestMs;
   }
 
   get isFast(): boolean {
