@@ -1,5 +1,6 @@
+import { types } from 'node:util';
 import type { NewJobRow } from '@holdfast/sql-store';
-import type { NewGroup } from '@holdfast/sql-store/internal';
+import { LOST_QUEUE, type NewGroup } from '@holdfast/sql-store/internal';
 import { MOMENT, NOW, STILL_OPEN } from '../sql/fragments.js';
 import { COLUMNS, enqueueText } from './enqueue.js';
 import { keysInUse, resultText } from './enqueue-if-new.js';
@@ -21,9 +22,9 @@ class ParameterList {
   /** Scalars are sent as text, because not every library passes numbers and booleans correctly. */
   add(value: unknown, type: string): string {
     if (value === null || value === undefined) return `null::${type}`;
-    return Array.isArray(value)
-      ? `$${this.values.push(value)}::${type}`
-      : `$${this.values.push(`${value}`)}::text::${type}`;
+    if (Array.isArray(value)) return `$${this.values.push(value)}::${type}`;
+    const text = types.isUint8Array(value) ? `\\x${Buffer.from(value).toString('hex')}` : `${value}`;
+    return `$${this.values.push(text)}::text::${type}`;
   }
 }
 
@@ -54,6 +55,23 @@ function isNew(
   conditions.push(`not exists (select from hf.request where id = ${parameters.add(request.id, 'text')})`);
   const lock = `pg_try_advisory_xact_lock(hashtextextended(${parameters.add(name, 'text')}, ${kind}))`;
   return `(select case when ${conditions.join(' and ')} then ${lock} end)`;
+}
+
+/** Only a commit sets the last two columns. */
+const OPTION_COLUMNS = COLUMNS.filter(([name]) => name !== 'suspended' && name !== 'notice_tag');
+
+/** Locks and stores a call of one job if it is new, and otherwise returns no rows. It needs migration 13. */
+export function enqueueWithOptionsText(group: NewGroup, [, [requestLock]]: LockValues, [, [keyLock]]: LockValues) {
+  const job = group.jobs[0]!;
+  const [request] = group.requests;
+  const parameters = new ParameterList([]);
+  const columns = OPTION_COLUMNS.map(([name, type]) => parameters.add(job[name], type));
+  const names = [keyLock, request?.id, requestLock, request?.fingerprint, request && group.idPrefix];
+  const all = [...columns, ...names.map((name) => parameters.add(name, 'text')), `'${LOST_QUEUE}'`];
+  const text = `
+select drawn as number, ${columns[0]} as queue_id, waits_ms from hf.enqueue_with_options(${all.join(', ')})
+where ${STILL_OPEN}`;
+  return { text, values: parameters.values };
 }
 
 /**

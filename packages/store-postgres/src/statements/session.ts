@@ -43,8 +43,8 @@ export function isMarked(parameter: number): string {
   return `strpos(${MARKS}, $${parameter}::text) > 0`;
 }
 
-export const TRANSACTION_STATUS = 'select pg_xact_status($1::text::xid8) as status';
-export const CALL_STATUS = `${TRANSACTION_STATUS}, ${isMarked(2)} as is_open`;
+export const TRANSACTION_STATUSES = 'select id, pg_xact_status(id::xid8) as status from unnest($1::text[]) id';
+export const CALL_STATUS = `select pg_xact_status($1::text::xid8) as status, ${isMarked(2)} as is_open`;
 export const TIME = 'select hf.now_ms() as at_ms';
 
 export const WAL_POSITION = 'select pg_current_wal_lsn()::text as value';

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { type CallerTransactions, type CommitCheck, serializeInTransaction } from '@holdfast/sql-store';
-import { knexResponse, withoutPlugins } from '@holdfast/sql-store/internal';
+import { knexResponse, readTogether, withoutPlugins } from '@holdfast/sql-store/internal';
 import type { Database } from '../connection/database.js';
 import type { Calls } from '../execution/calls.js';
 import { TRANSACTION } from '../statements/session.js';
@@ -153,12 +153,12 @@ export function prismaTransaction(transaction: PrismaTransaction): PostgresTrans
 
 /** Runs store calls inside an application's transaction. */
 export class PostgresTransactions implements CallerTransactions<PostgresTransaction> {
-  readonly #database: Database;
   readonly #calls: Calls;
+  readonly #readStatuses: (id: string) => Promise<{ readonly id: string; readonly status: string | null }[]>;
 
   constructor(database: Database, calls: Calls) {
-    this.#database = database;
     this.#calls = calls;
+    this.#readStatuses = readTogether((ids) => database.run(calls.statements.transactionStatuses, [ids]));
   }
 
   async inTurn<Result>(
@@ -182,10 +182,9 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
 
   /** The commit is polled for, because a NOTIFY inside the transaction would make it take a database-wide lock. */
   async look(queries: CallerQueries): Promise<CommitCheck> {
-    const { transactionStatus } = this.#calls.statements;
     const { id } = await queries.begun;
     return async () => {
-      const [found] = await this.#database.run<{ status: string | null }>(transactionStatus, [id]);
+      const found = (await this.#readStatuses(id)).find((row) => row.id === id);
       if (found?.status === 'committed') return 'committed';
       return found?.status === 'in progress' ? 'open' : 'ended';
     };

@@ -169,6 +169,12 @@ it('keeps payloads and results intact through PgBouncer in transaction mode', as
     await client.query('begin');
     await store.enqueue(keyed, { requestId: 'inside', transaction: pgTransaction(client) });
     await client.query('commit').then(expectIntact);
+    for (const [index, job] of keyed.entries()) {
+      await client.query('begin');
+      await store.enqueue([{ ...job, runAtMs: 1 }], { requestId: `${index}`, transaction: pgTransaction(client) });
+      await client.query('commit');
+    }
+    await expectIntact();
   } finally {
     await client.end().catch(() => {});
     await harness.close();

@@ -109,12 +109,27 @@ for (const [functions, effect] of [
 databaseTest("the role of an application's transaction needs no right to execute the shortcuts", async (harness) => {
   await asRole(harness, async (role) => {
     const { schema } = harness;
+    const functions = `${schema}.enqueue_one, ${schema}.enqueue_with_options`;
     await (await harness.open()).close();
-    await harness.query(`${granted(schema, role)}; revoke execute on function ${schema}.enqueue_one from public`);
+    await harness.query(`${granted(schema, role)}; revoke execute on function ${functions} from public`);
     const store = await harness.open();
     const { transaction, commit } = await harness.begin();
     await transaction.run(`set role ${role}`, []);
     expect(await store.enqueue([JOB], { transaction })).toMatchObject([{ outcome: 'created' }]);
+    await commit();
+  });
+});
+
+databaseTest('the enqueue function needs no grant of its own', async (harness) => {
+  await asRole(harness, async (role) => {
+    const { schema } = harness;
+    const store = await harness.open();
+    await harness.query(granted(schema, role));
+    const { transaction, commit } = await harness.begin();
+    await transaction.run(`set role ${role}`, []);
+    const run = vi.fn(transaction.run);
+    await store.enqueue([{ ...JOB, dedupe: { key: 'one' } }], { transaction: { run }, requestId: 'order' });
+    expect(run.mock.lastCall[0]).toContain('enqueue_with_options');
     await commit();
   });
 });

@@ -120,3 +120,26 @@ for (const analyzed of ['full', 'drained']) {
     expect([...unused], 'statements that makeEveryCall must be extended to run').toEqual([]);
   }, 120_000);
 }
+
+// This needs the private server too, because creating a schema discards the cached plans of all connections.
+it('the statements of an enqueue in a transaction are planned only once', async (harness) => {
+  const store = await harness.open();
+  const job = { queue: 'mail', name: 'send', payload: '{}', delayMs: 60_000 };
+  await store.enqueue([job]);
+  const client = new pg.Client({ connectionString: harness.url });
+  await client.connect();
+  onTestFinished(() => client.end());
+  const plans = [];
+  client.on('notice', ({ message, where }) => message === 'plan:' && plans.push(where));
+  await client.query('begin; set debug_print_plan = on; set client_min_messages = log; set log_min_messages = fatal');
+  for (const round of ['first', 'second']) {
+    plans.length = 0;
+    for (const [index, rule] of [undefined, {}, { onConflict: 'debounce' }, { until: 'deleted' }].entries()) {
+      const key = `${round} ${index}`;
+      const jobs = [{ ...job, dedupe: rule && { key, ...rule } }];
+      await store.enqueue(jobs, { transaction: pgTransaction(client), requestId: key });
+    }
+    expect(plans.some((where) => where?.includes('enqueue_with_options'))).toBe(round === 'first');
+  }
+  await client.query('rollback');
+});

@@ -47,6 +47,17 @@ databaseTest(
   },
 );
 
+databaseTest('with migrate: false, transactions work without the function for their enqueues', async (harness) => {
+  await createAtVersion(harness, 12);
+  const logger = { log: vi.fn(), warn: vi.fn() };
+  const store = await harness.open({ migrate: false, logger });
+  expect(logger.warn.mock.calls).toEqual([[expect.stringMatching(/lacks migrations \(13\), but can be used/)]]);
+  const { transaction, commit } = await harness.begin();
+  const enqueue = () => store.enqueue([{ ...JOB, delayMs: 60_000, dedupe: { key: 'one' } }], { transaction });
+  expect([await enqueue(), await enqueue()]).toMatchObject([[{ outcome: 'created' }], [{ outcome: 'duplicate' }]]);
+  await commit();
+});
+
 databaseTest(
   'a role that cannot alter the tables skips optional migrations, unless it asks for them',
   async (harness) => {

@@ -172,6 +172,7 @@ for (const [name, library] of Object.entries(libraries)) {
       { runAtMs: 1 },
       { runAtMs: Date.now() + 60_000, payload: Uint8Array.of(0, 92, 255) },
       { delayMs: 60_000, dedupe: { key: new Date(0).toISOString(), onConflict: 'debounce' } },
+      { dedupe: { key: text, forMs: 60_000 } },
       { dedupe: { key: '{"a": 1}', until: 'deleted' } },
     ] as const;
     const stored = async (id: string) =>

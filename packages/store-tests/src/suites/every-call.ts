@@ -96,7 +96,10 @@ export async function makeEveryCall<Transaction>(
   );
   await store.enqueue([job], { transaction });
   await store.enqueue([job], { transaction, requestId: randomUUID() });
-  await store.enqueue([{ ...job, dedupe: { key: randomUUID() } }], { transaction, requestId: randomUUID() });
+  for (const count of [1, 2]) {
+    const keyed = Array.from({ length: count }, () => ({ ...job, dedupe: { key: randomUUID() } }));
+    await store.enqueue(keyed, { transaction, requestId: randomUUID() });
+  }
   await commit();
   await store.sweepNow();
   await store.ack(await claim(store, 'mail', 20));

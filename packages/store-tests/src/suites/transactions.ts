@@ -65,6 +65,8 @@ export function exerciseTransactions<Transaction>(
     });
   }
 
+  databaseTest('wakes the claims of overlapping transactions as each one commits', expectSeparateWakeUps);
+
   databaseTest('does not serialize different transactions that share a source object', async (harness) => {
     const store = await harness.open();
     const [one, other] = [await harness.begin(), await harness.begin()];
@@ -87,6 +89,20 @@ export function exerciseTransactions<Transaction>(
     const enqueued = store.enqueue([JOB], { transaction: {} as Transaction });
     await expect(enqueued).rejects.toThrow(new RegExp(`enqueue\\.transaction.*${adapter}`));
   });
+}
+
+async function expectSeparateWakeUps<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
+  const store = await harness.open();
+  const pending = [];
+  for (const queue of ['first', 'second', 'third']) {
+    const { transaction, commit } = await harness.begin();
+    const [job] = await store.enqueue([{ ...JOB, queue }], { transaction });
+    pending.push({ id: job?.id, commit, claim: store.claim({ ...CLAIM, queues: [queue], waitMs: 20_000 }) });
+  }
+  for (const { id, commit, claim } of pending) {
+    await commit();
+    expect(await claim).toMatchObject([{ id }]);
+  }
 }
 
 async function expectExpiredKeysFree<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
