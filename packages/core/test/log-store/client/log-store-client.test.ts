@@ -97,8 +97,9 @@ describe('calls of one turn', () => {
 
   it.for([
     { when: 'they take longer to encode than a sync', syncMs: 0.5, bytes: 20_000, batches: [4, 4, 2] },
-    { when: 'they take longer to encode than a slower sync', syncMs: 5, bytes: 20_000, batches: [7, 3] },
-    { when: 'a sync takes longer than encoding them', syncMs: 20, bytes: 20_000, batches: [10] },
+    { when: 'they take longer to encode than a slower sync', syncMs: 2.5, bytes: 20_000, batches: [7, 3] },
+    { when: 'the burst is long', syncMs: 0.5, bytes: 20_000, batches: [4, 4, 8, 16, 8] },
+    { when: 'the disk is slow', syncMs: 5, bytes: 20_000, batches: [10] },
     { when: 'they are small', syncMs: 0.5, bytes: 200, batches: [10] },
     { when: 'the engine does not report its syncs', syncMs: undefined, bytes: 20_000, batches: [10] },
   ])('are sent in batches of $batches jobs if $when', async ({ syncMs, bytes, batches }) => {
@@ -107,11 +108,12 @@ describe('calls of one turn', () => {
     harness.engine.latestSyncMs = syncMs;
     await store.enqueue([JOB]);
     harness.clock.leap(1000);
-    const calls = Array.from({ length: 10 }, () => {
+    const calls = Array.from({ length: batches.reduce((sum, jobs) => sum + jobs) }, () => {
       harness.clock.leap(1);
       return store.enqueue([{ ...JOB, payload: 'p'.repeat(bytes) }]);
     });
-    expect((await Promise.all(calls)).map(([job]) => job.id)).toEqual([...'23456789ab'].map((last) => `abcde-${last}`));
+    const ids = calls.map((_, index) => `abcde-${(index + 2).toString(36)}`);
+    expect((await Promise.all(calls)).map(([job]) => job.id)).toEqual(ids);
     expect(harness.engine.calls.slice(1)).toEqual(batches.map((jobs) => `enqueue ${jobs}`));
   });
 

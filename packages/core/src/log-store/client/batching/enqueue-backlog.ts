@@ -18,6 +18,10 @@ export class EnqueueBacklog {
     return this.#rejection;
   }
 
+  get weight(): number {
+    return this.#weight;
+  }
+
   add(jobs: number, weight: number): void {
     this.#jobs += jobs;
     this.#weight += weight;

@@ -34,6 +34,8 @@ interface EngineFacts {
 
 /** A lighter batch is too little work for the engine to be worth a message and a sync of its own. */
 const EARLY_WEIGHT_MIN = 64 * 1024;
+/** A batch must have taken as long to produce as this many syncs, so that the engine has time left to process it. */
+const EARLY_SYNCS_MIN = 2;
 
 const OLDER_OWNER =
   'cannot have until or windowMs while an older version of Holdfast owns this log; upgrade that process';
@@ -65,12 +67,14 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
 
   /**
    * Sending a batch early lets the engine write it while the application encodes the next jobs. Those jobs then need a
-   * second sync, so it pays only if the application takes longer to produce a batch than the disk takes to sync one.
+   * second sync, so it pays only if the application is slower than the disk. A batch must also outweigh those that
+   * are pending, so that a long burst is not cut into many small syncs.
    */
-  isDue(): boolean {
+  isDue(pendingWeight: number): boolean {
     const { clock } = this.#engine;
     this.#startedAtMs ??= clock.monotonicMs();
-    return this.weight >= EARLY_WEIGHT_MIN && clock.monotonicMs() - this.#startedAtMs > this.#syncMs;
+    if (this.weight < Math.max(EARLY_WEIGHT_MIN, pendingWeight)) return false;
+    return clock.monotonicMs() - this.#startedAtMs > EARLY_SYNCS_MIN * this.#syncMs;
   }
 
   begin(jobs: readonly NewJob[]): void {
