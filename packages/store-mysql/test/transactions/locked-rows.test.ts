@@ -22,7 +22,10 @@ databaseTests({ pollMs: 60_000, pollMsMin: 60_000 })(
   'a commit wakes a claim that waits for a job which the transaction locked',
   async (harness) => {
     let checks = 0;
-    const pool = interceptedPool(harness.url, (text) => /^select 1 from \S+job/.test(text) && checks++);
+    const pool = interceptedPool(
+      harness.url,
+      (text) => /^select id from \S+job_change where id in/.test(text) && checks++,
+    );
     const store = await harness.open({ pool });
     const job = {
       queue: 'mail',
