@@ -1,10 +1,12 @@
 import { execFileSync } from 'node:child_process';
+import { createRequire } from 'node:module';
 import { cpus, release, totalmem } from 'node:os';
 
 /** Everything needed to repeat a run. */
 export interface RunFacts {
   readonly command: string;
   readonly at: string;
+  readonly version: string;
   readonly commit: string;
   readonly machine: {
     readonly cpu: string;
@@ -22,12 +24,13 @@ export function runFacts(command: string): RunFacts {
     memoryGiB: Math.round(totalmem() / 2 ** 30),
     kernel: release(),
   };
-  return { command, at: new Date().toISOString(), commit: currentCommit(), machine, node: process.version };
+  const { version }: { version: string } = createRequire(import.meta.url)('@holdfast/core/package.json');
+  return { command, at: new Date().toISOString(), version, commit: currentCommit(), machine, node: process.version };
 }
 
-export function runLine({ command, node, machine }: RunFacts): string {
+export function runLine({ command, version, node, machine }: RunFacts): string {
   const { cores, cpu, memoryGiB, kernel } = machine;
-  return `\`${command}\` · Node ${node} · ${cores} × ${cpu}, ${memoryGiB} GiB, kernel ${kernel}`;
+  return `\`${command}\` · Holdfast ${version} · Node ${node} · ${cores} × ${cpu}, ${memoryGiB} GiB, kernel ${kernel}`;
 }
 
 /** States the number of rounds, and warns if the run was too short to trust. */

@@ -23,6 +23,11 @@ it('passes typed options to the suite and prints the command above its report', 
   );
 });
 
+it('names the version of Holdfast that it measured', async () => {
+  const { version } = JSON.parse(readFileSync(new URL('../../../packages/core/package.json', import.meta.url), 'utf8'));
+  expect(await runSuite('example', suite, [])).toContain(` · Holdfast ${version} · `);
+});
+
 it('lists the options and their defaults', async () => {
   expect(await runSuite('example', suite, ['--help'])).toMatch(/--rounds <n> +rounds to run \(default: 5\)/);
 });

@@ -3,7 +3,7 @@ import { runScript } from '../../runner/child.js';
 import { formatCount } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { choose, namesOf } from '../../runner/options.js';
-import { BENCHMARK_PAGE, publish } from '../../runner/publish.js';
+import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress } from '../../runner/suite.js';
 import { measureOpening, openingTable } from './opening.js';
@@ -23,7 +23,7 @@ export const suite = defineSuite({
     ids: { default: 5_000_000, help: 'remembered request ids' },
     rounds: { default: 3, help: 'how often the part "open" opens each log' },
     scale: { default: 1, help: 'multiplies the job counts of the part "open"' },
-    publish: { default: false, help: 'also write the times to open and the memory per request id into the manual' },
+    ...PUBLISH_OPTION,
   },
   async run({ jobs, ids, rounds, scale, ...options }, { facts, save, temporaryDirectory }) {
     const parts = choose(PARTS, options.only).map(({ name }) => name);
@@ -31,18 +31,18 @@ export const suite = defineSuite({
     const bytesPerId = parts.includes('request-ids') ? measureRequestIds(ids, temporaryDirectory()) : undefined;
     const opening = parts.includes('open') ? measureOpening(rounds, scale, temporaryDirectory()) : undefined;
     save({ jobs, ...figures, opening, ids, bytesPerId });
-    const lines = figures === undefined ? [] : [...report(jobs, figures), ''];
-    if (opening !== undefined) {
-      const table = [...openingTable(opening), '', reliabilityNote({ rounds, scale })];
-      if (options.publish) publish(BENCHMARK_PAGE, 'open', [runLine(facts), '', ...table]);
-      lines.push(...table, '');
+    const sections = Object.entries({
+      jobs: figures && report(jobs, figures),
+      open: opening && [...openingTable(opening), '', reliabilityNote({ rounds, scale })],
+      'request-ids': bytesPerId && [
+        `With ${formatCount(ids)} request ids, each takes ${formatCount(bytesPerId.fill)} bytes of resident memory ` +
+          `after enqueueing, and ${formatCount(bytesPerId.open)} after reopening.`,
+      ],
+    });
+    for (const [section, lines] of sections) {
+      if (options.publish && lines) publish(BENCHMARK_PAGE, section, [runLine(facts), '', ...lines]);
     }
-    if (bytesPerId === undefined) return lines;
-    const sentence =
-      `With ${formatCount(ids)} request ids, each takes ${formatCount(bytesPerId.fill)} bytes of resident memory ` +
-      `after enqueueing, and ${formatCount(bytesPerId.open)} after reopening.`;
-    if (options.publish) publish(BENCHMARK_PAGE, 'request-ids', [runLine(facts), '', sentence]);
-    return [...lines, sentence];
+    return sections.flatMap(([, lines]) => (lines ? [...lines, ''] : []));
   },
 });
 
@@ -77,25 +77,20 @@ function run<Result>(script: string, ...args: (string | number)[]): Result {
   return runScript(new URL(`./${script}.js`, import.meta.url), args);
 }
 
-function report(many: number, { table, expiring, keyed, filled, opened }: Figures): string[] {
-  const count = many.toLocaleString('en-US');
-  const lines: [string, string][] = [
-    ['index memory per job', `${table.bytesPerJob.toFixed(1)} bytes`],
-    ['index memory per job, with an expiry', `${expiring.bytesPerJob.toFixed(1)} bytes`],
-    ['index memory per job, with a dedupe key (a tenth of the jobs)', `${keyed.bytesPerJob.toFixed(1)} bytes`],
-    [`resident memory after ${count} enqueues of 100 bytes`, mib(filled.residentBytes)],
-    ['log on disk', mib(filled.logBytes)],
-    ['peak resident memory during open', mib(opened.peakBytes)],
-    ['resident memory after open', mib(opened.residentBytes)],
-    ['claim + ack, per job', pair(opened.fewMicros, opened.manyMicros)],
-  ];
-  return markdownTable(['figure', `${count} jobs`], lines);
-}
-
-function mib(bytes: number): string {
-  return `${(bytes / MIB).toFixed(0)} MiB`;
-}
-
-function pair(few: number, many: number): string {
-  return `${many.toFixed(2)} µs (${(many / few).toFixed(2)} × the time with ${FEW.toLocaleString('en-US')} jobs)`;
+function report(jobs: number, { table, expiring, keyed, filled, opened }: Figures): string[] {
+  const bytes = ({ bytesPerJob }: TableFigures) => `${formatCount(bytesPerJob)} bytes`;
+  const mib = (total: number) => `${formatCount(total / MIB)} MiB`;
+  return markdownTable(
+    [`${formatCount(jobs)} waiting jobs of 100 bytes`, 'One run'],
+    [
+      ['Index memory per job', bytes(table)],
+      ['Index memory per job with an expiry', bytes(expiring)],
+      ['Index memory per job with a dedupe key', bytes(keyed)],
+      ['Resident memory after enqueueing', mib(filled.residentBytes)],
+      ['Peak resident memory while reopening', mib(opened.peakBytes)],
+      ['Resident memory after reopening', mib(opened.residentBytes)],
+      ['Size of the log', mib(filled.logBytes)],
+      [`Time to claim and ack, ÷ with ${formatCount(FEW)} jobs`, (opened.manyMicros / opened.fewMicros).toFixed(2)],
+    ],
+  );
 }

@@ -1,4 +1,6 @@
 import { rmSync } from 'node:fs';
+import { BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress } from '../../runner/suite.js';
 import { measureRates, SETUPS, type SetupName } from './rates.js';
 import { type Round, report, type Takeovers } from './report.js';
@@ -14,8 +16,9 @@ export const suite = defineSuite({
   options: {
     rounds: { default: 5, help: 'measurements of each figure' },
     scale: { default: 1, help: 'multiplies the numbers of jobs' },
+    ...PUBLISH_OPTION,
   },
-  async run(options, { temporaryDirectory, save }) {
+  async run(options, { facts, temporaryDirectory, save }) {
     const scaled = (jobs: number) => Math.ceil(jobs * options.scale);
     const names = Object.keys(SETUPS) as SetupName[];
     const rounds: Round[] = [];
@@ -38,6 +41,8 @@ export const suite = defineSuite({
       takeovers.push({ jobs: scaled(jobs), durationsMs });
       save({ rounds, takeovers });
     }
-    return report(rounds, takeovers);
+    const lines = [...report(rounds, takeovers), '', reliabilityNote(options)];
+    if (options.publish) publish(BENCHMARK_PAGE, 'sharing', [runLine(facts), '', ...lines]);
+    return lines;
   },
 });
