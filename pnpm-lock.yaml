@@ -631,7 +631,7 @@ importers:
   examples/crash-demo:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
@@ -644,10 +644,10 @@ importers:
   examples/nest-mail:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/nestjs
       '@holdfast/store-postgres':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/store-postgres
       '@nestjs/common':
         specifier: 12.5.1
@@ -678,10 +678,10 @@ importers:
   examples/nest-python:
     dependencies:
       '@holdfast/gateway':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/gateway
       '@holdfast/nestjs':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -709,7 +709,7 @@ importers:
   examples/nest-webhooks:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -737,10 +737,10 @@ importers:
   examples/postgres-outbox:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/core
       '@holdfast/store-postgres':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/store-postgres
       pg:
         specifier: 8.23.1
@@ -759,7 +759,7 @@ importers:
   examples/quick-start:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.3.0
+        specifier: ^0.4.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
