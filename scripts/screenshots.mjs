@@ -22,9 +22,11 @@ const pictures = [
   { name: 'overview-light', path: '/', theme: 'light', height: 900 },
   { name: 'leases-light', path: '/leases', theme: 'light', height: 900 },
   { name: 'dead-letters-light', path: '/dead', theme: 'light', keys: ['j', 'Enter'] },
-  // A completed job, because a failed job's stack trace would show local paths.
+  { name: 'jobs-light', path: '/jobs', theme: 'light' },
   { name: 'job-dark', path: '/jobs?state=completed&queue=receipts', theme: 'dark', keys: ['j', 'Enter'] },
   { name: 'storage-dark', path: '/storage', theme: 'dark' },
+  // Wide enough for the list to keep all of its columns beside the panel.
+  { name: 'waiting-job-light', path: placeLargeOrder, theme: 'light', width: 1640, height: 800 },
 ];
 
 const data = await mkdtemp(join(tmpdir(), 'holdfast-screenshots-'));
@@ -74,9 +76,9 @@ async function take(shop) {
       '--disable-sync',
     ],
   });
-  for (const { name, path, theme, height = 760, keys = [] } of pictures) {
+  for (const { name, path, theme, width = 1280, height = 760, keys = [] } of pictures) {
     const page = await browser.newPage({
-      viewport: { width: 1280, height },
+      viewport: { width, height },
       colorScheme: /** @type {'light' | 'dark'} */ (theme),
       reducedMotion: 'reduce',
     });
@@ -85,7 +87,7 @@ async function take(shop) {
       const text = (await reply.text()).replaceAll(data, SHOWN_DIRECTORY);
       await route.fulfill({ response: reply, body: text.replace(new RegExp(`\\b${hostname()}\\b`, 'g'), SHOWN_HOST) });
     });
-    await page.goto(`${shop}${MOUNT}${path}`);
+    await page.goto(`${shop}${MOUNT}${typeof path === 'string' ? path : await path(shop)}`);
     await page.getByRole('heading', { level: 1 }).waitFor();
     await pause(SETTLED_MS);
     for (const key of keys) {
@@ -98,6 +100,19 @@ async function take(shop) {
     console.log(`docs/images/${name}.png`);
   }
   await browser.close();
+}
+
+/** Places an order that waits for approval, and returns the path of its job's panel. @param {string} shop */
+async function placeLargeOrder(shop) {
+  await post(shop, '/orders', {
+    customer: { name: 'Ada Lovelace', email: 'ada@example.org' },
+    items: [{ sku: 'rope-20m', quantity: 100, unitPriceCents: 1999 }],
+  });
+  for (;;) {
+    const [approval] = JSON.parse(await (await fetch(`${shop}/approvals`)).text());
+    if (approval !== undefined) return `/jobs?job=${approval.jobId}`;
+    await pause(50);
+  }
 }
 
 /** Kills one of the demo's processes just after it has begun a receipt. @param {string} shop */
