@@ -17,7 +17,7 @@ const COMMONJS_SETTINGS: readonly { readonly options: string; readonly errors: r
   { options: '--module node18', errors: ['TS1479'] },
 ];
 const PUBLISHED_FILE =
-  /^package\/(package\.json|LICENSE|(README|CHANGELOG)\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|txt|br|gz))$/;
+  /^package\/(package\.json|LICENSE|(README|CHANGELOG)\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|woff2|txt|br|gz))$/;
 const EXAMPLES = readdirSync(fileURLToPath(new URL('../../examples', import.meta.url)), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
