@@ -1,81 +1,51 @@
 import type {
   Attempt,
   CancelledRun,
-  Clock,
   JobDetail,
-  JobFilter,
   JobId,
   JobResponse,
-  JobRow,
   JobStep,
   JobStore,
   JobsQuery,
   JobsResponse,
   LeasesResponse,
-  Page,
-  PageRequest,
   Payload,
   ShownStep,
   StepsResponse,
   WhyReason,
 } from '@holdfast/contract';
-import { filtersByDuration, withVisibleHeaders } from '@holdfast/contract/internal';
-import {
-  errorKind,
-  isInternalQueue,
-  retentionOf,
-  STORE_LIMITS,
-  scheduleOfHeaders,
-  supportsFlows,
-} from '@holdfast/contract/rules';
+import { withVisibleHeaders } from '@holdfast/contract/internal';
+import { errorKind, isInternalQueue, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/contract/rules';
 import { chunkSizeOf } from '../../errors/job-error.js';
 import { retryLimitOf } from '../../errors/retry-notes.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
-import { holdingQueues, membersKeptUntilMs } from '../../flows/retention/dead-members.js';
-import { EntryLoader } from '../../flows/storage/entry-loader.js';
-import { parseTag } from '../../flows/storage/flow-keys.js';
-import { afterAge, NEVER_MS } from '../../flows/storage/flow-records.js';
-import { StoredFlow } from '../../flows/storage/stored-flow.js';
 import { readRunningSteps } from '../../history/current-work.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { findBlockedJobs } from '../../steps/retry/final-failures.js';
 import { supportsSteps } from '../../steps/storage/step-store.js';
 import { cancelledRunsOf } from '../../worker/attempts/cancelled-runs.js';
-import type { FilterQuery, JobFilters } from '../checks/job-filters.js';
-import type { SimilarNames } from '../checks/similar-names.js';
+import type { FilterQuery } from '../checks/job-filters.js';
 import { flowsOf } from '../checks/store-support.js';
 import { exportJobs } from '../export-jobs.js';
 import { noSuchJob } from '../operator-error.js';
 import { allGroups, lastErrorOf, storedFingerprint } from '../redaction/error-groups.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
-import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
-import { type TimedRow, timedRows } from '../search/duration-search.js';
-import { slowestJobs } from '../search/slowest-jobs.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
-import { isRetrying, withSteps } from '../steps/step-progress.js';
+import { isRetrying } from '../steps/step-progress.js';
+import { type JobListParts, listJobs, PAGE_ROWS_DEFAULT } from './job-list.js';
 import { stepTimes, storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
 import type { LimitReader } from './limit-reader.js';
+import { withMemberRetention } from './member-retention.js';
 import { payloadText } from './payload-text.js';
 import { SharedQueries } from './shared-queries.js';
 import { whyFacts, whyNotRunning } from './why-not-running.js';
 
-const PAGE_ROWS_DEFAULT = 50;
-/** After this long, a search for the slowest jobs returns those that it has found so far. */
-const SLOWEST_SCAN_MS = 250;
 const LEASES_SHOWN_MAX = 1000;
 
-interface JobReaderParts {
-  readonly store: JobStore;
-  /** The store, as `withFullSearch` returns it. Every filter runs on this one. */
-  readonly searchable: JobStore;
-  readonly filters: JobFilters;
+interface JobReaderParts extends JobListParts {
   readonly redaction: Redaction;
-  readonly redacted: RedactedJobs;
   readonly limits: LimitReader;
-  readonly names: SimilarNames;
-  readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
 }
 
 /** Lists, shows and exports redacted jobs. */
@@ -90,39 +60,8 @@ export class JobReader {
     this.#deadCounts = new SharedQueries(parts.clock, 0);
   }
 
-  async list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
-    const { store, searchable, filters, redacted, clock } = this.#parts;
-    const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort, ...wanted } = query;
-    const filter = { ...(sort === 'slowest' && { durationMinMs: 0 }), ...(await filters.fromQuery(wanted)) };
-    const page = {
-      limit,
-      ...(cursor === undefined ? {} : { cursor }),
-      ...(scanMax === undefined ? {} : { scanMax }),
-      ...(preview && searchable.capabilities.listsPayloads === true
-        ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX }
-        : {}),
-    };
-    const found = await (sort === 'slowest' ? this.#slowest(filter, page) : this.#newest(filter, page, preview));
-    const warnings =
-      found.rows.length === 0 && found.next === undefined ? await this.#parts.names.warnings(filter) : [];
-    const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview, filter);
-    const shownRows = await withSteps(store, rows, (id, error) => redacted.errorLine(id, error));
-    return { ...found, rows: shownRows, filter, ...(warnings.length > 0 && { warnings }) };
-  }
-
-  async #newest(filter: JobFilter, page: PageRequest, preview: boolean): Promise<Page<TimedRow>> {
-    const { store, searchable } = this.#parts;
-    const found = await searchable.browse(filter, page);
-    return preview || filtersByDuration(filter)
-      ? { ...found, rows: await timedRows(store, found.rows, filter) }
-      : found;
-  }
-
-  #slowest(filter: JobFilter, page: PageRequest): Promise<Page<TimedRow>> {
-    const { searchable, clock } = this.#parts;
-    const untilMs = clock.monotonicMs() + SLOWEST_SCAN_MS;
-    const bounded = { scanMax: STORE_LIMITS.pageScanMax, ...page };
-    return slowestJobs(searchable, filter, bounded, () => clock.monotonicMs() >= untilMs);
+  list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
+    return listJobs(this.#parts, query);
   }
 
   /** The job with its whole payload and result. @throws OperatorError if it does not exist */
@@ -278,35 +217,4 @@ function cancelledRunOf(store: JobStore, job: JobDetail, redaction: Redaction): 
 /** Passes the error as part of an attempt, so that the application's `redact` function sees it too. */
 function redacted(attempt: Attempt, job: JobDetail, redaction: Redaction): Attempt['error'] {
   return redaction.job({ ...job, attemptLog: [attempt] }).job.attemptLog.at(-1)?.error;
-}
-
-/**
- * Adds `keptUntilMs` to the dead members of flows. A store cannot report it, because the coordinator deletes them
- * together, counting from the end of the flow. Until that end, a member has the earliest time that its queue allows.
- */
-async function withMemberRetention<Row extends JobRow>(
-  store: JobStore,
-  rows: readonly Row[],
-  nowMs: number,
-): Promise<readonly Row[]> {
-  const spared = rows.filter((row) => row.state === 'dead' && row.keptUntilMs === undefined);
-  if (spared.length === 0 || !supportsFlows(store)) return rows;
-  const retention = await store.retentionInForce?.();
-  if (retention === undefined) return rows;
-  const holding = await holdingQueues(store, [...new Set(spared.map(({ queue }) => queue))]);
-  const loader = new EntryLoader(store);
-  return mapInBatches(rows, async (row) => {
-    if (!spared.includes(row) || (row.group !== undefined && holding.has(row.queue))) return row;
-    const earliestMs = afterAge(row.updatedAtMs, retentionOf(retention, row.queue).dead);
-    if (earliestMs === NEVER_MS) return row;
-    const end = (await loader.unlessDamaged(flowOf(store, loader, row.id)))?.head.end;
-    if (end === undefined) return earliestMs > nowMs ? { ...row, keptUntilMs: earliestMs } : row;
-    const keptUntilMs = Math.max(earliestMs, membersKeptUntilMs(end, retention));
-    return keptUntilMs === NEVER_MS ? row : { ...row, keptUntilMs };
-  });
-}
-
-async function flowOf(store: JobStore, loader: EntryLoader, id: JobId): Promise<StoredFlow | undefined> {
-  const tag = parseTag((await store.job(id))?.noticeTag);
-  return tag && StoredFlow.find(loader, tag.id);
 }
