@@ -7,7 +7,7 @@ export function warningPath(fact: AttentionFact): string {
       return path('/jobs', { state: 'dead', q: `cause:${fact.error.fingerprint}` });
     case 'failingSteps':
     case 'failingJobs':
-      return path('/jobs', { queue: fact.queue, state: 'scheduled', job: fact.jobId });
+      return path('/jobs', { queue: fact.queue, state: 'retrying', job: fact.jobId });
     case 'oldBacklog':
       return path('/jobs', { queue: fact.queue, state: 'ready', job: fact.jobId });
     case 'longRunning':

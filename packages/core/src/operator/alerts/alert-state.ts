@@ -1,5 +1,6 @@
 import type { Alert, AlertMessage, AlertsResponse, TestAlertResponse } from '@holdfast/contract';
 import { type AlertPolicy, type Deaths, EARLY_SUFFIX } from '../warnings/finding.js';
+import { currentPath } from '../warnings/job-paths.js';
 import type { Baseline } from './escalation.js';
 
 /** Bounds each list of the state, which must fit in one entry. */
@@ -91,7 +92,7 @@ export function trimUnsent(state: AlertState): void {
   }
 }
 
-/** Removes the fields that only the monitor uses. */
+/** Removes the fields that only the monitor uses, and updates a link that an earlier release has stored. */
 export function publicAlert({
   customRedaction: _custom,
   lacksPaths: _lacksPaths,
@@ -100,5 +101,6 @@ export function publicAlert({
   isDaily: _isDaily,
   ...alert
 }: StoredAlert): Alert {
-  return alert;
+  const path = currentPath(alert);
+  return path === undefined ? alert : { ...alert, path };
 }

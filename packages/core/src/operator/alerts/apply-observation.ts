@@ -173,7 +173,8 @@ function announceDaily(state: AlertState, firing: Firing, { conditions }: Observ
 
 function refresh(firing: Firing, condition: Condition, nowMs: number): void {
   const { alert, refreshedAtMs = alert.firedAtMs } = firing;
-  if (alert.text === condition.text || Math.abs(nowMs - refreshedAtMs) < TEXT_REFRESH_MS) return;
+  const isCurrent = alert.text === condition.text && alert.path === condition.path;
+  if (isCurrent || Math.abs(nowMs - refreshedAtMs) < TEXT_REFRESH_MS) return;
   firing.alert = alertOf(condition, alert);
   firing.refreshedAtMs = nowMs;
 }

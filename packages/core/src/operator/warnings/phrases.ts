@@ -30,15 +30,13 @@ export function summaryOf(impact: string, error: JobRow['lastError']): ProblemSu
   return error && { error: { class: error.class, message: errorSummary(error.message) }, impact };
 }
 
-export function pagePath(page: string, parameters: Readonly<Record<string, string>>): string {
-  const pairs = Object.entries(parameters).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+export function pagePath(page: string, parameters: Readonly<Record<string, string | undefined>>): string {
+  const pairs = Object.entries(parameters).flatMap(([name, value]) =>
+    value ? `${name}=${encodeURIComponent(value)}` : [],
+  );
   return pairs.length === 0 ? page : `${page}?${pairs.join('&')}`;
 }
 
 export function queuePath(name: string): string {
   return pagePath('/queue', { name });
-}
-
-export function jobPath({ id, queue, state }: Pick<JobRow, 'id' | 'queue' | 'state'>): string {
-  return pagePath('/jobs', { queue, state, job: id });
 }

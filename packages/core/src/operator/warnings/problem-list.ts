@@ -1,11 +1,12 @@
 /** Turns the warnings of a check and the firing alerts into one list of problems. No I/O. */
 import type { AttentionItem } from '@holdfast/contract';
-import { alertKey, EARLY_SUFFIX, errorCause, type OpenAlert, queueOf, type Warning } from './finding.js';
+import { alertKey, errorCause, incidentOf, type OpenAlert, queueOf, type Warning } from './finding.js';
+import { FAILURE_KINDS } from './job-paths.js';
 
 /** As a problem develops, it moves between the kinds of its row, and between one job name and the whole queue. */
 const RELATED_KINDS: readonly (readonly Warning['kind'][])[] = [
   ['nobodyWorks', 'oldBacklog', 'longRunning'],
-  ['failureRate', 'failingSteps', 'failingJobs'],
+  FAILURE_KINDS,
 ];
 const SEVERITY_SUFFIX = /:(critical|warning|early-warning)$/;
 
@@ -47,10 +48,6 @@ function describes(warning: Warning, alert: OpenAlert): boolean {
     (warning.jobName === undefined || alert.jobName === undefined || warning.jobName === alert.jobName) &&
     bySeverity(warning, alert) <= 0
   );
-}
-
-function incidentOf(alert: Pick<OpenAlert, 'incident'> | undefined): string | undefined {
-  return alert?.incident?.replace(EARLY_SUFFIX, '');
 }
 
 function warningOf(alert: FiringAlert): Warning {

@@ -5,7 +5,7 @@ import type { FailingStep } from '../../steps/storage/step-records.js';
 import { readFailingSteps } from '../steps/step-progress.js';
 import { deletedDeadJobs } from './deaths.js';
 import type { Facts } from './facts.js';
-import { findFailures } from './failures.js';
+import { findFailures, retryingJobs } from './failures.js';
 import { type Finding, isCritical } from './finding.js';
 import { withPresumedIdleness } from './idle-queue.js';
 import { snoozingJobs } from './snoozes.js';
@@ -26,6 +26,12 @@ interface Examination {
   readonly findings: readonly Finding[];
 }
 
+interface JudgeOptions {
+  /** Also finds the failures that raise no alert. The monitor does not spend its reads on those. */
+  readonly isForDisplay?: boolean;
+  readonly readsMax?: number;
+}
+
 export interface Judgement {
   /** The queues with the most jobs at stake come first. */
   readonly findings: readonly Finding[];
@@ -40,7 +46,12 @@ export interface Judgement {
 export class QueueJudge {
   readonly #examinations = new Map<string, Examination>();
   readonly #preferred = new Set<string>();
+  readonly #options: JudgeOptions;
   #checks = 0;
+
+  constructor(options: JudgeOptions = {}) {
+    this.#options = options;
+  }
 
   /** Gives a queue one of the first turns of the next check. */
   prefer(queue: string): void {
@@ -63,11 +74,13 @@ export class QueueJudge {
     this.#preferred.clear();
     const byQueue = new Map<QueueSummary, readonly Finding[]>();
     const unexamined = new Set<string>();
-    let readsLeft = READS_MAX;
+    let readsLeft = this.#options.readsMax ?? READS_MAX;
     for (const queue of new Set([...worst, ...preferred, ...inTurn])) {
       const reads = new Map<string, unknown>();
       try {
-        const findings = await examine(withReads(facts, readsLeft > 0 ? reads : undefined), queue, steps);
+        const counted = withReads(facts, readsLeft > 0 ? reads : undefined);
+        const findings = await examine(counted, queue, steps);
+        if (this.#options.isForDisplay) findings.push(...(await retryingJobs(counted, queue, steps, findings)));
         if (reads.size === 0) this.#examinations.delete(queue.name);
         else this.#examinations.set(queue.name, { check, atMs: facts.nowMs, findings });
         if (!worst.includes(queue)) readsLeft -= reads.size;

@@ -3,13 +3,13 @@ import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { HOUR_MS } from '../../history/slots.js';
 import type { Facts } from './facts.js';
 import { failureIncident } from './failure-level.js';
-import { causeOf, lastErrorOf } from './failures.js';
 import { type Finding, STALL_CONFIRM_MS } from './finding.js';
+import { causeOf, lastErrorOf } from './job-failure.js';
 import { counted, nameOf, pagePath, summaryOf, withError } from './phrases.js';
 import { isActive, stallAtMsOf } from './progress.js';
 import { hasWaited } from './stalled-jobs.js';
 import { ITEMS_PER_KIND_MAX, LASTING_MS, oldAtMsOf, threshold } from './thresholds.js';
-import { explain, stalled } from './waiting-jobs.js';
+import { explain, stalled, withBlocker } from './waiting-jobs.js';
 
 /** One or two deaths are only a warning if the schedule will soon try again. */
 export async function failingSchedules(facts: Facts): Promise<Finding[]> {
@@ -48,13 +48,14 @@ export async function blockedSchedules(facts: Facts): Promise<Finding[]> {
     const waiting = await explain(facts, skipping.jobId);
     if (waiting === undefined || !isUnfinished(waiting.job) || waiting.job.enqueuedAtMs > oldAtMs) continue;
     if (await hasWaited(store, skipping.jobId, oldAtMs)) continue;
-    findings.push({
+    const finding: Finding = {
       ...stalled(queue, [waiting], waiting.job.name),
       ...scheduleFields(queue, key),
       kind: 'blockedSchedule',
       severity: lease ? 'critical' : 'warning',
       text: `The schedule ${key} in ${queue} has skipped ${counted(skipping.ticks, 'tick')}. ${waiting.cause}`,
-    });
+    };
+    findings.push(withBlocker(finding, waiting));
     if (findings.length === ITEMS_PER_KIND_MAX) break;
   }
   return findings;

@@ -4,7 +4,8 @@ import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { SNOOZE_GAP_MS, type Tally } from '../../history/recent-work.js';
 import { type Facts, findTally, hasSucceededSince, newestJobs } from './facts.js';
 import type { Finding, OpenAlert } from './finding.js';
-import { duration, jobPath, nameOf } from './phrases.js';
+import { jobPath } from './job-paths.js';
+import { duration, nameOf } from './phrases.js';
 import { threshold } from './thresholds.js';
 
 /** A job that snoozes once or twice, as until the end of quiet hours, is not polling. */
@@ -30,7 +31,8 @@ async function snoozingName(
   if (job?.queue !== queue || !isUnfinished(job)) return [];
   if (job.attemptLog.filter(({ outcome }) => outcome === 'released').length < SNOOZES_MIN) return [];
   const text = `${nameOf(job)} in ${queue} keeps snoozing, and no job of that name has completed for ${duration(forMs)}.`;
-  return [{ kind: 'snoozingJobs', queue, jobName: name, subject: name, jobId: job.id, text, path: jobPath(job) }];
+  // No filter separates the jobs that snooze from those that were enqueued with a delay.
+  return [{ kind: 'snoozingJobs', queue, jobName: name, subject: name, jobId: job.id, text, path: jobPath(job.id) }];
 }
 
 /** The snoozing is over when the name succeeds, or when its jobs are gone. A pause or a restart proves neither. */

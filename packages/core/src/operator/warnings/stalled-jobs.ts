@@ -105,6 +105,7 @@ export async function findRepeating(
   filter: JobFilter,
   outcomes: readonly AttemptOutcome[],
   oldAtMs: number,
+  repeatsMin?: number,
 ): Promise<{ job: JobDetail; sinceMs: number }[]> {
   if (oldAtMs < 0) return [];
   const { rows } = await store.browse(
@@ -115,7 +116,7 @@ export async function findRepeating(
   const found: { job: JobDetail; sinceMs: number }[] = [];
   for (const { id } of new Set([...candidates.slice(0, EXAMPLES_MAX), ...firstOfEachName(candidates)])) {
     const job = await store.job(id);
-    const sinceMs = (job && repeatingSinceMs(job, outcomes)) ?? Infinity;
+    const sinceMs = (job && repeatingSinceMs(job, outcomes, repeatsMin)) ?? Infinity;
     if (job !== undefined && sinceMs <= oldAtMs) found.push({ job, sinceMs });
   }
   return found;
@@ -125,11 +126,12 @@ export async function findRepeating(
 export function repeatingSinceMs(
   { state, attemptLog, acts, enqueuedAtMs }: JobDetail,
   outcomes: readonly AttemptOutcome[],
+  repeatsMin = 2,
 ): number | undefined {
   const startMs = acts.findLast(({ act }) => act === 'redrive')?.atMs ?? enqueuedAtMs;
   const ended = attemptLog.filter(({ outcome, startedAtMs }) => outcome !== 'running' && startedAtMs >= startMs);
   const repeats = ended.slice(ended.findLastIndex(({ outcome }) => !outcomes.includes(outcome)) + 1);
-  if (!isUnfinished({ state }) || repeats.length < 2) return undefined;
+  if (!isUnfinished({ state }) || repeats.length < repeatsMin) return undefined;
   // Stores drop the oldest of many attempts.
   return repeats.length === ended.length && repeats.length >= 40 ? startMs : repeats[0]!.startedAtMs;
 }

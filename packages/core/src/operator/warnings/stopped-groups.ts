@@ -3,9 +3,10 @@ import type { EntryStore, QueuePause, QueueSummary } from '@holdfast/contract';
 import { hasLimits, readPrefix } from '@holdfast/contract/internal';
 import { LIMITS_NAMESPACE, parseLimitEntry } from '@holdfast/contract/rules';
 import type { Facts } from './facts.js';
-import { causeOf, lastErrorOf } from './failures.js';
 import type { Finding } from './finding.js';
-import { counted, duration, nameOf, pagePath, queuePath, summaryOf, withError } from './phrases.js';
+import { causeOf, lastErrorOf } from './job-failure.js';
+import { jobPath } from './job-paths.js';
+import { counted, duration, nameOf, queuePath, summaryOf, withError } from './phrases.js';
 import { isForgotten, RECENT_MS } from './thresholds.js';
 
 type GroupPauses = Map<string, QueuePause[]>;
@@ -33,7 +34,7 @@ export async function heldGroups(facts: Facts, { name: queue }: QueueSummary): P
       severity: first.waiting > 0 ? 'critical' : 'warning',
       text,
       summary: summaryOf(text, error),
-      path: total.value === 1 ? pagePath('/jobs', { job: job.id }) : `${queuePath(queue)}&groups=held`,
+      path: total.value === 1 ? jobPath(job.id) : `${queuePath(queue)}&groups=held`,
       alert: {
         confirmMs: first.waiting > 0 ? 0 : RECENT_MS,
         text: withError(`${ofAll} ${nameOf(job)} died`, error),

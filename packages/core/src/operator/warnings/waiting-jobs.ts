@@ -2,8 +2,10 @@
 import type { JobDetail, JobRow, QueueSummary, WhyReason } from '@holdfast/contract';
 import { whyFacts, whyNotRunning } from '../views/why-not-running.js';
 import type { Facts } from './facts.js';
-import { type JobFinding, STALL_CONFIRM_MS } from './finding.js';
-import { counted, duration, jobPath, nameOf, queuePath } from './phrases.js';
+import { type Finding, type JobFinding, STALL_CONFIRM_MS } from './finding.js';
+import { failureOf, inStep, type JobFailure } from './job-failure.js';
+import { jobPath, jobsPath } from './job-paths.js';
+import { counted, duration, nameOf, summaryOf, withError } from './phrases.js';
 import { findStalledJob, firstOfEachName } from './stalled-jobs.js';
 
 /** No cause names a group, because its key may be redacted. */
@@ -18,13 +20,14 @@ const CAUSES: Partial<Record<WhyReason['kind'], string>> = {
   behind: 'waits behind other jobs',
   awaitsTurn: "waits for its group's turn",
   leased: 'is still running',
-  retry: 'keeps failing',
 };
 
 /** A job and why it is not running. */
 export interface Waiting {
   readonly job: JobDetail;
   readonly cause: string;
+  /** The failing job that it waits for: the first of its ordered group, or else itself during a backoff. */
+  readonly blocker: JobFailure | undefined;
   reason<Kind extends WhyReason['kind']>(kind: Kind): Extract<WhyReason, { kind: Kind }> | undefined;
 }
 
@@ -50,28 +53,57 @@ export function describeBacklog({ nowMs }: Facts, summary: QueueSummary, [exampl
 /** The fields that all findings about a stall share. Without a `subject`, the stall is that of the whole queue. */
 export function stalled(
   queue: string,
-  examples: readonly { job: Pick<JobRow, 'id' | 'queue' | 'name' | 'state'> }[],
+  examples: readonly { job: Pick<JobRow, 'id' | 'name'> }[],
   subject?: string,
 ): JobFinding {
   const job = examples[0]?.job;
   const jobName = examples.length === 1 ? job?.name : undefined;
-  const incident = JSON.stringify(['stalled', queue, subject]);
-  const alert = { incident, evidence: { jobId: job?.id }, confirmMs: STALL_CONFIRM_MS };
-  const path = job ? jobPath(job) : queuePath(queue);
+  const alert = { incident: stallIncident(queue, subject), evidence: { jobId: job?.id }, confirmMs: STALL_CONFIRM_MS };
+  const path = jobsPath({ queue, state: 'ready', name: subject, job: job?.id });
   return { queue, jobName, subject, jobId: job?.id, severity: 'critical', path, alert };
 }
 
-export async function explain({ store, views, nowMs }: Facts, id: string): Promise<Waiting | undefined> {
+export function stallIncident(queue: string, name: string | undefined): string {
+  return JSON.stringify(['stalled', queue, name]);
+}
+
+/** If the example of a finding waits for a failing job, adds the error of that job and links to it. */
+export function withBlocker(finding: Finding, example: Waiting | undefined): Finding {
+  if (example?.blocker === undefined) return finding;
+  const { job, error, cause } = example.blocker;
+  // The text ends with the example's cause, which the error continues.
+  const problem = finding.text.replace(/\.$/, '');
+  return {
+    ...finding,
+    text: withError(problem, error),
+    summary: summaryOf(problem, error),
+    path: jobPath(job.id),
+    cause,
+    alert: { ...finding.alert, evidence: { ...finding.alert?.evidence, cause } },
+  };
+}
+
+export async function explain(facts: Facts, id: string): Promise<Waiting | undefined> {
+  const { store, views, nowMs } = facts;
   const job = await store.job(id);
   if (job === undefined) return undefined;
   const reasons = whyNotRunning(job, await whyFacts(store, views.limits, job, nowMs));
+  const reason: Waiting['reason'] = (kind) =>
+    reasons.find((each): each is Extract<WhyReason, { kind: typeof kind }> => each.kind === kind);
   const [first] = reasons;
   const cause = first && CAUSES[first.kind === 'noHandler' && first.pausedWorkers ? 'workersPaused' : first.kind];
-  return {
-    job,
-    cause: `${nameOf(job)} ${cause ?? 'is still waiting'}.`,
-    reason: (kind) => reasons.find((each): each is Extract<WhyReason, { kind: typeof kind }> => each.kind === kind),
-  };
+  const headId = reason('behindInGroup')?.jobId;
+  const awaited = headId === undefined ? (job.state === 'scheduled' ? job : undefined) : await store.job(headId);
+  const blocker = await failureOf(facts, awaited);
+  const predicate = blocker ? describeBlocker(job, blocker) : (cause ?? 'is still waiting');
+  return { job, cause: `${nameOf(job)} ${predicate}.`, blocker, reason };
+}
+
+function describeBlocker(waiting: JobDetail, { job, step }: JobFailure): string {
+  const failure = job.state === 'dead' ? 'died' : `keeps failing${inStep(step)}`;
+  return job.id === waiting.id
+    ? failure
+    : `waits in its ordered group for job ${job.id} (${job.name}), which ${failure}`;
 }
 
 /** Whether the queue has workers, but none for this name. */

@@ -1,0 +1,228 @@
+/** Which jobs a problem leads to, and the problems about a few failing jobs and about what waits for them. */
+import { RetryAfter, Snooze } from '@holdfast/contract';
+import { describe, expect, it } from 'vitest';
+import { StoredAlerts } from '../../src/operator/alerts/alert-storage.js';
+import { Operator } from '../../src/operator/start-operator.js';
+import { Flows } from '../../src/producer/start-flows.js';
+import {
+  App,
+  bounce,
+  ERROR,
+  HOUR,
+  isCritical,
+  MINUTE,
+  QUEUE,
+  retryEvery,
+  SECOND,
+  STORY_OPTIONS,
+  succeed,
+} from './story-fixture.js';
+
+const NEXT_WEEK = { delayMs: 7 * 24 * HOUR };
+const GROWING_BACKOFF = { maxAttempts: null, backoff: { kind: 'exponential', baseMs: 15 * SECOND, maxMs: HOUR } };
+const idsOf = (jobs) => jobs.map(({ id }) => id).sort();
+
+function setUp(options = {}) {
+  const app = new App(options);
+  app.monitor();
+  app.isBroken = true;
+  const operator = new Operator({ store: app.store, clock: app.clock, warn: expect.unreachable, ...options });
+  const items = async () => (await operator.warnings.listAll()).items;
+  return {
+    app,
+    operator,
+    items,
+    problem: async (kind: string) => (await items()).find((item) => item.kind === kind),
+    /** The jobs that "Select all" selects on the linked page. */
+    async linked({ path }) {
+      const { state, queue, name, q } = Object.fromEntries(new URLSearchParams(path.split('?')[1]));
+      const text = [state && `state:${state}`, queue && `queue:${queue}`, name && `name:${name}`, q].join(' ');
+      return idsOf((await operator.views.jobs.list({ q: text, limit: 200 })).rows);
+    },
+  };
+}
+
+describe('the link of a problem and of its alert', STORY_OPTIONS, () => {
+  it('selects the retrying jobs of a failing name, but no delayed job and no other name', async () => {
+    const { app, problem, linked } = setUp();
+    app.work(app.call);
+    await app.add(5, 'confirmation', NEXT_WEEK);
+    await app.add(1, 'receipt', retryEvery(HOUR));
+    const failing = await app.add(30, 'confirmation', retryEvery(HOUR));
+    await app.clock.advance(2 * MINUTE);
+    expect(await linked(await problem('failureRate'))).toEqual(idsOf(failing));
+    expect(await linked(app.delivered[0])).toEqual(idsOf(failing));
+  });
+
+  it('selects the retrying jobs while the example is running its retry', async () => {
+    const { app, problem, linked } = setUp();
+    const failing = await app.add(12, 'confirmation', retryEvery(HOUR));
+    app.work((job, context) => (job.attempt === 1 ? app.call() : app.hang(job, context)));
+    await app.clock.advance(2 * MINUTE);
+    const { jobId } = await problem('failureRate');
+    await app.store.runNow({ ids: [jobId] }, { actor: 'ada' });
+    await app.clock.advance(2 * SECOND);
+    expect(await app.queue.job(jobId)).toMatchObject({ state: 'leased' });
+    expect(await linked(await problem('failureRate'))).toEqual(idsOf(failing).filter((id) => id !== jobId));
+  });
+
+  it('follows the jobs when they die, and leaves out older dead jobs', async () => {
+    const { app, problem, linked } = setUp();
+    app.work(app.call);
+    await app.add(1, 'confirmation', { maxAttempts: 1 });
+    await app.clock.advance(MINUTE);
+    app.isBroken = false;
+    await app.add(20, 'confirmation');
+    await app.clock.advance(30 * MINUTE);
+    app.isBroken = true;
+    const failing = await app.add(30, 'confirmation', { ...retryEvery(6 * MINUTE), maxAttempts: 2 });
+    await app.clock.advance(8 * MINUTE);
+    expect(await linked(await problem('failureRate'))).toEqual(idsOf(failing));
+    expect(await linked(await problem('newError'))).toEqual(idsOf(failing));
+  });
+
+  it.each([
+    ['retries', { maxAttempts: null, backoff: { kind: 'fixed', baseMs: HOUR } }, {}],
+    ['fails its job, which retries', undefined, retryEvery(HOUR)],
+    ['kills its job', undefined, { maxAttempts: 1 }],
+  ])('selects only the jobs at a step that %s', async (_, stepOptions, jobOptions) => {
+    const { app, problem, linked } = setUp();
+    const handler = ({ payload }, { step }) =>
+      step.run(payload === 'other' ? 'bill' : 'ship it', app.call, stepOptions);
+    app.work(handler, { steps: true });
+    await app.queue.enqueue('order', 'other', jobOptions);
+    const failing = await app.add(12, 'order', jobOptions);
+    await app.clock.advance(2 * MINUTE);
+    expect(await linked(await problem('failingSteps'))).toEqual(idsOf(failing));
+  });
+
+  it('selects the jobs of all numbered steps, and never names an address', async () => {
+    const { app, problem, linked } = setUp();
+    const handler = ({ payload }, { step }) => step.run(`to ada${payload}@example.com`, app.call, retryEvery(HOUR));
+    app.work(handler, { steps: true });
+    const failing = await app.add(12, 'order');
+    await app.clock.advance(2 * MINUTE);
+    expect((await problem('failingSteps')).path).not.toContain('ada');
+    expect(await linked(await problem('failingSteps'))).toEqual(idsOf(failing));
+  });
+
+  it('selects only the waiting jobs of a name without a handler', async () => {
+    const { app, problem, linked } = setUp();
+    app.work({ receipt: app.hang }, { concurrency: 1 });
+    await app.add(3, 'receipt');
+    const unhandled = await app.add(2, 'invoice');
+    await app.clock.advance(3 * MINUTE);
+    expect(await linked(await problem('nobodyWorks'))).toEqual(idsOf(unhandled));
+  });
+
+  it.each([
+    ['longRunning', (app) => app.hang],
+    ['snoozingJobs', () => () => Promise.reject(new Snooze(MINUTE))],
+    ['groupsHeldByDeadJobs', () => bounce],
+  ])('selects only the job that %s names', async (kind, handlerOf) => {
+    const { app, problem, linked } = setUp({ thresholds: { runningMs: 5 * MINUTE, snoozingMs: 5 * MINUTE } });
+    await app.limit({ groups: { ordered: true, onDead: 'hold' } });
+    app.work({ poll: handlerOf(app), other: app.hang });
+    await app.add(1, 'poll', NEXT_WEEK);
+    const named = await app.add(1, 'poll', { group: 'a' });
+    await app.clock.advance(6 * MINUTE);
+    await app.add(1, 'other');
+    await app.clock.advance(2 * SECOND);
+    expect(await linked(await problem(kind))).toEqual(idsOf(named));
+  });
+
+  it('is narrowed if an earlier release has stored it', async () => {
+    const { app, operator, linked } = setUp();
+    app.work(() => Promise.reject(new RetryAfter(HOUR)));
+    await app.add(5, 'reminder', NEXT_WEEK);
+    const failing = await app.add(2, 'confirmation', retryEvery(HOUR));
+    await app.clock.advance(SECOND);
+    const path = `/jobs?queue=${QUEUE}&state=scheduled&job=${failing[0].id}`;
+    const alert = { id: '1', key: 'k', kind: 'failureRate', queue: QUEUE, jobName: 'confirmation', path };
+    const times = { firedAtMs: app.clock.now(), clearedAtMs: app.clock.now() };
+    await new StoredAlerts(app.store).update(({ cleared }) => cleared.push({ ...alert, ...times }));
+    const { alerts } = await operator.alerts.list({ limit: 1 });
+    expect(await linked(alerts[0])).toEqual(idsOf(failing));
+  });
+});
+
+describe('a few failing jobs', STORY_OPTIONS, () => {
+  it.each([
+    ['every minute', (app) => app.call, retryEvery(MINUTE)],
+    ['once, before a long backoff', (app) => app.call, retryEvery(HOUR)],
+    ['in a step', (app) => (_, context) => context.step.run('book', app.call, retryEvery(MINUTE)), {}],
+  ])('that fail %s are listed after ten minutes, and send no alert', async (_, handlerOf, options) => {
+    const { app, operator, items, linked } = setUp();
+    app.work(handlerOf(app), { steps: true });
+    const failing = await app.add(3, 'order', options);
+    await app.clock.advance(9.5 * MINUTE);
+    expect(await items()).toEqual([]);
+    await app.clock.advance(MINUTE);
+    const listed = await operator.warnings.list();
+    expect(listed.items).toMatchObject([{ kind: 'retryingJobs', summary: { error: { message: ERROR } } }]);
+    expect(listed.problems).toBeUndefined();
+    expect(await linked(listed.items[0])).toEqual(idsOf(failing));
+    await app.clock.advance(4 * MINUTE);
+    expect(app.delivered).toEqual([]);
+  });
+
+  it.each([
+    [3, 'failingJobs'],
+    [30, 'failureRate'],
+  ])('are listed once when %i of them have raised %s', async (count, kind) => {
+    const { app, items } = setUp();
+    app.work(app.call);
+    await app.add(count, 'order', retryEvery(MINUTE));
+    await app.clock.advance(16.5 * MINUTE);
+    expect(await items()).toMatchObject([{ kind, severity: 'critical' }]);
+  });
+
+  it('name the flow that waits for them', async () => {
+    const { app, problem } = setUp();
+    app.work(app.call);
+    const { id } = await new Flows({ store: app.store }).enqueue({
+      a: app.queue.draft('order', 1, retryEvery(MINUTE)),
+    });
+    await app.clock.advance(10.5 * MINUTE);
+    expect((await problem('retryingJobs')).summary.impact).toContain(`which the flow ${id} waits for`);
+  });
+});
+
+describe('what waits for a failing job', STORY_OPTIONS, () => {
+  const inJob = (app) => (job) => job.payload === 'bad' && app.call();
+  const inStep = (app) => (job, context) => context.step.run('book', () => inJob(app)(job), GROWING_BACKOFF);
+  const CASES = [
+    ['job', inJob],
+    ['step', inStep],
+  ] as const;
+
+  it.each(CASES)('pages for an ordered group until it moves, if its first %s retries', async (_, handlerOf) => {
+    const { app, items, linked } = setUp();
+    await app.limit({ groups: { ordered: true } });
+    app.work(handlerOf(app), { steps: true });
+    const { id } = await app.queue.enqueue('apply', 'bad', { group: 'a', ...GROWING_BACKOFF });
+    for (const group of ['a', 'b']) app.addEvery(MINUTE, 'apply', { group });
+    await app.clock.advance(80 * MINUTE);
+    const pages = app.delivered.filter(isCritical);
+    expect(pages).toMatchObject([{ kind: 'oldBacklog', plainText: expect.stringContaining(ERROR) }]);
+    expect(await linked(pages[0])).toEqual([id]);
+    const problems = (await items()).filter(({ partOf }) => !partOf);
+    expect(problems).toMatchObject([{ severity: 'critical', summary: { error: { message: ERROR } } }]);
+    expect(await linked(problems[0])).toEqual([id]);
+
+    await app.queue.cancel([id]);
+    await app.clock.advance(2 * MINUTE);
+    expect(app.openAlerts()).toEqual([]);
+  });
+
+  it.each(CASES)('gives the error of the %s that blocks a schedule, and leads to its job', async (_, handlerOf) => {
+    const { app, items, problem, linked } = setUp();
+    app.work({ digest: handlerOf(app), other: succeed }, { steps: true });
+    await app.queue.schedule('digest', { everyMs: MINUTE, payload: 'bad', ...GROWING_BACKOFF });
+    await app.clock.advance(20 * MINUTE);
+    const [failing] = await items();
+    const blocked = await problem('blockedSchedule');
+    expect(blocked).toMatchObject({ summary: { error: { message: ERROR } }, partOf: failing.id });
+    expect(await linked(blocked)).toEqual([failing.jobId]);
+  });
+});
