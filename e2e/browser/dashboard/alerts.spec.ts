@@ -7,6 +7,19 @@ test('the page says how to set alerts up', async ({ page, app }) => {
   await expect(page.getByRole('alert')).toContainText('HoldfastModule.forRoot()');
 });
 
+test('without a destination, the page lists the problems that its badge counts', async ({ page, app }) => {
+  await app.createDeadJobs('mail', [{ class: 'Error', message: 'The mailbox does not exist' }]);
+  await new Queue('sync', { store: app.store }).pauseGroup('acme');
+  await page.goto(`${app.url}alerts`);
+  await expect(page.getByRole('link', { name: 'Alerts 1' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '1 problem needs attention' })).toBeVisible();
+  const problems = page.getByRole('region', { name: 'Needs attention' }).getByRole('listitem');
+  await expect(problems).toHaveText([/The mailbox does not exist/]);
+  await expect(page.getByRole('link', { name: 'sync has 1 paused group' })).toBeVisible();
+  await expect(page.getByRole('main')).not.toContainText('No alert');
+  await expectAccessible(page, 'problems');
+});
+
 test.describe('with a destination', () => {
   const received: string[] = [];
   const thresholds = { queues: { mail: { minFailures: 3 } } };

@@ -1,29 +1,25 @@
 import type { AlertsResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'wouter';
 import { alertsQuery, useTestAlert } from '../../api/alerts.js';
-import { useProblemCount } from '../../api/attention.js';
 import { Banner } from '../../components/feedback/banner.js';
-import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { layoutText } from '../../layout/layout-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActionButton } from '../actions/action-button.js';
 import { AlertItem, SilenceButton } from './alert-item.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
+import { CurrentProblems } from './current-problems.js';
 
 export default function AlertsPage() {
   const query = useQuery(alertsQuery(useRefresh(SLOW_REFRESH_MS)));
-  const problems = useProblemCount();
   return (
     <>
-      <PageHeader title={text.title} note={text.note}>
+      <PageHeader title={text.title}>
         {query.data?.configured && (
           <SilenceButton
             label={text.silenceAll}
@@ -33,14 +29,13 @@ export default function AlertsPage() {
         )}
         {query.data?.configured && <TestButton />}
       </PageHeader>
-      {problems && (
-        <p className={styles.problems}>
-          <Link href="/">{layoutText.problemCount(problems.count)}</Link>
-        </p>
-      )}
-      <QueryBoundary query={query} loading={<Skeleton rows={6} label={text.loading} />}>
-        {(response) => <AlertList {...response} />}
-      </QueryBoundary>
+      <CurrentProblems />
+      <section className={styles.section}>
+        <h2>{text.history}</h2>
+        <QueryBoundary query={query} loading={<Skeleton rows={6} label={text.loading} />}>
+          {(response) => <AlertList {...response} />}
+        </QueryBoundary>
+      </section>
     </>
   );
 }
@@ -81,7 +76,7 @@ function AlertList({ configured, deliveryError, alerts, silences, more }: Alerts
           </Banner>
         ))}
       {alerts.length === 0 ? (
-        <EmptyState title={text.empty} />
+        configured && <p className={styles.none}>{text.empty}</p>
       ) : (
         <ul className={styles.alerts} aria-label={text.title}>
           {alerts.map((alert) => (

@@ -4,12 +4,14 @@ const HOUR_MS = 3_600_000;
 
 export const alertsText = {
   title: 'Alerts',
-  note: 'The last 30 days',
+  problems: 'Problems',
+  notices: 'Notices, which send no alert',
+  history: 'Alerts of the last 30 days',
   loading: 'Loading alerts',
-  empty: 'No alerts',
+  empty: 'No alert has fired.',
   more: 'Older alerts are not shown.',
   notConfigured: 'No process sends alerts',
-  setUp: 'Add alerts: { webhook: url } to HoldfastModule.forRoot() to receive the warnings of the Overview.',
+  setUp: 'Add alerts: { webhook: url } to HoldfastModule.forRoot() to be notified of problems.',
   undelivered: 'A message could not be delivered, and is being retried',
   test: 'Send a test',
   testing: 'Sending…',

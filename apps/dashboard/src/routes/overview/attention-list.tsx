@@ -44,7 +44,7 @@ export function AttentionList({ response, failed, others = [], initialRows = INI
 }
 
 /** The count of dead jobs is a reminder of old ones. Beside the errors of recent ones, it would repeat them. */
-function withoutRepeats({ items }: AttentionResponse): AttentionResponse['items'] {
+export function withoutRepeats({ items }: AttentionResponse): AttentionResponse['items'] {
   const hasDeaths = items.some((item) => (item.kind === 'firingAlert' ? item.alertKind : item.kind) === 'newError');
   return items.filter(({ kind }) => !hasDeaths || kind !== 'deadJobs');
 }

@@ -14,6 +14,7 @@ import { overviewText } from './overview-text.js';
 import styles from './problem-list.module.css';
 
 const ICONS = { critical: 'dead', warning: 'warning', notice: 'info' } as const;
+const PROMINENT_NOTICES = ['retryingJobs', 'pausedQueue'];
 
 export interface Problem extends Pick<AttentionItem, 'id' | 'text' | 'summary' | 'path' | 'severity' | 'partOf'> {
   readonly kind: string;
@@ -32,12 +33,13 @@ interface ProblemListProps {
   readonly unlisted: number;
 }
 
-/** The first problem of each kind and the first pause are always shown, so that many of one kind cannot hide them. */
+/** The first of each kind of problem or prominent notice is always shown, so that many of one kind cannot hide it. */
 export function ProblemList({ items, initialRows, unlisted }: ProblemListProps) {
   const [all, setAll] = useState(false);
   const problems = items.filter(({ partOf }) => !items.some(({ id }) => id === partOf));
   const isFirstOfKind = (item: Problem) =>
-    (item.severity || item.kind === 'pausedQueue') && problems.find(({ kind }) => kind === item.kind) === item;
+    (item.severity || PROMINENT_NOTICES.includes(item.kind)) &&
+    problems.find(({ kind }) => kind === item.kind) === item;
   const shown = problems.filter((item, index) => all || index < initialRows || isFirstOfKind(item));
   return (
     <div className={table.frame}>
