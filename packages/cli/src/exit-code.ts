@@ -12,6 +12,10 @@ export const EXIT = {
   unknownFormat: 4,
   /** Nothing was attempted, for example because the log is in use or the target is not empty. */
   rejected: 5,
+  /** `status` has found warnings, but no critical problem. */
+  warning: 6,
+  /** `status` has found a critical problem. */
+  critical: 7,
   /** A bug in this program. The value is EX_SOFTWARE from sysexits(3). */
   internalError: 70,
 } as const;

@@ -8,6 +8,7 @@ import { DATABASES } from './move/move-harness.js';
 
 const READING = [
   'steps',
+  'status',
   'stats',
   'jobs',
   'limits',

@@ -30,7 +30,7 @@ it('reads a log that an application holds, and rejects changes to it', async () 
   const application = await openLogStore({ directory });
   onTestFinished(() => application.close());
 
-  expect((await holdfast(['stats', directory])).out).toMatch(/^webhooks +0 +2 +0 +0 +40 +0$/m);
+  expect((await holdfast(['stats', directory])).out).toMatch(/^webhooks +0 +2 +0 +0 +40 +0 +0$/m);
   const listed = await json('jobs', directory, 'failed', 'error:hook was removed', '--limit', '3');
   expect(listed).toMatchObject({ jobs: Array(3).fill({ state: 'dead' }), hasMore: true });
   expect(jsonLines((await holdfast(['export', directory, 'Queue:Webhooks ready'])).out)).toHaveLength(2);

@@ -4,12 +4,13 @@ import { FLOW_COMMANDS } from './flow-commands.js';
 import { JOB_COMMANDS } from './job-commands.js';
 import type { Runner } from './runner.js';
 import { SCHEDULE_COMMANDS } from './schedule-commands.js';
+import { defineStatus } from './status-command.js';
 import { STORAGE_COMMANDS } from './storage-commands.js';
 import { StrictCommand } from './strict-command.js';
 
 /** Each definition imports its action only when it runs, so a command loads only the modules that it needs. */
 const GROUPS = {
-  'Jobs:': JOB_COMMANDS,
+  'Jobs:': [defineStatus, ...JOB_COMMANDS],
   'Schedules:': SCHEDULE_COMMANDS,
   'Flows and batches:': FLOW_COMMANDS,
   'Storage and servers:': STORAGE_COMMANDS,
@@ -17,6 +18,7 @@ const GROUPS = {
 
 const EXAMPLES = `
 Examples:
+  holdfast status data/queue
   holdfast jobs data/queue dead 'age:<2h'
   holdfast retry postgres://app@db/app dead error:timeout --dry-run
   holdfast verify data/queue`;
@@ -25,7 +27,7 @@ const EXIT_CODES = `
 Exit codes:
   0 success, 1 log damaged, data lost or jobs left behind, 2 usage error,
   3 read or write error, 4 unknown log format, 5 rejected without changes,
-  70 internal error`;
+  6 status found warnings, 7 status found a critical problem, 70 internal error`;
 
 const HELP_FORMAT: HelpConfiguration = {
   minWidthToWrap: 30,

@@ -7,7 +7,7 @@ import { timeText } from './job-text.js';
 
 const NO_SENDER =
   'No running process sends alerts, so this list does not show whether the queues are healthy. ' +
-  'Start the application with alerts.webhook or alerts.notify in HoldfastModule.forRoot().';
+  'Check them with holdfast status, or set alerts.webhook or alerts.notify in HoldfastModule.forRoot().';
 
 const COLUMNS: readonly Column<Alert>[] = [
   { title: 'SEVERITY', text: ({ severity }) => severity },

@@ -14,18 +14,24 @@ type StatsCommand = StoreCommand<'stats'>;
 interface Row {
   readonly name: string;
   readonly counts: Readonly<Record<JobState, number>>;
+  /** These are among the scheduled jobs of `counts`. */
+  readonly retrying: number;
   readonly paused?: QueuePause;
 }
 
 const COLUMNS: readonly Column<Row>[] = [
   { title: 'QUEUE', text: ({ name }) => name },
-  ...JOB_STATES.map((state) => ({
-    title: stateText(state).toUpperCase(),
-    alignRight: true,
-    text: ({ counts }: Row) => countText(counts[state]),
-  })),
+  ...JOB_STATES.map((state) =>
+    countColumn(stateText(state), ({ counts, retrying }) => counts[state] - (state === 'scheduled' ? retrying : 0)),
+  ),
+  // It comes last, because scripts read the other columns by position.
+  countColumn('retrying', ({ retrying }) => retrying),
   { title: '', text: ({ paused }) => (paused === undefined ? '' : pauseText(paused)) },
 ];
+
+function countColumn(title: string, count: (row: Row) => number): Column<Row> {
+  return { title: title.toUpperCase(), alignRight: true, text: (row) => countText(count(row)) };
+}
 
 /** Prints the number of jobs in each queue by state. */
 export async function stats(command: StatsCommand, store: JobStore, { out }: CommandContext): Promise<ExitCode> {
@@ -35,8 +41,10 @@ export async function stats(command: StatsCommand, store: JobStore, { out }: Com
   const queues = withStepRetries(shown, await countStepRetries(store)).map(({ throughput: _, ...queue }) => queue);
   const sum = (state: JobState) => queues.reduce((count, { counts }) => count + counts[state], 0);
   const total = Object.fromEntries(JOB_STATES.map((state) => [state, sum(state)])) as Row['counts'];
+  const retrying = queues.reduce((count, queue) => count + queue.retrying, 0);
+  const rows = [...queues, { name: 'Total', counts: total, retrying }];
   if (command.json) out.jsonLines({ queues, total });
   else if (queues.length === 0) out.line('The store has no queues.');
-  else for (const line of tableLines<Row>(COLUMNS, [...queues, { name: 'Total', counts: total }])) out.line(line);
+  else for (const line of tableLines<Row>(COLUMNS, rows)) out.line(line);
   return EXIT.ok;
 }

@@ -1,0 +1,141 @@
+import type { AttentionItem, HistoryDurations, JobStore, LeasesResponse } from '@holdfast/contract';
+import { histogramPercentile, mergedHistogram } from '@holdfast/contract/rules';
+import type { Operator } from '@holdfast/core/internal/operator';
+import type { CommandContext } from '../command-context.js';
+import { EXIT, type ExitCode } from '../exit-code.js';
+import { operatorOn } from '../operator-actions.js';
+import type { StoreCommand } from '../source/run-on-store.js';
+import { counted, countText } from '../terminal/format.js';
+import type { Output } from '../terminal/output.js';
+import { type Column, tableLines } from '../terminal/table.js';
+import { timeText } from './job-text.js';
+import { commandFor, commandLine, type Place } from './problem-command.js';
+
+/** As on the Overview, whose problem about expired leases lasts an hour. */
+const LEASES_MS = 3_600_000;
+/** A longer time would dilute a slowdown that has just begun. */
+const SYNCS_MS = 900_000;
+const ROWS_MAX = 10;
+const TONES = { critical: 'bad', warning: 'warning', notice: undefined } as const;
+
+type Problem = AttentionItem & { readonly command: string | undefined };
+type LostLease = LeasesResponse['expiries'][number];
+
+interface RetryingQueue {
+  readonly queue: string;
+  readonly retrying: number;
+  readonly ready: number;
+}
+
+const RETRYING_COLUMNS: readonly Column<RetryingQueue>[] = [
+  { title: 'QUEUE', text: ({ queue }) => queue },
+  { title: 'RETRYING', alignRight: true, text: ({ retrying }) => countText(retrying) },
+  { title: 'READY', alignRight: true, text: ({ ready }) => countText(ready) },
+];
+
+const LEASE_COLUMNS: readonly Column<LostLease>[] = [
+  { title: 'LOST', text: ({ atMs }) => timeText(atMs) },
+  { title: 'JOB', text: ({ id }) => id },
+  { title: 'QUEUE', text: ({ queue }) => queue },
+  { title: 'NAME', text: ({ name }) => name },
+  { title: 'WORKER', text: ({ worker }) => worker },
+  { title: 'CAUSE', text: ({ cause }) => (cause === 'processEnded' ? 'process ended' : 'lease expired') },
+  { title: 'THEN', text: ({ then }) => (then === 'dead' ? 'died' : 'retried') },
+];
+
+/** Prints the problems of the dashboard's Overview, and the facts that explain an outage. */
+export async function status(
+  command: StoreCommand<'status'>,
+  store: JobStore,
+  context: CommandContext,
+): Promise<ExitCode> {
+  const { out, now } = context;
+  const operator = operatorOn(store, context);
+  const { views } = operator;
+  const { items, total, problems: counts = { critical: 0, warning: 0 } } = await operator.warnings.listAll();
+  const problems = items.map((item) => ({ ...item, command: commandFor(item.path, command) }));
+  const retrying = await retryingQueues(operator);
+  const lostLeases = await views.processes.explain((await views.jobs.leases({ fromMs: now() - LEASES_MS })).expiries);
+  const syncLatency = await recentSyncs(operator, now() - SYNCS_MS);
+  const omitted = total - items.length;
+  if (command.json) out.jsonLines({ ...counts, problems, omitted, retrying, lostLeases, syncLatency });
+  else {
+    printProblems(out, problems, counts, omitted);
+    printRetrying(out, retrying, command);
+    printLostLeases(out, lostLeases);
+    printSyncs(out, syncLatency, store.capabilities.kind === 'log' ? 'fsync' : 'commit');
+  }
+  if (counts.critical > 0) return EXIT.critical;
+  return counts.warning > 0 ? EXIT.warning : EXIT.ok;
+}
+
+async function retryingQueues({ views }: Operator): Promise<RetryingQueue[]> {
+  const { queues } = (await views.queues.shared()).shown;
+  return queues
+    .filter(({ retrying }) => retrying > 0)
+    .map(({ name, retrying, counts }) => ({ queue: name, retrying, ready: counts.ready }))
+    .sort((one, other) => other.retrying - one.retrying);
+}
+
+/** A running log measures its syncs even if no process records history. */
+async function recentSyncs({ store, views }: Operator, fromMs: number): Promise<HistoryDurations | null> {
+  const { sync } = (await views.history.series({ fromMs })).totals;
+  if (sync !== undefined) return sync;
+  const { points = [] } = (await store.histograms?.({ name: 'sync', stepMs: 10_000, fromMs })) ?? {};
+  if (points.length === 0) return null;
+  const histogram = mergedHistogram(points);
+  const at = (percentile: number): number => (histogramPercentile(histogram, percentile) ?? 0) / 1000;
+  return { count: histogram.count, p50Ms: at(50), p95Ms: at(95), p99Ms: at(99), maxMs: histogram.max / 1000 };
+}
+
+function printProblems(
+  out: Output,
+  problems: readonly Problem[],
+  { critical, warning }: Readonly<Record<'critical' | 'warning', number>>,
+  omitted: number,
+): void {
+  if (critical + warning > 0) out.line(`Problems: ${countText(critical)} critical, ${counted(warning, 'warning')}`);
+  else if (problems.length > 0) out.line('Problems: only notices, which raise no alert');
+  else out.line('Nothing needs attention.', 'good');
+  for (const problem of problems.filter(({ partOf }) => !problems.some(({ id }) => id === partOf))) {
+    const { severity = 'notice' } = problem;
+    for (const each of [problem, ...problems.filter(({ partOf }) => partOf === problem.id)]) {
+      const label = each === problem ? severity : 'related';
+      out.line(`  ${label.padEnd(10)}${problemText(each)}`, each === problem ? TONES[severity] : undefined);
+      if (each.command !== undefined) out.line(`${' '.repeat(12)}${each.command}`);
+    }
+  }
+  if (omitted > 0) out.line(`  ${countText(omitted)} more not shown.`);
+}
+
+/** The summary has a real error, where the text has placeholders. */
+function problemText({ text, summary }: Problem): string {
+  if (summary?.error === undefined) return text;
+  const { class: errorClass, message } = summary.error;
+  return `${summary.impact}. ${errorClass}${message && `: ${message}`}`;
+}
+
+function printRetrying(out: Output, queues: readonly RetryingQueue[], place: Place): void {
+  const total = queues.reduce((sum, { retrying }) => sum + retrying, 0);
+  printSection(out, `Retrying jobs: ${countText(total)}`, RETRYING_COLUMNS, queues);
+  if (total > 0) out.line(`  ${commandLine(place, ['jobs', 'state:retrying'])}`);
+}
+
+function printLostLeases(out: Output, leases: readonly LostLease[]): void {
+  printSection(out, `Lost leases in the last hour: ${countText(leases.length)}`, LEASE_COLUMNS, leases);
+}
+
+function printSection<Row>(out: Output, title: string, columns: readonly Column<Row>[], rows: readonly Row[]): void {
+  out.line();
+  out.line(title);
+  if (rows.length > 0) for (const line of tableLines(columns, rows.slice(0, ROWS_MAX))) out.line(`  ${line}`);
+  if (rows.length > ROWS_MAX) out.line(`  ${countText(rows.length - ROWS_MAX)} more not shown. Use --json to see all.`);
+}
+
+function printSyncs(out: Output, syncs: HistoryDurations | null, operation: 'fsync' | 'commit'): void {
+  const ms = (value: number): string =>
+    `${value < 100 ? Number(value.toPrecision(2)) : countText(Math.round(value))} ms`;
+  const figures = syncs && `median ${ms(syncs.p50Ms)}, p99 ${ms(syncs.p99Ms)}, max ${ms(syncs.maxMs)}`;
+  out.line();
+  out.line(`Latency of ${operation}s in the last 15 minutes: ${figures ?? 'none recorded'}`);
+}
