@@ -21,7 +21,7 @@ export class UnexpectedErrorLogger extends ConsoleLogger {
   }
 
   override error(message: unknown, ...details: unknown[]): void {
-    const isStaged = details.some((detail) => typeof detail === 'string' && detail.includes(STAGED_LINE));
+    const isStaged = details.some((detail) => typeof detail === 'string' && detail.includes(STAGED_LINE.trim()));
     const isDependant = typeof message === 'string' && DEPENDANT_LINE.test(message);
     if (!isStaged && !isDependant) super.error(message, ...details);
   }

@@ -3,6 +3,7 @@
 export { withRetryNote } from './errors/retry-notes.js';
 export { flowMethods } from './flows/flow-context.js';
 export { JobDependencies } from './flows/job-dependencies.js';
+export { LossReporter } from './history/incidents/loss-reporter.js';
 export { checkHistoryAge, startRecentWork } from './history/start-history.js';
 export { LimitTable } from './limits/limit-table.js';
 export { BULL_PROPERTY_HINT, readsBullProperty, readsProperty, warnOfBullProperty } from './options/bull-leftovers.js';
@@ -27,6 +28,7 @@ export { asCallingListener } from './runtime/awaited-listeners.js';
 export { afterMicrotasks, endsWithin, pause } from './runtime/delays.js';
 export { logHealth } from './runtime/health-log.js';
 export { signalOf } from './runtime/lazy-signal.js';
+export { logLine, logStack } from './runtime/log-text.js';
 export { LruMap } from './runtime/lru-map.js';
 export { monitoringView } from './runtime/monitoring-view.js';
 export { idleFor, PassLoop, type PassResult, periodicPass } from './runtime/pass-loop.js';

@@ -23,7 +23,7 @@ export class LruMap<Key, Value> {
   set(key: Key, value: Value, weight: number): void {
     this.delete(key);
     this.#weight += weight;
-    if (this.#weight > this.#weightMax) this.#evict();
+    if (this.#weight > this.#weightMax) this.#evict(this.#weightMax);
     this.#entries.set(key, { value, weight });
   }
 
@@ -33,9 +33,14 @@ export class LruMap<Key, Value> {
     this.#entries.delete(key);
   }
 
-  #evict(): void {
+  /** Evicts all entries. */
+  clear(): void {
+    this.#evict(-1);
+  }
+
+  #evict(weightMax: number): void {
     for (const [key, { value }] of this.#entries) {
-      if (this.#weight <= this.#weightMax) return;
+      if (this.#weight <= weightMax) return;
       this.delete(key);
       this.#onEvict?.(value);
     }

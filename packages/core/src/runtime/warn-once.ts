@@ -1,4 +1,5 @@
 import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { logLine } from './log-text.js';
 
 /** One mistake in code can affect any number of schedules or job names. */
 const MESSAGES_PER_TOPIC_MAX = 20;
@@ -14,7 +15,7 @@ export function warnOnce(store: object, topic: string, message: string, key = me
   const messages = topics.get(topic) ?? new Set<string>();
   if (messages.has(key) || messages.size === MESSAGES_PER_TOPIC_MAX) return;
   logged.set(tasks, topics.set(topic, messages.add(key)));
-  const line = messages.size === MESSAGES_PER_TOPIC_MAX ? `${message} Similar warnings are suppressed.` : message;
+  const line = logLine(message) + (messages.size === MESSAGES_PER_TOPIC_MAX ? ' Similar warnings are suppressed.' : '');
   if (tasks.logger.warn === undefined) process.emitWarning(line, { type: 'HoldfastWarning', code: 'LIKELY_MISTAKE' });
   else tasks.logger.warn(line);
 }

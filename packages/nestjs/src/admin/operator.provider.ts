@@ -1,7 +1,8 @@
 import type { Clock, JobStore } from '@holdfast/contract';
 import { Operator } from '@holdfast/core/internal/operator';
-import { type FactoryProvider, Logger } from '@nestjs/common';
+import { type FactoryProvider } from '@nestjs/common';
 import { Connection } from '../connection/connection.js';
+import { EscapingLogger } from '../escaping-logger.js';
 import { connectionToken, getStoreToken } from '../holdfast.tokens.js';
 import { limited } from '../limited-log.js';
 import { optionalToken } from '../optional-dependency.js';
@@ -26,7 +27,7 @@ export const operatorProvider = (name: string): FactoryProvider<Operator> => ({
     connection?: Connection,
     workers?: HoldfastWorkers,
   ) {
-    const logger = new Logger('HoldfastAdmin');
+    const logger = new EscapingLogger('HoldfastAdmin');
     const warnLimited = limited((line) => logger.warn(line));
     return new Operator({
       store,

@@ -1,4 +1,4 @@
-import { type FactoryProvider, HttpStatus, Logger, RequestMethod, type Type } from '@nestjs/common';
+import { type FactoryProvider, HttpStatus, RequestMethod, type Type } from '@nestjs/common';
 import {
   type AbstractHttpAdapter,
   ApplicationConfig,
@@ -9,6 +9,7 @@ import {
 import { RoutesMapper } from '@nestjs/core/middleware/routes-mapper.js';
 import { mapToExcludeRoute } from '@nestjs/core/middleware/utils.js';
 import { isRouteExcluded } from '@nestjs/core/router/utils/exclude-route.util.js';
+import { EscapingLogger } from '../escaping-logger.js';
 import { MountedStore } from './mounted-store.js';
 import { subtreePattern, wildcardOf } from './route-wildcards.js';
 
@@ -80,7 +81,7 @@ function extended(exclusions: Exclusion[], path: string, routes: readonly string
     foreign === undefined
       ? `Add '${subtreePattern(path)}' to the exclude option of setGlobalPrefix, or choose a path that no exclusion matches.`
       : `Give it a path that it does not share with your route ${foreign}.`;
-  new Logger('HoldfastAdmin').warn(
+  new EscapingLogger('HoldfastAdmin').warn(
     `The dashboard at ${path || '/'} cannot work, because only a part of it is excluded from the global prefix. ${advice}`,
   );
   return exclusions;

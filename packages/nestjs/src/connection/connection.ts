@@ -1,8 +1,15 @@
 import type { Clock, JobStore } from '@holdfast/contract';
 import { backgroundTasksOf, realTime, storeView } from '@holdfast/contract/internal';
 import { type Flows, type HistoryRecording, type SchedulerOptions, startHistory } from '@holdfast/core';
-import { ambiguousOptionsOf, declareAmbiguousOptions, startRecentWork } from '@holdfast/core/internal';
-import { Logger } from '@nestjs/common';
+import {
+  ambiguousOptionsOf,
+  declareAmbiguousOptions,
+  LossReporter,
+  startRecentWork,
+  systemClock,
+} from '@holdfast/core/internal';
+import { type Logger } from '@nestjs/common';
+import { EscapingLogger } from '../escaping-logger.js';
 import { commitThrough } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import type { HoldfastOptions } from '../holdfast-options.js';
@@ -10,6 +17,7 @@ import { optionalToken } from '../optional-dependency.js';
 import { ConnectionSettings } from '../queue/connection-settings.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
 import type { DescribeRegistration } from '../queue/registered-queue.js';
+import { RepeatLog } from '../repeat-log.js';
 import { QueueChecks } from '../worker/queue-checks.js';
 import { BootLine } from './boot-line.js';
 import type { BootStores } from './boot-stores.js';
@@ -50,7 +58,7 @@ export interface RuntimeOverrides {
 
 /** A logger whose context includes the connection name. */
 export function connectionLogger(name: string | undefined): Logger {
-  return new Logger(name === undefined || name === DEFAULT_CONNECTION ? 'Holdfast' : `Holdfast ${name}`);
+  return new EscapingLogger(name === undefined || name === DEFAULT_CONNECTION ? 'Holdfast' : `Holdfast ${name}`);
 }
 
 /** One store of the application and its queues. */
@@ -69,12 +77,14 @@ export class Connection {
   /** Set only under `HoldfastTestingModule`. */
   readonly overrides: RuntimeOverrides | undefined;
   readonly logger: Logger;
+  readonly repeats: RepeatLog;
   /** Set only if this connection sends alerts. */
   alerts: { start(): void; stop(): Promise<void> } | undefined;
   readonly #bootStores: BootStores;
   readonly #interceptors: EnqueueInterceptor[] = [];
   readonly #arounds: Around[] = [];
   #history: HistoryRecording | undefined;
+  #losses: LossReporter | undefined;
   #booted = false;
   #isShared = false;
   #releasedJobs = 0;
@@ -91,6 +101,7 @@ export class Connection {
     this.#bootStores = bootStores;
     this.name = name ?? DEFAULT_CONNECTION;
     this.logger = connectionLogger(name);
+    this.repeats = new RepeatLog(!options.logEveryAttempt);
     this.store = store;
     this.options = options;
     this.overrides = overrides;
@@ -147,6 +158,17 @@ export class Connection {
     if (history && !this.overrides)
       this.#history ??= startHistory({ store: this.store, ...(maxAgeMs && { maxAgeMs }) });
     else if (this.alerts && !this.overrides) this.#history ??= startRecentWork(this.store);
+    if (history) this.reportLosses();
+  }
+
+  /**
+   * Makes this process one of those that warn of lost leases. A process with neither history nor workers is only a
+   * viewer, and must not take that warning away from the application's log. Idempotent.
+   */
+  reportLosses(): void {
+    const { store, overrides } = this;
+    if (overrides !== undefined || store.capabilities.readOnly !== undefined) return;
+    this.#losses ??= new LossReporter({ store, clock: systemClock, startedAtMs: performance.timeOrigin });
   }
 
   /** From now on, no other application in this process can take the store over. @throws StoreTakenOverError */
@@ -169,7 +191,8 @@ export class Connection {
     realTime.clearTimeout(this.#waitsTimer);
     this.checks.stop();
     await this.gateways.close();
-    await Promise.all([this.alerts?.stop(), this.#history?.close(), this.settings.close()]);
+    await Promise.all([this.alerts?.stop(), this.#history?.close(), this.#losses?.close(), this.settings.close()]);
+    this.repeats.close();
     await this.store.close().finally(() => this.#bootStores.closed(this.store));
   }
 

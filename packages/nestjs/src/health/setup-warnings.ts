@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { realTime } from '@holdfast/contract/internal';
-import { Inject, Injectable, Logger, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { BootStores } from '../connection/boot-stores.js';
 import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../connection/connection.js';
+import { EscapingLogger } from '../escaping-logger.js';
 import { providersCreated } from '../lifecycle/nest-internals.js';
 import { ProcessorExplorer } from '../processor/processor-explorer.js';
 import { placeOf } from '../processor/processor-metadata.js';
@@ -34,7 +35,7 @@ const SIGTERM_UNHANDLED =
 export class SetupWarnings implements OnModuleInit, OnModuleDestroy {
   readonly #explorer: ProcessorExplorer;
   readonly #registry: WorkerRegistry;
-  readonly #logger = new Logger('Holdfast');
+  readonly #logger = new EscapingLogger('Holdfast');
   #logged: ReadonlySet<string> = new Set();
   #awaitsInit = false;
   #initTimer: NodeJS.Timeout | undefined;

@@ -17,6 +17,9 @@ type ScopedHandler = (job: Job, context: JobContext, scope: JobScope) => unknown
 
 export type ScopedHook<Event = unknown> = (event: Event, scope: JobScope) => unknown;
 
+/** Receives the error of a hook, in the hook's async context. */
+export type OnHookError = (hook: string, error: unknown, event: unknown) => void;
+
 /** Turns processor methods into handlers and hooks, with only as much wrapping as each method needs. */
 @Injectable()
 export class ProcessorCalls {
@@ -48,18 +51,26 @@ export class ProcessorCalls {
   }
 
   /** Returns a function that calls the hook in the scope of the event's attempt. */
-  hook(method: ProcessorMethod): ScopedHook {
+  hook(method: ProcessorMethod, onError: OnHookError): ScopedHook {
     const { processor, name } = method;
     const { instance } = processor;
-    return this.watchedHook(placeOf(method), (event, scope) =>
+    return this.watchedHook(placeOf(method), onError, (event, scope) =>
       instance ? instance[name]!(event) : processor.instanceFor(scope).then((created) => created[name]!(event)),
     );
   }
 
-  /** Like `hook`, for any function. A shutdown and the testing module wait for its calls. */
-  watchedHook<Event>(name: string, hook: ScopedHook<Event>): ScopedHook<Event> {
+  /** Like `hook`, for any function. A shutdown and the testing module wait for its calls, which never fail. */
+  watchedHook<Event>(name: string, onError: OnHookError, hook: ScopedHook<Event>): ScopedHook<Event> {
     return (event, scope) => {
-      const call = (): unknown => this.runningHooks.watch(hook(event, scope));
+      const call = (): unknown => {
+        try {
+          const returned = hook(event, scope);
+          if (!(returned instanceof Promise)) return undefined;
+          return this.runningHooks.watch(returned.catch((error: unknown) => onError(name, error, event)));
+        } catch (error) {
+          return onError(name, error, event);
+        }
+      };
       return scope.run(() => (this.#overrides === undefined ? call() : this.#overrides.runHook(name, call)));
     };
   }

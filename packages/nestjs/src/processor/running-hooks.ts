@@ -25,12 +25,3 @@ export class RunningHooks {
     this.#running.clear();
   }
 }
-
-/** An error from the hook becomes a process warning, as for other worker events. */
-export async function callHook(hook: () => unknown): Promise<void> {
-  try {
-    await hook();
-  } catch (error) {
-    process.emitWarning(error instanceof Error ? error : String(error));
-  }
-}

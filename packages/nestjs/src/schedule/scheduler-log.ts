@@ -1,4 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
+import { errorKind } from '@holdfast/contract/rules';
 import { type Scheduler, toJobError } from '@holdfast/core';
 import { type Logger } from '@nestjs/common';
 import { limited } from '../limited-log.js';
@@ -22,10 +23,15 @@ export function logScheduler(scheduler: Scheduler, logger: Logger): void {
   });
   scheduler.on('error', ({ error, schedule }) => {
     const name = schedule === undefined ? 'The scheduler' : nameOf(schedule);
-    const { message, stack } = toJobError(error);
+    const failure = toJobError(error);
+    const { message, stack } = failure;
     const line = `${name} cannot handle ticks, and will keep trying: ${message}`;
     // The stack of Holdfast's errors has no application frames.
-    logError(name, line, ...(stack === undefined || error instanceof HoldfastError ? [] : [stack]));
+    logError(
+      `${name} ${errorKind(failure).fingerprint}`,
+      line,
+      ...(stack === undefined || error instanceof HoldfastError ? [] : [stack]),
+    );
   });
 }
 

@@ -1,10 +1,12 @@
-import { HoldfastError } from '@holdfast/contract';
-import { errorSummary } from '@holdfast/contract/internal';
+import { type GroupDefaults, HoldfastError, type JobError } from '@holdfast/contract';
+import { errorSummary, generalStep } from '@holdfast/contract/internal';
+import { errorKind } from '@holdfast/contract/rules';
 import { type JobFacts, toJobError, type WorkerEvents } from '@holdfast/core';
 import { type StepWait, stepRuns } from '@holdfast/core/internal';
-import { Logger } from '@nestjs/common';
-import { limited } from '../limited-log.js';
+import { EscapingLogger } from '../escaping-logger.js';
+import type { OnHookError } from '../processor/processor-calls.js';
 import { type UnhandledName } from '../processor/processor-metadata.js';
+import type { RepeatLimit, RepeatLog } from '../repeat-log.js';
 
 type AddListener = <Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void) => void;
 
@@ -15,77 +17,167 @@ const TIME_UNITS = [
   ['second', 1000],
 ] as const;
 
-/** Logs a worker's failures and warnings. Each line about a job names the queue, the job and the attempt. */
-export function logWorker(worker: string, logger: Logger, on: AddListener): void {
-  on('failed', (event) => logger.warn(retryLine(event)));
-  on('stepFailed', (event) => logger.warn(stepLine(event)));
-  on('dead', (event) => {
-    // Those go to the `DeathLog`.
-    if (!event.outsideHandler) logger.error(deathLine(event), stackOf(event.error));
-  });
-  on('cancelled', ({ job, by }) => {
-    logger.log(
-      by === 'handler'
-        ? `${nameOf(job)} was cancelled by its handler.`
-        : `${nameOf(job)} was cancelled while running. Its signal was aborted.`,
+const RETRYING_STEPS: ReadonlySet<StepWait['kind']> = new Set(['run', 'transaction']);
+
+/** One failure can make thousands of jobs dead without running them, so most of such a flood is only counted. */
+const DEATHS_OUTSIDE_HANDLERS: RepeatLimit = { lines: 10, periodMs: 10_000, calmCount: Infinity };
+
+/** Such an error repeats with every retry, and its lines would be identical. */
+const ERRORS_WITHOUT_JOB: RepeatLimit = { lines: 1, periodMs: 60_000, calmCount: 0 };
+
+type Entry = [line: string, stack?: string | undefined];
+
+interface CountOptions {
+  readonly limit?: RepeatLimit | undefined;
+  /** A sentence about the consequence of what is counted, with a leading space. */
+  readonly effect?: string;
+}
+
+/** Logs the failures and warnings of a queue. Each line about a job names the queue, the job and the attempt. */
+export class JobLog {
+  readonly #queue: string;
+  readonly #logger: EscapingLogger;
+  readonly #repeats: RepeatLog;
+  readonly #groups: GroupDefaults;
+
+  constructor(queue: string, repeats: RepeatLog, groups: GroupDefaults = {}) {
+    this.#groups = groups;
+    this.#queue = queue;
+    this.#logger = new EscapingLogger(`Holdfast ${queue}`);
+    this.#repeats = repeats;
+  }
+
+  follow(worker: string, on: AddListener): void {
+    on('failed', (event) => {
+      this.#repeated('warn', 'failed attempt', kindOf(event.error), () => [retryLine(event)], this.#ofRetry(event.job));
+    });
+    on('stepFailed', (event) => {
+      const kind = `${generalStep(event.step)} ${kindOf(event.error)}`;
+      this.#repeated('warn', 'step failure', kind, () => [stepLine(event)], this.#ofRetry(event.job));
+    });
+    on('dead', (event) => {
+      if (event.outsideHandler) this.#diedOutsideHandler(event);
+      else this.#logger.error(deathLine(event, this.#stoppedGroup(event.job)), stackOf(event.error));
+    });
+    on('cancelled', ({ job, by }) => {
+      const how = by === 'handler' ? 'by its handler.' : 'while running. Its signal was aborted.';
+      this.#logger.log(`${nameOf(job)} was cancelled ${how}`);
+    });
+    on('runaway', ({ job, step, timeoutMs }) => {
+      this.#repeated('warn', 'ignored timeout', '', () => [
+        `${nameOf(job)} timed out after ${timeoutMs} ms, but its ${runawayName(step)} ignores the abort signal and is still running.`,
+      ]);
+    });
+    on('runawayEnded', ({ job, step, durationMs }) => {
+      this.#repeated('log', 'late ending', '', () => [
+        `${nameOf(job)} had timed out, and its ${runawayName(step)} finally ended after ${Math.round(durationMs)} ms.`,
+      ]);
+    });
+    on('released', (event) => this.#released(event));
+    on('leaseLost', ({ job }) => {
+      this.#repeated('warn', 'lost lease', '', () => [
+        `${nameOf(job)} lost its lease while running and may run twice. Its signal was aborted.`,
+      ]);
+    });
+    on('blocked', ({ blockedMs, job }) => {
+      const during = job === undefined ? '' : ` ${nameOf(job)} is running.`;
+      this.#logger.warn(`The event loop was blocked for at least ${Math.round(blockedMs)} ms.${during}`);
+    });
+    on('stale', ({ job, outcome }) => {
+      this.#repeated('warn', 'discarded outcome', '', () => [
+        `${nameOf(job)} ended (${outcome}) after its lease had expired. The outcome was discarded, and the job may run again.`,
+      ]);
+    });
+    on('error', (event) => {
+      const kind = `${event.during} ${kindOf(event.error)}`;
+      const limit = event.job === undefined ? ERRORS_WITHOUT_JOB : undefined;
+      this.#repeated('error', 'worker error', kind, () => errorEntry(worker, event), { limit });
+    });
+  }
+
+  /** Returns the function that logs the errors of an event's hooks. */
+  hookErrors(eventName: keyof WorkerEvents | 'unhandled'): OnHookError {
+    return (hook, error, event) => {
+      const { job } = event as { readonly job?: JobFacts };
+      const about = job === undefined ? `the queue "${this.#queue}"` : `job ${job.id} (${job.queue}/${job.name})`;
+      const line = `The hook ${hook} failed on the event "${eventName}" of ${about}: ${summaryOf(error)}`;
+      // Nothing repeats the work for a dead job, such as a refund, so someone needs the id of each.
+      if (eventName === 'dead') this.#logger.error(line, stackOf(error));
+      else this.#repeated('error', 'hook failure', `${hook} ${kindOf(error)}`, () => [line, stackOf(error)]);
+    };
+  }
+
+  /** Logged once per name. The cause is usually a misspelled name, or that another application handles it. */
+  unhandled({ queue, name, handled }: UnhandledName): void {
+    const known = handled.map((other) => `"${other}"`).join(', ');
+    this.#logger.warn(
+      `Jobs named "${name}" are waiting in the queue "${queue}", but this application has no handler for them. It handles: ${known}.`,
     );
-  });
-  on('runaway', ({ job, step, timeoutMs }) => {
-    logger.warn(
-      `${nameOf(job)} timed out after ${timeoutMs} ms, but its ${runawayName(step)} ignores the abort signal and is still running.`,
-    );
-  });
-  on('runawayEnded', ({ job, step, durationMs }) => {
-    logger.log(
-      `${nameOf(job)} had timed out, and its ${runawayName(step)} finally ended after ${Math.round(durationMs)} ms.`,
-    );
-  });
-  on('released', ({ job, delayMs, hold }) => {
+  }
+
+  #ofRetry({ group }: JobFacts): CountOptions {
+    if (group === undefined || !this.#groups.ordered) return {};
+    return { effect: ' Each failing job holds up its ordered group.' };
+  }
+
+  #stoppedGroup({ group }: JobFacts): string {
+    const { ordered, onDead } = this.#groups;
+    if (group === undefined || !ordered || onDead === 'continue') return '';
+    return `, which stops the ordered group ${JSON.stringify(group)} until you retry or delete the job`;
+  }
+
+  #released({ job, delayMs, hold }: WorkerEvents['released']): void {
     const wait = stepRuns.get(job)?.wait;
     const line = (what: string): string => `${nameOf(job)} was ${what}. The attempt does not count.`;
-    if (delayMs === undefined) logger.log(line('returned to the queue unfinished at shutdown'));
-    else if (hold !== undefined) logger.log(line(`rate limited for ${durationText(delayMs)}`));
-    else logger.debug(wait === undefined ? line(`snoozed for ${durationText(delayMs)}`) : waitLine(job, wait));
-  });
-  on('leaseLost', ({ job }) => {
-    logger.warn(`${nameOf(job)} lost its lease while running and may run twice. Its signal was aborted.`);
-  });
-  on('blocked', ({ blockedMs, job }) => {
-    const during = job === undefined ? '' : ` ${nameOf(job)} is running.`;
-    logger.warn(`The event loop was blocked for at least ${Math.round(blockedMs)} ms.${during}`);
-  });
-  on('stale', ({ job, outcome }) => {
-    logger.warn(
-      `${nameOf(job)} ended (${outcome}) after its lease had expired. The outcome was discarded, and the job may run again.`,
-    );
-  });
-  const logLimited = limited((line, ...stack) => logger.error(line, ...stack));
-  on('error', (event) => {
-    const [line, ...stack] = errorEntry(worker, event);
-    // An error without a job repeats with every retry.
-    if (event.job === undefined) logLimited(line, line, ...stack.filter((text) => text !== undefined));
-    else logger.error(line, ...stack);
-  });
+    if (delayMs === undefined) this.#logger.log(line('returned to the queue unfinished at shutdown'));
+    else if (hold !== undefined) {
+      this.#repeated('log', 'rate-limited attempt', '', () => [line(`rate limited for ${durationText(delayMs)}`)]);
+    } else if (wait === undefined) this.#logger.debug(line(`snoozed for ${durationText(delayMs)}`));
+    // The wait for a step's next attempt needs no count, because its failure has one.
+    else if (!RETRYING_STEPS.has(wait.kind) || this.#repeats.admits(`${this.#queue}\nstep retry`)) {
+      this.#logger.debug(waitLine(job, wait));
+    }
+  }
+
+  #diedOutsideHandler({ job, error }: WorkerEvents['dead']): void {
+    const { class: cause, message } = toJobError(error);
+    const summarize = (count: number): void => this.#logger.error(`More jobs are dead: ${count} with ${cause}.`);
+    if (!this.#repeats.admits(`${this.#queue}\ndeath\n${cause}`, summarize, DEATHS_OUTSIDE_HANDLERS)) return;
+    const when = job.attempt === 0 ? 'without having run' : `after attempt ${job.attempt}`;
+    this.#logger.error(`${labelOf(job)} is dead ${when}: ${cause}: ${errorSummary(message)}`);
+  }
+
+  /** Logs an entry, or counts it if there have been too many with the same `noun` and `kind`. */
+  #repeated(
+    level: 'log' | 'warn' | 'error',
+    noun: string,
+    kind: string,
+    entry: () => Entry,
+    { limit, effect = '' }: CountOptions = {},
+  ): void {
+    const summarize = (count: number, elapsedMs: number): void => {
+      const omitted = `${count} more ${noun}${count === 1 ? '' : 's'} of this kind in the last ${durationText(elapsedMs).replace(/^1 /, '')}`;
+      this.#logger[level](`${omitted}.${effect} The latest: ${entry()[0]}`);
+    };
+    if (!this.#repeats.admits(`${this.#queue}\n${noun}\n${kind}`, summarize, limit)) return;
+    const [line, ...stack] = entry();
+    if (level === 'error') this.#logger.error(line, ...stack);
+    else this.#logger[level](line);
+  }
+}
+
+/** Errors that differ only in ids or numbers are of one kind. */
+function kindOf(error: unknown): string {
+  return errorKind(toJobError(error)).fingerprint;
 }
 
 /** The log entry for a worker error that does not fail an attempt. */
-export function errorEntry(
-  worker: string,
-  { error, during, job }: WorkerEvents['error'],
-): [line: string, stack?: string | undefined] {
+export function errorEntry(worker: string, { error, during, job }: WorkerEvents['error']): Entry {
   const who = job === undefined ? `Worker ${worker}` : nameOf(job);
   if (during !== 'result') return [`${who} encountered an error during ${during}: ${summaryOf(error)}`, stackOf(error)];
   const line = `${who} completed, but its result was not stored: ${summaryOf(error)}`;
   // Omits the stack of Holdfast's errors: it has no application frames, and a full disk causes one per job.
   return error instanceof HoldfastError ? [line] : [line, stackOf(error)];
-}
-
-/** Logged once per name. The cause is usually a misspelled name, or that another application handles it. */
-export function logUnhandled({ queue, name, handled }: UnhandledName, logger: Logger): void {
-  const known = handled.map((other) => `"${other}"`).join(', ');
-  logger.warn(
-    `Jobs named "${name}" are waiting in the queue "${queue}", but this application has no handler for them. It handles: ${known}.`,
-  );
 }
 
 function nameOf(job: JobFacts): string {
@@ -105,7 +197,10 @@ function runawayName(step: string | undefined): string {
 }
 
 function summaryOf(error: unknown): string {
-  const { class: name, message, stack } = toJobError(error);
+  return titleOf(toJobError(error));
+}
+
+function titleOf({ class: name, message, stack }: JobError): string {
   const summary = errorSummary(message);
   if (stack === undefined) return summary;
   return summary === '' ? name : `${name}: ${summary}`;
@@ -113,23 +208,22 @@ function summaryOf(error: unknown): string {
 
 /** The log line for a failed attempt that will be retried. */
 export function retryLine({ job, error, durationMs }: WorkerEvents['failed']): string {
-  const what = `${summaryOf(error)}${placeOf(error)}`;
-  return `${nameOf(job)} failed after ${Math.round(durationMs)} ms and will be retried: ${what}`;
+  return `${nameOf(job)} failed after ${Math.round(durationMs)} ms and will be retried: ${summaryWithPlace(error)}`;
 }
 
 /** With a limit, the line omits the attempt, in which the handler may not have been called. */
-function deathLine({ job, error, durationMs, retryLimit: limit }: WorkerEvents['dead']): string {
+function deathLine({ job, error, durationMs, retryLimit: limit }: WorkerEvents['dead'], effect: string): string {
   const what =
     limit === undefined
       ? `${nameOf(job)} failed after ${Math.round(durationMs)} ms and is dead`
       : `${labelOf(job)} is dead and will not be retried, because ${limit.reason} (${limit.option})`;
-  return `${what}: ${summaryOf(error)}`;
+  return `${what}${effect}: ${summaryOf(error)}`;
 }
 
 function stepLine({ job, step, failures, maxAttempts, error, retryInMs }: WorkerEvents['stepFailed']): string {
   const retry = retryInMs === undefined ? '' : `, which will be retried in ${durationText(retryInMs)}`;
   const attempt = attemptOf({ attempt: failures, maxAttempts });
-  return `${labelOf(job)} failed in the step ${JSON.stringify(step)} (${attempt})${retry}: ${summaryOf(error)}${placeOf(error)}`;
+  return `${labelOf(job)} failed in the step ${JSON.stringify(step)} (${attempt})${retry}: ${summaryWithPlace(error)}`;
 }
 
 function waitLine(job: JobFacts, { name, kind, messages = [], remainingMs }: StepWait): string {
@@ -156,12 +250,11 @@ function durationText(ms: number): string {
   return `${count} ${unit}${count === 1 ? '' : 's'}`;
 }
 
-/** The top stack frame outside Node. It locates the bug without logging a full stack for every attempt. */
-function placeOf(error: unknown): string {
-  const call = stackOf(error)
-    ?.split('\n')
-    .find((line) => /^\s*at /.test(line) && !/[ (]node:/.test(line));
-  return call === undefined ? '' : `, ${call.trim()}`;
+/** Adds the top stack frame outside Node, which locates the bug without logging a full stack for every attempt. */
+function summaryWithPlace(error: unknown): string {
+  const failure = toJobError(error);
+  const call = failure.stack?.split('\n').find((line) => /^\s*at /.test(line) && !/[ (]node:/.test(line));
+  return titleOf(failure) + (call === undefined ? '' : `, ${call.trim()}`);
 }
 
 function stackOf(error: unknown): string | undefined {

@@ -1,16 +1,13 @@
 import { type JobId, WorkerClosedError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { type WorkerEvents } from '@holdfast/core';
-import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import type { Release } from '../lifecycle/hook-waits.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { ANY_JOB, type UnhandledName } from '../processor/processor-metadata.js';
-import { callHook } from '../processor/running-hooks.js';
-import { DeathLog } from './death-log.js';
-import { logUnhandled } from './job-log.js';
+import { JobLog } from './job-log.js';
 import { UnhandledNames } from './unhandled-names.js';
 import { WorkerInstances } from './worker-instances.js';
 import { planOfName, type QueueWorkerPlan } from './worker-plans.js';
@@ -55,7 +52,6 @@ export interface QueueWorkerReport {
 export class QueueWorker {
   readonly #calls: ProcessorCalls;
   readonly #instances: WorkerInstances;
-  readonly #deathLog: DeathLog;
   readonly #siblings: () => readonly QueueWorker[];
   #unhandled: UnhandledNames | undefined;
   #claimFailedAtMs: number | undefined;
@@ -71,10 +67,6 @@ export class QueueWorker {
     this.#instances = new WorkerInstances(plan, calls);
     this.#unhandled = watchFor(plan, calls, siblings);
     if (this.#unhandled !== undefined) this.#noteEnqueuedNames();
-    this.#deathLog = new DeathLog(new Logger(`Holdfast ${plan.queueName}`));
-    this.on('dead', (event) => {
-      if (event.outsideHandler) this.#deathLog.add(event);
-    });
     this.on('error', ({ during }) => {
       if (during === 'claim') this.#claimFailedAtMs = realTime.monotonicMs();
     });
@@ -135,6 +127,7 @@ export class QueueWorker {
     if (this.#state === 'closed' && this.plan.dynamic) return;
     if (this.#state === 'closed') throw new WorkerClosedError(this.#instances.name);
     this.#instances.start(claimAfter);
+    this.connection.reportLosses();
     this.#unhandled?.start(this.connection.checks);
     this.#state = 'working';
   }
@@ -154,7 +147,7 @@ export class QueueWorker {
   close(): Promise<void> {
     this.#state = 'closed';
     this.#unhandled?.stop();
-    return this.#instances.close().finally(() => this.#deathLog.flush());
+    return this.#instances.close();
   }
 
   report(): QueueWorkerReport {
@@ -199,11 +192,13 @@ function watchFor(
   const { queueName: queue, connection, listeners } = plan;
   const handled = namesOf(plan);
   if (handled === 'all' || plan.dynamic) return undefined;
-  const hooks = listeners.filter(({ event }) => event === 'unhandled').map((listener) => calls.hook(listener));
-  const logger = new Logger(`Holdfast ${queue}`);
+  const log = new JobLog(queue, connection.repeats);
+  const hooks = listeners
+    .filter(({ event }) => event === 'unhandled')
+    .map((listener) => calls.hook(listener, log.hookErrors('unhandled')));
   const report = (found: UnhandledName): void => {
-    logUnhandled(found, logger);
-    for (const hook of hooks) void callHook(() => hook(found, new JobScope()));
+    log.unhandled(found);
+    for (const hook of hooks) hook(found, new JobScope());
   };
   const isHandledElsewhere = (name: string): boolean =>
     connection.gateways.lists(queue, name) || siblings().some((worker) => worker.handles(name));

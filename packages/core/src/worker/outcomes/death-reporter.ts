@@ -11,6 +11,7 @@ import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from '../../dea
 import { type DeathRecipient, DeathWatch } from '../../deaths/death-watch.js';
 import { fromJobError } from '../../errors/job-error.js';
 import { endsWithin, pause, retryPauseMs } from '../../runtime/delays.js';
+import { logLine } from '../../runtime/log-text.js';
 import { type Membership, SharedServices } from '../../runtime/shared-services.js';
 import { readPayload } from '../attempts/read-payload.js';
 import { toEventJob, type WorkerEvent } from '../worker-events.js';
@@ -115,7 +116,7 @@ export class DeathReporter implements DeathRecipient {
     for (const death of deaths) {
       if ((death.claim?.count ?? 0) < CLAIMS_MAX)
         events.push(await eventOf(death, await this.#readJob(death), this.#plan));
-      else backgroundTasksOf(this.#store).logger.error(abandonedLine(death));
+      else backgroundTasksOf(this.#store).logger.error(logLine(abandonedLine(death)));
     }
     if (!this.#isStopped) await this.#emit(events);
     if (!this.#isStopped) await deleteDeaths(this.#store, deaths);
@@ -149,7 +150,7 @@ export class DeathReporter implements DeathRecipient {
   #log({ job, error }: WorkerEvent<'dead'>): void {
     if (this.#deathsWithoutListener++ > 0) return;
     const { logger } = backgroundTasksOf(this.#store);
-    logger.error(`Job ${job.id} (${job.queue}/${job.name}) died of ${String(error)}`);
+    logger.error(logLine(`Job ${job.id} (${job.queue}/${job.name}) died of ${String(error)}`));
     void pause(this.#plan.clock, SUMMARY_MS, this.#closing.signal).then(() => {
       const others = this.#deathsWithoutListener - 1;
       this.#deathsWithoutListener = 0;

@@ -1,6 +1,7 @@
 import { type AdminRole, HoldfastError } from '@holdfast/contract';
 import { invalidValue, optionOf, typeOnly } from '@holdfast/contract/internal';
-import { type ExecutionContext, Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { type ExecutionContext, Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { EscapingLogger } from '../../escaping-logger.js';
 import { ADMIN_MODULE } from '../../option-rules.js';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions } from '../admin-options.js';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -29,7 +30,7 @@ export class AdminAccess implements OnModuleInit {
   readonly #options: HoldfastAdminOptions;
   readonly #login: PasswordLogin;
   readonly #guards: ApplicationGuards;
-  readonly #logger = new Logger('HoldfastAdmin');
+  readonly #logger = new EscapingLogger('HoldfastAdmin');
   readonly #admitted = new WeakMap<AdminRequest, AdminIdentity>();
 
   constructor(@Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions, login: PasswordLogin, guards: ApplicationGuards) {

@@ -1,7 +1,8 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { Clock } from '@holdfast/contract';
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
+import { EscapingLogger } from '../../escaping-logger.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions, mountPath } from '../admin-options.js';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -24,7 +25,7 @@ interface Credentials {
 export class PasswordLogin {
   readonly #key = randomBytes(32);
   readonly #throttle = new LoginThrottle();
-  readonly #logger = new Logger('HoldfastAdmin');
+  readonly #logger = new EscapingLogger('HoldfastAdmin');
   readonly #accounts: readonly { readonly digest: Buffer; readonly identity: AdminIdentity }[];
   readonly #cookieName: string;
   readonly #host: HttpAdapterHost;

@@ -1,6 +1,7 @@
 import { pipeline } from 'node:stream/promises';
 import { StoreClosedError } from '@holdfast/contract';
-import { type BeforeApplicationShutdown, Get, Logger, Req, Res } from '@nestjs/common';
+import { type BeforeApplicationShutdown, Get, Req, Res } from '@nestjs/common';
+import { EscapingLogger } from '../../escaping-logger.js';
 import { rawResponse } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
@@ -17,7 +18,7 @@ const CONTENT_TYPES = { jsonl: 'application/jsonl; charset=utf-8', csv: 'text/cs
 @ApiController('export')
 export class ExportsController extends OperatorController implements BeforeApplicationShutdown {
   readonly #running = new Set<AbortController>();
-  readonly #logger = new Logger('HoldfastAdmin');
+  readonly #logger = new EscapingLogger('HoldfastAdmin');
   #isShuttingDown = false;
 
   @Get()
