@@ -3,6 +3,7 @@ import type { GroupPage, GroupsRequest, LimitScope } from '../limit-store.js';
 import type { GroupLimits, GroupStatus, LimitTarget, QueueLimitStatus } from '../limits.js';
 import type { QueuePauseBody, QueueResumeBody } from './routes.js';
 import type { ServerTime } from './shared.js';
+import type { WaitsForFailingJob } from './why.js';
 
 /** GET limits?queue */
 export interface LimitsResponse extends ServerTime, QueueLimitStatus {}
@@ -33,12 +34,20 @@ export interface LimitActionResponse extends ServerTime {
 }
 
 /** GET groups. `limit` defaults to 50. */
-export type GroupsQuery = Omit<GroupsRequest, 'limit'> & { readonly limit?: number; readonly exact?: boolean };
+export type GroupsQuery = Omit<GroupsRequest, 'limit'> & {
+  readonly limit?: number;
+  readonly exact?: boolean;
+  /** Lists only the ordered groups whose first job is failing. */
+  readonly heldByFailingJob?: boolean;
+};
 
-/** Groups held by a dead job, paused groups, the largest backlogs, and then groups that only have their own limits. */
-export interface GroupsResponse extends ServerTime, GroupPage<GroupStatus> {
+/**
+ * Groups held by a dead job, paused groups, groups held by a failing job, the largest backlogs, and then groups that
+ * only have their own limits.
+ */
+export interface GroupsResponse extends ServerTime, GroupPage<GroupStatus & WaitsForFailingJob> {
   /** With `exact`: the group whose key is `prefix`, even if it has no jobs. Absent if redaction hides that key. */
-  readonly exact?: GroupStatus | undefined;
+  readonly exact?: (GroupStatus & WaitsForFailingJob) | undefined;
 }
 
 /** POST groups/pause (operator). Returns a `QueuePauseResponse`. */

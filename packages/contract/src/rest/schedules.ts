@@ -2,6 +2,7 @@
 import type { JobId, JobState, Total } from '../job.js';
 import type { Schedule, ScheduleDetail, ScheduledJobOptions, SchedulesRequest, TickOutcome } from '../schedule.js';
 import type { PayloadText, ServerTime } from './shared.js';
+import type { MayBeRetrying, WaitsForFailingJob } from './why.js';
 
 /** GET schedules. `keyPrefix` requires `queue`. */
 export interface SchedulesQuery extends SchedulesRequest {
@@ -11,14 +12,15 @@ export interface SchedulesQuery extends SchedulesRequest {
 }
 
 /** What happened to a tick, and to the job that the outcome names, if it names one. */
-export type ShownTickOutcome = TickOutcome & {
-  /** For a deleted job, the state in which it ended, or `missing` if that is unknown. */
-  readonly jobState?: JobState | 'missing';
-  readonly jobDeleted?: true;
-};
+export type ShownTickOutcome = TickOutcome &
+  MayBeRetrying & {
+    /** For a deleted job, the state in which it ended, or `missing` if that is unknown. */
+    readonly jobState?: JobState | 'missing';
+    readonly jobDeleted?: true;
+  };
 
 /** A schedule as it appears in lists, without its payload and history. */
-export interface ScheduleRow extends Omit<Schedule, 'job' | 'outcomes' | 'actions'> {
+export interface ScheduleRow extends Omit<Schedule, 'job' | 'outcomes' | 'actions'>, WaitsForFailingJob {
   readonly jobName: string;
   readonly lastOutcome?: ShownTickOutcome;
 }
@@ -37,7 +39,7 @@ export interface ScheduleQuery {
 }
 
 /** A schedule with its payload and headers redacted. */
-export interface ShownSchedule extends Omit<ScheduleDetail, 'job' | 'outcomes'> {
+export interface ShownSchedule extends Omit<ScheduleDetail, 'job' | 'outcomes'>, WaitsForFailingJob {
   readonly job: ScheduledJobOptions & { readonly name: string; readonly payload: PayloadText };
   /** The last twenty, newest first. */
   readonly outcomes: readonly ShownTickOutcome[];

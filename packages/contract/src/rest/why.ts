@@ -1,7 +1,32 @@
 import type { JobFlow } from '../flow.js';
-import type { JobId, JobState, Total } from '../job.js';
+import type { JobError, JobId, JobState, Total } from '../job.js';
 import type { LimitReason } from '../limits.js';
 import type { JobStep } from '../step.js';
+
+/** An unfinished job that has failed, or whose step has. Its retry is scheduled, ready or running. */
+export interface FailingJob {
+  readonly id: JobId;
+  readonly name: string;
+  /** Present if a step is being retried. `failures` and `error` are then those of the step. */
+  readonly step?: string;
+  /** The number of attempts that have failed. */
+  readonly failures: number;
+  /** The last error, redacted and summarized in one line. */
+  readonly error: Pick<JobError, 'class' | 'message'>;
+  readonly state: Extract<JobState, 'scheduled' | 'ready' | 'leased'>;
+  /** When the retry is due. Present while the job is scheduled. */
+  readonly retryAtMs?: number;
+}
+
+export interface WaitsForFailingJob {
+  /** Present if this waits for a job that is failing. If there are several, it is one of them. */
+  readonly failing?: FailingJob;
+}
+
+export interface MayBeRetrying {
+  /** Present if the job is scheduled for its own retry, or for that of a step. */
+  readonly retrying?: true;
+}
 
 /**
  * A reason why a job is not running or, for `leased`, the details of its current attempt. Each is explained at its
@@ -23,27 +48,31 @@ export type WhyReason =
       /** Absent for an indefinite pause. */
       readonly untilMs?: number;
     }
-  | LimitReason
-  | {
+  | Exclude<LimitReason, { readonly kind: 'behindInGroup' }>
+  | (Extract<LimitReason, { readonly kind: 'behindInGroup' }> & WaitsForFailingJob)
+  | ({
       /**
        * A debounced job waits for the end of `jobId`, which has the same dedupe key and was running when this job was
        * enqueued.
        */
       readonly kind: 'followsJob';
       readonly jobId: JobId;
-    }
+    } & WaitsForFailingJob)
   | ({
       /** The job waits for other jobs of its flow. A batch's callback also waits for the batch to be sealed. */
       readonly kind: 'waitsForDependencies';
       readonly sealByMs?: number;
-    } & NonNullable<JobFlow['waitsFor']>)
-  | {
+      /** The number of unfinished jobs that it depends on directly. `jobs` has up to ten of them. */
+      readonly total: Total;
+      readonly jobs: readonly (NonNullable<JobFlow['waitsFor']>['jobs'][number] & MayBeRetrying)[];
+    } & WaitsForFailingJob)
+  | ({
       /** A step waits for a time, a message, spawned jobs or its own next attempt. A `spawn` has no `untilMs`. */
       readonly kind: 'waitsInStep';
       readonly step: string;
       readonly stepKind: JobStep['kind'];
       readonly untilMs?: number;
-    }
+    } & WaitsForFailingJob)
   | {
       /** The job is delayed until `dueAtMs`. */
       readonly kind: 'notDue';

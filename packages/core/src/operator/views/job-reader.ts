@@ -2,6 +2,7 @@ import type {
   Attempt,
   CancelledRun,
   JobDetail,
+  JobFlow,
   JobId,
   JobResponse,
   JobStep,
@@ -33,6 +34,8 @@ import { RedactedSteps } from '../redaction/redacted-steps.js';
 import type { RedactedJob, Redaction } from '../redaction/redaction.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
 import { isRetrying } from '../steps/step-progress.js';
+import { FailingJobs, retryingFlag } from './failing-jobs.js';
+import { FlowReader } from './flow-reader.js';
 import { type JobListParts, listJobs, PAGE_ROWS_DEFAULT } from './job-list.js';
 import { stepTimes, storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
 import type { LimitReader } from './limit-reader.js';
@@ -53,11 +56,15 @@ export class JobReader {
   readonly #parts: JobReaderParts;
   readonly #stepCounts: SharedQueries<StepCounts>;
   readonly #deadCounts: SharedQueries<number>;
+  readonly #failing: FailingJobs;
+  readonly #flows: FlowReader;
 
   constructor(parts: JobReaderParts) {
     this.#parts = parts;
     this.#stepCounts = new SharedQueries(parts.clock, 0);
     this.#deadCounts = new SharedQueries(parts.clock, 0);
+    this.#failing = new FailingJobs(parts.store, parts.redacted);
+    this.#flows = new FlowReader(parts.store, parts.redacted);
   }
 
   list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
@@ -94,7 +101,8 @@ export class JobReader {
     ]);
     return {
       job: { ...shown(job, safe), ...(isRetrying(job, steps) && { retrying: true }) },
-      why,
+      // Another job that cannot be read must not hide this one.
+      why: await Promise.all(why.map((reason) => this.#withFailingJob(reason, flow, waitingStep).catch(() => reason))),
       ...(flow && { flow }),
       ...(cancelledRun && { cancelledRun }),
       ...(sameError && { sameError }),
@@ -137,6 +145,17 @@ export class JobReader {
     const redact = (job: JobDetail) => redaction.job(job).job;
     const dependencies = new JobDependencies(searchable);
     return exportJobs(searchable, await filters.fromQuery(query), { format, redact, signal, dependencies });
+  }
+
+  async #withFailingJob(reason: WhyReason, place?: JobFlow, step?: ShownStep): Promise<WhyReason> {
+    if (reason.kind === 'behindInGroup' || reason.kind === 'followsJob')
+      return { ...reason, ...(await this.#failing.first([{ id: reason.jobId }])) };
+    if (reason.kind === 'waitsInStep' && step?.flowId !== undefined)
+      return { ...reason, ...(await this.#flows.awaitedFailure(step.flowId)) };
+    if (reason.kind !== 'waitsForDependencies' || place === undefined) return reason;
+    const found = await this.#failing.among(reason.jobs.map(({ jobId, state }) => ({ id: jobId, state })));
+    const jobs = reason.jobs.map((job) => ({ ...job, ...retryingFlag(found.get(job.jobId)) }));
+    return { ...reason, jobs, ...(await this.#flows.awaitedFailure(place.flow.id, place.key)) };
   }
 
   async #sameError(job: JobDetail, why: readonly WhyReason[]): Promise<JobResponse['sameError']> {

@@ -13,8 +13,10 @@ import { compareKeys, STORE_LIMITS, supportsEntries } from '@holdfast/contract/r
 import { Schedules } from '../../schedules/schedules.js';
 import { ScheduleTable } from '../../schedules/storage/schedule-table.js';
 import { scheduleStore } from '../checks/store-support.js';
+import { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
-import { scheduleRows, shownSchedule } from './shown-schedule.js';
+import { type FailingJob, FailingJobs } from './failing-jobs.js';
+import { scheduleRows, shownSchedule, withFailingJobs } from './shown-schedule.js';
 
 const PAGE_ROWS_DEFAULT = 50;
 
@@ -44,23 +46,30 @@ export interface FailingSchedule extends ScheduleQuery {
 export class ScheduleReader {
   readonly #store: JobStore;
   readonly #redaction: Redaction;
+  readonly #failingJobs: FailingJobs;
 
   constructor(store: JobStore, redaction: Redaction) {
     this.#store = store;
     this.#redaction = redaction;
+    this.#failingJobs = new FailingJobs(store, new RedactedJobs(store, redaction));
   }
 
   /** @throws CursorInvalidError */
   async list({ warnings, ...query }: SchedulesQuery): Promise<Omit<SchedulesResponse, 'serverTimeMs'>> {
     const store = scheduleStore(this.#store);
     const page = warnings === true ? pageOf(await this.warnings(), query) : await storedPage(store, query);
-    return { ...page, schedules: await scheduleRows(store, page.schedules) };
+    return { ...page, schedules: await scheduleRows(store, this.#failingJobs, page.schedules) };
   }
 
   /** @throws ScheduleNotFoundError */
   async show({ queue, key }: ScheduleQuery): Promise<ShownSchedule> {
     const store = scheduleStore(this.#store);
-    return shownSchedule(store, this.#redaction, await new Schedules(store).getOrThrow(queue, key));
+    return shownSchedule(store, this.#redaction, this.#failingJobs, await new Schedules(store).getOrThrow(queue, key));
+  }
+
+  /** For the CLI, which shows schedules as they are stored. */
+  withFailingJobs<Row extends Schedule>(schedules: readonly Row[]): Promise<(Row & { failing?: FailingJob })[]> {
+    return withFailingJobs(this.#store, this.#failingJobs, schedules);
   }
 
   /** Lists up to 1,000 failing schedules, except those that are paused or finished. */

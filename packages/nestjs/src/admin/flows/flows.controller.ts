@@ -46,7 +46,7 @@ export class FlowsController extends OperatorController {
     );
     const by = this.senderOf({ kind: action === 'retry' ? 'redrive' : action, ...options }, request, reason);
     // An unknown flow is rejected before it gets an audit entry.
-    const { id } = await this.operator.views.flows.show(String(request.params.id));
+    const { id } = await this.operator.views.flows.get(String(request.params.id));
     const outcome = await this.operator.actions.flow.change(id, action, by, options);
     this.reply.json<FlowActionResponse>(response, { outcome });
   }

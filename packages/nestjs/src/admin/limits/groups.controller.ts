@@ -15,9 +15,12 @@ export class GroupsController extends OperatorController {
   @Get()
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { limits } = this.operator.views;
-    const { exact, heldByDeadJob, ...query } = validate(GROUPS_QUERY, request.query, 'query');
+    const { exact, heldByDeadJob, heldByFailingJob, ...query } = validate(GROUPS_QUERY, request.query, 'query');
     const { queue, prefix, limit = PAGE_ROWS_DEFAULT } = query;
-    const page = await limits.groups({ ...query, limit, heldByDeadJob: heldByDeadJob === 'true' });
+    const page = await limits.list(
+      { ...query, limit, heldByDeadJob: heldByDeadJob === 'true' },
+      { heldByFailingJob: heldByFailingJob === 'true' },
+    );
     const group = exact === 'true' && prefix ? await limits.ofGroup(queue, prefix) : undefined;
     this.reply.json<GroupsResponse>(response, { ...page, exact: group });
   }

@@ -99,6 +99,7 @@ export const GROUPS_QUERY = z.strictObject({
   prefix: optional(groupKey, 'Only groups whose key starts with this text.'),
   exact: optional(flag, 'Also return the group whose key is `prefix`, even if it has no jobs. Default: `false`.'),
   heldByDeadJob: optional(flag, 'Only ordered groups that a dead job holds. Default: `false`.'),
+  heldByFailingJob: optional(flag, 'Only ordered groups whose first job is being retried. Default: `false`.'),
   limit: limitParameter(),
 });
 
