@@ -2,7 +2,9 @@ import type { FlowCounts, FlowRow, FlowState, JobStore } from '@holdfast/contrac
 import { readPages } from '@holdfast/contract/internal';
 import { Flows } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
+import { type FailingJob, failingJobText } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
+import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
@@ -19,7 +21,7 @@ const countColumn = (title: string, count: keyof FlowCounts): Column<FlowRow> =>
   text: ({ counts }) => countText(counts[count]),
 });
 
-export const FLOW_COLUMNS: readonly Column<FlowRow>[] = [
+export const FLOW_COLUMNS: readonly Column<FlowRow & { readonly failing?: FailingJob }>[] = [
   { title: 'ID', text: ({ id }) => id },
   { title: 'KIND', text: ({ kind, sealByMs }) => (sealByMs === undefined ? kind : `${kind} (not sealed)`) },
   { title: 'NAME', text: ({ name = '' }) => name },
@@ -29,12 +31,14 @@ export const FLOW_COLUMNS: readonly Column<FlowRow>[] = [
   countColumn('DEAD', 'dead'),
   countColumn('CANCELLED', 'cancelled'),
   { title: 'CREATED', text: ({ createdAtMs }) => timeText(createdAtMs) },
+  { title: '', text: ({ failing }) => (failing === undefined ? '' : `waits for ${failingJobText(failing)}`) },
 ];
 
-export async function listFlows(command: FlowsCommand, store: JobStore, { out, err }: CommandContext): Promise<void> {
+export async function listFlows(command: FlowsCommand, store: JobStore, context: CommandContext): Promise<void> {
+  const { out, err } = context;
   const source = new Flows({ store });
   const found = await findFlows(command, source);
-  const flows = found.slice(0, command.limit);
+  const flows = await operatorOn(store, context).views.flows.rowsWithFailingJobs(found.slice(0, command.limit));
   const hasMore = found.length > flows.length;
   if (command.json) return out.jsonLines({ flows, hasMore });
   if (flows.length === 0) return err.line('No flow matches.');

@@ -1,7 +1,7 @@
-import { type FlowId, type FlowMember, FlowNotFoundError, type JobState, type JobStore } from '@holdfast/contract';
-import { Flows } from '@holdfast/core';
+import type { FlowId, FlowResponse, JobState, JobStore } from '@holdfast/contract';
 import type { CommandContext } from '../command-context.js';
 import { errorText, jobStateText } from '../jobs/job-text.js';
+import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
@@ -12,10 +12,20 @@ interface ShowFlowCommand extends StoreCommand<'show-flow'> {
   readonly limit: number;
 }
 
+type FlowMember = FlowResponse['flow']['members'][number];
+
 const DEPENDENCIES_SHOWN = 3;
 
 /** If the table cannot show all jobs, it prefers the states that come first. */
-const URGENCY: readonly JobState[] = ['dead', 'cancelled', 'leased', 'ready', 'scheduled', 'completed'];
+const URGENCY: readonly (JobState | 'failing')[] = [
+  'dead',
+  'cancelled',
+  'failing',
+  'leased',
+  'ready',
+  'scheduled',
+  'completed',
+];
 
 const MEMBER_COLUMNS: readonly Column<FlowMember>[] = [
   { title: 'KEY', text: ({ key }) => key },
@@ -24,13 +34,13 @@ const MEMBER_COLUMNS: readonly Column<FlowMember>[] = [
   { title: 'NAME', text: ({ name }) => name },
   { title: 'STATE', text: jobStateText },
   { title: 'AFTER', text: dependenciesText },
-  { title: 'CAUSE', text: ({ cause, error }) => cause ?? errorText(error) },
+  { title: 'CAUSE', text: ({ cause, error, failing }) => cause ?? errorText(error ?? failing?.error) },
 ];
 
-export async function showFlow(command: ShowFlowCommand, store: JobStore, { out, err }: CommandContext): Promise<void> {
-  const flows = new Flows({ store });
-  const flow = await flows.get(command.id);
-  if (flow === undefined) throw new FlowNotFoundError(command.id);
+export async function showFlow(command: ShowFlowCommand, store: JobStore, context: CommandContext): Promise<void> {
+  const { out, err } = context;
+  const { flows } = operatorOn(store, context).views;
+  const flow = await flows.withFailingJobs(await flows.get(command.id));
   if (command.json) return out.jsonLines(flow);
   const { members } = flow;
   const shown = mostUrgent(members, command.limit);
@@ -42,7 +52,8 @@ export async function showFlow(command: ShowFlowCommand, store: JobStore, { out,
 
 /** Keeps the order of the flow. A job that caused a failure is preferred to those that ended because of it. */
 function mostUrgent(members: readonly FlowMember[], limit: number): FlowMember[] {
-  const rank = ({ state, cause }: FlowMember) => 2 * URGENCY.indexOf(state) + (cause === undefined ? 0 : 1);
+  const rank = ({ state, cause, failing, retrying }: FlowMember) =>
+    2 * URGENCY.indexOf(failing || retrying ? 'failing' : state) + (cause === undefined ? 0 : 1);
   const chosen = new Set(members.toSorted((one, other) => rank(one) - rank(other)).slice(0, limit));
   return members.filter((member) => chosen.has(member));
 }

@@ -1,10 +1,11 @@
-import type { Attempt, JobId, JobResponse, JobStore, RetryLimit, WhyReason } from '@holdfast/contract';
+import type { Attempt, JobError, JobId, JobResponse, JobStore, RetryLimit, WhyReason } from '@holdfast/contract';
 import { jobIdOf } from '@holdfast/contract/filter';
 import type { CommandContext } from '../command-context.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, durationText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
+import { failingJobText } from './failing-job-text.js';
 import { errorText, jobStateText, pauseText, stateText, timeText } from './job-text.js';
 import { STEP_COLUMNS, shortened } from './steps.js';
 
@@ -33,17 +34,34 @@ const ATTEMPT_COLUMNS: readonly Column<Attempt>[] = [
 export async function showJob(command: ShowJobCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { out, err } = context;
   const { jobs } = operatorOn(store, context).views;
-  const { steps: summary, stepTimes: _times, waitingStep: _waiting, ...shown } = await jobs.show(jobIdOf(command.id));
+  const { steps: summary, stepTimes: _times, waitingStep, ...shown } = await jobs.show(jobIdOf(command.id));
   const { id, attemptLog } = shown.job;
   const steps = summary?.isUnreadable ? null : (await jobs.steps(id, { limit: Number.POSITIVE_INFINITY })).steps;
   if (command.json) return out.jsonLines({ ...shown, steps });
-  for (const [label, text] of Object.entries(fieldsOf(shown))) if (text) out.line(`${label.padEnd(12)}${text}`);
+  const error = waitingStep?.error ?? lastErrorOf(shown.job);
+  for (const [label, text] of Object.entries(fieldsOf(shown, waitingStep?.error)))
+    if (text) out.line(`${label.padEnd(12)}${text}`);
+  if (error !== undefined) for (const line of stackLines(error, error === waitingStep?.error)) out.line(line);
   if (attemptLog.length > 0) for (const line of ['', ...tableLines(ATTEMPT_COLUMNS, attemptLog)]) out.line(line);
   if (steps === null) err.line("The job's steps could not be read.", 'warning');
   else if (steps.length > 0) for (const line of ['', ...tableLines(STEP_COLUMNS, steps)]) out.line(line);
 }
 
-function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverTimeMs'>) {
+/** A job that has completed or been cancelled has no last error, even if earlier attempts failed. */
+function lastErrorOf({ state, attemptLog }: JobResponse['job']): JobError | undefined {
+  if (state === 'completed' || state === 'cancelled') return undefined;
+  return attemptLog.findLast(({ error }) => error)?.error;
+}
+
+/** The indentation keeps a line of an error's message from passing for a field of the job. */
+function stackLines({ stack }: JobError, isOfStep: boolean): string[] {
+  if (stack !== undefined) return ['', 'Stack of the last error:', ...stack.split(/\r?\n/).map((line) => `  ${line}`)];
+  return isOfStep ? ['', "A step's stack is not recorded while the step is being retried."] : [];
+}
+
+function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverTimeMs'>, stepError?: JobError) {
+  const lastError = stepError ?? job.lastError;
+  const [failing] = why?.flatMap((reason) => ('failing' in reason && reason.failing) || []) ?? [];
   return {
     Job: job.id,
     Queue: job.queue,
@@ -52,11 +70,12 @@ function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverT
     Flow: flow?.flow.id,
     State: jobStateText(job),
     Why: job.retryLimit ? retryLimitText(job.retryLimit) : why?.map(reasonText).join(' '),
+    'Waits for': failing && failingJobText(failing),
     Cause: job.cancelCause,
     Attempts: `${job.attempts}/${job.maxAttempts ?? '∞'}`,
     'Retry for': job.retryForMs ? durationText(job.retryForMs) : undefined,
     Enqueued: timeText(job.enqueuedAtMs),
-    'Last error': job.lastError && `${job.lastError.class}: ${job.lastError.message}`,
+    'Last error': lastError && `${lastError.class}: ${lastError.message}`,
     Unread: unreadMessages?.map(({ name }) => name).join(', '),
     Payload: shortened(job.payload.text, VALUE_BYTES_MAX),
     Result: job.result && shortened(job.result.text, VALUE_BYTES_MAX),
@@ -81,7 +100,7 @@ function reasonText(reason: WhyReason): string {
     case 'rateLimited':
       return `Its ${reason.scope.kind} is rate limited${until}.`;
     case 'behindInGroup':
-      return `It is behind the ${stateText(reason.jobState)} job ${reason.jobId} in its ordered group.`;
+      return `It is behind the ${reason.failing ? 'failing' : stateText(reason.jobState)} job ${reason.jobId} in its ordered group.`;
     case 'followsJob':
       return `It starts after the job ${reason.jobId} has ended.`;
     case 'waitsForDependencies':

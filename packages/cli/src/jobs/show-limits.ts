@@ -1,17 +1,18 @@
 import type {
   GroupDefaults,
-  GroupStatus,
+  GroupsResponse,
   JobStore,
   LimitOverride,
   LimitUse,
   QueueLimitStatus,
 } from '@holdfast/contract';
-import { Limits } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText, durationText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
+import { failingJobText } from './failing-job-text.js';
 import { pauseText, timeText } from './job-text.js';
 import { requireQueue } from './queue-names.js';
 
@@ -28,6 +29,7 @@ interface Limited {
   readonly use?: LimitUse;
 }
 
+type ShownGroup = GroupsResponse['groups'][number];
 type ScopeRow = Limited & { readonly scope: string };
 
 const BOUNDS: readonly Column<Limited>[] = [
@@ -41,7 +43,7 @@ const SCOPE_COLUMNS: readonly Column<ScopeRow>[] = [
   { title: '', text: (row) => notesOf(row).join('; ') },
 ];
 
-const GROUP_COLUMNS: readonly Column<GroupStatus>[] = [
+const GROUP_COLUMNS: readonly Column<ShownGroup>[] = [
   { title: 'GROUP', text: ({ group }) => group },
   { title: 'QUEUED', alignRight: true, text: ({ waiting }) => countText(waiting) },
   { title: 'RUNNING', alignRight: true, text: ({ leased }) => countText(leased) },
@@ -54,11 +56,8 @@ const GROUP_COLUMNS: readonly Column<GroupStatus>[] = [
 export async function showLimits(command: LimitsCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { out, err } = context;
   const { queue, limit, prefix = '' } = command;
-  const limits = new Limits(store);
-  const [status, { groups, total }] = await Promise.all([
-    limits.ofQueue(queue),
-    limits.groups({ queue, limit, prefix }, { stoppedFirst: true }),
-  ]);
+  const { limits } = operatorOn(store, context).views;
+  const [status, { groups, total }] = await Promise.all([limits.ofQueue(queue), limits.list({ queue, limit, prefix })]);
   const scopes = scopesOf(status);
   // Limits can be stored before their queue has its first job.
   if (groups.length === 0 && scopes.every((row) => Object.keys(row.limits).length === 0))
@@ -104,11 +103,12 @@ function notesOf({ limits, override, use }: Limited): string[] {
   ].filter((note) => typeof note === 'string');
 }
 
-function groupNotesOf(group: GroupStatus): string[] {
-  const { head, paused } = group;
+function groupNotesOf(group: ShownGroup): string[] {
+  const { head, paused, failing } = group;
   return [
     ...(head?.state === 'dead' ? [`held by the dead job ${head.id}`] : []),
     ...(paused === undefined ? [] : [pauseText(paused)]),
     ...notesOf(group),
+    ...(failing === undefined ? [] : [`held by ${failingJobText(failing)}`]),
   ];
 }

@@ -2,11 +2,13 @@ import type { JobStore, Schedule } from '@holdfast/contract';
 import { readPages } from '@holdfast/contract/internal';
 import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
+import type { FailingJob } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
+import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import { outcomeText, scheduleJson, timingText } from './schedule-text.js';
+import { outcomeText, previousJobText, scheduleJson, timingText } from './schedule-text.js';
 
 interface SchedulesCommand extends StoreCommand<'schedules'> {
   /** `undefined` selects every queue. */
@@ -16,7 +18,7 @@ interface SchedulesCommand extends StoreCommand<'schedules'> {
   readonly limit: number;
 }
 
-const COLUMNS: readonly Column<Schedule>[] = [
+const COLUMNS: readonly Column<Schedule & { readonly failing?: FailingJob }>[] = [
   { title: 'QUEUE', text: ({ queue }) => queue },
   { title: 'KEY', text: ({ key }) => key },
   { title: 'TIMING', text: ({ timing }) => timingText(timing) },
@@ -26,6 +28,7 @@ const COLUMNS: readonly Column<Schedule>[] = [
   },
   { title: 'NEXT TICK', text: ({ nextAtMs }) => (nextAtMs === undefined ? '' : timeText(nextAtMs)) },
   { title: 'LAST OUTCOME', text: ({ outcomes: [last] }) => (last === undefined ? '' : outcomeText(last)) },
+  { title: '', text: ({ failing, policy }) => (failing === undefined ? '' : previousJobText(policy, failing)) },
 ];
 
 export async function listSchedules(
@@ -35,7 +38,8 @@ export async function listSchedules(
 ): Promise<void> {
   const source = new Schedules(store);
   const { out, err } = context;
-  const { schedules, total } = await findSchedules(command, source);
+  const { schedules: found, total } = await findSchedules(command, source);
+  const schedules = await operatorOn(store, context).views.schedules.withFailingJobs(found);
   const hasMore = total > schedules.length;
   if (command.json) return out.jsonLines({ schedules: schedules.map(scheduleJson), total, hasMore });
   if (schedules.length === 0) return err.line('No schedule matches.');

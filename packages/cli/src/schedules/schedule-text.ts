@@ -1,4 +1,5 @@
 import type { ActionOrigin, Schedule, ScheduleTiming, ScheduleWarning, TickOutcome } from '@holdfast/contract';
+import { type FailingJob, failingJobText } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
 import { counted, durationText } from '../terminal/format.js';
 
@@ -35,6 +36,10 @@ export function outcomeText(outcome: TickOutcome): string {
     case 'missed':
       return `missed ${outcome.atLeast ? 'at least ' : ''}${counted(outcome.count, 'tick')}`;
   }
+}
+
+export function previousJobText({ overlap }: Schedule['policy'], job: FailingJob): string {
+  return `${overlap === 'skip' || overlap === 'wait' ? 'waits for' : 'last enqueued'} ${failingJobText(job)}`;
 }
 
 export function warningText(warning: ScheduleWarning): string {

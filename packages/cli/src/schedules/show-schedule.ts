@@ -2,14 +2,25 @@ import type { JobStore, Payload, ScheduleAction, ScheduleDetail, TickOutcome } f
 import { cutText } from '@holdfast/contract/rules';
 import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
+import type { FailingJob } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
+import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { bytesText, counted, countText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import { originText, outcomeText, type ScheduleName, scheduleJson, timingText, warningText } from './schedule-text.js';
+import {
+  originText,
+  outcomeText,
+  previousJobText,
+  type ScheduleName,
+  scheduleJson,
+  timingText,
+  warningText,
+} from './schedule-text.js';
 
 type ShowScheduleCommand = StoreCommand<'show-schedule'> & ScheduleName;
+type ShownSchedule = ScheduleDetail & { readonly failing?: FailingJob };
 
 const LABEL_WIDTH = 10;
 const PAYLOAD_LENGTH_MAX = 200;
@@ -29,17 +40,19 @@ const ACTION_COLUMNS: readonly Column<ScheduleAction>[] = [
 export async function showSchedule(
   command: ShowScheduleCommand,
   store: JobStore,
-  { out }: CommandContext,
+  context: CommandContext,
 ): Promise<void> {
-  const schedules = new Schedules(store);
-  const schedule = await schedules.getOrThrow(command.queue, command.key);
+  const { out } = context;
+  const stored = await new Schedules(store).getOrThrow(command.queue, command.key);
+  const [schedule = stored] = await operatorOn(store, context).views.schedules.withFailingJobs([stored]);
   if (command.json) out.jsonLines(scheduleJson(schedule));
   else printSchedule(schedule, out);
 }
 
-function printSchedule(schedule: ScheduleDetail, out: Output): void {
-  const { timingWarnings = [], nextTicks, paused, outcomes, actions, timing } = schedule;
+function printSchedule(schedule: ShownSchedule, out: Output): void {
+  const { timingWarnings = [], nextTicks, paused, outcomes, actions, timing, policy, failing } = schedule;
   const warnings = [...schedule.warnings.map(warningText), ...timingWarnings.map(({ message }) => message)];
+  if (failing !== undefined) warnings.unshift(`It ${previousJobText(policy, failing)}`);
   for (const [label, text] of fieldsOf(schedule)) if (text) out.line(`${`${label}:`.padEnd(LABEL_WIDTH)}${text}`);
   if (warnings.length > 0) out.line();
   for (const warning of warnings) out.line(`Warning: ${warning}`, 'warning');
