@@ -23,11 +23,18 @@ export function limitsQuery(queue: string, refresh: RefreshOptions) {
 export interface GroupsFilter {
   readonly queue: string;
   readonly prefix: string | undefined;
-  readonly heldByDeadJob: boolean;
+  /** Lists only the ordered groups that such a job holds. */
+  readonly heldBy: 'dead' | 'failing' | undefined;
 }
 
 export function groupsQuery(filter: GroupsFilter, refresh: RefreshOptions) {
-  const parameters = { ...filter, heldByDeadJob: filter.heldByDeadJob || undefined, exact: !filter.heldByDeadJob };
+  const { heldBy, ...others } = filter;
+  const parameters = {
+    ...others,
+    heldByDeadJob: heldBy === 'dead' || undefined,
+    heldByFailingJob: heldBy === 'failing' || undefined,
+    exact: heldBy === undefined,
+  };
   return queryOptions({
     queryKey: ['groups', filter],
     queryFn: ({ signal }) => getJson<GroupsResponse>(['groups'], parameters, signal),

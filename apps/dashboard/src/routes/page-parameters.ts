@@ -13,7 +13,7 @@ const LIST = { q: ANY, cursor: ANY };
 const PAGES: Readonly<Record<string, Parameters>> = {
   '/': TIME_RANGE,
   '/queues': { ...TIME_RANGE, ...LIST, sort: QUEUE_SORTS, reverse: ['true'] },
-  '/queue': { ...TIME_RANGE, name: ANY, q: ANY, groups: ['held'], section: ['groups', 'limits'], job: ANY },
+  '/queue': { ...TIME_RANGE, name: ANY, q: ANY, groups: ['held', 'failing'], section: ['groups', 'limits'], job: ANY },
   '/jobs': { ...LIST, state: ANY, queue: ANY, name: ANY, sort: ['newest', 'slowest'], job: ANY },
   '/dead': { ...LIST, queue: ANY, view: ['jobs'], job: ANY },
   '/flows': { ...LIST, view: ['running', 'dead', 'completed', 'cancelled'], created: ANY },

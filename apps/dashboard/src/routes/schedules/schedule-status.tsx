@@ -29,7 +29,12 @@ export function ScheduleBadge({ schedule }: { readonly schedule: Pick<ScheduleRo
 }
 
 /** The current state of the job that an outcome names. */
-export function OutcomeJobState({ state }: { readonly state: ShownTickOutcome['jobState'] }) {
+export function OutcomeJobState({ outcome }: { readonly outcome: ShownTickOutcome }) {
+  const { jobState: state, retrying } = outcome;
   if (state === undefined) return null;
-  return state === 'missing' ? <span className={table.muted}>deleted</span> : <StateBadge state={state} />;
+  return state === 'missing' ? (
+    <span className={table.muted}>deleted</span>
+  ) : (
+    <StateBadge state={retrying ? 'retrying' : state} />
+  );
 }

@@ -1,4 +1,4 @@
-import type { FlowDetail, FlowId, FlowMember } from '@holdfast/contract';
+import type { FlowId, FlowMember } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import { Link, useSearch } from 'wouter';
@@ -19,9 +19,10 @@ import { ViewTabs } from '../../view-tabs.js';
 import { FlowActions } from '../actions/flow-actions.js';
 import { collapseFlow } from '../graph/collapse-flow.js';
 import styles from './flow.module.css';
-import { FailureBanner, FlowSummary } from './flow-summary.js';
+import { FailingJobBanner, FailureBanner, FlowSummary } from './flow-summary.js';
 import { flowText as text } from './flow-text.js';
 import { MemberList } from './member-list.js';
+import type { ShownFlow } from './member-states.js';
 
 const FlowGraph = lazy(() => import('../graph/flow-graph.js').catch(chunkLoadFailed));
 
@@ -58,13 +59,14 @@ function LiveFlow({ id }: { readonly id: FlowId }) {
   );
 }
 
-function Flow({ flow }: { readonly flow: FlowDetail }) {
+function Flow({ flow }: { readonly flow: ShownFlow }) {
   return (
     <>
       <PageHeader title={visibleText(flow.name ?? flow.id)} note={text.kinds[flow.kind]}>
         <FlowActions flow={flow} />
       </PageHeader>
       <FailureBanner members={flow.members} />
+      <FailingJobBanner flow={flow} />
       <FlowSummary flow={flow} />
       {flow.kind === 'batch' && flow.counts.dead > 0 && (
         <>

@@ -8,6 +8,7 @@ import { Banner } from '../../../components/feedback/banner.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { visibleText } from '../../../format/untrusted-text.js';
+import { FailingJobNote } from '../../job-detail/failing-job.js';
 import { Property, Timestamp } from '../../job-detail/job-properties.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
 import { withParams } from '../../search-params.js';
@@ -15,7 +16,7 @@ import { FlowBadge } from '../flow-badge.js';
 import { FlowProgress, progressInWords } from '../flow-progress.js';
 import styles from './flow.module.css';
 import { flowText as text } from './flow-text.js';
-import { isRootFailure } from './member-states.js';
+import { isRootFailure, type ShownFlow } from './member-states.js';
 
 /** Names the first job at which a failure began, which may be hard to find in a large flow. */
 export function FailureBanner({ members }: { readonly members: readonly FlowMember[] }) {
@@ -32,7 +33,16 @@ export function FailureBanner({ members }: { readonly members: readonly FlowMemb
   );
 }
 
-export function FlowSummary({ flow }: { readonly flow: FlowDetail }) {
+export function FailingJobBanner({ flow: { kind, failing } }: { readonly flow: ShownFlow }) {
+  if (failing === undefined) return null;
+  return (
+    <Banner tone="caution" title={text.waitsForFailingJob(kind)}>
+      <FailingJobNote job={failing} />
+    </Banner>
+  );
+}
+
+export function FlowSummary({ flow }: { readonly flow: ShownFlow }) {
   const times = [
     [text.created, flow.createdAtMs],
     [text.ended, flow.endedAtMs],
@@ -41,7 +51,18 @@ export function FlowSummary({ flow }: { readonly flow: FlowDetail }) {
   return (
     <section className={classNames(table.frame, styles.summary)} aria-label={text.summary}>
       <p className={styles.progress}>
-        <FlowBadge state={flow.state} /> {progressInWords(flow.counts)}
+        <FlowBadge flow={flow} /> {progressInWords(flow.counts)}
+        {flow.retrying !== undefined && (
+          <>
+            {', '}
+            <Link
+              href={`/jobs${withParams('', { state: 'retrying', q: `flow:${flow.id}` })}`}
+              className={styles.textLink}
+            >
+              {text.retrying(flow.retrying)}
+            </Link>
+          </>
+        )}
       </p>
       <FlowProgress counts={flow.counts} />
       <dl className={styles.properties}>

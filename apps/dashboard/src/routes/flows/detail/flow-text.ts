@@ -1,5 +1,5 @@
-import type { FlowMember } from '@holdfast/contract';
-import { formatCount, formatNoun } from '../../../format/number.js';
+import type { FlowMember, FlowRow, Total } from '@holdfast/contract';
+import { formatCount, formatNoun, formatTotal } from '../../../format/number.js';
 import { stateLabel } from '../../../format/state-label.js';
 
 export const flowText = {
@@ -21,6 +21,8 @@ export const flowText = {
   callback: 'Callback',
   failed: (key: string, others: number) =>
     others === 0 ? `The job ${key} is dead.` : `The job ${key} and ${formatNoun(others, 'other')} are dead.`,
+  waitsForFailingJob: (kind: FlowRow['kind']) => `This ${kind} waits for a failing job.`,
+  retrying: (total: Total) => `${formatTotal(total)} retrying`,
   deadInBatch: (count: number) => `${formatNoun(count, 'job')} of this batch ${count === 1 ? 'is' : 'are'} dead.`,
   noDeadJobs: 'These jobs have been retried or deleted',
   openJob: 'Open the job',

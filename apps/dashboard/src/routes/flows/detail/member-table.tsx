@@ -1,4 +1,3 @@
-import type { FlowMember } from '@holdfast/contract';
 import { useRef } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
@@ -10,12 +9,13 @@ import { rowFocus } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
 import { flowText as text } from './flow-text.js';
+import type { ShownMember } from './member-states.js';
 import styles from './member-table.module.css';
 
 const COLUMNS = ['key', 'state', 'job', 'after', 'error'] as const;
 const DEPENDENCIES_SHOWN = 5;
 
-export function MemberTable({ rows }: { readonly rows: readonly FlowMember[] }) {
+export function MemberTable({ rows }: { readonly rows: readonly ShownMember[] }) {
   const element = useRef<HTMLTableElement>(null);
   const focus = rowFocus(element);
   const { openId, hrefOf } = useOpenJob();
@@ -50,13 +50,13 @@ export function MemberTable({ rows }: { readonly rows: readonly FlowMember[] }) 
   );
 }
 
-function dependenciesOf({ after, ifFailed }: FlowMember): string {
+function dependenciesOf({ after, ifFailed }: ShownMember): string {
   const hidden = after.length - DEPENDENCIES_SHOWN;
   const keys = after.slice(0, DEPENDENCIES_SHOWN).join(', ') + (hidden > 0 ? text.more(hidden) : '');
   return ifFailed === 'run' && after.length > 0 ? keys + text.runsAnyway : keys;
 }
 
-function errorOf({ cause, error }: FlowMember): string {
+function errorOf({ cause, failing, error = failing?.error }: ShownMember): string {
   if (cause !== undefined) return text.endedBy(cause);
   return error === undefined ? '' : `${error.class}: ${error.message}`;
 }

@@ -1,4 +1,4 @@
-import type { FlowMember, JobState } from '@holdfast/contract';
+import type { JobState } from '@holdfast/contract';
 import { useEffect, useRef } from 'react';
 import { Link, useLocation, useSearch } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
@@ -9,7 +9,7 @@ import { visibleText } from '../../../format/untrusted-text.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
 import { withParams } from '../../search-params.js';
 import { flowText as text } from '../detail/flow-text.js';
-import { countByState, isRootFailure } from '../detail/member-states.js';
+import { countByState, isRootFailure, type ShownMember } from '../detail/member-states.js';
 import { FlowProgress } from '../flow-progress.js';
 import styles from './flow-graph.module.css';
 import type { Box } from './layout.js';
@@ -17,7 +17,7 @@ import type { Box } from './layout.js';
 interface GraphNodeProps {
   readonly node: number;
   readonly box: Box;
-  readonly members: readonly FlowMember[];
+  readonly members: readonly ShownMember[];
 }
 
 /** One job, which opens its panel, or several, which open in the table. */
@@ -30,7 +30,7 @@ export function GraphNode({ node, box, members }: GraphNodeProps) {
   );
 }
 
-function JobLink({ member }: { readonly member: FlowMember }) {
+function JobLink({ member }: { readonly member: ShownMember }) {
   const { openId, hrefOf } = useOpenJob();
   const isOpen = openId === member.jobId;
   const link = useRef<HTMLAnchorElement>(null);
@@ -42,7 +42,7 @@ function JobLink({ member }: { readonly member: FlowMember }) {
     <Link
       ref={link}
       href={hrefOf(member.jobId)}
-      className={classNames(styles.node, isRootFailure(member) && styles.failed)}
+      className={classNames(styles.node, isFailing(member) && styles.failing, isRootFailure(member) && styles.failed)}
       title={visibleText(text.nodeTitle(member))}
       aria-current={isOpen ? 'true' : undefined}
       data-row-target=""
@@ -55,6 +55,10 @@ function JobLink({ member }: { readonly member: FlowMember }) {
       </span>
     </Link>
   );
+}
+
+function isFailing({ failing, retrying }: ShownMember): boolean {
+  return failing !== undefined || retrying === true;
 }
 
 function GroupLink({ node, members }: Omit<GraphNodeProps, 'box'>) {
@@ -73,7 +77,12 @@ function GroupLink({ node, members }: Omit<GraphNodeProps, 'box'>) {
   return (
     <Link
       href={`${path}${withParams(search, { view: 'table', node: String(node), state: undefined, q: undefined })}`}
-      className={classNames(styles.node, styles.group, hasFailure && styles.failed)}
+      className={classNames(
+        styles.node,
+        styles.group,
+        members.some(isFailing) && styles.failing,
+        hasFailure && styles.failed,
+      )}
       title={summary}
     >
       <span className={styles.key}>

@@ -1,5 +1,5 @@
-import type { FlowRow } from '@holdfast/contract';
-import { useRef, useState } from 'react';
+import type { FlowsResponse } from '@holdfast/contract';
+import { Fragment, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
@@ -10,11 +10,14 @@ import { visibleText } from '../../../format/untrusted-text.js';
 import { rowFocus } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
 import { useStableRows } from '../../../live/stable-rows.js';
+import { FailingJobRow } from '../../job-detail/failing-job.js';
 import { FlowBadge } from '../flow-badge.js';
 import { flowHref } from '../flow-href.js';
 import { FlowProgress, progressInWords } from '../flow-progress.js';
 import styles from './flow-table.module.css';
 import { flowsText as text } from './flows-text.js';
+
+type FlowRow = FlowsResponse['flows'][number];
 
 const COLUMNS = ['state', 'name', 'kind', 'bar', 'jobs', 'created'] as const;
 
@@ -36,7 +39,10 @@ export function FlowTable({ listKey, flows }: FlowTableProps) {
       <TableHead columns={COLUMNS} labels={text.columns} styles={styles} />
       <tbody onPointerMove={() => setHovered(true)} onPointerLeave={() => setHovered(false)}>
         {rows.map((row) => (
-          <Row key={row.id} row={row} />
+          <Fragment key={row.id}>
+            <Row row={row} />
+            <FailingJobRow job={row.failing} />
+          </Fragment>
         ))}
       </tbody>
     </table>
@@ -49,7 +55,7 @@ function Row({ row }: { readonly row: FlowRow }) {
   return (
     <tr data-row={row.id}>
       <td className={styles.state}>
-        <FlowBadge state={row.state} />
+        <FlowBadge flow={row} />
       </td>
       <td className={styles.name} title={visibleText(name)}>
         <Link href={flowHref(row.id)} data-row-target="">

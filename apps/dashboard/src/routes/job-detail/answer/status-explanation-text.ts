@@ -39,7 +39,7 @@ export function explainReason(reason: WhyReason, nowMs: number, messages: readon
     case 'rateLimited':
       return rateSentence(reason, nowMs);
     case 'behindInGroup':
-      return `The jobs of ${formatScope(reason.scope)} run in order, and ${FIRST_JOB[reason.jobState]}`;
+      return `The jobs of ${formatScope(reason.scope)} run in order, and ${reason.failing ? 'the first one is failing.' : FIRST_JOB[reason.jobState]}`;
     case 'followsJob':
       return 'It was debounced while an earlier job with the same dedupe key was running, and waits for that job to end.';
     case 'waitsForDependencies':

@@ -1,4 +1,4 @@
-import type { JobFlow, JobResponse, ShownStep, WhyReason } from '@holdfast/contract';
+import type { JobResponse, ShownStep, WhyReason } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { useSupportsActions } from '../../../api/meta.js';
 import { displayState, StateBadge } from '../../../components/data/state-badge.js';
@@ -13,6 +13,7 @@ import { appliesTo, isInternalQueue } from '../../actions/job-actions.js';
 import { useResume } from '../../actions/use-resume.js';
 import { flowHref } from '../../flows/flow-href.js';
 import { queueHref } from '../../queue/queue-href.js';
+import { FailingJobNote } from '../failing-job.js';
 import { isDelay } from '../job-action-bar.js';
 import { useOpenJob } from '../open-job.js';
 import { SendMessageButton } from '../steps/message-dialog.js';
@@ -30,6 +31,7 @@ export function StatusExplanation({ response }: { readonly response: JobResponse
         <li key={keyOf(reason)} className={styles.withAction}>
           <span>
             {explainReason(reason, nowMs, waitingStep?.messages)}
+            {'failing' in reason && reason.failing && <FailingJobNote job={reason.failing} isFramed />}
             <ReasonLinks response={response} reason={reason} />
             {reason.kind === 'waitsForDependencies' && <Dependencies waitsFor={reason} />}
           </span>
@@ -56,7 +58,9 @@ function ReasonLinks({ response: { job, waitingStep }, reason }: ReasonProps) {
   const flowId = reason.kind === 'waitsInStep' ? waitingStep?.flowId : undefined;
   return (
     <span className={styles.links}>
-      {'jobId' in reason && <Link href={hrefOf(reason.jobId)}>{statusText.jobLink[reason.kind]}</Link>}
+      {'jobId' in reason && !('failing' in reason) && (
+        <Link href={hrefOf(reason.jobId)}>{statusText.jobLink[reason.kind]}</Link>
+      )}
       {'scope' in reason && (
         <Link href={queueHref(job.queue, reason.scope.kind === 'group' ? job.group : undefined)}>
           {statusText.viewLimits}
@@ -67,7 +71,11 @@ function ReasonLinks({ response: { job, waitingStep }, reason }: ReasonProps) {
   );
 }
 
-function Dependencies({ waitsFor: { jobs, total } }: { readonly waitsFor: NonNullable<JobFlow['waitsFor']> }) {
+function Dependencies({
+  waitsFor: { jobs, total },
+}: {
+  readonly waitsFor: Extract<WhyReason, { kind: 'waitsForDependencies' }>;
+}) {
   const { hrefOf } = useOpenJob();
   if (jobs.length === 0) return null;
   return (

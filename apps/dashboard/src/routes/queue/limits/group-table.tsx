@@ -1,4 +1,4 @@
-import type { GroupDefaults, GroupStatus } from '@holdfast/contract';
+import type { GroupDefaults, GroupsResponse } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
@@ -14,6 +14,7 @@ import { ActionButton } from '../../actions/action-button.js';
 import { useActionDialog } from '../../actions/action-dialog-provider.js';
 import { actionText } from '../../actions/action-text.js';
 import { useResume } from '../../actions/use-resume.js';
+import { FailingJobNote } from '../../job-detail/failing-job.js';
 import { groupJobsHref } from '../../jobs/filter-hrefs.js';
 import { queuesText } from '../../queues/queues-text.js';
 import styles from './groups.module.css';
@@ -23,12 +24,15 @@ import { groupSubject, holdOf } from './limit-subject.js';
 import notes from './limits.module.css';
 import { limitsText, groupsText as text } from './limits-text.js';
 
+type GroupStatus = GroupsResponse['groups'][number];
+
 const COLUMNS = ['group', 'waiting', 'running', 'oldest', 'state', 'actions'] as const;
 const BUTTON = { requiredRole: 'operator', variant: 'quiet', size: 'small' } as const;
 
 const COLOURS: Readonly<Record<GroupCondition, string | undefined>> = {
   'Held by dead job': styles.dead,
   Paused: styles.paused,
+  'Held by failing job': styles.failing,
   'Rate limited': styles.limited,
   'At limit': styles.limited,
   Running: styles.busy,
@@ -45,7 +49,15 @@ export interface GroupContext extends Pick<SubjectProps, 'onRequest'> {
 
 type RowProps = GroupContext & { readonly status: GroupStatus };
 
-type GroupCondition = 'Held by dead job' | 'Paused' | 'Rate limited' | 'At limit' | 'Running' | 'Queued' | 'Idle';
+type GroupCondition =
+  | 'Held by dead job'
+  | 'Paused'
+  | 'Held by failing job'
+  | 'Rate limited'
+  | 'At limit'
+  | 'Running'
+  | 'Queued'
+  | 'Idle';
 
 export function GroupTable({ groups, ...context }: GroupContext & { readonly groups: readonly GroupStatus[] }) {
   return (
@@ -113,10 +125,11 @@ function GroupButtons({ queue, defaults, status, onRequest }: RowProps) {
 /** Says who paused the group or changed its limits, what holds it, and whether a typed key has had a job. */
 function NotesRow({ queue, defaults, typedKey, status, onRequest }: RowProps) {
   const nowMs = useServerNow();
-  const { group, head, paused, override } = status;
+  const { group, head, paused, override, failing } = status;
   const mayBeTypo = group === typedKey && head === undefined;
   const subject = groupSubject(queue, status, defaults);
-  if (!mayBeTypo && head?.state !== 'dead' && (paused ?? override ?? holdOf(subject, nowMs)) === undefined) return null;
+  if (!mayBeTypo && head?.state !== 'dead' && (failing ?? paused ?? override ?? holdOf(subject, nowMs)) === undefined)
+    return null;
   return (
     <tr className={styles.notes}>
       <td colSpan={COLUMNS.length}>
@@ -126,6 +139,7 @@ function NotesRow({ queue, defaults, typedKey, status, onRequest }: RowProps) {
             <Link href={`/jobs?job=${encodeURIComponent(head.id)}`}>{text.deadJob}</Link>
           </p>
         )}
+        {failing !== undefined && <FailingJobNote job={failing} />}
         {paused !== undefined && (
           <p className={notes.note}>
             <VisibleText text={queuesText.pausedBy(paused, nowMs)} />
@@ -139,9 +153,10 @@ function NotesRow({ queue, defaults, typedKey, status, onRequest }: RowProps) {
 
 /** The most important fact about a group. Limits of the queue and its limiters are not considered. */
 function conditionOf(group: GroupStatus, { ordered }: GroupDefaults, nowMs: number): GroupCondition {
-  const { head, paused, limits, use, leased, waiting } = group;
+  const { head, paused, limits, use, leased, waiting, failing } = group;
   if (head?.state === 'dead') return 'Held by dead job';
   if (paused !== undefined) return 'Paused';
+  if (failing !== undefined) return 'Held by failing job';
   if ((use.heldUntilMs ?? 0) > nowMs || (waiting > 0 && (use.nextStartAtMs ?? 0) > nowMs)) return 'Rate limited';
   if (!ordered && waiting > 0 && leased >= (limits.concurrency ?? Number.POSITIVE_INFINITY)) return 'At limit';
   if (leased > 0) return 'Running';

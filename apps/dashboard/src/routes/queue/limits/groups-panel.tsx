@@ -36,14 +36,15 @@ export function GroupsPanel({ filter, query, recentKeys, ...context }: GroupsPan
     <SectionBody note={text.note(query.data?.groups.length ?? 0, query.data?.total)}>
       <div className={styles.filters}>
         <SearchField text={filter.prefix} label={text.search} placeholder={text.search} />
-        {(filter.heldByDeadJob || (ordered && onDead !== 'continue')) && (
+        {(filter.heldBy !== undefined || ordered) && (
           <SelectField
             label={text.show}
-            value={filter.heldByDeadJob ? 'held' : ''}
+            value={filter.heldBy === 'dead' ? 'held' : (filter.heldBy ?? '')}
             onChange={({ target }) => navigate(`${path}${withParams(search, { groups: target.value })}`)}
           >
             <option value="">{text.all}</option>
-            <option value="held">{text.held}</option>
+            {(filter.heldBy === 'dead' || onDead !== 'continue') && <option value="held">{text.held}</option>}
+            <option value="failing">{text.failing}</option>
           </SelectField>
         )}
         {offered.length > 0 && (
@@ -84,7 +85,7 @@ function GroupList({ response: { groups, exact }, filter, isStale, ...context }:
     // biome-ignore lint/a11y/noStaticElementInteractions: only tracks hovering.
     <div onMouseEnter={() => setHovered(true)} onMouseLeave={() => setHovered(false)}>
       {rows.length === 0 ? (
-        <p className={styles.empty}>{filter.heldByDeadJob ? text.noMatch : isHidden ? text.hidden : text.empty}</p>
+        <p className={styles.empty}>{filter.heldBy ? text.noMatch : isHidden ? text.hidden : text.empty}</p>
       ) : (
         <GroupTable groups={rows} typedKey={exact?.group} {...context} />
       )}

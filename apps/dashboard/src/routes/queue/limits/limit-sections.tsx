@@ -2,7 +2,7 @@ import type { JobRow, QueueLimitStatus } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useSearch } from 'wouter';
-import { groupsQuery, limitsQuery } from '../../../api/limits.js';
+import { type GroupsFilter, groupsQuery, limitsQuery } from '../../../api/limits.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
@@ -15,6 +15,10 @@ import { LimitsPanel } from './limits-panel.js';
 import { groupsText, limitsText } from './limits-text.js';
 
 const REDACTED = '[redacted]';
+const HELD_BY = new Map<string | undefined, GroupsFilter['heldBy']>([
+  ['held', 'dead'],
+  ['failing', 'failing'],
+]);
 
 interface LimitSectionsProps {
   readonly queue: string;
@@ -24,7 +28,7 @@ interface LimitSectionsProps {
 /** Every queue has both sections, because a group can be paused or limited before it has a job. */
 export function LimitSections({ queue, recentJobs }: LimitSectionsProps) {
   const search = useSearch();
-  const filter = { queue, prefix: paramOf(search, 'q'), heldByDeadJob: paramOf(search, 'groups') === 'held' };
+  const filter = { queue, prefix: paramOf(search, 'q'), heldBy: HELD_BY.get(paramOf(search, 'groups')) };
   const limits = useQuery(limitsQuery(queue, useRefresh(FAST_REFRESH_MS)));
   const groups = useQuery(groupsQuery(filter, useRefresh(SLOW_REFRESH_MS)));
   const recentKeys = [...new Set(recentJobs.flatMap(({ group = REDACTED }) => (group === REDACTED ? [] : group)))];
@@ -47,7 +51,7 @@ function Sections({ status, ...groups }: SectionsProps) {
   const { filter, query, recentKeys } = groups;
   const { queue } = filter;
   const [request, setRequest] = useState<LimitRequest>();
-  const isSearching = filter.prefix !== undefined || filter.heldByDeadJob;
+  const isSearching = filter.prefix !== undefined || filter.heldBy !== undefined;
   const linked = paramOf(useSearch(), 'section') ?? (isSearching ? 'groups' : undefined);
   useEffect(() => {
     if (linked === 'groups' || linked === 'limits') revealSection(linked);

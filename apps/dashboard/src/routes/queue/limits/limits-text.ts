@@ -1,4 +1,4 @@
-import type { GroupDefaults, GroupStatus, LimitOverride, LimitScope, LimitTarget, Total } from '@holdfast/contract';
+import type { GroupDefaults, GroupsResponse, LimitOverride, LimitScope, LimitTarget, Total } from '@holdfast/contract';
 import { formatLimits, formatScope } from '../../../format/limits.js';
 import { formatCount, formatTotal } from '../../../format/number.js';
 import { formatMoment } from '../../../format/time.js';
@@ -61,9 +61,10 @@ export const limitsText = {
 export const groupsText = {
   title: 'Groups',
   loading: 'Loading groups',
-  summary: (groups: readonly GroupStatus[]) => {
+  summary: (groups: GroupsResponse['groups']) => {
     const counts = {
       'held by a dead job': groups.filter(({ head }) => head?.state === 'dead').length,
+      'held by a failing job': groups.filter(({ failing }) => failing).length,
       paused: groups.filter(({ paused }) => paused).length,
       'with changed limits': groups.filter(({ override }) => override).length,
     };
@@ -80,6 +81,7 @@ export const groupsText = {
   show: 'Groups to show',
   all: 'All groups',
   held: 'Held by a dead job',
+  failing: 'Held by a failing job',
   columns: {
     group: 'Group',
     waiting: 'Queued',

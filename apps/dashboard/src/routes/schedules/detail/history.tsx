@@ -75,7 +75,7 @@ function OutcomeRow({ outcome, timing }: { readonly outcome: ShownTickOutcome; r
         )}
       </td>
       <td className={styles.state}>
-        <OutcomeJobState state={outcome.jobState} />
+        <OutcomeJobState outcome={outcome} />
       </td>
     </tr>
   );

@@ -1,7 +1,8 @@
-import type { JobId, ShownSchedule } from '@holdfast/contract';
+import type { JobId, ScheduleWarning, ShownSchedule } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { Banner } from '../../../components/feedback/banner.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
+import { FailingJobNote } from '../../job-detail/failing-job.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
 import { queuesText } from '../../queues/queues-text.js';
 import styles from './schedule.module.css';
@@ -9,7 +10,12 @@ import { scheduleText as text } from './schedule-text.js';
 
 /** Explains why the schedule is not enqueuing jobs as intended, and what to do about it. */
 export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownSchedule; readonly nowMs: number }) {
-  const { paused, warnings, waitingFor } = schedule;
+  const { paused, waitingFor, failing, policy } = schedule;
+  const jobOf = (warning: ScheduleWarning) =>
+    warning.kind === 'skipping' ? warning.jobId : warning.kind === 'overdue' ? waitingFor : undefined;
+  // The usual advice, to check the queue's workers, would mislead.
+  const explained = schedule.warnings.find((warning) => failing !== undefined && jobOf(warning) === failing.id);
+  const warnings = schedule.warnings.filter((warning) => warning !== explained);
   const isOverdue = warnings.some(({ kind }) => kind === 'overdue');
   return (
     <>
@@ -18,16 +24,24 @@ export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownS
           <VisibleText text={queuesText.pausedBy(paused, nowMs)} />
         </Banner>
       )}
+      {failing !== undefined && (
+        <Banner
+          tone={explained?.kind === 'overdue' ? 'danger' : 'caution'}
+          title={explained ? text.warning(explained, schedule, nowMs).title : text.failing(policy)}
+        >
+          <FailingJobNote job={failing} />
+        </Banner>
+      )}
       {warnings.map((warning) => {
         const { title, advice } = text.warning(warning, schedule, nowMs);
-        const jobId = warning.kind === 'skipping' ? warning.jobId : warning.kind === 'overdue' ? waitingFor : undefined;
+        const jobId = jobOf(warning);
         return (
           <Banner key={warning.kind} tone={warning.kind === 'overdue' ? 'danger' : 'caution'} title={title}>
             {advice} {jobId !== undefined && <JobLink id={jobId} />}
           </Banner>
         );
       })}
-      {waitingFor !== undefined && !isOverdue && (
+      {waitingFor !== undefined && waitingFor !== failing?.id && !isOverdue && (
         <Banner tone="caution" title={text.waiting}>
           <JobLink id={waitingFor} />
         </Banner>

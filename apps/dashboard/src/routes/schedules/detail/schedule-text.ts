@@ -96,6 +96,13 @@ export const scheduleText = {
   ago: 'ago',
   paused: 'This schedule is paused.',
   waiting: 'A tick is waiting for the previous job to end.',
+  failing: ({ overlap }: Policy) =>
+    ({
+      skip: 'The previous job is failing, and ticks are skipped until it ends.',
+      wait: 'The previous job is failing, and ticks wait until it ends.',
+      allow: 'The previous job is failing.',
+      cancel: 'The previous job is failing, and the next tick cancels it.',
+    })[overlap],
   openJob: 'Open that job',
   warning: describeWarning,
 } as const;

@@ -1,5 +1,5 @@
 import type { ScheduleRow, ShownTickOutcome } from '@holdfast/contract';
-import { useMemo, useRef } from 'react';
+import { Fragment, useMemo, useRef } from 'react';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import table from '../../../components/data/table.module.css';
@@ -10,6 +10,7 @@ import { VisibleText } from '../../../components/text/visible-text.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { rowFocus } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
+import { FailingJobRow } from '../../job-detail/failing-job.js';
 import { scheduleHref } from '../schedule-href.js';
 import { OutcomeJobState, ScheduleBadge } from '../schedule-status.js';
 import { timingInWords } from '../timing-text.js';
@@ -27,7 +28,10 @@ export function ScheduleTable({ rows }: { readonly rows: readonly ScheduleRow[] 
       <TableHead columns={COLUMNS} labels={text.columns} styles={styles} />
       <tbody>
         {rows.map((row) => (
-          <Row key={scheduleHref(row)} row={row} />
+          <Fragment key={scheduleHref(row)}>
+            <Row row={row} />
+            <FailingJobRow job={row.failing} />
+          </Fragment>
         ))}
       </tbody>
     </table>
@@ -67,7 +71,7 @@ function LastOutcome({ outcome }: { readonly outcome: ShownTickOutcome }) {
   const { kind } = outcome;
   return (
     <span className={styles.outcome}>
-      <span>{kind === 'skipped' || kind === 'missed' ? text[kind] : <OutcomeJobState state={outcome.jobState} />}</span>
+      <span>{kind === 'skipped' || kind === 'missed' ? text[kind] : <OutcomeJobState outcome={outcome} />}</span>
       <span className={table.muted}>
         <Age atMs={outcome.atMs} /> {text.ago}
       </span>
