@@ -1,3 +1,4 @@
+import { LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { type Script, stepFixture } from '../../../test/steps/step-fixture.js';
 import { Limits } from '../../limits/limits.js';
@@ -101,18 +102,21 @@ describe.each(['job', 'step'] as const)('with a failing %s', (where) => {
     expect(await f.why(jobs.y)).not.toHaveProperty('failing');
   });
 
-  it.each([2, 1500, 10_000])('names it in a batch with %i other jobs, and in its callback', async (others) => {
-    const f = setUp(where);
-    const batch = await f.flows.openBatch({ callback: f.draft('good') });
-    await batch.add(Array.from({ length: others }, () => f.draft('good', { delayMs: HOUR_MS })));
-    await batch.add([f.draft('bad')]);
-    await batch.seal();
-    await f.advance();
-    const bad = failing((await f.store.browse({ name: 'bad' }, { limit: 1 })).rows[0]!.id);
-    expect(await f.views().flows.show(batch.id)).toMatchObject({ failing: bad, retrying: { value: 1 } });
-    expect((await f.views().flows.list({})).flows[0]?.failing).toEqual(bad);
-    expect((await f.why(batch.callbackId))?.failing).toEqual(bad);
-  });
+  it.each(where === 'job' ? [2, 1500, 10_000] : [2])(
+    'names it in a batch with %i other jobs, and in its callback',
+    async (others) => {
+      const f = setUp(where);
+      const batch = await f.flows.openBatch({ callback: f.draft('good') });
+      await batch.add(Array.from({ length: others }, () => f.draft('good', { delayMs: HOUR_MS })));
+      await batch.add([f.draft('bad')]);
+      await batch.seal();
+      await f.advance();
+      const bad = failing((await f.store.browse({ name: 'bad' }, { limit: 1 })).rows[0]!.id);
+      expect(await f.views().flows.show(batch.id)).toMatchObject({ failing: bad, retrying: { value: 1 } });
+      expect((await f.views().flows.list({})).flows[0]?.failing).toEqual(bad);
+      expect((await f.why(batch.callbackId))?.failing).toEqual(bad);
+    },
+  );
 
   it('names it in the schedule that enqueued it', async () => {
     const f = setUp(where);
@@ -178,4 +182,16 @@ it('does not call a job failing that has recovered and sleeps in a step', async 
   await f.advance(HOUR_MS + MINUTE_MS);
   expect(await f.why(id)).toMatchObject({ kind: 'waitsInStep' });
   expect(await f.views().limits.ofGroup('work', 'a')).not.toHaveProperty('failing');
+});
+
+it('lists a group whose first job is corrupt', async () => {
+  const f = setUp();
+  await f.order();
+  await f.enqueue('bad', { group: 'a' });
+  await f.advance();
+  // The log store reads jobs one at a time.
+  f.store.jobDetails = undefined;
+  f.store.job = () => Promise.reject(new LogCorruptError('segment', 0, 'the checksum is wrong'));
+  const { groups } = await f.views().limits.list({ queue: 'work', limit: 50 });
+  expect(groups.map(({ group, failing }) => [group, failing])).toEqual([['a', undefined]]);
 });

@@ -1,5 +1,15 @@
-import type { JobDetail, JobFilter, JobId, JobRow, JobState, JobStore, ScheduleRow, Total } from '@holdfast/contract';
-import { readPages } from '@holdfast/contract/internal';
+import {
+  type JobDetail,
+  type JobFilter,
+  type JobId,
+  type JobRow,
+  type JobState,
+  type JobStore,
+  LogCorruptError,
+  type ScheduleRow,
+  type Total,
+} from '@holdfast/contract';
+import { readPages, storeView } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
@@ -29,7 +39,9 @@ export class FailingJobs {
   readonly #redacted: RedactedJobs;
 
   constructor(store: JobStore, redacted: RedactedJobs) {
-    this.#store = store;
+    // One corrupt job must not fail a list. Its own page reports the error.
+    const skipCorrupt = (error: unknown) => (error instanceof LogCorruptError ? undefined : Promise.reject(error));
+    this.#store = storeView(store, { job: (id) => store.job(id).catch(skipCorrupt) });
     this.#redacted = redacted;
   }
 
