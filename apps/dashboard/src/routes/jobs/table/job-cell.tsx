@@ -81,8 +81,10 @@ function Attempts({ row: { attempts, maxAttempts, state, step } }: { readonly ro
   return <span className={started > 1 ? styles.repeated : undefined}>{jobsText.attempts(started, maxAttempts)}</span>;
 }
 
-function Elapsed({ row: { lease, updatedAtMs, progress } }: { readonly row: Row }) {
-  const seconds = Math.floor((useServerNow() - (lease?.leasedAtMs ?? updatedAtMs)) / 1_000);
+/** The list of the slowest jobs is not refreshed. Its rows keep the duration that sorted them, as the job may end. */
+function Elapsed({ row: { lease, updatedAtMs, progress, durationMs } }: { readonly row: Row }) {
+  const nowMs = useServerNow();
+  const seconds = Math.floor((durationMs ?? nowMs - (lease?.leasedAtMs ?? updatedAtMs)) / 1_000);
   const fraction = progress === undefined ? undefined : parseFraction(progress);
   return (
     <>

@@ -1,5 +1,6 @@
 import type { CurrentStep, JobFilter, JobRow, JobsResponse } from '@holdfast/contract';
 import { Fragment, type ReactNode } from 'react';
+import { classNames } from '../../../components/class-names.js';
 import { Until } from '../../../components/text/relative-time.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatBytes } from '../../../format/number.js';
@@ -46,6 +47,7 @@ function Parts({ className, parts }: { readonly className: string | undefined; r
   );
 }
 
+/** The step is left out if the error begins by naming it. */
 function statusOf(row: Row, filter: JobFilter | undefined): ReactNode[] {
   const { step, lastError, progress } = row;
   const wait = waitOf(row);
@@ -62,9 +64,9 @@ function statusOf(row: Row, filter: JobFilter | undefined): ReactNode[] {
         )}
       </span>,
     );
-  } else if (step !== undefined) {
+  } else if (step !== undefined && !lastError?.message.startsWith(`The step "${step.name}"`)) {
     parts.push(
-      <span className={row.state === 'leased' ? styles.runs : undefined}>
+      <span className={classNames(styles.step, row.state === 'leased' && styles.runs)} title={visibleText(step.name)}>
         <VisibleText text={text.step(step.name)} />
       </span>,
     );

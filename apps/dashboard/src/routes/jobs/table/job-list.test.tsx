@@ -138,6 +138,11 @@ it.each([
   ['a dead job', { lastError: { class: 'Error', message: 'Gone' }, durationMs: 2_040 }, /Gonereceipts5\/52.04 s/],
   ['an error without a message', { lastError: { class: 'AbortError', message: '' } }, /AbortErrorreceipts/],
   ['a failed step', { state: 'scheduled', step, lastError: { class: 'E', message: 'No' } }, /Step: charge · No/],
+  [
+    'a job whose error names its step',
+    { step, lastError: { class: 'E', message: 'The step "charge" failed.' } },
+    /abcde-1The step "charge" failed/,
+  ],
   ['a sleeping job', { ...waiting({ kind: 'sleep' }), runAtMs: inDays(3.5) }, /Sleeps in “charge”.*1\/5in 3 d$/],
   [
     'a job that waits for a message',
@@ -149,6 +154,7 @@ it.each([
     { state: 'leased', step, progress: '{"rows":4}', updatedAtMs: Date.now() - 7_230_000 },
     /Step: charge · Progress: \{"rows":4\}.*2 h( 1 min)?now$/,
   ],
+  ['a running job among the slowest', { state: 'leased', durationMs: 185_400 }, /3 min 5 snow$/],
 ])('says how %s is doing', (_, change, expected) => {
   renderInPage(<List only={[deadJob({ lastError: undefined, payloadPreview: '{}', ...change })]} />);
   expect(screen.getByRole('row', { name: /abcde-1/ }).textContent).toMatch(expected);

@@ -67,7 +67,11 @@ export function JobTable(props: JobTableProps) {
           <tr
             key={row.id}
             data-row={row.id}
-            className={classNames(row.id === openId && styles.open, selection?.has(row.id) && styles.selected)}
+            className={classNames(
+              row.id === openId && styles.open,
+              selection?.has(row.id) && styles.selected,
+              lineParts.showStatus && row.lastError !== undefined && styles.failing,
+            )}
             onClick={(event) => opensRow(event) && onOpen(row.id)}
           >
             {selection !== undefined && <td className={styles.check}>{selection.cell(row)}</td>}
