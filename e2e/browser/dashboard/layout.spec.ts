@@ -92,6 +92,34 @@ test("long names leave space for a job's error at every width", async ({ page, a
   }
 });
 
+test('a failing job shows 54 characters of a long error, beside long names and an open job', async ({ page, app }) => {
+  const message =
+    '421 4.7.0 Service not available, closing transmission channel (caused by connect ETIMEDOUT relay:587)';
+  const job = { name: LONG_NAME, group: crypto.randomUUID(), payload: '{"bookingId":"BK-891015"}' };
+  const [id] = await app.createDeadJobs(LONG_QUEUE, [{ class: 'Error', message }], job);
+  for (const [width, search] of [
+    [1280, ''],
+    [1280, `?job=${id}`],
+    [768, ''],
+    [390, ''],
+  ] as const) {
+    await page.setViewportSize({ width, height: 844 });
+    await page.goto(`${app.url}jobs${search}`);
+    const error = page.getByRole('table', { name: 'Jobs' }).getByText(message);
+    expect(await visibleCharacters(error), `${width} ${search}`).toBeGreaterThanOrEqual(54);
+  }
+});
+
+test("a phone shows a queue's retrying jobs without scrolling", async ({ page, app }) => {
+  await app.createDeadJobs(LONG_QUEUE, Array(12).fill({ class: 'Error', message: 'refused' }));
+  await app.enqueue(LONG_QUEUE, Array(1200).fill({}));
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${app.url}queues`);
+  await expect(page.getByRole('link', { name: /^Failing/ })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('link', { name: 'Retrying' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: /^More actions/ })).toBeInViewport({ ratio: 1 });
+});
+
 test('a long error takes three lines in the overview, and does not hide its count', async ({ page, app }) => {
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'x'.repeat(400), stack: '' }]);
   await page.setViewportSize({ width: 390, height: 844 });
@@ -162,5 +190,18 @@ function isTruncated(shown: Locator): Promise<boolean> {
       if (webkitLineClamp !== 'none' && at.scrollHeight > at.clientHeight + 1) return true;
     }
     return false;
+  });
+}
+
+/** How many characters of an element's text are neither clipped nor covered. */
+function visibleCharacters(shown: Locator): Promise<number> {
+  return shown.evaluate((element) => {
+    const range = document.createRange();
+    return [...element.textContent].filter((_, at) => {
+      range.setStart(element.firstChild!, at);
+      range.setEnd(element.firstChild!, at + 1);
+      const { x, y, width, height } = range.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2) === element;
+    }).length;
   });
 }

@@ -13,13 +13,13 @@ afterEach(() => {
 });
 
 /** Mocks an overview with one queue. Returns its counts, which the test can change. */
-function mockOverview() {
+function mockOverview(retrying = 0) {
   const counts = { scheduled: 0, ready: 7, leased: 0, completed: 0, dead: 0, cancelled: 0 };
   const rates = { enqueuedPerSecond: 0, completedPerSecond: 0, failedPerSecond: 0 };
   mockApi({
     'GET meta': () => ({ body: { role: 'admin', features: { bulk: true } } }),
     'GET overview': () => ({ body: { queues: [] } }),
-    'GET queues': () => ({ body: { queues: [{ name: 'mail', counts, retrying: 0, rates }], total: { value: 1 } } }),
+    'GET queues': () => ({ body: { queues: [{ name: 'mail', counts, retrying, rates }], total: { value: 1 } } }),
     'GET queues/names': () => ({ body: { queues: [{ name: 'mail', hasDeadJobs: counts.dead > 0 }] } }),
   });
   return counts;
@@ -34,6 +34,19 @@ it('keeps focus on a count that drops to zero', async () => {
   await refreshPage(client);
   expect(link.textContent).toBe('0');
   expect(document.activeElement).toBe(link);
+});
+
+it('counts and links retrying jobs apart from scheduled ones', async () => {
+  const counts = mockOverview(30);
+  counts.scheduled = 42;
+  const { client } = renderInPage(<OverviewPage />);
+  const table = within(await screen.findByRole('table'));
+  const scheduled = table.getByRole('link', { name: '12' });
+  expect(scheduled.getAttribute('href')).toBe('/jobs?state=upcoming&queue=mail');
+  expect(table.getByRole('link', { name: '30' }).getAttribute('href')).toBe('/jobs?state=retrying&queue=mail');
+  counts.scheduled = 29;
+  await refreshPage(client);
+  expect(scheduled.textContent).toBe('0');
 });
 
 it('does not change the commands while the palette is open', async () => {

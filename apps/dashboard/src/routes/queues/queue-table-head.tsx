@@ -45,7 +45,7 @@ export function QueueTableHead({ order, showStatus, supportsActions }: QueueTabl
         {head('ready', classNames(table.number, styles.count))}
         {head('leased', classNames(table.number, styles.count, styles.running))}
         {head('retrying', classNames(table.number, styles.roomy), columns.retryingHint)}
-        {head('scheduled', classNames(table.number, styles.wide))}
+        {head('scheduled', classNames(table.number, styles.wide), columns.scheduledHint)}
         {head('dead', classNames(table.number, styles.count))}
         {head('completed', classNames(table.number, styles.count, styles.widest), columns.completedHint)}
         {head('oldest', classNames(table.number, styles.oldest))}

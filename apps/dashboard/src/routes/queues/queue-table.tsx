@@ -70,7 +70,10 @@ function Row({ queue, nowMs, showStatus, supportsActions }: RowProps) {
   const keepRange = useKeepRange();
   const { history } = queue;
   const address = encodeURIComponent(queue.name);
-  const jobs = (state: JobState | 'retrying') => `/jobs?state=${state}&queue=${address}`;
+  const jobs = (state: Exclude<JobState, 'scheduled'> | 'retrying' | 'upcoming') =>
+    `/jobs?state=${state}&queue=${address}`;
+  // The number of retrying jobs can be an estimate.
+  const upcoming = Math.max(0, queue.counts.scheduled - queue.retrying);
   return (
     <tr>
       <th scope="row" className={styles.name}>
@@ -82,7 +85,7 @@ function Row({ queue, nowMs, showStatus, supportsActions }: RowProps) {
       <Count value={queue.counts.ready} href={jobs('ready')} />
       <Count value={queue.counts.leased} href={jobs('leased')} className={styles.running} />
       <Count value={queue.retrying} href={jobs('retrying')} className={styles.roomy} />
-      <Count value={queue.counts.scheduled} href={jobs('scheduled')} className={styles.wide} />
+      <Count value={upcoming} href={jobs('upcoming')} className={styles.wide} />
       <Count
         value={queue.counts.dead}
         href={`/dead?queue=${address}`}
