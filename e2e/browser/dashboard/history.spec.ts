@@ -32,6 +32,11 @@ test("last night's outage is on every page, over one time range", { tag: '@postg
   await page.getByRole('link', { name: 'Leases', exact: true }).click();
   await expect(page.getByRole('img', { name: /last 7 days: 6 leases expired/ })).toBeVisible();
   await expect(region(page, 'Lost leases')).toContainText('shop-a:4100 lost 6 leases in webhooks');
+  const causeColour = await region(page, 'Lost leases')
+    .getByText('Not renewed')
+    .evaluate((cause) => getComputedStyle(cause).color);
+  const legend = region(page, 'Lost leases over time').getByText(/^Expired/);
+  await expect(legend.locator('[aria-hidden]')).toHaveCSS('background-color', causeColour);
   await page.keyboard.type('gs');
   await expect(page.getByRole('img', { name: /latency, last 7 days: at most/ })).toBeVisible();
   // The alert of the webhook outage does not concern the disk.

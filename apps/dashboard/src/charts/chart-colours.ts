@@ -7,6 +7,8 @@ export interface ChartColours {
   readonly danger: string;
   readonly muted: string;
   readonly text: string;
+  readonly label: string;
+  readonly surface: string;
   readonly grid: string;
   readonly font: string;
 }
@@ -23,7 +25,9 @@ export function chartColours(element: HTMLElement): ChartColours {
     caution: colour('--hf-caution'),
     danger: colour('--hf-danger'),
     muted: colour('--hf-control-line'),
-    text: colour('--hf-muted'),
+    text: colour('--hf-text'),
+    label: colour('--hf-muted'),
+    surface: colour('--hf-surface'),
     grid: colour('--hf-hairline'),
     font: `11px ${getComputedStyle(element).fontFamily}`,
   };

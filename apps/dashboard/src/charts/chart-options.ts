@@ -24,7 +24,7 @@ export function chartOptions(
     padding: [PLOT_MARGINS.top, PLOT_MARGINS.right, 0, 0],
     legend: { show: false },
     cursor: { show: false },
-    hooks: { drawAxes: [(plot) => paintHeatmap(plot, data(), colours)] },
+    hooks: { drawAxes: [(plot) => paintHeatmap(plot, data(), colours), (plot) => outlineLines(plot, data(), colours)] },
     scales: { x: { time: true, range: () => [data().fromMs, startOf(data(), data().length)] }, y: valueScale(data) },
     axes: [timeAxis(colours), valueAxis(colours, data)],
     series: [{}, ...data().series.map((line) => seriesOptions(line, colours))],
@@ -39,7 +39,7 @@ function seriesOptions({ tone, shape }: Series, colours: ChartColours): uPlot.Se
   return {
     stroke: colour,
     ...(shape === 'area' && { fill: `color-mix(in srgb, ${colour} 10%, transparent)` }),
-    width: tone === 'muted' ? 1 : 1.5,
+    width: tone === 'muted' ? 1 : tone === 'text' ? 2 : 1.5,
     points: { show: true, size: 4, fill: colour, filter: (plot, index) => isolatedPoints(plot.data[index] ?? []) },
   };
 }
@@ -112,7 +112,7 @@ function paintHeatmap({ ctx, bbox }: uPlot, { heatmap }: ChartData, colours: Cha
   for (const [column, counts] of heatmap.counts.entries()) {
     for (const [row, count] of counts.entries()) {
       if (count === 0) continue;
-      ctx.globalAlpha = 0.14 + 0.76 * (Math.log1p(count) / Math.log1p(most));
+      ctx.globalAlpha = 0.14 + 0.56 * (Math.log1p(count) / Math.log1p(most));
       const top = bbox.top + bbox.height - (row + 1) * height;
       ctx.fillRect(leftOf(column), top, leftOf(column + 1) - leftOf(column), height - 1);
     }
@@ -120,9 +120,34 @@ function paintHeatmap({ ctx, bbox }: uPlot, { heatmap }: ChartData, colours: Cha
   ctx.restore();
 }
 
+/** Clears a band along each line over a heatmap, because no colour stands out from all of its shades. */
+function outlineLines(plot: uPlot, data: ChartData, colours: ChartColours): void {
+  if (data.heatmap === undefined) return;
+  const { ctx, bbox } = plot;
+  ctx.save();
+  ctx.beginPath();
+  for (const { values } of data.series.filter(({ tone }) => tone !== undefined)) {
+    for (const [index, value] of values.entries()) {
+      if (value === null) continue;
+      const x = plot.valToPos(startOf(data, index + 0.5), 'x', true);
+      const y = Math.min(plot.valToPos(value, 'y', true), bbox.top + bbox.height);
+      if ((values[index - 1] ?? null) === null) ctx.moveTo(x, y);
+      ctx.lineTo(x, y);
+    }
+  }
+  Object.assign(ctx, {
+    strokeStyle: colours.surface,
+    lineWidth: 5 * uPlot.pxRatio,
+    lineCap: 'round',
+    lineJoin: 'round',
+  });
+  ctx.stroke();
+  ctx.restore();
+}
+
 function axisStyle(colours: ChartColours): uPlot.Axis {
   const line = { stroke: colours.grid, width: 1 };
-  return { stroke: colours.text, font: colours.font, grid: line, ticks: { ...line, size: 4 }, gap: 6 };
+  return { stroke: colours.label, font: colours.font, grid: line, ticks: { ...line, size: 4 }, gap: 6 };
 }
 
 function isPowerOfTen(value: number): boolean {

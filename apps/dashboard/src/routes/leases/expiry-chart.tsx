@@ -20,7 +20,7 @@ function expiryChart(response: HistoryResponse, rangeName: string): ChartContent
   const values = valuesOf(history, (point) => point.leaseExpiries);
   const interrupted = {
     label: text.interrupted,
-    tone: 'caution',
+    tone: 'danger',
     shape: 'bars',
     values: valuesOf(history, (point) => point.interruptedLeases ?? 0),
   } as const;
@@ -33,7 +33,7 @@ function expiryChart(response: HistoryResponse, rangeName: string): ChartContent
       scale: 'linear',
       format: formatCount,
       series: [
-        { label: text.series, tone: 'danger', shape: 'bars', values },
+        { label: text.series, tone: 'caution', shape: 'bars', values },
         ...(history.totals.interruptedLeases ? [interrupted] : []),
       ],
     },
