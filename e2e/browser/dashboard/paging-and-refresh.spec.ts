@@ -90,6 +90,21 @@ appTest(
   },
 );
 
+appTest('turning a page shows the first row of the new page', async ({ page, app }) => {
+  await app.store.enqueue(Array.from({ length: 100 }, (_, at) => ({ queue: `q-${at}`, name: 'send', payload: '{}' })));
+  for (const path of ['jobs', 'queues']) {
+    await page.goto(app.url + path);
+    for (const [button, position] of [
+      ['Next', /^(26–50|51–100) of 100$/],
+      ['Previous', /^1–\d+ of 100$/],
+    ] as const) {
+      await page.getByRole('button', { name: button }).click();
+      await expect(page.getByText(position)).toBeAttached();
+      await expect(page.getByRole('row').nth(1)).toBeInViewport({ ratio: 1 });
+    }
+  }
+});
+
 const HOUR_MS = 3_600_000;
 /** Twelve or thirteen hours from UTC, so that no time on a page is valid in both zones. */
 const ZONE = 'Pacific/Auckland';

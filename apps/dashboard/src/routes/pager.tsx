@@ -1,9 +1,13 @@
 import type { PageScan, Total } from '@holdfast/contract';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { Button } from '../components/controls/button.js';
 import { Icon } from '../components/icon.js';
 import { formatCount, formatNoun, formatTotal } from '../format/number.js';
 import styles from './pager.module.css';
 import type { Pagination } from './pagination.js';
+
+/** Space for the top bar and for what precedes a list, such as its heading. */
+const ABOVE_LIST_PX = 120;
 
 export const pagerText = {
   label: 'Pages of the list',
@@ -38,13 +42,7 @@ export function Pager({ pages, rows, pageRows, next, total, scan }: PagerProps) 
   return (
     <nav className={styles.pager} aria-label={pagerText.label}>
       <span className={styles.position}>{pages.isLoading ? pagerText.waiting : shown}</span>
-      {pages.number === undefined ? (
-        <Button size="small" onClick={pages.first}>
-          {pagerText.first}
-        </Button>
-      ) : (
-        <PreviousButton pages={pages} />
-      )}
+      <PreviousButton pages={pages} />
       <NextButton pages={pages} next={next} />
     </nav>
   );
@@ -55,14 +53,14 @@ interface PreviousButtonProps {
   readonly label?: string;
 }
 
-/** Both page buttons use `aria-disabled`, because `disabled` would drop keyboard focus on the first or last page. */
+/** Leads to the first page if the previous one is unknown. */
 export function PreviousButton({ pages, label = pagerText.previous }: PreviousButtonProps) {
-  const isFirst = pages.number === 1;
+  const isKnown = pages.number !== undefined;
   return (
-    <Button size="small" aria-disabled={isFirst} onClick={() => !isFirst && pages.previous()}>
-      <Icon name="previous" size={12} />
-      {label}
-    </Button>
+    <PageButton pages={pages} disabled={pages.number === 1} onTurn={isKnown ? pages.previous : pages.first}>
+      {isKnown && <Icon name="previous" size={12} />}
+      {isKnown ? label : pagerText.first}
+    </PageButton>
   );
 }
 
@@ -74,13 +72,49 @@ interface NextButtonProps {
 
 export function NextButton({ pages, next, label = pagerText.next }: NextButtonProps) {
   return (
-    <Button
-      size="small"
-      aria-disabled={next === undefined || pages.isLoading}
-      onClick={() => next !== undefined && pages.next(next)}
-    >
+    <PageButton pages={pages} disabled={next === undefined || pages.isLoading} onTurn={() => pages.next(next!)}>
       {label}
       <Icon name="next" size={12} />
+    </PageButton>
+  );
+}
+
+interface PageButtonProps {
+  readonly pages: Pagination;
+  readonly disabled: boolean;
+  readonly onTurn: () => void;
+  readonly children: ReactNode;
+}
+
+/**
+ * Scrolls to the start of the list once the new page has loaded. The button's parent must directly follow the list.
+ * It uses `aria-disabled`, because `disabled` would drop keyboard focus on the first or last page.
+ */
+function PageButton({ pages: { cursor, isLoading }, disabled, onTurn, children }: PageButtonProps) {
+  const turned = useRef<{ readonly from: string | undefined; readonly pager: Element | null }>(undefined);
+  useLayoutEffect(() => {
+    if (turned.current === undefined || turned.current.from === cursor || isLoading) return;
+    const list = turned.current.pager?.previousElementSibling;
+    turned.current = undefined;
+    if (list) scrollUpTo(list);
+  }, [cursor, isLoading]);
+  return (
+    <Button
+      size="small"
+      aria-disabled={disabled}
+      onClick={({ currentTarget }) => {
+        if (disabled) return;
+        turned.current = { from: cursor, pager: currentTarget.parentElement };
+        onTurn();
+      }}
+    >
+      {children}
     </Button>
   );
+}
+
+/** A list that begins near the top of the page is shown with the page's title and filters. */
+function scrollUpTo(list: Element): void {
+  const top = list.getBoundingClientRect().top + window.scrollY;
+  window.scrollTo({ top: top < window.innerHeight / 2 ? 0 : Math.min(window.scrollY, top - ABOVE_LIST_PX) });
 }
