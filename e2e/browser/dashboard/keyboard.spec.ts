@@ -37,6 +37,22 @@ test('the command palette runs actions and opens pages', async ({ page, dashboar
   await expect(page.getByRole('heading', { level: 1, name: 'Storage' })).toBeVisible();
 });
 
+test('the command palette searches for an order number, and opens a job by its id', async ({ page, dashboard }) => {
+  // The number has the shape of an id.
+  const [id = ''] = await dashboard.enqueue('mail', [{ payload: '{"order":"ORDER-890668"}' }]);
+  await page.goto(`${dashboard.url}flows`);
+  await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('ORDER-890668');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('tr[data-row]')).toHaveText([new RegExp(id)]);
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type(id);
+  await expect(page.getByRole('option', { selected: true })).toContainText(`Open job ${id}`);
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('complementary', { name: 'Job' })).toContainText('ORDER-890668');
+});
+
 test('Tab reaches every control, with a visible focus indicator', async ({ page, dashboard }) => {
   await page.goto(`${dashboard.url}dead`);
   await expect(page.getByRole('table', { name: 'Errors' })).toBeVisible();

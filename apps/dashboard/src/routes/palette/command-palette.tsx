@@ -1,7 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
+import type { JobsResponse } from '@holdfast/contract';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import { Dialog as Radix } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
+import { getJson } from '../../api/http.js';
 import { useFeature } from '../../api/meta.js';
 import { queueNamesQuery } from '../../api/overview.js';
 import { classNames } from '../../components/class-names.js';
@@ -29,7 +31,13 @@ import { paletteText } from './palette-text.js';
 /** Each queue adds several commands, and thousands of rows would make typing slow. */
 const COMMANDS_MAX = 100;
 
-/** Searches pages, queues and actions. Opens with Ctrl+K or ⌘+K. */
+const sampleIdQuery = queryOptions({
+  queryKey: ['sampleId'],
+  queryFn: ({ signal }) => getJson<JobsResponse>(['jobs'], { limit: 1 }, signal),
+  staleTime: ({ state }) => (state.data?.rows.length ? Number.POSITIVE_INFINITY : 0),
+});
+
+/** Searches pages, queues, actions and jobs. Opens with Ctrl+K or ⌘+K. */
 export function CommandPalette() {
   const open = usePaletteOpen();
   const restoreFocus = useRestoreFocus(open);
@@ -70,7 +78,8 @@ function CommandSearch() {
   const [text, setText] = useState('');
   const all = useCommands();
   const [, navigate] = useLocation();
-  const found = [...matching(all, text).slice(0, COMMANDS_MAX), ...searchesFor(text.trim(), navigate)];
+  const sampleId = useQuery(sampleIdQuery).data?.rows[0]?.id;
+  const found = [...matching(all, text).slice(0, COMMANDS_MAX), ...searchesFor(text.trim(), navigate, sampleId)];
   const run = (index: number) => {
     const command = found[index];
     if (command === undefined) return;

@@ -48,13 +48,25 @@ it('offers a viewer only read-only commands', () => {
 
 it('offers to look up the typed text as a job ID, name or error', () => {
   const go = vi.fn();
-  const [open, named, error] = searchesFor('a "b" c', go);
+  const [, open, named, error] = searchesFor('a "b" c', go);
   open?.run();
   expect(go).toHaveBeenLastCalledWith('/jobs?job=a%20%22b%22%20c');
   named?.run();
   expect(go).toHaveBeenLastCalledWith('/jobs?name=a%20%22b%22%20c');
   error?.run();
   expect(go).toHaveBeenLastCalledWith(`/jobs?q=${encodeURIComponent('error:"a \\"b\\" c"')}`);
+});
+
+it.each([
+  ['BK-890668', 'k7vqm-1', '/jobs?q=BK-890668'],
+  ['order-12345', 'k7vqm-1', '/jobs?q=order-12345'],
+  ['dead took:>2s', 'k7vqm-1', '/jobs?q=dead%20took%3A%3E2s'],
+  ['k7vqm-2f', 'k7vqm-1', '/jobs?job=k7vqm-2f'],
+  ['k7vqm-2f', undefined, '/jobs?q=k7vqm-2f'],
+])('searches for %s first, unless it is an ID like %s', (text, sampleId, path) => {
+  const go = vi.fn();
+  searchesFor(text, go, sampleId)[0]?.run();
+  expect(go).toHaveBeenCalledWith(path);
 });
 
 it('offers nothing that leads to a page that the store does not support', () => {

@@ -120,15 +120,25 @@ function queueCommands(
   return [...views, ...(context.supportsBulk ? [pause, drain] : []), ...(hasDeadJobs ? [redrive] : [])];
 }
 
-/** Commands that treat the typed text as a job ID, job name or error text. */
-export function searchesFor(text: string, go: (path: string) => void): readonly Command[] {
+/**
+ * Commands that treat the typed text as a search, job ID, job name or error text.
+ * @param sampleId The ID of any job. Many order numbers look like IDs, but only IDs share its prefix.
+ */
+export function searchesFor(text: string, go: (path: string) => void, sampleId?: string): readonly Command[] {
   if (text === '') return [];
   const shown = visibleText(text);
-  const search = (q: string) => () => go(`/jobs?q=${encodeURIComponent(q)}`);
+  const command = (label: string, parameter: string, value: string): Command => ({
+    group: 'job',
+    label,
+    run: () => go(`/jobs?${parameter}=${encodeURIComponent(value)}`),
+  });
+  const search = command(paletteText.search(shown), 'q', text);
+  const open = command(paletteText.openJob(shown), 'job', text);
+  const isId = sampleId !== undefined && text.startsWith(`${sampleId.split('-')[0]}-`);
   return [
-    { group: 'job', label: paletteText.openJob(shown), run: () => go(`/jobs?job=${encodeURIComponent(text)}`) },
-    { group: 'job', label: paletteText.findName(shown), run: () => go(`/jobs?name=${encodeURIComponent(text)}`) },
-    { group: 'job', label: paletteText.findError(shown), run: search(token('error', text)) },
+    ...(isId ? [open, search] : [search, open]),
+    command(paletteText.findName(shown), 'name', text),
+    command(paletteText.findError(shown), 'q', token('error', text)),
   ];
 }
 
