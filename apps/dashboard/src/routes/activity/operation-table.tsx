@@ -11,6 +11,7 @@ import { ActionButton } from '../actions/action-button.js';
 import { actionLabels } from '../actions/action-text.js';
 import { bulkText, filterSummary } from '../bulk/bulk-text.js';
 import { useOperationControl } from '../bulk/operation-control.js';
+import { OperationLinks } from '../bulk/operation-links.js';
 import styles from './activity.module.css';
 import { activityText } from './activity-text.js';
 
@@ -65,6 +66,7 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
             <VisibleText text={operation.reason} />
           </span>
         )}
+        <OperationLinks operation={operation} />
       </td>
       <td className={styles.progress}>
         <ProgressBar value={operation.done} max={operation.planned} label={bulkText.progress(operation)} />

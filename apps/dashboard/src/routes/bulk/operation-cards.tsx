@@ -14,6 +14,7 @@ import { useServerNow } from '../../live/server-now.js';
 import { bulkText } from './bulk-text.js';
 import styles from './operation-cards.module.css';
 import { useOperationControl } from './operation-control.js';
+import { OperationLinks } from './operation-links.js';
 import { unwatchOperation, useWatchedOperations } from './watched-operations.js';
 
 const DISMISS_AFTER_MS = 12_000;
@@ -52,6 +53,7 @@ function OperationCard({ id }: { readonly id: string }) {
       <div className={styles.text}>
         <Headline operation={operation} />
         {finished ? <Outcome operation={operation} /> : <Progress operation={operation} />}
+        <OperationLinks operation={operation} />
         {!finished && error !== null && <PollError error={error} />}
       </div>
       {!finished && <Abort operation={operation} />}
