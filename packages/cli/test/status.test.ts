@@ -75,6 +75,18 @@ it('has one exit code for warnings, one for critical problems, and another if it
   expect((await run(['status', `${directory}/missing`])).code).toBe(3);
 });
 
+it('does not take the running jobs of an application with exclusive access for lost leases', async () => {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory, shared: false });
+  onTestFinished(() => store.close());
+  const queue = new Queue('mail', { store });
+  await queue.enqueue('send', 1);
+  await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60 * MINUTE, worker: 'w' });
+  await queue.enqueue('send', 2);
+  const { out } = await run(['status', directory, '--json'], 2);
+  expect(JSON.parse(out)).toMatchObject({ problems: [], lostLeases: [] });
+});
+
 it('examines every queue, although the dashboard lets them take turns', async () => {
   const directory = scratchDirectory();
   const jobs = Array.from({ length: 150 }, (_, index) => ({ queue: `q${index}`, name: 'send', payload: '1' }));

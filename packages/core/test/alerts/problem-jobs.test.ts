@@ -146,6 +146,16 @@ describe('the link of a problem and of its alert', STORY_OPTIONS, () => {
   });
 });
 
+it('counts the alerts of one error once for a reader with other thresholds', STORY_OPTIONS, async () => {
+  const { app, operator } = setUp({ thresholds: { backlogMs: MINUTE } });
+  app.work(app.call);
+  for (const name of ['order', 'digest']) await app.add(1, name, retryEvery(20 * SECOND));
+  await app.clock.advance(2.1 * MINUTE);
+  const { items, problems } = await new Operator({ store: app.store, clock: app.clock }).warnings.listAll();
+  expect(items).toMatchObject([{ kind: 'firingAlert' }, { kind: 'firingAlert' }]);
+  expect(problems).toEqual((await operator.warnings.list()).problems);
+});
+
 describe('a few failing jobs', STORY_OPTIONS, () => {
   it.each([
     ['every minute', (app) => app.call, retryEvery(MINUTE)],
@@ -219,10 +229,13 @@ describe('what waits for a failing job', STORY_OPTIONS, () => {
     const { app, items, problem, linked } = setUp();
     app.work({ digest: handlerOf(app), other: succeed }, { steps: true });
     await app.queue.schedule('digest', { everyMs: MINUTE, payload: 'bad', ...GROWING_BACKOFF });
-    await app.clock.advance(20 * MINUTE);
+    await app.clock.advance(6 * MINUTE);
+    const skipping = await problem('skippingSchedules');
+    expect(skipping).toMatchObject({ summary: { error: { message: ERROR } } });
+    await app.clock.advance(14 * MINUTE);
     const [failing] = await items();
     const blocked = await problem('blockedSchedule');
     expect(blocked).toMatchObject({ summary: { error: { message: ERROR } }, partOf: failing.id });
-    expect(await linked(blocked)).toEqual([failing.jobId]);
+    for (const each of [skipping, blocked]) expect(await linked(each)).toEqual([failing.jobId]);
   });
 });

@@ -61,6 +61,17 @@ export async function blockedSchedules(facts: Facts): Promise<Finding[]> {
   return findings;
 }
 
+/** Several schedules lead to their list, which has the error of each. */
+export async function skippingSchedules(facts: Facts): Promise<Finding[]> {
+  const [finding] = schedulesThatAre(facts, 'skipping', 'skipping ticks, because an earlier job has not ended');
+  if (finding === undefined) return [];
+  const [only, other] = facts.scheduleWarnings.schedules
+    .flatMap(({ warnings }) => warnings)
+    .filter((warning) => warning.kind === 'skipping');
+  const waiting = only && !other ? await explain(facts, only.jobId) : undefined;
+  return [waiting?.blocker ? withBlocker({ ...finding, text: `${finding.text} ${waiting.cause}` }, waiting) : finding];
+}
+
 /** A deployment stops the scheduler together with the workers, so this begins with an early warning too. */
 export function overdueSchedules(facts: Facts): Finding[] {
   const isLasting = facts.scheduleWarnings.schedules.some(({ warnings }) =>
