@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import type { JobStore } from '@holdfast/contract';
-import { openLogStore, Queue, startHistory } from '@holdfast/core';
+import { Limits, openLogStore, Queue, startHistory } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { holdfast, scratchDirectory, stateOf } from './harness/cli.js';
 import { kill, startSharing } from './harness/sharing-process.js';
@@ -14,12 +14,13 @@ const ERROR = { class: 'SmtpError', message: 'No route to smtp://app:hunter2@mai
 /** Runs a command as if `minutes` had passed. */
 const run = (words: readonly string[], minutes = 0) => holdfast(words, { now: () => Date.now() + minutes * MINUTE });
 
-/** Three jobs have failed once and wait for their retry, and two of the same name are due next week. */
+/** Three jobs wait for their retry, one of them at the head of a group. Two of the same name are due next week. */
 async function addOutage(store: JobStore): Promise<string[]> {
   const queue = new Queue('mail', { store });
   const backoff = { kind: 'fixed', baseMs: 60 * MINUTE };
   await queue.enqueueMany(Array(2).fill({ name: NAME, payload: 1, delayMs: 7 * 24 * 60 * MINUTE }));
-  await queue.enqueueMany(Array(3).fill({ name: NAME, payload: 1, maxAttempts: 5, backoff }));
+  await new Limits(store).declare({ queues: { mail: { groups: { ordered: true } } } });
+  for (const group of [undefined, undefined, 'acme', 'acme']) await queue.enqueue(NAME, 1, { group, backoff });
   const claimed = await store.claim({ queues: ['mail'], limit: 3, leaseMs: MINUTE, worker: 'w' });
   // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail(claimed.map(({ id, token }) => ({ id, token, error: ERROR, then: 'backoff' })));
@@ -30,7 +31,8 @@ async function expectOutageExplained(place: readonly string[], ids: readonly str
   const { code, out } = await run(['status', ...place], 11);
   expect(code).toBe(0);
   expect(out).toMatch(/^ {2}notice .* has been failing for 11 minutes\. SmtpError: No route to/m);
-  expect(out).toMatch(/^ {2}mail +3 +0$/m);
+  expect(out).toMatch(/^ {2}mail +3 +1$/m);
+  expect(out).toMatch(/^ {2}mail +acme +2 +\S+ +SmtpError: No route to/m);
   for (const hidden of ['hunter2', '\u001b']) expect(out).not.toContain(hidden);
 
   const { problems } = JSON.parse((await run(['status', ...place, '--json'], 11)).out);
@@ -113,7 +115,7 @@ it('stats counts retrying jobs apart in its text, and among the scheduled ones i
   const directory = scratchDirectory();
   await using(openLogStore({ directory }), addOutage);
   expect((await run(['stats', directory])).out).toMatch(
-    /SCHEDULED .* RETRYING\nmail +2( +0){5} +3\nTotal +2( +0){5} +3/,
+    /SCHEDULED .* RETRYING\nmail +2 +1( +0){4} +3\nTotal +2 +1( +0){4} +3/,
   );
   const { queues, total } = JSON.parse((await run(['stats', directory, '--json'])).out);
   expect({ queues, total }).toMatchObject({ queues: [{ retrying: 3 }], total: { scheduled: 5 } });

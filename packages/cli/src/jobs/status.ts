@@ -1,5 +1,5 @@
-import type { AttentionItem, HistoryDurations, JobStore, LeasesResponse } from '@holdfast/contract';
-import { histogramPercentile, mergedHistogram } from '@holdfast/contract/rules';
+import type { AttentionItem, GroupsResponse, HistoryDurations, JobStore, LeasesResponse } from '@holdfast/contract';
+import { histogramPercentile, mergedHistogram, supportsLimits } from '@holdfast/contract/rules';
 import type { Operator } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -8,7 +8,7 @@ import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
 import { type Column, tableLines } from '../terminal/table.js';
-import { timeText } from './job-text.js';
+import { errorText, timeText } from './job-text.js';
 import { commandFor, commandLine, type Place } from './problem-command.js';
 
 /** As on the Overview, whose problem about expired leases lasts an hour. */
@@ -16,6 +16,7 @@ const LEASES_MS = 3_600_000;
 /** A longer time would dilute a slowdown that has just begun. */
 const SYNCS_MS = 900_000;
 const ROWS_MAX = 10;
+const GROUPS_PER_QUEUE_MAX = 50;
 const TONES = { critical: 'bad', warning: 'warning', notice: undefined } as const;
 
 type Problem = AttentionItem & { readonly command: string | undefined };
@@ -27,10 +28,23 @@ interface RetryingQueue {
   readonly ready: number;
 }
 
+/** An ordered group whose first job is failing. */
+type BlockedGroup = { readonly queue: string } & Required<
+  Pick<GroupsResponse['groups'][number], 'group' | 'waiting' | 'failing'>
+>;
+
 const RETRYING_COLUMNS: readonly Column<RetryingQueue>[] = [
   { title: 'QUEUE', text: ({ queue }) => queue },
   { title: 'RETRYING', alignRight: true, text: ({ retrying }) => countText(retrying) },
   { title: 'READY', alignRight: true, text: ({ ready }) => countText(ready) },
+];
+
+const GROUP_COLUMNS: readonly Column<BlockedGroup>[] = [
+  { title: 'QUEUE', text: ({ queue }) => queue },
+  { title: 'GROUP', text: ({ group }) => group },
+  { title: 'QUEUED', alignRight: true, text: ({ waiting }) => countText(waiting) },
+  { title: 'FAILING JOB', text: ({ failing }) => failing.id },
+  { title: 'ERROR', text: ({ failing }) => errorText(failing.error) },
 ];
 
 const LEASE_COLUMNS: readonly Column<LostLease>[] = [
@@ -55,14 +69,17 @@ export async function status(
   const { items, total, problems: counts = { critical: 0, warning: 0 } } = await operator.warnings.listAll();
   const problems = items.map((item) => ({ ...item, command: commandFor(item.path, command) }));
   const retrying = await retryingQueues(operator);
+  const blockedGroups = await blockedGroupsIn(operator, retrying.slice(0, ROWS_MAX));
   const lostLeases = await views.processes.explain((await views.jobs.leases({ fromMs: now() - LEASES_MS })).expiries);
   const syncLatency = await recentSyncs(operator, now() - SYNCS_MS);
   const omitted = total - items.length;
-  if (command.json) out.jsonLines({ ...counts, problems, omitted, retrying, lostLeases, syncLatency });
+  if (command.json) out.jsonLines({ ...counts, problems, omitted, retrying, blockedGroups, lostLeases, syncLatency });
   else {
     printProblems(out, problems, counts, omitted);
     printRetrying(out, retrying, command);
-    printLostLeases(out, lostLeases);
+    if (blockedGroups.length > 0)
+      printSection(out, 'Ordered groups behind a failing job:', GROUP_COLUMNS, blockedGroups);
+    printSection(out, `Lost leases in the last hour: ${countText(lostLeases.length)}`, LEASE_COLUMNS, lostLeases);
     printSyncs(out, syncLatency, store.capabilities.kind === 'log' ? 'fsync' : 'commit');
   }
   if (counts.critical > 0) return EXIT.critical;
@@ -75,6 +92,16 @@ async function retryingQueues({ views }: Operator): Promise<RetryingQueue[]> {
     .filter(({ retrying }) => retrying > 0)
     .map(({ name, retrying, counts }) => ({ queue: name, retrying, ready: counts.ready }))
     .sort((one, other) => other.retrying - one.retrying);
+}
+
+/** The problem about a failing name does not say which groups wait for its jobs. */
+async function blockedGroupsIn({ store, views }: Operator, queues: readonly RetryingQueue[]): Promise<BlockedGroup[]> {
+  const blocked: BlockedGroup[] = [];
+  for (const { queue } of supportsLimits(store) ? queues : []) {
+    const { groups } = await views.limits.list({ queue, limit: GROUPS_PER_QUEUE_MAX }, { heldByFailingJob: true });
+    for (const { group, waiting, failing } of groups) if (failing) blocked.push({ queue, group, waiting, failing });
+  }
+  return blocked.sort((one, other) => other.waiting - one.waiting);
 }
 
 /** A running log measures its syncs even if no process records history. */
@@ -121,15 +148,11 @@ function printRetrying(out: Output, queues: readonly RetryingQueue[], place: Pla
   if (total > 0) out.line(`  ${commandLine(place, ['jobs', 'state:retrying'])}`);
 }
 
-function printLostLeases(out: Output, leases: readonly LostLease[]): void {
-  printSection(out, `Lost leases in the last hour: ${countText(leases.length)}`, LEASE_COLUMNS, leases);
-}
-
 function printSection<Row>(out: Output, title: string, columns: readonly Column<Row>[], rows: readonly Row[]): void {
   out.line();
   out.line(title);
   if (rows.length > 0) for (const line of tableLines(columns, rows.slice(0, ROWS_MAX))) out.line(`  ${line}`);
-  if (rows.length > ROWS_MAX) out.line(`  ${countText(rows.length - ROWS_MAX)} more not shown. Use --json to see all.`);
+  if (rows.length > ROWS_MAX) out.line('  Use --json to see more.');
 }
 
 function printSyncs(out: Output, syncs: HistoryDurations | null, operation: 'fsync' | 'commit'): void {

@@ -2,10 +2,9 @@
 import type { JobDetail, JobError, JobRow } from '@holdfast/contract';
 import { generalStep, maskAddresses } from '@holdfast/contract/internal';
 import { errorKind } from '@holdfast/contract/rules';
-import { readProgress } from '../steps/step-progress.js';
+import { FailingJobs } from '../views/failing-jobs.js';
 import type { Facts } from './facts.js';
 import { errorCause } from './finding.js';
-import { FAILED } from './stalled-jobs.js';
 
 /** A job that is failing, or has died. */
 export interface JobFailure {
@@ -20,12 +19,11 @@ export interface JobFailure {
 /** Does not depend on whether the job waits for its retry or is running it. */
 export async function failureOf(facts: Facts, job: JobDetail | undefined): Promise<JobFailure | undefined> {
   if (job === undefined) return undefined;
-  const last = job.attemptLog.findLast(({ outcome }) => outcome !== 'running');
-  if (job.state === 'dead' || (last && FAILED.includes(last.outcome)))
-    return { job, error: lastErrorOf(facts, job), cause: causeOf(job) };
-  const { unfinished = [] } = (last && (await readProgress(facts.store, [job])).get(job.id)) ?? {};
-  const { name, error } = unfinished.find(({ state, failures }) => failures && state !== 'failed') ?? {};
-  return error && { job, step: name, error: facts.redaction.stepError(job, error), cause: causeOf(job, error) };
+  const failing = (await new FailingJobs(facts.store, facts.redacted).among([job])).get(job.id);
+  if (failing?.step === undefined)
+    return failing || job.state === 'dead' ? { job, error: lastErrorOf(facts, job), cause: causeOf(job) } : undefined;
+  const { step, error } = failing;
+  return { job, step, error: facts.redaction.stepError(job, error), cause: causeOf(job, error) };
 }
 
 /** @param stepError The error of a step that is being retried, which the job's attempts do not have. */
