@@ -65,8 +65,10 @@ export class ProcessorCalls {
       const call = (): unknown => {
         try {
           const returned = hook(event, scope);
-          if (!(returned instanceof Promise)) return undefined;
-          return this.runningHooks.watch(returned.catch((error: unknown) => onError(name, error, event)));
+          if (returned === undefined) return undefined;
+          // A query of Prisma or Knex is no promise, and runs only when it is awaited.
+          const settled = Promise.resolve(returned).catch((error: unknown) => onError(name, error, event));
+          return this.runningHooks.watch(settled);
         } catch (error) {
           return onError(name, error, event);
         }

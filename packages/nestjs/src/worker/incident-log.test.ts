@@ -137,6 +137,19 @@ it('logs the errors of all kinds of hooks with the job and the stack', async () 
   }
 });
 
+it('awaits a lazy query that a hook returns', async () => {
+  @Processor('mail')
+  class Hooks {
+    @OnJobEvent('started')
+    onStarted() {
+      // biome-ignore lint/suspicious/noThenProperty: the test needs a thenable that is no promise.
+      return { then: (_resolve, reject) => reject(new Error('No such table')) };
+    }
+  }
+  await (await start([Mail, Hooks])).run('bug', 1);
+  expect(linesWith('Hooks.onStarted failed')[0]).toContain('No such table');
+});
+
 it('escapes control characters in names and errors, and in the boot line', async () => {
   const queue = 'files\u001b[2J';
   @Processor(queue)

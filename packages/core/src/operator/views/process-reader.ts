@@ -10,6 +10,7 @@ import type {
 import { logReport } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
+import { processOf } from '../../history/incidents/losses.js';
 import { type PausedWorker, readPausedWorkers, stillPaused } from '../../history/paused-workers.js';
 import { getOrAdd, MINUTE_MS } from '../../history/slots.js';
 import { isSilent, isUnresponsive } from '../../worker/present-workers.js';
@@ -140,11 +141,6 @@ function withPaused(workers: readonly WorkerSummary[], paused: readonly PausedWo
 
 function nameOf({ process }: { readonly process: ProcessIdentity }): string {
   return `${process.host}:${process.pid}`;
-}
-
-/** A worker is named `host:pid/queue`, unless the application has named it. */
-function processOf(worker: string): string {
-  return /^[^/]+:\d+(?=\/)/.exec(worker)?.[0] ?? worker;
 }
 
 function byProcess(workers: readonly WorkerSummary[]): Map<string, WorkerSummary[]> {

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
 import type { Problem } from '@holdfast/contract';
-import { type ArgumentsHost, Catch, type ExceptionFilter, Logger } from '@nestjs/common';
+import { type ArgumentsHost, Catch, type ExceptionFilter } from '@nestjs/common';
+import { EscapingLogger } from '../../escaping-logger.js';
 import { errorPage } from '../dashboard/error-page.js';
 import { AdminReply } from './admin-reply.js';
 import { type AdminRequest, frameworkRequestId, rawPath } from './admin-request.js';
@@ -13,7 +14,7 @@ import { explain } from './api-error.js';
  */
 abstract class AdminExceptionFilter implements ExceptionFilter {
   protected readonly reply: AdminReply;
-  readonly #logger = new Logger('HoldfastAdmin');
+  readonly #logger = new EscapingLogger('HoldfastAdmin');
 
   constructor(reply: AdminReply) {
     this.reply = reply;
