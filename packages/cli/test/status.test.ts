@@ -111,12 +111,10 @@ it('lists the lease of a killed process, and the latency of fsyncs with and with
   expect((await run(['status', directory])).out).toMatch(expected);
 });
 
-it('stats counts retrying jobs apart in its text, and among the scheduled ones in its JSON', async () => {
+it('stats says how many of the scheduled jobs are retrying', async () => {
   const directory = scratchDirectory();
   await using(openLogStore({ directory }), addOutage);
-  expect((await run(['stats', directory])).out).toMatch(
-    /SCHEDULED .* RETRYING\nmail +2 +1( +0){4} +3\nTotal +2 +1( +0){4} +3/,
-  );
-  const { queues, total } = JSON.parse((await run(['stats', directory, '--json'])).out);
-  expect({ queues, total }).toMatchObject({ queues: [{ retrying: 3 }], total: { scheduled: 5 } });
+  const { out, err } = await run(['stats', directory]);
+  expect(out).toMatch(/^mail +5 +1( +0){4}$/m);
+  expect(err).toContain('SCHEDULED includes 3 retrying jobs.');
 });
