@@ -36,6 +36,22 @@ it.for(RELEASES.slice(FIRST_WITH_THREAD))('filters by duration beside an owner o
   expect(summary.states).toEqual({ completed: 1 });
 });
 
+it.for(RELEASES.slice(FIRST_WITH_THREAD))('tells retries apart beside an owner of $name', async (release, context) => {
+  const store = await openBeside(release, context);
+  const job = { queue: 'mail', payload: '{}', backoff: { kind: 'fixed', baseMs: 60_000, jitter: 'none' } } as const;
+  await store.enqueue([
+    { ...job, name: 'fails' },
+    { ...job, name: 'later', delayMs: 3_600_000 },
+  ]);
+  const leased = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'web' });
+  const error = { class: 'Error', message: 'Down' };
+  // biome-ignore lint/suspicious/noThenProperty: `then` is a field of FailItem.
+  await store.fail(leased.map(({ id, token }) => ({ id, token, error, then: 'backoff' })));
+  const { views } = new Operator({ store, warn: expect.fail });
+  expect((await views.jobs.list({ sort: 'due' })).rows).toMatchObject([{ name: 'fails' }, { name: 'later' }]);
+  expect((await views.jobs.list({ sort: 'due', upcoming: true })).rows).toMatchObject([{ name: 'later' }]);
+});
+
 /** Opens a log that the release owns. */
 async function openBeside(release: Release, { skip }: TestContext) {
   const unbuildable = whyNotBuildable(release);

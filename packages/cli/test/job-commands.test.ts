@@ -30,7 +30,7 @@ it('reads a log that an application holds, and rejects changes to it', async () 
   const application = await openLogStore({ directory });
   onTestFinished(() => application.close());
 
-  expect((await holdfast(['stats', directory])).out).toMatch(/^webhooks +0 +2 +0 +0 +40 +0 +0$/m);
+  expect((await holdfast(['stats', directory])).out).toMatch(/^webhooks +0 +2 +0 +0 +40 +0$/m);
   const listed = await json('jobs', directory, 'failed', 'error:hook was removed', '--limit', '3');
   expect(listed).toMatchObject({ jobs: Array(3).fill({ state: 'dead' }), hasMore: true });
   expect(jsonLines((await holdfast(['export', directory, 'Queue:Webhooks ready'])).out)).toHaveLength(2);
@@ -47,6 +47,26 @@ it('lists and changes jobs by their duration', async () => {
   expect(slowest.err).toContain('Showing the slowest 39 jobs.');
   expect(await json('retry', directory, 'webhooks', 'took:<1h', '--dry-run')).toMatchObject({ matched: 40 });
   expect(await json('jobs', directory, 'took:>1h')).toEqual({ jobs: [], hasMore: false });
+});
+
+it('groups the retrying jobs by error, and lists what runs next', async () => {
+  const { directory } = await sampleLog();
+  const store = await openLogStore({ directory });
+  const job = { queue: 'post', name: 'send', payload: '{}' };
+  await store.enqueue([job, job, { ...job, name: 'remind', delayMs: 60_000 }]);
+  const leased = await store.claim({ queues: ['post'], limit: 2, leaseMs: 60_000, worker: 'web' });
+  const error = (relay: number) => ({ class: 'Error', message: `Relay ${relay} is down` });
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
+  const retry = { then: { retryInMs: 600_000 } };
+  await store.fail(leased.map(({ id, token }, index) => ({ id, token, error: error(index), ...retry })));
+  await store.close();
+
+  const { out } = await holdfast(['jobs', directory, 'post', '--by-error']);
+  const [, filter = ''] = /^ +2 +post +\S+Z +(cause:\S+) +Error: Relay \d is down$/m.exec(out) ?? [];
+  expect((await json('jobs', directory, filter)).jobs).toHaveLength(2);
+  expect((await json('jobs', directory, 'retrying', 'post')).jobs).toHaveLength(2);
+  expect((await holdfast(['jobs', directory, 'post', '--sort', 'due'])).out).toMatch(/ DUE .*\n.*remind.*\n.*retrying/);
+  expect(await holdfast(['jobs', directory, 'dead', '--by-error'])).toMatchObject({ code: 2, out: '' });
 });
 
 it('escapes stored text, and writes nothing when it reads', async () => {

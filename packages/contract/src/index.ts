@@ -224,9 +224,11 @@ export type {
   JobNameStatistics,
   QueueStatisticsResponse,
   QueueTimings,
+  QueueWaitingResponse,
   RecentError,
 } from './rest/queue-statistics.js';
 export type { QueueNamesResponse, QueueRow, QueuesQuery, QueuesResponse } from './rest/queues.js';
+export type { RetryGroup, RetryGroupsResponse } from './rest/retry-groups.js';
 export type {
   ActivityEntry,
   ActivityResponse,
@@ -293,7 +295,7 @@ export type {
   ShownStep,
   StepsResponse,
 } from './rest/steps.js';
-export type { WhyReason } from './rest/why.js';
+export type { FailingJob, WhyReason } from './rest/why.js';
 export type {
   QueueRetention,
   QueueRetentionOptions,

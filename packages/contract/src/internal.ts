@@ -32,6 +32,7 @@ export {
 export { errorKindAs, fingerprintVersion, maskAddresses } from './rules/error-fingerprint.js';
 export { generalStep, stepLines, stepsOfError, stepsSuffix } from './rules/error-steps.js';
 export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
+export { isRetryFingerprint, RETRY_FINGERPRINT_PREFIX } from './rules/filter-matching.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { JOB_NAMES } from './rules/job-names.js';

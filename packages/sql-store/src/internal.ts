@@ -20,7 +20,13 @@ export {
 export { loggerOf, type StoreLogger } from './opening/store-logger.js';
 export { type SqlStoreSource, sqlStoreSource } from './opening/store-source.js';
 export { waitForDatabase } from './opening/wait-for-database.js';
-export { type BatchReads, type LastAttemptRow, type SizedRow, SMALL_PAYLOAD_BYTES_MAX } from './queries/batch-reads.js';
+export {
+  type BatchReads,
+  type DueRow,
+  type LastAttemptRow,
+  type SizedRow,
+  SMALL_PAYLOAD_BYTES_MAX,
+} from './queries/batch-reads.js';
 export type { DeathsPage, WholeGroupRow } from './queries/query-statements.js';
 export { OLDEST_SEARCH, RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export type { Sieve, TextSieve } from './queries/sieve.js';

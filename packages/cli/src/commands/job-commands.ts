@@ -24,8 +24,9 @@ const FILTER_SYNTAX = `
 Filters use the dashboard syntax. Quote terms that contain < or >.
   dead webhooks   state:dead queue:webhooks   name:send-receipt   group:acme
   error:timeout   payload.orderId=o-1   'age:<5m'   enqueued:2026-12-26
-  state:retrying   flow:ID   schedule:nightly   worker:web-1   key:order-7
-  'took:>2s'   'took:<100ms'
+  retrying   state:upcoming   flow:ID   schedule:nightly   worker:web-1
+  key:order-7   'took:>2s'   'took:<100ms'
+state:scheduled selects both the retrying jobs and the upcoming ones.
 A text search looks in payloads, errors and names. Write it as text:<words>.
 The commands jobs and export also treat any other words as a text search.`;
 
@@ -91,15 +92,22 @@ function defineAlerts(program: Command, runner: Runner): void {
 
 function defineJobs(program: Command, runner: Runner): void {
   filterCommand(program, 'jobs')
-    .summary('Lists jobs, newest or slowest first')
+    .summary('Lists jobs, or the errors of retrying jobs')
     .description(READS)
     .addOption(LIMIT)
-    .option('--sort <order>', 'newest, or slowest by the duration of the last attempt', 'newest')
-    .action(async (store, filter, { tz: timeZone, ...options }) => {
+    .option(
+      '--sort <order>',
+      'newest, slowest by the duration of the current or last attempt, or due for the scheduled jobs that run next',
+      'newest',
+    )
+    .addOption(new Option('--by-error', 'counts the retrying jobs by their error').conflicts('sort'))
+    .action(async (store, filter, { tz: timeZone, byError, ...options }) => {
       const limit = parseLimit(options.limit);
-      const sort = parseChoice('--sort', options.sort, ['newest', 'slowest']);
-      const { listJobs } = await import('../jobs/list-jobs.js');
-      await runner.onStore('read', listJobs, { name: 'jobs', store, filter, timeZone, ...options, limit, sort });
+      const sort = parseChoice('--sort', options.sort, ['newest', 'slowest', 'due']);
+      const list = byError
+        ? (await import('../jobs/list-retry-groups.js')).listRetryGroups
+        : (await import('../jobs/list-jobs.js')).listJobs;
+      await runner.onStore('read', list, { name: 'jobs', store, filter, timeZone, ...options, limit, sort });
     });
 }
 

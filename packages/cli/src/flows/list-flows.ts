@@ -1,8 +1,8 @@
-import type { FlowCounts, FlowRow, FlowState, JobStore } from '@holdfast/contract';
+import type { FailingJob, FlowCounts, FlowRow, FlowState, JobStore } from '@holdfast/contract';
 import { readPages } from '@holdfast/contract/internal';
 import { Flows } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
-import { type FailingJob, failingJobText } from '../jobs/failing-job-text.js';
+import { failingJobText } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';

@@ -1,8 +1,6 @@
-import type { ScheduleRow } from '@holdfast/contract';
+import type { FailingJob } from '@holdfast/contract';
 import { counted } from '../terminal/format.js';
 import { errorText, stateText, timeText } from './job-text.js';
-
-export type FailingJob = NonNullable<ScheduleRow['failing']>;
 
 /** For example, `the failing job 7 (2 failures, retry at 2027-01-01T00:00:00Z): Error: No route`. */
 export function failingJobText({ id, step, failures, state, retryAtMs, error }: FailingJob): string {

@@ -1,6 +1,13 @@
 import type { JobFilter, JobStore, JobsResponse } from '@holdfast/contract';
-import { errorSummary, filtersByDuration } from '@holdfast/contract/internal';
-import { matchingPages, slowestJobs, timedRows, withFullSearch, withSteps } from '@holdfast/core/internal/operator';
+import { filtersByDuration } from '@holdfast/contract/internal';
+import {
+  dueJobs,
+  matchingPages,
+  slowestJobs,
+  timedRows,
+  withFullSearch,
+  withStepErrors,
+} from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import type { StoreCommand } from '../source/run-on-store.js';
@@ -9,9 +16,9 @@ import { type Column, tableLines } from '../terminal/table.js';
 import { type FilterWords, jobFilter } from './job-filter.js';
 import { errorText, jobStateText, timeText } from './job-text.js';
 
-interface JobsCommand extends StoreCommand<'jobs'>, FilterWords {
+export interface JobsCommand extends StoreCommand<'jobs'>, FilterWords {
   readonly limit: number;
-  readonly sort: 'newest' | 'slowest';
+  readonly sort: 'newest' | 'slowest' | 'due';
 }
 
 type Row = JobsResponse['rows'][number];
@@ -23,6 +30,7 @@ const TOOK: Column<Row> = {
   alignRight: true,
   text: ({ durationMs }) => (durationMs === undefined ? '' : durationText(durationMs)),
 };
+const DUE: Column<Row> = { title: 'DUE', text: ({ runAtMs }) => timeText(runAtMs) };
 const COLUMNS: readonly Column<Row>[] = [
   { title: 'ID', text: ({ id }) => id },
   { title: 'QUEUE', text: ({ queue }) => queue },
@@ -32,29 +40,31 @@ const COLUMNS: readonly Column<Row>[] = [
   { title: 'ATTEMPTS', alignRight: true, text: ({ attempts, maxAttempts }) => `${attempts}/${maxAttempts ?? '∞'}` },
   TOOK,
   { title: 'ENQUEUED', text: ({ enqueuedAtMs }) => timeText(enqueuedAtMs) },
+  DUE,
   { title: 'LAST ERROR', text: ({ lastError }) => errorText(lastError) },
 ];
 
-/** Prints the newest or slowest jobs that match. The search runs until it has enough jobs or has read them all. */
+/** Prints the first jobs that match. The search runs until it has enough jobs or has read them all. */
 export async function listJobs(command: JobsCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { out, err } = context;
   const { limit, sort } = command;
   const filter = await jobFilter(command, store, context.now());
-  const found = await findJobs(withFullSearch(store), filter, sort, limit + 1);
+  const found = await findJobs(withFullSearch(store), filter, sort, limit + 1, context.now());
   const hasMore = found.length > limit;
-  const jobs = await withSteps(store, found.slice(0, limit), async (_, error) => ({
-    ...error,
-    message: errorSummary(error.message),
-  }));
+  const jobs = await withStepErrors(store, found.slice(0, limit));
   const hasGroups = jobs.some(({ group }) => group !== undefined);
-  // Only on request, because scripts read the other columns by position.
-  const hasDurations = sort === 'slowest' || filtersByDuration(filter);
-  const columns = COLUMNS.filter((column) => (column !== GROUP || hasGroups) && (column !== TOOK || hasDurations));
+  // The last two appear only on request, because scripts read the other columns by position.
+  const isShown = new Map([
+    [GROUP, hasGroups],
+    [TOOK, sort === 'slowest' || filtersByDuration(filter)],
+    [DUE, sort === 'due'],
+  ]);
+  const columns = COLUMNS.filter((column) => isShown.get(column) ?? true);
   if (command.json) out.jsonLines({ jobs, hasMore });
   else if (jobs.length === 0) err.line('No job matches.');
   else for (const line of tableLines(columns, jobs)) out.line(line);
   if (hasMore && !command.json)
-    err.line(`Showing the ${sort} ${counted(jobs.length, 'job')}. Use --limit to see more.`);
+    err.line(`Showing the ${sort === 'due' ? 'next' : sort} ${counted(jobs.length, 'job')}. Use --limit to see more.`);
   return EXIT.ok;
 }
 
@@ -64,8 +74,10 @@ async function findJobs(
   filter: JobFilter,
   sort: JobsCommand['sort'],
   count: number,
+  nowMs: number,
 ): Promise<readonly Row[]> {
-  if (sort === 'slowest') return (await slowestJobs(store, filter, { limit: count })).rows;
+  if (sort === 'slowest') return (await slowestJobs(store, filter, { limit: count }, nowMs)).rows;
+  if (sort === 'due') return (await dueJobs(store, filter, { limit: count })).rows;
   const found: Row[] = [];
   for await (const rows of matchingPages(store, filter)) {
     if (found.push(...(await timedRows(store, rows, filter))) >= count) break;

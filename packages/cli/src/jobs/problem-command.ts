@@ -12,9 +12,13 @@ export function commandFor(path: string, place: Place): string | undefined {
 }
 
 /** Quoted for a POSIX shell. */
-export function commandLine({ store, schema }: Place, [name = '', ...operands]: readonly string[]): string {
+export function commandLine(
+  { store, schema }: Place,
+  [name = '', ...operands]: readonly string[],
+  flags: readonly string[] = [],
+): string {
   const values = [withoutPasswords(store), ...operands];
-  const options = schema === undefined ? [] : [`--schema=${schema}`];
+  const options = [...flags, ...(schema === undefined ? [] : [`--schema=${schema}`])];
   const words = values.some((value) => value.startsWith('-')) ? [...options, '--', ...values] : [...values, ...options];
   return ['holdfast', name, ...words].map(quoted).join(' ');
 }

@@ -145,7 +145,7 @@ function problemText({ text, summary }: Problem): string {
 function printRetrying(out: Output, queues: readonly RetryingQueue[], place: Place): void {
   const total = queues.reduce((sum, { retrying }) => sum + retrying, 0);
   printSection(out, `Retrying jobs: ${countText(total)}`, RETRYING_COLUMNS, queues);
-  if (total > 0) out.line(`  ${commandLine(place, ['jobs', 'state:retrying'])}`);
+  if (total > 0) out.line(`  ${commandLine(place, ['jobs'], ['--by-error'])}`);
 }
 
 function printSection<Row>(out: Output, title: string, columns: readonly Column<Row>[], rows: readonly Row[]): void {

@@ -1,8 +1,7 @@
-import type { JobStore, Schedule } from '@holdfast/contract';
+import type { FailingJob, JobStore, Schedule } from '@holdfast/contract';
 import { readPages } from '@holdfast/contract/internal';
 import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
-import type { FailingJob } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';

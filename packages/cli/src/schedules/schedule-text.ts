@@ -1,5 +1,12 @@
-import type { ActionOrigin, Schedule, ScheduleTiming, ScheduleWarning, TickOutcome } from '@holdfast/contract';
-import { type FailingJob, failingJobText } from '../jobs/failing-job-text.js';
+import type {
+  ActionOrigin,
+  FailingJob,
+  Schedule,
+  ScheduleTiming,
+  ScheduleWarning,
+  TickOutcome,
+} from '@holdfast/contract';
+import { failingJobText } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
 import { counted, durationText } from '../terminal/format.js';
 

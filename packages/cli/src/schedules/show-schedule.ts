@@ -1,8 +1,7 @@
-import type { JobStore, Payload, ScheduleAction, ScheduleDetail, TickOutcome } from '@holdfast/contract';
+import type { FailingJob, JobStore, Payload, ScheduleAction, ScheduleDetail, TickOutcome } from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
 import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
-import type { FailingJob } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';

@@ -1,6 +1,6 @@
-import { type FilterContext, type Key, keyOf, type Meaning, unknownKey } from './keys.js';
+import { type FilterContext, type Key, keyOf, type Meaning, stateFilterOf, unknownKey } from './keys.js';
 import { type Term, termsOf } from './terms.js';
-import { ID_SHAPE, jobIdOf, knownName, stateOf, unitMs } from './values.js';
+import { ID_SHAPE, jobIdOf, knownName, unitMs } from './values.js';
 
 /** One or more terms that form one condition, such as `age:<5 min`. */
 export interface Clause {
@@ -84,14 +84,14 @@ function bareWords(terms: readonly Term[], context: FilterContext): readonly Cla
 }
 
 function recognised(word: string, context: FilterContext): Meaning | undefined {
-  const state = stateOf(word);
+  const state = stateFilterOf(word);
   const queue = knownName(word, context.queues ?? []);
-  if (state !== undefined && queue !== undefined) {
-    return `"${word}" is both a state and a queue. Write state:${word} or queue:${word}.`;
-  }
-  if (state !== undefined) return { state };
-  if (queue !== undefined) return { queue };
   const name = knownName(word, context.names ?? []);
+  // A queue or a job name "retrying" has always been read as such, and saved filters must select the same jobs.
+  if (state !== undefined && !(state.retrying && (queue ?? name) !== undefined)) {
+    return queue === undefined ? state : `"${word}" is both a state and a queue. Write state:${word} or queue:${word}.`;
+  }
+  if (queue !== undefined) return { queue };
   if (name !== undefined) return { name };
   if (isId(word, context)) return { id: jobIdOf(word) };
   const [, key = '', comparison] = /^([a-z]+)([<>].*)$/i.exec(word) ?? [];

@@ -1,6 +1,6 @@
 import { JOB_STATES } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
-import { isInternalQueue } from '../rules/filter-matching.js';
+import { isInternalQueue, isRetryFingerprint } from '../rules/filter-matching.js';
 import { STORE_LIMITS } from '../rules/limits.js';
 import { folded, nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
@@ -28,6 +28,8 @@ export interface Key {
   read(value: string, context: FilterContext, isQuoted?: boolean): Meaning;
 }
 
+const RETRYING: JobFilter = { state: 'scheduled', retrying: true };
+
 const KEYS: Readonly<Record<string, Key>> = {
   state: { read: readState },
   queue: { read: readQueue },
@@ -42,7 +44,7 @@ const KEYS: Readonly<Record<string, Key>> = {
   text: { spans: 'phrase', read: (text) => ({ text: text.normalize() }) },
   error: { spans: 'phrase', read: (text) => ({ errorText: text.normalize() }) },
   class: { read: (errorClass) => ({ errorClass }) },
-  cause: { read: (errorFingerprint) => ({ errorFingerprint }) },
+  cause: { read: readCause },
   attempts: { spans: 'quantity', read: readAttempts },
   age: { spans: 'quantity', read: readAge },
   took: { spans: 'quantity', read: readDuration },
@@ -73,9 +75,20 @@ export function unknownKey(typed: string): string {
 }
 
 function readState(value: string): Meaning {
-  if (folded(value) === 'retrying') return { state: 'scheduled', retrying: true };
-  const state = stateOf(value);
-  return state === undefined ? `Unknown state "${value}". Use one of ${JOB_STATES.join(', ')}, retrying.` : { state };
+  if (folded(value) === 'upcoming') return { state: 'scheduled', upcoming: true };
+  const states = [...JOB_STATES, 'retrying', 'upcoming'].join(', ');
+  return stateFilterOf(value) ?? `Unknown state "${value}". Use one of ${states}.`;
+}
+
+/** The conditions of a word that names a state even without a key. */
+export function stateFilterOf(word: string): JobFilter | undefined {
+  if (folded(word) === 'retrying') return RETRYING;
+  const state = stateOf(word);
+  return state && { state };
+}
+
+function readCause(errorFingerprint: string): Meaning {
+  return { ...(isRetryFingerprint(errorFingerprint) && RETRYING), errorFingerprint };
 }
 
 function readFlow(value: string): Meaning {

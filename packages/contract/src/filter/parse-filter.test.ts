@@ -17,6 +17,11 @@ const order = { payload: { path: 'orderId', value: 'o-1' } };
 const UUID = '3f2b8c1e-9d4a-4b7e-8a21-5c6d7e8f9a0b';
 
 describe('parseFilter', () => {
+  it('reads the word "retrying" as a queue or a job name that exists', () => {
+    expect(parseFilter('retrying', { nowMs, queues: ['retrying'] }).filter).toEqual({ queue: 'retrying' });
+    expect(parseFilter('retrying', { nowMs, names: ['retrying'] }).filter).toEqual({ name: 'retrying' });
+  });
+
   it.each([
     ['', {}],
     ['state:dead', { state: 'dead' }],
@@ -25,6 +30,10 @@ describe('parseFilter', () => {
     ['active', { state: 'leased' }],
     ['state:delayed', { state: 'scheduled' }],
     ['state:Retrying', { state: 'scheduled', retrying: true }],
+    ['Retrying webhooks', { state: 'scheduled', retrying: true, queue: 'webhooks' }],
+    ['state:upcoming', { state: 'scheduled', upcoming: true }],
+    ['upcoming', { text: 'upcoming' }],
+    ['cause:retry-1-0a', { state: 'scheduled', retrying: true, errorFingerprint: 'retry-1-0a' }],
     ['attempts:>2 state:retrying', { state: 'scheduled', retrying: true, attemptsMin: 3 }],
     ['flow:0MJOG1X2K0003F2B8C1E9D4A', { flow: '0mjog1x2k0003f2b8c1e9d4a' }],
     ['schedule:"daily report" worker:web-1:42', { schedule: 'daily report', worker: 'web-1:42' }],

@@ -1,4 +1,4 @@
-import type { JobId } from '../job.js';
+import type { JobId, Total } from '../job.js';
 import type { ServerTime } from './shared.js';
 
 /**
@@ -61,4 +61,12 @@ export interface RecentError {
   readonly atMs: number;
   readonly errorClass: string;
   readonly message: string;
+}
+
+/** `GET queues/waiting?queue=…`: the queue's ready and scheduled jobs, counted by name. */
+export interface QueueWaitingResponse extends ServerTime {
+  /** Largest first. */
+  readonly names: readonly { readonly name: string; readonly jobs: Total }[];
+  /** The number of waiting jobs that these counts leave out. Absent if they are complete. */
+  readonly uncounted?: number;
 }

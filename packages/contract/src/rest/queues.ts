@@ -16,6 +16,7 @@ export interface QueuesQuery {
     | 'ready'
     | 'leased'
     | 'retrying'
+    | 'upcoming'
     | 'scheduled'
     | 'dead'
     | 'completed'

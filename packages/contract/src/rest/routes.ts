@@ -98,8 +98,9 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
   /**
    * Default `newest`. With `slowest`, a response has the slowest of the jobs that it scanned, and its `next` continues
    * the scan with older jobs. The caller keeps the slowest of all responses, and may raise `durationMinMs` as it goes.
+   * `due` works in the same way for the scheduled jobs that are due first.
    */
-  readonly sort?: 'newest' | 'slowest';
+  readonly sort?: 'newest' | 'slowest' | 'due';
   readonly payloadPath?: string;
   readonly payloadValue?: string;
   /** Only jobs enqueued at least this long ago, by the server's clock. */
@@ -133,7 +134,7 @@ export interface JobsResponse extends ServerTime {
   readonly warnings?: readonly string[];
   /**
    * The parsed query, with absolute times. Can be passed to a bulk plan as `selection.filter`. With `sort=slowest` it
-   * always has a `durationMinMs`, because that order lists only the jobs that have a duration.
+   * always has a `durationMinMs`, so it does not select the running jobs that this order lists too.
    */
   readonly filter?: JobFilter;
   readonly next?: string;
@@ -224,6 +225,7 @@ export interface AttentionResponse extends ServerTime {
    * and have no `severity`:
    * - `deadJobs`: there are dead jobs.
    * - `reopened`: the store failed and reopened.
+   * - `retryingJobs`: a job has been failing for ten minutes.
    * - `skippingSchedules`: schedules skipped three or more ticks in a row.
    * - `undeclaredSchedules`: no running process declares these schedules any more.
    * - `unsafeDirectory`: the log is in a location that can lose jobs.
@@ -373,6 +375,11 @@ export interface BulkPlanResponse extends ServerTime {
       readonly eligible: number;
       /** For `runNow` and `reschedule`: at most this many eligible jobs are skipped as suspended. Absent if none is. */
       readonly suspendedMax?: number;
+      /**
+       * For `runNow`: the eligible jobs that are not retrying, and so would run early, with the first and the last of
+       * their due times. Absent if there are none.
+       */
+      readonly neverFailed?: { readonly jobs: Total; readonly dueFromMs: number; readonly dueToMs: number };
       /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
       readonly halfDone?: Total;
       readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;

@@ -9,6 +9,13 @@ export function isInternalQueue(queue: string): boolean {
   return queue.startsWith(INTERNAL_PREFIX);
 }
 
+/** Begins the fingerprint of a `RetryGroup`. That of a dead group begins with a digit. */
+export const RETRY_FINGERPRINT_PREFIX = 'retry-';
+
+export function isRetryFingerprint(fingerprint: string | undefined): boolean {
+  return fingerprint?.startsWith(RETRY_FINGERPRINT_PREFIX) === true;
+}
+
 /**
  * Whether the filter needs a scan, because the counters per state, queue and name cannot give the number of matches.
  */

@@ -89,7 +89,10 @@ export class Facets {
   }
 }
 
-function countOf(queue: QueueSummary, { state, retrying }: Omit<FacetsQuery, 'queue'>): number {
-  if (retrying) return (state ?? 'scheduled') === 'scheduled' ? queue.retrying : 0;
+function countOf(queue: QueueSummary, { state, retrying, upcoming }: Omit<FacetsQuery, 'queue'>): number {
+  if (retrying || upcoming) {
+    if ((state ?? 'scheduled') !== 'scheduled' || (retrying && upcoming)) return 0;
+    return retrying ? queue.retrying : queue.counts.scheduled - queue.retrying;
+  }
   return (state === undefined ? JOB_STATES : [state]).reduce((sum, each) => sum + queue.counts[each], 0);
 }

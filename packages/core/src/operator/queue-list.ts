@@ -35,6 +35,7 @@ const SORT_KEYS: Record<NonNullable<QueuesQuery['sort']>, (queue: QueueRow, urge
   leased: ({ counts }) => [counts.leased],
   retrying: ({ retrying }) => [retrying],
   scheduled: ({ counts }) => [counts.scheduled],
+  upcoming: ({ counts, retrying }) => [counts.scheduled - retrying],
   dead: ({ counts }) => [counts.dead],
   completed: ({ history }) => [history?.completed ?? 0],
   oldest: ({ oldestReadyAtMs = Number.MAX_SAFE_INTEGER }) => [-oldestReadyAtMs],

@@ -34,6 +34,7 @@ import { LimitReader } from './views/limit-reader.js';
 import { ProcessReader } from './views/process-reader.js';
 import { QueueSnapshots } from './views/queue-snapshots.js';
 import { QueueStatistics } from './views/queue-statistics.js';
+import { RetryGroupReader } from './views/retry-group-reader.js';
 import { ScheduleReader } from './views/schedule-reader.js';
 import { Warnings } from './warnings/warnings.js';
 
@@ -69,6 +70,7 @@ export class Operator {
   readonly views: {
     readonly jobs: JobReader;
     readonly errors: ErrorGroups;
+    readonly retries: RetryGroupReader;
     readonly queues: QueueSnapshots;
     readonly statistics: QueueStatistics;
     readonly processes: ProcessReader;
@@ -110,11 +112,16 @@ export class Operator {
     const errors = new ErrorGroups(monitored, redaction);
     const limits = new LimitReader(monitored, redacted, queues, clock);
     const names = new SimilarNames(searchable, limits, redacted, application);
+    const lists = { store: monitored, searchable, filters, redacted, names, clock };
     this.views = {
-      jobs: new JobReader({ store: monitored, searchable, filters, redaction, redacted, limits, names, clock }),
+      jobs: new JobReader({ ...lists, redaction, limits }),
       errors,
+      retries: new RetryGroupReader(lists),
       queues,
-      statistics: new QueueStatistics(history, redacted, clock, (queue) => this.queueList.find(queue)),
+      statistics: new QueueStatistics(history, redacted, clock, {
+        find: (queue) => this.queueList.find(queue),
+        jobNames: async (queue) => (await this.facets.read({ queue })).names.map(({ name }) => name),
+      }),
       processes: new ProcessReader(monitored, clock),
       limits,
       schedules: new ScheduleReader(monitored, redaction),
@@ -133,7 +140,7 @@ export class Operator {
     this.activity = activity;
     this.alerts = new Alerts(store, { warnings: this.warnings, activity, redaction, processName, clock: systemClock });
     this.events = new HistoryEvents(monitored, this.alerts, activity, clock);
-    this.bulkOperations = new BulkOperations(store, clock, activity, errors, redaction);
+    this.bulkOperations = new BulkOperations(store, clock, activity, this.views, redaction);
     this.bulkRunner = new BulkRunner(searchable, this.bulkOperations, { clock: systemClock, warn, onChange });
     this.actions = {
       job: new JobActions(store, activity, redacted),

@@ -26,6 +26,7 @@ import { FacetsController } from './jobs/facets.controller.js';
 import { JobActionsController } from './jobs/job-actions.controller.js';
 import { JobsController } from './jobs/jobs.controller.js';
 import { RedrivesController } from './jobs/redrives.controller.js';
+import { RetryGroupsController } from './jobs/retry-groups.controller.js';
 import { GroupsController } from './limits/groups.controller.js';
 import { LimitsController } from './limits/limits.controller.js';
 import { MetaController } from './meta.controller.js';
@@ -56,6 +57,7 @@ export const API_CONTROLLERS = [
   StorageController,
   RedrivesController,
   DeadGroupsController,
+  RetryGroupsController,
   FacetsController,
   WorkersController,
   LatencyController,

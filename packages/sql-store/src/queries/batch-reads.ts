@@ -14,6 +14,13 @@ export interface SizedRow {
   readonly bytes: number | null;
 }
 
+export interface DueRow {
+  readonly number: number;
+  readonly attempts: number;
+  /** `null` for a suspended job. */
+  readonly due_at_ms: number | null;
+}
+
 /** See `LastAttempt`. */
 export interface LastAttemptRow {
   readonly number: number;
@@ -28,6 +35,8 @@ export interface LastAttemptRow {
 export interface BatchReads {
   /** The jobs that `page` would list, with the size of each payload unless the sieve rules the job out. */
   scan(scope: JobScope, below: number | null, limit: number, sieve: Sieve): Promise<readonly SizedRow[]>;
+  /** The jobs that `page` would list for a scope of scheduled jobs, read from their own table alone. */
+  dueTimes(scope: JobScope, below: number | null, limit: number): Promise<readonly DueRow[]>;
   /** The total size of each job's payload, result, errors and log lines, in any order. */
   sizes(numbers: readonly number[]): Promise<readonly SizedRow[]>;
   /** Like the statement `detail`, in any order. */

@@ -15,7 +15,7 @@ import { payloadOf } from '../rows/columns.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
 import type { SqlDatabase } from '../statements.js';
-import { SMALL_PAYLOAD_BYTES_MAX } from './batch-reads.js';
+import { type DueRow, SMALL_PAYLOAD_BYTES_MAX } from './batch-reads.js';
 import {
   rowMatcher,
   type SearchBounds,
@@ -26,6 +26,7 @@ import {
   sliceOfRanges,
 } from './job-search.js';
 import type { JobScope, SearchRow } from './query-statements.js';
+import { type ScheduledSearch, scheduledSearchOf, searchScheduled } from './scheduled-search.js';
 import { sieveOf } from './sieve.js';
 
 /** Counting stops at this many matches. */
@@ -62,6 +63,8 @@ export class JobBrowser {
       const listed = await this.#list(filter, { ...scope, examples }, below, page);
       return { ...listed, total: { value: listed.rows.length, relation: 'atLeast' } };
     }
+    const scheduled = this.#parts.database.batchReads && scheduledSearchOf(filter, page);
+    if (scheduled !== undefined) return this.#searchScheduled(scheduled, scope, below, page);
     if (isSearch(filter)) return this.#search(filter, scope, below, page);
     const [listed, [counted]] = await Promise.all([
       this.#list(filter, scope, below, page),
@@ -123,24 +126,47 @@ export class JobBrowser {
   }
 
   async #search(filter: JobFilter, scope: JobScope, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
-    const { jobIds, rows } = this.#parts;
     const found: SearchRow[] = [];
-    const source = this.#source(filter, scope, page, await this.#idMatch(filter));
-    const bounds = { limit: page.limit, scanMax: page.scanMax ?? LIMITS.pageScanDefault, longestMs: PAGE_MS_MAX };
-    const { next, scanned } = await searchJobs(
-      source,
-      rowMatcher(filter, rows),
+    const searched = await searchJobs(
+      this.#source(filter, scope, page, await this.#idMatch(filter)),
+      rowMatcher(filter, this.#parts.rows),
       // A payload that was only read for the search must not outlive its batch.
       (row) =>
         found.push(listsPayload(page, row.payload_size) ? row : { ...row, payload_text: null, payload_bytes: null }),
       below,
-      bounds,
+      boundsOf(page),
     );
+    return this.#searchPage(found, searched, scope, page);
+  }
+
+  async #searchScheduled(
+    search: ScheduledSearch,
+    scope: JobScope,
+    below: number | null,
+    page: PageRequest,
+  ): Promise<Page<JobRow>> {
+    const read: Slice<DueRow> = (rows, from) => this.#parts.database.batchReads!.dueTimes(scope, from, rows);
+    const { numbers: among, ...searched } = await searchScheduled(read, search, below, boundsOf(page));
+    const rowsOf = this.#rowsOf({}, page, page.payloadBytesMax)({ ...scope, among });
+    const found = among.length === 0 ? [] : await rowsOf(among.length, null);
+    // A job may have run between the two statements.
+    return this.#searchPage(found.filter(search.matches), searched, scope, page, !search.dueFirst);
+  }
+
+  /** @param hasAllMatches Whether `found` has every match among the scanned jobs. */
+  async #searchPage(
+    found: readonly SearchRow[],
+    { next, scanned }: Searched,
+    scope: JobScope,
+    page: PageRequest,
+    hasAllMatches = true,
+  ): Promise<Page<JobRow>> {
     const exhausted = next === undefined;
+    const isExact = hasAllMatches && exhausted && page.cursor === undefined;
     return {
       rows: await this.#shown(found, page),
-      ...(next === undefined ? {} : { next: jobIds.id(next) }),
-      total: { value: found.length, relation: exhausted && below === null ? 'exact' : 'atLeast' },
+      ...(next === undefined ? {} : { next: this.#parts.jobIds.id(next) }),
+      total: { value: found.length, relation: isExact ? 'exact' : 'atLeast' },
       scan: { scanned, exhausted, ...(exhausted ? {} : { candidates: await this.#candidates(scope) }) },
     };
   }
@@ -218,6 +244,10 @@ export class JobBrowser {
     const scope = await this.#parts.queues.scopeOf(filter);
     return scope && { ...scope, since: snapshot };
   }
+}
+
+function boundsOf({ limit, scanMax = LIMITS.pageScanDefault }: PageRequest): SearchBounds {
+  return { limit, scanMax, longestMs: PAGE_MS_MAX };
 }
 
 /** The conditions of a search for examples, if one statement can evaluate all of them. */

@@ -6,7 +6,7 @@ import { BATCH_ROWS, inBatches, numbersToRead, type SizedRow } from './batch-rea
 import type { SearchRow } from './query-statements.js';
 
 /** While a search is quick, each `scan` statement examines more jobs than the last. */
-const SCAN = { growth: 4, jobsMax: 8000, quickMs: 50 };
+export const SCAN = { growth: 4, jobsMax: 8000, quickMs: 50 };
 /** A search for a single job often finds it among the newest few. */
 const FIRST_ROWS = 10;
 

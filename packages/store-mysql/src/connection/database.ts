@@ -30,7 +30,7 @@ import type { Scope } from '../sql/statement.js';
 import { type Environment, insertionIn, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
-import { jobDetails, jobSizes, lastAttempts, scanJobs } from '../statements/job-queries.js';
+import { dueTimes, jobDetails, jobSizes, lastAttempts, scanJobs } from '../statements/job-queries.js';
 import { isLockTimeout, isReadOnly, mysqlErrors } from './database-errors.js';
 import { lowerLockWait, lowerTimeouts, RESTORE_LOCK_WAIT, RESTORE_TIMEOUTS } from './idle-timeouts.js';
 import { IN_TRANSACTION, type MysqlPool, type MysqlPoolConnection } from './pool.js';
@@ -94,6 +94,7 @@ export class Database implements SqlDatabase {
     scan: (...values) => this.connected((rows) => scanJobs({ ...this.#options.environment, rows }, ...values)),
     sizes: (numbers) => jobSizes(this.latest, numbers),
     lastAttempts: (numbers) => lastAttempts(this.latest, numbers),
+    dueTimes: (...values) => this.connected((rows) => dueTimes({ ...this.#options.environment, rows }, ...values)),
     names: (queueId) => this.connected((rows) => storedNames({ ...this.#options.environment, rows }, queueId)),
     details: (numbers) =>
       this.begun(BEGIN.snapshot, (rows) => jobDetails({ ...this.#options.environment, rows }, numbers), this.#idleMs),

@@ -13,6 +13,7 @@ import type {
 import {
   type BatchReads,
   byNumber,
+  type DueRow,
   type LastAttemptRow,
   type SizedRow,
   SMALL_PAYLOAD_BYTES_MAX,
@@ -236,6 +237,17 @@ export async function scanJobs(
     from (${await selectNewest(db, columns, scope, bounds, jobs)}) x
       left join hf.attempt a force index (primary) on a.number = x.number and (${text?.inErrors ? error : false})
     order by x.number desc`);
+}
+
+/** See `BatchReads.dueTimes`. */
+export async function dueTimes(
+  db: StatementContext,
+  ...[scope, below, limit]: Parameters<BatchReads['dueTimes']>
+): Promise<readonly DueRow[]> {
+  const jobs = await matching(db, scope, async () => stateTable('scheduled', await areFewInQueue(db, scope)));
+  return db.rows(sql`
+    select straight_join s.number, s.attempts, if(s.suspended_run_at_ms is null, s.run_at_ms, null) as due_at_ms
+    ${jobs} ${below === null ? sql`` : sql`and s.number < ${below}`} order by s.number desc ${atMost(limit)}`);
 }
 
 interface Bounds {

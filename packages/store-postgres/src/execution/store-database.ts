@@ -23,7 +23,7 @@ import { isLockTimeout } from '../connection/database-errors.js';
 import { Diagnostics } from '../connection/diagnostics.js';
 import { inSchema } from '../sql/schema.js';
 import { ENTRY_COLUMNS } from '../statements/entries.js';
-import { type JobScope, scanText } from '../statements/job-queries.js';
+import { dueTimesText, type JobScope, scanText } from '../statements/job-queries.js';
 import type { Call, Calls } from './calls.js';
 import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
 import { type Horizon, VacuumWatch } from './vacuum-watch.js';
@@ -41,6 +41,10 @@ export class StoreDatabase implements SqlDatabase {
   readonly batchReads: BatchReads = {
     scan: async (scope, below, limit, sieve) => {
       const { text, values } = scanText(await this.#withRareName(scope), { below, limit }, sieve);
+      return this.#database.run({ text: inSchema(text, this.#calls.schema) }, values);
+    },
+    dueTimes: async (scope, below, limit) => {
+      const { text, values } = dueTimesText(await this.#withRareName(scope), { below, limit });
       return this.#database.run({ text: inSchema(text, this.#calls.schema) }, values);
     },
     sizes: (numbers) => this.#database.run(this.#calls.statements.sizes, [numbers]),

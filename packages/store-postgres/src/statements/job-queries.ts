@@ -166,6 +166,13 @@ export function scanText(scope: JobScope, bounds: Bounds, { text, duration }: Si
   return { text: `with ${numbers}\nselect p.number, ${bytes} as bytes from p order by p.number desc`, values };
 }
 
+/** See `BatchReads.dueTimes`. */
+export function dueTimesText(scope: JobScope, bounds: Bounds): BoundSql {
+  const columns = 's.number, s.attempts, case when s.suspended_run_at_ms is null then s.run_at_ms end as due_at_ms';
+  const { text, values } = newestNumbers(scope, bounds, columns);
+  return { text: `with ${text}\nselect * from p order by number desc`, values };
+}
+
 function passesSieve({ inJob, inErrors }: TextSieve, patterns: string): string {
   const has = (text: string): string => `lower(${text} collate "C") like any(${patterns})`;
   const payload = `case when j.payload_size > ${SMALL_PAYLOAD_BYTES_MAX} then true else ${has('j.payload_text')} end`;
@@ -175,12 +182,14 @@ function passesSieve({ inJob, inErrors }: TextSieve, patterns: string): string {
   return [...(inJob ? [has('j.name'), payload] : []), ...(inErrors ? [errors] : [])].join(' or ');
 }
 
-/** Defines `p`, which has the numbers and queues of the newest jobs in scope. */
-function newestNumbers(scope: JobScope, bounds: Bounds): BoundSql {
+/** Defines `p`, which has the newest jobs in scope. By default, its columns are their numbers and queues. */
+function newestNumbers(scope: JobScope, bounds: Bounds, columns?: string): BoundSql {
   if (scope.examples !== undefined) return exampleNumbers(scope, scope.examples, bounds);
   const { where, values } = wanted(scope);
   const isDivided = !isLookedUp(scope) && scope.queueId !== undefined && stateOf(scope) !== undefined;
-  return { text: (isDivided ? numbersInQueueState : numbersBelow)(scope, where, bounds), values };
+  const { alias } = source(scope);
+  const numbers = isDivided ? numbersInQueueState : numbersBelow;
+  return { text: numbers(scope, columns ?? `${alias}.number, ${alias}.queue_id`, where, bounds), values };
 }
 
 /** The candidates are sorted before their jobs are looked up, so that the lookups end when the page is full. */
@@ -222,7 +231,7 @@ function needsTable(alias: string): string {
   return `${alias}.ctid <> '(0,0)'`;
 }
 
-function numbersBelow(scope: JobScope, where: string, { below, limit }: Bounds): string {
+function numbersBelow(scope: JobScope, columns: string, where: string, { below, limit }: Bounds): string {
   const { alias, from } = source(scope);
   const isBelow = below === null ? '' : ` and ${alias}.number < ${below}`;
   const condition = isLookedUp(scope) ? where : `${where} and ${needsTable(alias)}`;
@@ -230,8 +239,7 @@ function numbersBelow(scope: JobScope, where: string, { below, limit }: Bounds):
   const parts =
     from === FROM_ALL ? ['ready', 'scheduled', 'lease', 'ended'].map((table) => `from hf.${table} p`) : [from];
   const newest = parts.map(
-    (part) =>
-      `(select ${alias}.number, ${alias}.queue_id ${part} where ${condition}${isBelow} order by ${alias}.number desc limit ${limit})`,
+    (part) => `(select ${columns} ${part} where ${condition}${isBelow} order by ${alias}.number desc limit ${limit})`,
   );
   return `p as materialized (select * from (${newest.join(' union all ')}) x order by number desc limit ${limit})`;
 }
@@ -241,11 +249,10 @@ function numbersBelow(scope: JobScope, where: string, { below, limit }: Bounds):
  * and sorted; if there are many, the number index soon finds enough. The statement counts them itself because the
  * statistics may be stale.
  */
-function numbersInQueueState(scope: JobScope, where: string, { below, limit }: Bounds): string {
+function numbersInQueueState(scope: JobScope, columns: string, where: string, { below, limit }: Bounds): string {
   const { alias, from } = source(scope);
   const ordered = `order by number desc limit ${limit}`;
   const isBelow = below === null ? 'true' : `number < ${below}`;
-  const columns = `${alias}.number, ${alias}.queue_id`;
   return `
 few as materialized (select ${columns} ${from} where ${where} limit ${FEW + 1}),
 are_few as materialized (select count(*) <= ${FEW} as yes from few),

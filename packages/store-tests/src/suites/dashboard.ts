@@ -12,13 +12,16 @@ import type {
   MetaResponse,
   OverviewResponse,
   QueueStatisticsResponse,
+  QueueWaitingResponse,
+  RetryGroupsResponse,
   StorageResponse,
   WorkersResponse,
 } from '@holdfast/contract';
 import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import type { SqlStore } from '@holdfast/sql-store';
+import { Logger } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
-import { expect, vi } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 const API = '/queues/api/v1';
@@ -45,12 +48,13 @@ export async function startServer<Transaction>(harness: SqlStoreHarness<Transact
     expect([path, response.status, result]).toEqual([path, status, result]);
     return result as Result;
   };
+  let closed: Promise<void> | undefined;
   return {
     url,
     get: <Result>(path: string) => requestJson<Result>(path, 200),
     post: <Result>(path: string, body: object = {}, status = 200) =>
       requestJson<Result>(path, status, { method: 'POST', headers: OWN, body: JSON.stringify(body) }),
-    close: () => app.close(),
+    close: () => (closed ??= app.close()),
   };
 }
 
@@ -197,6 +201,44 @@ const TESTS: Readonly<
     expect((await server.get<JobsResponse>('jobs?queue=mail')).total.value).toBe(1);
     const moved = await server.get<JobResponse>(`jobs/${second?.id}`);
     expect(moved.job.acts).toMatchObject([{ act: 'transfer', actor: 'ada', fromQueue: 'mail', toQueue: 'slow' }]);
+  },
+
+  async 'groups retrying jobs, runs a group now, and counts the waiting jobs by name'(server, store) {
+    await store.enqueue([{ queue: 'mail', name: 'remind', payload: '{}', delayMs: 7_200_000 }]);
+    await store.enqueue(Array(3).fill({ ...JOB, queue: 'mail' }));
+    const leased = await store.claim({ queues: ['mail'], limit: 3, leaseMs: 30_000, worker: 'w1' });
+    const messages = ['Relay 1 is down', 'Relay 2 is down', 'No template'];
+    const error = (index: number) => ({ class: 'Error', message: messages[index]! });
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
+    const retry = { then: { retryInMs: 3_600_000 } };
+    await store.fail(leased.map(({ id, token }, index) => ({ id, token, error: error(index), ...retry })));
+    const { groups, filter } = await server.get<RetryGroupsResponse>('retrying/groups?queue=mail');
+    expect(groups.map(({ count }) => count)).toEqual([2, 1]);
+    const selection = { filter: { ...filter, errorFingerprint: groups[0]?.fingerprint } };
+    const { planId } = await server.post<BulkPlanResponse>('bulk/plans', { act: { kind: 'runNow' }, selection });
+    const { operation } = await server.post<BulkOperationResponse>('bulk/operations', { planId }, 202);
+    expect(await ended(server, operation.id)).toMatchObject({ status: 'done', done: 2 });
+    expect((await server.get<JobsResponse>('jobs?sort=due')).rows).toMatchObject([
+      { retrying: true },
+      { name: 'remind' },
+    ]);
+    expect((await server.get<QueueWaitingResponse>('queues/waiting?queue=mail')).names).toMatchObject([
+      { name: 'send', jobs: { value: 3 } },
+      { name: 'remind', jobs: { value: 1 } },
+    ]);
+  },
+
+  async 'one of two servers warns of a process that has lost its leases'(server, store, { harness }) {
+    const warn = vi.spyOn(Logger.prototype, 'warn').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const second = await startServer(harness);
+    await store.enqueue(Array(2).fill({ ...JOB, queue: 'mail' }));
+    await store.claim({ queues: ['mail'], limit: 2, leaseMs: 100, worker: 'web-1:42/mail' });
+    await vi.waitFor(async () => expect(await store.leaseExpiries()).toHaveLength(2), WITHIN);
+    // A shutdown does not wait for the next periodic check.
+    await Promise.all([server.close(), second.close()]);
+    const lines = warn.mock.calls.map(([line]) => String(line)).filter((line) => line.includes('web-1:42'));
+    expect(lines).toEqual([expect.stringMatching(/^Process web-1:42 lost its leases.* 2 jobs were interrupted/)]);
   },
 
   async 'the event stream reports jobs that other processes enqueue'(server, store) {

@@ -252,6 +252,8 @@ async function read(store: Store): Promise<void> {
     await store.browse({ ...filter, durationMinMs: 0 }, { limit: 5, scanMax: 100 });
     await store.browse({ ...filter, text: 'send' }, { limit: 5, scanMax: 100, withPayload: true });
   }
+  for (const scope of [{}, { queue: 'mail' }, { name: 'rare' }])
+    await store.browse({ ...scope, state: 'scheduled' }, { limit: 5, scanMax: 100, dueFirst: true });
   await Promise.all([store.jobNames({}), store.jobNames({ queue: 'mail' })]);
   await store.plan({ all: { queue: 'mail' } });
   await store.deadGroups({}, { limit: 5 });

@@ -49,6 +49,8 @@ export function checkedPage(page: PageRequest): PageRequest {
   }
   if (page.scanMax !== undefined) checkInteger('page.scanMax', page.scanMax, 1, LIMITS.pageScanMax);
   checkBoolean('page.withPayload', page.withPayload);
+  checkBoolean('page.unattempted', page.unattempted);
+  checkBoolean('page.dueFirst', page.dueFirst);
   const { payloadBytesMax } = page;
   if (payloadBytesMax !== undefined) checkInteger('page.payloadBytesMax', payloadBytesMax, 0, Number.MAX_SAFE_INTEGER);
   return {
@@ -58,6 +60,8 @@ export function checkedPage(page: PageRequest): PageRequest {
     ...(page.withPayload === true ? { withPayload: true } : {}),
     ...(payloadBytesMax === undefined ? {} : { payloadBytesMax }),
     ...(page.examples && { examples: checkedExamples(page.examples) }),
+    ...(page.unattempted && { unattempted: true }),
+    ...(page.dueFirst && { dueFirst: true }),
   };
 }
 

@@ -16,6 +16,7 @@ import { affectedJobs } from '../bulk/affected-jobs.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';
 import { countTarget, filterOf, missingIds, PLAN_VALID_MS, type Plan, planRequest } from '../bulk/bulk-plan.js';
 import type { BulkRunner } from '../bulk/bulk-runner.js';
+import { countNeverFailed } from '../bulk/never-failed.js';
 import type { RequestedState } from '../bulk/operation-record.js';
 import type { JobFilters } from '../checks/job-filters.js';
 import { checkQueueName, rejectInternalTarget } from '../checks/queue-names.js';
@@ -62,7 +63,10 @@ export class BulkActions {
     const nowMs = this.#clock.now();
     const limit = { scanMax: PLAN_SCAN_MAX };
     const counted = await countTarget(this.#store, target, limit);
-    const affected = await affectedJobs(this.#store, target, counted, limit);
+    const affected = {
+      ...(await affectedJobs(this.#store, target, counted, limit)),
+      ...(await countNeverFailed(this.#store, target)),
+    };
     const { selection, skipped: _skipped, ...eligibility } = counted;
     const { asOf, superseded: _superseded, ...counts } = selection;
     const plan = { target, asOf, planned: eligibility.eligible, expiresAtMs: nowMs + PLAN_VALID_MS };

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ActivityEntry, BulkOperation, Clock, JobId, JobStore } from '@holdfast/contract';
-import { SerialQueue } from '@holdfast/contract/internal';
+import { isRetryFingerprint, SerialQueue } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import type { ActingPerson } from '../audit/acting-person.js';
@@ -12,6 +12,7 @@ import { enqueueInternal } from '../records/enqueue-internal.js';
 import { newestOf, type StoredRecord } from '../records/records.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { Redaction } from '../redaction/redaction.js';
+import type { RetryGroupReader } from '../views/retry-group-reader.js';
 import { actionTarget, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
 import {
   isOver,
@@ -35,6 +36,11 @@ const LISTED_MAX = 100;
 /** The fields of a record that the request determines. */
 type Start = Pick<OperationRecord, 'act' | 'selection' | 'asOf' | 'planned' | 'ratePerSecond' | 'reason'>;
 
+interface GroupViews {
+  readonly errors: ErrorGroups;
+  readonly retries: RetryGroupReader;
+}
+
 /** Options for starting an operation. */
 export interface StartOptions {
   readonly ratePerSecond: number;
@@ -55,7 +61,7 @@ export class BulkOperations {
   readonly #store: JobStore;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #activity: ActivityLog;
-  readonly #groups: ErrorGroups;
+  readonly #groups: GroupViews;
   readonly #redaction: Redaction;
   readonly #jobs: JobOperationStorage;
   /** Where new operations are stored. Empty if the store has no entries. */
@@ -67,7 +73,7 @@ export class BulkOperations {
     store: JobStore,
     clock: Pick<Clock, 'now'>,
     activity: ActivityLog,
-    groups: ErrorGroups,
+    groups: GroupViews,
     redaction: Redaction,
   ) {
     this.#store = store;
@@ -132,8 +138,11 @@ export class BulkOperations {
 
   /** Stored with the operation, because a group disappears with its last job. */
   async #labelOf({ target }: Plan): Promise<Pick<BulkOperation, 'errorLabel'>> {
-    const fingerprint = filterOf(target)?.errorFingerprint;
-    const errorLabel = fingerprint === undefined ? undefined : await this.#groups.label(fingerprint);
+    const filter = filterOf(target);
+    if (filter?.errorFingerprint === undefined) return {};
+    const { errors, retries } = this.#groups;
+    const fingerprint = filter.errorFingerprint;
+    const errorLabel = await (isRetryFingerprint(fingerprint) ? retries.label(filter) : errors.label(fingerprint));
     return errorLabel === undefined ? {} : { errorLabel };
   }
 

@@ -100,7 +100,10 @@ export class BulkRunner {
       queue: RUNS_QUEUE,
       concurrency: CONCURRENCY,
       scheduler: false,
-      handlers: { run, runEntry: run, runExtended: run, runTimed: run },
+      handlers: { run, runEntry: run, runExtended: run, runTimed: run, runRetries: run } satisfies Record<
+        RunName,
+        unknown
+      >,
     });
     const { warn } = this.#options;
     worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));

@@ -3,6 +3,7 @@ import { filtersByDuration } from '@holdfast/contract/internal';
 import { EntryRecords } from '../records/entry-records.js';
 import { JobRecords } from '../records/job-records.js';
 import type { CreatedRecord, Records } from '../records/records.js';
+import { needsRetrySearch } from '../search/retry-search.js';
 import { filterOf } from './bulk-plan.js';
 import { isOver, type OperationRecord, type RequestedState } from './operation-record.js';
 
@@ -19,13 +20,16 @@ const NAMESPACES = {
   runEntry: 'holdfast.operations',
   runExtended: 'holdfast.operations.extended',
   runTimed: 'holdfast.operations.timed',
+  runRetries: 'holdfast.operations.retries',
 } as const;
 export const ENTRY_RUN_NAMES = Object.keys(NAMESPACES) as EntryRunName[];
 const FIRST_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
 
 export function entryRunName(target: BulkTarget): EntryRunName {
+  const filter = filterOf(target) ?? {};
+  if (needsRetrySearch(filter)) return 'runRetries';
   // Releases up to 0.3.0 pass the bounds of a duration to stores that may ignore them.
-  if (filtersByDuration(filterOf(target) ?? {})) return 'runTimed';
+  if (filtersByDuration(filter)) return 'runTimed';
   const { act } = target;
   // Release 0.1.0 runs an unknown action as a deletion, and ignores unknown options.
   const isExtended = !FIRST_ACTIONS.includes(act.kind) || (act.kind === 'redrive' && act.resetFailedStep === true);

@@ -96,9 +96,7 @@ export class ErrorGroups {
   /** The class and message pattern of a group, or `undefined` if it has no jobs. */
   async label(fingerprint: string): Promise<string | undefined> {
     const group = (await this.find([fingerprint])).get(fingerprint);
-    if (group === undefined) return undefined;
-    const { errorClass, message } = group;
-    return message === '' ? errorClass : `${errorClass}: ${message}`;
+    return group && labelOf(group);
   }
 
   #searchesShownText({ text, errorClass }: DeadGroupFilter): boolean {
@@ -181,6 +179,10 @@ export class ErrorGroups {
     const page = await this.#store.browse({ ...scope, state: 'dead', errorFingerprint }, { limit: 1 });
     return page.rows[0]?.id;
   }
+}
+
+export function labelOf({ errorClass, message }: Pick<ErrorKind, 'errorClass' | 'message'>): string {
+  return message === '' ? errorClass : `${errorClass}: ${message}`;
 }
 
 /**

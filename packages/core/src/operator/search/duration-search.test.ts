@@ -54,6 +54,18 @@ describe.each([
     expect(durationsOf(await list({ q: 'took:>=0ms' }))).toEqual([30]);
   });
 
+  it('sorts running jobs among the slowest, by the time for which they have run', async () => {
+    const { clock, lease, list } = await setUp([30, 9000], wrap);
+    await lease();
+    await clock.advance(5000);
+    await lease();
+    await clock.advance(10);
+    expect(durationsOf(await list({ sort: 'slowest' }))).toEqual([9000, 5010, 30, 10]);
+    expect(durationsOf(await list({ sort: 'slowest', state: 'leased', limit: 1 }))).toEqual([5010]);
+    expect(durationsOf(await list({ sort: 'slowest', state: 'dead' }))).toEqual([9000, 30]);
+    expect(durationsOf(await list({ sort: 'slowest', q: 'took:<1s' }))).toEqual([30, 10]);
+  });
+
   it('pages through a range, and exports it', async () => {
     const { store, list } = await setUp([2000, 2001, 10, 2500, 3000, 2999], wrap);
     const query = { q: 'took:>2s took:<3s', limit: 2 };

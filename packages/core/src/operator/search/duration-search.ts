@@ -1,6 +1,5 @@
 import type { JobFilter, JobId, JobRow, JobStore, LastAttempt } from '@holdfast/contract';
 import { filtersByDuration, matchesDuration, storeView, summarizeAttempt } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { countListed } from '../redaction/redacted-search.js';
 import { narrowedPage } from './narrowed-page.js';
@@ -17,12 +16,11 @@ export function withDurationSearch(store: JobStore): JobStore {
     !filtersByDuration(filter) || (await store.lastAttempts?.([])) !== undefined;
   const browse: JobStore['browse'] = async (filter, page) => {
     if (await isNative(filter)) return store.browse(filter, page);
-    const scanMax = Math.min(page.scanMax ?? STORE_LIMITS.pageScanDefault, DETAILS_SCAN_MAX);
     const narrow = async (rows: readonly JobRow[]): Promise<JobRow[]> => {
       const matching = new Set((await timedRows(store, rows, filter)).map(({ id }) => id));
       return rows.filter(({ id }) => matching.has(id));
     };
-    return narrowedPage((request) => store.browse(withoutDuration(filter), request), narrow, { ...page, scanMax });
+    return narrowedPage((request) => store.browse(withoutDuration(filter), request), narrow, page, DETAILS_SCAN_MAX);
   };
   return storeView(store, {
     browse,
@@ -34,7 +32,7 @@ export function withDurationSearch(store: JobStore): JobStore {
   });
 }
 
-function withoutDuration({ durationMinMs: _min, durationMaxMs: _max, ...others }: JobFilter): JobFilter {
+export function withoutDuration({ durationMinMs: _min, durationMaxMs: _max, ...others }: JobFilter): JobFilter {
   return others;
 }
 

@@ -3,6 +3,7 @@ import { withRedactedSearch } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withStepSearch } from '../steps/step-search.js';
 import { withDurationSearch } from './duration-search.js';
+import { withRetrySearch } from './retry-search.js';
 
 /**
  * The store, except that `browse` and `plan` also apply the fields of a filter that stores do not know.
@@ -10,5 +11,5 @@ import { withDurationSearch } from './duration-search.js';
  */
 export function withFullSearch(store: JobStore, redaction?: Redaction): JobStore {
   const timed = withDurationSearch(store);
-  return withStepSearch(redaction ? withRedactedSearch(timed, redaction) : timed, redaction);
+  return withRetrySearch(withStepSearch(redaction ? withRedactedSearch(timed, redaction) : timed, redaction));
 }

@@ -1,17 +1,27 @@
 import type { JobRow, Page, PageRequest } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 
-const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
+const { pageRowsMax, pageScanDefault, pageScanMax } = STORE_LIMITS;
 
 /**
- * One page of a search for a condition that the store cannot apply. Its cursors are those of `browse`.
+ * One page of a search for a condition that the store cannot apply. Its cursors are those of `browse`. With
+ * `dueFirst`, it can have more than `limit` rows.
  * @param narrow returns the rows that match, in their order
+ * @param scanMax lowers that of the request, if `narrow` is slow
  */
 export async function narrowedPage(
   browse: (page: PageRequest) => Promise<Page<JobRow>>,
   narrow: (rows: readonly JobRow[]) => Promise<readonly JobRow[]>,
-  page: PageRequest,
+  { dueFirst, ...request }: PageRequest,
+  scanMax: number = pageScanMax,
 ): Promise<Page<JobRow>> {
+  if (dueFirst) {
+    // The store leaves out the jobs that are due later, so its rows are enough only if enough of them match.
+    const batch = await browse({ ...request, dueFirst, limit: pageRowsMax });
+    const matches = await narrow(batch.rows);
+    if (batch.rows.length < pageRowsMax || matches.length >= request.limit) return { ...batch, rows: matches };
+  }
+  const page = { ...request, scanMax: Math.min(request.scanMax ?? pageScanDefault, scanMax) };
   const rows: JobRow[] = [];
   let { cursor: next, limit } = page;
   let scanned = 0;
@@ -25,7 +35,7 @@ export async function narrowedPage(
     rows.push(...matches);
     scanned += batch.scan?.scanned ?? batch.rows.length;
     next = batch.next;
-    if (next === undefined || rows.length === page.limit || scanned >= (page.scanMax ?? pageScanDefault)) {
+    if (next === undefined || rows.length === page.limit || scanned >= page.scanMax) {
       return searchPage(rows, page, next, scanned, candidatesOf(batch));
     }
   }

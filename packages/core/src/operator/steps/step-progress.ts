@@ -1,5 +1,5 @@
 import type { CurrentStep, JobId, JobRow, JobStep, JobStore, JobsResponse } from '@holdfast/contract';
-import { readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
+import { errorSummary, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { readHeads } from '../../steps/read-heads.js';
@@ -67,7 +67,8 @@ export async function withSteps(
   const progress = await readProgress(store, rows);
   return mapInBatches(rows, async (row) => {
     const { current: step, unfinished } = progress.get(row.id) ?? {};
-    const error = step?.state === 'waiting' && row.state !== 'dead' && step.error;
+    const failed = step?.state === 'waiting' && step.error ? step : unfinished?.find(awaitsRetry);
+    const error = row.state !== 'dead' && failed?.error;
     return {
       ...row,
       ...(isRetrying(row, unfinished) && { retrying: true as const }),
@@ -77,8 +78,19 @@ export async function withSteps(
   });
 }
 
+/** Like `withSteps`, without redaction. */
+export function withStepErrors(store: JobStore, rows: JobsResponse['rows']): Promise<JobsResponse['rows']> {
+  return withSteps(store, rows, async (_, error) => ({ ...error, message: errorSummary(error.message) }));
+}
+
 function shownStep({ name, kind, state, startedAtMs, messages, failures }: StepRecord): CurrentStep {
   return { name, kind, state, startedAtMs, ...(messages && { messages }), ...(failures && { failures }) };
+}
+
+/** Cheap. If it is false, the jobs that are retrying are exactly those that have used an attempt. */
+export async function mayHaveFailingSteps(store: JobStore): Promise<boolean> {
+  const page = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix: stepKeys.failure(''), limit: 1 });
+  return (page?.entries.length ?? 0) > 0;
 }
 
 /** The steps of unfinished jobs that are being retried, up to `max`. */

@@ -1,17 +1,23 @@
 import type { JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { STEPS_NAMESPACE, stepKeys, storeView } from '@holdfast/contract/internal';
-import { STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
+import { storeView } from '@holdfast/contract/internal';
+import { TextSearch } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { countListed } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { narrowedPage, searchPage } from '../search/narrowed-page.js';
-import { isAtStep, isRetrying, readFailingSteps, readProgress, type StepProgress } from './step-progress.js';
+import {
+  isAtStep,
+  isRetrying,
+  mayHaveFailingSteps,
+  readFailingSteps,
+  readProgress,
+  type StepProgress,
+} from './step-progress.js';
 
-const { pageScanDefault } = STORE_LIMITS;
 /** Followed by the id of the last job that was listed for the error of its step. */
 const STEP_CURSOR = 'steps:';
 /** Keeps each page quick, although it reads the head of every scheduled job that it passes. */
-const RETRYING_SCAN_MAX = 2000;
+export const HEADS_SCAN_MAX = 2000;
 
 /** The store, except that `browse` and `plan` apply `step` and `retrying`, and match `errorText` against steps too. */
 export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore {
@@ -25,8 +31,7 @@ export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore
       const progress = await readProgress(store, rows);
       return rows.filter((row) => isMatch(row, progress.get(row.id)));
     };
-    const scanMax = Math.min(page.scanMax ?? pageScanDefault, RETRYING_SCAN_MAX);
-    return narrowedPage(read, narrow, retrying ? { ...page, scanMax } : page);
+    return narrowedPage(read, narrow, page, retrying ? HEADS_SCAN_MAX : undefined);
   };
   return storeView(store, {
     browse,
@@ -49,11 +54,10 @@ export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore
 async function simplified(store: JobStore, filter: JobFilter): Promise<JobFilter> {
   const { retrying, state = 'scheduled', attemptsMin = 0, ...others } = filter;
   if (!retrying || state !== 'scheduled') return filter;
-  const failing = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix: stepKeys.failure(''), limit: 1 });
   return {
     ...others,
     state,
-    ...(failing?.entries.length ? { retrying, attemptsMin } : { attemptsMin: attemptsMin || 1 }),
+    ...((await mayHaveFailingSteps(store)) ? { retrying, attemptsMin } : { attemptsMin: attemptsMin || 1 }),
   };
 }
 

@@ -1,4 +1,5 @@
 import {
+  type FailingJob,
   type JobDetail,
   type JobFilter,
   type JobId,
@@ -6,7 +7,6 @@ import {
   type JobState,
   type JobStore,
   LogCorruptError,
-  type ScheduleRow,
   type Total,
 } from '@holdfast/contract';
 import { readPages, storeView } from '@holdfast/contract/internal';
@@ -24,8 +24,6 @@ const JOBS_PER_READ_MIN = 20;
 const SEARCH_PAGES_MAX = 5;
 /** Most retries are scheduled at any moment, so the search among the other states is short. */
 const STARTED_SCAN_MAX = 2000;
-
-export type FailingJob = NonNullable<ScheduleRow['failing']>;
 
 /** If its state is known, a job that has never run need not be read. */
 interface Candidate {

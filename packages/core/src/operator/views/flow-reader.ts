@@ -1,4 +1,5 @@
 import {
+  type FailingJob,
   type FlowDetail,
   type FlowId,
   type FlowMember,
@@ -17,7 +18,7 @@ import { monitoringView } from '../../runtime/monitoring-view.js';
 import { flowsOf } from '../checks/store-support.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
-import { type FailingJob, FailingJobs, retryingFlag } from './failing-jobs.js';
+import { FailingJobs, retryingFlag } from './failing-jobs.js';
 
 /** Reading the states of a larger batch takes too long, so its failing jobs are searched for. */
 const READ_JOBS_MAX = 10_000;

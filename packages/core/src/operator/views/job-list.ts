@@ -4,14 +4,23 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
 import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';
+import { dueJobs } from '../search/due-jobs.js';
 import { type TimedRow, timedRows } from '../search/duration-search.js';
 import { slowestJobs } from '../search/slowest-jobs.js';
 import { withSteps } from '../steps/step-progress.js';
 import { withMemberRetention } from './member-retention.js';
 
 export const PAGE_ROWS_DEFAULT = 50;
-/** After this long, a search for the slowest jobs returns those that it has found so far. */
-const SLOWEST_SCAN_MS = 250;
+/** After this long, a sort or a grouping returns what it has found so far. */
+const SCAN_MS = 250;
+
+type Sort = NonNullable<JobsQuery['sort']>;
+
+const IMPLIED_BY_SORT: Readonly<Record<Sort, JobFilter>> = {
+  newest: {},
+  slowest: { durationMinMs: 0 },
+  due: { state: 'scheduled' },
+};
 
 export interface JobListParts {
   readonly store: JobStore;
@@ -25,36 +34,49 @@ export interface JobListParts {
 
 /** One page of redacted jobs. */
 export async function listJobs(parts: JobListParts, query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
-  const { store, searchable, filters, redacted, names, clock } = parts;
-  const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort, ...wanted } = query;
-  const filter = { ...(sort === 'slowest' && { durationMinMs: 0 }), ...(await filters.fromQuery(wanted)) };
+  const { store, searchable, filters, names, clock } = parts;
+  const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort = 'newest', ...wanted } = query;
+  const filter = { ...IMPLIED_BY_SORT[sort], ...(await filters.fromQuery(wanted)) };
   const page = {
     limit,
     ...(cursor === undefined ? {} : { cursor }),
+    ...(sort !== 'newest' && { scanMax: STORE_LIMITS.pageScanMax }),
     ...(scanMax === undefined ? {} : { scanMax }),
     ...(preview && searchable.capabilities.listsPayloads === true
       ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX }
       : {}),
   };
-  const found = await (sort === 'slowest' ? slowest(parts, filter, page) : newest(parts, filter, page, preview));
+  const found = await findJobs(parts, filter, sort, page, preview);
   const warnings = found.rows.length === 0 && found.next === undefined ? await names.warnings(filter) : [];
-  const rows = await redacted.rows(await withMemberRetention(store, found.rows, clock.now()), preview, filter);
-  const shownRows = await withSteps(store, rows, (id, error) => redacted.errorLine(id, error));
-  return { ...found, rows: shownRows, filter, ...(warnings.length > 0 && { warnings }) };
+  const rows = await shownRows(parts, await withMemberRetention(store, found.rows, clock.now()), preview, filter);
+  return { ...found, rows, filter, ...(warnings.length > 0 && { warnings }) };
 }
 
-async function newest(
-  { store, searchable }: JobListParts,
+async function findJobs(
+  { store, searchable, clock }: JobListParts,
   filter: JobFilter,
+  sort: Sort,
   page: PageRequest,
   preview: boolean,
 ): Promise<Page<TimedRow>> {
-  const found = await searchable.browse(filter, page);
+  if (sort === 'slowest') return slowestJobs(searchable, filter, page, clock.now(), deadline(clock));
+  const found = await (sort === 'due'
+    ? dueJobs(searchable, filter, page, deadline(clock))
+    : searchable.browse(filter, page));
   return preview || filtersByDuration(filter) ? { ...found, rows: await timedRows(store, found.rows, filter) } : found;
 }
 
-function slowest({ searchable, clock }: JobListParts, filter: JobFilter, page: PageRequest): Promise<Page<TimedRow>> {
-  const untilMs = clock.monotonicMs() + SLOWEST_SCAN_MS;
-  const bounded = { scanMax: STORE_LIMITS.pageScanMax, ...page };
-  return slowestJobs(searchable, filter, bounded, () => clock.monotonicMs() >= untilMs);
+export async function shownRows(
+  { store, redacted }: JobListParts,
+  rows: readonly TimedRow[],
+  preview = false,
+  filter: JobFilter = {},
+): Promise<JobsResponse['rows']> {
+  return withSteps(store, await redacted.rows(rows, preview, filter), (id, error) => redacted.errorLine(id, error));
+}
+
+/** @returns whether the time for one scan is over */
+export function deadline(clock: JobListParts['clock']): () => boolean {
+  const untilMs = clock.monotonicMs() + SCAN_MS;
+  return () => clock.monotonicMs() >= untilMs;
 }

@@ -7,33 +7,40 @@ import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { sampleQueue } from './queue-sample.js';
 import { SharedQueries } from './shared-queries.js';
 import { summariseSample } from './summarise-sample.js';
+import { countWaitingNames, type WaitingNames } from './waiting-names.js';
 
 /** The minimum time for which a sample is reused. The OpenAPI description of `GET queues/statistics` states it. */
 const SAMPLE_SHARED_MS = 5000;
 
 type Statistics = Omit<QueueStatisticsResponse, 'serverTimeMs'>;
-/** Finds a queue that is listed although the store does not know it yet. */
-type FindQueue = (queue: string) => Promise<QueueSummary | undefined>;
 
-/** Estimates a queue's timings, job names and errors from its newest jobs. */
+interface KnownQueues {
+  /** Finds a queue that is listed although the store does not know it yet. */
+  find(queue: string): Promise<QueueSummary | undefined>;
+  jobNames(queue: string): Promise<readonly string[]>;
+}
+
+/** Estimates a queue's timings, job names and errors from its newest jobs, and counts its waiting jobs. */
 export class QueueStatistics {
   readonly #source: HistorySource;
   readonly #redacted: RedactedJobs;
-  readonly #clock: Pick<Clock, 'now'>;
-  readonly #findQueue: FindQueue;
+  readonly #clock: Pick<Clock, 'now' | 'monotonicMs'>;
+  readonly #queues: KnownQueues;
   readonly #samples: SharedQueries<Statistics>;
+  readonly #waiting: SharedQueries<WaitingNames>;
 
   constructor(
     source: HistorySource,
     redacted: RedactedJobs,
     clock: Pick<Clock, 'now' | 'monotonicMs'>,
-    findQueue: FindQueue,
+    queues: KnownQueues,
   ) {
     this.#source = source;
     this.#redacted = redacted;
     this.#clock = clock;
-    this.#findQueue = findQueue;
+    this.#queues = queues;
     this.#samples = new SharedQueries(clock, SAMPLE_SHARED_MS);
+    this.#waiting = new SharedQueries(clock, SAMPLE_SHARED_MS);
   }
 
   /** @throws OperatorError if the queue does not exist */
@@ -41,14 +48,28 @@ export class QueueStatistics {
     return this.#samples.get(queue, () => this.#compute(queue));
   }
 
+  /** @throws OperatorError if the queue does not exist */
+  waiting(queue: string): Promise<WaitingNames> {
+    return this.#waiting.get(queue, async () =>
+      countWaitingNames(
+        this.#source.store,
+        await this.#summary(queue),
+        () => this.#queues.jobNames(queue),
+        this.#clock,
+      ),
+    );
+  }
+
+  async #summary(queue: string): Promise<QueueSummary> {
+    const summary = (await this.#source.store.queues([queue]))[0] ?? (await this.#queues.find(queue));
+    if (summary !== undefined) return summary;
+    const detail = `There is no queue named ${JSON.stringify(queue)}. Queue names are case-sensitive.`;
+    throw new OperatorError('QUEUE_NOT_FOUND', detail, 'queue');
+  }
+
   async #compute(queue: string): Promise<Statistics> {
     const sampledAtMs = this.#clock.now();
-    const summary = (await this.#source.store.queues([queue]))[0] ?? (await this.#findQueue(queue));
-    if (summary === undefined) {
-      const detail = `There is no queue named ${JSON.stringify(queue)}. Queue names are case-sensitive.`;
-      throw new OperatorError('QUEUE_NOT_FOUND', detail, 'queue');
-    }
-    const statistics = summariseSample(await sampleQueue(this.#source.store, summary));
+    const statistics = summariseSample(await sampleQueue(this.#source.store, await this.#summary(queue)));
     const sampled = { queue, sampledAtMs, ...statistics, errors: await this.#redacted.recentErrors(statistics.errors) };
     if (this.#source.local.recorder === undefined) return sampled;
     return withRunTimes(

@@ -1,5 +1,6 @@
 import {
   CursorInvalidError,
+  type FailingJob,
   type JobId,
   type JobStore,
   type Schedule,
@@ -15,7 +16,7 @@ import { ScheduleTable } from '../../schedules/storage/schedule-table.js';
 import { scheduleStore } from '../checks/store-support.js';
 import { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
-import { type FailingJob, FailingJobs } from './failing-jobs.js';
+import { FailingJobs } from './failing-jobs.js';
 import { scheduleRows, shownSchedule, withFailingJobs } from './shown-schedule.js';
 
 const PAGE_ROWS_DEFAULT = 50;

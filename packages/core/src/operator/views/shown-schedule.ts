@@ -1,5 +1,6 @@
 import type {
   EntryStore,
+  FailingJob,
   JobId,
   JobStore,
   Schedule,
@@ -15,7 +16,7 @@ import { exampleJob } from '../redaction/example-job.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withStates } from '../steps/step-progress.js';
-import { type FailingJob, type FailingJobs, retryingFlag } from './failing-jobs.js';
+import { type FailingJobs, retryingFlag } from './failing-jobs.js';
 import { payloadText } from './payload-text.js';
 
 /** Adds to each schedule its previous job, if that is failing. */

@@ -98,13 +98,17 @@ const FILTER_TEXTS = {
   id: optional(text(ID_LENGTH_MAX), 'Only the job with this id. A search also accepts the start of an id.'),
   errorClass: optional(text(NAME_LENGTH_MAX), 'Only jobs whose last error has this class.'),
   errorText: optional(searchText, 'Only jobs with this text in their last error, ignoring case.'),
-  errorFingerprint: optional(text(ID_LENGTH_MAX), 'Only the dead jobs of this `fingerprint` from `GET dead/groups`.'),
+  errorFingerprint: optional(
+    text(ID_LENGTH_MAX),
+    'Only the jobs of this `fingerprint` from `GET dead/groups` or `GET retrying/groups`.',
+  ),
   text: optional(searchText, 'Only jobs with this text in their name, payload or last error, ignoring case.'),
 };
 
 /** The descriptions of the other fields, whose types differ between a query and a body. */
 const FILTER_MEANINGS = {
   retrying: 'Only scheduled jobs that have used an attempt, or have a step that waits for its retry.',
+  upcoming: 'Only scheduled jobs that are not retrying.',
   attemptsMin: 'Only jobs that have started at least this many attempts.',
   enqueuedFromMs: 'Only jobs that were enqueued at or after this time.',
   enqueuedBeforeMs: 'Only jobs that were enqueued before this time.',
@@ -130,6 +134,7 @@ export const FILTER_QUERY = z
     tz: optional(text(NAME_LENGTH_MAX), 'The IANA time zone of the dates in `q`. Default: `UTC`.'),
     ...FILTER_TEXTS,
     retrying: optional(trueFlag, FILTER_MEANINGS.retrying),
+    upcoming: optional(trueFlag, FILTER_MEANINGS.upcoming),
     attemptsMin: numberParameter(0, STORE_LIMITS.maxAttemptsMax, FILTER_MEANINGS.attemptsMin),
     enqueuedFromMs: timeParameter(FILTER_MEANINGS.enqueuedFromMs),
     enqueuedBeforeMs: timeParameter(FILTER_MEANINGS.enqueuedBeforeMs),
@@ -158,21 +163,25 @@ export const JOBS_QUERY = FILTER_QUERY.safeExtend({
     'Adds `payloadPreview`, `payloadValues`, `durationMs` and `progress` to the rows that have them. Default: `false`.',
   ),
   sort: optional(
-    z.enum(['newest', 'slowest'], { error: 'must be newest or slowest' }),
-    'The order of the rows. `slowest` lists only jobs that have a `durationMs`. Default: `newest`.',
+    z.enum(['newest', 'slowest', 'due'], { error: 'must be newest, slowest or due' }),
+    'The order of the rows. `slowest` lists the jobs that have a `durationMs`, and gives running jobs the time for ' +
+      'which they have run. `due` lists only scheduled jobs that are not suspended. Default: `newest`.',
   ),
   scanMax: numberParameter(
     1,
     STORE_LIMITS.pageScanMax,
     'The maximum number of jobs to scan for this page, if the filter uses more than state, queue and name. ' +
-      `Default: ${STORE_LIMITS.pageScanDefault.toLocaleString('en')}, or the maximum with \`sort=slowest\`.`,
+      `Default: ${STORE_LIMITS.pageScanDefault.toLocaleString('en')}, or the maximum with another \`sort\` than \`newest\`.`,
   ),
   ...PAGE,
 });
 
+export const RETRY_GROUPS_QUERY = FILTER_QUERY.safeExtend({ cursor: PAGE.cursor });
+
 export const FACETS_QUERY = z.strictObject({
   state: optional(state, 'Counts only the jobs in this state. A running job is `leased`.'),
   retrying: optional(trueFlag, 'Counts only the jobs that `GET jobs` lists with `retrying`.'),
+  upcoming: optional(trueFlag, 'Counts only the jobs that `GET jobs` lists with `upcoming`.'),
   queue: optional(queueName, 'Lists only the job names of this queue.'),
 });
 
@@ -395,6 +404,7 @@ const FILTER = z.strictObject(
   {
     ...FILTER_TEXTS,
     retrying: optional(z.literal(true), FILTER_MEANINGS.retrying),
+    upcoming: optional(z.literal(true), FILTER_MEANINGS.upcoming),
     attemptsMin: optional(integer(0, STORE_LIMITS.maxAttemptsMax), FILTER_MEANINGS.attemptsMin),
     enqueuedFromMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.enqueuedFromMs),
     enqueuedBeforeMs: optional(integer(0, timeMsMax), FILTER_MEANINGS.enqueuedBeforeMs),

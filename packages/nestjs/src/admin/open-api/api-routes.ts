@@ -20,6 +20,7 @@ import {
   RESCHEDULE_BODY,
   RETRY_BODY,
   RETRY_FROM_BODY,
+  RETRY_GROUPS_QUERY,
   SCHEDULE_ACTION_BODY,
   SCHEDULE_QUERY,
   SCHEDULES_QUERY,
@@ -192,6 +193,11 @@ export const API_ROUTES: readonly ApiRoute[] = [
     at least 5 seconds.`,
   ),
   described(
+    get('queues/waiting', "Count a queue's waiting jobs by name", 'QueueWaitingResponse', QUEUE_STATISTICS_QUERY),
+    `Counts the ready and scheduled jobs of up to 100 names, and starts no further count after 600 ms. The response is
+    cached for at least 5 seconds.`,
+  ),
+  described(
     get(
       'queues/steps',
       "Count a queue's unfinished jobs by their current step",
@@ -205,13 +211,14 @@ export const API_ROUTES: readonly ApiRoute[] = [
   operatorAction('queues/resume', 'Resume a queue', 'QueueResumeResponse', QUEUE_RESUME_BODY),
 
   described(
-    get('jobs', 'List or search jobs, newest or slowest first', 'JobsResponse', JOBS_QUERY),
+    get('jobs', 'List or search jobs, by age, duration or due time', 'JobsResponse', JOBS_QUERY),
     `One request scans at most \`scanMax\` jobs, for at most 250 ms. If it stops early, its \`total\` is marked as
     \`atLeast\`, and the page can be empty and still have a \`next\`.
 
     With \`sort=slowest\`, a request scans the newest jobs for up to half a second, and returns the slowest of those.
     Its \`next\` continues the scan with older jobs, so keep the slowest rows of all responses. To make later requests
-    faster, pass the shortest duration that you have kept as \`durationMinMs\`.`,
+    faster, pass the shortest duration that you have kept as \`durationMinMs\`. Running jobs are in the first response.
+    \`sort=due\` works in the same way: keep the rows with the smallest \`runAtMs\`.`,
   ),
   described(
     get('facets', 'List the queues and job names to filter jobs by', 'FacetsResponse', FACETS_QUERY),
@@ -230,6 +237,11 @@ export const API_ROUTES: readonly ApiRoute[] = [
     'Each value is truncated at 64 KiB, or sooner if the values of a page would exceed 1 MiB.',
   ),
   get('dead/groups', 'List dead jobs grouped by error, largest group first', 'DeadGroupsResponse', DEAD_GROUPS_QUERY),
+  described(
+    get('retrying/groups', 'List retrying jobs grouped by error', 'RetryGroupsResponse', RETRY_GROUPS_QUERY),
+    `A request scans the newest retrying jobs that match the filter, for up to half a second. A job is not counted while
+    its attempt is ready or running.`,
+  ),
   described(
     operatorAction('redrives', 'Retry dead jobs by id, or all of them', 'RedrivesResponse', REDRIVES_BODY),
     'Skips the jobs that are not dead.',
@@ -323,9 +335,9 @@ export const API_ROUTES: readonly ApiRoute[] = [
   operatorAction('limits/clearHold', 'End the hold of a `RateLimited` error', 'LimitActionResponse', CLEAR_HOLD_BODY),
   described(
     get('groups', "List a queue's held, paused and largest groups", 'GroupsResponse', GROUPS_QUERY),
-    `Lists the groups that a dead job holds, then paused groups, and then the largest backlogs. There is no cursor, so
-    use \`prefix\` to find others. A listing is cached for 2 seconds. A slow one is cached for 20 times as long as it
-    took, up to a minute. An action through the same process clears that cache.`,
+    `Lists the groups that a dead job holds, then paused groups, then those that a failing job holds, and then the
+    largest backlogs. There is no cursor, so use \`prefix\` to find others. A listing is cached for 2 seconds. A slow one
+    is cached for 20 times as long as it took, up to a minute. An action through the same process clears that cache.`,
   ),
   operatorAction('groups/pause', 'Pause a group', 'QueuePauseResponse', GROUP_PAUSE_BODY),
   operatorAction('groups/resume', 'Resume a group', 'QueueResumeResponse', GROUP_RESUME_BODY),

@@ -1,4 +1,4 @@
-import { type QueueStatisticsResponse, type QueueStepsResponse } from '@holdfast/contract';
+import type { QueueStatisticsResponse, QueueStepsResponse, QueueWaitingResponse } from '@holdfast/contract';
 import { Get, Req, Res } from '@nestjs/common';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
@@ -12,6 +12,12 @@ export class QueueStatisticsController extends OperatorController {
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { queue } = validate(QUEUE_STATISTICS_QUERY, request.query, 'query');
     this.reply.json<QueueStatisticsResponse>(response, await this.operator.views.statistics.of(queue));
+  }
+
+  @Get('waiting')
+  async waiting(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const { queue } = validate(QUEUE_STATISTICS_QUERY, request.query, 'query');
+    this.reply.json<QueueWaitingResponse>(response, await this.operator.views.statistics.waiting(queue));
   }
 
   @Get('steps')

@@ -51,7 +51,7 @@ describe('GET jobs', () => {
     [{ q: 'webhooks colour:red' }, 'FILTER_INVALID', 'Unknown key "colour"'],
     [{ q: 'queue:webhook' }, 'FILTER_INVALID', 'Did you mean "webhooks"?'],
     [{ q: 'ready', state: 'dead' }, 'FILTER_INVALID', 'only one state'],
-    [{ sort: 'oldest' }, 'INVALID_REQUEST', 'newest or slowest'],
+    [{ sort: 'oldest' }, 'INVALID_REQUEST', 'newest, slowest or due'],
     [{ tz: 'Nowhere' }, 'FILTER_INVALID', 'Unknown time zone'],
     [{ q: 'payload.password:x' }, 'FIELD_REDACTED', 'payload.password'],
   ])('rejects %j', async (query, code, detail) => {

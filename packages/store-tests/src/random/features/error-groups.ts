@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
+import { isDeepStrictEqual } from 'node:util';
+import type { JobsQuery } from '@holdfast/contract';
+import { Operator } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { isDead } from '../model.js';
 
 const PAGE = { limit: 200 };
 
-/** Every dead job is in one error group, and the group's filter selects exactly its jobs. */
+/** Every dead or retrying job is in one error group, and the group's filter selects exactly its jobs. */
 export function errorGroups(cluster: Cluster): Feature {
   async function check(): Promise<void> {
     const { store, model } = cluster;
@@ -20,5 +23,40 @@ export function errorGroups(cluster: Cluster): Feature {
     assert.deepEqual(selected.sort(), dead.sort(), 'The error groups do not add up to the dead jobs.');
   }
 
-  return { operations: [{ weight: 2, run: () => cluster.advance(0).then(check) }] };
+  /** Checks the operator's views against one list of the scheduled jobs, unless that changes in the meantime. */
+  async function checkScheduled(): Promise<void> {
+    const { views } = new Operator({ store: cluster.store, warn: assert.fail });
+    const list = async (query: JobsQuery) => (await views.jobs.list({ ...PAGE, ...query })).rows;
+    const scheduled = await list({ state: 'scheduled' });
+    const { groups } = await views.retries.list({});
+    const grouped = await Promise.all(groups.map(({ fingerprint }) => list({ errorFingerprint: fingerprint })));
+    const [upcoming, due] = [await list({ upcoming: true }), await list({ sort: 'due', limit: 3 })];
+    if (!isDeepStrictEqual(await list({ state: 'scheduled' }), scheduled)) return;
+    const idsOf = (rows: typeof scheduled) => rows.map(({ id }) => id).sort();
+    const dueTimes = (rows: typeof scheduled) => rows.flatMap(({ suspended, runAtMs }) => (suspended ? [] : runAtMs));
+    assert.deepEqual(
+      grouped.map(({ length }) => length),
+      groups.map(({ count }) => count),
+      'A retry group selects other jobs.',
+    );
+    assert.deepEqual(
+      idsOf(grouped.flat()),
+      idsOf(scheduled.filter(({ retrying }) => retrying)),
+      'The retry groups do not add up.',
+    );
+    assert.deepEqual(
+      idsOf(upcoming),
+      idsOf(scheduled.filter(({ retrying }) => !retrying)),
+      'The upcoming jobs are not the rest.',
+    );
+    assert.deepEqual(
+      dueTimes(due),
+      dueTimes(scheduled)
+        .sort((one, other) => one - other)
+        .slice(0, 3),
+      'Other jobs are due first.',
+    );
+  }
+
+  return { operations: [{ weight: 2, run: () => cluster.advance(0).then(check).then(checkScheduled) }] };
 }

@@ -33,6 +33,8 @@ export class Searches {
 
   page(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     const slice = (part: PageRequest) => this.#slice(filter, () => this.#engine.call('browse', filter, part));
+    // Each slice has its own first jobs, so two cannot share a page.
+    if (page.dueFirst) return this.#inTurn(() => this.#engine.call('browse', filter, page));
     return isSearch(filter) ? searchPage(slice, page, this.#clock) : listPage(slice, page);
   }
 

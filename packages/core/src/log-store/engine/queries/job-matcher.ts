@@ -32,6 +32,7 @@ interface MatchOptions {
   /** The payload of each match will be read, which counts against the slice. */
   readonly withPayload?: boolean | undefined;
   readonly examples?: PageRequest['examples'];
+  readonly unattempted?: boolean | undefined;
 }
 
 /** Turns a filter into tests on the job table and, where necessary, on records. Meters what a slice reads. */
@@ -46,13 +47,14 @@ export class JobMatcher {
     this.#parts = parts;
   }
 
-  scanFilter(filter: JobFilter, { asOf, withPayload, examples }: MatchOptions): ScanFilter {
+  scanFilter(filter: JobFilter, { asOf, withPayload, examples, unattempted }: MatchOptions): ScanFilter {
     const { table, storeTag } = this.#parts;
     const { id, queue, name, errorFingerprint } = filter;
     const state = filter.state ?? (errorFingerprint === undefined ? undefined : 'dead');
     const tests = [...this.#columnTests(filter), ...this.#errorTests(filter)];
     if (asOf !== undefined) tests.push(unchangedSince(table, asOf));
     if (examples !== undefined) tests.push(this.#exampleTest(examples));
+    if (unattempted && state === 'scheduled') tests.push((slot) => table.columns.attemptsOf(slot) === 0);
     const readingTests = this.#readingTests(filter);
     if (withPayload) readingTests.push((slot) => this.#countListed(slot));
     return {

@@ -45,6 +45,8 @@ export interface SearchParts {
 /** Maximum number of matches counted per slice of a plan. */
 const PLAN_SLICE_JOBS = 20_000;
 const PLAN_SAMPLES = 5;
+/** Sorting this many jobs takes about as long as a slice may read. */
+const SORTED_SLICE_JOBS = 8000;
 
 /** The jobs of one batch of a planned action, and the cursor of the next batch. */
 export interface FoundBatch {
@@ -67,8 +69,9 @@ export class JobSearch {
    * @throws CursorInvalidError
    */
   browse(filter: JobFilter, page: PageRequest): Page<JobRow> {
-    const { cursor, limit, withPayload, examples, scanMax = LIMITS.pageScanDefault } = page;
-    const wanted = this.#matcher.scanFilter(filter, { withPayload, examples });
+    if (page.dueFirst && filter.state === 'scheduled') return this.#dueFirst(filter, page);
+    const { cursor, limit, withPayload, examples, unattempted, scanMax = LIMITS.pageScanDefault } = page;
+    const wanted = this.#matcher.scanFilter(filter, { withPayload, examples, unattempted });
     const searching = isSearch(filter);
     const budget = this.#slice(searching ? scanMax : Number.POSITIVE_INFINITY);
     const { slots, nextBelowId, scanned, candidates } = scanJobs(
@@ -89,6 +92,24 @@ export class JobSearch {
       total: this.#found(filter, slots.length, exhausted && cursor === undefined),
       scan: { scanned, exhausted, ...(exhausted ? {} : { candidates }) },
     };
+  }
+
+  /** See `PageRequest.dueFirst`. */
+  #dueFirst(filter: JobFilter, page: PageRequest): Page<JobRow> {
+    const { table, storeTag } = this.#parts;
+    const { runAtMs, id, suspensions } = table.columns;
+    const wanted = this.#matcher.scanFilter(filter, { unattempted: page.unattempted });
+    const budget = this.#slice(Math.min(page.scanMax ?? SORTED_SLICE_JOBS, SORTED_SLICE_JOBS));
+    const part = scanJobs(table, wanted, this.#belowId(page.cursor), Number.POSITIVE_INFINITY, budget);
+    const rows = part.slots
+      .filter((slot) => !suspensions.has(slot))
+      .sort((one, other) => runAtMs[one]! - runAtMs[other]! || id[one]! - id[other]!)
+      .slice(0, page.limit)
+      .map((slot) => this.#row(slot, page));
+    const { nextBelowId, scanned, candidates } = part;
+    const total = { value: rows.length, relation: 'atLeast' } as const;
+    if (nextBelowId === 0) return { rows, total, scan: { scanned, exhausted: true } };
+    return { rows, total, next: formatId(storeTag, nextBelowId), scan: { scanned, exhausted: false, candidates } };
   }
 
   /**

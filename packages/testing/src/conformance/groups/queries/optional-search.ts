@@ -1,4 +1,4 @@
-import type { JobFilter, NewJob, PageRequest } from '@holdfast/contract';
+import type { JobFilter, JobRow, NewJob, PageRequest } from '@holdfast/contract';
 import { readPages } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import type { TestGroup } from '../../fixture.js';
@@ -143,6 +143,28 @@ export const optionalSearchRules: TestGroup = {
     expect(await list({ state: 'scheduled', attemptsMin: 0 })).toEqual([4]);
     expect(await list({ state: 'scheduled', attemptsMin: 1 })).toEqual([]);
     expect(await list({ state: 'leased', attemptsMin: 1 })).toEqual([0]);
+  },
+
+  async 'leaves out only the scheduled jobs that the hints allow'(fixture) {
+    const retrying = await fixture.leased();
+    await fixture.fail(retrying, 60_000);
+    const delayed = await fixture.enqueue(...[5, 3, 4, 6].map((minutes) => ({ delayMs: minutes * 60_000 })));
+    const [third, first, second] = delayed.map(({ id }) => id);
+    const list = async (filter: JobFilter, hints: Partial<PageRequest>): Promise<string[]> => {
+      const rows: JobRow[] = [];
+      const read = (page: PageRequest) =>
+        fixture.store.browse({ state: 'scheduled', ...filter }, { ...page, limit: 2, ...hints });
+      for await (const page of readPages(read)) rows.push(...page.rows);
+      // The rows of a store that ignores both hints.
+      const wanted = rows.length === 5 && hints.unattempted ? rows.filter(({ attempts }) => attempts === 0) : rows;
+      return wanted.sort((one, other) => one.runAtMs - other.runAtMs).map(({ id }) => id);
+    };
+    expect(await list({}, { unattempted: true })).toEqual([first, second, third, delayed[3]!.id]);
+    for (const scanMax of [3, 100]) {
+      expect((await list({}, { dueFirst: true, scanMax })).slice(0, 2)).toEqual([retrying.id, first]);
+      expect((await list({}, { dueFirst: true, unattempted: true, scanMax })).slice(0, 2)).toEqual([first, second]);
+      expect(await list({ attemptsMin: 1 }, { dueFirst: true, scanMax })).toEqual([retrying.id]);
+    }
   },
 
   async 'reads several jobs as it reads each one'(fixture) {

@@ -1,0 +1,36 @@
+import type { JobFilter, JobRow, JobsQuery, RetryGroupsResponse } from '@holdfast/contract';
+import { readPages } from '@holdfast/contract/internal';
+import { errorKind } from '@holdfast/contract/rules';
+import type { FilterQuery } from '../checks/job-filters.js';
+import { labelOf } from '../redaction/error-groups.js';
+import { retryGroups } from '../search/retry-groups.js';
+import { deadline, type JobListParts, PAGE_ROWS_DEFAULT, shownRows } from './job-list.js';
+
+/** Lists the groups of retrying jobs, with redacted errors. */
+export class RetryGroupReader {
+  readonly #parts: JobListParts;
+
+  constructor(parts: JobListParts) {
+    this.#parts = parts;
+  }
+
+  async list({
+    cursor,
+    ...wanted
+  }: FilterQuery & Pick<JobsQuery, 'cursor'>): Promise<Omit<RetryGroupsResponse, 'serverTimeMs'>> {
+    const { filters, searchable, clock } = this.#parts;
+    const filter = await filters.fromQuery({ state: 'scheduled', ...wanted, retrying: true });
+    const shown = (rows: readonly JobRow[]) => shownRows(this.#parts, rows);
+    const found = await retryGroups(searchable, filter, { limit: PAGE_ROWS_DEFAULT, cursor, shown }, deadline(clock));
+    return { ...found, filter };
+  }
+
+  /** The class and message pattern of the group that the filter names, or `undefined` if it has no jobs. */
+  async label(filter: JobFilter): Promise<string | undefined> {
+    for await (const { rows } of readPages((page) => this.#parts.searchable.browse(filter, { ...page, limit: 1 }))) {
+      const error = (await shownRows(this.#parts, rows))[0]?.lastError;
+      if (error !== undefined) return labelOf(errorKind(error));
+    }
+    return undefined;
+  }
+}
