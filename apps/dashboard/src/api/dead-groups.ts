@@ -18,7 +18,7 @@ export function deadGroupsQuery(filter: DeadGroupsFilter, cursor: string | undef
   });
 }
 
-/** The job whose stack stands for a group. A dead job's error does not change, so it is read once. */
+/** The job whose stack stands for a group. The stack hardly changes, so it is read once. */
 export function exampleJobQuery(id: string) {
   return queryOptions({
     queryKey: ['deadGroupExample', id],

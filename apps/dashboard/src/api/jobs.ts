@@ -11,7 +11,11 @@ const STOPPING_REFRESH_MS = 1_000;
  */
 const SEARCH_SCAN_MAX = 100_000;
 
+/** A scan of several requests is repeated only on request. */
+export const SCAN_ONCE = { gcTime: 0, refetchOnWindowFocus: false, refetchOnReconnect: false } as const;
+
 export type JobsFilter = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview'>;
+type Row = JobsResponse['rows'][number];
 
 /** While the next page loads, the previous page stays visible, unless the filter has changed. */
 export function jobsQuery(filter: JobsFilter, cursor: string | undefined, refresh: RefreshOptions) {
@@ -39,23 +43,30 @@ export function jobSearchQuery(filter: JobsFilter, cursor: string | undefined, r
     initialPageParam: { cursor, limit: PAGE_ROWS } as BatchParameters,
     getNextPageParam: ({ rows, next }, batches, { limit }): BatchParameters | undefined => {
       if (next === undefined) return undefined;
+      if (filter.sort === 'due') return { cursor: next, limit };
       if (filter.sort !== 'slowest')
         return rows.length < limit ? { cursor: next, limit: limit - rows.length } : undefined;
       // Only a job that is at least as slow as the last row can still enter the page.
-      return { cursor: next, limit, durationMinMs: slowestOf(batches)[PAGE_ROWS - 1]?.durationMs };
+      return { cursor: next, limit, durationMinMs: firstOf(batches, 'slowest')[PAGE_ROWS - 1]?.durationMs };
     },
-    gcTime: 0,
-    refetchOnWindowFocus: false,
-    refetchOnReconnect: false,
+    ...SCAN_ONCE,
   });
 }
 
-/** One page of the slowest jobs in all responses, each of which has the slowest of the jobs that it scanned. */
-export function slowestOf(batches: readonly JobsResponse[]): JobsResponse['rows'] {
-  return batches
-    .flatMap(({ rows }) => rows)
-    .sort((one, other) => (other.durationMs ?? 0) - (one.durationMs ?? 0))
-    .slice(0, PAGE_ROWS);
+export type JobSort = keyof typeof ORDERS;
+
+const ORDERS = {
+  slowest: (one: Row, other: Row) => (other.durationMs ?? 0) - (one.durationMs ?? 0),
+  due: (one: Row, other: Row) => one.runAtMs - other.runAtMs || one.enqueuedAtMs - other.enqueuedAtMs,
+};
+
+/**
+ * One page of the first jobs in all responses, each of which has the first of the jobs that it scanned. A job that was
+ * running at the first response can be in a later one too.
+ */
+export function firstOf(batches: readonly JobsResponse[], sort: JobSort): JobsResponse['rows'] {
+  const latest = new Map(batches.flatMap(({ rows }) => rows).map((row) => [row.id, row]));
+  return [...latest.values()].sort(ORDERS[sort]).slice(0, PAGE_ROWS);
 }
 
 /** Whether the server stopped before it had filled the page or checked every job. */

@@ -1,4 +1,4 @@
-import type { OverviewResponse, QueueNamesResponse, QueueSummary } from '@holdfast/contract';
+import type { JobState, OverviewResponse, QueueNamesResponse, QueueSummary } from '@holdfast/contract';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { FAST_REFRESH_MS, type RefreshOptions, SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { getJson } from './http.js';
@@ -32,4 +32,13 @@ export function queueNamesQuery(refresh: RefreshOptions) {
 
 export function useQueueNames(): string[] {
   return useQuery(queueNamesQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues.map(({ name }) => name) ?? [];
+}
+
+/** The store counts retrying jobs as scheduled. The others among those are `upcoming`. */
+export function countIn(
+  { counts, retrying }: Pick<QueueSummary, 'counts' | 'retrying'>,
+  state: JobState | 'retrying' | 'upcoming',
+): number {
+  if (state === 'upcoming') return Math.max(0, counts.scheduled - retrying);
+  return state === 'retrying' ? retrying : counts[state];
 }

@@ -8,13 +8,14 @@ type Parameters = Readonly<Record<string, readonly string[]>>;
 
 const ANY: readonly string[] = [];
 const TIME_RANGE = { range: ANY, from: ANY, to: ANY };
+const FACETS = { state: ANY, queue: ANY, name: ANY };
 const LIST = { q: ANY, cursor: ANY };
 
 const PAGES: Readonly<Record<string, Parameters>> = {
   '/': TIME_RANGE,
   '/queues': { ...TIME_RANGE, ...LIST, sort: QUEUE_SORTS, reverse: ['true'] },
   '/queue': { ...TIME_RANGE, name: ANY, q: ANY, groups: ['held', 'failing'], section: ['groups', 'limits'], job: ANY },
-  '/jobs': { ...LIST, state: ANY, queue: ANY, name: ANY, sort: ['newest', 'slowest'], job: ANY },
+  '/jobs': { ...LIST, ...FACETS, sort: ['newest', 'slowest', 'due'], view: ['errors'], job: ANY },
   '/dead': { ...LIST, queue: ANY, view: ['jobs'], job: ANY },
   '/flows': { ...LIST, view: ['running', 'dead', 'completed', 'cancelled'], created: ANY },
   '/flow': { ...LIST, id: ANY, view: ['table'], state: MEMBER_STATES, node: ANY, job: ANY },

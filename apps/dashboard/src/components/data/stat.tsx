@@ -27,7 +27,7 @@ export function Stat({ label, value, note, chart, tone }: StatProps) {
 interface StatGroupProps {
   readonly children: ReactNode;
   /** The number of columns in wide windows. Narrow windows always have two. */
-  readonly columns: 'three' | 'four' | 'five';
+  readonly columns: 'three' | 'four' | 'six';
   readonly dimmed: boolean;
 }
 

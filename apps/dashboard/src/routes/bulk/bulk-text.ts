@@ -1,9 +1,11 @@
 import type { BulkOperation, BulkPlanResponse, JobFilter, Total } from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { stateLabel } from '../../format/state-label.js';
-import { formatClock, formatDateTime, formatDayAndMinute, formatDuration } from '../../format/time.js';
+import { formatAge, formatClock, formatDateTime, formatDayAndMinute, formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { actionLabels, actionText } from '../actions/action-text.js';
+import { jobsText } from '../jobs/jobs-text.js';
+import { stateChoiceOf } from '../jobs/jobs-view.js';
 
 type Plan = BulkPlanResponse['plan'];
 
@@ -19,6 +21,13 @@ export const bulkText = {
   halfDone: ({ value, relation }: Total) =>
     `${relation === 'atLeast' ? 'At least ' : ''}${formatNoun(value, 'job')} ${value === 1 ? 'is' : 'are'} half done`,
   halfDoneNote: 'Completed steps are not undone, and the remaining steps will never run.',
+  neverFailed: ({ value, relation }: Total) =>
+    `${relation === 'atLeast' ? 'At least ' : ''}${formatCount(value)} of these jobs ${value === 1 ? 'has' : 'have'} never failed`,
+  neverFailedNote({ jobs, dueFromMs, dueToMs }: NonNullable<Plan['neverFailed']>, nowMs: number): string {
+    const [first, last] = [dueFromMs, dueToMs].map((atMs) => formatAge(Math.max(0, atMs - nowMs)));
+    const due = first === last ? first : `${first} to ${last}`;
+    return `${jobs.value === 1 ? 'It is' : 'They are'} due in ${due}, and would run early.`;
+  },
   unneeded: (count: number) => `${formatNoun(count, 'spawned job')} whose parent has moved on`,
   unneededNote:
     'The parent will not use the result. It has finished, started a later step such as a refund, or been superseded.',
@@ -146,11 +155,16 @@ export function filterSummary(filter: JobFilter, errorLabel: string | undefined)
   return parts.length === 0 ? bulkText.allJobs : parts.join(' · ');
 }
 
+function stateWord(filter: JobFilter): string | undefined {
+  const state = stateChoiceOf(filter);
+  return state && jobsText.state[state].toLowerCase();
+}
+
 /** The conditions of a filter, as labels and values. */
 export function filterConditions(filter: JobFilter): readonly (readonly [name: string, value: string])[] {
   const { durationMinMs, durationMaxMs, ...untimed } = filter;
   const { payload, enqueuedFromMs, enqueuedBeforeMs, updatedFromMs, updatedBeforeMs, attemptsMin, ...rest } = untimed;
-  const texts = { ...rest, ...(rest.state === 'leased' && { state: 'running' }), retrying: rest.retrying && 'yes' };
+  const texts = { ...rest, state: stateWord(filter), retrying: undefined, upcoming: undefined };
   const names: Readonly<Record<string, string>> = {
     state: 'state',
     queue: 'queue',

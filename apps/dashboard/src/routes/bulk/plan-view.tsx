@@ -57,6 +57,11 @@ export function PlanView({ plan, action, onAction }: PlanViewProps) {
       </p>
       {plan.finalFailures && <FinalFailuresBanner {...plan.finalFailures} />}
       <FailedSteps plan={plan} action={action} onAction={onAction} />
+      {plan.neverFailed && (
+        <Banner tone="caution" title={bulkText.neverFailed(plan.neverFailed.jobs)}>
+          {bulkText.neverFailedNote(plan.neverFailed, plan.asOfMs)}
+        </Banner>
+      )}
       {plan.halfDone && (
         <Banner tone="caution" title={bulkText.halfDone(plan.halfDone)}>
           {bulkText.halfDoneNote}

@@ -55,15 +55,17 @@ it('shows the pattern of a mixed group, because its example would hide the other
   await screen.findByRole('button', { name: /^Error The step <text> failed.*different steps/ });
 });
 
-it('says that a message is an example, unless it holds for the whole group', async () => {
+it('says in an expanded group that its message is an example, unless it holds for the whole group', async () => {
   const groups = [
     ['No reply from <url>', 'No reply from https://example.org/7'],
     ['Timed out', 'Timed out'],
   ].map(([pattern, message]) => ({ ...group(pattern), count: 5000, example: { message, representative: true } }));
   mockApi({ 'GET dead/groups': () => ({ body: { groups, total: { value: 2, relation: 'exact' } } }) });
   renderInPage(<DeadGroups queue={undefined} />, '/dead');
-  await screen.findByRole('button', { name: /example.org\/7.*One example/ });
-  await screen.findByRole('button', { name: 'Error Timed out' });
+  await userEvent.click(await screen.findByRole('button', { name: 'Error Timed out' }));
+  expect(screen.queryByText(/the error of one job/)).toBeNull();
+  await userEvent.click(screen.getByRole('button', { name: 'Error No reply from https://example.org/7' }));
+  screen.getByText(/the error of one job/);
 });
 
 it('shows no pattern for a single job', async () => {

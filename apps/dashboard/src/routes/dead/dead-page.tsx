@@ -14,8 +14,8 @@ import { SearchField } from '../search-field.js';
 import { paramOf, withParams } from '../search-params.js';
 import { ViewTabs } from '../view-tabs.js';
 import { type DeadFilter, DeadGroups, groupsFilter } from './dead-groups.js';
-import styles from './dead-groups.module.css';
 import { DeadJobs } from './dead-jobs.js';
+import styles from './dead-page.module.css';
 import { deadText } from './dead-text.js';
 import { NoDeadJobs, NoMatchingJobs } from './empty-states.js';
 

@@ -1,4 +1,4 @@
-import type { ScheduleRow } from '@holdfast/contract';
+import type { FailingJob } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { classNames } from '../../components/class-names.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
@@ -8,8 +8,6 @@ import { formatAge } from '../../format/time.js';
 import { useServerNow } from '../../live/server-now.js';
 import styles from './failing-job.module.css';
 import { useOpenJob } from './open-job.js';
-
-type FailingJob = NonNullable<ScheduleRow['failing']>;
 
 interface FailingJobProps {
   readonly job: FailingJob;

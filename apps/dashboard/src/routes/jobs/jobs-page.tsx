@@ -14,6 +14,7 @@ import { timeZoneSetting } from '../../settings/time-zone.js';
 import { EnqueueButton } from '../enqueue/enqueue-button.js';
 import { JobFileButtons } from '../job-files/job-file-buttons.js';
 import { usePagination, withLoadingState } from '../pagination.js';
+import { ViewTabs } from '../view-tabs.js';
 import { Facets } from './facets/facets.js';
 import { useFacets } from './facets/use-facets.js';
 import { FilterBar } from './filter/filter-bar.js';
@@ -29,35 +30,43 @@ import {
   stateFilter,
   withFilter,
   withFilterText,
+  withSort,
 } from './jobs-view.js';
+import { RetryGroups } from './retry-groups.js';
 import { SearchProgress } from './search-progress.js';
 import { SelectableJobs } from './selectable-jobs.js';
 import { SortButton } from './sort-button.js';
 import { ColumnsButton } from './table/columns-button.js';
 import { ViewsButton } from './views/views-button.js';
 
+const RETRY_VIEWS = [
+  { view: undefined, label: jobsText.retries.byJob },
+  { view: 'errors', label: jobsText.retries.byError },
+];
+
 export default function JobsPage() {
   const [path, navigate] = useLocation();
   const view = parseJobsView(useSearch());
   const query = useJobsFilter(view);
-  const refresh = useRefresh(view.q === undefined && !query.retrying ? SLOW_REFRESH_MS : SEARCH_REFRESH_MS);
-  // The slowest jobs are one page.
+  const isSearch = view.q !== undefined || query.retrying || view.sort;
+  // A sorted list is one page. The list is read beside the groups too, for the filter as the server parses it.
   const found = useJobSearch(
     { ...query, ...(view.sort && { sort: view.sort }) },
     view.sort ? undefined : view.cursor,
-    refresh,
+    useRefresh(isSearch ? SEARCH_REFRESH_MS : SLOW_REFRESH_MS),
   );
   const problem = filterProblemOf(found.first.error);
   const filter = problem === undefined ? found.first.data?.filter : undefined;
-  const { facets, known } = useFacets(view, filter);
+  const { facets, known, state, count } = useFacets(view, filter);
+  const isGrouped = state === 'retrying' && view.view === 'errors';
   const field = useRef<HTMLInputElement>(null);
   useShortcuts({ '/': () => field.current?.focus() });
   return (
     <div className={styles.page}>
       <PageHeader title={jobsText.title}>
-        <SortButton view={view} />
+        {!isGrouped && <SortButton view={view} />}
         <ViewsButton view={view} />
-        <ColumnsButton />
+        {!isGrouped && <ColumnsButton />}
         <JobFileButtons filter={problem === undefined ? { ...query } : undefined} />
         <EnqueueButton queue={(filter ?? view).queue} />
       </PageHeader>
@@ -72,12 +81,15 @@ export default function JobsPage() {
       <div className={styles.body}>
         <Facets facets={facets} />
         <div>
-          {problem === undefined ? (
-            <Results view={view} query={query} {...found} />
-          ) : (
+          {state === 'retrying' && <ViewTabs label={jobsText.retries.views} views={RETRY_VIEWS} current={view.view} />}
+          {problem !== undefined ? (
             <EmptyState title={jobsText.invalidFilter}>
               <ClearFilterLink view={view} />
             </EmptyState>
+          ) : isGrouped ? (
+            <RetryGroups view={view} query={query} total={count} empty={<NoJobs view={withSort(view, undefined)} />} />
+          ) : (
+            <Results view={view} query={query} count={count} {...found} />
           )}
         </div>
       </div>
@@ -104,32 +116,36 @@ function filterProblemOf(error: Error | null): string | undefined {
 interface ResultsProps extends JobSearch {
   readonly view: JobsView;
   readonly query: JobsFilter;
+  /** The number of matching jobs, if the counts of the queues give it. A search for retries does not count them. */
+  readonly count: number | undefined;
 }
 
-function Results({ view, query, first, search }: ResultsProps) {
+function Results({ view, query, count, first, search }: ResultsProps) {
   const [path] = useLocation();
   const pagination = usePagination();
   const isSorted = view.sort !== undefined;
+  const isSlowest = view.sort === 'slowest';
   const filterKey = JSON.stringify([query, view.sort]);
-  const sortHref = `${path}${formatJobsView(withFilter(view, { sort: isSorted ? undefined : 'slowest' }))}`;
+  const sortHref = `${path}${formatJobsView(withSort(view, isSlowest ? undefined : 'slowest'))}`;
   return (
     <>
       {search !== undefined && <SearchProgress search={search} />}
       <QueryBoundary key={filterKey} query={first} loading={<Skeleton rows={12} label={jobsText.loading} />}>
         {(firstResponse) => {
           const response = search?.response ?? firstResponse;
-          const { filter } = response;
+          const { filter, total } = response;
+          const isCounted = total.relation === 'atLeast' && !isSorted && count !== undefined && count > total.value;
           return (
             <SelectableJobs
-              response={response}
+              response={isCounted ? { ...response, total: { value: count, relation: 'exact' } } : response}
               filterKey={filterKey}
               revision={search?.response.scan?.scanned}
               state={filter?.state ?? query.state}
-              // An action on the filter would reach more jobs than the slowest ones, which are all that is listed.
+              // An action on the filter would reach more jobs than the first ones, which are all that is listed.
               matching={isSorted ? undefined : filter && (() => filter)}
               label={jobsText.title}
               pages={isSorted ? undefined : withLoadingState(pagination, first.isPlaceholderData)}
-              bySlowest={{ isSorted, href: sortHref }}
+              bySlowest={{ isSorted: isSlowest, href: sortHref }}
               empty={<NoJobs view={view} search={search} warnings={response.warnings} />}
             />
           );
@@ -141,13 +157,13 @@ function Results({ view, query, first, search }: ResultsProps) {
 
 interface NoJobsProps {
   readonly view: JobsView;
-  readonly search: LongSearch | undefined;
-  readonly warnings: readonly string[] | undefined;
+  readonly search?: LongSearch | undefined;
+  readonly warnings?: readonly string[] | undefined;
 }
 
 function NoJobs({ view, search, warnings }: NoJobsProps) {
   if (search !== undefined && search.status !== 'done') return <EmptyState title={jobsText.search.noneYet} />;
-  if (view.sort !== undefined) return <EmptyState title={jobsText.emptySorted} />;
+  if (view.sort !== undefined) return <EmptyState title={jobsText.emptySorted[view.sort]} />;
   if (filterText(view) === '') {
     const title = view.state === undefined ? jobsText.emptyAll : jobsText.emptyState(jobsText.state[view.state]);
     return <EmptyState title={title} />;

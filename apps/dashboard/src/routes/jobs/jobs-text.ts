@@ -1,5 +1,6 @@
 import type { CurrentStep } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
+import type { JobSort } from '../../api/jobs.js';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { actionLabels } from '../actions/action-text.js';
 
@@ -20,7 +21,8 @@ export const jobsText = {
     fewer: 'Show fewer',
   },
   state: {
-    scheduled: 'Scheduled',
+    scheduled: 'Scheduled or retrying',
+    upcoming: 'Scheduled',
     ready: 'Ready',
     leased: 'Running',
     retrying: 'Retrying',
@@ -70,6 +72,18 @@ export const jobsText = {
     item: (order: string) => `${order} first`,
     newest: 'Newest',
     slowest: 'Slowest',
+    due: 'Next due',
+  },
+  retries: {
+    views: 'Views of the retrying jobs',
+    byJob: 'By job',
+    byError: 'By error',
+    loading: 'Loading errors',
+    nextAttempt: 'Next attempt',
+    example: 'Example',
+    runNow: (count: number) => (count === 1 ? 'Run now' : 'Run all now'),
+    counted: (jobs: number, total: number | undefined) => `${covered(jobs, total)} retrying jobs counted`,
+    others: (jobs: number) => `These are the largest groups. They leave out ${formatNoun(jobs, 'retrying job')}.`,
   },
   line: {
     step: (name: string) => `Step: ${name}`,
@@ -104,7 +118,7 @@ export const jobsText = {
   selectPage: 'Select all jobs of this page',
   emptyAll: 'No jobs yet',
   emptyState: (state: string) => `No ${state.toLowerCase()} jobs`,
-  emptySorted: 'No matching job has finished an attempt',
+  emptySorted: { slowest: 'No matching job has started', due: 'No matching job is scheduled or retrying' },
   search: {
     label: 'Search progress',
     status: { running: 'Searching…', stopped: 'Search stopped.', done: 'Search finished.' },
@@ -112,10 +126,10 @@ export const jobsText = {
     failed: (cause: string) => `Search failed: ${cause}`,
     count: (found: number, checked: number, total: number | undefined) =>
       `${formatNoun(found, 'job')} found, ${covered(checked, total)} checked`,
-    slowest: (checked: number, isAll: boolean, total: number | undefined) =>
-      isAll
-        ? `The slowest of ${formatNoun(checked, 'job')}`
-        : `The slowest of the newest ${covered(checked, total)} jobs`,
+    sorted(sort: JobSort, checked: number, isAll: boolean, total: number | undefined): string {
+      const first = { slowest: 'The slowest', due: 'The next due' }[sort];
+      return `${first} of ${isAll ? formatNoun(checked, 'job') : `the newest ${covered(checked, total)} jobs`}`;
+    },
     noneYet: 'Nothing found so far',
   },
   emptyFiltered: 'No job matches the filter',

@@ -1,14 +1,15 @@
-import type { JobState } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { withParams } from '../search-params.js';
 import {
   formatJobsView,
-  JOB_STATES,
   type JobsView,
   parseJobsView,
+  STATE_CHOICES,
+  type StateChoice,
   withFacet,
   withFilter,
   withFilterText,
+  withSort,
 } from './jobs-view.js';
 
 describe('the URL of a view', () => {
@@ -33,16 +34,25 @@ describe('the URL of a view', () => {
   });
 });
 
+it('keeps the sort by due time and the groups only with a state that has them', () => {
+  const view = { state: 'retrying', sort: 'due', view: 'errors' } as const;
+  expect(withFacet(view, 'queue', 'mail')).toEqual({ ...view, queue: 'mail' });
+  expect(withFacet(view, 'state', 'upcoming')).toEqual({ state: 'upcoming', sort: 'due' });
+  expect(withFacet(view, 'state', 'dead')).toEqual({ state: 'dead' });
+  expect(withSort({ state: 'dead' }, 'due')).toEqual({ sort: 'due' });
+});
+
 it('has a choice for every job state', () => {
-  const states: Record<JobState, true> = {
-    scheduled: true,
+  const states: Record<Exclude<StateChoice, 'scheduled'>, true> = {
+    upcoming: true,
+    retrying: true,
     ready: true,
     leased: true,
     completed: true,
     dead: true,
     cancelled: true,
   };
-  expect([...JOB_STATES].sort()).toEqual(Object.keys(states).sort());
+  expect([...STATE_CHOICES].sort()).toEqual(Object.keys(states).sort());
 });
 
 it('resets the page but keeps the open job when the filter changes', () => {

@@ -1,9 +1,10 @@
 import type { JobFilter, JobState } from '@holdfast/contract';
 import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/contract/filter';
+import type { JobSort } from '../../api/jobs.js';
 import { token } from './filter/filter-tokens.js';
 
-/** Retrying jobs are also scheduled. */
-export type StateChoice = JobState | 'retrying';
+/** A scheduled job is either `retrying` or `upcoming`. Only the second is called Scheduled on screen. */
+export type StateChoice = JobState | 'retrying' | 'upcoming';
 
 /** The state of the Jobs page that is stored in the URL, so that it survives a reload and can be shared. */
 export interface JobsView {
@@ -13,7 +14,9 @@ export interface JobsView {
   /** The text of the search field. */
   readonly q?: string;
   /** Without it, the newest jobs come first. */
-  readonly sort?: 'slowest';
+  readonly sort?: JobSort;
+  /** Groups the jobs by error, while the state is `retrying`. */
+  readonly view?: 'errors';
   readonly cursor?: string;
   /** The job whose panel is open. */
   readonly job?: string;
@@ -25,7 +28,17 @@ export type Facet = 'state' | 'queue' | 'name';
 /** The words that the server reads as a queue or a job name when they are typed without a key. */
 export type KnownNames = Pick<FilterContext, 'queues' | 'names'>;
 
-export const JOB_STATES: readonly JobState[] = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'];
+/** Every job is in exactly one of these. */
+export const STATE_CHOICES: readonly StateChoice[] = [
+  'upcoming',
+  'ready',
+  'leased',
+  'retrying',
+  'completed',
+  'dead',
+  'cancelled',
+];
+export const JOB_SORTS: readonly JobSort[] = ['slowest', 'due'];
 const FACETS: readonly Facet[] = ['state', 'queue', 'name'];
 const TEXTS = ['queue', 'name', 'q', 'cursor', 'job'] as const;
 
@@ -36,9 +49,14 @@ export function parseJobsView(search: string): JobsView {
     const value = params.get(name);
     return value === null || value === '' ? [] : [[name, value] as const];
   });
-  const view: JobsView = { ...Object.fromEntries(texts), ...(params.get('sort') === 'slowest' && { sort: 'slowest' }) };
+  const sort = JOB_SORTS.find((known) => known === params.get('sort'));
+  const view: JobsView = {
+    ...Object.fromEntries(texts),
+    ...(sort && { sort }),
+    ...(params.get('view') === 'errors' && { view: 'errors' }),
+  };
   const word = params.get('state') ?? '';
-  const state = word === 'retrying' ? word : stateOf(word);
+  const state = word === 'retrying' || word === 'upcoming' ? word : stateOf(word);
   if (state !== undefined) return { state, ...view };
   if (/^(all)?$/i.test(word)) return view;
   return { ...view, q: `${token('state', word)} ${view.q ?? ''}`.trim() };
@@ -47,7 +65,7 @@ export function parseJobsView(search: string): JobsView {
 /** Returns the query string for a view, or `''` for the default view. */
 export function formatJobsView(view: JobsView): string {
   const params = new URLSearchParams();
-  for (const name of [...FACETS, 'q', 'sort', 'cursor', 'job'] as const) {
+  for (const name of [...FACETS, 'q', 'sort', 'view', 'cursor', 'job'] as const) {
     const value = view[name];
     if (value !== undefined && value !== '') params.set(name, value);
   }
@@ -58,7 +76,7 @@ export function formatJobsView(view: JobsView): string {
 /** Changes the filter or the order, and returns to the first page. The open job stays open. */
 export function withFilter(
   view: JobsView,
-  change: { readonly [Name in Facet | 'q' | 'sort']?: JobsView[Name] | undefined },
+  change: { readonly [Name in Facet | 'q' | 'sort' | 'view']?: JobsView[Name] | undefined },
 ): JobsView {
   const { cursor: _, ...rest } = view;
   const merged = { ...rest, ...change };
@@ -86,13 +104,28 @@ export function withFacet(view: JobsView, facet: Facet, value: string | undefine
   const others = clausesOf(view.q ?? '', { ...known, nowMs: 0 }).filter(({ source, meaning }) =>
     typeof meaning === 'string' ? !source.toLowerCase().startsWith(`${facet}:`) : meaning[facet] === undefined,
   );
-  return withFilter(view, { [facet]: value, q: others.map(({ source }) => source).join(' ') });
+  const changed = withFilter(view, { [facet]: value, q: others.map(({ source }) => source).join(' ') });
+  if (facet !== 'state') return changed;
+  return withFilter(changed, {
+    sort: changed.sort === 'due' && !hasDueTime(changed.state) ? undefined : changed.sort,
+    view: value === 'retrying' ? changed.view : undefined,
+  });
+}
+
+/** The view in another order. Sorting by due time leaves a state whose jobs have none. */
+export function withSort(view: JobsView, sort: JobSort | undefined): JobsView {
+  return withFilter(view, { sort, state: sort === 'due' && !hasDueTime(view.state) ? undefined : view.state });
+}
+
+function hasDueTime(state: StateChoice | undefined): boolean {
+  return state === 'scheduled' || state === 'upcoming' || state === 'retrying';
 }
 
 /** Whether the filter selects by more than a state, a queue and a name. */
 export function isSearch({
   state: _state,
   retrying: _retrying,
+  upcoming: _upcoming,
   queue: _queue,
   name: _name,
   ...rest
@@ -101,6 +134,12 @@ export function isSearch({
 }
 
 /** The conditions of the API for a choice of state. */
-export function stateFilter(state: StateChoice | undefined): Pick<JobFilter, 'state' | 'retrying'> {
-  return state === 'retrying' ? { state: 'scheduled', retrying: true } : { ...(state && { state }) };
+export function stateFilter(state: StateChoice | undefined): Pick<JobFilter, 'state' | 'retrying' | 'upcoming'> {
+  if (state === 'retrying' || state === 'upcoming') return { state: 'scheduled', [state]: true };
+  return { ...(state && { state }) };
+}
+
+/** The choice of state that a filter has. */
+export function stateChoiceOf({ state, retrying, upcoming }: JobFilter): StateChoice | undefined {
+  return retrying ? 'retrying' : upcoming ? 'upcoming' : state;
 }

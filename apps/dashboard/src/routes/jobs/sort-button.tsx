@@ -2,7 +2,7 @@ import { useLocation } from 'wouter';
 import { Button } from '../../components/controls/button.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { jobsText } from './jobs-text.js';
-import { formatJobsView, type JobsView, withFilter } from './jobs-view.js';
+import { formatJobsView, JOB_SORTS, type JobsView, withSort } from './jobs-view.js';
 
 const { sort: text } = jobsText;
 
@@ -11,13 +11,13 @@ export function SortButton({ view }: { readonly view: JobsView }) {
   return (
     <PopoverButton label={text.button(text[view.sort ?? 'newest'])} title={text.title}>
       {(close) =>
-        ([undefined, 'slowest'] as const).map((sort) => (
+        [undefined, ...JOB_SORTS].map((sort) => (
           <Button
             key={sort ?? 'newest'}
             variant="item"
             aria-current={sort === view.sort ? 'true' : undefined}
             onClick={() => {
-              navigate(`${path}${formatJobsView(withFilter(view, { sort }))}`);
+              navigate(`${path}${formatJobsView(withSort(view, sort))}`);
               close();
             }}
           >

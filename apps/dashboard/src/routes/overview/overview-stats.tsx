@@ -40,7 +40,7 @@ export function OverviewStats({ totals }: Required<Pick<OverviewResponse, 'total
       <Stat label={overviewText.stats.leased} value={count('leased', '/leases')} chart={spark('leased', 'accent')} />
       <Stat
         label={overviewText.stats.retrying}
-        value={count('retrying', '/jobs?state=retrying')}
+        value={count('retrying', '/jobs?state=retrying&view=errors')}
         chart={spark('retrying', 'caution')}
       />
       <Stat

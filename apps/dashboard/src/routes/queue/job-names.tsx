@@ -1,13 +1,13 @@
-import type { HistoryResponse, QueueStatisticsResponse } from '@holdfast/contract';
+import type { HistoryResponse, QueueStatisticsResponse, QueueWaitingResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'wouter';
-import { queueStatisticsQuery } from '../../api/queue-statistics.js';
+import { queueStatisticsQuery, queueWaitingQuery } from '../../api/queue-statistics.js';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { formatCount } from '../../format/number.js';
+import { formatCount, formatTotal } from '../../format/number.js';
 import { useHistory } from '../../history/use-history.js';
 import { SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { withParams } from '../search-params.js';
@@ -26,25 +26,38 @@ interface Column {
 }
 
 export function JobNames({ queue }: { readonly queue: string }) {
-  const query = useQuery(queueStatisticsQuery(queue, useRefresh(SEARCH_REFRESH_MS)));
+  const refresh = useRefresh(SEARCH_REFRESH_MS);
+  const query = useQuery(queueStatisticsQuery(queue, refresh));
+  const waiting = useQuery(queueWaitingQuery(queue, refresh));
+  const loading = <Skeleton rows={3} label={queueText.loadingStatistics} />;
   return (
-    <QueryBoundary query={query} loading={<Skeleton rows={3} label={queueText.loadingStatistics} />}>
-      {(statistics) => <NameTable statistics={statistics} />}
+    <QueryBoundary query={query} loading={loading}>
+      {(statistics) => (
+        <QueryBoundary query={waiting} loading={loading}>
+          {(counted) => <NameTable statistics={statistics} waiting={counted} />}
+        </QueryBoundary>
+      )}
     </QueryBoundary>
   );
 }
 
-function NameTable({ statistics }: { readonly statistics: QueueStatisticsResponse }) {
+interface NameTableProps {
+  readonly statistics: QueueStatisticsResponse;
+  readonly waiting: QueueWaitingResponse;
+}
+
+function NameTable({ statistics, waiting }: NameTableProps) {
   const { queue } = statistics;
   const history = useHistory(queue).data;
-  const names = new Set([...(history?.names ?? []), ...statistics.names].map(({ name }) => name));
+  const names = new Set([...waiting.names, ...(history?.names ?? []), ...statistics.names].map(({ name }) => name));
   const { rows, more } = useFirstRows([...names]);
   if (history === undefined) return null;
   if (names.size === 0) return <SectionBody note={text.empty} />;
-  const columns = columnsOf(statistics, history);
+  const columns = [waitingColumn(waiting), ...columnsOf(statistics, history)];
+  const basis = history.recording ? text.basis : text.sampleBasis(statistics);
   const classOf = ({ optional }: Column) => classNames(table.number, optional && styles.optional);
   return (
-    <SectionBody note={history.recording ? text.basis(statistics) : text.sampleBasis(statistics)}>
+    <SectionBody note={waiting.uncounted ? `${basis} ${text.partial(waiting.uncounted)}` : basis}>
       <table className={classNames(table.table, table.figures)}>
         <thead>
           <tr>
@@ -82,8 +95,16 @@ function NameTable({ statistics }: { readonly statistics: QueueStatisticsRespons
   );
 }
 
+function waitingColumn({ names, uncounted }: QueueWaitingResponse): Column {
+  const counts = new Map(names.map(({ name, jobs }) => [name, formatTotal(jobs)]));
+  return {
+    title: text.columns.waiting,
+    cell: (name) => counts.get(name) ?? (uncounted || name === '' ? undefined : '0'),
+  };
+}
+
 /** With history turned off, there are no counts, and run times come from the sample. */
-function columnsOf({ names, sample }: QueueStatisticsResponse, history: HistoryResponse): Column[] {
+function columnsOf({ names }: QueueStatisticsResponse, history: HistoryResponse): Column[] {
   const sampled = new Map(names.map((row) => [row.name, row]));
   const recorded = new Map(history.names.map((row) => [row.name, row]));
   const count = (outcome: 'completed' | 'failed'): Column => ({
@@ -101,11 +122,6 @@ function columnsOf({ names, sample }: QueueStatisticsResponse, history: HistoryR
     },
   });
   return [
-    {
-      title: text.columns.share,
-      optional: history.recording,
-      cell: (name) => text.share(sampled.get(name)?.newest ?? 0, sample.newest),
-    },
     ...(history.recording ? [count('completed'), count('failed')] : []),
     { ...runTime('p50'), optional: true },
     runTime('p95'),

@@ -53,10 +53,11 @@ function Percentiles({ timings: { wait, run } = {}, basis }: PercentilesProps) {
 
 function backlogChart(response: HistoryResponse, rangeName: string): ChartContent {
   const history = byMinute(response);
-  const line = (state: 'scheduled' | 'ready' | 'dead') => ({
+  const line = (state: 'retrying' | 'ready' | 'dead') => ({
     label: stats[state],
     values: valuesOf(history, (point) => point.backlog?.[state]),
   });
+  const upcoming = valuesOf(history, ({ backlog: jobs }) => jobs && Math.max(0, jobs.scheduled - jobs.retrying));
   return {
     title: backlog.title,
     note: backlog.note,
@@ -66,7 +67,8 @@ function backlogChart(response: HistoryResponse, rangeName: string): ChartConten
       scale: 'linear',
       format: formatCount,
       series: [
-        { ...line('scheduled'), tone: 'muted' },
+        { label: stats.scheduled, values: upcoming, tone: 'muted' },
+        { ...line('retrying'), tone: 'caution' },
         { ...line('ready'), tone: 'accent', shape: 'area' },
         { ...line('dead'), tone: 'danger' },
       ],

@@ -33,13 +33,17 @@ export function QueueProblems({ queue }: { readonly queue: QueueSummary }) {
 function problemOf(error: RecentError, { queue, sample }: QueueStatisticsResponse): Problem {
   const { errorClass, message, dead, retrying, jobId } = error;
   const isPartial = (dead > 0 && sample.dead >= SAMPLE_MAX) || (retrying > 0 && sample.retrying >= SAMPLE_MAX);
-  const state = retrying === 0 ? 'dead' : dead === 0 ? 'retrying' : undefined;
+  // No filter selects exactly the jobs of a sampled error, so the link leads to the groups, each of which has one.
+  const path =
+    dead > retrying
+      ? `/dead${withParams('', { queue, job: jobId })}`
+      : `/jobs${withParams('', { queue, state: 'retrying', view: 'errors', job: jobId })}`;
   return {
     id: jobId,
     kind: 'recentError',
     text: message,
     summary: { error: { class: errorClass, message }, impact: queueText.errorImpact(error, isPartial) },
     lastAtMs: error.atMs,
-    path: `/jobs${withParams('', { queue, state, job: jobId })}`,
+    path,
   };
 }

@@ -1,5 +1,6 @@
-import type { JobState, QueueSummary } from '@holdfast/contract';
+import type { QueueSummary } from '@holdfast/contract';
 import { Link } from 'wouter';
+import { countIn } from '../../api/overview.js';
 import { Stat, StatGroup } from '../../components/data/stat.js';
 import { Age } from '../../components/text/relative-time.js';
 import { formatCount } from '../../format/number.js';
@@ -8,6 +9,7 @@ import { describeRange } from '../../history/time-range.js';
 import { useHistory } from '../../history/use-history.js';
 import { useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
+import type { StateChoice } from '../jobs/jobs-view.js';
 import { queueText } from './queue-text.js';
 
 const text = queueText.stats;
@@ -19,7 +21,7 @@ export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
   const { range } = useTimeRange();
   const dimmed = useFreshness().kind === 'stale';
   const filter = `queue=${encodeURIComponent(queue.name)}`;
-  const count = (state: JobState, value = counts[state]) => (
+  const count = (state: StateChoice, value = countIn(queue, state)) => (
     <Link href={state === 'dead' ? `/dead?${filter}` : `/jobs?state=${state}&${filter}`}>{formatCount(value)}</Link>
   );
   const oldest =
@@ -29,14 +31,11 @@ export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
       </>
     );
   return (
-    <StatGroup columns="five" dimmed={dimmed}>
+    <StatGroup columns="six" dimmed={dimmed}>
       <Stat label={text.ready} value={count('ready')} note={oldest} />
       <Stat label={text.running} value={count('leased')} />
-      <Stat
-        label={text.scheduled}
-        value={count('scheduled')}
-        note={<Link href={`/jobs?state=retrying&${filter}`}>{text.retrying(queue.retrying)}</Link>}
-      />
+      <Stat label={text.retrying} value={count('retrying')} tone={queue.retrying > 0 ? 'caution' : undefined} />
+      <Stat label={text.scheduled} value={count('upcoming')} />
       <Stat label={text.dead} value={count('dead')} tone={counts.dead > 0 ? 'danger' : undefined} />
       {history?.recording === false ? (
         <Stat label={text.completed} value={count('completed')} note={text.retained} />

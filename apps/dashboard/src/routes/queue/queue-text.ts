@@ -46,7 +46,7 @@ export const queueText = {
     dead: 'Dead',
     completed: 'Completed',
     oldest: 'oldest waiting',
-    retrying: (count: number) => `${formatCount(count)} retrying`,
+    retrying: 'Retrying',
     retained: 'still retained',
   },
   errorImpact: ({ dead, retrying, jobName }: RecentError, isPartial: boolean) => {
@@ -94,12 +94,18 @@ export const queueText = {
   },
   names: {
     title: 'Job names',
-    basis: ({ sample }: QueueStatisticsResponse) =>
-      `Attempts in this time range, and each name's share of the ${newest(sample.newest, 'job')}.`,
+    basis: 'The jobs that are ready, retrying or scheduled now, and the attempts in this time range.',
     sampleBasis: ({ sample }: QueueStatisticsResponse) =>
-      `Share of the ${newest(sample.newest, 'job')} in any state.${sample.completed === 0 ? '' : ` Run times of the ${newest(sample.completed, 'completed job')}.`}`,
-    columns: { name: 'Name', share: 'Share', completed: 'Completed', failed: 'Failed', p50: 'Run p50', p95: 'Run p95' },
-    share: (jobs: number, sampled: number) => `${formatCount(jobs)} of ${formatCount(sampled)}`,
+      `The jobs that are ready, retrying or scheduled now.${sample.completed === 0 ? '' : ` Run times of the ${newest(sample.completed, 'completed job')}.`}`,
+    partial: (jobs: number) => `The counts are partial: they leave out ${formatNoun(jobs, 'waiting job')}.`,
+    columns: {
+      name: 'Name',
+      waiting: 'Waiting',
+      completed: 'Completed',
+      failed: 'Failed',
+      p50: 'Run p50',
+      p95: 'Run p95',
+    },
     others: 'Other names',
     empty: 'This queue has no jobs.',
   },

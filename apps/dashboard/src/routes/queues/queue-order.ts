@@ -8,6 +8,8 @@ export const QUEUE_SORTS: readonly QueueOrder['sort'][] = [
   'ready',
   'leased',
   'retrying',
+  'upcoming',
+  // For the links of earlier releases. No column has this order.
   'scheduled',
   'dead',
   'completed',

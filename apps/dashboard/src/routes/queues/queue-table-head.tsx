@@ -19,7 +19,11 @@ interface QueueTableHeadProps {
 
 export function QueueTableHead({ order, showStatus, supportsActions }: QueueTableHeadProps) {
   const search = useSearch();
-  const head = (sort: QueueOrder['sort'], className: string | undefined, hint?: string): ReactNode => {
+  const head = (
+    sort: Exclude<QueueOrder['sort'], 'scheduled'>,
+    className: string | undefined,
+    hint?: string,
+  ): ReactNode => {
     const label = sort === 'rate' ? <RateLegend /> : columns[sort];
     const isCurrent = order?.sort === sort;
     const direction = (sort === 'name') === order?.reverse ? 'descending' : 'ascending';
@@ -45,7 +49,7 @@ export function QueueTableHead({ order, showStatus, supportsActions }: QueueTabl
         {head('ready', classNames(table.number, styles.count))}
         {head('leased', classNames(table.number, styles.count, styles.running))}
         {head('retrying', classNames(table.number, styles.roomy), columns.retryingHint)}
-        {head('scheduled', classNames(table.number, styles.wide), columns.scheduledHint)}
+        {head('upcoming', classNames(table.number, styles.wide), columns.upcomingHint)}
         {head('dead', classNames(table.number, styles.count))}
         {head('completed', classNames(table.number, styles.count, styles.widest), columns.completedHint)}
         {head('oldest', classNames(table.number, styles.oldest))}

@@ -2,6 +2,7 @@ import type { HistoryCounts, JobState, QueueRates, QueueRow, QueuesResponse } fr
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { useSupportsActions } from '../../api/meta.js';
+import { countIn } from '../../api/overview.js';
 import { classNames } from '../../components/class-names.js';
 import { Sparkline } from '../../components/data/sparkline.js';
 import table from '../../components/data/table.module.css';
@@ -73,7 +74,6 @@ function Row({ queue, nowMs, showStatus, supportsActions }: RowProps) {
   const jobs = (state: Exclude<JobState, 'scheduled'> | 'retrying' | 'upcoming') =>
     `/jobs?state=${state}&queue=${address}`;
   // The number of retrying jobs can be an estimate.
-  const upcoming = Math.max(0, queue.counts.scheduled - queue.retrying);
   return (
     <tr>
       <th scope="row" className={styles.name}>
@@ -85,7 +85,7 @@ function Row({ queue, nowMs, showStatus, supportsActions }: RowProps) {
       <Count value={queue.counts.ready} href={jobs('ready')} />
       <Count value={queue.counts.leased} href={jobs('leased')} className={styles.running} />
       <Count value={queue.retrying} href={jobs('retrying')} className={styles.roomy} />
-      <Count value={upcoming} href={jobs('upcoming')} className={styles.wide} />
+      <Count value={countIn(queue, 'upcoming')} href={jobs('upcoming')} className={styles.wide} />
       <Count
         value={queue.counts.dead}
         href={`/dead?queue=${address}`}

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { TextField } from '../../../components/controls/field.js';
-import { StateIcon } from '../../../components/data/state-badge.js';
+import { type DisplayState, StateIcon } from '../../../components/data/state-badge.js';
 import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
 import { formatCount } from '../../../format/number.js';
 import { visibleText } from '../../../format/untrusted-text.js';
@@ -46,7 +46,7 @@ export function FacetList({ model, isComplete = false, onChosen }: FacetListProp
         onClick={onChosen}
       >
         {facet === 'state' && (
-          <span className={styles.icon}>{value && <StateIcon state={value as StateChoice} />}</span>
+          <span className={styles.icon}>{value && <StateIcon state={iconOf(value as StateChoice)} />}</span>
         )}
         <span className={styles.label} title={visibleText(label)}>
           <MiddleEllipsis text={label} />
@@ -102,6 +102,10 @@ function FindField({ label, text, onText, onEnter }: FindFieldProps) {
       />
     </div>
   );
+}
+
+function iconOf(state: StateChoice): DisplayState {
+  return state === 'upcoming' ? 'scheduled' : state;
 }
 
 function matching(choices: readonly Choice[], wanted: string): readonly Choice[] {

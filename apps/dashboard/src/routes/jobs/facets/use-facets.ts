@@ -2,17 +2,18 @@ import type { JobFilter } from '@holdfast/contract';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useLocation } from 'wouter';
 import { facetsQuery } from '../../../api/facets.js';
-import { useCounts } from '../../../api/overview.js';
+import { countIn, useCounts } from '../../../api/overview.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
 import { jobsText } from '../jobs-text.js';
 import {
   type Facet,
   formatJobsView,
   isSearch,
-  JOB_STATES,
   type JobsView,
   type KnownNames,
+  STATE_CHOICES,
   type StateChoice,
+  stateChoiceOf,
   stateFilter,
   withFacet,
 } from '../jobs-view.js';
@@ -29,13 +30,11 @@ export interface Choice {
 export interface FacetModel {
   readonly facet: Facet;
   readonly choices: readonly Choice[];
-  /** The count of all choices together. */
+  /** The count of all choices together. Only the states have one, because two totals would seem to disagree. */
   readonly total?: number | undefined;
   readonly chosen: string | undefined;
   hrefOf(value: string | undefined): string;
 }
-
-const STATES = JOB_STATES.flatMap((state): StateChoice[] => (state === 'leased' ? [state, 'retrying'] : [state]));
 
 /**
  * The states, queues and job names to choose from. Stores count jobs only by queue and state, so any other condition
@@ -45,7 +44,7 @@ const STATES = JOB_STATES.flatMap((state): StateChoice[] => (state === 'leased' 
 export function useFacets(view: JobsView, filter: JobFilter | undefined) {
   const [path] = useLocation();
   const { queue, name } = filter ?? view;
-  const state = filter?.retrying ? 'retrying' : (filter ?? view).state;
+  const state = filter ? stateChoiceOf(filter) : view.state;
   const query = facetsQuery({ ...stateFilter(state), ...(queue && { queue }) }, useRefresh(FAST_REFRESH_MS));
   const { data } = useQuery({ ...query, placeholderData: keepPreviousData });
   const { queues = [], names = [] } = data ?? {};
@@ -67,10 +66,12 @@ export function useFacets(view: JobsView, filter: JobFilter | undefined) {
         : [{ value: chosen, label: chosen }, ...choices],
     hrefOf: (value) => `${path}${formatJobsView(withFacet(view, facet, value, known))}`,
   });
-  const stateChoices = STATES.map((value) => ({
+  const countOf = (value: StateChoice) => byState && countIn(byState, value);
+  // Saved views and typed filters can still ask for both kinds of scheduled jobs.
+  const stateChoices = [...(state === 'scheduled' ? [state] : []), ...STATE_CHOICES].map((value) => ({
     value,
     label: jobsText.state[value],
-    count: value === 'retrying' ? byState?.retrying : byState?.counts[value],
+    count: countOf(value),
   }));
   const queueChoices = queues.map((one) => ({
     ...choiceOf(one),
@@ -78,11 +79,11 @@ export function useFacets(view: JobsView, filter: JobFilter | undefined) {
     count: isCounted ? one.count : undefined,
   }));
   const facets = [
-    model('state', state, stateChoices, byState && sum(JOB_STATES.map((one) => byState.counts[one]))),
-    model('queue', queue, queueChoices, isCounted && data ? sum(queues.map(({ count }) => count)) : undefined),
+    model('state', state, stateChoices, byState && sum(Object.values(byState.counts))),
+    model('queue', queue, queueChoices),
     model('name', name, names.map(choiceOf)),
   ];
-  return { facets, known };
+  return { facets, known, state, count: state && countOf(state) };
 }
 
 function choiceOf({ name }: { readonly name: string }): Choice {

@@ -11,7 +11,7 @@ export interface Completion {
 }
 
 const VALUES_MAX = 10;
-const STATES = ['scheduled', 'ready', 'running', 'retrying', 'completed', 'dead', 'cancelled'];
+const STATES = ['scheduled', 'upcoming', 'ready', 'running', 'retrying', 'completed', 'dead', 'cancelled'];
 
 /** Suggests completions for the last word: filter keys, or the values of a facet after its key. */
 export function completionsOf(text: string, { queues, names }: KnownNames): readonly Completion[] {

@@ -7,6 +7,7 @@ type Phrases = { readonly [Field in keyof JobFilter]-?: (value: NonNullable<JobF
 const PHRASES: Phrases = {
   state: (state) => `state is ${jobsText.state[state]}`,
   retrying: () => 'the job or one of its steps is being retried',
+  upcoming: () => 'state is Scheduled, and not retrying',
   queue: (queue) => `queue is “${queue}”`,
   name: (name) => `name is “${name}”`,
   group: (group) => `group is “${group}”`,
@@ -25,13 +26,15 @@ const PHRASES: Phrases = {
   enqueuedBeforeMs: (atMs) => `enqueued before ${formatDateTime(atMs)}`,
   updatedFromMs: (atMs) => `changed since ${formatDateTime(atMs)}`,
   updatedBeforeMs: (atMs) => `changed before ${formatDateTime(atMs)}`,
-  durationMinMs: (ms) => (ms === 0 ? 'last attempt has ended' : `last attempt took ≥ ${ms.toLocaleString('en')} ms`),
+  durationMinMs: (ms) => (ms === 0 ? 'an attempt has started' : `last attempt took ≥ ${ms.toLocaleString('en')} ms`),
   durationMaxMs: (ms) => `last attempt took ≤ ${ms.toLocaleString('en')} ms`,
   payload: ({ path, value }) => `payload.${path} is “${value}”`,
 };
 
 /** Describes how the server interpreted a filter, so that users notice a misread word or date. */
-export function summaryOf(filter: JobFilter): string {
+export function summaryOf({ state, ...others }: JobFilter): string {
+  const isImplied = state === 'scheduled' && (others.retrying || others.upcoming);
+  const filter: JobFilter = { ...others, ...(state && !isImplied && { state }) };
   const phrases = Object.entries(PHRASES).flatMap(([field, phrase]) => {
     const value = filter[field as keyof JobFilter];
     return value === undefined ? [] : [phrase(value as never)];

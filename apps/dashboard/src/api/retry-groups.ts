@@ -1,0 +1,61 @@
+import type { RetryGroup, RetryGroupsResponse } from '@holdfast/contract';
+import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
+import type { RefreshOptions } from '../live/refresh.js';
+import { getJson } from './http.js';
+import { type JobsFilter, PAGE_ROWS, SCAN_ONCE } from './jobs.js';
+
+export function retryGroupsQuery(filter: JobsFilter, refresh: RefreshOptions) {
+  return queryOptions({
+    queryKey: ['retryGroups', filter],
+    queryFn: ({ signal }) => getGroups(filter, undefined, signal),
+    ...refresh,
+  });
+}
+
+/** The requests that together count all retrying jobs. Changing `run` restarts the count. */
+export function retryGroupScanQuery(filter: JobsFilter, run: number) {
+  return infiniteQueryOptions({
+    queryKey: ['retryGroupScan', filter, run],
+    queryFn: ({ pageParam, signal }) => getGroups(filter, pageParam, signal),
+    initialPageParam: undefined as string | undefined,
+    getNextPageParam: ({ next }) => next,
+    ...SCAN_ONCE,
+  });
+}
+
+function getGroups(filter: JobsFilter, cursor: string | undefined, signal: AbortSignal): Promise<RetryGroupsResponse> {
+  return getJson<RetryGroupsResponse>(['retrying', 'groups'], { ...filter, cursor }, signal);
+}
+
+/** One page of the largest groups in all responses. Each keeps its newest example. */
+export function joinedGroups(batches: readonly RetryGroupsResponse[]): RetryGroup[] {
+  const groups = new Map<string, RetryGroup>();
+  for (const group of batches.flatMap((batch) => batch.groups)) {
+    const newer = groups.get(group.fingerprint);
+    groups.set(group.fingerprint, newer === undefined ? group : joined(newer, group));
+  }
+  return [...groups.values()].sort(largestFirst).slice(0, PAGE_ROWS);
+}
+
+function joined(newer: RetryGroup, older: RetryGroup): RetryGroup {
+  return {
+    ...newer,
+    count: newer.count + older.count,
+    queues: summed([...newer.queues, ...older.queues], ({ queue }) => queue),
+    names: summed([...newer.names, ...older.names], ({ name }) => name),
+    nextAttemptAtMs: Math.min(newer.nextAttemptAtMs, older.nextAttemptAtMs),
+  };
+}
+
+function summed<Part extends { readonly count: number }>(
+  parts: readonly Part[],
+  keyOf: (part: Part) => string,
+): Part[] {
+  const sums = new Map<string, Part>();
+  for (const part of parts) sums.set(keyOf(part), { ...part, count: part.count + (sums.get(keyOf(part))?.count ?? 0) });
+  return [...sums.values()].sort(largestFirst);
+}
+
+function largestFirst(one: { readonly count: number }, other: { readonly count: number }): number {
+  return other.count - one.count;
+}
