@@ -80,8 +80,8 @@ it.each([
 });
 
 it.each([
-  [{ ordered: true }, 1, 4],
-  [{ ordered: true, onDead: 'continue' }, 1, 0],
+  [{ ordered: true }, 6, 4],
+  [{ ordered: true, onDead: 'continue' }, 6, 0],
   [{}, 0, 0],
 ] as const)('says what failures do to the groups %j', async (groups, heldUp, stopped) => {
   const imports = [HoldfastModule.registerQueue({ name: 'mail', groups }), HoldfastTestingModule];
@@ -89,7 +89,7 @@ it.each([
   for (const group of 'abcd') await app.get(getQueueToken('mail')).enqueue('send', 1, { group, maxAttempts: 3 });
   await app.get(HoldfastTesting).advance(600_000);
   await app.close();
-  expect(linesWith('Each failing job holds up its ordered group.')).toHaveLength(heldUp);
+  expect(linesWith('" waits for this job.')).toHaveLength(heldUp);
   expect(linesWith('is dead, which stops the ordered group "')).toHaveLength(stopped);
 });
 

@@ -27,12 +27,6 @@ const ERRORS_WITHOUT_JOB: RepeatLimit = { lines: 1, periodMs: 60_000, calmCount:
 
 type Entry = [line: string, stack?: string | undefined];
 
-interface CountOptions {
-  readonly limit?: RepeatLimit | undefined;
-  /** A sentence about the consequence of what is counted, with a leading space. */
-  readonly effect?: string;
-}
-
 /** Logs the failures and warnings of a queue. Each line about a job names the queue, the job and the attempt. */
 export class JobLog {
   readonly #queue: string;
@@ -49,11 +43,15 @@ export class JobLog {
 
   follow(worker: string, on: AddListener): void {
     on('failed', (event) => {
-      this.#repeated('warn', 'failed attempt', kindOf(event.error), () => [retryLine(event)], this.#ofRetry(event.job));
+      this.#repeated('warn', 'failed attempt', kindOf(event.error), () => [
+        retryLine(event) + this.#heldGroup(event.job),
+      ]);
     });
     on('stepFailed', (event) => {
       const kind = `${generalStep(event.step)} ${kindOf(event.error)}`;
-      this.#repeated('warn', 'step failure', kind, () => [stepLine(event)], this.#ofRetry(event.job));
+      this.#repeated('warn', 'step failure', kind, () => [
+        stepLine(event) + (event.retryInMs === undefined ? '' : this.#heldGroup(event.job)),
+      ]);
     });
     on('dead', (event) => {
       if (event.outsideHandler) this.#diedOutsideHandler(event);
@@ -91,7 +89,7 @@ export class JobLog {
     on('error', (event) => {
       const kind = `${event.during} ${kindOf(event.error)}`;
       const limit = event.job === undefined ? ERRORS_WITHOUT_JOB : undefined;
-      this.#repeated('error', 'worker error', kind, () => errorEntry(worker, event), { limit });
+      this.#repeated('error', 'worker error', kind, () => errorEntry(worker, event), limit);
     });
   }
 
@@ -115,9 +113,10 @@ export class JobLog {
     );
   }
 
-  #ofRetry({ group }: JobFacts): CountOptions {
-    if (group === undefined || !this.#groups.ordered) return {};
-    return { effect: ' Each failing job holds up its ordered group.' };
+  #heldGroup({ group }: JobFacts): string {
+    return group !== undefined && this.#groups.ordered
+      ? `. The ordered group ${JSON.stringify(group)} waits for this job.`
+      : '';
   }
 
   #stoppedGroup({ group }: JobFacts): string {
@@ -153,11 +152,11 @@ export class JobLog {
     noun: string,
     kind: string,
     entry: () => Entry,
-    { limit, effect = '' }: CountOptions = {},
+    limit?: RepeatLimit,
   ): void {
     const summarize = (count: number, elapsedMs: number): void => {
       const omitted = `${count} more ${noun}${count === 1 ? '' : 's'} of this kind in the last ${durationText(elapsedMs).replace(/^1 /, '')}`;
-      this.#logger[level](`${omitted}.${effect} The latest: ${entry()[0]}`);
+      this.#logger[level](`${omitted}. The latest: ${entry()[0]}`);
     };
     if (!this.#repeats.admits(`${this.#queue}\n${noun}\n${kind}`, summarize, limit)) return;
     const [line, ...stack] = entry();
