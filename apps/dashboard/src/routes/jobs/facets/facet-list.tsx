@@ -41,7 +41,7 @@ export function FacetList({ model, isComplete = false, onChosen }: FacetListProp
     <li key={value}>
       <Link
         href={model.hrefOf(value)}
-        aria-current={value === chosen ? 'true' : undefined}
+        aria-current={value === chosen || model.combined?.values.includes(value ?? '') ? 'true' : undefined}
         className={classNames(styles.choice, count === 0 && styles.empty)}
         onClick={onChosen}
       >

@@ -28,7 +28,7 @@ export function Facets({ facets }: { readonly facets: readonly FacetModel[] }) {
 
 function FacetMenu({ model }: { readonly model: FacetModel }) {
   const text = jobsText.facets[model.facet];
-  const chosen = model.choices.find(({ value }) => value === model.chosen);
+  const chosen = model.combined ?? model.choices.find(({ value }) => value === model.chosen);
   return (
     <div className={styles.menu} data-chosen={chosen !== undefined}>
       <PopoverButton

@@ -33,8 +33,13 @@ export interface FacetModel {
   /** The count of all choices together. Only the states have one, because two totals would seem to disagree. */
   readonly total?: number | undefined;
   readonly chosen: string | undefined;
+  /** Present if `chosen` stands for several choices. */
+  readonly combined?: { readonly label: string; readonly values: readonly string[] };
   hrefOf(value: string | undefined): string;
 }
+
+/** Saved views, typed filters and the sort by due time ask for both kinds of scheduled jobs. */
+const BOTH_SCHEDULED = { label: jobsText.state.scheduled, values: ['upcoming', 'retrying'] };
 
 /**
  * The states, queues and job names to choose from. Stores count jobs only by queue and state, so any other condition
@@ -67,8 +72,7 @@ export function useFacets(view: JobsView, filter: JobFilter | undefined) {
     hrefOf: (value) => `${path}${formatJobsView(withFacet(view, facet, value, known))}`,
   });
   const countOf = (value: StateChoice) => byState && countIn(byState, value);
-  // Saved views and typed filters can still ask for both kinds of scheduled jobs.
-  const stateChoices = [...(state === 'scheduled' ? [state] : []), ...STATE_CHOICES].map((value) => ({
+  const stateChoices = STATE_CHOICES.map((value) => ({
     value,
     label: jobsText.state[value],
     count: countOf(value),
@@ -79,7 +83,10 @@ export function useFacets(view: JobsView, filter: JobFilter | undefined) {
     count: isCounted ? one.count : undefined,
   }));
   const facets = [
-    model('state', state, stateChoices, byState && sum(Object.values(byState.counts))),
+    {
+      ...model('state', state, stateChoices, byState && sum(Object.values(byState.counts))),
+      ...(state === 'scheduled' && { choices: stateChoices, combined: BOTH_SCHEDULED }),
+    },
     model('queue', queue, queueChoices),
     model('name', name, names.map(choiceOf)),
   ];
