@@ -6,7 +6,7 @@ const group = (fingerprint: string, queue: string, count: number, nextAttemptAtM
   ...{ queues: [{ queue, count }], names: [{ name: 'send', count }] },
 });
 
-it('adds up the groups of several responses, and keeps the newest example', () => {
+it('adds up the groups of several responses, and keeps the first example', () => {
   const batches = [
     { groups: [group('b', 'sms', 5, 1), group('a', 'mail', 2, 30)] },
     { groups: [group('a', 'post', 4, 20)] },

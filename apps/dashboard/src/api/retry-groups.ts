@@ -27,23 +27,23 @@ function getGroups(filter: JobsFilter, cursor: string | undefined, signal: Abort
   return getJson<RetryGroupsResponse>(['retrying', 'groups'], { ...filter, cursor }, signal);
 }
 
-/** One page of the largest groups in all responses. Each keeps its newest example. */
+/** One page of the largest groups in all responses. Each keeps its first example. */
 export function joinedGroups(batches: readonly RetryGroupsResponse[]): RetryGroup[] {
   const groups = new Map<string, RetryGroup>();
   for (const group of batches.flatMap((batch) => batch.groups)) {
-    const newer = groups.get(group.fingerprint);
-    groups.set(group.fingerprint, newer === undefined ? group : joined(newer, group));
+    const first = groups.get(group.fingerprint);
+    groups.set(group.fingerprint, first === undefined ? group : joined(first, group));
   }
   return [...groups.values()].sort(largestFirst).slice(0, PAGE_ROWS);
 }
 
-function joined(newer: RetryGroup, older: RetryGroup): RetryGroup {
+function joined(first: RetryGroup, later: RetryGroup): RetryGroup {
   return {
-    ...newer,
-    count: newer.count + older.count,
-    queues: summed([...newer.queues, ...older.queues], ({ queue }) => queue),
-    names: summed([...newer.names, ...older.names], ({ name }) => name),
-    nextAttemptAtMs: Math.min(newer.nextAttemptAtMs, older.nextAttemptAtMs),
+    ...first,
+    count: first.count + later.count,
+    queues: summed([...first.queues, ...later.queues], ({ queue }) => queue),
+    names: summed([...first.names, ...later.names], ({ name }) => name),
+    nextAttemptAtMs: Math.min(first.nextAttemptAtMs, later.nextAttemptAtMs),
   };
 }
 

@@ -10,7 +10,7 @@ import type { ServerTime } from './shared.js';
 export interface RetryGroup extends Pick<DeadGroup, 'errorClass' | 'count' | 'queues' | 'names'> {
   /** The filter `errorFingerprint` selects the group's jobs by it. */
   readonly fingerprint: string;
-  /** The newest job of the group, and the summary of its error, redacted. */
+  /** One of the jobs, and the summary of its error, redacted. */
   readonly example: { readonly id: JobId; readonly message: string };
   /** When the first of the jobs is due. */
   readonly nextAttemptAtMs: number;
@@ -24,6 +24,6 @@ export interface RetryGroupsResponse extends ServerTime {
   readonly jobs: number;
   /** The parsed query. With a group's fingerprint, it can be passed to a bulk plan as `selection.filter`. */
   readonly filter: JobFilter;
-  /** Continues the scan with older jobs. Add up the groups of all responses by their fingerprints. */
+  /** Continues the scan with other jobs. Add up the groups of all responses by their fingerprints. */
   readonly next?: string;
 }

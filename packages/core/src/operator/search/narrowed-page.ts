@@ -1,30 +1,29 @@
 import type { JobRow, Page, PageRequest } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 
-const { pageRowsMax, pageScanDefault, pageScanMax } = STORE_LIMITS;
+const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
 
 /**
  * One page of a search for a condition that the store cannot apply. Its cursors are those of `browse`. With
  * `dueFirst`, it can have more than `limit` rows.
  * @param narrow returns the rows that match, in their order
- * @param scanMax lowers that of the request, if `narrow` is slow
+ * @param narrowedMax ends the page after this many rows of the store, if `narrow` is slow
  */
 export async function narrowedPage(
   browse: (page: PageRequest) => Promise<Page<JobRow>>,
   narrow: (rows: readonly JobRow[]) => Promise<readonly JobRow[]>,
-  { dueFirst, ...request }: PageRequest,
-  scanMax: number = pageScanMax,
+  { dueFirst, ...page }: PageRequest,
+  narrowedMax = Number.POSITIVE_INFINITY,
 ): Promise<Page<JobRow>> {
   if (dueFirst) {
     // The store leaves out the jobs that are due later, so its rows are enough only if enough of them match.
-    const batch = await browse({ ...request, dueFirst, limit: pageRowsMax });
+    const batch = await browse({ ...page, dueFirst, limit: pageRowsMax });
     const matches = await narrow(batch.rows);
-    if (batch.rows.length < pageRowsMax || matches.length >= request.limit) return { ...batch, rows: matches };
+    if (batch.rows.length < pageRowsMax || matches.length >= page.limit) return { ...batch, rows: matches };
   }
-  const page = { ...request, scanMax: Math.min(request.scanMax ?? pageScanDefault, scanMax) };
   const rows: JobRow[] = [];
   let { cursor: next, limit } = page;
-  let scanned = 0;
+  let [scanned, narrowed] = [0, 0];
   for (;;) {
     const batch = await browse({ ...page, limit, ...(next && { cursor: next }) });
     const matches = await narrow(batch.rows);
@@ -34,8 +33,10 @@ export async function narrowedPage(
     if (surplus !== undefined) continue;
     rows.push(...matches);
     scanned += batch.scan?.scanned ?? batch.rows.length;
+    narrowed += batch.rows.length;
     next = batch.next;
-    if (next === undefined || rows.length === page.limit || scanned >= page.scanMax) {
+    const isEnough = scanned >= (page.scanMax ?? pageScanDefault) || narrowed >= narrowedMax;
+    if (next === undefined || rows.length === page.limit || isEnough) {
       return searchPage(rows, page, next, scanned, candidatesOf(batch));
     }
   }

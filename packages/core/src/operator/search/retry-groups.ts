@@ -2,9 +2,10 @@ import type { JobFilter, JobRow, JobStore, PageRequest, RetryGroup, RetryGroupsR
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { getOrAdd } from '../../history/slots.js';
 import { retryFingerprints } from './retry-search.js';
+import { browseRetries } from './unordered-retries.js';
 
 interface Tally {
-  readonly newest: JobRow;
+  readonly first: JobRow;
   count: number;
   nextAttemptAtMs: number;
   readonly queues: Map<string, number>;
@@ -18,7 +19,7 @@ interface GroupRequest extends Pick<PageRequest, 'limit'> {
 }
 
 /**
- * Scans the matching retrying jobs newest first, and returns the `limit` largest groups among them. Stores keep no such
+ * Scans the matching retrying jobs, and returns the `limit` largest groups among them. Stores keep no such
  * groups, because they would change twice in every attempt.
  * @param store a view that `withFullSearch` has returned
  */
@@ -32,14 +33,14 @@ export async function retryGroups(
   let [next, jobs] = [cursor, 0];
   do {
     const request = { limit: STORE_LIMITS.pageRowsMax, ...(next !== undefined && { cursor: next }) };
-    const page = await store.browse({ ...filter, retrying: true }, request);
+    const page = await browseRetries(store, filter, request);
     const fingerprints = await retryFingerprints(store, page.rows);
     for (const [index, row] of page.rows.entries()) add(tallies, fingerprints[index]!, row);
     jobs += page.rows.length;
     next = page.next;
   } while (next !== undefined && !isOutOfTime());
   const largest = [...tallies].sort(([, one], [, other]) => other.count - one.count).slice(0, limit);
-  const examples = await shown(largest.map(([, { newest }]) => newest));
+  const examples = await shown(largest.map(([, { first }]) => first));
   const groups = largest.map(([fingerprint, tally], index) => groupOf(fingerprint, tally, examples[index]!));
   return { groups, jobs, ...(next !== undefined && { next }) };
 }
@@ -47,7 +48,7 @@ export async function retryGroups(
 function add(tallies: Map<string, Tally>, fingerprint: string, row: JobRow): void {
   const { queue, name, runAtMs } = row;
   const tally = getOrAdd(tallies, fingerprint, () => {
-    return { newest: row, count: 0, nextAttemptAtMs: runAtMs, queues: new Map(), names: new Map() };
+    return { first: row, count: 0, nextAttemptAtMs: runAtMs, queues: new Map(), names: new Map() };
   });
   tally.count++;
   tally.nextAttemptAtMs = Math.min(tally.nextAttemptAtMs, runAtMs);

@@ -115,6 +115,27 @@ describe('groups of retrying jobs', () => {
     expect(shown).not.toContain('hunter2');
   });
 
+  it('are found without reading the other scheduled jobs, although some steps are failing', async () => {
+    const { add, store, views, names } = setUp();
+    await add('step', Array(3).fill('Down'));
+    await add('plain', Array(2).fill('Down'));
+    await add('reminder', Array(300).fill(''), DAY_MS);
+    const browse = vi.spyOn(store, 'browse');
+    const { groups } = await views.retries.list({});
+    expect(groups).toMatchObject([{ count: 5 }]);
+    const pages = await Promise.all(browse.mock.results.map(({ value }) => value));
+    expect(pages.flatMap(({ rows }) => rows)).toHaveLength(5);
+
+    const query = { errorFingerprint: groups[0].fingerprint, limit: 2 };
+    const second = { ...query, cursor: (await views.jobs.list(query)).next };
+    const third = { ...query, cursor: (await views.jobs.list(second)).next };
+    expect(await Promise.all([query, second, third].map(names))).toEqual([
+      ['step', 'step'],
+      ['step', 'plain'],
+      ['plain'],
+    ]);
+  });
+
   it('continue in another request when a scan takes long', async () => {
     const { add, store, clock } = setUp();
     await add('plain', Array(250).fill('Down'));

@@ -5,6 +5,7 @@ import { countListed } from '../redaction/redacted-search.js';
 import { isRetrying, mayHaveFailingSteps, readProgress, withStepErrors } from '../steps/step-progress.js';
 import { HEADS_SCAN_MAX } from '../steps/step-search.js';
 import { narrowedPage } from './narrowed-page.js';
+import { browseRetries } from './unordered-retries.js';
 
 /** Keeps each page quick, although it reads the error of every job that it passes. */
 const ERRORS_SCAN_MAX = 5000;
@@ -21,15 +22,16 @@ export function needsRetrySearch({ upcoming, errorFingerprint }: JobFilter): boo
 export function withRetrySearch(store: JobStore): JobStore {
   const browse: JobStore['browse'] = (filter, page) => {
     const { errorFingerprint, ...others } = filter;
-    if (!isRetryFingerprint(errorFingerprint)) return browseUpcoming(store, filter, page);
+    if (filter.upcoming) return browseUpcoming(view, filter, page);
+    if (!isRetryFingerprint(errorFingerprint))
+      return filter.retrying && page.dueFirst ? browseRetries(store, filter, page) : store.browse(filter, page);
     const narrow = async (rows: readonly JobRow[]): Promise<JobRow[]> => {
       const fingerprints = await retryFingerprints(store, rows);
       return rows.filter((_, index) => fingerprints[index] === errorFingerprint);
     };
-    const read = (request: PageRequest) => browseUpcoming(store, { ...others, retrying: true }, request);
-    return narrowedPage(read, narrow, page, ERRORS_SCAN_MAX);
+    return narrowedPage((request) => browseRetries(store, others, request), narrow, page, ERRORS_SCAN_MAX);
   };
-  return storeView(store, {
+  const view: JobStore = storeView(store, {
     browse,
     async plan(jobs, options) {
       if ('ids' in jobs || !needsRetrySearch(jobs.all)) return store.plan!(jobs, options);
@@ -41,11 +43,11 @@ export function withRetrySearch(store: JobStore): JobStore {
       return { asOf, ...(await countListed(browse, jobs.all, options?.scanMax)) };
     },
   });
+  return view;
 }
 
 async function browseUpcoming(store: JobStore, wanted: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-  const { upcoming, ...filter } = wanted;
-  if (!upcoming) return store.browse(filter, page);
+  const { upcoming: _upcoming, ...filter } = wanted;
   const needsSteps = await mayHaveFailingSteps(store);
   const narrow = async (rows: readonly JobRow[]): Promise<JobRow[]> => {
     const unattempted = rows.filter((row) => row.state === 'scheduled' && !isRetrying(row));

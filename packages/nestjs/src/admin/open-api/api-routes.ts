@@ -239,7 +239,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
   get('dead/groups', 'List dead jobs grouped by error, largest group first', 'DeadGroupsResponse', DEAD_GROUPS_QUERY),
   described(
     get('retrying/groups', 'List retrying jobs grouped by error', 'RetryGroupsResponse', RETRY_GROUPS_QUERY),
-    `A request scans the newest retrying jobs that match the filter, for up to half a second. A job is not counted while
+    `A request scans the retrying jobs that match the filter, for up to half a second. A job is not counted while
     its attempt is ready or running.`,
   ),
   described(
