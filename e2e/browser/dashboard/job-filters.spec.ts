@@ -98,9 +98,9 @@ test('a mouse narrows the list by facets, which become menus on a phone', async 
   const rows = page.locator('tr[data-row]');
   const facet = (name: string) => page.getByRole('navigation', { name }).getByRole('link');
   await page.goto(`${app.url}jobs`);
-  await expect(facet('Queues to list')).toHaveText(['All 5', 'mail 3', 'webhooks 2']);
+  await expect(facet('Queues to list')).toHaveText(['All', 'mail 3', 'webhooks 2']);
   await facet('States').filter({ hasText: 'Ready 3' }).click();
-  await expect(facet('Queues to list')).toHaveText(['All 3', 'mail 3', 'webhooks 0']);
+  await expect(facet('Queues to list')).toHaveText(['All', 'mail 3', 'webhooks 0']);
   await facet('Queues to list').filter({ hasText: 'mail' }).click();
   await expect(facet('Job names')).toHaveText(['All', 'receipt', 'welcome']);
   await facet('Job names').filter({ hasText: 'receipt' }).click();

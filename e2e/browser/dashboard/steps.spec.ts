@@ -126,7 +126,7 @@ test('an operator finds the jobs whose step is being retried, and cancels them',
     await queue.enqueue('order', null, { delayMs: 3_600_000 });
     await expect.poll(() => store.queues(['orders'])).toMatchObject([{ counts: { scheduled: 61 } }]);
     await page.goto(`${url}queue?name=orders`);
-    await page.getByRole('link', { name: '60 retrying', exact: true }).click();
+    await page.locator('dl > div', { hasText: 'Retrying' }).getByRole('link', { name: '60' }).click();
     await expect(page.getByRole('link', { name: /^Retrying\s*60/ })).toHaveAttribute('aria-current', 'true');
     await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
     await page.getByRole('button', { name: /^Select all .*matching/ }).click();

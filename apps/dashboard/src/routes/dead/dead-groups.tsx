@@ -88,7 +88,8 @@ function deadKind(queue: string | undefined): GroupKind<ShownDeadGroup> {
       </>
     ),
     action: 'redrive',
-    actionLabel: deadText.redrive,
+    actionLabel: deadText.redriveAll,
+    shortLabel: deadText.redrive,
     disabledReason: ({ errorClass }) => (errorClass === 'DependencyDead' ? deadText.retryCause : undefined),
     filterOf: ({ fingerprint }) => ({ ...scope, errorFingerprint: fingerprint }),
     hrefOf: ({ fingerprint }) => `/jobs${formatJobsView({ ...scope, q: token('cause', fingerprint) })}`,

@@ -52,11 +52,11 @@ export function ErrorGroupRow<Group extends ErrorGroup>(props: ErrorGroupRowProp
           <ActionButton
             requiredRole="operator"
             size="small"
-            aria-label={`${kind.actionLabel(group.count)}: ${errorOf(group)}`}
+            aria-label={`${kind.actionLabel}: ${errorOf(group)}`}
             disabledReason={kind.disabledReason?.(group)}
             onAction={() => openDialog(group)}
           >
-            {kind.actionLabel(group.count)}
+            {(group.count === 1 && kind.shortLabel) || kind.actionLabel}
           </ActionButton>
         </td>
       </tr>

@@ -16,7 +16,9 @@ export interface GroupKind<Group> {
   /** Rows for the list of properties in an expanded group. */
   properties(group: Group): ReactNode;
   readonly action: 'redrive' | 'runNow';
-  actionLabel(count: number): string;
+  readonly actionLabel: string;
+  /** Shown instead for a single job. */
+  readonly shortLabel?: string;
   disabledReason?(group: Group): string | undefined;
   filterOf(group: Group): JobFilter;
   hrefOf(group: Group): string;

@@ -81,7 +81,7 @@ export const jobsText = {
     loading: 'Loading errors',
     nextAttempt: 'Next attempt',
     example: 'Example',
-    runNow: (count: number) => (count === 1 ? 'Run now' : 'Run all now'),
+    runNow: 'Run all now',
     counted: (jobs: number, total: number | undefined) => `${covered(jobs, total)} retrying jobs counted`,
     others: (jobs: number) => `These are the largest groups. They leave out ${formatNoun(jobs, 'retrying job')}.`,
   },
