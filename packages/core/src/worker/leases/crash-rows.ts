@@ -10,6 +10,9 @@ export const LAST_CHANCE_LINE = 'If a crash interrupts this attempt too, the job
 /** Shows that the handler ran in an attempt that was released. Any other line does too. */
 export const RECOVERY_LINE = 'The job has run without a crash.';
 
+/** Marks an attempt that has brought the job nearer to its end. Other workers compare it, so it must not change. */
+export const PROGRESS_LINE = 'The job has saved new progress, so earlier crashes do not count for maxCrashes.';
+
 export function isCrash({ outcome }: Attempt): boolean {
   return outcome === 'processEnded' || outcome === 'leaseExpired';
 }
@@ -42,6 +45,12 @@ export function crashRowOf(attempts: readonly Attempt[], leaseMs: number): Attem
     if (run.attempt === 1 || isLongRun(run, leaseMs)) break;
   }
   return row;
+}
+
+/** The part of a row that counts for `maxCrashes`. A job that saves progress between crashes will finish in the end. */
+export function countedCrashes(row: readonly Attempt[]): readonly Attempt[] {
+  const latest = row.findIndex(({ lines }) => lines?.some(({ text }) => text === PROGRESS_LINE));
+  return latest < 0 ? row : row.slice(0, latest + 1);
 }
 
 /** Whether the latest of at least `maxCrashes` crashes in a row interrupted the job's last chance. */

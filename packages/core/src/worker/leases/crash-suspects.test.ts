@@ -358,7 +358,8 @@ describe('maxCrashes', () => {
           : store[name](first, ...rest);
       };
     const methods = ['claim', 'ack', 'fail', 'release', 'extend', 'note', 'job'].map((name) => [name, call(name)]);
-    const own = { capabilities: store.capabilities, ...Object.fromEntries(methods) };
+    const calls = Object.fromEntries(methods);
+    const own = options.steps ? storeView(store, calls) : { capabilities: store.capabilities, ...calls };
     Object.assign(backgroundTasksOf(own).logger, { warn: (line) => warnings.push(line) });
     const handler = (_, context) => handle(crash, context);
     const worker = new Worker({
@@ -408,6 +409,22 @@ describe('maxCrashes', () => {
     let crashes = 0;
     while (crashes < 10 && (await runProcess(60_000, chatter))) crashes++;
     expect([crashes, deaths.length]).toEqual([5, 1]);
+  });
+
+  it.each([
+    [
+      'saves a new checkpoint',
+      8,
+      (step, run, work) => step.run('pages', ({ checkpoint }) => checkpoint(run).then(work)),
+    ],
+    ['completes a step', 8, (step, run, work) => step.run(`page-${run}`, () => {}).then(work)],
+    ['repeats its checkpoint', 5, (step, _, work) => step.run('pages', ({ checkpoint }) => checkpoint(1).then(work))],
+  ])('lets a job that %s between crashes have %i of 8', async (_, expected, script) => {
+    await add(1, [], { maxAttempts: null });
+    let crashes = 0;
+    const handle = (crash, { step }) => script(step, crashes, () => pause(clock, 2000).then(crash));
+    while (crashes < 8 && (await runProcess(60_000, handle, { steps: true }))) crashes++;
+    expect([crashes, deaths.length]).toEqual([expected, Number(expected === 5)]);
   });
 
   it('spares the job of an application that crashes for another reason, for hours', async () => {

@@ -8,11 +8,11 @@ import { calendarOf } from '../../schedules/calendar/calendar.js';
 import { scheduleId } from '../../schedules/storage/schedule-record.js';
 import { ScheduleTable } from '../../schedules/storage/schedule-table.js';
 import { tickLostAtMs } from '../../schedules/ticks.js';
-import type { Retry, RetryDecision, StepLimits } from '../../steps/recording/step-parts.js';
+import type { Retry, RetryDecision, StepAttempt, StepLimits } from '../../steps/recording/step-parts.js';
 import { stepBackoffMs } from '../../steps/step-policy.js';
 import { readSteps } from '../../steps/storage/read-steps.js';
 import type { FailureRow } from '../../steps/storage/step-records.js';
-import { crashRowOf, endedRunsOf, reachesCrashLimit } from '../leases/crash-rows.js';
+import { countedCrashes, crashRowOf, endedRunsOf, PROGRESS_LINE, reachesCrashLimit } from '../leases/crash-rows.js';
 import type { Failure } from '../outcomes/outcome.js';
 import type { WorkerPlan } from '../worker-options.js';
 import { failureRowOf } from './failure-rows.js';
@@ -52,6 +52,7 @@ export interface RejectedStart {
  */
 export class RetryLimits implements StepLimits {
   readonly #plan: Plan;
+  readonly #progressed = new WeakSet<LeasedJob>();
 
   constructor(plan: Plan) {
     this.#plan = plan;
@@ -112,9 +113,17 @@ export class RetryLimits implements StepLimits {
     return (await this.#withStored(job, (stored) => this.#expiry(job, stored, row)))?.limit;
   }
 
+  recordProgress(run: Pick<StepAttempt, 'leased' | 'log'>): void {
+    const job = run.leased;
+    if (job.crashes === undefined || !Number.isFinite(this.#plan.maxCrashesOf(job)) || this.#progressed.has(job))
+      return;
+    this.#progressed.add(job);
+    run.log(PROGRESS_LINE);
+  }
+
   async #reachedLimit(job: LeasedJob, stored: JobDetail): Promise<RetryLimit | undefined> {
     const { attemptLog } = stored;
-    const crashes = crashRowOf(attemptLog, job.leaseMs);
+    const crashes = countedCrashes(crashRowOf(attemptLog, job.leaseMs));
     if (reachesCrashLimit(crashes, this.#plan.maxCrashesOf(job)))
       return { option: 'maxCrashes', reason: `${crashes.length} crashes in a row interrupted it` };
     const row = failureRowOf(stored, attemptLog, job.leaseMs);
