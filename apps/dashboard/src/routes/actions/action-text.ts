@@ -33,7 +33,7 @@ export const actionLabels: Readonly<Record<ActionKind, ActionLabels>> = {
     done: 'made ready',
     can: 'run now',
     description:
-      'Scheduled jobs become ready immediately, including those waiting for a retry. Jobs that sleep or wait in a step are skipped.',
+      'Scheduled jobs become ready immediately, including those waiting for a retry. Jobs that sleep, or wait for a message or other jobs, are skipped.',
   },
   reschedule: {
     verb: 'Reschedule',
