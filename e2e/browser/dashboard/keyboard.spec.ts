@@ -26,6 +26,7 @@ test('the command palette runs actions and opens pages', async ({ page, dashboar
   await expect(page.getByRole('row').filter({ hasText: 'receipts' })).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.keyboard.type('pause rec');
+  await expect(page.getByRole('option', { selected: true })).toHaveText(/Pause receipts/);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog', { name: 'Pause receipts' })).toBeVisible();
   await page.keyboard.type('SMTP is down');
@@ -85,6 +86,8 @@ test.describe('the filter bar', () => {
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
     await page.keyboard.type('exp');
+    // The names of the queues can arrive after the rows.
+    await expect(page.getByRole('option', { name: 'queue:exports' })).toBeVisible();
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL(/q=queue%3Aexports/);

@@ -36,6 +36,7 @@ test('an operator finds the worst of 300 queues, and no page downloads them all 
 
   await page.keyboard.press('Control+k');
   await page.keyboard.type('tenant-21');
+  await expect(page.getByRole('option', { selected: true })).toHaveText(/^(?!Search).*tenant-21/);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('tenant-21');
   await page.goto(`${app.url}jobs`);
