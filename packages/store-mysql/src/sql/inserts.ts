@@ -4,7 +4,6 @@ import {
   execute,
   insert,
   LAST_INSERTED,
-  lacksInsertIds,
   ROLLED_BACK,
   type StatementContext,
   unlessRolledBack,
@@ -53,7 +52,7 @@ export async function insertNumbered(
   for (const slice of slicesOf(rows)) {
     // An insert with a known row count gets evenly spaced numbers in every `innodb_autoinc_lock_mode`. The manual only
     // promises this for values without subqueries, so test/transactions/early-rollback.test.ts verifies it.
-    const { number, increment } = await (lacksInsertIds(db) ? insertAndFind : insertSlice)(db, table, slice);
+    const { number, increment } = await (db.lacksInsertIds ? insertAndFind : insertSlice)(db, table, slice);
     numbers.push(...slice.map((_, index) => number + index * increment));
   }
   return numbers;

@@ -7,6 +7,7 @@ import { type SqlText, sql } from '../sql/sql-text.js';
 import { insertionIn, NEW_CHANGE, ROLLED_BACK, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, withHexStrings } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
+import { findMark } from './find-mark.js';
 
 /** A value for a `?` placeholder. */
 export type MysqlValue = string | number | Buffer | null;
@@ -33,11 +34,13 @@ export interface MysqlTransaction {
   run(text: string, values: readonly MysqlValue[]): Promise<unknown>;
 }
 
+type CallerContext = StatementContext & { readonly latest: StatementContext };
+
 /** The result of an insert, as far as the library passes it on. */
 type Inserted = { readonly serverStatus?: number } | null | undefined;
 
-/** The server error that `unlessRolledBack` provokes. */
-const SUBQUERY_OF_TWO_ROWS = 1242;
+/** The server error that `unlessRolledBack` provokes. Prisma passes on its number only in the message. */
+const SUBQUERY_OF_TWO_ROWS = { errno: 1242, inPrisma: 'Code: `1242`' };
 /** Error 1020. Not every library passes on its number. */
 const SNAPSHOT_CONFLICT = 'Record has changed since last read';
 const USE_READ_COMMITTED =
@@ -48,18 +51,20 @@ const ABOUT_CONNECTION = sql`
   select connection_id() as id, @@character_set_connection = 'utf8mb4' as is_utf8,
     char_length(${'\\'}) = 1 as is_escaped`;
 
-/** Sources that report no `insertId`. A mark is useless there, so their later calls insert none. */
+/** Sources that report no `insertId`. Their calls insert a mark only in their turn, and then search for it. */
 const unnumbered = new WeakSet<object>();
 
 /** Runs one store call in the application's transaction. */
 export class CallerQueries implements Queries {
   /**
    * See `StatementContext.mark`. It is inserted before the call awaits anything, so that it is ahead of any rollback.
+   * It is `undefined` if the library reports no insert ids.
    */
   readonly mark: Promise<number | undefined>;
   readonly #transaction: MysqlTransaction;
   readonly #schema: Schema;
-  readonly #context: StatementContext;
+  readonly #context: CallerContext;
+  #guarded: Promise<StatementContext> | undefined;
   /** Whether the server understands the driver's escapes. With `NO_BACKSLASH_ESCAPES`, it may not. */
   #isEscaped = true;
 
@@ -67,7 +72,7 @@ export class CallerQueries implements Queries {
   constructor(
     transaction: MysqlTransaction,
     schema: Schema,
-    context: Omit<StatementContext, 'rows'>,
+    context: Omit<CallerContext, 'rows'>,
     session: StatementContext | undefined,
   ) {
     this.#transaction = transaction;
@@ -82,7 +87,8 @@ export class CallerQueries implements Queries {
     name: Name,
     values: Statements[Name]['values'],
   ): Promise<readonly Statements[Name]['row'][]> {
-    return STATEMENTS[name].run({ ...this.#context, mark: await this.mark }, values);
+    this.#guarded ??= this.#guard();
+    return STATEMENTS[name].run(await this.#guarded, values);
   }
 
   /**
@@ -103,6 +109,14 @@ export class CallerQueries implements Queries {
     }
     this.#isEscaped = connection.is_escaped;
     return connection.id;
+  }
+
+  /** Prisma rejects new statements after a rollback, but one that its driver is still preparing would autocommit. */
+  async #guard(): Promise<StatementContext> {
+    const mark = await this.mark;
+    if (mark !== undefined) return { ...this.#context, mark };
+    await this.#send(NEW_CHANGE);
+    return { ...this.#context, mark: await findMark(this.#context, this.#context.latest), lacksInsertIds: true };
   }
 
   async #setMark(session: StatementContext | undefined): Promise<number | undefined> {
@@ -152,7 +166,7 @@ async function isCommitted(
 
 /** A library may wrap the error of its driver. */
 function isRolledBack(error: unknown): boolean {
-  return (
-    error instanceof Error && (('errno' in error && error.errno === SUBQUERY_OF_TWO_ROWS) || isRolledBack(error.cause))
-  );
+  if (!(error instanceof Error)) return false;
+  const { errno, inPrisma } = SUBQUERY_OF_TWO_ROWS;
+  return ('errno' in error && error.errno === errno) || error.message.includes(inPrisma) || isRolledBack(error.cause);
 }

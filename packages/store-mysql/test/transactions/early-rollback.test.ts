@@ -13,9 +13,10 @@ const WRITES = /^\s*(insert|update|delete)(?! into \S+job_change)/;
 const it = databaseTests();
 const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
 
-for (const [where, ending] of [
-  ['in autocommit mode', 'rollback'],
-  ['in the next transaction', 'rollback and chain'],
+for (const [where, ending, hidesInsertIds] of [
+  ['in autocommit mode', 'rollback', false],
+  ['in the next transaction', 'rollback and chain', false],
+  ['if the library reports no insert ids', 'rollback', true],
 ] as const) {
   it(`after a rollback at any point of a call, the remaining statements change nothing ${where}`, async (harness) => {
     const store = await harness.open();
@@ -50,7 +51,8 @@ for (const [where, ending] of [
         const result = await call({
           async run(text, values) {
             if (WRITES.test(text) && writes++ === cut) await run(ending, []);
-            return run(text, values);
+            const response = await run(text, values);
+            return hidesInsertIds && !Array.isArray(response) ? [] : response;
           },
         }).catch((error: unknown) => error);
         await run(writes > cut ? 'commit' : 'rollback', []);

@@ -251,6 +251,47 @@ for (const [name, library] of Object.entries(libraries)) {
   });
 }
 
+for (const [name, library] of Object.entries(libraries)) {
+  databaseTest(`${name}: guarded writes store request ids and entries unchanged`, async (harness) => {
+    const store = await harness.open();
+    const { run, end } = await library(harness.url);
+    onTestFinished(end);
+    const text = "Zoë's 📦 \\ ?";
+    const job = { ...JOB, name: text };
+    const entry = { namespace: 'flows', key: text, value: text };
+    await run(async (transaction) => {
+      await store.enqueue([job], { transaction, requestId: text });
+      await store.commit({ writes: [{ ...entry, ifVersion: null, jobs: [job] }] }, { transaction });
+    });
+    await store.enqueue([job], { requestId: text });
+    expect((await store.entries({ namespace: 'flows', keys: [text] })).entries).toMatchObject([{ key: text }]);
+    const jobs = await store.claim(CLAIM);
+    expect(jobs).toMatchObject([{ name: text }, { name: text }]);
+    await run(async (transaction) => expect(await store.ack(jobs, { transaction })).toEqual(['ok', 'ok']));
+    expect(await store.queues()).toMatchObject([{ counts: { ready: 0, leased: 0, completed: 2 } }]);
+  });
+}
+
+// Prisma's driver prepares a statement before it executes it, and a rollback can pass between the two.
+for (const table of NO_PRISMA === undefined ? ['job', 'ready', 'ledger'] : []) {
+  databaseTest(`prisma: an insert into ${table} stores nothing if a rollback overtakes it`, async (harness) => {
+    const store = await harness.open();
+    const { run, end } = await libraries.prisma!(harness.url);
+    onTestFinished(end);
+    const enqueued = run(async (shared) => {
+      const transaction: MysqlTransaction = {
+        async run(text, values) {
+          if (new RegExp(`^\\s*insert into \\S+\\.${table} `).test(text)) await shared.run('rollback', []);
+          return shared.run(text, values);
+        },
+      };
+      await store.enqueue([JOB], { transaction });
+    });
+    await expect(enqueued).rejects.toThrow('The transaction was rolled back while this call was running');
+    expect(await harness.query(`select 1 from ${harness.schema}.${table}`)).toEqual([]);
+  });
+}
+
 databaseTest('a REPEATABLE READ transaction sees the latest dedupe keys and requests', async (harness) => {
   const connection = await mysql.createConnection({ uri: harness.url });
   const transaction = mysqlTransaction(connection);
@@ -438,19 +479,12 @@ databaseTest('rejects a connection without an open transaction', async (harness)
   }
 });
 
-databaseTest('a rollback in the middle of an enqueue leaves no permanent lease', async (harness) => {
+databaseTest('a ready row without a job leaves no permanent lease', async (harness) => {
   const store = await harness.open();
   await store.sweepNow();
-  const { transaction } = await harness.begin();
-  const undone: MysqlTransaction = {
-    async run(text, values) {
-      if (/insert into \S+ready /.test(text)) await transaction.run('rollback', []);
-      // Without an insertId the store cannot detect that the transaction has ended.
-      const result = await transaction.run(text, values);
-      return Array.isArray(result) ? result : [];
-    },
-  };
-  await store.enqueue([JOB], { transaction: undone });
+  // Up to 0.4.0, a rollback in the middle of an enqueue could leave such a row.
+  await store.enqueue([JOB]);
+  await harness.query(`delete from ${harness.schema}.job`);
   expect(await store.claim(CLAIM)).toEqual([]);
   await harness.query(`update ${harness.schema}.lease set deadline_ms = 0`);
   await store.sweepNow();
