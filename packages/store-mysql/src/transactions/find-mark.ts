@@ -8,7 +8,7 @@ const RECENT_CHANGES_MAX = 1000;
 /**
  * Finds a mark for a library that reports no insert ids: a `job_change` row that the transaction sees although it is
  * not committed. Any such row is its own. The search is the last resort, because it locks rows under SERIALIZABLE.
- * @returns `undefined` if there is none, as in autocommit mode
+ * @returns `undefined` if no uncommitted row is found, for example outside a transaction
  */
 export async function findMark(db: StatementContext, latest: StatementContext): Promise<number | undefined> {
   const [hint] = await db.rows<{ number: number }>(
