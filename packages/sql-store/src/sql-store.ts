@@ -131,7 +131,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
   }
 
   private constructor(
-    { kind, threadRenewal, warnings = [] }: SqlStoreParts<Transaction>,
+    { kind, threadRenewal, warnings = [], isView }: SqlStoreParts<Transaction>,
     runtime: StoreRuntime<Transaction>,
   ) {
     this.capabilities = { kind, ...ALL_CAPABILITIES };
@@ -139,7 +139,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     this.#threadRenewal = threadRenewal;
     this.#warnings = warnings;
     this.backgroundTasks = runtime.condition.tasks;
-    publishFailures(this, `${hostname()}:${process.pid}`);
+    if (!isView) publishFailures(this, `${hostname()}:${process.pid}`);
   }
 
   async enqueue(jobs: readonly NewJob[], options?: StoreEnqueueOptions<Transaction>): Promise<Enqueued[]> {

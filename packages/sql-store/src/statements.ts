@@ -195,6 +195,8 @@ export interface Statements
 
   /** Marks the store as opened. Only the first caller gets `is_new`. */
   meta: StatementSignature<[], MetaRow>;
+  /** Like `meta`, without marking the store. */
+  readMeta: StatementSignature<[], MetaRow>;
   /**
    * Advances the counters of jobs, tokens, queues and processes if the database was restarted, promoted or restored
    * since they were last advanced. `incarnation` changes with each such event, and is null if the schema is too old.

@@ -21,6 +21,8 @@ export interface SqlStoreParts<Transaction> {
   readonly pollMs: number;
   readonly pollMsMin: number;
   readonly sweepMs: number;
+  /** For `readOnlyView`. The store then writes nothing when it opens or in the background, and ignores `link`. */
+  readonly isView?: boolean;
   /** `undefined` with `session: false`. */
   readonly link: SessionLink | undefined;
   readonly transactions: CallerTransactions<Transaction>;

@@ -70,6 +70,8 @@ const CLOSE_MS_MAX = 10_000;
 /** How long `close()` then waits for the session and background queries to end, and again for the pool. */
 const LEAVE_MS_MAX = 5000;
 const LATE_CLAIM_MS_MIN = 1000;
+/** A view does not register as a process. Registered ones are numbered from 1. */
+const VIEW_PROCESS = { id: 0 };
 
 export type LeasesListener = (leases: readonly LeaseRef[]) => void;
 
@@ -106,12 +108,12 @@ export class StoreRuntime<Transaction> {
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
 
   static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<StoreRuntime<Transaction>> {
-    const { database } = parts;
+    const { database, isView } = parts;
     const startedAtMs = realTime.monotonicMs();
-    const [meta] = await database.run('meta', []);
+    const [meta] = await database.run(isView ? 'readMeta' : 'meta', []);
     const incarnation = new IncarnationWatch(database);
-    await incarnation.check();
-    const [process] = await database.run('nextProcess', []);
+    if (!isView) await incarnation.check();
+    const [process] = isView ? [VIEW_PROCESS] : await database.run('nextProcess', []);
     if (meta === undefined || process === undefined)
       throw parts.truncatedError?.() ?? new StoreOpenError(parts.location, MISSING_STORE_ID);
     const run = new StoreRuntime(parts, meta, process.id, incarnation);
@@ -129,7 +131,7 @@ export class StoreRuntime<Transaction> {
     await run.#session?.connect();
     const opening = { meta, processId: process.id, totals, lostProcesses: run.#session?.lost ?? 0 };
     run.reports = new StoreReports(parts, run.reader, { ...opening, tookMs: realTime.monotonicMs() - startedAtMs });
-    run.#scheduler.start();
+    if (!isView) run.#scheduler.start();
     parts.condition.keepChecking(() => database.run('time', []));
     return run;
   }
@@ -150,7 +152,7 @@ export class StoreRuntime<Transaction> {
     this.limits = new StoreLimits({ ...common, isContested }, () => this.#waker);
     const { rules } = this.limits;
     const heldKeys = new HeldKeys(retention, rules);
-    this.reader = new StoreReader({ ...common, rows }, rules, heldKeys);
+    this.reader = new StoreReader({ ...common, rows, isView: parts.isView }, rules, heldKeys);
     const { browser } = this.reader;
     this.planner = new SelectionPlanner({ ...common, browser, rules, prefix: asOfPrefix(meta) });
     const noticed = (namespace = NOTICES_NAMESPACE) => this.#entriesChanged([namespace]);
@@ -186,7 +188,7 @@ export class StoreRuntime<Transaction> {
     this.#stages = new SweepStages(tasks);
     const ready = (queueIds: readonly number[]) => this.#waker.ready(queueIds);
     this.sweep = new Sweep({ ...common, retention, rules, noticed, ready, stages: this.#stages });
-    this.#session = link && this.#sessionOn(link, processId);
+    this.#session = link && !parts.isView ? this.#sessionOn(link, processId) : undefined;
     this.callers = this.#newCallers();
     const leads = () => watch.check(this.#session !== undefined).then(() => this.#session?.leads() ?? true);
     this.#scheduler = new SweepScheduler({ sweepMs, sweep: this.sweep, retention, stages: this.#stages, leads });

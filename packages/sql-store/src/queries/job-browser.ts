@@ -41,6 +41,7 @@ export interface JobBrowserParts {
   readonly queues: QueueRegistry;
   readonly jobIds: JobIds;
   readonly rows: RowReader;
+  readonly isView?: boolean | undefined;
 }
 
 /** Lists and searches jobs, newest first. */
@@ -242,7 +243,8 @@ export class JobBrowser {
   /** The indexed part of the filter, or `undefined` if nothing can match. */
   async #scopeOf(filter: JobFilter, snapshot: string): Promise<JobScope | undefined> {
     const scope = await this.#parts.queues.scopeOf(filter);
-    return scope && { ...scope, since: snapshot };
+    // A view applies no plan, and cannot reset the transaction numbers of jobs that were restored from another server.
+    return scope && !this.#parts.isView ? { ...scope, since: snapshot } : scope;
   }
 }
 

@@ -36,16 +36,23 @@ const OLDEST = { MySQL: [8, 0, 17], MariaDB: [10, 6, 0] } as const;
 const COLLATIONS = { MySQL: 'utf8mb4_0900_bin', MariaDB: 'utf8mb4_nopad_bin' } as const;
 /** Enough for the largest payload with every byte escaped, plus the other rows of its statement. */
 const PACKET_BYTES_MIN = 4 * STORE_LIMITS.payloadBytesMax;
+/** Overrides the settings that only prevent writes. */
+const IRRELEVANT_TO_VIEWS: Settings = { read_only: 'OFF', innodb_read_only: 'OFF', log_bin: 'OFF' };
 
 /** @throws StoreOpenError if the server's version or settings would break the store's guarantees */
-export async function checkServer(database: Database, acceptDataLoss: boolean, logger: StoreLogger): Promise<Server> {
+export async function checkServer(
+  database: Database,
+  acceptDataLoss: boolean,
+  logger: StoreLogger,
+  isView = false,
+): Promise<Server> {
   const { location } = database;
   const rows = await database.runSql<{ Variable_name: string; Value: string }>(
     sql`show variables where Variable_name in (${NAMES})`,
   );
   const settings: Settings = Object.fromEntries(rows.map(({ Variable_name, Value }) => [Variable_name, Value]));
   const server = serverOf(settings.version ?? '');
-  const problem = problemOf(server, settings, acceptDataLoss);
+  const problem = problemOf(server, isView ? { ...settings, ...IRRELEVANT_TO_VIEWS } : settings, acceptDataLoss);
   if (problem !== undefined) throw new StoreOpenError(location, problem);
   if (settings.innodb_doublewrite === 'OFF') {
     const warning = `The database ${location} has innodb_doublewrite = OFF. An operating system crash can lose committed jobs or corrupt the database.`;

@@ -116,6 +116,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   sinceSkip: session.sinceSkip,
   nextProcess: session.nextProcess,
   meta: session.meta,
+  readMeta: session.readMeta,
   time: session.time,
   storage: session.storage,
   listenOn: events.listenOn,

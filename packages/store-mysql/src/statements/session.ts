@@ -58,12 +58,21 @@ interface StoredMetaRow {
   readonly last_expiry: number;
 }
 
+function selectMeta({ now }: StatementContext): SqlText {
+  return sql`
+    select m.store_id, m.opened, ${now} as at_ms,
+      (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry from hf.meta m`;
+}
+
+export const readMeta: Statement<'readMeta'> = {
+  scope: 'autocommit',
+  run: async (db) => (await db.rows<StoredMetaRow>(selectMeta(db))).map((row) => ({ ...row, is_new: false })),
+};
+
 export const meta: Statement<'meta'> = {
   scope: 'transaction',
   async run(db) {
-    const [row] = await db.rows<StoredMetaRow>(sql`
-      select m.store_id, m.opened, ${db.now} as at_ms,
-        (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry from hf.meta m for update`);
+    const [row] = await db.rows<StoredMetaRow>(sql`${selectMeta(db)} for update`);
     if (row === undefined) return [];
     if (row.opened === 0) await db.rows(sql`update hf.meta set opened = 1`);
     await recordFirstIncarnation(db);

@@ -31,10 +31,11 @@ export async function checkServer(
   location: string,
   acceptDataLoss: boolean,
   logger: StoreLogger,
+  isView = false,
 ): Promise<void> {
   const [settings] = await queries.run<Settings>({ text: SETTINGS }, [1]);
   if (settings === undefined) return;
-  const problem = problemOf(settings, acceptDataLoss);
+  const problem = problemOf(isView ? { ...settings, is_read_only: false } : settings, acceptDataLoss);
   if (problem !== undefined) throw new StoreOpenError(location, problem);
   for (const name of ['fsync', 'full_page_writes'] as const) {
     if (settings[name] !== 'off') continue;

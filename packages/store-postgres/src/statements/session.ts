@@ -24,10 +24,15 @@ export const LEAD = `select pg_try_advisory_lock(${LEADER_LOCK}) as leads`;
 export const NOTIFY = 'select pg_notify($1, $2)';
 export const CLOSED = 'delete from hf.process where id = $1';
 
+const META_COLUMNS =
+  'store_id, cluster, (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry, hf.now_ms() as at_ms';
+
 /** Only the first process to open the store gets `is_new`. */
 export const META = `
 with first as (update hf.meta set opened = true where not opened returning 1)
-select store_id, cluster, exists (select from first) as is_new, (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry, hf.now_ms() as at_ms from hf.meta`;
+select ${META_COLUMNS}, exists (select from first) as is_new from hf.meta`;
+
+export const READ_META = `select ${META_COLUMNS}, false as is_new from hf.meta`;
 
 const MARKS = "coalesce(current_setting('holdfast.calls', true), '')";
 

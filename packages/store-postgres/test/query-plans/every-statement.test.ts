@@ -2,6 +2,7 @@ import { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } f
 import pg from 'pg';
 import { expect, onTestFinished } from 'vitest';
 import { pgTransaction } from '../../src/index.js';
+import { openPostgresView } from '../../src/internal.js';
 import { PLANNER } from '../../src/options.js';
 import { STILL_OPEN } from '../../src/sql/fragments.js';
 import { storeStatements } from '../../src/statements/index.js';
@@ -96,6 +97,7 @@ async function plansOf(harness, settings) {
   await expect.poll(() => plans.filter(({ name }) => name === 'pollIdle').length).toBeGreaterThan(10);
   await next.sweepNow();
   await next.close();
+  await (await openPostgresView({ pool, schema: harness.schema }, { because: 'A test.' })).close();
   return plans;
 }
 

@@ -1,0 +1,70 @@
+import {
+  type EntryStore,
+  type JobStore,
+  type LimitStore,
+  type StoreReadOnly,
+  StoreReadOnlyError,
+} from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
+import type { SqlStore } from './sql-store.js';
+
+export type ReadOnlyView = JobStore & EntryStore & LimitStore;
+
+/** The calls that run only SELECT statements. `events`, `waitForEnd` and `maxPlanAgeMs` write, so a view lacks them. */
+const READS = [
+  'browse',
+  'close',
+  'deadGroups',
+  'entries',
+  'findDeadGroups',
+  'groups',
+  'job',
+  'jobDetails',
+  'jobNames',
+  'jobStates',
+  'keyHolder',
+  'lastAttempts',
+  'leaseExpiries',
+  'leases',
+  'limitUsage',
+  'metrics',
+  'onEntriesChanged',
+  'plan',
+  'queues',
+  'retentionInForce',
+  'storage',
+  'workers',
+] as const;
+
+const WRITES = [
+  'ack',
+  'cancel',
+  'claim',
+  'clearHold',
+  'clone',
+  'commit',
+  'enqueue',
+  'extend',
+  'fail',
+  'pause',
+  'redrive',
+  'release',
+  'remove',
+  'reprioritise',
+  'reschedule',
+  'resume',
+  'runNow',
+] as const;
+
+/** Exposes the queries of a store that was opened with `isView`, and rejects all changes. */
+export function readOnlyView<Transaction>(store: SqlStore<Transaction>, readOnly: StoreReadOnly): ReadOnlyView {
+  const reject = (): Promise<never> => Promise.reject(new StoreReadOnlyError(readOnly.because));
+  const reads = Object.fromEntries(READS.map((name) => [name, store[name].bind(store)]));
+  const writes = Object.fromEntries(WRITES.map((name) => [name, reject]));
+  return {
+    ...(reads as Pick<SqlStore<Transaction>, (typeof READS)[number]>),
+    ...(writes as Record<(typeof WRITES)[number], typeof reject>),
+    capabilities: { ...store.capabilities, readOnly },
+    health: () => ({ ...store.health(), asOfMs: realTime.now() }),
+  };
+}
