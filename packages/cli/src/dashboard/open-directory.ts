@@ -8,12 +8,12 @@ import { connectToApplication } from '../source/application-store.js';
 import { GUEST_OPTIONS } from '../source/guest-store.js';
 import type { DashboardCommand } from './dashboard-command.js';
 import { type DirectoryStores, followApplication } from './following-store.js';
+import { READ_ONLY_FLAG, readOnlyNotice } from './read-only-notice.js';
 
 const OWNED =
   'This process owns the log until an application that shares it starts. An application that needs exclusive access ' +
   'cannot open it until you stop the dashboard. No jobs are run.';
 const CONNECTED = 'Connected to the running application. Actions take effect immediately. This process runs no jobs.';
-const FORCED = 'The dashboard was started with --read-only. To make changes, restart it without that option.';
 
 /** Opens a directory for the dashboard. `notify` receives a line whenever the way of using it changes later. */
 export async function openDirectory(
@@ -23,7 +23,7 @@ export async function openDirectory(
   // Check first, because opening would create a store in a mistyped directory.
   requireLog(directory);
   if (readOnly) {
-    const store = await openView(directory, FORCED);
+    const store = await openView(directory, READ_ONLY_FLAG);
     return { store, notice: readOnlyNotice(store) };
   }
   const initial = await openInitial(directory);
@@ -82,10 +82,6 @@ function unavailable(failure = ''): string {
 
 function openView(directory: string, why: string): Promise<JobStore> {
   return openLogView({ directory, because: `${why} The log is checked for changes every 5 seconds.` });
-}
-
-function readOnlyNotice(view: JobStore): string {
-  return `Read-only: all actions are rejected, and nothing is written. ${view.capabilities.readOnly?.because}`;
 }
 
 function messageOf(error: unknown): string {

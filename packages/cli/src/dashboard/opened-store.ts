@@ -1,8 +1,9 @@
 import type { JobStore } from '@holdfast/contract';
-import { databaseSource } from '../source/guest-store.js';
+import { databaseSource, openDatabaseView } from '../source/guest-store.js';
 import { storePlace } from '../source/store-place.js';
 import type { DashboardCommand } from './dashboard-command.js';
 import { openDirectory } from './open-directory.js';
+import { READ_ONLY_FLAG, readOnlyNotice } from './read-only-notice.js';
 
 /** An open store, with a notice about how it was opened. */
 export interface OpenedStore {
@@ -25,10 +26,10 @@ export async function openStore(command: DashboardCommand, notify: (notice: stri
 const DATABASE_NOTICE =
   'Actions take effect in the database, which the application can keep using. This process runs no jobs.';
 
-async function openDatabase(command: DashboardCommand): Promise<OpenedStore> {
-  const source = await databaseSource(command.store, command.schema);
-  const store = await source.open();
+async function openDatabase({ store: url, schema, readOnly }: DashboardCommand): Promise<OpenedStore> {
+  const source = await databaseSource(url, schema);
+  const store = await (readOnly ? openDatabaseView(url, schema, READ_ONLY_FLAG) : source.open());
   // The storage report only adds the schema to the location, so a failure is ignored.
   const { location } = await store.storage().catch(() => source);
-  return { store, location, notice: DATABASE_NOTICE };
+  return { store, location, notice: readOnly ? readOnlyNotice(store) : DATABASE_NOTICE };
 }

@@ -40,17 +40,38 @@ export async function databaseSource(
   if (storePlace(url) === 'postgres') {
     const { postgresStore } = await import('@holdfast/store-postgres');
     const source = (session: boolean) => postgresStore({ ...options, connectionString: url, session });
-    const { location, open } = source(true);
-    return {
-      location,
-      open: () => open().catch((error) => (isPooled(error) ? source(false).open() : Promise.reject(error))),
-    };
+    return { location: source(true).location, open: () => withSessionIfPossible((session) => source(session).open()) };
   }
   const { mysqlStore } = await import('@holdfast/store-mysql');
-  return mysqlStore({ ...options, connectionString: url.replace(/^mariadb:/i, 'mysql:') });
+  return mysqlStore({ ...options, connectionString: mysqlUrl(url) });
 }
 
-/** Whether the store found a transaction pooler. The user of a command cannot follow its advice to set an option. */
-function isPooled(error: unknown): boolean {
-  return error instanceof StoreOpenError && error.reason === 'transactionPooler';
+/**
+ * Opens a database without writing to it. An ordinary store registers its process and runs maintenance.
+ * @param because the explanation in `StoreReadOnlyError`
+ */
+export async function openDatabaseView(url: string, schema: string | undefined, because: string): Promise<JobStore> {
+  const options = { ...GUEST_OPTIONS, schema };
+  if (storePlace(url) === 'postgres') {
+    const { openPostgresView } = await import('@holdfast/store-postgres/internal');
+    return withSessionIfPossible((session) =>
+      openPostgresView({ ...options, connectionString: url, session }, { because }),
+    );
+  }
+  const { openMysqlView } = await import('@holdfast/store-mysql/internal');
+  return openMysqlView({ ...options, connectionString: mysqlUrl(url) }, { because });
+}
+
+/** Behind a transaction pooler, the store advises setting an option, which the user of a command cannot do. */
+async function withSessionIfPossible(open: (session: boolean) => Promise<JobStore>): Promise<JobStore> {
+  try {
+    return await open(true);
+  } catch (error) {
+    if (error instanceof StoreOpenError && error.reason === 'transactionPooler') return open(false);
+    throw error;
+  }
+}
+
+function mysqlUrl(url: string): string {
+  return url.replace(/^mariadb:/i, 'mysql:');
 }

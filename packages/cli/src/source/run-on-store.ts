@@ -7,7 +7,7 @@ import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { ownerText } from '../terminal/format.js';
 import { connectToApplication } from './application-store.js';
-import { databaseSource, GUEST_OPTIONS, KEEP_ALL } from './guest-store.js';
+import { databaseSource, GUEST_OPTIONS, KEEP_ALL, openDatabaseView } from './guest-store.js';
 import { storePlace } from './store-place.js';
 
 export interface StoreCommand<Name extends string> {
@@ -20,6 +20,7 @@ export interface StoreCommand<Name extends string> {
 
 /** The longest interval that a view accepts, so that a command sees a single snapshot of the log. */
 const REREAD_MS = 3_600_000;
+const ONLY_READS = 'This command only reads.';
 
 type Access = 'read' | 'write';
 
@@ -41,19 +42,21 @@ export async function runOnStore(
 }
 
 /** A directory that an application shares is used through that application. */
-async function openStore(command: StoreCommand<string>, access: Access): Promise<JobStore> {
-  if (storePlace(command.store) !== 'directory') return (await databaseSource(command.store, command.schema)).open();
-  const directory = command.store;
+async function openStore({ store, schema }: StoreCommand<string>, access: Access): Promise<JobStore> {
+  if (storePlace(store) !== 'directory') {
+    return access === 'read'
+      ? openDatabaseView(store, schema, ONLY_READS)
+      : (await databaseSource(store, schema)).open();
+  }
   // Opening would create a store in a mistyped directory.
-  requireLog(directory);
-  return access === 'read' ? openForReading(directory) : openForWriting(directory);
+  requireLog(store);
+  return access === 'read' ? openForReading(store) : openForWriting(store);
 }
 
 async function openForReading(directory: string): Promise<JobStore> {
   // The files are still readable if the owner does not respond, or if this user may not connect to it.
   const connected = await connectToApplication(directory).catch(() => undefined);
-  const because = 'This command only reads.';
-  return connected ?? openLogView({ directory, because, everyMs: REREAD_MS, retention: KEEP_ALL });
+  return connected ?? openLogView({ directory, because: ONLY_READS, everyMs: REREAD_MS, retention: KEEP_ALL });
 }
 
 async function openForWriting(directory: string): Promise<JobStore> {

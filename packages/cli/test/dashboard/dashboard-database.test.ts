@@ -3,61 +3,25 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import process from 'node:process';
 import type { JobStore, MetaResponse, OverviewResponse } from '@holdfast/contract';
-import { openMysqlStore } from '@holdfast/store-mysql';
-import { openPostgresStore } from '@holdfast/store-postgres';
-import mysql from 'mysql2/promise';
-import pg from 'pg';
+import type { PostgresStore } from '@holdfast/store-postgres';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { start, textOf } from '../harness/child.js';
 import { holdfast, jsonLines, scratchDirectory } from '../harness/cli.js';
+import { DATABASES } from '../harness/databases.js';
 import { ServedDashboard } from './served-dashboard.js';
 
-const CONNECT_TIMEOUT_MS = 2000;
-
-interface Database {
-  readonly kind: string;
-  readonly variable: string;
-  readonly local: string;
-  query(url: string, statement: string): Promise<void>;
-  open(connectionString: string, schema: string): Promise<JobStore>;
-  drop(schema: string): string;
-}
-
-const DATABASES: readonly Database[] = [
-  {
-    kind: 'PostgreSQL',
-    variable: 'HOLDFAST_TEST_POSTGRES_URL',
-    local: 'postgres://postgres@127.0.0.1:5432/test',
-    async query(connectionString, statement) {
-      const client = new pg.Client({ connectionString, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
-      try {
-        await client.connect();
-        await client.query(statement);
-      } finally {
-        await client.end().catch(() => {});
-      }
-    },
-    open: (connectionString, schema) => openPostgresStore({ connectionString, schema }),
-    drop: (schema) => `drop schema if exists ${schema} cascade`,
-  },
-  {
-    kind: 'MySQL or MariaDB',
-    variable: 'HOLDFAST_TEST_MYSQL_URL',
-    local: 'mysql://root@127.0.0.1:3306/',
-    async query(uri, statement) {
-      const connection = await mysql.createConnection({ uri, connectTimeout: CONNECT_TIMEOUT_MS });
-      try {
-        await connection.query(statement);
-      } finally {
-        await connection.end();
-      }
-    },
-    open: (connectionString, schema) => openMysqlStore({ connectionString, schema }),
-    drop: (schema) => `drop database if exists ${schema}`,
-  },
+const LISTS =
+  `activity alerts attention bulk/operations dead/groups export facets flows groups?queue=mail history/events
+  jobs jobs?text=send leases limits?queue=mail queues queues/names retrying/groups schedules storage workers
+  workers/processes`.split(/\s+/);
+const READING_COMMANDS = [
+  ...['status', 'stats', 'alerts', 'jobs', 'export', 'schedules', 'flows'].map((name) => [name]),
+  ['limits', 'mail'],
+  ['retry', 'name:send', '--dry-run'],
+  ['cancel', '--all', '--dry-run'],
 ];
 
-describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, drop }) => {
+describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, drop, contents, reader }) => {
   const url = process.env[variable] ?? local;
   const schema = `hf_cli_${process.pid}_${Date.now().toString(36)}`;
   let isReachable = false;
@@ -118,7 +82,7 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
     context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
     const own = `${schema}_pipe`;
     await (await open(url, own)).close();
-    context.onTestFinished(() => query(url, drop(own)));
+    context.onTestFinished(async () => void (await query(url, drop(own))));
     const pipe = join(scratchDirectory(), 'pipe');
     execFileSync('mkfifo', [pipe]);
     // The test runner's NODE_PATH would supply any missing package.
@@ -149,4 +113,60 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
       await application.close();
     }
   });
+
+  it.for(['the owner', 'a user who may only SELECT'])('changes nothing when it reads as %s', async (who, context) => {
+    context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+    const own = `${schema}_${who.length}`;
+    context.onTestFinished(async () => void (await query(url, drop(own))));
+    const deadId = await leaveWorkUndone(await open(url, own));
+    const address = new URL(url);
+    if (who !== 'the owner') {
+      const { create, remove } = reader(own);
+      context.onTestFinished(async () => void (await query(url, remove)));
+      await query(url, create);
+      Object.assign(address, { username: own, password: own }, kind !== 'PostgreSQL' && { pathname: own });
+    }
+    const before = await contents(url, own);
+
+    const served = await ServedDashboard.start(address.href, '--schema', own, '--read-only', '--role', 'admin');
+    await served.enter();
+    expect(await served.json('meta')).toMatchObject({ role: 'admin', readOnly: { because: expect.any(String) } });
+    expect(await served.json('overview')).toMatchObject({ queues: [{ counts: { dead: 1, leased: 1 } }] });
+    for (const path of [...LISTS, ...['', '/payload', '/steps'].map((part) => `jobs/${deadId}${part}`)])
+      expect([path, (await served.get(`/api/v1/${path}`)).status]).toEqual([path, 200]);
+    const plan = await served.post('bulk/plans', { act: { kind: 'redrive' }, selection: { filter: { name: 'send' } } });
+    expect(JSON.parse(plan.text)).toMatchObject({ plan: { eligible: 1 } });
+    const removal = await served.post(`jobs/${deadId}/actions/remove`, { reason: 'A slip' });
+    expect([removal.status, removal.text]).toEqual([403, expect.stringContaining('STORE_READ_ONLY')]);
+    expect(await served.stop()).toBe(0);
+    expect(served.err.split('\n')).toEqual([
+      expect.stringContaining('Serving the dashboard'),
+      expect.stringContaining('Read-only: all actions are rejected, and nothing is written.'),
+      expect.stringContaining('Only the built-in redaction rules apply.'),
+      expect.stringContaining('403 STORE_READ_ONLY'),
+      '',
+    ]);
+
+    for (const [name, ...words] of [...READING_COMMANDS, ['show-job', deadId], ['steps', deadId]]) {
+      const { code, err } = await holdfast([name!, address.href, ...words, '--schema', own]);
+      expect(name === 'status' ? [0, 6, 7] : [0], `${name}: ${err}`).toContain(code);
+    }
+    expect(await contents(url, own)).toEqual(before);
+  });
 });
+
+/** Leaves an overdue lease, a due job and a dead job in the store, and closes it. @returns the id of the dead job */
+async function leaveWorkUndone(store: JobStore): Promise<string> {
+  const job = { queue: 'mail', name: 'send', payload: '{}' };
+  await store.enqueue([job, job]);
+  const [dead, leased] = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'w' });
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
+  await store.fail([{ ...dead!, error: { class: 'Error', message: 'no' }, then: 'dead' }]);
+  // This also stops the automatic sweeps, which would do the work.
+  await (store as PostgresStore).sweepNow();
+  await store.enqueue([{ ...job, delayMs: 50 }]);
+  await store.extend([{ ...leased!, leaseMs: 100 }]);
+  await expect.poll(async () => (await store.leases(1))[0]?.remainingMs).toBeLessThanOrEqual(0);
+  await store.close();
+  return dead!.id;
+}
