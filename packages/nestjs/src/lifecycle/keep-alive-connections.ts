@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { Server, Socket } from 'node:net';
-import { type BeforeApplicationShutdown, Injectable, type OnApplicationShutdown } from '@nestjs/common';
+import { Injectable, type OnApplicationShutdown, type OnModuleDestroy } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 
 /** Reports responses that began before the subscription too, so requests cost nothing until the shutdown. */
@@ -12,14 +12,14 @@ const RESPONSE_SENT = 'http.server.response.finish';
  * `queue.watch` for ever, and the server would wait for it.
  */
 @Injectable()
-export class KeepAliveConnections implements BeforeApplicationShutdown, OnApplicationShutdown {
+export class KeepAliveConnections implements OnModuleDestroy, OnApplicationShutdown {
   readonly #host: HttpAdapterHost;
 
   constructor(host: HttpAdapterHost) {
     this.#host = host;
   }
 
-  beforeApplicationShutdown(): void {
+  onModuleDestroy(): void {
     subscribe(RESPONSE_SENT, this.#onResponseSent);
   }
 

@@ -1,12 +1,7 @@
 import type { Server, ServerResponse } from 'node:http';
 import { Duplex } from 'node:stream';
 import { realTime } from '@holdfast/contract/internal';
-import {
-  type BeforeApplicationShutdown,
-  Injectable,
-  type OnApplicationShutdown,
-  type OnModuleInit,
-} from '@nestjs/common';
+import { Injectable, type OnApplicationShutdown, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 
 const GRACE_MS = 1000;
@@ -16,7 +11,7 @@ const GRACE_MS = 1000;
  * waits for them without a timeout, so one stalled transfer would keep the store open until the process is killed.
  */
 @Injectable()
-export class StalledClients implements OnModuleInit, BeforeApplicationShutdown, OnApplicationShutdown {
+export class StalledClients implements OnModuleInit, OnModuleDestroy, OnApplicationShutdown {
   readonly #host: HttpAdapterHost;
   /** The latest admin response of each connection. */
   readonly #responses = new Map<Duplex, ServerResponse>();
@@ -44,7 +39,7 @@ export class StalledClients implements OnModuleInit, BeforeApplicationShutdown, 
     this.#responses.set(socket, response);
   }
 
-  beforeApplicationShutdown(): void {
+  onModuleDestroy(): void {
     this.#check();
     this.#timer ??= realTime.setInterval(() => this.#check(), GRACE_MS).unref();
   }

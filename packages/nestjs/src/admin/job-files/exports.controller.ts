@@ -1,6 +1,6 @@
 import { pipeline } from 'node:stream/promises';
 import { StoreClosedError } from '@holdfast/contract';
-import { type BeforeApplicationShutdown, Get, Req, Res } from '@nestjs/common';
+import { Get, type OnModuleDestroy, Req, Res } from '@nestjs/common';
 import { EscapingLogger } from '../../escaping-logger.js';
 import { rawResponse } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -16,7 +16,7 @@ const CONTENT_TYPES = { jsonl: 'application/jsonl; charset=utf-8', csv: 'text/cs
 
 /** Streams the jobs that match a filter as a file, redacted as in every other response. */
 @ApiController('export')
-export class ExportsController extends OperatorController implements BeforeApplicationShutdown {
+export class ExportsController extends OperatorController implements OnModuleDestroy {
   readonly #running = new Set<AbortController>();
   readonly #logger = new EscapingLogger('HoldfastAdmin');
   #isShuttingDown = false;
@@ -37,8 +37,8 @@ export class ExportsController extends OperatorController implements BeforeAppli
     });
   }
 
-  /** The HTTP server waits for open responses, and a paused download never ends. */
-  beforeApplicationShutdown(): void {
+  /** The HTTP server and the later hooks of other modules wait for open responses, and a paused download never ends. */
+  onModuleDestroy(): void {
     this.#isShuttingDown = true;
     for (const running of this.#running) running.abort();
   }

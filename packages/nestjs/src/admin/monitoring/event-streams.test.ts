@@ -63,7 +63,7 @@ it('does not keep a client that disconnected during authorization', () => {
 
 it('closes streams that are opened during shutdown', () => {
   const reported = streams();
-  reported.beforeApplicationShutdown();
+  reported.onModuleDestroy();
   const response = new StuckResponse();
   const given: unknown = response;
   reported.open('ada', given as ServerResponse, undefined);

@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http';
 import type { BulkOperationResponse, Clock, JobStore, ServerSentEvent } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { isOver, Operator } from '@holdfast/core/internal/operator';
-import { type BeforeApplicationShutdown, Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy } from '@nestjs/common';
 import { ApiError } from '../http/api-error.js';
 import { overviewText } from '../http/overview-text.js';
 
@@ -36,7 +36,7 @@ type BroadcastEvent = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
  * events. It polls because recording an event per job would slow down every job.
  */
 @Injectable()
-export class EventStreams implements BeforeApplicationShutdown {
+export class EventStreams implements OnModuleDestroy {
   readonly #store: JobStore;
   readonly #task: BackgroundTask;
   readonly #snapshots: Operator['views']['queues'];
@@ -93,7 +93,8 @@ export class EventStreams implements BeforeApplicationShutdown {
     this.#timer ??= realTime.setInterval(() => void this.#tick(), TICK_MS).unref();
   }
 
-  beforeApplicationShutdown(): void {
+  /** Runs before `beforeApplicationShutdown`, in which other modules may wait for open responses. */
+  onModuleDestroy(): void {
     this.#isShuttingDown = true;
     for (const listener of [...this.#listeners]) this.#drop(listener);
   }

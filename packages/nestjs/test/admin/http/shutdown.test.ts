@@ -11,7 +11,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DashboardFiles } from '../../../src/admin/dashboard/dashboard-files.js';
 import { getQueueToken, HoldfastModule, InjectQueue, logStore } from '../../../src/index.js';
 import { temporaryDirectory } from '../../temporary-directory.js';
-import { PLATFORMS, startAdminApp } from '../admin-app.js';
+import { PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
+import { faultyStore } from '../test-store.js';
 
 /** Larger than the kernel's socket buffers. */
 const LARGE_BYTES = 32 * 1024 * 1024;
@@ -70,6 +71,28 @@ describe.each(PLATFORMS)('shutdown on %s', (platform) => {
     expect(received.slice(0, 12)).toBe('HTTP/1.1 200');
     expect(received.length).toBeLessThan(LARGE_BYTES);
   });
+
+  it.each(['api/v1/events', 'api/v1/export', 'large.png'])(
+    'ends %s before another module waits for open responses',
+    async (path) => {
+      const { store } = faultyStore();
+      const payload = JSON.stringify('x'.repeat(LARGE_BYTES / 64));
+      for (let count = 0; count < 64; count++) await store.enqueue([{ queue: 'mail', name: 'send', payload }]);
+      const files = new DashboardFiles(new Map([['large.png', Buffer.alloc(LARGE_BYTES)]]));
+      let isClosed = false;
+      const beforeApplicationShutdown = vi.fn(() => vi.waitUntil(() => isClosed, { timeout: 10_000 }));
+      const providers = [{ provide: 'drain', useValue: { beforeApplicationShutdown } }];
+      const app = await startAdminApp(platform, { store, files, providers, settings: viewer });
+      const client = connect(Number(new URL(app.origin).port), '127.0.0.1').pause();
+      onTestFinished(() => void client.destroy());
+      client.write(`GET /admin/queues/${path} HTTP/1.1\r\nHost: here\r\n\r\n`);
+      const [, response] = await once(app.server, 'request');
+      response.once('close', () => (isClosed = true));
+      await vi.waitUntil(() => response.headersSent, { timeout: 10_000 });
+      await app.close();
+      expect(beforeApplicationShutdown).toHaveResolvedWith(true);
+    },
+  );
 
   it.each([
     ['does not wait for a browser that reconnects to a watch', 'progress', {}],
