@@ -1,6 +1,7 @@
 import { type AdminRole, HoldfastError } from '@holdfast/contract';
 import { invalidValue, optionOf, typeOnly } from '@holdfast/contract/internal';
 import { type ExecutionContext, Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { HttpAdapterHost } from '@nestjs/core';
 import { EscapingLogger } from '../../escaping-logger.js';
 import { ADMIN_MODULE } from '../../option-rules.js';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions } from '../admin-options.js';
@@ -30,13 +31,20 @@ export class AdminAccess implements OnModuleInit {
   readonly #options: HoldfastAdminOptions;
   readonly #login: PasswordLogin;
   readonly #guards: ApplicationGuards;
+  readonly #host: HttpAdapterHost;
   readonly #logger = new EscapingLogger('HoldfastAdmin');
   readonly #admitted = new WeakMap<AdminRequest, AdminIdentity>();
 
-  constructor(@Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions, login: PasswordLogin, guards: ApplicationGuards) {
+  constructor(
+    @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions,
+    login: PasswordLogin,
+    guards: ApplicationGuards,
+    host: HttpAdapterHost,
+  ) {
     this.#options = options;
     this.#login = login;
     this.#guards = guards;
+    this.#host = host;
   }
 
   /** @throws InvalidArgumentError */
@@ -47,7 +55,8 @@ export class AdminAccess implements OnModuleInit {
       const wanted = 'a function, or omitted to keep the dashboard closed';
       throw invalidValue(optionOf(ADMIN_MODULE, 'authorize'), typeOnly(authorize), wanted);
     }
-    if (!this.#guards.isEmpty) return;
+    // A process without an HTTP server, such as a worker, serves no dashboard.
+    if (!this.#guards.isEmpty || !this.#host.httpAdapter) return;
     const opened = allowLoopbackInDevelopment === true && !inProduction();
     this.#logger.warn(
       opened
