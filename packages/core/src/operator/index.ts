@@ -18,6 +18,7 @@ export {
   unsupported,
 } from './operator-error.js';
 export { QUEUE_SORTS } from './queue-list.js';
+export { redactPathWarnings } from './redaction/redact-paths.js';
 export { dueJobs } from './search/due-jobs.js';
 export { timedRows } from './search/duration-search.js';
 export { withFullSearch } from './search/full-search.js';

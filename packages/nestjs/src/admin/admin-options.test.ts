@@ -36,6 +36,7 @@ it('rejects a missing path instead of mounting at /undefined', () => {
 it.each<[string, object]>([
   ['redactPath', { redactPath: ['user.email'] }],
   ['allowClone must be', { allowClone: 'false' }],
+  ['redactPaths must be an array of strings', { redactPaths: [/email/] }],
   ['undoWindowMs must be', { undoWindowMs: Number.NaN }],
 ])('names %s in the error for the options %j, also from a factory', async (message, settings) => {
   expect(() => HoldfastAdminModule.forRoot({ path: '/admin', ...settings })).toThrow(message);

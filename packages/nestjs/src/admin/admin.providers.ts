@@ -40,7 +40,7 @@ import { LeasesController } from './monitoring/leases.controller.js';
 import { StorageController } from './monitoring/storage.controller.js';
 import { WorkersController } from './monitoring/workers.controller.js';
 import { OpenApiController } from './open-api/open-api.controller.js';
-import { operatorProvider } from './operator.provider.js';
+import { operatorProvider, redactPathsProvider } from './operator.provider.js';
 import { OverviewController } from './queues/overview.controller.js';
 import { QueueStatisticsController } from './queues/queue-statistics.controller.js';
 import { QueuesController } from './queues/queues.controller.js';
@@ -83,6 +83,7 @@ export const API_CONTROLLERS = [
 export const SHARED_PROVIDERS: Provider[] = [
   { provide: DashboardFiles, useFactory: () => DashboardFiles.readInstalled() },
   { provide: ADMIN_CLOCK, useValue: adminClock },
+  redactPathsProvider,
   AdminAccess,
   ApplicationGuards,
   PasswordLogin,

@@ -1,6 +1,6 @@
 import type { Clock, JobStore } from '@holdfast/contract';
-import { Operator } from '@holdfast/core/internal/operator';
-import { type FactoryProvider } from '@nestjs/common';
+import { Operator, redactPathWarnings } from '@holdfast/core/internal/operator';
+import { type FactoryProvider, type OnModuleInit } from '@nestjs/common';
 import { Connection } from '../connection/connection.js';
 import { EscapingLogger } from '../escaping-logger.js';
 import { connectionToken, getStoreToken } from '../holdfast.tokens.js';
@@ -42,6 +42,18 @@ export const operatorProvider = (name: string): FactoryProvider<Operator> => ({
     });
   },
 });
+
+/** Warns at boot of the paths that may hide nothing, once for all stores of a dashboard. */
+export const redactPathsProvider: FactoryProvider<OnModuleInit> = {
+  provide: 'HOLDFAST_ADMIN_REDACT_PATHS',
+  inject: [ADMIN_OPTIONS],
+  useFactory: ({ redactPaths }: HoldfastAdminOptions) => ({
+    onModuleInit(): void {
+      const logger = new EscapingLogger('HoldfastAdmin');
+      for (const warning of redactPathWarnings('redactPaths', redactPaths)) logger.warn(warning);
+    },
+  }),
+};
 
 function handledNames(workers: HoldfastWorkers | undefined, name: string, queue: string): readonly string[] {
   const worker = workers?.list().find(({ connection, queueName }) => connection === name && queueName === queue);

@@ -46,7 +46,7 @@ class RedactedSearch {
   mayMatchHidden({ text, errorText, errorClass, group, schedule, worker, key, payload }: JobFilter): boolean {
     // A field must equal the whole value, so it has a hidden part only if the filter does.
     if (payload && [payload.path, payload.value].some((part) => this.#redaction.content(part) !== part)) return true;
-    if (schedule !== undefined && this.#redaction.hides(SCHEDULE_HEADER)) return true;
+    if (schedule !== undefined && this.#redaction.hides(SCHEDULE_HEADER, 'headers')) return true;
     if ((text ?? errorText) !== undefined) return this.#redaction.hidesAnything;
     return (errorClass ?? group ?? worker ?? key) !== undefined && this.#redaction.needsWholeJob;
   }

@@ -2,11 +2,11 @@ import type { Attempt, DeadGroup, JobDetail, JobError, Payload } from '@holdfast
 import { RETRY_FOR_HEADER, withRetryForOption } from '@holdfast/contract/internal';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson, stringValues } from './redact-json.js';
+import { ARRAY_INDEX, type JobPart, RedactPaths } from './redact-paths.js';
 import { redactPattern } from './redact-pattern.js';
 import { redactText, SECRET_KEY } from './redact-text.js';
 
 const AFTER_ERROR_CLASS = /(?<=: ).*/s;
-const ARRAY_INDEX = /^\d+$/;
 
 /** The size of the cache of keys that have been tested against `SECRET_KEY`. */
 const NAMES_MAX = 10_000;
@@ -37,17 +37,19 @@ export interface RedactionOptions {
  */
 export class Redaction {
   readonly #options: RedactionOptions;
-  readonly #paths: readonly (readonly string[])[];
-  /** The last literal key of each configured path, or '' for a path that has none. */
-  readonly #lastNames: ReadonlySet<string>;
+  readonly hasPaths: boolean;
+  readonly #paths: Readonly<Record<JobPart, RedactPaths>>;
   readonly #names = new Map<string, boolean>();
 
   constructor(options: RedactionOptions) {
     this.#options = options;
-    this.#paths = (options.redactPaths ?? []).map((path) => path.split('.'));
-    this.#lastNames = new Set(
-      this.#paths.map((path) => path.findLast((name) => name !== '*' && !ARRAY_INDEX.test(name)) ?? ''),
-    );
+    const paths = options.redactPaths ?? [];
+    this.hasPaths = paths.length > 0;
+    this.#paths = {
+      payload: new RedactPaths(paths, 'payload'),
+      result: new RedactPaths(paths, 'result'),
+      headers: new RedactPaths(paths, 'headers'),
+    };
   }
 
   /** Whether there is a `redact` function, which may hide any field depending on any other. */
@@ -55,31 +57,24 @@ export class Redaction {
     return this.#options.redact !== undefined;
   }
 
-  get hasPaths(): boolean {
-    return this.#paths.length > 0;
-  }
-
   get hidesAnything(): boolean {
     return this.needsWholeJob || this.#options.redactByDefault !== false || this.hasPaths;
   }
 
-  /**
-   * Whether the value at a payload path may be hidden, and so must not be searchable. A `redact` function may hide any
-   * path.
-   */
-  hides(path: string): boolean {
+  /** Whether the value at a path may be hidden, and so must not be searchable. A `redact` function may hide any path. */
+  hides(path: string, part: JobPart = 'payload'): boolean {
     if (this.needsWholeJob) return true;
     const names = path.split('.');
     // A numeric first key may be an index into `richCodec` output, where any value can be at any index.
     if (ARRAY_INDEX.test(names[0] ?? '') && this.hidesAnything) return true;
-    return names.some((_, index) => this.#isSecret(names.slice(0, index + 1)));
+    return names.some((_, index) => this.#isSecret(names.slice(0, index + 1), part));
   }
 
   job(given: JobDetail): RedactedJob {
     const { redact } = this.#options;
     const job = redact === undefined ? given : redact(copyOf(given));
     const payload = this.#payload(job.payload);
-    const result = job.result === undefined ? undefined : this.#payload(job.result);
+    const result = job.result === undefined ? undefined : this.#payload(job.result, 'result');
     const quotable = this.#hiddenStrings(job.payload, payload.value);
     const texts: JobTexts = {
       payload: payload.value,
@@ -108,7 +103,7 @@ export class Redaction {
   /** Redacts a value as if it were the job's result. The step's name counts as its key, as in `fetch-token`. */
   stepValue(job: JobDetail | undefined, step: string, result: Payload): Payload {
     const shown = this.#isSecretByDefault(step) ? undefined : this.#asPartOf(job, { result }).result;
-    return shown === undefined ? JSON.stringify(REDACTED) : this.#payload(shown).value;
+    return shown === undefined ? JSON.stringify(REDACTED) : this.#payload(shown, 'result').value;
   }
 
   /** Redacts an error as if it were the job's last one. */
@@ -193,12 +188,12 @@ export class Redaction {
     return this.#options.redactByDefault === false ? text : redactText(text, 'content');
   }
 
-  #payload(payload: Payload): { readonly value: Payload; readonly redacted: boolean } {
+  #payload(payload: Payload, part: JobPart = 'payload'): { readonly value: Payload; readonly redacted: boolean } {
     if (typeof payload !== 'string') return { value: payload, redacted: false };
-    const flat = redactFlat(payload, (name) => this.#lastNames.has(name) || this.#isSecretByDefault(name));
+    const flat = redactFlat(payload, (name) => this.#paths[part].lastNames.has(name) || this.#isSecretByDefault(name));
     const json = redactJson(
       flat,
-      (path) => this.#isSecret(path),
+      (path) => this.#isSecret(path, part),
       (text) => this.content(text),
     );
     if (json !== undefined) return { value: json.text, redacted: json.redacted || flat !== payload };
@@ -213,7 +208,7 @@ export class Redaction {
     const shown: Record<string, string> = Object.fromEntries(
       Object.entries(headers ?? {}).map(([name, value]) => [
         name,
-        this.#isSecret([name]) ? REDACTED : this.content(value),
+        this.#isSecret([name], 'headers') ? REDACTED : this.content(value),
       ]),
     );
     if (retryFor !== undefined) shown[RETRY_FOR_HEADER] = retryFor;
@@ -246,11 +241,8 @@ export class Redaction {
     };
   }
 
-  #isSecret(path: readonly string[]): boolean {
-    if (this.#isSecretByDefault(path.at(-1) ?? '')) return true;
-    return this.#paths.some(
-      (hidden) => hidden.length === path.length && hidden.every((name, index) => name === '*' || name === path[index]),
-    );
+  #isSecret(path: readonly string[], part: JobPart): boolean {
+    return this.#isSecretByDefault(path.at(-1) ?? '') || this.#paths[part].has(path);
   }
 
   /** Cached, because a large payload repeats the same few keys thousands of times. */
