@@ -54,6 +54,8 @@ export class AdminReply {
 
   /** Bypasses the framework and returns the raw response, for server-sent events. */
   eventStream(response: unknown): ServerResponse {
+    // At shutdown, a library that has seen the stream open would otherwise wait for its idle connection.
+    rawResponse(response).shouldKeepAlive = false;
     return takeOver(response, {
       'Content-Type': 'text/event-stream; charset=utf-8',
       'Cache-Control': 'no-store, no-transform',

@@ -73,21 +73,22 @@ describe.each(PLATFORMS)('shutdown on %s', (platform) => {
   });
 
   it.each(['api/v1/events', 'api/v1/export', 'large.png'])(
-    'ends %s before another module waits for open responses',
+    'ends %s before another module waits for open connections',
     async (path) => {
       const { store } = faultyStore();
       const payload = JSON.stringify('x'.repeat(LARGE_BYTES / 64));
       for (let count = 0; count < 64; count++) await store.enqueue([{ queue: 'mail', name: 'send', payload }]);
       const files = new DashboardFiles(new Map([['large.png', Buffer.alloc(LARGE_BYTES)]]));
       let isClosed = false;
-      const beforeApplicationShutdown = vi.fn(() => vi.waitUntil(() => isClosed, { timeout: 10_000 }));
+      const beforeApplicationShutdown = vi.fn(() => vi.waitUntil(() => isClosed, { timeout: 20_000 }));
       const providers = [{ provide: 'drain', useValue: { beforeApplicationShutdown } }];
       const app = await startAdminApp(platform, { store, files, providers, settings: viewer });
+      app.server.keepAliveTimeout = 60_000;
       const client = connect(Number(new URL(app.origin).port), '127.0.0.1').pause();
       onTestFinished(() => void client.destroy());
       client.write(`GET /admin/queues/${path} HTTP/1.1\r\nHost: here\r\n\r\n`);
-      const [, response] = await once(app.server, 'request');
-      response.once('close', () => (isClosed = true));
+      const [{ socket }, response] = await once(app.server, 'request');
+      socket.once('close', () => (isClosed = true));
       await vi.waitUntil(() => response.headersSent, { timeout: 10_000 });
       await app.close();
       expect(beforeApplicationShutdown).toHaveResolvedWith(true);
