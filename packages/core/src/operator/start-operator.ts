@@ -112,9 +112,9 @@ export class Operator {
     const errors = new ErrorGroups(monitored, redaction);
     const limits = new LimitReader(monitored, redacted, queues, clock);
     const names = new SimilarNames(searchable, limits, redacted, application);
-    const lists = { store: monitored, searchable, filters, redacted, names, clock };
+    const lists = { store: monitored, searchable, filters, redaction, redacted, names, clock };
     this.views = {
-      jobs: new JobReader({ ...lists, redaction, limits }),
+      jobs: new JobReader({ ...lists, limits }),
       errors,
       retries: new RetryGroupReader(lists),
       queues,
@@ -151,7 +151,7 @@ export class Operator {
       schedule: new ScheduleActions(store, activity),
       flow: new FlowActions(store, activity),
       message: new MessageActions(store, activity, application),
-      bulk: new BulkActions(searchable, this.bulkOperations, this.bulkRunner, filters, clock),
+      bulk: new BulkActions({ store, redaction }, this.bulkOperations, this.bulkRunner, filters, clock),
     };
   }
 }

@@ -21,6 +21,8 @@ import type { RequestedState } from '../bulk/operation-record.js';
 import type { JobFilters } from '../checks/job-filters.js';
 import { checkQueueName, rejectInternalTarget } from '../checks/queue-names.js';
 import { EmptyPlanError, OperatorError, unsupported } from '../operator-error.js';
+import type { Redaction } from '../redaction/redaction.js';
+import { withFullSearch } from '../search/full-search.js';
 
 const RATE_DEFAULT = 50;
 /** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
@@ -34,19 +36,21 @@ interface BulkOptions extends Pick<BulkOperationBody, 'ratePerSecond' | 'request
 /** Bulk actions take two steps: a plan counts the jobs, then an operation processes them in the background. */
 export class BulkActions {
   readonly #store: JobStore;
+  readonly #redaction: Redaction;
   readonly #operations: BulkOperations;
   readonly #runner: BulkRunner;
   readonly #filters: JobFilters;
   readonly #clock: Pick<Clock, 'now'>;
 
   constructor(
-    store: JobStore,
+    { store, redaction }: { readonly store: JobStore; readonly redaction: Redaction },
     operations: BulkOperations,
     runner: BulkRunner,
     filters: JobFilters,
     clock: Pick<Clock, 'now'>,
   ) {
     this.#store = store;
+    this.#redaction = redaction;
     this.#operations = operations;
     this.#runner = runner;
     this.#filters = filters;
@@ -54,18 +58,23 @@ export class BulkActions {
   }
 
   /** Changes nothing. @throws OperatorError */
-  async plan(target: BulkTarget, allowNewQueue = false): Promise<{ plan: Plan; summary: BulkPlanResponse['plan'] }> {
+  async plan(
+    target: BulkTarget,
+    allowNewQueue = false,
+    signal?: AbortSignal,
+  ): Promise<{ plan: Plan; summary: BulkPlanResponse['plan'] }> {
     await this.#rejectForbidden(target);
+    const store = withFullSearch(this.#store, this.#redaction, signal);
     if (target.act.kind === 'transfer') {
-      await checkQueueName(this.#store, { queue: target.act.queue, allowNewQueue }, 'act.queue');
-      await checkTransfer(this.#store, planRequest(target), target.act.queue);
+      await checkQueueName(store, { queue: target.act.queue, allowNewQueue }, 'act.queue');
+      await checkTransfer(store, planRequest(target), target.act.queue);
     }
     const nowMs = this.#clock.now();
     const limit = { scanMax: PLAN_SCAN_MAX };
-    const counted = await countTarget(this.#store, target, limit);
+    const counted = await countTarget(store, target, limit);
     const affected = {
-      ...(await affectedJobs(this.#store, target, counted, limit)),
-      ...(await countNeverFailed(this.#store, target)),
+      ...(await affectedJobs(store, target, counted, limit)),
+      ...(await countNeverFailed(store, target)),
     };
     const { selection, skipped: _skipped, ...eligibility } = counted;
     const { asOf, superseded: _superseded, ...counts } = selection;

@@ -11,10 +11,10 @@ import type {
 } from '@holdfast/contract';
 import { matchesRelations, relationIn, storeView } from '@holdfast/contract/internal';
 import { payloadHas, SCHEDULE_HEADER, STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
-import { mapInBatches } from './map-in-batches.js';
+import { jobDetails } from '../../job-files/matching-jobs.js';
 import { PREVIEWED_BYTES_MAX } from './redacted-jobs.js';
 import type { Redaction } from './redaction.js';
-import { searchableText } from './searchable-text.js';
+import { searchableError, searchableText } from './searchable-text.js';
 
 const { pageRowsMax, pageScanDefault, planQueuesMax } = STORE_LIMITS;
 const PLAN_SAMPLES_MAX = 5;
@@ -25,11 +25,21 @@ export function withRedactedSearch(store: JobStore, redaction: Redaction): JobSt
   return storeView(store, {
     browse: (filter, page) => search.browse(filter, page),
     async plan(jobs, options) {
-      if ('ids' in jobs || !search.mayMatchHidden(jobs.all)) return store.plan!(jobs, options);
+      if ('ids' in jobs || !mayMatchHidden(redaction, jobs.all)) return store.plan!(jobs, options);
       const { asOf } = await store.plan!(jobs, { scanMax: 1 });
       return { asOf, ...(await countListed(search.browse.bind(search), jobs.all, options?.scanMax)) };
     },
   });
+}
+
+/** Whether the store may match a job against this filter by a value that is redacted. */
+export function mayMatchHidden(redaction: Redaction, filter: JobFilter): boolean {
+  const { text, errorText, errorClass, group, schedule, worker, key, payload } = filter;
+  // A field must equal the whole value, so it has a hidden part only if the filter does.
+  if (payload && [payload.path, payload.value].some((part) => redaction.content(part) !== part)) return true;
+  if (schedule !== undefined && redaction.hides(SCHEDULE_HEADER, 'headers')) return true;
+  if ((text ?? errorText) !== undefined) return redaction.hidesAnything;
+  return (errorClass ?? group ?? worker ?? key) !== undefined && redaction.needsWholeJob;
 }
 
 /** Searches whose hits are checked again after redaction, so that a hidden value never decides a result. */
@@ -42,21 +52,12 @@ class RedactedSearch {
     this.#redaction = redaction;
   }
 
-  /** Whether the store may match a job against this filter by a value that is redacted. */
-  mayMatchHidden({ text, errorText, errorClass, group, schedule, worker, key, payload }: JobFilter): boolean {
-    // A field must equal the whole value, so it has a hidden part only if the filter does.
-    if (payload && [payload.path, payload.value].some((part) => this.#redaction.content(part) !== part)) return true;
-    if (schedule !== undefined && this.#redaction.hides(SCHEDULE_HEADER, 'headers')) return true;
-    if ((text ?? errorText) !== undefined) return this.#redaction.hidesAnything;
-    return (errorClass ?? group ?? worker ?? key) !== undefined && this.#redaction.needsWholeJob;
-  }
-
   /**
    * A page ends at its last visible row or where the scan budget ends, never at a hidden hit. Otherwise the cursor
    * and the number of scanned jobs would reveal that hit.
    */
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    if (!this.mayMatchHidden(filter)) return this.#store.browse(filter, page);
+    if (!mayMatchHidden(this.#redaction, filter)) return this.#store.browse(filter, page);
     const { scanMax = pageScanDefault, withPayload = false } = page;
     const searchesText = (filter.text ?? filter.errorText) !== undefined;
     const needsPayload = withPayload || (searchesText && this.#store.capabilities.listsPayloads === true);
@@ -89,20 +90,20 @@ class RedactedSearch {
   }
 
   async #visible(rows: readonly JobRow[], filter: JobFilter): Promise<readonly JobRow[]> {
-    const matches = await mapInBatches(rows, (row) => this.#rowMatches(row, filter));
-    return rows.filter((_, index) => matches[index]);
+    const matches = new Map(rows.map((row) => [row.id, this.#rowMatches(row, filter)]));
+    const undecided = rows.map(({ id }) => id).filter((id) => matches.get(id) === undefined);
+    for await (const job of jobDetails(this.#store, undecided)) matches.set(job.id, this.#jobMatches(job, filter));
+    return rows.filter(({ id }) => matches.get(id));
   }
 
-  async #rowMatches(row: JobRow, filter: JobFilter): Promise<boolean> {
+  /** `undefined` if only the whole job can decide. */
+  #rowMatches(row: JobRow, filter: JobFilter): boolean | undefined {
     // An error may quote a secret of the payload.
     const canRedactError = row.payload !== undefined || row.lastError === undefined;
-    if (canRedactError && !this.#redaction.needsWholeJob && relationIn(filter) === undefined) {
-      if (this.#jobMatches({ payload: '', ...row, attemptLog: [], acts: [] }, filter)) return true;
-      // A row has only the summary of its error.
-      if (row.payload !== undefined && row.lastError === undefined) return false;
-    }
-    const job = await this.#store.job(row.id);
-    return job !== undefined && this.#jobMatches(job, filter);
+    if (!canRedactError || this.#redaction.needsWholeJob || relationIn(filter) !== undefined) return undefined;
+    if (this.#jobMatches({ payload: '', ...row, attemptLog: [], acts: [] }, filter)) return true;
+    // A row has only the summary of its error.
+    return row.payload !== undefined && row.lastError === undefined ? false : undefined;
   }
 
   #jobMatches(stored: JobDetail, filter: JobFilter): boolean {
@@ -130,11 +131,6 @@ class RedactedSearch {
 
 function fullErrorOf({ lastError, attemptLog }: JobDetail): JobError | undefined {
   return lastError && (attemptLog.findLast(({ error }) => error !== undefined)?.error ?? lastError);
-}
-
-function searchableError(shown: JobError | undefined, stored: JobError | undefined): JobError | undefined {
-  if (shown === undefined || stored === undefined) return undefined;
-  return { class: searchableText(shown.class, stored.class), message: searchableText(shown.message, stored.message) };
 }
 
 /** Counts the jobs that `browse` lists. */

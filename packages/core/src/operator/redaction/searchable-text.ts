@@ -1,3 +1,4 @@
+import type { JobError } from '@holdfast/contract';
 import { REDACTED } from './redact-json.js';
 
 const WORD_OR_SIGN = /[\p{L}\p{N}]+|(\S)\1*/gu;
@@ -15,4 +16,9 @@ export function searchableText(shown: string, stored: string): string {
     if (!isStored.has(word)) isStored.set(word, stored.includes(word));
     return isStored.get(word) ? word : '\0';
   });
+}
+
+export function searchableError(shown: JobError | undefined, stored: JobError | undefined): JobError | undefined {
+  if (shown === undefined || stored === undefined) return undefined;
+  return { class: searchableText(shown.class, stored.class), message: searchableText(shown.message, stored.message) };
 }

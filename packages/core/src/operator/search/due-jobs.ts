@@ -6,14 +6,14 @@ const { pageRowsMax, pageScanMax } = STORE_LIMITS;
 
 /**
  * Scans the matching scheduled jobs newest first, and returns the `limit` that are due first. A suspended job has no
- * due time, and is left out. `next` continues the scan. Without `scanMax`, only `isOutOfTime` ends it early.
+ * due time, and is left out. `next` continues the scan. Without `scanMax`, only `isOver` ends it early.
  * @param store a view that `withFullSearch` has returned
  */
 export async function dueJobs(
   store: JobStore,
   filter: JobFilter,
   { limit, scanMax = Number.POSITIVE_INFINITY, ...page }: PageRequest,
-  isOutOfTime: () => boolean = () => false,
+  isOver: () => boolean = () => false,
 ): Promise<Page<JobRow>> {
   if ((filter.state ?? 'scheduled') !== 'scheduled') return searchPage([], page, undefined, 0);
   const { retrying: _retrying, upcoming: _upcoming, ...others } = filter;
@@ -32,7 +32,7 @@ export async function dueJobs(
     first = [...rows.filter(({ suspended }) => !suspended), ...first].sort(byDueTime).slice(0, limit);
     scanned += scan?.scanned ?? rows.length;
     cursor = next;
-    if (next === undefined || scanned >= scanMax || isOutOfTime()) {
+    if (next === undefined || scanned >= scanMax || isOver()) {
       const found = searchPage(first, page, next, scanned, scan ? scan.candidates : total.value);
       return first.length < limit ? found : { ...found, total: { value: limit, relation: 'atLeast' } };
     }

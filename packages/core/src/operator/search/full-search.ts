@@ -1,4 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
+import { storeView } from '@holdfast/contract/internal';
 import { withRedactedSearch } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withStepSearch } from '../steps/step-search.js';
@@ -8,8 +9,18 @@ import { withRetrySearch } from './retry-search.js';
 /**
  * The store, except that `browse` and `plan` also apply the fields of a filter that stores do not know.
  * @param redaction Without it, a search also matches hidden values.
+ * @param signal ends a search at its next read, with the signal's reason
  */
-export function withFullSearch(store: JobStore, redaction?: Redaction): JobStore {
-  const timed = withDurationSearch(store);
+export function withFullSearch(store: JobStore, redaction?: Redaction, signal?: AbortSignal): JobStore {
+  const timed = withDurationSearch(signal ? untilAborted(store, signal) : store);
   return withRetrySearch(withStepSearch(redaction ? withRedactedSearch(timed, redaction) : timed, redaction));
+}
+
+function untilAborted(store: JobStore, signal: AbortSignal): JobStore {
+  return storeView(store, {
+    async browse(filter, page) {
+      signal.throwIfAborted();
+      return store.browse(filter, page);
+    },
+  });
 }

@@ -27,7 +27,7 @@ export async function retryGroups(
   store: JobStore,
   filter: JobFilter,
   { limit, cursor, shown }: GroupRequest,
-  isOutOfTime: () => boolean = () => false,
+  isOver: () => boolean = () => false,
 ): Promise<Pick<RetryGroupsResponse, 'groups' | 'jobs' | 'next'>> {
   const tallies = new Map<string, Tally>();
   let [next, jobs] = [cursor, 0];
@@ -38,7 +38,7 @@ export async function retryGroups(
     for (const [index, row] of page.rows.entries()) add(tallies, fingerprints[index]!, row);
     jobs += page.rows.length;
     next = page.next;
-  } while (next !== undefined && !isOutOfTime());
+  } while (next !== undefined && !isOver());
   const largest = [...tallies].sort(([, one], [, other]) => other.count - one.count).slice(0, limit);
   const examples = await shown(largest.map(([, { first }]) => first));
   const groups = largest.map(([fingerprint, tally], index) => groupOf(fingerprint, tally, examples[index]!));

@@ -8,7 +8,7 @@ const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
 
 /**
  * Scans the matching jobs newest first, and returns the `limit` slowest of them, the newer one first in a tie. `next`
- * continues the scan, and stays valid if `durationMinMs` changes. Without `scanMax`, only `isOutOfTime` ends it early.
+ * continues the scan, and stays valid if `durationMinMs` changes. Without `scanMax`, only `isOver` ends it early.
  * The first page includes the running jobs, with the time for which they have run until `nowMs`.
  * @param store a view that `withFullSearch` has returned
  */
@@ -17,7 +17,7 @@ export async function slowestJobs(
   filter: JobFilter,
   { limit, scanMax = Number.POSITIVE_INFINITY, ...page }: PageRequest,
   nowMs: number,
-  isOutOfTime: () => boolean = () => false,
+  isOver: () => boolean = () => false,
 ): Promise<Page<TimedRow>> {
   let slowest = page.cursor === undefined ? await longestRunning(store, filter, { ...page, limit }, nowMs) : [];
   let { cursor } = page;
@@ -32,7 +32,7 @@ export async function slowestJobs(
     if (slowest.length === limit) durationMinMs = slowest.at(-1)!.durationMs! + 1;
     scanned += scan?.scanned ?? rows.length;
     cursor = next;
-    if (next === undefined || scanned >= scanMax || isOutOfTime()) {
+    if (next === undefined || scanned >= scanMax || isOver()) {
       const found = searchPage(slowest, page, next, scanned, scan?.candidates);
       return slowest.length < limit ? found : { ...found, total: { value: limit, relation: 'atLeast' } };
     }

@@ -96,9 +96,7 @@ export async function mayHaveFailingSteps(store: JobStore): Promise<boolean> {
 /** The steps of unfinished jobs that are being retried, up to `max`. */
 export async function readFailingSteps(store: JobStore, max = FAILING_STEPS_MAX): Promise<FailingStep[]> {
   const found: FailingStep[] = [];
-  if (!supportsEntries(store)) return found;
-  for await (const { entries } of readPrefix(store, STEPS_NAMESPACE, stepKeys.failure(''))) {
-    const listed = entries.map(({ value }): FailingStep => JSON.parse(value));
+  for await (const listed of listedFailures(store)) {
     const jobs = await withStates(
       store,
       listed.map(({ jobId }) => jobId),
@@ -107,14 +105,22 @@ export async function readFailingSteps(store: JobStore, max = FAILING_STEPS_MAX)
       store,
       jobs.filter(({ state }) => state !== 'dead'),
     );
-    found.push(
-      ...listed.filter(({ jobId, step }) =>
-        progress.get(jobId)?.unfinished.some(({ name, failures }) => name === step && failures),
-      ),
-    );
+    found.push(...listed.filter(({ jobId, step }) => isFailing(progress.get(jobId), step)));
     if (found.length >= max) break;
   }
   return found;
+}
+
+/** The list of failing steps, a page at a time. It can include steps that are no longer being retried. */
+export async function* listedFailures(store: JobStore): AsyncGenerator<FailingStep[]> {
+  if (!supportsEntries(store)) return;
+  for await (const { entries } of readPrefix(store, STEPS_NAMESPACE, stepKeys.failure(''))) {
+    yield entries.map(({ value }): FailingStep => JSON.parse(value));
+  }
+}
+
+export function isFailing(progress: StepProgress | undefined, step: string): boolean {
+  return progress?.unfinished.some(({ name, failures }) => name === step && failures) === true;
 }
 
 /** Leaves out the jobs that do not exist. */

@@ -1,13 +1,19 @@
-import type { JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
+import type { JobFilter, JobId, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
 import { storeView } from '@holdfast/contract/internal';
 import { TextSearch } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
+import { getOrAdd } from '../../history/slots.js';
+import { jobDetails } from '../../job-files/matching-jobs.js';
+import type { FailingStep } from '../../steps/storage/step-records.js';
 import { countListed } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
+import { searchableError } from '../redaction/searchable-text.js';
 import { narrowedPage, searchPage } from '../search/narrowed-page.js';
 import {
   isAtStep,
+  isFailing,
   isRetrying,
+  listedFailures,
   mayHaveFailingSteps,
   readFailingSteps,
   readProgress,
@@ -18,6 +24,8 @@ import {
 const STEP_CURSOR = 'steps:';
 /** Keeps each page quick, although it reads the head of every scheduled job that it passes. */
 export const HEADS_SCAN_MAX = 2000;
+/** Keeps each page quick, although it reads every job whose step has a matching error. */
+const FAILURES_SCAN_MAX = 10_000;
 
 /** The store, except that `browse` and `plan` apply `step` and `retrying`, and match `errorText` against steps too. */
 export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore {
@@ -72,21 +80,49 @@ async function browseWithStepErrors(
   if (!mayMatchStepErrors(filter) || !cursor.startsWith(STEP_CURSOR)) return store.browse(filter, page);
   const { errorText = '', ...others } = filter;
   const search = new TextSearch(errorText);
-  const failing = await readFailingSteps(store, Number.POSITIVE_INFINITY);
-  const errors = new Map(
-    failing.filter(({ error }) => search.inError(error)).map(({ jobId, error }) => [jobId, error]),
-  );
-  const ids = [...errors.keys()].filter((id) => id > cursor.slice(STEP_CURSOR.length) && id === (filter.id ?? id));
+  const { scanned, hits, hasMore } = await nextFailures(store, filter, search, cursor.slice(STEP_CURSOR.length));
   const rows: JobRow[] = [];
-  for (const id of ids.sort()) {
-    const [row] = (await store.browse({ ...others, id }, first)).rows;
-    if (row?.id !== id || search.inError(row.lastError)) continue;
-    if (redaction && !search.inError(redaction.stepError(await store.job(id), errors.get(id)!))) continue;
-    if (rows.push(row) === page.limit) return searchPage(rows, page, STEP_CURSOR + id, rows.length);
+  for await (const job of jobDetails(store, [...hits.keys()])) {
+    const { id } = job;
+    const visible = hits
+      .get(id)!
+      .filter(({ error }) => !redaction || search.inError(searchableError(redaction.stepError(job, error), error)));
+    if (visible.length === 0 || !isUnfinished(job)) continue;
+    const progress = (await readProgress(store, [job])).get(id);
+    if (!visible.some(({ step }) => isFailing(progress, step))) continue;
+    const row = await findRow(store, { ...others, id }, first);
+    if (row === undefined || (row.lastError && (await findRow(store, { ...filter, id }, first)))) continue;
+    if (rows.push(row) === page.limit) return searchPage(rows, page, STEP_CURSOR + id, scanned.indexOf(id) + 1);
   }
+  if (hasMore) return searchPage(rows, page, STEP_CURSOR + scanned.at(-1), scanned.length);
   const rest = await store.browse(filter, { ...first, limit: page.limit - rows.length });
   if (rows.length === 0 && page.cursor === undefined) return rest;
   return searchPage([...rows, ...rest.rows], page, rest.next, rest.scan?.scanned ?? 0);
+}
+
+interface Failures {
+  readonly scanned: readonly JobId[];
+  /** The steps of the scanned jobs whose stored errors match, in the order of `scanned`. */
+  readonly hits: ReadonlyMap<JobId, readonly FailingStep[]>;
+  readonly hasMore: boolean;
+}
+
+/** Scans the next jobs with failing steps. Which jobs those are does not depend on the hits, which may be hidden. */
+async function nextFailures(store: JobStore, { id }: JobFilter, search: TextSearch, after: JobId): Promise<Failures> {
+  const matches = new Map<JobId, FailingStep[]>();
+  for await (const listed of listedFailures(store)) {
+    for (const failure of listed.filter(({ jobId }) => jobId > after && jobId === (id ?? jobId))) {
+      const steps = getOrAdd(matches, failure.jobId, () => []);
+      if (search.inError(failure.error)) steps.push(failure);
+    }
+  }
+  const scanned = [...matches.keys()].sort().slice(0, FAILURES_SCAN_MAX);
+  const hits = scanned.map((jobId) => [jobId, matches.get(jobId)!] as const).filter(([, steps]) => steps.length > 0);
+  return { scanned, hits: new Map(hits), hasMore: scanned.length < matches.size };
+}
+
+async function findRow(store: JobStore, filter: JobFilter, page: PageRequest): Promise<JobRow | undefined> {
+  return (await store.browse(filter, page)).rows.find(({ id }) => id === filter.id);
 }
 
 function mayMatchStepErrors({ errorText, state = 'scheduled' }: JobFilter): boolean {

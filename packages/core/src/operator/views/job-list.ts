@@ -4,6 +4,8 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
 import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';
+import type { Redaction } from '../redaction/redaction.js';
+import { type BoundedSearch, boundedSearch } from '../search/bounded-search.js';
 import { dueJobs } from '../search/due-jobs.js';
 import { type TimedRow, timedRows } from '../search/duration-search.js';
 import { slowestJobs } from '../search/slowest-jobs.js';
@@ -11,8 +13,6 @@ import { withSteps } from '../steps/step-progress.js';
 import { withMemberRetention } from './member-retention.js';
 
 export const PAGE_ROWS_DEFAULT = 50;
-/** After this long, a sort or a grouping returns what it has found so far. */
-const SCAN_MS = 250;
 
 type Sort = NonNullable<JobsQuery['sort']>;
 
@@ -24,8 +24,9 @@ const IMPLIED_BY_SORT: Readonly<Record<Sort, JobFilter>> = {
 
 export interface JobListParts {
   readonly store: JobStore;
-  /** The store, as `withFullSearch` returns it. Every filter runs on this one. */
+  /** The store, as `withFullSearch` returns it, for reading all jobs that match. */
   readonly searchable: JobStore;
+  readonly redaction: Redaction;
   readonly filters: JobFilters;
   readonly redacted: RedactedJobs;
   readonly names: SimilarNames;
@@ -33,8 +34,12 @@ export interface JobListParts {
 }
 
 /** One page of redacted jobs. */
-export async function listJobs(parts: JobListParts, query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
-  const { store, searchable, filters, names, clock } = parts;
+export async function listJobs(
+  parts: JobListParts,
+  query: JobsQuery,
+  signal?: AbortSignal,
+): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
+  const { store, filters, names, clock } = parts;
   const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort = 'newest', ...wanted } = query;
   const filter = { ...IMPLIED_BY_SORT[sort], ...(await filters.fromQuery(wanted)) };
   const page = {
@@ -42,27 +47,26 @@ export async function listJobs(parts: JobListParts, query: JobsQuery): Promise<O
     ...(cursor === undefined ? {} : { cursor }),
     ...(sort !== 'newest' && { scanMax: STORE_LIMITS.pageScanMax }),
     ...(scanMax === undefined ? {} : { scanMax }),
-    ...(preview && searchable.capabilities.listsPayloads === true
+    ...(preview && store.capabilities.listsPayloads === true
       ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX }
       : {}),
   };
-  const found = await findJobs(parts, filter, sort, page, preview);
+  const found = await findJobs(parts, boundedSearch(parts, filter, signal), filter, sort, page, preview);
   const warnings = found.rows.length === 0 && found.next === undefined ? await names.warnings(filter) : [];
   const rows = await shownRows(parts, await withMemberRetention(store, found.rows, clock.now()), preview, filter);
   return { ...found, rows, filter, ...(warnings.length > 0 && { warnings }) };
 }
 
 async function findJobs(
-  { store, searchable, clock }: JobListParts,
+  { store, clock }: JobListParts,
+  { searchable, isOver }: BoundedSearch,
   filter: JobFilter,
   sort: Sort,
   page: PageRequest,
   preview: boolean,
 ): Promise<Page<TimedRow>> {
-  if (sort === 'slowest') return slowestJobs(searchable, filter, page, clock.now(), deadline(clock));
-  const found = await (sort === 'due'
-    ? dueJobs(searchable, filter, page, deadline(clock))
-    : searchable.browse(filter, page));
+  if (sort === 'slowest') return slowestJobs(searchable, filter, page, clock.now(), isOver);
+  const found = await (sort === 'due' ? dueJobs(searchable, filter, page, isOver) : searchable.browse(filter, page));
   return preview || filtersByDuration(filter) ? { ...found, rows: await timedRows(store, found.rows, filter) } : found;
 }
 
@@ -73,10 +77,4 @@ export async function shownRows(
   filter: JobFilter = {},
 ): Promise<JobsResponse['rows']> {
   return withSteps(store, await redacted.rows(rows, preview, filter), (id, error) => redacted.errorLine(id, error));
-}
-
-/** @returns whether the time for one scan is over */
-export function deadline(clock: JobListParts['clock']): () => boolean {
-  const untilMs = clock.monotonicMs() + SCAN_MS;
-  return () => clock.monotonicMs() >= untilMs;
 }

@@ -47,7 +47,6 @@ import { whyFacts, whyNotRunning } from './why-not-running.js';
 const LEASES_SHOWN_MAX = 1000;
 
 interface JobReaderParts extends JobListParts {
-  readonly redaction: Redaction;
   readonly limits: LimitReader;
 }
 
@@ -67,8 +66,8 @@ export class JobReader {
     this.#flows = new FlowReader(parts.store, parts.redacted);
   }
 
-  list(query: JobsQuery): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
-    return listJobs(this.#parts, query);
+  list(query: JobsQuery, signal?: AbortSignal): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
+    return listJobs(this.#parts, query, signal);
   }
 
   /** The job with its whole payload and result. @throws OperatorError if it does not exist */

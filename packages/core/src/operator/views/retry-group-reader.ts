@@ -3,8 +3,9 @@ import { readPages } from '@holdfast/contract/internal';
 import { errorKind } from '@holdfast/contract/rules';
 import type { FilterQuery } from '../checks/job-filters.js';
 import { labelOf } from '../redaction/error-groups.js';
+import { boundedSearch } from '../search/bounded-search.js';
 import { retryGroups } from '../search/retry-groups.js';
-import { deadline, type JobListParts, PAGE_ROWS_DEFAULT, shownRows } from './job-list.js';
+import { type JobListParts, PAGE_ROWS_DEFAULT, shownRows } from './job-list.js';
 
 /** Lists the groups of retrying jobs, with redacted errors. */
 export class RetryGroupReader {
@@ -14,14 +15,14 @@ export class RetryGroupReader {
     this.#parts = parts;
   }
 
-  async list({
-    cursor,
-    ...wanted
-  }: FilterQuery & Pick<JobsQuery, 'cursor'>): Promise<Omit<RetryGroupsResponse, 'serverTimeMs'>> {
-    const { filters, searchable, clock } = this.#parts;
-    const filter = await filters.fromQuery({ state: 'scheduled', ...wanted, retrying: true });
+  async list(
+    { cursor, ...wanted }: FilterQuery & Pick<JobsQuery, 'cursor'>,
+    signal?: AbortSignal,
+  ): Promise<Omit<RetryGroupsResponse, 'serverTimeMs'>> {
+    const filter = await this.#parts.filters.fromQuery({ state: 'scheduled', ...wanted, retrying: true });
+    const { searchable, isOver } = boundedSearch(this.#parts, filter, signal);
     const shown = (rows: readonly JobRow[]) => shownRows(this.#parts, rows);
-    const found = await retryGroups(searchable, filter, { limit: PAGE_ROWS_DEFAULT, cursor, shown }, deadline(clock));
+    const found = await retryGroups(searchable, filter, { limit: PAGE_ROWS_DEFAULT, cursor, shown }, isOver);
     return { ...found, filter };
   }
 

@@ -15,8 +15,10 @@ export class BulkController extends OperatorController {
   @Post('plans')
   async plan(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { allowNewQueue, ...target } = validate(BULK_PLAN_BODY, request.body, 'body');
-    const { plan, summary } = await this.operator.actions.bulk.plan(target, allowNewQueue);
-    this.reply.json<BulkPlanResponse>(response, { planId: planId(plan), plan: summary });
+    await this.replyUnlessLeft<BulkPlanResponse>(response, async (signal) => {
+      const { plan, summary } = await this.operator.actions.bulk.plan(target, allowNewQueue, signal);
+      return { planId: planId(plan), plan: summary };
+    });
   }
 
   @Post('operations')

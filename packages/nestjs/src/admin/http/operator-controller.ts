@@ -1,9 +1,9 @@
-import type { BulkAction } from '@holdfast/contract';
+import type { BulkAction, ServerTime } from '@holdfast/contract';
 import { type ActingPerson, actingPerson, Operator } from '@holdfast/core/internal/operator';
 import { Inject, Injectable } from '@nestjs/common';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
 import { AdminAccess } from '../auth/admin-access.js';
-import { AdminReply } from './admin-reply.js';
+import { AdminReply, rawResponse } from './admin-reply.js';
 import type { AdminRequest } from './admin-request.js';
 import { ApiError } from './api-error.js';
 
@@ -25,6 +25,22 @@ export class OperatorController {
     this.reply = reply;
     this.options = options;
     this.#access = access;
+  }
+
+  /** Runs a long read and sends its result, with a signal that aborts if the client leaves first. */
+  protected async replyUnlessLeft<Result extends ServerTime>(
+    response: unknown,
+    read: (signal: AbortSignal) => Promise<Omit<Result, 'serverTimeMs'>>,
+  ): Promise<void> {
+    const left = new AbortController();
+    const raw = rawResponse(response);
+    if (raw.destroyed) return;
+    raw.once('close', () => left.abort());
+    try {
+      this.reply.json<Result>(response, await read(left.signal));
+    } catch (error) {
+      if (!left.signal.aborted || error !== left.signal.reason) throw error;
+    }
   }
 
   /** The authorized sender of a request. */

@@ -19,8 +19,9 @@ export class JobsController extends OperatorController {
   @Get()
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { preview, ...query } = validate(JOBS_QUERY, request.query, 'query');
-    const page = await this.operator.views.jobs.list({ ...query, preview: preview === 'true' });
-    this.reply.json<JobsResponse>(response, page);
+    await this.replyUnlessLeft<JobsResponse>(response, (signal) =>
+      this.operator.views.jobs.list({ ...query, preview: preview === 'true' }, signal),
+    );
   }
 
   @Get(':id')

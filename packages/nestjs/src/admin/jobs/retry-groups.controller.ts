@@ -10,6 +10,8 @@ export class RetryGroupsController extends OperatorController {
   @Get('groups')
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const query = validate(RETRY_GROUPS_QUERY, request.query, 'query');
-    this.reply.json<RetryGroupsResponse>(response, await this.operator.views.retries.list(query));
+    await this.replyUnlessLeft<RetryGroupsResponse>(response, (signal) =>
+      this.operator.views.retries.list(query, signal),
+    );
   }
 }

@@ -212,8 +212,9 @@ export const API_ROUTES: readonly ApiRoute[] = [
 
   described(
     get('jobs', 'List or search jobs, by age, duration or due time', 'JobsResponse', JOBS_QUERY),
-    `One request scans at most \`scanMax\` jobs, for at most 250 ms. If it stops early, its \`total\` is marked as
-    \`atLeast\`, and the page can be empty and still have a \`next\`.
+    `One request scans at most \`scanMax\` jobs, for at most 250 ms. A search that could match a redacted value may take
+    a few seconds, and scans at most 20,000 jobs, or 4,000 with \`redactPaths\` or \`redact\`. If a request stops early,
+    its \`total\` is marked as \`atLeast\`, and the page can be empty and still have a \`next\`.
 
     With \`sort=slowest\`, a request scans the newest jobs for up to half a second, and returns the slowest of those.
     Its \`next\` continues the scan with older jobs, so keep the slowest rows of all responses. To make later requests

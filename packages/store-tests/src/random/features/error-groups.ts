@@ -58,5 +58,22 @@ export function errorGroups(cluster: Cluster): Feature {
     );
   }
 
-  return { operations: [{ weight: 2, run: () => cluster.advance(0).then(check).then(checkScheduled) }] };
+  const run = () =>
+    cluster
+      .advance(0)
+      .then(check)
+      .then(checkScheduled)
+      .then(() => checkRedactedSearch(cluster));
+  return { operations: [{ weight: 2, run }] };
+}
+
+/** A path that hides every field of the payloads must not hide the jobs from a search for their name. */
+async function checkRedactedSearch({ store }: Cluster): Promise<void> {
+  const redaction = { redactPaths: ['payload[*]'] };
+  const { jobs } = new Operator({ store, redaction, warn: assert.fail }).views;
+  const list = async (query: JobsQuery) => (await jobs.list({ ...PAGE, ...query })).rows;
+  const name = (await list({}))[0]?.name;
+  if (name === undefined) return;
+  const [named, found] = [await list({ name }), await list({ name, text: name })];
+  if (isDeepStrictEqual(await list({ name }), named)) assert.deepEqual(found, named, 'The search finds other jobs.');
 }
