@@ -15,7 +15,7 @@ import { isNotFound } from './problem.js';
 export function planQuery(target: BulkTarget, dialogId: number) {
   return queryOptions({
     queryKey: ['plan', target, dialogId],
-    queryFn: () => postJson<BulkPlanResponse>(['bulk', 'plans'], target),
+    queryFn: ({ signal }) => postJson<BulkPlanResponse>(['bulk', 'plans'], target, signal),
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
     retry: false,

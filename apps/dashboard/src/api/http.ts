@@ -19,11 +19,17 @@ export function getJson<Data extends ServerTime>(
 
 /**
  * The custom header protects against CSRF: a form on another site cannot send it.
- * @throws ApiProblem for every failure
+ * @param signal only for a request that changes nothing
+ * @throws ApiProblem for every failure except an abort
  */
-export function postJson<Data extends ServerTime>(segments: readonly string[], body: unknown): Promise<Data> {
+export function postJson<Data extends ServerTime>(
+  segments: readonly string[],
+  body: unknown,
+  signal?: AbortSignal,
+): Promise<Data> {
   const headers = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1' };
-  return request<Data>(apiUrl(segments), { method: 'POST', headers, body: JSON.stringify(body) }, ACTION_TIMEOUT_MS);
+  const init = { method: 'POST', headers, body: JSON.stringify(body) };
+  return request<Data>(apiUrl(segments), init, ACTION_TIMEOUT_MS, signal);
 }
 
 /** Uploads a JSON Lines file. @throws ApiProblem for every failure. */

@@ -3,6 +3,8 @@ import { infiniteQueryOptions, keepPreviousData, queryOptions } from '@tanstack/
 import type { RefreshOptions } from '../live/refresh.js';
 import type { QueryParameters } from '../mount.js';
 import { getJson } from './http.js';
+import { ApiProblem } from './problem.js';
+import { shouldRetry } from './query-client.js';
 
 export const PAGE_ROWS = 50;
 const STOPPING_REFRESH_MS = 1_000;
@@ -10,9 +12,19 @@ const STOPPING_REFRESH_MS = 1_000;
  * The most jobs to scan per request. Stores also limit each scan to a fraction of a second, so progress stays visible.
  */
 const SEARCH_SCAN_MAX = 100_000;
+/** With the doubling delays between them, these outlast a throttler's window of a minute. */
+const THROTTLED_RETRIES_MAX = 8;
 
-/** A scan of several requests is repeated only on request. */
-export const SCAN_ONCE = { gcTime: 0, refetchOnWindowFocus: false, refetchOnReconnect: false } as const;
+/** A scan of several requests is repeated only on request. A long one can reach a rate limit, and then slows down. */
+export const SCAN_ONCE = {
+  gcTime: 0,
+  refetchOnWindowFocus: false,
+  refetchOnReconnect: false,
+  retry: (failures: number, error: Error): boolean =>
+    error instanceof ApiProblem && error.status === 429
+      ? failures < THROTTLED_RETRIES_MAX
+      : shouldRetry(failures, error),
+} as const;
 
 export type JobsFilter = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview'>;
 type Row = JobsResponse['rows'][number];

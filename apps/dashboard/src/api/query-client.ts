@@ -9,12 +9,16 @@ declare module '@tanstack/react-query' {
   }
 }
 
+export function shouldRetry(failures: number, error: Error): boolean {
+  return failures < 2 && error instanceof ApiProblem && error.retryable;
+}
+
 /** Queries are retried after transient errors. Mutations never are: the operator sees the error and decides. */
 export function makeQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
       queries: {
-        retry: (failures, error) => failures < 2 && error instanceof ApiProblem && error.retryable,
+        retry: shouldRetry,
         retryDelay: (failures) => 400 * 2 ** failures,
         staleTime: 1_000,
         gcTime: 5 * 60_000,
