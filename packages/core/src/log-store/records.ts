@@ -17,7 +17,7 @@ export { JobColumns, NONE } from './state/jobs/job-columns.js';
 export { EVENT, rejectsEvent, STATE, stateName, stateNumber } from './state/jobs/job-state.js';
 export { JobTable } from './state/jobs/job-table.js';
 export type { LeaseStart } from './state/jobs/lease-table.js';
-export { decodeTemplate, type Shape } from './state/jobs/shape-table.js';
+export { decodeTemplate, type Shape } from './state/jobs/shape.js';
 export {
   ACTION_PARTS,
   type ActionHead,

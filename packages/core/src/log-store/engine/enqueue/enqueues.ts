@@ -6,7 +6,7 @@ import type { Taken } from '../../state/dedupe/key-table.js';
 import type { RecordSource } from '../../state/dedupe/request-table.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { Shape } from '../../state/jobs/shape-table.js';
+import type { Shape } from '../../state/jobs/shape.js';
 import { type RecordOptions, SUSPENDED_OPTION_BYTES } from '../../state/records/enqueue-options.js';
 import {
   type EnqueueFields,

@@ -1,4 +1,5 @@
-import { encodeTemplate, type Shape, type ShapeTable } from '../../state/jobs/shape-table.js';
+import { encodeTemplate, type Shape } from '../../state/jobs/shape.js';
+import type { ShapeTable } from '../../state/jobs/shape-table.js';
 import type { JobShape } from '../engine-calls.js';
 
 /** Cached `JobShape` objects per table shape, one for each priority. */

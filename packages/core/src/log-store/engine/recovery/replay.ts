@@ -3,7 +3,7 @@ import { EnqueueReplay } from '../../state/jobs/enqueue-replay.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE, STATES, stateName } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { Shape } from '../../state/jobs/shape-table.js';
+import type { Shape } from '../../state/jobs/shape.js';
 import {
   ACTION_PARTS,
   type ActionHead,

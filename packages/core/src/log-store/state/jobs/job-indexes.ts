@@ -30,7 +30,8 @@ import { eventName, nextState, rejectsEvent, STATE, STATES, stateName } from './
 import { LeaseTable } from './lease-table.js';
 import { EndOrder, RankOrder, TokenOrder } from './order-counters.js';
 import { PauseTable } from './pause-table.js';
-import { type Shape, ShapeTable } from './shape-table.js';
+import type { Shape } from './shape.js';
+import { ShapeTable } from './shape-table.js';
 
 /** Notified of the changes that affect how many leases count against a limit. */
 export interface LimitListener {

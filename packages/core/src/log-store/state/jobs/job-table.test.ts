@@ -5,7 +5,7 @@ import { RecordError } from '../records/record-body.js';
 import { NONE } from './job-columns.js';
 import { STATE, stateName } from './job-state.js';
 import { JobTable } from './job-table.js';
-import type { Shape } from './shape-table.js';
+import type { Shape } from './shape.js';
 
 const BACKOFF = { kind: 'fixed' as const, baseMs: 1, maxMs: 1, jitter: 'none' as const };
 const NOW_MS = 1_700_000_000_000;

@@ -11,7 +11,7 @@ import { NONE } from './job-columns.js';
 import { JobIndexes } from './job-indexes.js';
 import { EVENT, STATE } from './job-state.js';
 import type { LeaseStart } from './lease-table.js';
-import type { Shape } from './shape-table.js';
+import type { Shape } from './shape.js';
 
 /** Maximum number of scheduled jobs that the timing wheel cascades ahead of time per call: about a millisecond. */
 const AHEAD_MOVES_MAX = 4000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { retainLast } from '../../../../test/log-store/model/retain-last.js';
 import { JobTable } from './job-table.js';
-import type { Shape } from './shape-table.js';
+import { encodeTemplate, type Shape } from './shape.js';
 
 const BACKOFF = { kind: 'fixed' as const, baseMs: 1, maxMs: 1, jitter: 'none' as const };
 /** More than the number of unused shapes that stay cached. */
@@ -52,6 +52,17 @@ describe('ShapeTable', () => {
       expect(table.shapes.intern({ ...table.shape('a'), backoff }).backoff).toEqual(backoff);
     },
   );
+
+  it('finds and encodes the shapes of a large table, which keeps them packed', () => {
+    const table = new Table(retainLast(0));
+    for (let number = 0; number < MANY; number++) table.ready(`n${number}`);
+    const fields = { queue: 'q', name: 'größe', maxAttempts: 5, backoff: { ...BACKOFF, baseMs: 0xfffe } };
+    const shape = table.shapes.intern(fields);
+    expect(shape).toMatchObject({ ...fields, index: MANY, template: encodeTemplate(fields) });
+    const record = encodeTemplate(fields).fill(7, 0, 4).fill(1, 10, 11).fill(9, 20, 22);
+    expect(table.shapes.known(new DataView(record.buffer), 0, record.length)).toBe(shape);
+    expect(table.shapes.intern({ ...fields, name: 'grüße' })).not.toBe(shape);
+  });
 
   it('evicts unused shapes and lanes, and reuses their indexes', () => {
     const table = new Table(retainLast(0));

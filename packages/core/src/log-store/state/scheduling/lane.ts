@@ -15,7 +15,8 @@ const UNBOUNDED = { count: Number.POSITIVE_INFINITY, ageMs: null, bytes: null };
 
 /**
  * The jobs with one name in one queue: the ready jobs in claim order, and a count per state. A lane is deleted with the
- * last shape that has its name.
+ * last shape that has its name. An application that puts ids into job names has one for every job, so it must stay
+ * small.
  */
 export class Lane {
   readonly queue: QueueLanes;
@@ -24,8 +25,6 @@ export class Lane {
   readonly ready: ReadyJobs;
   /** Owned by TurnOrder. */
   groupTurns: IndexedHeap | undefined;
-  /** Indexed by STATE. */
-  readonly counts: number[] = new Array(STATE_STRIDE).fill(0);
   /** The number of scheduled jobs that have been attempted. */
   retrying = 0;
   /** The number of shapes that use this lane. */
@@ -33,6 +32,10 @@ export class Lane {
   /** Owned by LaneHeap: the lane's number and position in it. */
   number = -1;
   position = -1;
+  /** Created when the lane first has jobs in two states. Until then, it has `#jobs` jobs in `#state`. */
+  #counts: number[] | undefined;
+  #state = 0;
+  #jobs = 0;
 
   constructor(queue: QueueLanes, name: string, columns: JobColumns) {
     this.queue = queue;
@@ -40,9 +43,20 @@ export class Lane {
     this.ready = new ReadyJobs(columns);
   }
 
+  /** Indexed by STATE. */
+  get counts(): number[] {
+    return this.#counts ?? new Array<number>(STATE_STRIDE).fill(0).fill(this.#jobs, this.#state, this.#state + 1);
+  }
+
   count(state: number, by: number): void {
-    this.counts[state]! += by;
     this.queue.stateCounts[state]! += by;
+    if (this.#counts === undefined && (this.#jobs === 0 || state === this.#state)) {
+      this.#state = state;
+      this.#jobs += by;
+      return;
+    }
+    this.#counts ??= this.counts;
+    this.#counts[state]! += by;
   }
 
   countRetrying(by: number): void {

@@ -9,22 +9,25 @@ const IN_FIFO = 2 ** 30;
  * The ready jobs of one lane, in claim order. Most jobs arrive in that order and go into a FIFO with O(1) insertion and
  * removal. A job that ranks before the FIFO's tail goes into a heap. So does any job that arrives when the FIFO is out
  * of positions, which happens if its head waits very long while many later jobs are cancelled.
+ *
+ * Both are created only when a second job arrives, because an application may give every job a name of its own.
  */
 export class ReadyJobs {
   readonly #columns: JobColumns;
-  readonly #line: SlotFifo;
-  readonly #heap: ReadyHeap;
+  #line: SlotFifo | undefined;
+  #heap: ReadyHeap | undefined;
+  #size = 0;
   #lastPriority = 0;
   #top = 0;
 
-  constructor(columns: JobColumns, line = new SlotFifo()) {
+  /** @param line for tests */
+  constructor(columns: JobColumns, line?: SlotFifo) {
     this.#columns = columns;
     this.#line = line;
-    this.#heap = new ReadyHeap(columns);
   }
 
   get size(): number {
-    return this.#line.size + this.#heap.size;
+    return this.#size;
   }
 
   /** The first job. Requires `size > 0`. */
@@ -39,10 +42,17 @@ export class ReadyJobs {
 
   push(slot: number): void {
     const priority = this.#columns.priority[slot]!;
-    if (this.size === 0 || priority > this.#lastPriority) this.#lastPriority = priority;
-    this.#place(slot);
-    const isBehindOthers = this.#line.size > 1 && this.#line.last === slot;
-    if (!isBehindOthers) this.#findTop();
+    if (this.#size++ === 0 || priority > this.#lastPriority) this.#lastPriority = priority;
+    if (this.#line === undefined && this.#size === 1) {
+      // Any position but NONE marks the job as placed.
+      this.#columns.position[slot] = 0;
+      this.#top = slot;
+      return;
+    }
+    const line = this.#line ?? this.#createLine();
+    this.#place(line, slot);
+    const isBehindOthers = line.size > 1 && line.last === slot;
+    if (!isBehindOthers) this.#findTop(line);
   }
 
   /**
@@ -51,53 +61,68 @@ export class ReadyJobs {
    */
   pushBehind(leader: number, slots: Uint32Array, from: number, end: number): boolean {
     const line = this.#line;
-    if (line.size === 0 || line.last !== leader || line.freeInBlock < end - from) return false;
+    if (line === undefined || line.size === 0 || line.last !== leader || line.freeInBlock < end - from) return false;
     const { position } = this.#columns;
     const first = IN_FIFO + line.pushAll(slots, from, end);
     for (let index = from; index < end; index++) position[slots[index]!] = first + (index - from);
+    this.#size += end - from;
     return true;
   }
 
   remove(slot: number): void {
-    this.#takeOut(slot);
-    this.#findTop();
+    this.#size--;
+    const line = this.#line;
+    if (line === undefined) return;
+    this.#takeOut(line, slot);
+    this.#findTop(line);
   }
 
   /** Repositions a job after its rank changed. */
   reorder(slot: number): void {
     this.#lastPriority = Math.max(this.#lastPriority, this.#columns.priority[slot]!);
+    const line = this.#line;
+    if (line === undefined) return;
     const position = this.#columns.position[slot]!;
     if (position < IN_FIFO) {
-      this.#heap.reorder(position);
+      this.#heap!.reorder(position);
     } else {
-      this.#takeOut(slot);
-      this.#place(slot);
+      this.#takeOut(line, slot);
+      this.#place(line, slot);
     }
-    this.#findTop();
+    this.#findTop(line);
   }
 
   /** Visits jobs starting with the first. When `visit` returns false, jobs that rank after that job may be skipped. */
   visitDown(visit: (slot: number) => boolean): void {
-    this.#line.visit(visit);
-    this.#heap.visitDown(visit);
+    if (this.#line === undefined && this.#size === 1) visit(this.#top);
+    this.#line?.visit(visit);
+    this.#heap?.visitDown(visit);
   }
 
-  #place(slot: number): void {
-    const line = this.#line;
-    if (line.isFull || (line.size > 0 && !ranksBefore(this.#columns, line.last, slot))) this.#heap.push(slot);
-    else this.#columns.position[slot] = IN_FIFO + line.push(slot);
+  /** Moves the only job into a new FIFO. */
+  #createLine(): SlotFifo {
+    this.#line = new SlotFifo();
+    this.#place(this.#line, this.#top);
+    return this.#line;
   }
 
-  #takeOut(slot: number): void {
+  #place(line: SlotFifo, slot: number): void {
+    if (line.isFull || (line.size > 0 && !ranksBefore(this.#columns, line.last, slot))) {
+      this.#heap ??= new ReadyHeap(this.#columns);
+      this.#heap.push(slot);
+    } else this.#columns.position[slot] = IN_FIFO + line.push(slot);
+  }
+
+  #takeOut(line: SlotFifo, slot: number): void {
     const position = this.#columns.position[slot]!;
-    if (position < IN_FIFO) this.#heap.removeAt(position);
-    else this.#line.removeAt(position - IN_FIFO);
+    if (position < IN_FIFO) this.#heap!.removeAt(position);
+    else line.removeAt(position - IN_FIFO);
   }
 
-  #findTop(): void {
-    const line = this.#line;
+  #findTop(line: SlotFifo): void {
     const heap = this.#heap;
-    if (line.size === 0) this.#top = heap.size === 0 ? 0 : heap.top;
+    if (heap === undefined) this.#top = line.size === 0 ? 0 : line.first;
+    else if (line.size === 0) this.#top = heap.size === 0 ? 0 : heap.top;
     else if (heap.size === 0 || ranksBefore(this.#columns, line.first, heap.top)) this.#top = line.first;
     else this.#top = heap.top;
   }

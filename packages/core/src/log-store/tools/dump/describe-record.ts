@@ -4,7 +4,7 @@ import { formatId, formatToken } from '../../identity.js';
 import { locationOffset } from '../../log/format/segment-name.js';
 import { type LogRecord, SKIPPABLE } from '../../log/log-record.js';
 import { STATE, stateName } from '../../state/jobs/job-state.js';
-import { decodeTemplate } from '../../state/jobs/shape-table.js';
+import { decodeTemplate } from '../../state/jobs/shape.js';
 import {
   decodeCloneOrigin,
   decodeExtras,

@@ -2,7 +2,7 @@ import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { HistoryWalk } from '../../engine/history/history.js';
 import { STATE, stateName } from '../../state/jobs/job-state.js';
-import { decodeTemplate } from '../../state/jobs/shape-table.js';
+import { decodeTemplate } from '../../state/jobs/shape.js';
 import {
   decodeCloneOrigin,
   decodeExtras,

@@ -3,7 +3,7 @@ import type { LogRecord } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { Shape } from '../../state/jobs/shape-table.js';
+import type { Shape } from '../../state/jobs/shape.js';
 import { actionBytes } from '../../state/records/action-records.js';
 import {
   type DecidedOutcome,
