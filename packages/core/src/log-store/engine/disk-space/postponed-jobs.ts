@@ -87,7 +87,7 @@ export class PostponedJobs {
     const bytes = recordBytes + jobCount * (JOB_END_BYTES + TAGGED_END_BYTES) + PARENT_BYTES;
     const need: Need = { use: 'spawn', bytes: Math.min(bytes, EXPECTED_SPAWN_BYTES_MAX) };
     if (!this.#jobs.has(parent)) this.#withhold(parent, need);
-    if (this.#spawningLanes.has(lane)) return;
+    if (!hasWaitingJobs(lane) || this.#spawningLanes.has(lane)) return;
     this.#spawningLanes.add(lane);
     this.#postponeEach((slot) => {
       if (table.shapeOf(slot).lane !== lane || table.columns.tagged.has(slot)) return undefined;
@@ -152,4 +152,9 @@ export class PostponedJobs {
     const state = this.#parts.table.columns.state[slot];
     return state === STATE.ready || state === STATE.scheduled;
   }
+}
+
+/** Saves a scan of the table for each job, if every job has a name of its own. */
+function hasWaitingJobs({ counts }: Lane): boolean {
+  return counts[STATE.ready]! + counts[STATE.scheduled]! > 0;
 }

@@ -1,7 +1,7 @@
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Lane, QueueLanes } from '../../state/scheduling/lane.js';
 import { type LaneSource, MergedLanes } from '../../state/scheduling/merged-lanes.js';
-import { type NameFilter, nameFilter } from '../../state/scheduling/name-filter.js';
+import { listedNames, type NameFilter, nameFilter } from '../../state/scheduling/name-filter.js';
 import type { EngineClaim } from '../engine-calls.js';
 import type { Claimant } from '../limits/limiter-lines.js';
 
@@ -21,6 +21,21 @@ class QueueSource<Lanes extends LaneSource> implements LaneSource {
   get first(): Lane | undefined {
     if (this.queue.needsAdmission) return undefined;
     return this.queue.pause === undefined ? this.lanes.first : undefined;
+  }
+}
+
+/** The lanes of one queue, except a few. It keeps nothing per lane, because there may be very many. */
+class OtherLanes implements LaneSource {
+  readonly #queue: QueueLanes;
+  readonly #names: NameFilter;
+
+  constructor(queue: QueueLanes, names: NameFilter) {
+    this.#queue = queue;
+    this.#names = names;
+  }
+
+  get first(): Lane | undefined {
+    return this.#queue.readyLanes.firstNamed(this.#names);
   }
 }
 
@@ -47,7 +62,7 @@ export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
   idleUpdates = 0;
   readonly #table: JobTable;
   readonly #ready: MergedLanes;
-  /** Only used with `names`. Without, a queue's own heap of lanes serves. */
+  /** Only used with a list of wanted names. Otherwise, a queue's own heap of lanes serves. */
   readonly #named = new Map<QueueLanes, QueueSource<MergedLanes>>();
 
   constructor(
@@ -74,7 +89,7 @@ export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
 
   /** The first subscribed lane of one queue, whether or not the queue is withheld. */
   firstOf(queue: QueueLanes): Lane | undefined {
-    return (this.names === undefined ? queue.readyLanes : this.#named.get(queue)?.lanes)?.first;
+    return this.#sourceOf(queue)?.lanes.first;
   }
 
   seenAtMs(nowMs: number): number {
@@ -84,7 +99,7 @@ export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
   /** Call when a lane of one of its queues has an earlier first job. */
   offerLane(lane: Lane): void {
     const { queue } = lane;
-    if (this.names !== undefined) {
+    if (this.names instanceof Set) {
       if (!this.names.has(lane.name)) return;
       this.#namedLanes(queue).offer(lane.name, lane);
     }
@@ -98,19 +113,27 @@ export class Subscription<Waiter = unknown> implements LaneSource, Claimant {
       return;
     }
     if (this.admissionQueues.size > 0) this.admissionQueues.delete(queue);
-    const source = this.names === undefined ? new QueueSource(queue, queue.readyLanes) : this.#named.get(queue);
+    const source = this.#sourceOf(queue);
     if (source !== undefined) this.#ready.offer(queue.name, source);
   }
 
-  /** Walks the shorter of two lists: the names, or the queue's lanes that have ready jobs. */
-  #addQueue(queue: QueueLanes): void {
+  #sourceOf(queue: QueueLanes): QueueSource<LaneSource> | undefined {
     const { names } = this;
+    if (names instanceof Set) return this.#named.get(queue);
+    return new QueueSource(queue, names === undefined ? queue.readyLanes : new OtherLanes(queue, names));
+  }
+
+  /** Walks the shorter of two lists: the listed names, or the queue's lanes. */
+  #addQueue(queue: QueueLanes): void {
     this.offerQueue(queue);
-    if (names === undefined) return;
-    const { readyLanes } = queue;
-    const hasFewerNames = names instanceof Set && names.size < readyLanes.size;
-    const lanes = hasFewerNames ? [...names].map((name) => queue.lane(name)) : readyLanes.all();
-    for (const lane of lanes) if (lane !== undefined) this.offerLane(lane);
+    if (this.names === undefined) return;
+    const listed = listedNames(this.names);
+    const lanes = listed.size < queue.lanes ? [...listed].map((name) => queue.lane(name)) : queue.lanesNow();
+    for (const lane of lanes) {
+      if (lane === undefined || !listed.has(lane.name)) continue;
+      this.#table.waiting.separate(lane);
+      this.offerLane(lane);
+    }
   }
 
   #namedLanes(queue: QueueLanes): MergedLanes {

@@ -1,6 +1,7 @@
 import { LruMap } from '../../../runtime/lru-map.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Lane, QueueLanes } from '../../state/scheduling/lane.js';
+import { listedNames } from '../../state/scheduling/name-filter.js';
 import type { ReadyListener } from '../../state/scheduling/waiting-jobs.js';
 import type { EngineClaim } from '../engine-calls.js';
 import { Subscription } from './subscription.js';
@@ -56,6 +57,11 @@ export class Subscriptions<Waiter> implements ReadyListener {
       subscription.offerQueue(queue);
       this.#countUpdate(subscription);
     }
+  }
+
+  isListed({ queue, name }: Lane): boolean {
+    for (const { names } of this.of(queue)) if (names !== undefined && listedNames(names).has(name)) return true;
+    return false;
   }
 
   /** Drops an idle subscription once updating it has cost as much as creating it again would. */

@@ -145,7 +145,11 @@ export class JobReader {
       return isBefore;
     };
     const { queue } = table.shapeOf(slot).lane;
-    for (const lane of queue.lanesNow()) lane.ready.visitDown(count);
+    queue.readyLanes.visitLanes(({ ready }) => {
+      const before = value;
+      ready.visitDown(count);
+      return value > before;
+    });
     table.waiting.turns.lanes.visitDown(queue, count);
     return { value, relation: value < LIMITS.aheadMax ? 'exact' : 'atLeast' };
   }

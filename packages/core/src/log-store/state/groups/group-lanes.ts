@@ -9,6 +9,9 @@ export const NO_ROW = 0;
 /**
  * The ready jobs that have a group. A row holds those of one group with one name, in claim order, and exists only while
  * it has any. The `position` of such a job is its row.
+ *
+ * Starting a job updates every row of its group, which would be slow if each job had a name of its own. So the jobs whose
+ * names no claim lists can share one *mixed* row per group, which belongs to the queue's `mixedLane`.
  */
 export class GroupLanes {
   readonly #columns: JobColumns;
@@ -22,6 +25,9 @@ export class GroupLanes {
   readonly #nextOfQueue = new SparseColumn('words');
   readonly #previousOfQueue = new SparseColumn('words');
   #firstFree = NO_ROW;
+  /** Indexed by slot. They link the jobs of a lane that are in mixed rows, starting at `Lane.firstMixedJob`. */
+  readonly #nextMixed = new SparseColumn('words');
+  readonly #previousMixed = new SparseColumn('words');
 
   constructor(columns: JobColumns) {
     this.#columns = columns;
@@ -55,21 +61,30 @@ export class GroupLanes {
     return this.#jobs.first(row);
   }
 
-  add(slot: number, group: number, lane: Lane): void {
+  /** @param isMixed whether the job goes into its group's mixed row */
+  add(slot: number, group: number, lane: Lane, isMixed: boolean): void {
+    const laneOfRow = isMixed ? lane.queue.mixedLane : lane;
     let row = this.#firstOfGroup.at(group);
-    while (row !== NO_ROW && this.#lane[row] !== lane) row = this.#nextOfGroup.at(row);
-    if (row === NO_ROW) row = this.#allocate(group, lane);
-    this.#columns.position[slot] = row;
-    lane.queue.lastGroupedPriority = Math.max(lane.queue.lastGroupedPriority, this.#columns.priority[slot]!);
-    this.#jobs.add(row, slot);
+    while (row !== NO_ROW && this.#lane[row] !== laneOfRow) row = this.#nextOfGroup.at(row);
+    if (row === NO_ROW) row = this.#allocate(group, laneOfRow);
+    if (isMixed) this.#linkMixed(slot, lane);
+    this.#place(slot, row);
   }
 
-  /** If that leaves the job's row empty, `free` or `add` must follow. @returns the row */
-  remove(slot: number): number {
+  /** If that leaves the job's row empty, `free` must follow. @returns the row */
+  remove(slot: number, lane: Lane): number {
     const row = this.#columns.position[slot]!;
+    if (this.#lane[row] !== lane) this.#unlinkMixed(slot, lane);
     this.#jobs.remove(row, slot);
     this.#columns.position[slot] = NONE;
     return row;
+  }
+
+  /** Repositions a job after its rank changed. */
+  reorder(slot: number): void {
+    const row = this.#columns.position[slot]!;
+    this.#jobs.remove(row, slot);
+    this.#place(slot, row);
   }
 
   free(row: number): void {
@@ -89,6 +104,31 @@ export class GroupLanes {
   /** Visits the first job of every row of the queue. Where `visit` returns false, later jobs may be skipped. */
   visitDown(queue: QueueLanes, visit: (slot: number) => boolean): void {
     for (let row = queue.firstGroupLane; row !== NO_ROW; row = this.nextOfQueue(row)) this.#jobs.visitDown(row, visit);
+  }
+
+  #place(slot: number, row: number): void {
+    const { queue } = this.laneOf(row);
+    this.#columns.position[slot] = row;
+    queue.lastGroupedPriority = Math.max(queue.lastGroupedPriority, this.#columns.priority[slot]!);
+    this.#jobs.add(row, slot);
+  }
+
+  #linkMixed(slot: number, lane: Lane): void {
+    const next = lane.firstMixedJob;
+    this.#nextMixed.set(slot, next);
+    if (next !== NONE) this.#previousMixed.set(next, slot);
+    lane.firstMixedJob = slot;
+  }
+
+  #unlinkMixed(slot: number, lane: Lane): void {
+    const next = this.#nextMixed.at(slot);
+    if (lane.firstMixedJob === slot) {
+      lane.firstMixedJob = next;
+      return;
+    }
+    const previous = this.#previousMixed.at(slot);
+    this.#nextMixed.set(previous, next);
+    if (next !== NONE) this.#previousMixed.set(next, previous);
   }
 
   #allocate(group: number, lane: Lane): number {

@@ -1,7 +1,7 @@
 import type { JobState, QueueRetention } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { IndexedHeap } from '../collections/indexed-heap.js';
-import type { JobColumns } from '../jobs/job-columns.js';
+import { type JobColumns, NONE } from '../jobs/job-columns.js';
 import { STATE, STATE_STRIDE } from '../jobs/job-state.js';
 import { ThroughputRings } from '../jobs/throughput.js';
 import type { QueueRules } from '../limits/scope-rules.js';
@@ -9,6 +9,7 @@ import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten
 import type { Pause } from '../records/pause-records.js';
 import { RetentionRing } from '../retention/retention-ring.js';
 import { ranksBefore } from './job-heaps.js';
+import type { NameFilter } from './name-filter.js';
 import { ReadyJobs } from './ready-jobs.js';
 
 const UNBOUNDED = { count: Number.POSITIVE_INFINITY, ageMs: null, bytes: null };
@@ -25,6 +26,8 @@ export class Lane {
   readonly ready: ReadyJobs;
   /** Owned by TurnOrder. */
   groupTurns: IndexedHeap | undefined;
+  /** Owned by GroupLanes: the first of the lane's jobs that are in rows of the queue's `mixedLane`. */
+  firstMixedJob = NONE;
   /** The number of scheduled jobs that have been attempted. */
   retrying = 0;
   /** The number of shapes that use this lane. */
@@ -71,6 +74,7 @@ export class Lane {
 
   addReady(slot: number): void {
     this.ready.push(slot);
+    this.#raiseLastPriority();
     if (this.ready.top === slot) this.queue.readyLanes.update(this);
   }
 
@@ -83,7 +87,15 @@ export class Lane {
   /** Call when the rank of a ready job has changed. */
   reorderReady(slot: number): void {
     this.ready.reorder(slot);
+    this.#raiseLastPriority();
     this.queue.readyLanes.update(this);
+  }
+
+  #raiseLastPriority(): void {
+    const { queue, ready } = this;
+    const isOnlyLane = queue.readyLanes.size === (this.number < 0 ? 0 : 1);
+    if (isOnlyLane || ready.lastPriority > queue.lastUngroupedPriority)
+      queue.lastUngroupedPriority = ready.lastPriority;
   }
 }
 
@@ -120,6 +132,8 @@ export class QueueLanes {
   limits: QueueRules | undefined;
   /** Whether claims must ask Admission for its jobs, because it has limits, a hold or groups that can run. */
   needsAdmission = false;
+  /** An upper bound on the priority numbers of the ready jobs without a group. */
+  lastUngroupedPriority = 0;
   /** The turn of the jobs without a group. See GroupTurns. */
   ungroupedTurn = 0;
   /** Owned by GroupLanes: the first of the queue's rows, and an upper bound on the priority numbers in them. */
@@ -134,6 +148,7 @@ export class QueueLanes {
   gained = false;
   readonly #columns: JobColumns;
   readonly #byName = new Map<string, Lane>();
+  #mixedLane: Lane | undefined;
 
   constructor(name: string, columns: JobColumns, { completed, cancelled, dead }: QueueRetention) {
     this.name = name;
@@ -159,6 +174,12 @@ export class QueueLanes {
   /** Needed after a replay, which finds finished jobs in the order in which compaction moved them. */
   sortEnded(): void {
     for (const ring of [this.completed, this.cancelled, this.dead, this.spared, this.deadMembers]) ring.sort();
+  }
+
+  /** Stands for the names that no claim lists (see GroupLanes). Its own name is empty, so no claim can list it. */
+  get mixedLane(): Lane {
+    this.#mixedLane ??= new Lane(this, '', this.#columns);
+    return this.#mixedLane;
   }
 
   lanesNow(): Iterable<Lane> {
@@ -215,6 +236,25 @@ export class LaneHeap extends IndexedHeap {
   /** The lane whose first job is next to be claimed. `undefined` if no job is ready. */
   get first(): Lane | undefined {
     return this.size === 0 ? undefined : this.#lanes[this.top];
+  }
+
+  /** Like `first`, among the lanes with an accepted name. It visits only the other lanes that rank before the result. */
+  firstNamed(names: NameFilter): Lane | undefined {
+    let { first } = this;
+    if (first === undefined || names.has(first.name)) return first;
+    first = undefined;
+    this.visitLanes((lane) => {
+      if (first !== undefined && ranksBefore(this.#columns, first.ready.top, lane.ready.top)) return false;
+      if (!names.has(lane.name)) return true;
+      first = lane;
+      return false;
+    });
+    return first;
+  }
+
+  /** Visits lanes starting with the first. When `visit` returns false, lanes that rank after that one may be skipped. */
+  visitLanes(visit: (lane: Lane) => boolean): void {
+    this.visitDown((number) => visit(this.#lanes[number]!));
   }
 
   /** In no particular order. */

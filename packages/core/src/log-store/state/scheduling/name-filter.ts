@@ -20,6 +20,11 @@ export function nameFilter(names?: readonly string[], exceptNames?: readonly str
   return exceptNames === undefined ? names && new Set(names) : new AllNamesExcept(exceptNames);
 }
 
+/** The names that the filter mentions, whether it accepts or excludes them. */
+export function listedNames(names: NameFilter): ReadonlySet<string> {
+  return names instanceof Set ? names : names.exceptions;
+}
+
 export function areSameNames(one: NameFilter | undefined, other: NameFilter | undefined): boolean {
   return one === other || keyOf(one) === keyOf(other);
 }

@@ -12,7 +12,12 @@ export interface ReadyListener {
   laneAdvanced(lane: Lane): void;
   /** Jobs of the queue may have become claimable although they were already ready. */
   queueWoken(queue: QueueLanes): void;
+  /** Whether a claim asks for the lane's name or excludes it. Call `separate` when that becomes true. */
+  isListed(lane: Lane): boolean;
 }
+
+/** A queue with more lanes mixes the names that no claim lists. See GroupLanes. */
+const SEPARATE_LANES_MAX = 256;
 
 /**
  * Orders the waiting jobs: ready jobs in their lanes or groups, and scheduled jobs, unless suspended, in the timing
@@ -119,11 +124,18 @@ export class WaitingJobs {
     const group = this.#groups.of(slot);
     if (group !== NO_GROUP || lane.queue.needsAdmission) this.recheck(lane.queue);
     if (group !== NO_GROUP) {
-      this.turns.reorder(slot, group, lane);
+      this.turns.reorder(slot, group);
       return;
     }
     lane.reorderReady(slot);
     if (lane.ready.top === slot) this.listener?.laneAdvanced(lane);
+  }
+
+  /** Lets claims distinguish the lane's grouped jobs from those with other names. It takes effect with `update`. */
+  separate(lane: Lane): void {
+    if (lane.firstMixedJob === NONE) return;
+    this.turns.separate(lane);
+    this.recheck(lane.queue);
   }
 
   /** Call when a queue's limits or groups may let it offer another job. It takes effect with `update`. */
@@ -182,7 +194,7 @@ export class WaitingJobs {
     }
     const group = this.#groups.of(slot);
     if (group !== NO_GROUP) {
-      this.turns.add(slot, group, lane);
+      this.turns.add(slot, group, lane, this.#mixes(lane));
       this.recheck(lane.queue);
       return;
     }
@@ -192,10 +204,16 @@ export class WaitingJobs {
     this.#markGained(lane.queue);
   }
 
+  /** A lane that has had rows of its own keeps them, so that the claims need not be checked for each of its jobs. */
+  #mixes(lane: Lane): boolean {
+    if (lane.groupTurns !== undefined || lane.queue.lanes <= SEPARATE_LANES_MAX) return false;
+    return this.listener?.isListed(lane) !== true;
+  }
+
   #removeReady(slot: number, lane: Lane): void {
     const group = this.#groups.of(slot);
     if (group === NO_GROUP) lane.removeReady(slot);
-    else this.turns.remove(slot, group);
+    else this.turns.remove(slot, group, lane);
     if (group !== NO_GROUP || lane.queue.needsAdmission) this.recheck(lane.queue);
   }
 
