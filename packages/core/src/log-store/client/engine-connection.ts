@@ -1,6 +1,7 @@
 import type { Clock, HoldfastError, LeaseRef } from '@holdfast/contract';
 import { realTime, type ThreadRenewal } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
+import type { ManyNames } from '../engine/engine-calls.js';
 import { readLeases } from '../protocol/settle-batch.js';
 import { type CallName, checkedArgs, type MethodKind, STORE_CALLS, type StoreCalls } from '../protocol/store-calls.js';
 import type { EngineGreeting, EngineNotification } from '../protocol/store-messages.js';
@@ -37,6 +38,8 @@ export class EngineConnection {
   readonly changedEntries = new EntryListeners();
   /** Notified of problems that no call reports, as lines for the application's log. */
   readonly problems = new Listeners<string>();
+  /** Notified when a queue's jobs have very many names, and again after each reopen or takeover. */
+  readonly manyNames = new Listeners<ManyNames>();
   /** False while an earlier release owns the log. */
   hasLastingKeys = true;
   #storeTag = '';
@@ -107,6 +110,7 @@ export class EngineConnection {
     if ('newOwner' in notice) this.hasLastingKeys = notice.newOwner.hasLastingKeys === true;
     if ('cancelled' in notice) this.cancelledLeases.emit(readLeases(notice.cancelled, this.#storeTag));
     if ('entriesChanged' in notice) this.changedEntries.emit(notice.entriesChanged);
+    if ('manyNames' in notice) this.manyNames.emit(notice.manyNames);
     if ('unreportedDeaths' in notice) this.problems.emit(unreportedLine(notice.unreportedDeaths));
     return undefined;
   }

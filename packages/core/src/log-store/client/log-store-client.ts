@@ -104,6 +104,7 @@ import { CommitCalls } from './commit-calls.js';
 import { directoryPath } from './directory-path.js';
 import { EngineConnection, type EngineConnectionOptions, pendingCall } from './engine-connection.js';
 import type { LogStore } from './log-store.js';
+import { warnOfManyNames } from './many-names-warning.js';
 import { Searches } from './queries/searches.js';
 import { StoreEvents } from './store-events.js';
 import type { HealthListener } from './supervisor/health-report.js';
@@ -160,6 +161,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
     const warn = droppedIdsWarner((message) =>
       this.#warnings.size === 0 ? emitDroppedIdsWarning(message) : this.#warnings.emit(message),
     );
+    warnOfManyNames(engine.manyNames, this.#warnings);
     this.#enqueues = new MergedCalls(calls, 'enqueue', new EnqueueBatching(engine, warn), new EnqueueBacklog());
     this.#claims = new ClaimCalls(engine, options.clock, this.#extends, this.#releases);
     this.#commits = new CommitCalls(engine);

@@ -13,9 +13,10 @@ export interface LogStore extends Omit<JobStore, OptionalCall>, Required<Pick<Jo
   onHealthChange(listener: HealthListener): () => void;
 
   /**
-   * Calls the listener with a message, at most once in ten minutes, while this store's enqueues cause request ids to be
-   * dropped early (see `RequestIdBounds`). Without a listener, the message becomes a process warning with the code
-   * `REQUEST_IDS_DROPPED`.
+   * Calls the listener with the message of each of these warnings. Without a listener, they become process warnings.
+   * - `REQUEST_IDS_DROPPED`: at most once in ten minutes, while this store's enqueues cause request ids to be dropped
+   *   early (see `RequestIdBounds`).
+   * - `MANY_JOB_NAMES`: once, when jobs are added to a queue whose jobs have 5,000 different names.
    * @returns A function that removes the listener.
    */
   onWarning(listener: (message: string) => void): () => void;

@@ -110,6 +110,14 @@ export interface EnqueueResult extends JobResults {
   readonly dropped?: DroppedRequestIds;
 }
 
+/** A queue whose jobs have so many different names that these probably contain ids. */
+export interface ManyNames {
+  readonly queue: string;
+  /** A lower bound. */
+  readonly names: number;
+  readonly examples: readonly string[];
+}
+
 /** The jobs from index `from` up to, but excluding, `to`. */
 export interface RejectedJobs {
   readonly from: number;

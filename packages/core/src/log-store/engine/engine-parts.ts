@@ -15,6 +15,7 @@ import { PostponedJobs } from './disk-space/postponed-jobs.js';
 import type { EngineLeaseRef } from './engine-calls.js';
 import type { EngineOptions } from './engine-options.js';
 import { Enqueues } from './enqueue/enqueues.js';
+import { manyNamesCheck } from './enqueue/many-names.js';
 import { ShapeCache } from './enqueue/shape-cache.js';
 import { Decisions } from './entries/decisions.js';
 import { Entries } from './entries/entries.js';
@@ -55,7 +56,8 @@ export function makeEngineParts(
   const metrics = new Metrics();
   const commits = new Commits({ log, clock, metrics, synced, ...tableReaders(table) });
   const payloads = new Payloads(table, log, LIMITS.payloadCacheBytes);
-  const shapes = new ShapeCache(table.shapes);
+  const checkNames = manyNamesCheck(table.shapes, (found) => options.onManyNames?.(found));
+  const shapes = new ShapeCache(table.shapes, checkNames);
   const workers = new WorkerRegistry(clock, table.leases);
   const diskBudget = new DiskBudget(table, log);
   const { usageWriter, admission, holds } = makeLimitParts({ table, commits, diskBudget, clock });

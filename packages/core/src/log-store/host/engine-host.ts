@@ -14,7 +14,13 @@ import type { HostedEngine } from './store-call-handlers.js';
 /** The callbacks through which an engine notifies its host. */
 export type EngineHooks = Pick<
   EngineOptions,
-  'onFatal' | 'onLeasesDue' | 'onFullChange' | 'onLeasesCancelled' | 'onEntriesChanged' | 'onDeathUnreported'
+  | 'onFatal'
+  | 'onLeasesDue'
+  | 'onFullChange'
+  | 'onLeasesCancelled'
+  | 'onEntriesChanged'
+  | 'onDeathUnreported'
+  | 'onManyNames'
 >;
 
 /** Serves the other processes that share the log. */
@@ -65,6 +71,7 @@ export class EngineHost<Engine extends HostedEngine = HostedEngine> {
         onFullChange: () => this.#notify({ full: this.#engine?.full }),
         onLeasesCancelled: (leases) => this.#notify({ cancelled: writeLeases(leases) }),
         onEntriesChanged: (namespaces) => this.#entriesChanged(namespaces),
+        onManyNames: (manyNames) => this.#notify({ manyNames }),
         onDeathUnreported: (id) => {
           if (this.#unreportedDeaths.push(id) === 1) realTime.queueMicrotask(() => this.#sendUnreportedDeaths());
         },

@@ -9,6 +9,7 @@ import type {
   EngineJobs,
   EnqueueResult,
   JobExtras,
+  ManyNames,
   PayloadColumn,
   ShapeColumn,
 } from '../engine/engine-calls.js';
@@ -26,6 +27,8 @@ export type EngineNotification =
   | { readonly cancelled: LeaseColumns }
   /** The ids of dead jobs whose death notices did not fit on the disk. Sent only to the engine's own process. */
   | { readonly unreportedDeaths: readonly string[] }
+  /** Sent at most once by each engine. */
+  | { readonly manyNames: ManyNames }
   /** The namespaces of a durable commit. The client itself reports `all` after a takeover. */
   | { readonly entriesChanged: readonly string[] | 'all' };
 

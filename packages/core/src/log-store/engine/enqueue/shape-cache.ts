@@ -17,6 +17,7 @@ interface Given {
 /** Maps between the `JobShape` objects of calls and the table's shapes. Lookups by identity avoid comparing fields. */
 export class ShapeCache {
   readonly #table: ShapeTable;
+  readonly #onInterned: ((shape: Shape) => void) | undefined;
   readonly #known = new WeakMap<JobShape, Shape>();
   readonly #templates = new WeakMap<JobShape, Uint8Array>();
   #lastTaken: JobShape | undefined;
@@ -25,8 +26,9 @@ export class ShapeCache {
   readonly #given = new Map<number, Given>();
   #lastGiven: Given | undefined;
 
-  constructor(table: ShapeTable) {
+  constructor(table: ShapeTable, onInterned?: (shape: Shape) => void) {
     this.#table = table;
+    this.#onInterned = onInterned;
   }
 
   intern(taken: JobShape): Shape {
@@ -37,6 +39,7 @@ export class ShapeCache {
     if (shape === undefined || !this.#table.has(shape)) {
       shape = this.#table.intern(taken);
       this.#known.set(taken, shape);
+      this.#onInterned?.(shape);
     }
     this.#lastTaken = taken;
     this.#lastShape = shape;
