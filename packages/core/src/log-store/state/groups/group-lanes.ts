@@ -10,8 +10,8 @@ export const NO_ROW = 0;
  * The ready jobs that have a group. A row holds those of one group with one name, in claim order, and exists only while
  * it has any. The `position` of such a job is its row.
  *
- * Starting a job updates every row of its group, which would be slow if each job had a name of its own. So the jobs whose
- * names no claim lists can share one *mixed* row per group, which belongs to the queue's `mixedLane`.
+ * Starting a job updates every row of its group, which would be slow if each job had a name of its own. So the jobs
+ * whose names no claim lists can share one *mixed* row per group, which belongs to the queue's `mixedLane`.
  */
 export class GroupLanes {
   readonly #columns: JobColumns;

@@ -238,7 +238,7 @@ export class LaneHeap extends IndexedHeap {
     return this.size === 0 ? undefined : this.#lanes[this.top];
   }
 
-  /** Like `first`, among the lanes with an accepted name. It visits only the other lanes that rank before the result. */
+  /** The first lane with one of these names. Its cost grows only with the other lanes that rank before that one. */
   firstNamed(names: NameFilter): Lane | undefined {
     let { first } = this;
     if (first === undefined || names.has(first.name)) return first;
@@ -252,7 +252,7 @@ export class LaneHeap extends IndexedHeap {
     return first;
   }
 
-  /** Visits lanes starting with the first. When `visit` returns false, lanes that rank after that one may be skipped. */
+  /** Visits lanes starting with the first. When `visit` returns false, lanes that rank later may be skipped. */
   visitLanes(visit: (lane: Lane) => boolean): void {
     this.visitDown((number) => visit(this.#lanes[number]!));
   }
