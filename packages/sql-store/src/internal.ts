@@ -5,6 +5,7 @@ export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
 export { ConnectionGate, type GateOptions } from './connection/connection-gate.js';
 export { knexResponse, withoutPlugins } from './connection/driver-results.js';
 export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
+export { acquireFromPool, type PoolAccess, type PoolUse } from './connection/pool-exhaustion.js';
 export { readTogether } from './connection/read-together.js';
 export { withoutNewTraces } from './connection/tracing.js';
 export type { EntrySwap } from './entries/entry-statements.js';

@@ -1,4 +1,5 @@
 import { HoldfastError, StoreFailedError, StoreFullError } from '@holdfast/contract';
+import { PoolExhaustedError } from './pool-exhaustion.js';
 
 /**
  * How far a call had got when it failed. `unsent`: no connection yet. `sent`: an autocommit statement was sent. `open`:
@@ -78,6 +79,7 @@ const UNTRUSTED_HINT =
 
 /** Describes an error that came from the connection and not from the server. */
 export function connectionFailure(error: unknown, location: string): string {
+  if (error instanceof PoolExhaustedError) return error.message;
   const reason = reasonOf(error).replace(/\.$/, '');
   const isUntrusted = /self.signed certificate|unable to (verify|get local issuer)/.test(reason);
   return `The database ${location} cannot be reached: ${reason}.${isUntrusted ? UNTRUSTED_HINT : ''}`;

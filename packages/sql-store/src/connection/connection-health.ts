@@ -1,6 +1,7 @@
 import type { StoreHealth } from '@holdfast/contract';
 import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
+import { PoolExhaustedError } from './pool-exhaustion.js';
 
 const PROBE_MS = 1000;
 
@@ -25,7 +26,7 @@ export class ConnectionHealth {
   /** @param error why the database was unreachable, or `undefined` if it responded */
   readonly reached = (error: unknown): void => {
     if (error === undefined && this.#problem !== undefined) this.#reopened++;
-    this.#problem = error === undefined ? undefined : this.#detailOf(error);
+    this.#problem = error === undefined ? undefined : this.#problemOf(error);
     if (error === undefined) this.#connecting.succeeded();
     else this.failures.emit(error);
   };
@@ -58,7 +59,14 @@ export class ConnectionHealth {
     const reopened = this.#reopened;
     if (this.#closed) return { status: 'closed', detail: 'The store is closed. Open a new one to continue.', reopened };
     if (this.#problem === undefined) return { status: 'open', reopened };
-    const detail = `${this.#problem} The store reconnects automatically when the database is available. No stored jobs are lost.`;
-    return { status: 'failed', detail, reopened };
+    return { status: 'failed', detail: this.#problem, reopened };
+  }
+
+  #problemOf(error: unknown): string {
+    const recovery =
+      error instanceof PoolExhaustedError
+        ? 'continues when a connection is free'
+        : 'reconnects automatically when the database is available';
+    return `${this.#detailOf(error)} The store ${recovery}. No stored jobs are lost.`;
   }
 }

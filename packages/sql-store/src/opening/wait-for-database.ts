@@ -1,6 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { IdleTimeoutError, isServerFull, reasonOf } from '../connection/call-failure.js';
+import { PoolExhaustedError } from '../connection/pool-exhaustion.js';
 import { retryIfBlocked, TimeoutError } from '../connection/timeouts.js';
 import type { StoreLogger } from './store-logger.js';
 
@@ -64,7 +65,8 @@ export async function waitForDatabase<Result>(
 
 function isUnavailable(error: unknown): boolean {
   if (error instanceof AggregateError) return error.errors.some(isUnavailable);
-  if (error instanceof TimeoutError || error instanceof IdleTimeoutError || isServerFull(error)) return true;
+  if (error instanceof TimeoutError || error instanceof IdleTimeoutError) return true;
+  if (error instanceof PoolExhaustedError || isServerFull(error)) return true;
   const code = (error as { readonly code?: unknown } | undefined)?.code;
   return UNAVAILABLE_CODES.includes(code) || UNAVAILABLE_MESSAGE.test(reasonOf(error));
 }

@@ -1,3 +1,5 @@
+import type { PoolUse } from '@holdfast/sql-store/internal';
+
 /** The part of a `mysql2/promise` pool that the store uses. */
 export interface MysqlPool {
   readonly pool?: { readonly config?: { readonly connectionLimit?: number } };
@@ -33,3 +35,20 @@ export interface MysqlQuery {
 
 /** A flag in the `serverStatus` of a result header. */
 export const IN_TRANSACTION = 1;
+
+/** The driver has no public counters. */
+interface PoolState {
+  readonly config?: { readonly connectionLimit?: number };
+  readonly _closed?: boolean;
+  readonly _allConnections?: { toArray?(): readonly { readonly authorized?: boolean }[] };
+  readonly _freeConnections?: { readonly length: number };
+  readonly _connectionQueue?: { readonly length: number };
+}
+
+export function poolUse({ pool = {} }: { readonly pool?: PoolState }): PoolUse | undefined {
+  const [size, all] = [pool.config?.connectionLimit, pool._allConnections?.toArray?.()];
+  // A limit of 0 means none.
+  if (pool._closed || all === undefined || !size) return undefined;
+  const connected = all.filter(({ authorized }) => authorized).length;
+  return { size, inUse: connected - (pool._freeConnections?.length ?? 0), waiting: pool._connectionQueue?.length ?? 0 };
+}

@@ -1,3 +1,5 @@
+import type { PoolUse } from '@holdfast/sql-store/internal';
+
 /** The part of `pg.Pool` that the store uses. */
 export interface PostgresPool {
   readonly options?: { readonly max?: number };
@@ -29,4 +31,23 @@ export interface PostgresQuery {
   /** The name of the prepared statement. */
   readonly name?: string;
   readonly types?: { getTypeParser(oid: number, format?: 'text' | 'binary'): (value: string) => unknown };
+}
+
+/** The public `totalCount` includes clients that are still connecting, so the driver's own list is read instead. */
+interface PoolState extends Pick<PostgresPool, 'options' | 'ending'> {
+  readonly _clients?: readonly { readonly _connected?: boolean }[];
+  readonly idleCount?: number;
+  readonly waitingCount?: number;
+}
+
+export function poolUse({
+  options,
+  ending,
+  _clients,
+  idleCount = 0,
+  waitingCount = 0,
+}: PoolState): PoolUse | undefined {
+  if (ending || _clients === undefined || options?.max === undefined) return undefined;
+  const connected = _clients.filter((client) => client._connected).length;
+  return { size: options.max, inUse: connected - idleCount, waiting: waitingCount };
 }

@@ -1,7 +1,9 @@
-import { checkFullServer, exercisePools, USER_CONNECTIONS } from '@holdfast/store-tests/suites';
+import { TcpProxy } from '@holdfast/store-tests';
+import { checkExhaustedPool, checkFullServer, exercisePools, USER_CONNECTIONS } from '@holdfast/store-tests/suites';
 import pg from 'pg';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { openPostgresStore } from '../../src/index.js';
+import { checkedConnection } from '../../src/options.js';
 import { databaseTests } from '../harness/test-database.js';
 
 const databaseTest = databaseTests();
@@ -38,6 +40,39 @@ databaseTest('an application can end its pool before the store is closed', async
   const store = await openPostgresStore({ pool, schema });
   void pool.end();
   await vi.waitFor(() => expect(pool.ended).toBe(true), 5000).finally(() => store.close());
+});
+
+for (const [whose, limits] of [
+  ["the store's", { callTimeoutMs: 500 }],
+  ["the pool's", { connectionTimeoutMillis: 500 }],
+] as const) {
+  databaseTest(`reports an exhausted shared pool after ${whose} timeout`, async (harness) => {
+    await (await harness.open()).close();
+    const { callTimeoutMs, connectionTimeoutMillis } = limits;
+    const pool = new pg.Pool({ connectionString: harness.url, max: 2, connectionTimeoutMillis });
+    onTestFinished(() => pool.end());
+    const options = { connectionString: undefined, pool, session: false, sweepMs: 60_000, callTimeoutMs };
+    await checkExhaustedPool(await harness.open(options), () => pool.connect(), 'max');
+  });
+}
+
+databaseTest("reports that the store's own pool is exhausted", async ({ url }) => {
+  const limits = { connectTimeoutMs: 500, callTimeoutMs: 500 };
+  const { pool, end } = checkedConnection({ connectionString: url, ...limits }).pool(1, false);
+  const client = await pool.connect();
+  onTestFinished(() => {
+    client.release();
+    return end();
+  });
+  await expect(pool.connect()).rejects.toThrow(/1 of 1 connections in use.*connectionsMax/);
+});
+
+databaseTest('does not blame a pool that is full of attempts to connect', async (harness) => {
+  const { proxy, url } = await TcpProxy.before(harness.url, 5432);
+  const pool = new pg.Pool({ connectionString: url, max: 1 });
+  onTestFinished(() => proxy.close().then(() => pool.end()));
+  proxy.swallow();
+  await expect(openPostgresStore({ pool, session: false, callTimeoutMs: 100 })).rejects.toThrow('cannot be reached');
 });
 
 it('does not blame the database for a pool that is something else', async () => {

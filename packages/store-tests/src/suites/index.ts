@@ -26,7 +26,7 @@ export { exerciseMonitoringCost } from './monitoring-cost.js';
 export { exerciseMoving, type MovingHarness, type MovingSuite } from './moving.js';
 export { exerciseNestModule } from './nest-module.js';
 export { exercisePlans } from './plans.js';
-export { exercisePools } from './pools.js';
+export { checkExhaustedPool, exercisePools } from './pools.js';
 export { NO_PRISMA, type PrismaApplication, prismaLibrary } from './prisma.js';
 export { exerciseReads } from './reads.js';
 export { exerciseReplacing } from './replace-races.js';

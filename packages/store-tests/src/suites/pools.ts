@@ -1,4 +1,5 @@
 import net from 'node:net';
+import type { JobStore } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import { closeUnresponsive } from '../skipping-timers.js';
@@ -25,6 +26,29 @@ export function exercisePools<Transaction>(databaseTest: DatabaseTest<Transactio
   databaseTest('a call waits for a busy pool beyond connectTimeoutMs', expectPatience);
   overProxy('calls queued for an unresponsive server fail together, not one at a time', expectNoLine);
   overProxy('closing a store with an unresponsive server leaves no socket open', expectNoSockets);
+}
+
+/**
+ * Checks the reports of a store without a session whose shared pool has two connections.
+ * @param take takes a connection, as the application would
+ */
+export async function checkExhaustedPool(
+  store: JobStore,
+  take: () => Promise<{ release(): void }>,
+  sizeOption: string,
+): Promise<void> {
+  const taken = await Promise.all([take(), take()]);
+  const report = new RegExp(`^The connection pool .*2 of 2 connections in use, waiting requests: \\d.* ${sizeOption},`);
+  try {
+    const failure = { code: 'STORE_FAILED', outcome: 'rejected', message: expect.stringMatching(report) };
+    await expect(store.enqueue([JOB])).rejects.toMatchObject(failure);
+    expect(store.health()).toMatchObject({ status: 'failed', detail: expect.stringMatching(report) });
+    expect(store.health().detail).not.toContain('reconnects');
+  } finally {
+    for (const connection of taken) connection.release();
+  }
+  await vi.waitFor(() => store.enqueue([JOB]));
+  expect(store.health().status).toBe('open');
 }
 
 async function expectPatience<Transaction>(harness: SqlStoreHarness<Transaction>): Promise<void> {
