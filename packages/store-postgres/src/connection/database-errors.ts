@@ -15,6 +15,12 @@ const TLS_HINT =
   ' If the server accepts only TLS, add sslmode=require to the URL. On Heroku, set the environment variable ' +
   'PGSSLMODE=no-verify instead, which encrypts without verifying the server.';
 
+/** A function, a relation or a column already exists. Only migrations create them. */
+const DUPLICATE_OBJECT: readonly unknown[] = ['42723', '42P07', '42701'];
+const LEFTOVER_HINT =
+  ' It may be left over from restoring an older dump, because pg_restore --clean drops only what the dump contains. ' +
+  "Drop that object and migrate again, or drop the store's schema and repeat the restore.";
+
 interface ServerError {
   readonly code: string;
   readonly severity: string;
@@ -50,7 +56,11 @@ export const postgresErrors: DriverErrors = {
   isDiskFull: (error) => isServerError(error) && error.code === DISK_FULL,
   detailOf(error, location) {
     if (!isServerError(error)) return connectionFailure(error, location);
-    const hint = NEEDS_TLS.test(error.message) ? TLS_HINT : '';
-    return `The database ${location} returned error ${error.code}: ${error.message}.${hint}`;
+    return `The database ${location} returned error ${error.code}: ${error.message}.${hintOn(error)}`;
   },
 };
+
+function hintOn({ code, message }: ServerError): string {
+  if (DUPLICATE_OBJECT.includes(code)) return LEFTOVER_HINT;
+  return NEEDS_TLS.test(message) ? TLS_HINT : '';
+}

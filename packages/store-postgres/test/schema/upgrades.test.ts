@@ -30,6 +30,17 @@ databaseTest('a migration, and a process that waits for it, outlast callTimeoutM
   await Promise.all([harness.open(options), harness.open(options), locked.then(() => harness.open(options))]);
 });
 
+databaseTest('explains a migration that fails on an object that a restore has left behind', async (harness) => {
+  const { url: connectionString, schema } = harness;
+  await migratePostgresStore({ connectionString, schema });
+  await harness.query(`delete from ${schema}.migration where abs(version) = 13`);
+  const advice = /"enqueue_with_options" already exists.*pg_restore --clean.*Drop that object/;
+  await expect(migratePostgresStore({ connectionString, schema })).rejects.toThrow(advice);
+  expect(await warningsOnOpen(harness)).toMatch(advice);
+  await harness.query(`drop function ${schema}.enqueue_with_options`);
+  expect(await migratePostgresStore({ connectionString, schema })).toContain('-- 13:');
+});
+
 databaseTest('opens a schema with an unknown additive migration', async (harness) => {
   await (await harness.open()).close();
   await harness.query(`insert into ${harness.schema}.migration (version, what) values (-99, 'to come')`);
