@@ -1,7 +1,9 @@
+import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { insertNumbered, insertRows } from './inserts.js';
+import { drawEndNumbers, NO_END } from './job-ends.js';
 import { NO_JOB, NO_LEASE } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
-import type { StatementContext } from './statement-context.js';
+import { changeWith, type StatementContext } from './statement-context.js';
 
 /** The upper bits of `uuid_short()` start as the time at which the server started, and grow every 16.7 million calls. */
 function incarnationBefore(carries: 0 | 1): SqlText {
@@ -70,6 +72,26 @@ export async function skipUsedValues(db: StatementContext, name: keyof typeof CO
   // A concurrent call may have passed this value already.
   await insertRows(db, table, [{ ...row, [column]: next!.number }], ' on duplicate key update name = name');
   await remove(next!.number);
+}
+
+/**
+ * Advances the two counters whose values outlive their rows. A copy of only the rows, as a migration service or a
+ * data-only dump makes, restarts each counter after the highest key that remains in its table.
+ */
+export async function restoreCounters(db: StatementContext): Promise<void> {
+  // Plans take a change below the settled bound for an old one. Both new rows are changes that have moved no job.
+  const { change, row } = await changeWith<{ bound: number }>(
+    db,
+    sql`, (select greatest(below, next_below) from hf.settled_changes) as bound`,
+  );
+  if (change.changedIn < row.bound) await db.rows(sql`insert ignore into hf.job_change (id) values (${row.bound})`);
+
+  const [notice] = await db.rows<{ number: number }>(sql`
+    select cast(max(entry_key) as signed) as number from hf.entry where namespace = ${Buffer.from(NOTICES_NAMESPACE)}`);
+  if (!notice?.number || (await drawEndNumbers(db, 1))[0]! >= notice.number) return;
+  const endNumber = notice.number + SMALL_IDS_SKIPPED;
+  await insertRows(db, 'hf.ended', [{ ...NO_END, end_number: endNumber }]);
+  await db.rows(sql`delete from hf.ended where end_number = ${endNumber}`);
 }
 
 interface IncarnationFacts extends IncarnationRow {

@@ -2,6 +2,7 @@ import { mysqlErrors } from '../connection/database-errors.js';
 import {
   INCARNATION_STRIPE,
   readIncarnation,
+  restoreCounters,
   SKIP_TIME_STRIPE,
   skipUsedValues,
   smallIdAfter,
@@ -36,6 +37,7 @@ export const protectIds: Statement<'protectIds'> = {
     await record(INCARNATION_STRIPE, row.incarnation);
     if (!isForced && !row.is_new_incarnation) return [{ incarnation: row.skipped_at_ms }];
     for (const table of ['job', 'lease', 'queue'] as const) await skipUsedValues(db, table);
+    await restoreCounters(db);
     await db.rows(sql`update hf.meta set processes = ${smallIdAfter(sql`processes`)}`);
     const { atMs } = await momentOf(db);
     await record(SKIP_TIME_STRIPE, atMs);
