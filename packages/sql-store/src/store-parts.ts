@@ -30,6 +30,8 @@ export interface SqlStoreParts<Transaction> {
   readonly threadRenewal?: () => RenewalModule | undefined;
   /** The error for a store without its id, which only truncating the tables removes. */
   readonly truncatedError?: () => Error;
+  /** Called after the server was restarted or replaced. While it rejects, the store is unhealthy and calls it again. */
+  readonly adoptServer?: () => Promise<void>;
   /** Mistakes in the setup, which `health()` reports. */
   readonly warnings?: readonly string[];
   /** Called first when the store closes, so that calls stop waiting for a full server. */

@@ -111,7 +111,8 @@ export class StoreRuntime<Transaction> {
     const { database, isView } = parts;
     const startedAtMs = realTime.monotonicMs();
     const [meta] = await database.run(isView ? 'readMeta' : 'meta', []);
-    const incarnation = new IncarnationWatch(database);
+    const adopting = parts.condition.tasks.create('id protection', { critical: true });
+    const incarnation = new IncarnationWatch(database, parts.adoptServer, adopting);
     if (!isView) await incarnation.check();
     const [process] = isView ? [VIEW_PROCESS] : await database.run('nextProcess', []);
     if (meta === undefined || process === undefined)

@@ -1,4 +1,4 @@
-import { realTime } from '@holdfast/contract/internal';
+import { type BackgroundTask, realTime } from '@holdfast/contract/internal';
 import { Listeners } from '@holdfast/contract/rules';
 import type { Queries } from '../statements.js';
 
@@ -13,21 +13,29 @@ const CHECK_MS_WITH_SESSION = 10_000;
 export class IncarnationWatch {
   readonly changes = new Listeners<void>();
   readonly #database: Queries;
+  readonly #adopt: (() => Promise<void>) | undefined;
+  readonly #adopting: BackgroundTask;
   #incarnation: number | null | undefined;
   #checkedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(database: Queries) {
+  /** @param adopt runs after each change, and at each check until it has succeeded */
+  constructor(database: Queries, adopt: (() => Promise<void>) | undefined, adopting: BackgroundTask) {
     this.#database = database;
+    this.#adopt = adopt;
+    this.#adopting = adopting;
   }
 
   /** Also advances the counters of a new incarnation. Does nothing if the last successful check was recent. */
   async check(hasSession = false): Promise<void> {
-    if (realTime.monotonicMs() - this.#checkedAtMs < (hasSession ? CHECK_MS_WITH_SESSION : CHECK_MS)) return;
+    const intervalMs = hasSession ? CHECK_MS_WITH_SESSION : CHECK_MS;
+    if (realTime.monotonicMs() - this.#checkedAtMs < intervalMs && !this.#adopting.hasFailed) return;
     const [row] = await this.#database.run('protectIds', [false]);
     this.#checkedAtMs = realTime.monotonicMs();
-    if (row?.incarnation === this.#incarnation) return;
+    const [isFirst, hasChanged] = [this.#incarnation === undefined, row?.incarnation !== this.#incarnation];
     this.#incarnation = row?.incarnation;
-    this.changes.emit();
+    if (hasChanged) this.changes.emit();
+    const isDue = (hasChanged && !isFirst) || this.#adopting.hasFailed;
+    if (isDue && this.#adopt !== undefined) await this.#adopting.watch(this.#adopt());
   }
 
   /** Makes the next `check` read. */

@@ -12,6 +12,7 @@ import { Database } from '../connection/database.js';
 import { checkServer } from '../connection/server-checks.js';
 import { migratePostgresStore } from '../open-postgres-store.js';
 import type { CheckedConnection, PostgresConnection } from '../options.js';
+import { requireCurrentSequences } from '../schema/adoption.js';
 import { neededUpgrade } from '../schema/migrator.js';
 import * as text from './move-statements.js';
 import { moveChecks, type RunSql, sqlRunner, tableReader } from './table-reader.js';
@@ -53,7 +54,8 @@ export class PostgresMoving implements MovingDatabase {
   async requireStore(): Promise<void> {
     const { schema, location } = this.#connection;
     await checkServer(this.#database, location, true, this.#connection.logger);
-    if (await this.isThere()) return;
+    // The target would continue from the source's sequences.
+    if (await this.isThere()) return requireCurrentSequences(this.#database, schema);
     throw new StoreOpenError(
       location,
       `schema ${schema} contains no store of this version. Check the schema name, or open the store once with this version to upgrade it.`,

@@ -1,10 +1,11 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { Database } from '../connection/database.js';
 import { checkedConnection, type PostgresConnection } from '../options.js';
+import { skipIds } from '../schema/adoption.js';
 import { inSchema } from '../sql/schema.js';
-import { HAS_ID_PROTECTION, PROTECT_IDS } from '../statements/id-protection.js';
+import { HAS_ID_PROTECTION } from '../statements/id-protection.js';
 
-/** Advances the store's counters as after a failover. */
+/** Advances the store's counters as after a failover, and past the values in its rows. */
 export async function skipPostgresIds(options: PostgresConnection): Promise<void> {
   const connection = checkedConnection(options);
   const { schema, location } = connection;
@@ -15,7 +16,7 @@ export async function skipPostgresIds(options: PostgresConnection): Promise<void
       const problem = `schema ${schema} has no store, or lacks migrations.`;
       throw new StoreOpenError(location, `${problem} Check the schema, or run migratePostgresStore first.`);
     }
-    await database.run({ text: inSchema(PROTECT_IDS, schema) }, [true]);
+    await skipIds(database, schema);
   } finally {
     await end();
   }

@@ -11,9 +11,10 @@ update hf.queue set paused_since_ms = $2, paused_until_ms = $3, paused_actor = $
 
 const SET_STORE_ID = 'update hf.meta set store_id = $1, opened = true';
 
-/** With `is_called` false, each sequence returns exactly this value next. */
+/** Each sequence returns exactly this value next. It is marked as used if possible, so that its position is readable. */
 const SET_SEQUENCES = `
-select setval('hf.job_number', $1::int8, false), setval('hf.token', $2::int8, false), setval('hf.end_number', $3::int8, false)`;
+select setval(id, greatest(next - 1, 1), next > 1)
+from (values ('hf.job_number'::regclass, $1::int8), ('hf.token', $2), ('hf.end_number', $3)) s(id, next)`;
 
 /** The maximum JSON per statement, unless a single row is larger. */
 const BATCH_CHARACTERS = 16 * 1024 * 1024;

@@ -132,7 +132,11 @@ export function migrate(database: Database, target: MigrationTarget, logger: Sto
   );
 }
 
-function longTransaction<Result>(database: Database, work: (queries: Queries) => Promise<Result>): Promise<Result> {
+/** Runs `work` in a transaction whose statements may take as long as a migration's. */
+export function longTransaction<Result>(
+  database: Database,
+  work: (queries: Queries) => Promise<Result>,
+): Promise<Result> {
   return database.withCallTimeout(MIGRATION_TIMEOUT_MS).transaction(async (queries) => {
     await queries.run({ text: `set local statement_timeout = ${MIGRATION_TIMEOUT_MS}` });
     return work(queries);

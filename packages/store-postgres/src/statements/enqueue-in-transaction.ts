@@ -1,9 +1,10 @@
 import { types } from 'node:util';
 import type { NewJobRow } from '@holdfast/sql-store';
-import { LOST_QUEUE, type NewGroup } from '@holdfast/sql-store/internal';
+import type { NewGroup } from '@holdfast/sql-store/internal';
 import { MOMENT, NOW, STILL_OPEN } from '../sql/fragments.js';
 import { COLUMNS, enqueueText } from './enqueue.js';
 import { keysInUse, resultText } from './enqueue-if-new.js';
+import { LOST_QUEUE_ARGUMENT } from './id-protection.js';
 import { LOCK_NAMES_OF_CALLER } from './keys-and-requests.js';
 
 /*
@@ -67,7 +68,7 @@ export function enqueueWithOptionsText(group: NewGroup, [, [requestLock]]: LockV
   const parameters = new ParameterList([]);
   const columns = OPTION_COLUMNS.map(([name, type]) => parameters.add(job[name], type));
   const names = [keyLock, request?.id, requestLock, request?.fingerprint, request && group.idPrefix];
-  const all = [...columns, ...names.map((name) => parameters.add(name, 'text')), `'${LOST_QUEUE}'`];
+  const all = [...columns, ...names.map((name) => parameters.add(name, 'text')), LOST_QUEUE_ARGUMENT];
   const text = `
 select drawn as number, ${columns[0]} as queue_id, waits_ms from hf.enqueue_with_options(${all.join(', ')})
 where ${STILL_OPEN}`;

@@ -15,18 +15,23 @@ select pg_current_snapshot()::text as snapshot, (
   where x.count > 0 and case when $1::int4 is null then q.name not like 'holdfast.%' else q.id = $1 end) as counts`;
 
 /**
- * Adopts a store that was copied from another server, whose transaction numbers mean nothing here. The server is known
- * by its system identifier ($1) or, for a role that cannot read that (null), by the table OID and the inserting
- * transaction of the first migration's row: a restore changes them, while replication and vacuum keep them. A role that
- * can read both accepts either, so that roles with different rights do not adopt the store in turn.
+ * The server is known by its system identifier ($1) or, for a role that cannot read that (null), by the table OID and
+ * the inserting transaction of the first migration's row: a restore changes them, while physical replication and vacuum
+ * keep them.
  */
-export const ADOPT = `
-with here as (
+export const THIS_SERVER = `here as (
   select $1::text as system_id, (tableoid::int8::numeric * 4294967296 + xmin::text::numeric)::text as origin
-  from hf.migration where version = 1),
+  from hf.migration where version = 1)`;
+
+/** A role that can read both accepts either, so that roles with different rights do not adopt the store in turn. */
+export const IS_ELSEWHERE = 'cluster <> origin and cluster is distinct from system_id';
+
+/** Adopts a store that was copied from another server, whose transaction numbers mean nothing here. */
+export const ADOPT = `
+with ${THIS_SERVER},
 elsewhere as (
   update hf.meta set cluster = coalesce(system_id, origin) from here
-  where cluster <> origin and cluster is distinct from system_id returning 1),
+  where ${IS_ELSEWHERE} returning 1),
 ${['ready', 'scheduled', 'lease', 'ended']
   .map(
     (table) => `${table}s as (

@@ -1,7 +1,7 @@
-import { LOST_QUEUE } from '@holdfast/sql-store/internal';
 import { STILL_OPEN } from '../sql/fragments.js';
 import { UNIFORM } from './enqueue.js';
 import { markText, NEEDS_MARK } from './group-positions.js';
+import { LOST_QUEUE_ARGUMENT } from './id-protection.js';
 
 /** Calls of the functions of migration 11, which a schema may lack. See `readFeatures`. */
 
@@ -9,7 +9,7 @@ import { markText, NEEDS_MARK } from './group-positions.js';
 const JOB = ['text', ...UNIFORM.map(([, type]) => type), 'int4'].map((type, index) => `$${index + 1}::text::${type}`);
 
 function enqueueOne(...more: string[]): string {
-  return `select hf.enqueue_one(${[...JOB, `'${LOST_QUEUE}'`, ...more].join(', ')}) as number, ${JOB[1]} as queue_id, 0 as waits_ms`;
+  return `select hf.enqueue_one(${[...JOB, LOST_QUEUE_ARGUMENT, ...more].join(', ')}) as number, ${JOB[1]} as queue_id, 0 as waits_ms`;
 }
 
 /** $1 the payload, then the `UNIFORM_COLUMNS` and the payload's size. */
