@@ -13,6 +13,7 @@ import { parseWithTypes } from './typed-strings.js';
  * - NaN, infinities and invalid dates;
  * - maps, sets, regular expressions and typed arrays other than `Uint8Array`;
  * - promises, functions and symbols;
+ * - streams, and iterators and async iterables that have no public fields;
  * - class instances that have getters, but neither public fields nor `toJSON`;
  * - circular references, and nesting of 500 levels.
  *

@@ -1,4 +1,5 @@
 import type { SizeBudget } from './size-limit.js';
+import { streamProblem } from './streams.js';
 
 /** The maximum nesting depth. It also stops the traversal of circular values. */
 export const LEVELS_MAX = 500;
@@ -52,14 +53,18 @@ function findInObject(value: object, budget: SizeBudget, level: number): JsonPro
   const problem = describeUnsupportedClass(value);
   if (problem !== undefined) return { path: '', problem: problem };
   const record = value as Record<string, unknown>;
+  let isEmpty = true;
   for (const key in record) {
+    isEmpty = false;
     const part = record[key];
     if (part === undefined) continue;
     budget.trySpend(key.length + 4);
     const found = findJsonProblem(part, budget, level);
     if (found !== undefined) return within(accessor(key), found);
   }
-  return undefined;
+  // The only method of an async iterable can have a symbol as its key.
+  const hidden = isEmpty ? streamProblem(value) : undefined;
+  return hidden === undefined ? undefined : { path: '', problem: hidden };
 }
 
 /**
@@ -73,6 +78,8 @@ function describeUnsupportedClass(value: object): string | undefined {
   if (value instanceof Date) return 'is a Date, which comes back as a string (send value.toISOString())';
   if (value instanceof Map) return 'is a Map, which JSON empties (send Object.fromEntries(value) or [...value])';
   if (value instanceof Set) return 'is a Set, which JSON empties (send [...value])';
+  const stream = streamProblem(value);
+  if (stream !== undefined) return stream;
   const name: unknown = value.constructor?.name;
   return `is an instance of ${typeof name === 'string' && name !== '' ? name : 'a class'}, which comes back as a plain object`;
 }

@@ -3,6 +3,7 @@ import { PayloadNotJsonError } from '@holdfast/contract';
 import { isError } from '../errors/error-cause.js';
 import { accessor, LEVELS_MAX, shortPath } from './json-check.js';
 import type { SizeBudget } from './size-limit.js';
+import { streamProblem } from './streams.js';
 import { writeBigInt, writeBytes, writeDate } from './typed-strings.js';
 
 /** Matches every string in which `JSON.stringify` escapes something: a quote, backslash, control code or surrogate. */
@@ -92,7 +93,7 @@ class JsonWriter {
     const depth = this.#ancestors.indexOf(source);
     if (depth !== -1) this.#reject(`is a circular reference to ${this.#path(depth)}`);
     if (this.#keys.length === LEVELS_MAX) this.#reject(`is nested ${LEVELS_MAX} levels deep`);
-    const problem = isLiteral ? undefined : hiddenDataProblem(value);
+    const problem = isLiteral ? undefined : (streamProblem(value) ?? hiddenDataProblem(value));
     if (problem !== undefined) this.#reject(problem);
     this.#ancestors.push(source);
     const json = Array.isArray(value) ? this.#array(value) : this.#fields(value, source);
@@ -127,7 +128,9 @@ class JsonWriter {
       const label = this.#label(key);
       json = (json === '' ? label.slice(1) : json + label) + written;
     }
-    return `{${json}}`;
+    // The only method of an async iterable can have a symbol as its key.
+    const problem = json === '' ? streamProblem(value) : undefined;
+    return problem === undefined ? `{${json}}` : this.#reject(problem);
   }
 
   /** Returns `,"key":`. */

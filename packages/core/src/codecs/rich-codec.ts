@@ -3,6 +3,7 @@ import { type Payload, PayloadUnsupportedError } from '@holdfast/contract';
 import { parse, stringify } from 'devalue';
 import { type PayloadCodec, payloadText } from './payload-codec.js';
 import { limitable, type SizeBudget } from './size-limit.js';
+import { streamProblem } from './streams.js';
 
 /**
  * A codec for values that JSON cannot hold: Date, BigInt, Map, Set, typed arrays, RegExp, URL, `undefined`, NaN,
@@ -70,5 +71,8 @@ function pathIn(error: unknown): string {
 }
 
 function messageOf(error: unknown): string {
+  const value: unknown = error instanceof Error && 'value' in error ? error.value : undefined;
+  const problem = typeof value === 'object' && value !== null ? streamProblem(value) : undefined;
+  if (problem !== undefined) return `it ${problem}`;
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,0 +1,46 @@
+/** Recognizes streams by their methods, because those of libraries such as readable-stream are not Node's classes. */
+
+const ADVICE = 'read it into a Buffer or an array, or store the data elsewhere and pass its key';
+
+/** Set while `toleratingStreams` runs. */
+let onTolerated: (() => void) | undefined;
+
+/**
+ * Says why an object cannot be stored, if it is a stream or an iterator. An iterable with public fields, such as a page
+ * of results, is ordinary data.
+ */
+export function streamProblem(value: object): string | undefined {
+  const kind = isStream(value) ? 'a stream' : isIterator(value) ? 'an iterator or async iterable' : undefined;
+  if (kind === undefined) return undefined;
+  if (onTolerated === undefined) return `is ${kind}, whose data cannot be stored (${ADVICE})`;
+  onTolerated();
+  return undefined;
+}
+
+/**
+ * Makes the built-in codecs treat a stream like any other object during the synchronous part of `encode`. This is not
+ * an argument of theirs, because a custom codec that wraps one would not pass it on.
+ */
+export function toleratingStreams<Encoded>(encode: () => Encoded, onStream: () => void): Encoded {
+  const outer = onTolerated;
+  onTolerated = onStream;
+  try {
+    return encode();
+  } finally {
+    onTolerated = outer;
+  }
+}
+
+/** Every class instance in a payload is tested. V8 caches a lookup only if its key is written out, as they are here. */
+function isStream(value: object): boolean {
+  if ('getReader' in value && typeof value.getReader === 'function') return true;
+  if ('getWriter' in value && typeof value.getWriter === 'function') return true;
+  if (!('on' in value && typeof value.on === 'function')) return false;
+  const { pipe, write, end } = value as Record<string, unknown>;
+  return typeof pipe === 'function' || (typeof write === 'function' && typeof end === 'function');
+}
+
+function isIterator(value: object): boolean {
+  const iterates = Symbol.asyncIterator in value || ('next' in value && Symbol.iterator in value);
+  return iterates && Object.values(value).every((field) => typeof field === 'function');
+}
