@@ -71,6 +71,19 @@ class Calls {
     await returns.send(id, 'paid', 5);
   }
 
+  async unionOfNames<Name extends keyof Review>(
+    returns: QueueOf<typeof Returns>,
+    message: { name: 'approved'; payload: { by: string } } | { name: 'withdrawn'; payload?: undefined },
+    generic: { name: Name; payload: Review[Name] },
+  ) {
+    await returns.send(KEY, message.name, message.payload);
+    await returns.send(KEY, generic.name, generic.payload);
+    [KEY, 'withdrawn'] satisfies Parameters<typeof returns.send>;
+    returns.send = async (_to, name, ..._rest) => (name === 'paid' ? 'ended' : 'stored');
+    // @ts-expect-error: one of the names needs a payload.
+    await returns.send(KEY, message.name);
+  }
+
   async receive({ step }: ContextOf<typeof Returns, 'refund'>) {
     const payment = await step.receive('payment', { messages: ['paid'], timeoutMs });
     expectTypeOf(payment?.payload).toEqualTypeOf<number | undefined>();
