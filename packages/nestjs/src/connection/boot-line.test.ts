@@ -1,4 +1,6 @@
 import 'reflect-metadata';
+import { EventEmitter, once } from 'node:events';
+import { storeView } from '@holdfast/contract/internal';
 import { type INestApplication, Logger, Module, type ModuleMetadata } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
@@ -12,6 +14,7 @@ import { type HoldfastOptions } from '../holdfast-options.js';
 import { BootLine } from './boot-line.js';
 
 const STORE = 'Created a new job store in memory.';
+const PAUSED = 'Paused queues, whose jobs will not start: mail.';
 
 @Processor('mail')
 class Mail {
@@ -74,6 +77,38 @@ it('logs no dashboard in a script, and logs before the script can exit', async (
   const app = await NestFactory.createApplicationContext(App, { logger: false });
   onTestFinished(() => app.close());
   expect(lines()).toEqual([`${STORE} Workers: none.`]);
+});
+
+/** Boots on a store whose two queues are paused. It calls `beforeRead` before it reads the worker's queue. */
+async function bootPaused(beforeRead: () => unknown) {
+  const store = await storeIn().open({});
+  for (const queue of ['mail', 'reports']) await store.pause(queue, { actor: 'ada' });
+  const queues = async (names?: readonly string[]) => {
+    if (names?.includes('mail')) await beforeRead();
+    return store.queues(names);
+  };
+  const { App, lines } = application({ store: { open: async () => storeView(store, { queues }) } });
+  const app = await NestFactory.createApplicationContext(App, { logger: false });
+  onTestFinished(() => app.close());
+  return lines;
+}
+
+it("says which of the workers' queues are paused", async () => {
+  const lines = await bootPaused(() => {});
+  expect(lines()).toEqual([`${STORE} Workers: mail. ${PAUSED}`]);
+});
+
+it('does not wait for a slow store, and names the paused queues later', async () => {
+  const response = new EventEmitter();
+  const responded = once(response, 'sent');
+  const lines = await bootPaused(() => responded);
+  response.emit('sent');
+  await expect.poll(lines).toEqual([`${STORE} Workers: mail.`, PAUSED]);
+});
+
+it('boots if the pauses cannot be read', async () => {
+  const lines = await bootPaused(() => Promise.reject(new Error('Unavailable')));
+  expect(lines()).toEqual([`${STORE} Workers: mail.`]);
 });
 
 it('shortens a long list of queues', () => {

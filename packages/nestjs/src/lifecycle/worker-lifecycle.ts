@@ -129,6 +129,9 @@ export class WorkerLifecycle {
   async afterBootstrapHooks(): Promise<void> {
     if (this.#phase !== 'booting') return;
     for (const request of this.#startRequests) this.#check(request);
+    for (const connection of this.#registry.connections) {
+      void connection.bootLine.readPauses(connection.store, this.#workedQueues(connection));
+    }
     await this.#startConnections();
     await this.#startGateways().catch((error: unknown) => this.#failBoot(error));
     // The application may have been closed in the meantime.
@@ -151,12 +154,16 @@ export class WorkerLifecycle {
   /** A dashboard has no address until the application listens. */
   #logBoot(connection: Connection): void {
     const { bootLine, logger } = connection;
-    const workers = this.#registry.workers.filter(
-      (worker) => worker.connection === connection && this.#shouldRun(worker),
-    );
-    const log = (): void => logger[bootLine.level](bootLine.text(workers.map(({ queueName }) => queueName)));
+    const queues = this.#workedQueues(connection);
+    const log = (): void => bootLine.log(logger, queues);
     if (this.#claimAfter !== undefined && bootLine.dashboards.size > 0) void this.#claimAfter.then(log);
     else log();
+  }
+
+  #workedQueues(connection: Connection): string[] {
+    return this.#registry.workers
+      .filter((worker) => worker.connection === connection && this.#shouldRun(worker))
+      .map(({ queueName }) => queueName);
   }
 
   /** Stops claiming and gives running handlers their grace period. */
