@@ -1,4 +1,4 @@
-import { runInFreshContext } from '../runtime/async-context.js';
+import { runUserCode } from '../runtime/async-context.js';
 import { systemClock } from '../runtime/system-clock.js';
 import { Coordinator as BaseCoordinator, type CoordinatorOptions } from './coordinator.js';
 
@@ -6,7 +6,7 @@ import { Coordinator as BaseCoordinator, type CoordinatorOptions } from './coord
 export class Coordinator extends BaseCoordinator {
   /** @throws InvalidArgumentError if the store does not support flows */
   constructor(options: CoordinatorOptions) {
-    super(options, runInFreshContext);
+    super(options, runUserCode);
   }
 }
 

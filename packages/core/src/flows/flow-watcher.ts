@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { EntryStore, FlowCounts, FlowId, FlowState } from '@holdfast/contract';
 import { readKeys } from '@holdfast/contract/internal';
 import { orAborted } from '../runtime/abort-listener.js';
+import { beginWait } from '../runtime/current-caller.js';
 import { startPoll } from '../runtime/start-poll.js';
 import { toRow } from './flow-view.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from './storage/flow-keys.js';
@@ -30,7 +31,8 @@ export class FlowWatcher {
     for (;;) {
       yield { state: last.state, counts: { ...last.counts } };
       if (last.state !== 'running') return;
-      const next = await this.#poll.next(id, (update) => !isDeepStrictEqual(update, last), signal);
+      const endWait = beginWait(this.#store, { flowId: id });
+      const next = await this.#poll.next(id, (update) => !isDeepStrictEqual(update, last), signal).finally(endWait);
       last = next ?? { ...last, state: 'missing' };
     }
   }

@@ -1,6 +1,7 @@
 import { InvalidArgumentError, type JobEnd, type JobId, type JobStore, StoreFailedError } from '@holdfast/contract';
 import { endOfJob } from '@holdfast/contract/rules';
 import { orAborted } from '../runtime/abort-listener.js';
+import { beginWait } from '../runtime/current-caller.js';
 import { EndEvents } from './end-events.js';
 
 type EndStore = Pick<JobStore, 'waitForEnd' | 'events' | 'job'>;
@@ -22,6 +23,12 @@ export class JobEndWaiter {
 
   /** @throws InvalidArgumentError if the store has neither `waitForEnd` nor `events`. */
   wait(id: JobId, signal: AbortSignal | undefined, queue = this.#queue): Promise<JobEnd> {
+    const ending = this.#wait(queue, id, signal);
+    const endWait = beginWait(this.#store, { jobId: id });
+    return endWait === undefined ? ending : ending.finally(endWait);
+  }
+
+  #wait(queue: string, id: JobId, signal: AbortSignal | undefined): Promise<JobEnd> {
     const store = this.#store;
     if (store.waitForEnd !== undefined) return retried(() => store.waitForEnd!(queue, id, signal));
     if (store.events !== undefined) return this.#waitByEvents(queue, id, signal);

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { runInFreshContext } from '../runtime/async-context.js';
+import { runUserCode } from '../runtime/async-context.js';
 import { systemClock } from '../runtime/system-clock.js';
 import { Scheduler as BaseScheduler, type SchedulerOptions } from './scheduler/scheduler.js';
 
@@ -7,7 +7,7 @@ import { Scheduler as BaseScheduler, type SchedulerOptions } from './scheduler/s
 export class Scheduler extends BaseScheduler {
   /** @throws InvalidArgumentError if the store does not support schedules */
   constructor(options: SchedulerOptions) {
-    super(options, runInFreshContext);
+    super(options, runUserCode);
   }
 }
 

@@ -30,6 +30,6 @@ export function isIdle({ counts, paused, oldestReadyAtMs }: QueueSummary, nowMs:
   return paused === undefined && counts.leased === 0 && nowMs - (oldestReadyAtMs ?? nowMs) > IDLE_MS;
 }
 
-export function handlesName({ names }: Pick<WorkerSummary, 'names'>, name: string): boolean {
+export function handlesName({ names }: { readonly names?: readonly string[] | undefined }, name: string): boolean {
   return names === undefined || names.includes(name);
 }

@@ -82,7 +82,7 @@ export class ChunkCall {
     this.#context = context;
     let returned: unknown;
     try {
-      returned = await runInContext(() => handler(context.jobs, context));
+      returned = await runInContext(() => handler(context.jobs, context), runs[0]!.slot);
       if (isError(returned)) throw returned;
     } catch (thrown) {
       const { length } = context.jobsInOrder();

@@ -1,5 +1,12 @@
+import type { Awaited, Caller } from '../../runtime/current-caller.js';
+
+/** Implemented by WaitingHandlers. */
+export interface SlotWaits {
+  begin(slot: Slot, store: object, awaited: Awaited): (() => void) | undefined;
+}
+
 /** One unit of a worker's concurrency: the handler call for a job or for a chunk. */
-export class Slot {
+export class Slot implements Caller {
   /** The job name, if the worker counts it separately. */
   readonly name: string | undefined;
   /** Whether the call has yet to start. */
@@ -8,8 +15,14 @@ export class Slot {
   holders = 0;
   /** The number of runs whose outcomes are not stored yet. */
   unsettled = 0;
+  /** Set only while the slot is taken, because a socket or timer that the handler created can outlive the worker. */
+  waits: SlotWaits | undefined;
 
   constructor(name: string | undefined) {
     this.name = name;
+  }
+
+  beginWait(store: object, awaited: Awaited): (() => void) | undefined {
+    return this.waits?.begin(this, store, awaited);
   }
 }

@@ -1,7 +1,7 @@
 import type { RunningJob } from '../attempts/running-job.js';
 import type { Outcome } from '../outcomes/outcome.js';
 import { RunList } from './run-list.js';
-import type { Slot } from './slot.js';
+import type { Slot, SlotWaits } from './slot.js';
 
 /** Tracks a worker's runs and its free capacity. */
 export class Slots {
@@ -10,6 +10,8 @@ export class Slots {
   concurrency: number;
   /** Takes the place of `concurrency` while it is lower. See `LeaseGuard`. */
   limit = Number.POSITIVE_INFINITY;
+  /** Receives the waits of the handlers. */
+  waits: SlotWaits | undefined;
   #peak = 0;
   /** The slots of retired workers, whose handlers count toward this worker's concurrency. */
   readonly #predecessors = new Set<Slots>();
@@ -111,7 +113,9 @@ export class Slots {
     if (--run.slot.holders === 0) this.#count(run.slot, -1);
   }
 
-  #count({ name }: Slot, change: number): void {
+  #count(slot: Slot, change: number): void {
+    const { name } = slot;
+    slot.waits = change > 0 ? this.waits : undefined;
     this.#taken += change;
     if (this.#taken > this.#peak) this.#peak = this.#taken;
     if (name !== undefined) this.#takenByName.set(name, (this.#takenByName.get(name) ?? 0) + change);

@@ -1,0 +1,33 @@
+import 'reflect-metadata';
+import { followFakeTimers } from '@holdfast/contract/internal';
+import { type CallHandler, type ExecutionContext, Logger, UseInterceptors } from '@nestjs/common';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { startApp } from '../../test/start-app.js';
+import { getQueueToken, HoldfastModule, InjectQueue, Process, Processor, type Queue } from '../index.js';
+
+@Processor('reports', { concurrency: 1 })
+@UseInterceptors({ intercept: (_: ExecutionContext, next: CallHandler) => next.handle() })
+class Reports {
+  constructor(@InjectQueue('reports') private readonly queue: Queue) {}
+
+  @Process('report')
+  async report() {
+    return this.queue.waitFor((await this.queue.enqueue('page', null)).id);
+  }
+
+  @Process('page')
+  page() {}
+}
+
+it("Nest's logger gets the warning that all slots wait for jobs of their own worker", async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'hrtime', 'Date'], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  onTestFinished(followFakeTimers());
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  const imports = [HoldfastModule.registerQueue({ name: 'reports' })];
+  const { app } = await startApp({ imports, providers: [Reports] }, { graceMs: 0 });
+  await app.get<Queue>(getQueueToken('reports')).enqueue('report', null);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/waitFor.*step\.spawn/)]]);
+});
