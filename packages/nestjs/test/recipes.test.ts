@@ -266,11 +266,12 @@ describe('recipes', () => {
     ]);
   }, 60_000);
 
-  it('moving from BullMQ: one hook receives every failure, names are limited, and mocks are injected', async () => {
+  it('moving from BullMQ: one hook receives every failure, names are limited, lists are paged, and mocks work', async () => {
     expect(await run('ported', 'ported', {})).toEqual({
       logged: ['Attempt 1 for a.mp4 failed: Unavailable', 'Attempt 2 for a.mp4 failed: Unavailable'],
       showsPayload: [false, false],
       names: ['rejected', 'fulfilled', 'rejected'],
+      removed: 110,
       id: 'mocked',
     });
   }, 60_000);

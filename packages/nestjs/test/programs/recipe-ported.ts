@@ -1,10 +1,11 @@
-// Runs the failure hook in docs/guides/moving-from-bullmq.md, and tries what that guide says about names and mocks.
+// Runs the examples in docs/guides/moving-from-bullmq.md, and tries what that guide says about names and mocks.
 import 'reflect-metadata';
 import { inspect } from 'node:util';
 import { getQueueToken, HoldfastModule, InjectQueue, logStore, Queue } from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
 import { Injectable } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
+import { allSchedules } from './all-schedules.js';
 import { VideosProcessor } from './videos.processor.js';
 
 const logged: string[] = [];
@@ -29,6 +30,10 @@ await videos.enqueue('check', { url: 'a.mp4' }, { maxAttempts: 2 });
 await app.get(HoldfastTesting).advance(3_600_000);
 const showsPayload = eventJobs.map((job) => `${inspect(job)} ${JSON.stringify(job)}`.includes('a.mp4'));
 const names = await Promise.allSettled([0, 100, 101].map((bytes) => videos.enqueue('n'.repeat(bytes), null)));
+
+for (let customer = 0; customer < 110; customer++) await videos.schedule(`customer-${customer}`, { cron: '0 8 * * *' });
+let removed = 0;
+for await (const { key } of allSchedules(videos)) removed += Number(await videos.removeSchedule(key));
 await app.close();
 
 @Injectable()
@@ -38,4 +43,5 @@ class Producer {
 const mock = { provide: getQueueToken('videos'), useValue: { enqueue: async () => ({ id: 'mocked' }) } };
 const unit = await Test.createTestingModule({ providers: [Producer, mock] }).compile();
 const { id } = await unit.get(Producer).queue.enqueue('check', null);
-console.log(`ported ${JSON.stringify({ logged, showsPayload, names: names.map(({ status }) => status), id })}`);
+const statuses = names.map(({ status }) => status);
+console.log(`ported ${JSON.stringify({ logged, showsPayload, names: statuses, removed, id })}`);
