@@ -7,6 +7,7 @@ import {
   type StoreFailedError,
   StoreLockedError,
 } from '@holdfast/contract';
+import { didYouMean } from '@holdfast/contract/internal';
 import type { MoveInterruptedError, MoveRejectedError } from '@holdfast/contract/moving';
 import { isDiskFull, LogPathError, SegmentNumbersError } from '@holdfast/core/internal/log-tools';
 import { InternalQueueError, MisspelledQueueError, OperatorError } from '@holdfast/core/internal/operator';
@@ -151,7 +152,7 @@ export function adviseIfUncertain(nextStep: string): (thrown: unknown) => never 
 
 function rejectedAction(cause: OperatorError): CommandError {
   if (cause instanceof MisspelledQueueError) {
-    const message = `There is no queue "${cause.queue}". Did you mean "${cause.similar}"?`;
+    const message = `There is no queue "${cause.queue}". ${didYouMean(cause.queue, cause.similar)}`;
     const nextStep = 'Nothing was changed. To create a queue with this name, use pause or enqueue with --new-queue.';
     return new CommandError(EXIT.usage, message, nextStep, { cause });
   }

@@ -30,6 +30,12 @@ export function describedValue(value: unknown): string {
   return typeof value === 'string' ? JSON.stringify(shortened(value)) : receivedValue(value);
 }
 
+/** Shows a whole text in double quotes, with JSON escapes for the characters that a reader cannot see. */
+export function escapedText(text: string, hidden = /(?! )[\p{C}\p{Z}]/gu): string {
+  const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return JSON.stringify(text).replaceAll(hidden, (character) => character.split('').map(escapeUnit).join(''));
+}
+
 /** Shows an invalid value briefly, without an object's values or a connection string's password. Never throws. */
 export function receivedValue(value: unknown): string {
   try {

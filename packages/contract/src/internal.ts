@@ -1,7 +1,8 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
-export { inWords, receivedValue, typeOnly } from './described-value.js';
+export { escapedText, inWords, receivedValue, typeOnly } from './described-value.js';
 export { errorSummary } from './error-summary.js';
+export { didYouMean, hiddenDifference } from './filter/near-miss.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
 export type { RetryFindings } from './rest/steps.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
@@ -106,7 +107,13 @@ export { CLAIM_REPLACED, checkBoolean, checkOneOf, isClaimAbandoned } from './ru
 export { checkedEnding } from './rules/validation/endings.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';
 export { checkedNewJob, wholeMs } from './rules/validation/new-jobs.js';
-export { type OptionKinds, readFlag, readOptions, warnUnknownOptions } from './rules/validation/options.js';
+export {
+  checkStoreOptions,
+  type OptionKinds,
+  readFlag,
+  readOptions,
+  warnUnknownOptions,
+} from './rules/validation/options.js';
 export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
 export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';
 export { payloadProblem, tooLarge } from './rules/validation/text.js';

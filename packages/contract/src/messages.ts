@@ -2,7 +2,7 @@
 
 import { bullOptionAdvice } from './bull-options.js';
 import { describedValue, receivedValue } from './described-value.js';
-import { nearMiss } from './filter/near-miss.js';
+import { hiddenDifference, nearMiss } from './filter/near-miss.js';
 
 /** Sharing only one of these words does not make two names similar. */
 const COMMON_WORDS = new Set(['ms', 'max', 'min', 'on', 'for', 'id']);
@@ -15,7 +15,8 @@ export function mustBe(expected: string, received: unknown): string {
 /** Follows the path of an unknown option. It omits the option's value, which may be a secret. */
 export function unknownOption(name: string, known: readonly string[]): string {
   const nearest = nearestOption(name, known);
-  const hint = bullOptionAdvice(name, known) ?? (nearest && `did you mean ${nearest}?`);
+  const hint =
+    bullOptionAdvice(name, known) ?? (nearest && `did you mean ${nearest}?${hiddenDifference(name, nearest)}`);
   return `is unknown${hint === undefined ? '' : ` (${hint})`}. The valid options are: ${known.join(', ')}`;
 }
 

@@ -2,7 +2,7 @@ import { JOB_STATES } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
 import { isInternalQueue, isRetryFingerprint } from '../rules/filter-matching.js';
 import { STORE_LIMITS } from '../rules/limits.js';
-import { folded, nearMiss } from './near-miss.js';
+import { didYouMean, folded, nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
 import { comparisonOf, durationMs, FINGERPRINT_SHAPE, FLOW_ID_SHAPE, jobIdOf, knownName, stateOf } from './values.js';
 
@@ -69,7 +69,7 @@ export function keyOf(typed: string): Key | undefined {
 export function unknownKey(typed: string): string {
   if (/^[-!]|[!<>]$/.test(typed)) return 'A filter can only require a value. It cannot exclude or compare one.';
   const similar = nearMiss(typed, Object.keys(KEYS));
-  if (similar !== undefined) return `Unknown key "${typed}". Did you mean "${similar}"?`;
+  if (similar !== undefined) return `Unknown key "${typed}". ${didYouMean(typed, similar)}`;
   const known = Object.keys(KEYS).join(', ');
   return `Unknown key "${typed}". Use ${known} or payload.${typed}, or put the text in quotes to search for it.`;
 }
@@ -101,7 +101,7 @@ function readQueue(value: string, { queues }: FilterContext): Meaning {
   const queue = knownName(value, queues);
   if (queue !== undefined) return { queue };
   const similar = nearMiss(value, queues);
-  return `Unknown queue "${value}".${similar === undefined ? '' : ` Did you mean "${similar}"?`}`;
+  return `Unknown queue "${value}".${similar === undefined ? '' : ` ${didYouMean(value, similar)}`}`;
 }
 
 /** Saved views and links of the first release use `group:` for what is now `cause:`. They never quote the value. */

@@ -1,3 +1,5 @@
+import { didYouMean } from '@holdfast/contract/internal';
+
 export type OperatorErrorCode =
   | 'INVALID_REQUEST'
   | 'JOB_NOT_FOUND'
@@ -46,7 +48,7 @@ export class MisspelledQueueError extends OperatorError {
   readonly similar: string;
 
   constructor(queue: string, similar: string, field: string) {
-    const message = `Unknown queue ${JSON.stringify(queue)}. Did you mean ${JSON.stringify(similar)}?`;
+    const message = `Unknown queue ${JSON.stringify(queue)}. ${didYouMean(queue, similar)}`;
     super('QUEUE_MISSPELLED', message, field);
     this.queue = queue;
     this.similar = similar;

@@ -1,6 +1,9 @@
 /** For calls whose released versions accepted any options, and so can only warn. New calls use `checkKeys`. */
 import { bullOptionAdvice } from '../../bull-options.js';
+import { typeOnly } from '../../described-value.js';
+import { didYouMean } from '../../filter/near-miss.js';
 import { mustBe, nearestOption } from '../../messages.js';
+import { invalidValue } from './subject.js';
 
 /** How each option is read. The type keeps the list complete. */
 export type OptionKinds<Options> = Readonly<Record<keyof Options, 'flag' | 'number' | 'other'>>;
@@ -47,6 +50,16 @@ export function readOptions<Options extends object>(
   return read as Options;
 }
 
+/**
+ * Rejects a path or a URL in place of a store's options. The error omits it, because it may contain a password.
+ * @param example valid options, as source code
+ * @throws InvalidArgumentError
+ */
+export function checkStoreOptions(store: string, given: unknown, example: string): void {
+  if (typeof given === 'object' && given !== null) return;
+  throw invalidValue(`The options of ${store}`, typeOnly(given), `an object such as ${example}`);
+}
+
 /** Reads a boolean that may be given as a string or a number. */
 export function readFlag(option: string, value: unknown, logger: Logger = { warn: warnOnce }): boolean | undefined {
   if (value === undefined || value === null) return undefined;
@@ -66,7 +79,7 @@ export function warnUnknownOptions(
   for (const name of Object.keys(given)) {
     if (known.includes(name)) continue;
     const nearest = nearestOption(name, known);
-    const guess = nearest === undefined ? `The options are ${known.join(', ')}.` : `Did you mean "${nearest}"?`;
+    const guess = nearest === undefined ? `The options are ${known.join(', ')}.` : didYouMean(name, nearest);
     const advice = bullOptionAdvice(name, known);
     logger.warn(
       `Unknown option "${name}" of ${place} is ignored${advice === undefined ? `. ${guess}` : `: ${advice}.`}`,

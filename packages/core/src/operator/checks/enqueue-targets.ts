@@ -1,4 +1,5 @@
 import type { EnqueueTarget } from '@holdfast/contract';
+import { didYouMean } from '@holdfast/contract/internal';
 import type { Queue } from '../../producer/queue.js';
 import { OperatorError } from '../operator-error.js';
 import type { Application } from './application.js';
@@ -33,7 +34,7 @@ export class EnqueueTargets {
     }
     const names = targets.find((target) => target.queue === queue)?.jobs.map((job) => job.name) ?? [];
     const similar = names.includes(name) ? undefined : names.find((known) => folded(known) === folded(name));
-    if (similar !== undefined) throw invalid('name', name, `is not known. Did you mean ${JSON.stringify(similar)}?`);
+    if (similar !== undefined) throw invalid('name', name, `is not known. ${didYouMean(name, similar)}`);
     return registered.queue;
   }
 }

@@ -1,6 +1,6 @@
 import type { JobFilter, JobStore } from '@holdfast/contract';
 import { knownName, nearMiss } from '@holdfast/contract/filter';
-import { hasLimits } from '@holdfast/contract/internal';
+import { didYouMean, hasLimits } from '@holdfast/contract/internal';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { MisspelledGroupError } from '../operator-error.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
@@ -82,7 +82,5 @@ export class SimilarNames {
 }
 
 function suggestion(kind: string, typed: string, similar: string | undefined): string[] {
-  return similar === undefined
-    ? []
-    : [`Unknown ${kind} ${JSON.stringify(typed)}. Did you mean ${JSON.stringify(similar)}?`];
+  return similar === undefined ? [] : [`Unknown ${kind} ${JSON.stringify(typed)}. ${didYouMean(typed, similar)}`];
 }

@@ -7,7 +7,7 @@ import {
   type NewJob,
 } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
-import { readOptions } from '@holdfast/contract/internal';
+import { didYouMean, readOptions } from '@holdfast/contract/internal';
 import { checkLimitSupport, checkNewJobs, STORE_LIMITS } from '@holdfast/contract/rules';
 import { contentHash } from '../../job-files/content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
@@ -144,8 +144,7 @@ async function storedJobOrProblem(
 ): Promise<NewJob | string> {
   const { job } = line;
   const similar = options.allowSimilarQueues ? undefined : nearMiss(job.queue, queues);
-  if (similar !== undefined)
-    return `Unknown queue ${JSON.stringify(job.queue)}. Did you mean ${JSON.stringify(similar)}?`;
+  if (similar !== undefined) return `Unknown queue ${JSON.stringify(job.queue)}. ${didYouMean(job.queue, similar)}`;
   try {
     checkLimitSupport(store, job, 0);
     const stored = await storedJob(line, rules, options.nowMs);

@@ -1,5 +1,6 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
 import { knownName, nearMiss } from '@holdfast/contract/filter';
+import { hiddenDifference } from '@holdfast/contract/internal';
 import type { ValidLine } from '../../job-files/import-lines.js';
 import { Limits } from '../../limits/limits.js';
 
@@ -61,7 +62,7 @@ export class ImportWarnings {
     this.#names.set(`${kind}/${queue}`, [...names, name]);
     if (similar === undefined) return;
     this.#warnings.push(
-      `Line ${line} has the ${kind} ${JSON.stringify(name)}. Did you mean ${JSON.stringify(similar)}, as on an earlier line?`,
+      `Line ${line} has the ${kind} ${JSON.stringify(name)}. Did you mean ${JSON.stringify(similar)}, as on an earlier line?${hiddenDifference(name, similar)}`,
     );
   }
 }
