@@ -10,6 +10,7 @@ import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import type { DatabaseSettings } from '../source/guest-store.js';
 import { expandHome } from '../source/store-place.js';
+import { jsonProblem } from './json-problem.js';
 
 export interface ServeFlags {
   readonly sqs: number | undefined;
@@ -121,13 +122,18 @@ function readConfigFile(path: string): unknown {
   const text = readText(path);
   try {
     return JSON.parse(text);
-  } catch (error) {
-    const position = / at position (\d+)/.exec(toJobError(error).message)?.[1];
-    const where = position === undefined ? '' : ` at line ${text.slice(0, Number(position)).split('\n').length}`;
-    const problem = text.trim() === '' ? 'is empty' : `is not valid JSON${where}`;
+  } catch {
     const nextStep = 'Write an object such as {"queues":{"images":{}}}, without comments or trailing commas.';
-    throw new CommandError(EXIT.usage, `--config ${path} ${problem}.`, nextStep);
+    throw new CommandError(EXIT.usage, `--config ${path} ${describeProblem(text)}.`, nextStep);
   }
+}
+
+function describeProblem(text: string): string {
+  if (text.trim() === '') return 'is empty';
+  if (text.includes('\0'))
+    return 'contains null bytes, so it may be UTF-16 without a byte order mark. Save it as UTF-8';
+  const problem = jsonProblem(text);
+  return `is not valid JSON${problem ? ` at line ${problem.line}, column ${problem.column}: ${problem.cause}` : ''}`;
 }
 
 function readText(path: string): string {
