@@ -93,7 +93,7 @@ function defineAlerts(program: Command, runner: Runner): void {
 function defineJobs(program: Command, runner: Runner): void {
   filterCommand(program, 'jobs')
     .summary('Lists jobs, or the errors of retrying jobs')
-    .description(READS)
+    .description(`Secrets in error messages are not redacted, and a search finds those in payloads too. ${READS}`)
     .addOption(LIMIT)
     .option(
       '--sort <order>',

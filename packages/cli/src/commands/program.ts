@@ -6,6 +6,7 @@ import type { Runner } from './runner.js';
 import { SCHEDULE_COMMANDS } from './schedule-commands.js';
 import { defineStatus } from './status-command.js';
 import { STORAGE_COMMANDS } from './storage-commands.js';
+import { resolveStoreArguments } from './store-arguments.js';
 import { StrictCommand } from './strict-command.js';
 
 /** Each definition imports its action only when it runs, so a command loads only the modules that it needs. */
@@ -54,6 +55,7 @@ export function createProgram(runner: Runner): CommandUnknownOpts {
     .configureHelp(HELP_FORMAT)
     .configureOutput({ writeOut: (text) => runner.context.out.escaped(text), writeErr: () => {} })
     .passThroughOptions()
+    .hook('preAction', (_, command) => resolveStoreArguments(command, runner.context.err))
     .exitOverride();
   program.createCommand = (name) => new StrictCommand(name);
   for (const [heading, definitions] of Object.entries(GROUPS)) {

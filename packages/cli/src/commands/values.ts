@@ -1,7 +1,7 @@
 import { durationMs, isTimeZone, periodOf } from '@holdfast/contract/filter';
 import { mustBe, oneOf, RETRY_FOR_MS_MIN } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { expandHome, storePlace, withoutPasswords } from '../source/store-place.js';
+import { storePlace, withoutPasswords } from '../source/store-place.js';
 
 /*
  * Actions convert the values of their flags with these functions. A commander option parser would run too early: it
@@ -21,7 +21,7 @@ export function invalidValue(name: string, expected: string, text: string): Usag
 /** Accepts a directory or a database URL. */
 export function parseStore(text: string): string {
   const place = storePlace(text);
-  if (typeof place === 'string') return expandHome(text);
+  if (typeof place === 'string') return text;
   // Do not echo the argument: a password in a malformed URL cannot be located and redacted.
   if (place.scheme === undefined) throw new UsageError('A database URL must start with postgres:// or mysql://.');
   throw new UsageError(`Unsupported URL scheme ${place.scheme}://. Use a directory, or a postgres:// or mysql:// URL.`);
@@ -29,7 +29,7 @@ export function parseStore(text: string): string {
 
 /** Rejects a URL, which would otherwise be created as a directory or printed with its password. */
 export function parseDirectory(text: string): string {
-  if (storePlace(text) === 'directory') return expandHome(text);
+  if (storePlace(text) === 'directory') return text;
   throw new UsageError('Expected a directory, but received a URL. This command works only on the log store.');
 }
 

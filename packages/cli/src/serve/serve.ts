@@ -21,7 +21,7 @@ export async function serve(command: ServeCommand, context: CommandContext): Pro
   const { gateway: options, store: settings, historyMaxAgeMs: maxAgeMs } = serveOptions(command, env);
   // Handle signals before opening the store, so that it is always closed cleanly.
   const stopped = context.stopped();
-  const store = await openStore(command, settings);
+  const store = await openStore(command, settings, context);
   logProblems(store, context);
   const history = startHistory({ store, ...(maxAgeMs && { maxAgeMs }) });
   const services: { close(): Promise<void> }[] = [history, store];
@@ -40,9 +40,21 @@ export async function serve(command: ServeCommand, context: CommandContext): Pro
 }
 
 /** Unlike other commands, this one opens the store as an application does, so the stored retention applies. */
-async function openStore({ store, schema }: ServeCommand, settings: StoreSettings): Promise<JobStore> {
-  if (storePlace(store) !== 'directory') return (await databaseSource(store, schema, settings)).open();
-  const { retention, backup, acceptDataLoss = false } = settings;
+async function openStore(
+  { store, schema, config }: ServeCommand,
+  { backup, ...settings }: StoreSettings,
+  { err }: CommandContext,
+): Promise<JobStore> {
+  const warnOfIgnored = (option: string, reason: string): Promise<void> => {
+    err.line(`"${option}" in ${config} is ignored, because it applies only to ${reason}.`, 'warning');
+    return err.flush();
+  };
+  if (storePlace(store) !== 'directory') {
+    if (backup !== undefined) await warnOfIgnored('backup', "a log. Use your database's own backups");
+    return (await databaseSource(store, schema, settings)).open();
+  }
+  const { retention, migrate, acceptDataLoss = false } = settings;
+  if (migrate !== undefined) await warnOfIgnored('migrate', 'a database');
   return openLogStore({ directory: store, shared: true, backup, acceptDataLoss, ...(retention && { retention }) });
 }
 

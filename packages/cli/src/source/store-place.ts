@@ -1,5 +1,6 @@
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
+import type { Output } from '../terminal/output.js';
 
 /** The kind of store that a command-line argument refers to. */
 export type StorePlace = 'directory' | 'postgres' | 'mysql';
@@ -34,4 +35,12 @@ export function withoutPasswords(text: string): string {
 export function expandHome(path: string): string {
   const isHome = path === '~' || path.startsWith('~/') || path.startsWith(`~${sep}`);
   return isHome ? join(homedir(), path.slice(1)) : path;
+}
+
+/** The directory that an application would use for this path, except that `~` is expanded without a warning. */
+export async function chooseDirectory(path: string, err: Output): Promise<string> {
+  const { chooseLogDirectory, holdsLog } = await import('@holdfast/core/internal/log-tools');
+  const expanded = expandHome(path);
+  const isLiteral = expanded !== path && holdsLog(path) && !holdsLog(expanded);
+  return chooseLogDirectory(isLiteral ? path : expanded, (message) => err.line(message, 'warning'));
 }

@@ -36,6 +36,14 @@ it.for(STORES)('follows the stored retention of $kind unless the file sets one',
   }
 });
 
+it.for(STORES)('warns of the option in the file that $kind ignores', async ({ kind, place }, context) => {
+  const config = join(scratchDirectory(), 'gateway.json');
+  writeFileSync(config, JSON.stringify({ migrate: true, backup: { to: scratchDirectory() } }));
+  const { code, err } = await holdfast(['serve', ...place(context).words, '--sqs', '0', '--config', config]);
+  const ignored = kind === 'the log' ? 'migrate' : 'backup';
+  expect([code, err]).toEqual([0, expect.stringMatching(new RegExp(`^"${ignored}" in \\S+ is ignored.*\n$`))]);
+});
+
 it('shares a log with an application, handles its schedules, and records history until SIGTERM', async (context) => {
   const { words, open } = STORES[0]!.place(context);
   const store = await open();

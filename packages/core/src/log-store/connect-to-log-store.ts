@@ -6,6 +6,7 @@ import { logDirectoryPath } from './client/directory-path.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { afterOverdueWork } from './client/port-client.js';
+import { chooseLogDirectory } from './directory-choice.js';
 import { prepareCopyDirectory } from './log/copy-directory.js';
 import { inheritOwner } from './log/file-ownership.js';
 import { NodeFileSystem } from './log/node-file-system.js';
@@ -32,7 +33,9 @@ export async function connectToLogStore(
 ): Promise<LogStore | undefined> {
   checkKeys(optionsOf('connectToLogStore', 'connectToLogStore'), options, ['directory', 'openTimeoutMs']);
   const fileSystem = new NodeFileSystem();
-  const directory = logDirectoryPath(fileSystem, options.directory);
+  const warn = (message: string): void =>
+    process.emitWarning(message, { type: 'HoldfastWarning', code: 'DIRECTORY_PATH' });
+  const directory = logDirectoryPath(fileSystem, chooseLogDirectory(options.directory, warn));
   const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
   if (!isShared(directory)) return undefined;
   try {

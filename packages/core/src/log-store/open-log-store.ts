@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { InvalidArgumentError, StoreOpenError, type StoreRetentionOptions } from '@holdfast/contract';
-import { optionsOf, publishFailures, withSavedRetention } from '@holdfast/contract/internal';
+import { checkStoreOptions, optionsOf, publishFailures, withSavedRetention } from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
 import type { BackupOptions } from './backup/backup-options.js';
@@ -12,6 +12,7 @@ import { startEngineThread } from './client/engine-thread-process.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { afterOverdueWork } from './client/port-client.js';
+import { chooseBackupDirectory, chooseLogDirectory } from './directory-choice.js';
 import { fileSystemWarningFor } from './file-system-warning.js';
 import { LIMITS } from './limits.js';
 import { prepareCopyDirectory } from './log/copy-directory.js';
@@ -28,6 +29,9 @@ export interface LogStoreOptions extends StoreRetentionOptions {
    *
    * `openLogStore` and `logStore` create it if it is missing. A relative path or a symbolic link is resolved once, when
    * the store opens, so the store keeps working if a deployment later deletes the link.
+   *
+   * A path with outer spaces or quotes, a line break or a leading `~` causes the warning `DIRECTORY_PATH`. The store
+   * then uses the corrected path, unless the literal one already holds a log.
    */
   readonly directory: string | URL;
   /**
@@ -105,7 +109,7 @@ export interface LogStoreOptions extends StoreRetentionOptions {
    */
   readonly acceptDataLoss?: boolean;
   /**
-   * Receives the warnings about the file system, retention and the backup. For example, pass `console`.
+   * Receives the warnings about the directory, retention and the backup. For example, pass `console`.
    * @defaultValue Nest's logger for `logStore`, and process warnings for `openLogStore`
    */
   readonly logger?: { warn(message: string): void } | undefined;
@@ -125,6 +129,8 @@ const OPTIONS: Record<keyof LogStoreOptions, true> = {
   acceptDataLoss: true,
   logger: true,
 };
+
+type Warn = (code: string, message: string) => void;
 
 const OPEN_TIMEOUT_MS = 300_000;
 const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
@@ -163,10 +169,17 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * @example
  * const store = await openLogStore({ directory: 'data/queue' });
  */
-export async function openLogStore(options: LogStoreOptions): Promise<LogStore> {
-  checkKeys(optionsOf('openLogStore', 'openLogStore'), options, Object.keys(OPTIONS));
+export async function openLogStore(given: LogStoreOptions): Promise<LogStore> {
+  checkStoreOptions('the log store', given, "{ directory: '/var/lib/shop/queue' }");
+  checkKeys(optionsOf('openLogStore', 'openLogStore'), given, Object.keys(OPTIONS));
+  const warn = warningEmitter(given);
+  const path = chooseLogDirectory(given.directory, (message) => warn('DIRECTORY_PATH', message));
+  return openIn(path, given, warn);
+}
+
+async function openIn(path: string | URL, options: LogStoreOptions, warn: Warn): Promise<LogStore> {
   const [fileSystem, clock] = [new NodeFileSystem(), systemClock];
-  const directory = logDirectoryPath(fileSystem, options.directory);
+  const directory = logDirectoryPath(fileSystem, path);
   const { segmentBytes = LIMITS.segmentBytesDefault, diskReserveBytes: reserveBytes = LIMITS.diskReserveBytesDefault } =
     options;
   const retention = checkedRetention(options.retention);
@@ -181,9 +194,8 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
   const problem = runtimeProblem({ shared });
   if (problem !== undefined) throw new StoreOpenError(directory, problem);
-  const warn = warningEmitter(options);
   const needsSafeDirectory = process.env.NODE_ENV === 'production' && !acceptDataLoss;
-  const fileSystemWarning = needsSafeDirectory ? fileSystemWarningFor(fileSystem, options.directory) : undefined;
+  const fileSystemWarning = needsSafeDirectory ? fileSystemWarningFor(fileSystem, path) : undefined;
   // Before opening, because the file system may be the reason that opening fails.
   if (fileSystemWarning !== undefined) warn('UNSAFE_FILE_SYSTEM', fileSystemWarning);
   const engine = {
@@ -211,7 +223,7 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
     ? open()
     : (await import('./backup/continuous-backup.js')).openWithBackup(
         directory,
-        options.backup,
+        withChosenDirectory(options.backup, warn),
         { fileSystem, clock, warn },
         open,
       ));
@@ -221,8 +233,13 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   return withSavedRetention(store, options, (message) => warn('RETENTION', message));
 }
 
+function withChosenDirectory(backup: BackupOptions, warn: Warn): BackupOptions {
+  const to = chooseBackupDirectory(backup?.to, (message) => warn('DIRECTORY_PATH', message));
+  return to === backup?.to ? backup : { ...backup, to };
+}
+
 /** The backup's own code is not loaded in this case. It keeps an `.ids` file for each location that it has written. */
-function warnOfOmittedBackup(directory: string, warn: (code: string, message: string) => void): void {
+function warnOfOmittedBackup(directory: string, warn: Warn): void {
   const folder = join(directory, 'backup');
   let names: string[] = [];
   try {
@@ -235,7 +252,7 @@ function warnOfOmittedBackup(directory: string, warn: (code: string, message: st
   warn('BACKUP_OMITTED', `${problem} If you no longer want a backup, delete ${folder}.`);
 }
 
-function warningEmitter({ logger }: LogStoreOptions): (code: string, message: string) => void {
+function warningEmitter({ logger }: LogStoreOptions): Warn {
   if (logger === undefined) return (code, message) => process.emitWarning(message, { type: 'HoldfastWarning', code });
   if (typeof logger?.warn !== 'function')
     throw new InvalidArgumentError('logger', logger, 'an object with a warn method');

@@ -1,6 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JobStore } from '@holdfast/contract';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Logger } from '@nestjs/common';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startApp, startAppWith } from '../../test/start-app.js';
@@ -75,6 +76,29 @@ it.each([{}, { QUEUE_DIRECTORY: '' }, { VITEST: 'true' }])('says what to set in 
 it('rejects an explicit undefined, which is usually an unset variable', async () => {
   vi.stubEnv('QUEUE_DIRECTORY', temporaryDirectory());
   await expect(open(logStore({ directory: undefined as never }))).rejects.toThrow('directory must be a path');
+});
+
+it.each(['/var/lib/shop/queue', null])('says how to pass a directory instead of logStore(%j)', async (given) => {
+  const failure = { code: 'INVALID_ARGUMENT', message: expect.stringContaining('an object such as { directory:') };
+  await expect(open(logStore(given as never))).rejects.toMatchObject(failure);
+});
+
+it('warns of a QUEUE_DIRECTORY from a file with Windows line ends, and corrects it', async () => {
+  const directory = join(realpathSync(temporaryDirectory()), 'queue');
+  vi.stubEnv('QUEUE_DIRECTORY', `${directory}\r`);
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  expect((await open(logStore())).location).toBe(directory);
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`"${directory}\\r" has a line break`));
+});
+
+it('warns that a database ignores lockWaitMs', async () => {
+  const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
+  Object.assign(store.capabilities, { kind: 'postgres' });
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  await startApp({}, { store: { open: async () => store }, lockWaitMs: 0 });
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('lockWaitMs is ignored'));
 });
 
 it('does not let two connections share the default directory', async () => {

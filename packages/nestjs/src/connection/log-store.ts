@@ -41,6 +41,8 @@ export function logStore(options?: WithoutDirectory): StoreSource;
  */
 export function logStore(options: LogStoreOptions): StoreSource;
 export function logStore(options: LogStoreOptions | WithoutDirectory = {}): StoreSource {
+  // The error is left to `open`, because a test that replaces the store never calls it.
+  if (typeof options !== 'object' || options === null) return { open: () => openLogStore(options) };
   return {
     // A getter, because a `.env` file may be loaded after this call.
     get location() {
@@ -48,6 +50,7 @@ export function logStore(options: LogStoreOptions | WithoutDirectory = {}): Stor
     },
     retention: options.saveRetention === false ? undefined : options.retention,
     async open({ timeoutMs, expectsLock = false, declaresRetention, logger }) {
+      if (options instanceof URL) logger?.warn('logStore(url) ignores the URL. Write logStore({ directory: url }).');
       const { shared = !expectsLock } = options;
       const all = {
         openTimeoutMs: timeoutMs,

@@ -19,11 +19,14 @@ export function sqlStoreSource<Options extends SqlConnectionOptions<unknown> & S
   return {
     location,
     retention: readFlag('saveRetention', options?.saveRetention) === false ? undefined : options?.retention,
-    open: (host) =>
-      open({
+    open(host) {
+      // Spreading a string would hide that mistake from `open`.
+      if (typeof options !== 'object' || options === null) return open(options);
+      return open({
         ...options,
-        logger: options?.logger ?? host?.logger,
+        logger: options.logger ?? host?.logger,
         ...(host?.declaresRetention && { saveRetention: false }),
-      }),
+      });
+    },
   };
 }

@@ -1,5 +1,5 @@
 import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
-import { readOptions } from '@holdfast/contract/internal';
+import { checkStoreOptions, readOptions } from '@holdfast/contract/internal';
 
 export interface MemoryStoreOptions {
   /** The source of time, usually a `VirtualClock`. */
@@ -19,6 +19,7 @@ export interface MemoryStoreOptions {
 }
 
 export function readMemoryOptions(options: MemoryStoreOptions): MemoryStoreOptions {
+  checkStoreOptions('memoryStore', options, '{ clock: new VirtualClock(), random: new SeededRandom(1) }');
   return readOptions('memoryStore', options, {
     clock: 'other',
     random: 'other',
