@@ -41,4 +41,4 @@ export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
 export type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';
 export type { IdlePollRow } from './statements.js';
-export { SQL_OPTION_KINDS } from './store-options.js';
+export { readSqlOptions, SQL_OPTION_KINDS } from './store-options.js';

@@ -16,3 +16,9 @@ it('warns about an unknown option when the store opens, not when it is described
   checkedOptions(given);
   expect(given.logger.warn.mock.calls).toEqual([[expect.stringMatching(/PostgreSQL.*Did you mean "connectionsMax"/)]]);
 });
+
+it('warns that a provided pool ignores connectTimeoutMs', () => {
+  const logger = { warn: vi.fn() };
+  checkedOptions({ pool: { connect: vi.fn(), on: vi.fn() }, connectTimeoutMs: 100 }, logger);
+  expect(logger.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('does not apply to your pool'));
+});

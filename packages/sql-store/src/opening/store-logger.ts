@@ -13,8 +13,6 @@ const PROCESS_WARNINGS: StoreLogger = {
 };
 
 /** Options that are shared with an ORM can have a `logger` of another kind, which is ignored. */
-export function loggerOf(options: { readonly logger?: StoreLogger | undefined }): StoreLogger {
-  // The options have not been validated yet.
-  const logger = options?.logger;
+export function loggerOf({ logger }: { readonly logger?: StoreLogger | undefined }): StoreLogger {
   return typeof logger?.log === 'function' && typeof logger.warn === 'function' ? logger : PROCESS_WARNINGS;
 }
