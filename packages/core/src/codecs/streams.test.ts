@@ -1,7 +1,7 @@
 import { EventEmitter, on } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { Duplex, PassThrough, Readable, Stream, Writable } from 'node:stream';
-import { PayloadNotJsonError, ResultLostError } from '@holdfast/contract';
+import { PayloadNotJsonError } from '@holdfast/contract';
 import { settled } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
@@ -76,17 +76,20 @@ describe('a stream', () => {
     await expect(queue.send({ key: 'order' }, 'upload', withStream())).rejects.toThrow('is a stream');
   });
 
-  it('in progress or in a result is reported, and the job completes', async () => {
-    startWorker({
-      send: (_job, context) => {
-        context.progress(withStream());
-        return withStream();
-      },
-    });
-    const { id } = await queue.enqueue('send', null);
-    await expect(queue.waitFor(id)).rejects.toThrow(ResultLostError);
+  it('in progress is reported, and the job completes', async () => {
+    startWorker({ send: (_job, context) => context.progress(withStream()) });
+    await queue.waitFor((await queue.enqueue('send', null)).id);
     await settled();
-    expect(reported.map(([event]) => event)).toEqual(['error', 'error', 'completed']);
+    expect(reported.map(([event]) => event)).toEqual(['error', 'completed']);
+  });
+
+  it("in a job's result causes one warning, and the other data is kept", async () => {
+    expectWarnings('has a stream or an iterator in its result');
+    startWorker({ send: withStream });
+    for (let job = 0; job < 2; job++)
+      expect(await queue.waitFor((await queue.enqueue('send', null)).id)).toMatchObject({ size: 4 });
+    await settled();
+    expect(reported.map(([event]) => event)).toEqual(['completed', 'completed']);
   });
 
   it("in a step's result causes a warning, and the other data is kept", async () => {

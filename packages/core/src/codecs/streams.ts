@@ -3,7 +3,7 @@
 const ADVICE = 'read it into a Buffer or an array, or store the data elsewhere and pass its key';
 
 /** Set while `toleratingStreams` runs. */
-let onTolerated: (() => void) | undefined;
+let tolerance: { hasStream: boolean } | undefined;
 
 /**
  * Says why an object cannot be stored, if it is a stream or an iterator. An iterable with public fields, such as a page
@@ -12,8 +12,8 @@ let onTolerated: (() => void) | undefined;
 export function streamProblem(value: object): string | undefined {
   const kind = isStream(value) ? 'a stream' : isIterator(value) ? 'an iterator or async iterable' : undefined;
   if (kind === undefined) return undefined;
-  if (onTolerated === undefined) return `is ${kind}, whose data cannot be stored (${ADVICE})`;
-  onTolerated();
+  if (tolerance === undefined) return `is ${kind}, whose data cannot be stored (${ADVICE})`;
+  tolerance.hasStream = true;
   return undefined;
 }
 
@@ -21,13 +21,13 @@ export function streamProblem(value: object): string | undefined {
  * Makes the built-in codecs treat a stream like any other object during the synchronous part of `encode`. This is not
  * an argument of theirs, because a custom codec that wraps one would not pass it on.
  */
-export function toleratingStreams<Encoded>(encode: () => Encoded, onStream: () => void): Encoded {
-  const outer = onTolerated;
-  onTolerated = onStream;
+export function toleratingStreams<Encoded>(encode: () => Encoded): [encoded: Encoded, hasStream: boolean] {
+  const outer = tolerance;
+  tolerance = { hasStream: false };
   try {
-    return encode();
+    return [encode(), tolerance.hasStream];
   } finally {
-    onTolerated = outer;
+    tolerance = outer;
   }
 }
 

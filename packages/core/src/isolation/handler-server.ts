@@ -1,8 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { type Clock, InvalidArgumentError, JobAbortedError, PayloadNotJsonError } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
-import { encodeWithin, OVERSIZED } from '../codecs/size-limit.js';
+import { OVERSIZED } from '../codecs/size-limit.js';
 import { toJobError } from '../errors/job-error.js';
 import { flowMethods } from '../flows/flow-context.js';
 import { readsBullProperty, warnOfBullProperty } from '../options/bull-leftovers.js';
@@ -13,6 +12,7 @@ import { HandlerCall } from '../steps/handler/handler-call.js';
 import { createStep } from '../steps/handler/step-runner.js';
 import { Cleanups } from '../worker/attempts/cleanups.js';
 import type { StepContext, StepHandler } from '../worker/handlers/handler.js';
+import { encodeResult } from '../worker/outcomes/encode-result.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
 import { IsolateNotes } from './isolate-notes.js';
 import { remoteBackend } from './isolated-steps.js';
@@ -164,11 +164,11 @@ class Attempt {
    * The handler succeeded, so a result that cannot be transferred is reported as lost and does not fail the attempt.
    */
   #return(value: unknown): void {
-    const { run, hasDefaultCodec } = this.#given;
+    const { run, job, hasDefaultCodec } = this.#given;
     try {
       // A structured clone ignores `toJSON`, and fails on an instance with a bound method.
       const isReduced = hasDefaultCodec && value !== undefined;
-      const encoded = isReduced ? encodeWithin(defaultCodec, value, 'result', STORE_LIMITS.resultBytesMax) : undefined;
+      const encoded = isReduced ? encodeResult(defaultCodec, value, job, process) : undefined;
       if (encoded === OVERSIZED) this.#send({ kind: 'oversizedResult', run });
       else this.#send({ kind: 'returned', run, value: encoded === undefined ? value : defaultCodec.decode(encoded) });
     } catch (error) {

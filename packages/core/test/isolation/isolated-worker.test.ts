@@ -231,6 +231,12 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect(readFileSync(file, 'utf8')).toBe('closed');
   });
 
+  it('keep the other data of a result that has a stream', async () => {
+    const { run, errors } = createHarness(isolation);
+    expect(await run('withStream')).toMatchObject({ state: 'completed', result: { size: 4 } });
+    expect(errors).toEqual([]);
+  });
+
   it('complete even if their result cannot be transferred', async () => {
     const { run, errors } = createHarness(isolation);
     const job = await run('function');

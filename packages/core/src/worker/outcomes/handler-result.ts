@@ -2,14 +2,15 @@ import { InvalidArgumentError, type Payload, PayloadUnsupportedError } from '@ho
 import { invalidArgument, payloadProblem, tooLarge } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
-import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../../codecs/size-limit.js';
+import { OVERSIZE_FACTOR, OVERSIZED } from '../../codecs/size-limit.js';
 import type { RunningJob } from '../attempts/running-job.js';
 import { WRAPPED } from '../chunks/chunk-results.js';
 import type { EventJob } from '../worker-events.js';
+import { encodeResult } from './encode-result.js';
 import { LostResult, type Outcome } from './outcome.js';
 import type { EndParts } from './run-end.js';
 
-type ResultParts = Pick<EndParts, 'reportError'> & { readonly codec: PayloadCodec };
+type ResultParts = Pick<EndParts, 'reportError'> & { readonly codec: PayloadCodec; readonly store: object };
 
 /** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
 export function outcomeOfReturn(run: RunningJob, returned: unknown, parts: ResultParts): Outcome {
@@ -19,10 +20,9 @@ export function outcomeOfReturn(run: RunningJob, returned: unknown, parts: Resul
     if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
     if (returned === WRAPPED) throw wrappedResult();
     if (returned !== OVERSIZED) run.returned = returned;
-    const bytesMax = STORE_LIMITS.resultBytesMax;
     // An isolated handler's result may already have been found too large.
-    const result = returned === OVERSIZED ? OVERSIZED : encodeWithin(parts.codec, returned, 'result', bytesMax);
-    if (result === OVERSIZED) throw resultTooLarge(job, `more than ${OVERSIZE_FACTOR * bytesMax}`);
+    const result = returned === OVERSIZED ? OVERSIZED : encodeResult(parts.codec, returned, job, parts.store);
+    if (result === OVERSIZED) throw resultTooLarge(job, `more than ${OVERSIZE_FACTOR * STORE_LIMITS.resultBytesMax}`);
     checkResult(job, result);
     // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
     return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };

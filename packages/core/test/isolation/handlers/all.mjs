@@ -1,4 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process';
+import { Readable } from 'node:stream';
 import { parentPort } from 'node:worker_threads';
 import { CancelJob, RateLimited, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 
@@ -29,6 +30,11 @@ export default {
     }
     if (ending === 'exit') process.exit(3);
     if (ending === 'throw') throw new Error('after the last row');
+  },
+
+  withStream() {
+    process.removeAllListeners('warning');
+    return { size: 4, body: Readable.from('text') };
   },
 
   badProgress: (_, { progress }) => progress(new Map()),
