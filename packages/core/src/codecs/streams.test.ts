@@ -16,6 +16,16 @@ class LibrarySink extends EventEmitter {
   end() {}
 }
 
+class LibrarySource extends EventEmitter {
+  read() {}
+  pipe() {}
+}
+
+class Pipeline extends EventEmitter {
+  id = 3;
+  pipe() {}
+}
+
 class Feed {
   async *[Symbol.asyncIterator]() {}
 }
@@ -34,7 +44,8 @@ describe.each(Object.entries({ defaultCodec, jsonCodec, richCodec }))('%s', (_, 
     ['a PassThrough', () => new PassThrough(), 'a stream'],
     ['a file', fileStream, 'a stream'],
     ['a legacy stream, such as form-data', () => new Stream(), 'a stream'],
-    ["a library's stream", () => new LibrarySink(), 'a stream'],
+    ["a library's writable stream", () => new LibrarySink(), 'a stream'],
+    ["a library's readable stream", () => new LibrarySource(), 'a stream'],
     ['a ReadableStream', () => new ReadableStream(), 'a stream'],
     ['a WritableStream', () => new WritableStream(), 'a stream'],
     ['a generator', function* () {}, 'an iterator'],
@@ -47,6 +58,10 @@ describe.each(Object.entries({ defaultCodec, jsonCodec, richCodec }))('%s', (_, 
       new RegExp(String.raw`^payload\.files\[0\]\.body .*is ${kind}.*read it into a Buffer`),
     );
   });
+});
+
+it('accepts an emitter that only has a method named pipe', () => {
+  expect(defaultCodec.decode(defaultCodec.encode(new Pipeline(), 'payload'))).toMatchObject({ id: 3 });
 });
 
 it('the default codec still stores values that only resemble a stream', () => {

@@ -1,5 +1,7 @@
 /** Recognizes streams by their methods, because those of libraries such as readable-stream are not Node's classes. */
 
+import { Stream } from 'node:stream';
+
 const ADVICE = 'read it into a Buffer or an array, or store the data elsewhere and pass its key';
 
 /** Set while `toleratingStreams` runs. */
@@ -36,8 +38,8 @@ function isStream(value: object): boolean {
   if ('getReader' in value && typeof value.getReader === 'function') return true;
   if ('getWriter' in value && typeof value.getWriter === 'function') return true;
   if (!('on' in value && typeof value.on === 'function')) return false;
-  const { pipe, write, end } = value as Record<string, unknown>;
-  return typeof pipe === 'function' || (typeof write === 'function' && typeof end === 'function');
+  const has = (method: string): boolean => typeof Reflect.get(value, method) === 'function';
+  return value instanceof Stream || (has('read') && has('pipe')) || (has('write') && has('end'));
 }
 
 function isIterator(value: object): boolean {
