@@ -87,6 +87,22 @@ describe('warns once if all slots wait for jobs that need one', () => {
     expect(warnings).toEqual([expect.stringContaining('reports/page')]);
   });
 
+  it('through a worker of another queue', async () => {
+    start({ queue: 'mail', concurrency: 10, handlers: { send: () => enqueueAndWait(queue) } });
+    await run(() => enqueueAndWait(new Queue('mail', { store }), 'send'));
+    expect(warnings).toEqual([expect.stringMatching(/worker of "reports".*reports\/page/)]);
+  });
+
+  it('after a longer time if another worker could run those jobs, but does not', async () => {
+    await queue.enqueue('slow', null);
+    start({ name: 'other', concurrency: 1, handlers: { slow: forever, page: () => {} } });
+    await settled();
+    await run(() => enqueueAndWait(queue));
+    expect(warnings).toEqual([]);
+    await clock.advance(30_000);
+    expect(warnings).toHaveLength(1);
+  });
+
   it('in a chunk', async () => {
     const chunks = { index: { size: 2, waitMs: 0, handler: () => enqueueAndWait(queue) } };
     await queue.enqueueMany(Array(2).fill({ name: 'index', payload: null }));
@@ -149,6 +165,16 @@ describe('does not warn', () => {
     await settled();
     await run(() => enqueueAndWait(queue, 'page', { maxAttempts: 100, backoff: { kind: 'fixed', baseMs: 1000 } }));
     expect([warnings, (await queue.counts()).completed]).toEqual([[], 0]);
+  });
+
+  it('if another worker runs the awaited jobs after its own', async () => {
+    await queue.enqueue('slow', null);
+    const slow = () => new Promise<void>((resolve) => clock.setTimer(15_000, resolve));
+    start({ name: 'other', concurrency: 1, handlers: { slow, page: () => {} } });
+    await settled();
+    await run(() => enqueueAndWait(queue));
+    await clock.advance(60_000);
+    expect([warnings, (await queue.counts()).completed]).toEqual([[], 5]);
   });
 
   it('if the worker is paused', async () => {
