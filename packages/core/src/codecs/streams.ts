@@ -1,7 +1,5 @@
 /** Recognizes streams by their methods, because those of libraries such as readable-stream are not Node's classes. */
 
-import { Stream } from 'node:stream';
-
 const ADVICE = 'read it into a Buffer or an array, or store the data elsewhere and pass its key';
 
 /** Set while `toleratingStreams` runs. */
@@ -39,7 +37,13 @@ function isStream(value: object): boolean {
   if ('getWriter' in value && typeof value.getWriter === 'function') return true;
   if (!('on' in value && typeof value.on === 'function')) return false;
   const has = (method: string): boolean => typeof Reflect.get(value, method) === 'function';
-  return value instanceof Stream || (has('read') && has('pipe')) || (has('write') && has('end'));
+  return (has('pipe') && (has('read') || extendsStream(value))) || (has('write') && has('end'));
+}
+
+/** Libraries such as form-data extend Node's `Stream` itself, which has no method to read. */
+function extendsStream(value: object): boolean {
+  const parent: object | null = Object.getPrototypeOf(value);
+  return parent !== null && (parent.constructor?.name === 'Stream' || extendsStream(parent));
 }
 
 function isIterator(value: object): boolean {
