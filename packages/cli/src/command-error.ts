@@ -195,7 +195,7 @@ function systemError(thrown: unknown): CommandError | undefined {
 }
 
 /** Compares codes instead of using instanceof, because a store package may load its own copy of the error classes. */
-function hasCode<Known extends Error>(thrown: unknown, code: HoldfastErrorCode): thrown is Known {
+export function hasCode<Known extends Error>(thrown: unknown, code: HoldfastErrorCode): thrown is Known {
   return thrown instanceof Error && 'code' in thrown && thrown.code === code;
 }
 

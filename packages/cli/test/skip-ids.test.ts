@@ -4,6 +4,7 @@ import { openLogStore } from '@holdfast/core';
 import { expect, it } from 'vitest';
 import { EXIT } from '../src/exit-code.js';
 import { holdfast, scratchDirectory } from './harness/cli.js';
+import { DATABASES } from './harness/databases.js';
 import { jobsOf, makeJobLog } from './harness/job-log.js';
 
 function copyOf(directory: string): string {
@@ -52,6 +53,29 @@ it('keeps tokens increasing when it is run on a snapshot before each further res
     expect((await holdfast(['skip-ids', backup])).code).toBe(EXIT.ok);
   }
   expect(tokens).toEqual([...new Set(tokens)].sort());
+});
+
+it('does not claim to have changed nothing if the role could advance only some sequences', async (context) => {
+  const { kind, variable, local, query, open, drop, reader } = DATABASES[0]!;
+  const url = process.env[variable] ?? local;
+  const isReachable = process.env[variable] !== undefined || (await query(url, 'select 1').catch(() => false));
+  context.skip(!isReachable, `${kind} is not reachable at ${local}, and ${variable} is not set`);
+  const schema = `hf_cli_skip_${process.pid}_${Date.now().toString(36)}`;
+  const store = await open(url, schema);
+  context.onTestFinished(async () => void (await query(url, `${drop(schema)}; ${reader(schema).remove}`)));
+  await query(url, `create role ${schema} login password '${schema}'`);
+  await store.enqueue(Array(3).fill({ queue: 'mail', name: 'send', payload: '{}' }));
+  await store.ack(await store.claim({ queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'worker' }));
+  await store.close();
+  await query(
+    url,
+    `grant usage on schema ${schema} to ${schema}; grant usage on all sequences in schema ${schema} to ${schema};
+    grant select, insert, update, delete on all tables in schema ${schema} to ${schema};
+    alter sequence ${schema}.end_number restart`,
+  );
+  const restricted = Object.assign(new URL(url), { username: schema, password: schema }).href;
+  const { code, err } = await holdfast(['skip-ids', restricted, '--schema', schema]);
+  expect([code, err]).toEqual([EXIT.unreadable, expect.stringMatching(/behind its rows.*No job was changed/s)]);
 });
 
 it('rejects a directory without a log, and an open log', async () => {
