@@ -5,6 +5,7 @@ const UNSUPPORTED = {
   limits: 'cannot enforce limits, because it does not implement LimitStore and EntryStore',
   flows: 'cannot run flows, because it does not have the capability endNotices',
   steps: 'cannot run steps, because it does not have the capability endNotices',
+  streams: 'cannot keep streams, because it does not have the capability endNotices',
 };
 
 /**

@@ -8,9 +8,13 @@ import { runWakePass } from './wake-pass.js';
 /** Every 5 seconds by default. Tests that advance by weeks poll less often. */
 const POLLS_PER_MAINTENANCE = 12;
 
+export function pollPauseMs(maintenanceMs: number): number {
+  return Math.ceil(maintenanceMs / POLLS_PER_MAINTENANCE);
+}
+
 /** What a coordinator does for steps. */
 export function stepPasses(store: StepStore, maintenanceMs: number): Pass[] {
-  const pauseMs = Math.ceil(maintenanceMs / POLLS_PER_MAINTENANCE);
+  const pauseMs = pollPauseMs(maintenanceMs);
 
   return [
     { task: 'step wake-ups', critical: true, namespaces: [WAKES_NAMESPACE], run: () => runWakePass(store, pauseMs) },

@@ -44,6 +44,11 @@ export class RunningCallbacks {
     return [...this.#unrecorded.values()].some(({ limit }) => limit !== undefined);
   }
 
+  /** The step whose callback has started last, of those whose outcomes are not being recorded yet. */
+  get latest(): string | undefined {
+    return this.#unrecorded.size === 0 ? undefined : [...this.#unrecorded.keys()].at(-1);
+  }
+
   get(name: string | undefined): RunningCallback | undefined {
     return name === undefined ? undefined : this.#unrecorded.get(name);
   }

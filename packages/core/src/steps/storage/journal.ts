@@ -80,6 +80,9 @@ export class Journal {
   #offsetMs = 0;
   /** The mark that this attempt has stored. */
   #mark: JobMark['state'] | undefined;
+  /** See `Head.latest`. */
+  #latest: string | undefined;
+  #mustFence = false;
   #isWriting = false;
   /** Set from the start of a commit until its effect is known. */
   #isStale = false;
@@ -136,6 +139,7 @@ export class Journal {
     this.#paged = byName(paged);
     this.#pagedBytes = totalBytes(paged);
     this.#pages = head.pages;
+    this.#latest = head.latest;
   }
 
   /**
@@ -147,6 +151,12 @@ export class Journal {
       this.#pending.push({ name, plan, resolve, reject });
       if (!this.#isWriting) void this.#writePending();
     });
+  }
+
+  /** Stores this lease's token without changing a step, so that no earlier lease can record one. */
+  fence(): Promise<void> {
+    this.#mustFence = true;
+    return this.update('', () => undefined);
   }
 
   /** Whether a missing head was deleted with its job. That of a young job cannot have been checked yet. */
@@ -194,20 +204,23 @@ export class Journal {
       }
     }
     const latest = changes.at(-1);
-    if (latest === undefined) return;
+    if (latest === undefined && !this.#mustFence) return;
+    const latestName = latest?.step.name ?? this.#latest;
     const moved = takeCompleted(steps);
     const pages = toPages(moved);
     const writes = [
-      this.#headWrite(this.#pages + pages.length, [...steps.values()], latest.step.name),
+      this.#headWrite(this.#pages + pages.length, [...steps.values()], latestName),
       ...pages.map((page, index) => this.#pageWrite(this.#pages + index, page)),
       ...changes.flatMap((change) => change.writes ?? []),
       ...this.#failureWrites(changes),
     ];
-    const mark = this.#markAfter(changes);
+    const mark = latest && this.#markAfter(changes);
     this.#isStale = true;
-    const result = await (latest.store ?? this.#store).commit({ writes, essential: true, ...(mark && { mark }) });
+    const result = await (latest?.store ?? this.#store).commit({ writes, essential: true, ...(mark && { mark }) });
     if (result.outcome === 'conflict') return;
     this.#isStale = false;
+    this.#mustFence = false;
+    this.#latest = latestName;
     this.#version = result.written[0]!.version!;
     this.#mark = mark?.state ?? this.#mark;
     for (const { value } of writes) this.writtenBytes += value?.length ?? 0;

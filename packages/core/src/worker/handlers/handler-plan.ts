@@ -3,12 +3,20 @@ import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { readsBullProperty } from '../../options/bull-leftovers.js';
 import type { JobName } from '../../options/job-options.js';
-import type { ChunkHandler, ChunkHandlers, ChunkOptions, StepHandler, StepHandlers } from './handler.js';
+import type {
+  ChunkHandler,
+  ChunkHandlers,
+  ChunkOptions,
+  Job,
+  StepContext,
+  StreamContext,
+  StreamHandler,
+} from './handler.js';
 
 /** The options of a worker that say which handler runs each job name, and how. */
-export interface HandlerOptions<Jobs extends object> {
+export interface HandlerOptions<Jobs extends object, Context = StepContext> {
   /** Maps job names to handlers. See docs/reference/handlers.md. */
-  readonly handlers?: StepHandlers<Jobs>;
+  readonly handlers?: { readonly [Name in JobName<Jobs>]?: (job: Job<Jobs[Name]>, context: Context) => unknown };
   /**
    * Maps job names to `{ size, waitMs, handler }`, for handlers that receive many jobs in one call. See
    * docs/guides/workers.md#chunks.
@@ -18,7 +26,7 @@ export interface HandlerOptions<Jobs extends object> {
    * Handles the jobs whose names are not in `handlers` or `chunks`. Without it, this worker leaves those jobs in the
    * queue.
    */
-  readonly handler?: StepHandler<never>;
+  readonly handler?: (job: Job<never>, context: Context) => unknown;
   /**
    * Maps job names to the number of their handler calls that can run at once. These calls count toward `concurrency`.
    *
@@ -38,7 +46,7 @@ export interface ChunkPlan extends Required<ChunkOptions> {
 export interface HandlerPlan {
   /** `undefined` means all names. */
   readonly names: readonly string[] | undefined;
-  readonly handlerOf: (name: string) => StepHandler;
+  readonly handlerOf: (name: string) => StreamHandler;
   readonly chunks: ReadonlyMap<string, ChunkPlan>;
   readonly concurrencyByName: ReadonlyMap<string, number>;
   /** Whether a handler expects a job from BullMQ. */
@@ -47,14 +55,14 @@ export interface HandlerPlan {
 
 /** @throws InvalidArgumentError if an option is invalid */
 export function planHandlers<Jobs extends object>(
-  options: HandlerOptions<Jobs> & { readonly steps?: unknown },
+  options: HandlerOptions<Jobs, StreamContext> & { readonly steps?: unknown },
 ): HandlerPlan {
-  const byName = new Map(Object.entries(options.handlers ?? {}) as [string, StepHandler][]);
+  const byName = new Map(Object.entries(options.handlers ?? {}) as [string, StreamHandler][]);
   for (const [name, handler] of byName) {
     checkText('a key of handlers', name, STORE_LIMITS.jobNameBytesMax);
     checkHandler(`handlers.${name}`, handler);
   }
-  const fallback = options.handler as StepHandler | undefined;
+  const fallback = options.handler as StreamHandler | undefined;
   if (fallback !== undefined) checkHandler('handler', fallback);
   const chunks = mapByName('chunks', options.chunks, (option, chunk: ChunkPlan, name) => {
     if (byName.has(name)) {

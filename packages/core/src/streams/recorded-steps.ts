@@ -1,0 +1,49 @@
+import type { StepRecord } from '../steps/storage/step-records.js';
+import type { StreamValue } from './stream-records.js';
+
+/** What the records of a job's steps say about the values in its stream. */
+export class RecordedSteps {
+  readonly #byName: ReadonlyMap<string, StepRecord>;
+  /** The order of the last step that the handler itself has called. */
+  readonly #lastOrder: number;
+
+  constructor(steps: readonly StepRecord[]) {
+    this.#byName = new Map(steps.map((step) => [step.name, step]));
+    this.#lastOrder = Math.max(0, ...steps.filter(({ parent }) => parent === undefined).map(({ order }) => order));
+  }
+
+  isCompleted(step: string | undefined): boolean {
+    return step !== undefined && this.#byName.get(step)?.state === 'completed';
+  }
+
+  /** Whether a run has gone on from this place to a step that is recorded. */
+  isPassed(place: string): boolean {
+    const order = place === '' ? 0 : this.#byName.get(place)?.order;
+    return order !== undefined && order < this.#lastOrder;
+  }
+
+  /**
+   * Finds the values of unfinished work, which the next run repeats.
+   * @returns those values, and whether a step has recorded more values than the stream has
+   */
+  review(values: readonly StreamValue[]): { stale: Set<StreamValue>; isAnyMissing: boolean } {
+    const left = new Map([...this.#byName].map(([name, { streamed = 0 }]) => [name, streamed]));
+    const stale = new Set<StreamValue>();
+    for (const value of values) {
+      const { step, place } = value;
+      const recorded = step === undefined ? 0 : (left.get(step) ?? 0);
+      if (recorded > 0) left.set(step!, recorded - 1);
+      else if (step === undefined ? place !== undefined && !this.isPassed(place) : !this.#keepsValues(step))
+        stale.add(value);
+    }
+    return { stale, isAnyMissing: [...left.values()].some((count) => count > 0) };
+  }
+
+  /** A failed step may never run again. Neither may a transaction, which can commit before its step is completed. */
+  #keepsValues(name: string): boolean {
+    const step = this.#byName.get(name);
+    return (
+      step !== undefined && step.state !== 'completed' && (step.error !== undefined || step.kind === 'transaction')
+    );
+  }
+}

@@ -1,0 +1,23 @@
+import { isDeepStrictEqual } from 'node:util';
+import { invalidArgument, tooLarge } from '@holdfast/contract/internal';
+import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { readOr } from '../errors/error-cause.js';
+import { encodeValue, fromStored, type StoredValue } from '../steps/storage/step-records.js';
+import { GAP, STREAM_LIMITS } from './stream-records.js';
+
+/** JSON writes a control character as six bytes, and a value must still fit into an entry then. */
+const ESCAPED_BYTES_MAX = 3 * STREAM_LIMITS.valueBytesMax;
+
+/** @throws InvalidArgumentError if the value is too large, or the codec's error */
+export function encodeStreamed(codec: PayloadCodec, value: unknown): StoredValue {
+  const data = encodeValue(codec, value, 'stream', STREAM_LIMITS.valueBytesMax);
+  const bytes = 6 * data.length > ESCAPED_BYTES_MAX ? Buffer.byteLength(JSON.stringify(data)) : 0;
+  if (bytes <= ESCAPED_BYTES_MAX) return data;
+  throw invalidArgument('stream', tooLarge(ESCAPED_BYTES_MAX, String(bytes)), 'Stream binary data as a Uint8Array.');
+}
+
+/** A codec that encrypts never returns the same text twice. */
+export function isSameValue(codec: PayloadCodec, one: StoredValue, other: StoredValue): boolean {
+  if (one === other || one === GAP || other === GAP) return one === other;
+  return readOr(false, () => isDeepStrictEqual(codec.decode(fromStored(one)), codec.decode(fromStored(other))));
+}
