@@ -15,6 +15,7 @@ import { NOTICE_MUTANTS } from './notice-mutants.js';
 import { QUEUE_MUTANTS } from './queue-mutants.js';
 import { SQL_MUTANTS } from './sql-mutants.js';
 import { STEP_MUTANTS } from './step-mutants.js';
+import { STREAM_MUTANTS } from './stream-mutants.js';
 
 export const MUTANTS: readonly Mutant[] = [
   ...LOG_MUTANTS,
@@ -30,6 +31,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...CHUNK_MUTANTS,
   ...LEASE_MUTANTS,
   ...STEP_MUTANTS,
+  ...STREAM_MUTANTS,
   ...ALERT_MUTANTS,
   ...BACKUP_MUTANTS,
   ...SQL_MUTANTS,

@@ -1,0 +1,197 @@
+import { Snooze, StoreFailedError, StoreFullError } from '@holdfast/contract';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { fail } from '../../test/steps/step-fixture.js';
+import { nextBatch, RETRIES, streamFixture, words } from '../../test/streams/stream-fixture.js';
+import { startWorker } from '../start-worker.js';
+import { STREAM_LIMITS, STREAMS_NAMESPACE } from './stream-records.js';
+
+const isOfStreams = ({ writes }) => writes[0].namespace === STREAMS_NAMESPACE;
+
+it('makes no store call for a job that streams nothing', async () => {
+  const f = streamFixture(({ step, stream }) => step.run('work', () => stream(undefined)));
+  await f.advance();
+  f.faults.calls.length = 0;
+  expect(await f.finish(await f.start())).toMatchObject({ values: [], end: 'completed', incomplete: false });
+  expect(JSON.stringify(f.faults.calls)).not.toContain(STREAMS_NAMESPACE);
+});
+
+describe('a value that cannot be stored', () => {
+  it.each([
+    ['the codec rejects it', { price: Number.NaN }, undefined, 'stream.price'],
+    ['it is too large', 'x'.repeat(300_000), undefined, '262144'],
+    ['its escapes are too large', '\u0001'.repeat(200_000), { encode: String, decode: String }, 'Uint8Array'],
+  ])('is left out and reported once if %s', async (_, invalid, codec, message) => {
+    const f = streamFixture(({ stream }) => ['a', invalid, 'b', invalid, 'c'].forEach(stream), codec && { codec });
+    const onError = vi.fn();
+    f.worker.on('error', ({ failure }) => onError(failure.message));
+    const read = await f.finish(await f.start({}, 'payload'));
+    expect(read).toMatchObject({ values: ['a', 'b', 'c'], end: 'completed', incomplete: true });
+    expect(f.errors).toEqual(['note']);
+    expect(onError).toHaveBeenCalledWith(expect.stringContaining(message));
+    expect(await f.follow((await f.queue.jobs().next()).value.id, read.cursor).ended).toMatchObject({
+      incomplete: true,
+    });
+  });
+
+  it('is forgotten when a retry replaces it', async () => {
+    const f = streamFixture(({ stream }, run) => (run === 1 ? [stream(Number.NaN), fail()] : stream(1)));
+    expect(await f.finish(await f.start(RETRIES))).toMatchObject({ values: [1], incomplete: false });
+  });
+
+  it('includes any value of a chunk', async () => {
+    const handler = ([job], context) => void context.of(job).stream('value');
+    const f = streamFixture(() => {}, { chunks: { main: { size: 1, handler } } });
+    expect(await f.finish(await f.start())).toMatchObject({ values: [], end: 'completed', incomplete: true });
+    expect(f.errors).toEqual(['note']);
+  });
+});
+
+describe('a stream at its limit', () => {
+  it.each([
+    ['values', STREAM_LIMITS.valuesMax + 1, 0, STREAM_LIMITS.valuesMax],
+    ['bytes', 100, 100_000, 83],
+    ['bytes, far beyond it', 1000, 100_000, 83],
+  ])('of %s stops there, and its job completes', async (_, count, length, stored) => {
+    const f = streamFixture(({ stream }) => {
+      for (let index = 0; index < count; index++) stream(String(index).padEnd(length));
+      stream('end');
+    });
+    const { values, end, incomplete } = await f.finish(await f.start());
+    expect([values.length, Number(values.at(-1)), end, incomplete]).toEqual([stored, stored - 1, 'completed', true]);
+    expect(f.errors).toEqual(['note']);
+  });
+
+  it('is not reset by a run that repeats it, and has space again for one that differs', async () => {
+    const f = streamFixture(({ stream }, run) => {
+      if (run === 3) return stream('short');
+      for (let index = 0; index < 90; index++) stream(String(index).padEnd(100_000));
+      throw new Snooze(1000);
+    });
+    const id = await f.start();
+    const live = f.follow(id);
+    await live.has(83);
+    await f.advance(1000);
+    await nextBatch();
+    expect(live.resets).toBe(0);
+    expect(await f.finish(id)).toMatchObject({ values: ['short'], incomplete: false });
+  });
+});
+
+describe('a failing store', () => {
+  it.each(['before', 'after'] as const)('delays the job if commits fail %s they take effect', async (when) => {
+    const f = streamFixture(async ({ step, stream }) => {
+      await step.run('first', () => words('a', 3000).forEach(stream));
+      words('b', 3000).forEach(stream);
+    });
+    let commits = 0;
+    f.faults.override('commit', async (proceed, change) => {
+      if (!isOfStreams(change) || ++commits % 3 === 0) return proceed(change);
+      if (when === 'after') await proceed(change);
+      throw new StoreFailedError('unknown', 'Connection lost.');
+    });
+    const values = [...words('a', 3000), ...words('b', 3000)];
+    expect(await f.finish(await f.start())).toMatchObject({ values, end: 'completed', incomplete: false });
+    expect(f.errors).not.toContain('note');
+  });
+
+  it.each([
+    ['has', true],
+    ['has no', false],
+  ])('that is full and %s reserve stops the stream, and the job completes', async (_, hasReserve) => {
+    const f = streamFixture(async ({ step, stream }) => {
+      await step.run('first', () => stream('stored'));
+      f.faults.override('commit', (proceed, change) =>
+        isOfStreams(change) && !(change.essential && hasReserve)
+          ? Promise.reject(new StoreFullError('The disk is full.'))
+          : proceed(change),
+      );
+      await step.run('second', () => stream('lost'));
+      stream('lost too');
+    });
+    expect(await f.finish(await f.start())).toMatchObject({ values: ['stored'], end: 'completed', incomplete: true });
+    expect(f.errors).toEqual(['note']);
+  });
+
+  it('does not keep a worker from closing', async () => {
+    const f = streamFixture(({ stream }) => stream('value'), { graceMs: 1000 });
+    f.faults.fail('commit', new StoreFailedError('rejected', 'Connection refused.'));
+    const id = await f.start();
+    const closing = f.worker.close();
+    await f.advance(5000);
+    await closing;
+    expect((await f.queue.job(id))?.state).toBe('ready');
+  });
+});
+
+describe('a worker that has lost its lease without knowing it', () => {
+  const options = { concurrency: 1, leaseMs: 600_000 };
+  async function takeOver(f, id, handler) {
+    await f.store.release((await f.store.leases(1)).map(({ token }) => ({ id, token })));
+    const next = startWorker({ store: f.store, clock: f.clock, queue: 'work', steps: true, handler, scheduler: false });
+    onTestFinished(() => void next.close());
+    await f.advance();
+  }
+
+  it('writes nothing once its successor has', async () => {
+    const f = streamFixture(async ({ stream }) => {
+      stream('old');
+      await f.slowly(1000)();
+      stream('older', { keep: true });
+    }, options);
+    const id = await f.start();
+    await f.follow(id).has(1);
+    await takeOver(f, id, (_, { stream }) => stream('new'));
+    await f.advance(1000);
+    expect((await f.finish(id)).values).toEqual(['new']);
+  });
+
+  it('writes nothing after its lease has expired', async () => {
+    const f = streamFixture(
+      ({ stream }) =>
+        f
+          .slowly(5000)()
+          .then(() => stream('late')),
+      { concurrency: 1, leaseMs: 3000 },
+    );
+    f.faults.fail('extend', new StoreFailedError('unknown', 'Timed out.'));
+    const id = await f.start();
+    await f.advance(5000);
+    await nextBatch();
+    expect(await f.follow(id).ended).toMatchObject({ values: [], end: 'dead' });
+  });
+
+  it.each([
+    ['before', 'old'],
+    ['after', 'new'],
+  ])('that records a step %s its successor streams leaves the values of that result', async (when, expected) => {
+    const answer = (version, { step, stream }) =>
+      step.run('answer', async () => {
+        await f.slowly(version === 'new' ? 1000 : 0)();
+        stream(version);
+        await f.slowly(version === 'new' ? 1000 : 0)();
+        return version;
+      });
+    const f = streamFixture((context) => answer('old', context).then(f.slowly(60_000)), options);
+    const held = deferred();
+    f.faults.override('commit', async (proceed, change) => {
+      if (!isOfStreams(change)) await held.promise;
+      return proceed(change);
+    });
+    const id = await f.start();
+    await f.follow(id).has(1);
+    await takeOver(f, id, (_, context) => answer('new', context));
+    if (when === 'after') await f.advance(1000).then(nextBatch);
+    held.resolve();
+    await f.advance();
+    expect(await f.finish(id)).toMatchObject({ values: [expected], incomplete: false });
+    expect((await f.queue.job(id))?.result).toBe(expected);
+  });
+});
+
+function deferred() {
+  let resolve = () => {};
+  const promise = new Promise<void>((done) => {
+    resolve = done;
+  });
+  return { promise, resolve };
+}

@@ -1,0 +1,30 @@
+import type { Mutant } from './mutant.js';
+
+const STREAMS = 'packages/core/src/streams';
+
+export const STREAM_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'streamed-after-takeover',
+    mistake: 'A worker that lost its lease still streams.',
+    file: `${STREAMS}/stored-stream.ts`,
+    text: 'this.isOwn ? head?.token !== token : head !== undefined && head.token > token',
+    replacement: 'false',
+    caughtBy: { file: `${STREAMS}/stream-writer.test.ts`, title: 'writes nothing once its successor has' },
+  },
+  {
+    name: 'step-recorded-after-its-values-were-replaced',
+    mistake: 'A step has the result of one call, and the values of another.',
+    file: `${STREAMS}/stream-writer.ts`,
+    text: 'step !== undefined && !steps.isCompleted(step)',
+    replacement: 'false',
+    caughtBy: { file: `${STREAMS}/stream-writer.test.ts`, title: 'that records a step after its successor streams' },
+  },
+  {
+    name: 'failed-step-loses-its-values',
+    mistake: 'The output of a failed step is removed although the step does not run again.',
+    file: `${STREAMS}/recorded-steps.ts`,
+    text: 'step.error !== undefined',
+    replacement: 'false',
+    caughtBy: { file: `${STREAMS}/reruns.test.ts`, title: 'stay if the step fails for good and the handler returns' },
+  },
+];
