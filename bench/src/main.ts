@@ -13,6 +13,7 @@ const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>
   limits: () => import('./suites/limits/suite.js'),
   flows: () => import('./suites/flows/suite.js'),
   steps: () => import('./suites/steps/suite.js'),
+  streams: () => import('./suites/streams/suite.js'),
   gateway: () => import('./suites/gateway/suite.js'),
   chunks: () => import('./suites/chunks/suite.js'),
   backup: () => import('./suites/backup/suite.js'),

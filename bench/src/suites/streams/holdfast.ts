@@ -1,0 +1,30 @@
+import { openLogStore, Queue, type StreamContext, startWorker } from '@holdfast/core';
+import { openPostgresStore } from '@holdfast/store-postgres';
+import { JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
+import type { StoreLocation } from '../../runner/temporary-store.js';
+import type { Transport } from './plan.js';
+
+export async function openHoldfast(location: StoreLocation): Promise<Transport> {
+  const store =
+    location.kind === 'log'
+      ? await openLogStore({ directory: location.directory, shared: true })
+      : await openPostgresStore({ connectionString: location.url });
+  const queue = new Queue(QUEUE, { store });
+  return {
+    work({ streams }, produce) {
+      startWorker({
+        store,
+        queue: QUEUE,
+        concurrency: streams,
+        handler: ({ payload }, { stream }: StreamContext<string>) => produce(payload as number, stream),
+      });
+    },
+    async enqueue(jobs) {
+      const inputs = Array.from({ length: jobs }, (_, payload) => ({ name: JOB_NAME, payload }));
+      return (await queue.enqueueMany(inputs)).map(({ id }) => id);
+    },
+    async *read(id) {
+      for await (const { values } of queue.stream(id)) yield values as readonly string[];
+    },
+  };
+}
