@@ -17,7 +17,10 @@ export const STREAM_MUTANTS: readonly Mutant[] = [
     file: `${STREAMS}/stream-writer.ts`,
     text: 'step !== undefined && !steps.isCompleted(step)',
     replacement: 'false',
-    caughtBy: { file: `${STREAMS}/stream-writer.test.ts`, title: 'that records a step after its successor streams' },
+    caughtBy: {
+      file: `${STREAMS}/stream-writer.test.ts`,
+      title: 'that records a step after its successor streams leaves the values of that result',
+    },
   },
   {
     name: 'failed-step-loses-its-values',
