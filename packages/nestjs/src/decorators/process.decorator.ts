@@ -1,4 +1,4 @@
-import { type ChunkContext, type ChunkOptions, type ChunkResults } from '@holdfast/core';
+import { type ChunkContext, type ChunkOptions, type ChunkResults, type StreamContext } from '@holdfast/core';
 import { addMethodMetadata } from '../processor/decorated-methods.js';
 import {
   ANY_JOB,
@@ -8,7 +8,7 @@ import {
   type ProcessOptions,
 } from '../processor/processor-metadata.js';
 import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.js';
-import { type JobOf, type NameOf, type ProgressContext, type TypeOf } from '../queue/defined-types.js';
+import { type JobOf, type NameOf, type ProgressContext, type StreamedBy, type TypeOf } from '../queue/defined-types.js';
 
 /** A `Job` also fits a payload type such as `{ id: string }`, so the parameter must mention `payload`. */
 type TakesJob<Method> = Method extends (first: infer First, ...rest: never[]) => unknown
@@ -67,7 +67,8 @@ export function Process<Definition extends QueueDefinition, Name extends NameOf<
 ): <
   Method extends (
     job: JobOf<Definition, Name>,
-    context: ProgressContext<TypeOf<Definition, Name, 'progress'>>,
+    context: ProgressContext<TypeOf<Definition, Name, 'progress'>> &
+      Pick<StreamContext<StreamedBy<Definition, Name>>, 'stream'>,
   ) => TypeOf<Definition, Name, 'result'> | Promise<TypeOf<Definition, Name, 'result'>>,
 >(
   target: object,

@@ -14,6 +14,7 @@ import { WorkerRegistry } from '../worker/worker-registry.js';
 import { HookWaits } from './hook-waits.js';
 import { waitUntilListening } from './listen-wait.js';
 import { type NestModule, observeLazyLoads, ShutdownHookContext } from './nest-internals.js';
+import { shutDownStreams } from './stream-shutdown.js';
 
 /** How long `@OnJobEvent` hooks may continue once the workers are closed. */
 const LAST_HOOKS_MS = 2000;
@@ -257,6 +258,8 @@ export class WorkerLifecycle {
     ]);
     await this.#calls.runningHooks.ended(LAST_HOOKS_MS);
     for (const connection of this.#registry.connections) connection.endWaits(realTime.monotonicMs() - beganMs);
+    const server: object | undefined = this.#http.httpAdapter?.getHttpServer();
+    if (server) shutDownStreams(server);
   }
 
   #serveHooks(connection: Connection): void {

@@ -3,6 +3,7 @@ import {
   type ChunkOptions,
   type Handler,
   type JobMap,
+  type StepContext,
   type WorkerEvent,
   type WorkerEvents,
   type WorkerOptions,
@@ -16,10 +17,13 @@ import { ANY_JOB, type HandlerMethod, type ProcessorOptions } from '../processor
 import { PROCESSOR_OPTION_RULES } from '../processor/processor-settings.js';
 import { findConnection, type QueueWorkerPlan } from './worker-plans.js';
 
-/** The options of `HoldfastWorkers.create`. `codec` and `schemas` default to those in `registerQueue`. */
-export interface DynamicWorkerOptions<Jobs extends object = JobMap>
+/**
+ * The options of `HoldfastWorkers.create`. `codec` and `schemas` default to those in `registerQueue`. For handlers that
+ * stream, pass `StreamContext` as `Context`.
+ */
+export interface DynamicWorkerOptions<Jobs extends object = JobMap, Context = StepContext>
   extends Omit<ProcessorOptions, 'autoStart'>,
-    Pick<WorkerOptions<Jobs>, 'handler' | 'handlers' | 'chunks' | 'codec' | 'schemas'>,
+    Pick<WorkerOptions<Jobs, Context>, 'handler' | 'handlers' | 'chunks' | 'codec' | 'schemas'>,
     OnConnection {
   /** The `name` given to `registerQueue`, or the name of any queue in the store. */
   readonly queue: string;

@@ -1,5 +1,5 @@
 import { checkOneOf } from '@holdfast/contract/internal';
-import { checkedRun, type JobMap } from '@holdfast/core';
+import { checkedRun, type JobMap, type StreamContext } from '@holdfast/core';
 import { checkedNewConcurrency, runInFreshContext } from '@holdfast/core/internal';
 import {
   type BeforeApplicationShutdown,
@@ -49,7 +49,7 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
    * @example
    * const worker = workers.create({ queue: `sync-${tenant}`, handler: (job) => sync(job.payload) });
    */
-  create<Jobs extends object = JobMap>(options: DynamicWorkerOptions<Jobs>): DynamicWorker<Jobs> {
+  create<Jobs extends object = JobMap>(options: DynamicWorkerOptions<Jobs, StreamContext>): DynamicWorker<Jobs> {
     const listeners = new Set<DynamicListener>();
     let worker: QueueWorker | undefined;
     let isClosed = false;

@@ -57,6 +57,12 @@ it("logs an unstored result without Holdfast's own stack", () => {
   ]);
 });
 
+it('says what a job has lost if a note or a streamed value is not stored', () => {
+  expect(errorEntry('tester', { error: new RangeError('too large'), during: 'note', job })[0]).toBe(
+    'Job a-1 (mail/send), attempt 2 of 8, lost some of its progress, log or stream: RangeError: too large',
+  );
+});
+
 it('keeps the stack of codec errors and of errors unrelated to a result', () => {
   const error = new RangeError('too deep');
   expect(errorEntry('tester', { error, during: 'result', job })[1]).toBe(error.stack);

@@ -173,7 +173,11 @@ function kindOf(error: unknown): string {
 /** The log entry for a worker error that does not fail an attempt. */
 export function errorEntry(worker: string, { error, during, job }: WorkerEvents['error']): Entry {
   const who = job === undefined ? `Worker ${worker}` : nameOf(job);
-  if (during !== 'result') return [`${who} encountered an error during ${during}: ${summaryOf(error)}`, stackOf(error)];
+  if (during !== 'result') {
+    const what =
+      during === 'note' ? 'lost some of its progress, log or stream' : `encountered an error during ${during}`;
+    return [`${who} ${what}: ${summaryOf(error)}`, stackOf(error)];
+  }
   const line = `${who} completed, but its result was not stored: ${summaryOf(error)}`;
   // Omits the stack of Holdfast's errors: it has no application frames, and a full disk causes one per job.
   return error instanceof HoldfastError ? [line] : [line, stackOf(error)];

@@ -1,6 +1,14 @@
 // Tests that run in a separate Jest or Vitest process, whose configuration installs fake timers before any import.
 import 'reflect-metadata';
-import { getFlowsToken, getQueueToken, HoldfastModule, Process, Processor } from '@holdfast/nestjs';
+import {
+  getFlowsToken,
+  getQueueToken,
+  HoldfastModule,
+  Process,
+  Processor,
+  type Queue,
+  type StreamContext,
+} from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
 import { type DynamicModule } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
@@ -13,9 +21,16 @@ const stores: [name: string, from: string, factory: string, options: { shared?: 
 @Processor('mail')
 class Mailer {
   @Process('send')
-  send() {
+  send(_job: unknown, { stream }: StreamContext<string>) {
+    stream('sending');
     return 'sent';
   }
+}
+
+async function streamed(queue: Queue, id: string): Promise<unknown[]> {
+  const all: unknown[] = [];
+  for await (const { values } of queue.stream(id)) all.push(...values);
+  return all;
 }
 
 describe.each(['in the configuration', 'before the boot', 'after the boot'])('fake timers installed %s', (when) => {
@@ -32,11 +47,13 @@ describe.each(['in the configuration', 'before the boot', 'after the boot'])('fa
   it.each([false, true])('runs jobs and flows with inline: %s', async (inline) => {
     const { app, queue } = await start(HoldfastTestingModule.forRoot({ inline }));
     const jobs = app.get(HoldfastTesting);
-    await queue.enqueue('send', null, { delayMs: 60_000 });
+    const { id } = await queue.enqueue('send', null, { delayMs: 60_000 });
+    const values = streamed(queue, id);
     await app.get(getFlowsToken()).enqueue({ a: queue.draft('send', 1), b: queue.draft('send', 2, { after: ['a'] }) });
     if (!inline) await jobs.drain();
     expect(jobs.runs).toHaveLength(2);
     expect(await jobs.advance(60_000)).toMatchObject({ completed: 1 });
+    expect(await values).toEqual(['sending']);
     await app.close();
   });
 
@@ -48,7 +65,7 @@ describe.each(['in the configuration', 'before the boot', 'after the boot'])('fa
     const { queue } = second || first;
     for (const delayMs of [0, 20]) {
       const { id } = await queue.enqueue('send', null, { delayMs });
-      expect(await queue.waitFor(id)).toBe('sent');
+      expect(await Promise.all([queue.waitFor(id), streamed(queue, id)])).toEqual(['sent', ['sending']]);
     }
     if (second) await second.app.close();
     await first.app.close();

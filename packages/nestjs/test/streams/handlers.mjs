@@ -1,0 +1,5 @@
+export default {
+  words({ payload }, { stream }) {
+    for (const word of payload) stream(word);
+  },
+};
