@@ -76,16 +76,21 @@ describe('an application that installs the packed packages', () => {
     unreachable = await install(root);
   }, 120_000);
 
-  it.for(APP_KINDS)('runs a job and shows the dashboard: Nest $nest, $platform, $modules', async (kind, context) => {
-    context.skip(unreachable !== undefined, unreachable);
-    const app = join(root, 'apps', kind.name);
-    const compiled = await compile(app);
-    expect(compiled.code, compiled.output).toBe(0);
-    const { code, output } = await run(join(app, 'dist', 'main.js'), [], { cwd: app });
-    console.log(`Node ${process.version}, ${kind.modules}: ${JSON.stringify(dependenciesOf(kind))}`);
-    expect(code, output).toBe(0);
-    expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({ result: 42, page: 200, script: 200 });
-  });
+  it.for(APP_KINDS)(
+    'runs a job, a stream and the dashboard: Nest $nest, $platform, $modules',
+    async (kind, context) => {
+      context.skip(unreachable !== undefined, unreachable);
+      const app = join(root, 'apps', kind.name);
+      const compiled = await compile(app);
+      expect(compiled.code, compiled.output).toBe(0);
+      const { code, output } = await run(join(app, 'dist', 'main.js'), [], { cwd: app });
+      console.log(`Node ${process.version}, ${kind.modules}: ${JSON.stringify(dependenciesOf(kind))}`);
+      expect(code, output).toBe(0);
+      expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({ result: 42, page: 200, script: 200 });
+      const streamed = outputOf(await run(join(app, 'dist', 'stream.js'), [], { cwd: app, timeoutMs: 30_000 }));
+      expect(JSON.parse(streamed)).toEqual({ values: ['word'], encoding: null, origin: '*', cookie: 'seen=yes' });
+    },
+  );
 
   it.for(COMMONJS_SETTINGS)(
     'compiles to CommonJS as docs/guides/nestjs.md says: $options',

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Ended, registryProblem, run } from './command.js';
-import { type AppKind, dependenciesOf } from './matrix.js';
+import { type AppKind, dependenciesOf, pluginsOf } from './matrix.js';
 import { PNPM, type Published } from './tarballs.js';
 
 const SOURCES = fileURLToPath(new URL('app', import.meta.url));
@@ -51,13 +51,13 @@ function writeApp(root: string, kind: AppKind, published: readonly Published[]):
       name: kind.name,
       private: true,
       type: kind.modules === 'ESM' ? 'module' : 'commonjs',
-      dependencies: { ...dependencies, ...dependenciesOf(kind) },
+      dependencies: { ...dependencies, ...dependenciesOf(kind), ...pluginsOf(kind) },
       devDependencies: { '@types/node': '20.19.43' },
     }),
   );
   const compilerOptions = { ...COMPILER_OPTIONS, rootDir: 'src', outDir: 'dist' };
   writeFileSync(join(root, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['src'] }));
-  cpSync(join(SOURCES, 'main.ts'), join(root, 'src', 'main.ts'));
+  for (const file of ['main.ts', 'stream.ts']) cpSync(join(SOURCES, file), join(root, 'src', file));
   cpSync(join(SOURCES, `${kind.platform}.ts`), join(root, 'src', 'adapter.ts'));
 }
 
