@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { type Job, openLogStore, Queue, startWorker } from '@holdfast/core';
+import { type Job, openLogStore, Queue, type StreamContext, startWorker } from '@holdfast/core';
 import { Operator } from '@holdfast/core/internal/operator';
 import { expect, it, onTestFinished, type TestContext } from 'vitest';
 import { RELEASES, Release } from '../compatibility/release.js';
@@ -50,6 +50,15 @@ it.for(RELEASES.slice(FIRST_WITH_THREAD))('tells retries apart beside an owner o
   const { views } = new Operator({ store, warn: expect.fail });
   expect((await views.jobs.list({ sort: 'due' })).rows).toMatchObject([{ name: 'fails' }, { name: 'later' }]);
   expect((await views.jobs.list({ sort: 'due', upcoming: true })).rows).toMatchObject([{ name: 'later' }]);
+});
+
+it("shows a job's output beside an owner of the latest release", async (context) => {
+  const store = await openBeside(RELEASES.at(-1)!, context);
+  const { id } = await new Queue('mail', { store }).enqueue('send', null);
+  const worker = startWorker({ store, queue: 'mail', handler: (_, { stream }: StreamContext) => stream('Sent') });
+  onTestFinished(() => worker.close());
+  const { views } = new Operator({ store, warn: expect.fail });
+  await expect.poll(async () => (await views.jobs.show(id)).stream).toEqual({ count: 1, text: 'Sent' });
 });
 
 /** Opens a log that the release owns. */

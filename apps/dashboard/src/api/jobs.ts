@@ -8,6 +8,9 @@ import { shouldRetry } from './query-client.js';
 
 export const PAGE_ROWS = 50;
 const STOPPING_REFRESH_MS = 1_000;
+const STREAMING_REFRESH_MS = 750;
+/** No event announces a job's first output, which usually comes this soon after its start. */
+const FIRST_OUTPUT_MS = 10_000;
 /**
  * The most jobs to scan per request. Stores also limit each scan to a fraction of a second, so progress stays visible.
  */
@@ -98,9 +101,16 @@ export function jobQuery(id: string, refresh: RefreshOptions) {
     ...refresh,
     refetchInterval: ({ state }) => {
       const { refetchInterval } = refresh;
-      return refetchInterval !== false && isStopping(state.data) ? STOPPING_REFRESH_MS : refetchInterval;
+      if (refetchInterval === false) return false;
+      if (state.error === null && expectsOutput(state.data)) return STREAMING_REFRESH_MS;
+      return isStopping(state.data) ? STOPPING_REFRESH_MS : refetchInterval;
     },
   });
+}
+
+function expectsOutput(response: JobResponse | undefined): boolean {
+  if (response?.job.lease === undefined) return false;
+  return response.stream !== undefined || response.serverTimeMs - response.job.lease.leasedAtMs < FIRST_OUTPUT_MS;
 }
 
 /**

@@ -1,6 +1,6 @@
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 
-interface ScrollRegionProps {
+interface ScrollRegionProps extends Pick<ComponentProps<'section'>, 'ref' | 'onScroll'> {
   /** The accessible name. Must be unique on the page. */
   readonly label: string;
   /** Must set a `max-height` and `overflow: auto`. */
@@ -9,10 +9,10 @@ interface ScrollRegionProps {
 }
 
 /** A labelled, focusable scroll container, so that keyboard users can scroll it with the arrow keys. */
-export function ScrollRegion({ label, className, children }: ScrollRegionProps) {
+export function ScrollRegion({ label, children, ...rest }: ScrollRegionProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
-    <section className={className} aria-label={label} tabIndex={0}>
+    <section {...rest} aria-label={label} tabIndex={0}>
       {children}
     </section>
   );

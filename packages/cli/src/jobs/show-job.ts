@@ -34,7 +34,8 @@ const ATTEMPT_COLUMNS: readonly Column<Attempt>[] = [
 export async function showJob(command: ShowJobCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { out, err } = context;
   const { jobs } = operatorOn(store, context).views;
-  const { steps: summary, stepTimes: _times, waitingStep, ...shown } = await jobs.show(jobIdOf(command.id));
+  const response = await jobs.show(jobIdOf(command.id));
+  const { steps: summary, stepTimes: _times, stream: _stream, waitingStep, ...shown } = response;
   const { id, attemptLog } = shown.job;
   const steps = summary?.isUnreadable ? null : (await jobs.steps(id, { limit: Number.POSITIVE_INFINITY })).steps;
   if (command.json) return out.jsonLines({ ...shown, steps });

@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import process from 'node:process';
-import type { JobStore, MetaResponse, OverviewResponse } from '@holdfast/contract';
+import type { JobResponse, JobStore, MetaResponse, OverviewResponse } from '@holdfast/contract';
+import { type StreamContext, startWorker } from '@holdfast/core';
 import type { PostgresStore } from '@holdfast/store-postgres';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { start, textOf } from '../harness/child.js';
@@ -107,6 +108,12 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
         state: 'cancelled',
         acts: [{ act: 'cancel', actor }],
       });
+      const [log] = await application.enqueue([{ queue: 'logs', name: 'tail', payload: '{}' }]);
+      const handler = (_: unknown, { stream }: StreamContext) => stream('Started');
+      const worker = startWorker({ store: application, queue: 'logs', handler });
+      const streamOf = async () => (await served.json<JobResponse>(`jobs/${log?.id}`)).stream;
+      await expect.poll(streamOf).toEqual({ count: 1, text: 'Started' });
+      await worker.close();
       expect(served.err).not.toContain('owns');
       expect(await served.stop()).toBe(0);
     } finally {

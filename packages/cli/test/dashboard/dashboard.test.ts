@@ -9,7 +9,7 @@ import type {
   OverviewResponse,
   Problem,
 } from '@holdfast/contract';
-import { openLogStore } from '@holdfast/core';
+import { openLogStore, Queue, type StreamContext, startWorker } from '@holdfast/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { codeOf, linesOf, start, textOf } from '../harness/child.js';
 import { holdfast, scratchDirectory, stateOf, until } from '../harness/cli.js';
@@ -157,6 +157,20 @@ describe('with a directory that another process has open', () => {
     expect(health.asOfMs).toBeGreaterThan(first.health.asOfMs ?? Number.POSITIVE_INFINITY);
     expect((await served.post('queues/pause', { queue: 'mail' })).status).toBe(403);
   });
+});
+
+it.each([[[]], [['--read-only']]])("follows the output of the application's job with the flags %j", async (flags) => {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory, shared: true });
+  onTestFinished(() => store.close());
+  const { id } = await new Queue('mail', { store }).enqueue('send', null);
+  const served = await ServedDashboard.start(directory, ...flags);
+  await served.enter();
+  const handler = (_: unknown, { stream }: StreamContext) => ['Hello, ', 'Ada'].forEach((word) => void stream(word));
+  const worker = startWorker({ store, queue: 'mail', handler });
+  onTestFinished(() => worker.close());
+  const streamOf = async () => (await served.json<JobResponse>(`jobs/${id}`)).stream;
+  await expect.poll(streamOf).toEqual({ count: 2, text: 'Hello, Ada' });
 });
 
 describe('access control', () => {

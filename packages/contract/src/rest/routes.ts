@@ -204,6 +204,20 @@ export interface JobResponse extends ServerTime {
     /** The step whose failure a retry of this dead job would replay. */
     readonly blockedAt?: string;
   };
+  /** Present if the job has streamed output. Each response replaces the previous one, because a retry can change it. */
+  readonly stream?: {
+    /** The number of values in the whole stream. */
+    readonly count: number;
+    /**
+     * The last 16 KiB, redacted. Strings are joined, and any other value is one line of JSON. Absent if `redact` or
+     * `redactPaths` is set, because those rules cannot find a secret that spans several values.
+     */
+    readonly text?: string;
+    /** Present if there is earlier output than `text`. */
+    readonly truncated?: true;
+    /** Present if some of the job's output could not be stored or read. */
+    readonly incomplete?: true;
+  };
 }
 
 /** GET dead/groups?queue&name&errorClass&text&firstDeadFromMs&limit&cursor */

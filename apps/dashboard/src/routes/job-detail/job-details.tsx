@@ -7,6 +7,7 @@ import { QueryBoundary } from '../../errors/query-boundary.js';
 import { JobAnswer } from './answer/job-answer.js';
 import { JobLogs } from './attempt-notes.js';
 import { JobOptions, JobStorage, KeyFacts } from './job-facts.js';
+import { JobOutput } from './job-output.js';
 import styles from './job-panel.module.css';
 import { Timestamp } from './job-properties.js';
 import { jobText } from './job-text.js';
@@ -27,6 +28,7 @@ export default function JobDetails({ query }: { readonly query: UseQueryResult<J
           <KeyFacts response={response} />
           <JobAnswer response={response} />
           {response.unreadMessages && <UnreadMessages messages={response.unreadMessages} />}
+          {response.stream && <JobOutput stream={response.stream} />}
           <JobValue job={response.job} part="payload" />
           <JobTimeline response={response} />
           <div>

@@ -129,6 +129,17 @@ export const jobText = {
   recordAt: (offset: number, bytes: number) => `${formatNoun(bytes, 'byte')} at offset ${formatCount(offset)}`,
   missingTitle: 'Job not found',
   missingNote: 'It may have been deleted or passed its retention period, or the ID may be wrong.',
+  output: {
+    title: 'Output',
+    count: (count: number) => formatNoun(count, 'value'),
+    copy: 'Copy output',
+    truncated: 'Earlier output is not shown.',
+    incomplete: 'The output is incomplete. A value was invalid or too large, a limit was reached, or storage failed.',
+    hidden:
+      'The values are hidden, because the option “redact” or “redactPaths” is set. Those rules cannot find a secret that spans several values.',
+    follow: 'Show latest',
+    followChanged: 'Output has changed. Show latest',
+  },
   payloadView: {
     collapse: 'Collapse',
     expand: 'Expand',

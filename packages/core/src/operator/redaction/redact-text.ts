@@ -61,6 +61,14 @@ const LABELLED_WORD = /^[\w-]+:\s+\p{L}{1,14}$/u;
 /** The word after "Basic" in "Basic subscription", which may be followed by an HTML tag. */
 const PLAIN_WORD = /^(?:[A-Z]?[a-z]{2,20}\b[-/.]?){1,4}(?:$|<\/|<br)/;
 
+/** The start of a URL's password, a JSON Web Token or a bearer token, at the end of a text. */
+const UNFINISHED_SECRET =
+  /(?<=\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}$|(?<![\w-])eyJ[\w.-]*$|(?<=\b[Bb]earer )[\w.~+/=-]{1,7}$/;
+/** A JSON Web Token must fit into an HTTP header. */
+const UNFINISHED_LENGTH_MAX = 8192;
+/** Fewer characters of a known secret would often match ordinary text. */
+const QUOTED_START_LENGTH = 4;
+
 /** `content` is written for people, so its sentences are kept. In errors and logs, any word may be a secret. */
 type TextKind = 'content' | 'diagnostic';
 
@@ -80,6 +88,19 @@ export function redactText(text: string, kind: TextKind): string {
     .replace(ENCODED_PARAMETER, masked)
     .replace(JSON_WEB_TOKEN, REDACTED)
     .replace(LINK, withoutLinkSecrets);
+}
+
+/** Removes the end of a text that is still being written, if it may become a secret or one of the known `secrets`. */
+export function withoutUnfinishedSecret(text: string, secrets: readonly string[]): string {
+  const last = text.slice(-UNFINISHED_LENGTH_MAX);
+  let end = text.length - (UNFINISHED_SECRET.exec(last)?.[0].length ?? 0);
+  for (const secret of secrets) {
+    const start = secret.slice(0, QUOTED_START_LENGTH);
+    let at = text.indexOf(start, text.length - secret.length + 1);
+    while (at !== -1 && !secret.startsWith(text.slice(at))) at = text.indexOf(start, at + 1);
+    if (at !== -1) end = Math.min(end, at);
+  }
+  return text.slice(0, end);
 }
 
 function withoutKeyedValues(text: string, kind: TextKind): string {

@@ -4,7 +4,7 @@ import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson, stringValues } from './redact-json.js';
 import { ARRAY_INDEX, type JobPart, RedactPaths } from './redact-paths.js';
 import { redactPattern } from './redact-pattern.js';
-import { redactText, SECRET_KEY } from './redact-text.js';
+import { redactText, SECRET_KEY, withoutUnfinishedSecret } from './redact-text.js';
 
 const AFTER_ERROR_CLASS = /(?<=: ).*/s;
 
@@ -22,6 +22,16 @@ export interface RedactedJob {
   readonly job: JobDetail;
   readonly payloadRedacted: boolean;
   readonly resultRedacted: boolean;
+}
+
+/** Redacts the streamed output of one job. */
+export interface StreamRedaction {
+  /** @param text consecutive strings, joined, so that a secret is found even if it spans them */
+  text(text: string): string;
+  /** For a value that is not a string. */
+  value(json: string): string;
+  /** For text that may continue. Omits what may be the start of a secret, which the rules cannot recognize yet. */
+  unfinished(text: string): string;
 }
 
 /** See `HoldfastAdminSettings`. */
@@ -112,6 +122,24 @@ export class Redaction {
     if (job !== undefined) return this.error(shown, this.#hiddenStrings(job.payload, this.#payload(job.payload).value));
     // Without the payload, the values at the configured paths cannot be recognized in the message.
     return this.hasPaths ? { class: shown.class, message: REDACTED } : this.error(shown);
+  }
+
+  /** `undefined` if all values must be hidden, because the application's rules need a whole payload or result. */
+  stream({ payload }: JobDetail): StreamRedaction | undefined {
+    if (this.needsWholeJob || this.hasPaths) return undefined;
+    let found: readonly string[] | undefined;
+    // Most jobs have no stream, so the payload is not examined until there is a value.
+    const quotable = (): readonly string[] => (found ??= this.#hiddenStrings(payload, this.#payload(payload).value));
+    const withoutQuotable = (text: string): string =>
+      quotable().reduce((rest, secret) => rest.replaceAll(secret, REDACTED), text);
+    return {
+      text: (text) => this.text(text, quotable()),
+      value: (json) => {
+        const shown = String(this.#payload(json, 'result').value);
+        return redactJson(shown, () => false, withoutQuotable)?.text ?? withoutQuotable(shown);
+      },
+      unfinished: (text) => (this.hidesAnything ? withoutUnfinishedSecret(text, quotable()) : text),
+    };
   }
 
   /** What `redact` hides in `lastError` is also hidden in the attempts whose errors it has left alone. */

@@ -38,6 +38,7 @@ import { FailingJobs, retryingFlag } from './failing-jobs.js';
 import { FlowReader } from './flow-reader.js';
 import { type JobListParts, listJobs, PAGE_ROWS_DEFAULT } from './job-list.js';
 import { stepTimes, storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
+import { shownStream } from './job-stream.js';
 import type { LimitReader } from './limit-reader.js';
 import { withMemberRetention } from './member-retention.js';
 import { payloadText } from './payload-text.js';
@@ -80,12 +81,13 @@ export class JobReader {
     const { store, redaction, redacted, limits, clock } = this.#parts;
     const job = await this.#find(id);
     const safe = redaction.job(job);
-    const [facts, flow, steps, running] = await Promise.all([
+    const [facts, flow, steps, running, stream] = await Promise.all([
       whyFacts(store, limits, job, clock.now()),
       job.noticeTag === undefined ? undefined : flowsOf(store).ofJob(job),
       // The job is still shown, and `steps` reports the error.
       storedSteps(store, job).catch(() => undefined),
       readRunningSteps(store, job),
+      shownStream(store, redaction, job),
     ]);
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
@@ -109,6 +111,7 @@ export class JobReader {
       ...summariseSteps(steps, blocked?.step),
       ...stepTimes(steps ?? [], running),
       ...(unreadMessages.length > 0 && { unreadMessages }),
+      ...(stream && { stream }),
     };
   }
 

@@ -229,7 +229,8 @@ export const API_ROUTES: readonly ApiRoute[] = [
   ),
   described(
     get('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),
-    'The payload and the result are truncated at 64 KiB. Each has a route that downloads the complete value.',
+    `The payload and the result are truncated at 64 KiB. Each has a route that downloads the complete value. If the job
+    has streamed output, \`stream\` has its last 16 KiB.`,
   ),
   download('jobs/:id/payload', "Download a job's complete payload", FILE),
   download('jobs/:id/result', "Download a job's complete result", FILE),

@@ -1,6 +1,6 @@
 import type { FailItem, JobDetail, JobStore, LeaseRef } from '@holdfast/contract';
 import { errorKind } from '@holdfast/contract/rules';
-import { Flows, Limits, Queue, type StepContext, startCoordinator, startWorker } from '@holdfast/core';
+import { Flows, Limits, Queue, type StreamContext, startCoordinator, startWorker } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
 import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
 import { API_ROUTES, type ApiRoute } from '../../../src/admin/open-api/api-routes.js';
@@ -64,11 +64,12 @@ async function plant(store: JobStore, { field, value = SECRET, text, key }: Poli
   return { ids, json, flow, errorFingerprint: errorKind(error).fingerprint };
 }
 
-/** Creates a job that waits in a step and one that died in a step, with the secret in every recorded value. */
+/** Creates a job that waits in a step and one that died in a step, with the secret in every recorded and streamed value. */
 async function plantSteps(store: JobStore, { field, value = SECRET, text }: Policy): Promise<string[]> {
   const data = { [field]: value };
   const orders = new Queue('orders', { store });
-  const order = async (_: unknown, { step }: StepContext) => {
+  const order = async (_: unknown, { step, stream }: StreamContext) => {
+    for (const streamed of [data, ...text]) stream(streamed);
     await step.run('charge', () => data);
     await step
       .run('scan', ({ checkpoint }) => checkpoint(data).then(() => expect.fail(text)), { maxAttempts: 1 })
@@ -79,7 +80,8 @@ async function plantSteps(store: JobStore, { field, value = SECRET, text }: Poli
   await orders.send({ key: SECRET }, 'yes', data);
   const { id } = await orders.enqueue('order', data);
   const dead = await orders.enqueue('refund', data);
-  const refund = (_: unknown, { step }: StepContext) => step.run('charge', () => expect.fail(text), { maxAttempts: 1 });
+  const refund = (_: unknown, { step }: StreamContext) =>
+    step.run('charge', () => expect.fail(text), { maxAttempts: 1 });
   const worker = startWorker({ store, queue: 'orders', steps: true, handlers: { order, refund, pack: () => data } });
   await expect.poll(() => orders.steps(id), { timeout: 20_000 }).toHaveLength(5);
   await worker.close();

@@ -1,5 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { Flows, Limits, openLogStore, Queue, type StepContext, startWorker } from '@holdfast/core';
+import { Flows, Limits, openLogStore, Queue, type StepContext, type StreamContext, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
@@ -68,7 +68,8 @@ async function seed(store: JobStore) {
 
 async function addJobsWithSteps(store: JobStore) {
   const orders = new Queue('orders', { store });
-  const order = async (_: unknown, { step }: StepContext) => {
+  const order = async (_: unknown, { step, stream }: StreamContext) => {
+    stream('Packing');
     await step.spawn('pack', [orders.draft('pack', {})]);
     await step.receive('review', { key: 'o-7', messages: ['yes'], timeoutMs: 3_600_000 });
   };
