@@ -1,4 +1,4 @@
-// Submits the order form and decisions, starts flows, and polls the shop every two seconds while the page is visible.
+// Submits the order form and decisions, starts jobs, and polls the shop every two seconds while the page is visible.
 
 /**
  * @typedef {import('../src/shop-page/shop-state.js').ShopState} ShopState
@@ -13,6 +13,8 @@ const customerSwitch = /** @type {HTMLButtonElement} */ (element('customer-switc
 const receiverSwitch = /** @type {HTMLButtonElement} */ (element('receiver-switch'));
 /** @type {EventSource | undefined} */
 let importUpdates;
+/** @type {EventSource | undefined} */
+let reportUpdates;
 
 form.addEventListener('submit', (event) => {
   event.preventDefault();
@@ -23,6 +25,7 @@ receiverSwitch.addEventListener('click', () => void postAction(receiverSwitch));
 element('ship').addEventListener('click', () => void startFlow('/shipments'));
 element('ship-offline').addEventListener('click', () => void startFlow('/shipments', PRINTER_OFFLINE));
 element('import').addEventListener('click', () => void startFlow('/catalog/imports').then(showImportProgress));
+element('write-report').addEventListener('click', () => void writeReport());
 document.addEventListener('visibilitychange', () => void refresh());
 setInterval(() => void refresh(), REFRESH_MS);
 void refresh();
@@ -87,6 +90,23 @@ function showImportProgress(id) {
     const verb = state === 'running' ? 'Importing' : 'Finished';
     element('import-counts').textContent =
       `${verb}: ${counts.completed} of ${counts.total} rows, ${counts.dead} failed`;
+  });
+}
+
+async function writeReport() {
+  const response = await postJson('/reports', {});
+  const body = await response?.json().catch(() => undefined);
+  const [status, report] = [element('report-status'), element('report')];
+  status.classList.toggle('error', body?.jobId === undefined);
+  if (body?.jobId === undefined) return status.replaceChildren(body?.detail ?? 'The shop did not respond.');
+  status.replaceChildren('Started. ', link('See its output in the dashboard', jobAddress(body.jobId)));
+  report.textContent = '';
+  reportUpdates?.close();
+  reportUpdates = new EventSource(`/reports/${encodeURIComponent(body.jobId)}/stream`);
+  reportUpdates.addEventListener('message', ({ data }) => {
+    const { values, reset, end } = JSON.parse(data);
+    report.textContent = (reset ? '' : report.textContent) + values.join('');
+    if (end) reportUpdates?.close();
   });
 }
 

@@ -34,6 +34,8 @@ export function startupBanner(config: DemoConfig, { port, pid, recovery, process
     `    kill -9 ${owner}`,
     '  Order a quantity of 100. The order waits for your approval on the shop page, even after a kill:',
     `    ${shop}/#approvals-heading`,
+    '  Let a job write a report, and watch its output arrive:',
+    `    ${shop}/#report-heading`,
     '  Fix the flaky webhook receiver, then retry the dead letters in the dashboard:',
     `    curl -s -X POST ${shop}/receiver/fix`,
     '  Start a flow of six jobs, and watch it under Flows in the dashboard:',

@@ -21,3 +21,11 @@ for (const [button, name] of [
     await expect(page.getByRole('heading', { level: 1 })).toContainText(name);
   });
 }
+
+test('a report appears word by word in the shop and in the dashboard', async ({ page, shop }) => {
+  await page.goto(shop.url);
+  await page.getByRole('button', { name: 'Write a report' }).click();
+  await expect(page.getByText(/^Webhook report of/)).toBeVisible();
+  await page.getByRole('link', { name: 'See its output in the dashboard' }).click();
+  await expect(page.getByRole('region', { name: 'Output' })).toContainText('Webhook report of');
+});
