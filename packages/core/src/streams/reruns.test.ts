@@ -50,6 +50,15 @@ describe('a handler that runs again', () => {
     expect((await f.finish(await f.start(RETRIES))).values).toEqual(['.', '.', '.', '.', 'status 4']);
   });
 
+  it('causes no reset by writing a value with keep before it repeats the others', async () => {
+    const f = streamFixture(({ stream }, run) => [stream(run, { keep: true }), stream('a'), run === 1 && fail()]);
+    const id = await f.start(RETRIES);
+    const live = f.follow(id);
+    await live.has(2);
+    await f.finish(id);
+    expect(await live.ended).toMatchObject({ values: [1, 'a', 2], resets: 0 });
+  });
+
   it('keeps one set of pages, however often it is retried', async () => {
     const f = streamFixture(({ stream }, run) => [words(`run${run}-`, 3000).forEach(stream), run < 20 && fail()]);
     const id = await f.start({ ...RETRIES, maxAttempts: 20 });
@@ -201,6 +210,18 @@ describe('the values between steps', () => {
     await f.finish(id);
     const values = [`started ${version(2)}`, 'text', `call ${version(2)}`, 'result', 'sent'];
     expect(await live.ended).toMatchObject({ values, resets });
+  });
+
+  it('keep their place before an unfinished step whose inner step is recorded', async () => {
+    const f = streamFixture(({ step, stream }, run) => {
+      stream(`run ${run}`);
+      return step.run('outer', async () => {
+        stream('outer');
+        await step.run('inner', () => stream('inner'));
+        if (run === 1) throw new Snooze(1000);
+      });
+    });
+    expect((await f.finish(await f.start())).values).toEqual(['run 2', 'outer', 'inner']);
   });
 
   it('are one answer if a model is called outside a step, with a single reset', async () => {

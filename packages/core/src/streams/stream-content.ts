@@ -37,7 +37,7 @@ export function randomId(): string {
  * What a stream should contain during one run. It has no I/O.
  *
  * When code runs again, the values that it wrote before are *stale*. Writing the same values in the same order revives
- * them. Any other value removes them, which begins a new generation.
+ * them. Any other value with an owner removes them, which begins a new generation.
  */
 export class StreamContent {
   generation: string;
@@ -133,10 +133,16 @@ export class StreamContent {
 
   /** Adds a value in place of the stale ones. Returns false if it does not fit. */
   #add(value: StreamValue): boolean {
-    const replay = value.step === undefined && value.place !== undefined ? this.#replay : undefined;
-    this.#remove(replay?.before === undefined ? [...this.#stale] : replay.own);
-    const index = replay?.before === undefined ? this.#values.length : this.#values.lastIndexOf(replay.before);
-    return this.#insert(value, index);
+    const replay = this.#replay;
+    if (isKept(value)) {
+      // The stale values may still be revived, so they are removed only to free space.
+      if (this.#insert(value, this.#values.length)) return true;
+    } else if (value.step === undefined && replay?.before !== undefined) {
+      this.#remove(replay.own);
+      return this.#insert(value, this.#values.lastIndexOf(replay.before));
+    }
+    this.#remove([...this.#stale]);
+    return this.#insert(value, this.#values.length);
   }
 
   #revive(value: StreamValue): boolean {
@@ -156,9 +162,12 @@ export class StreamContent {
     const own = here.filter(({ step }) => step === undefined);
     const shared = byStep(here.filter((value) => steps.isCompleted(value.step) && !this.#stale.has(value)));
     this.#makeStale(own);
-    const hasPosition = own.length > 0 && steps.isPassed(place);
-    const later = hasPosition ? this.#values.slice(this.#values.lastIndexOf(own.at(-1)!)) : [];
-    const before = later.find((value) => !this.#stale.has(value));
+    const later = own.length === 0 ? [] : this.#values.slice(this.#values.lastIndexOf(own.at(-1)!) + 1);
+    // A plain retry continues after the values that were kept, so that readers can follow it.
+    const isPassed = steps.isPassed(place);
+    const before = later.some((value) => !this.#stale.has(value) && (isPassed || !isKept(value)))
+      ? later[0]
+      : undefined;
     this.#replay = { place, own: own.reverse(), shared: [...shared.values()], before };
   }
 
@@ -190,7 +199,9 @@ export class StreamContent {
       this.#stale.delete(value);
       if (value.step !== undefined) this.#staleByStep.delete(value.step);
     }
-    if (this.#replay?.own.some((value) => removed.has(value))) this.#replay.own.length = 0;
+    const replay = this.#replay;
+    if (replay?.own.some((value) => removed.has(value))) replay.own.length = 0;
+    if (replay?.before !== undefined && removed.has(replay.before)) replay.before = undefined;
     this.#values = this.#values.filter((value) => !removed.has(value));
     this.generation = randomId();
     this.#measure();
@@ -239,6 +250,10 @@ function byStep(values: readonly StreamValue[]): Map<string, StreamValue[]> {
     groups.get(value.step)!.push(value);
   }
   return groups;
+}
+
+function isKept({ step, place }: Owner): boolean {
+  return step === undefined && place === undefined;
 }
 
 function keyOf({ step, place }: Owner): string {
