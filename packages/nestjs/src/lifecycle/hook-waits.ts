@@ -2,6 +2,7 @@ import { type CommitJob, type JobId, type JobState, type JobStore } from '@holdf
 import { realTime } from '@holdfast/contract/internal';
 import type { Logger } from '@nestjs/common';
 import type { ConnectionGateways } from '../connection/connection-gateways.js';
+import { EscapingLogger } from '../escaping-logger.js';
 import { isFlowJob } from '../flow/flow-commits.js';
 import type { ShutdownHookContext } from './nest-internals.js';
 
@@ -96,12 +97,12 @@ export class HookWaits {
       const others = job !== undefined && 'noticeTag' in job ? this.#flowJobs.values() : [];
       releases = [{ queue, name: job?.name }, ...others].map((awaited) => this.#run(awaited));
     };
-    if (this.#connection === undefined) this.#early.add(serve);
-    else void serve();
+    const timer = this.#connection === undefined ? this.#serveLater(serve, queue, id) : void serve();
     try {
       return await waiting;
     } finally {
       isWaiting = false;
+      realTime.clearTimeout(timer);
       this.#early.delete(serve);
       const released = Promise.all(releases.map((release) => release()));
       // The hook may next close a resource that the handler uses, so other jobs of that name must finish first.
@@ -138,6 +139,19 @@ export class HookWaits {
       this.#run({ queue, name });
     };
     this.#stallTimers.set(key, realTime.setTimeout(onStalled, STALLED_HOOK_MS).unref());
+  }
+
+  /** A handler may need any provider, so none runs until all of them are initialized. */
+  #serveLater(serve: () => Promise<void>, queue: string, id: JobId): NodeJS.Timeout {
+    this.#early.add(serve);
+    const onStalled = () => {
+      if (!this.#early.has(serve)) return;
+      new EscapingLogger(`Holdfast ${queue}`).warn(
+        `A wait for job ${id} began ${STALLED_HOOK_MS} ms ago, and modules are still being initialized. This process ` +
+          'runs no job until then. If onModuleInit or a factory awaits the job, move that to onApplicationBootstrap.',
+      );
+    };
+    return realTime.setTimeout(onStalled, STALLED_HOOK_MS).unref();
   }
 
   #run({ queue, name }: Awaited): Release {

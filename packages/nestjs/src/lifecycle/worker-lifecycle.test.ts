@@ -2,7 +2,7 @@ import { followFakeTimers } from '@holdfast/contract/internal';
 import 'reflect-metadata';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Job, Queue } from '@holdfast/core';
-import { type DynamicModule, type INestApplicationContext, Inject, type Provider } from '@nestjs/common';
+import { type DynamicModule, type INestApplicationContext, Inject, Logger, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -184,6 +184,22 @@ it('a wait that began in onModuleInit can be awaited in onApplicationBootstrap',
     hook('onApplicationBootstrap', async (_, log) => log.add(String(await result))),
   ];
   expect((await startApp({ imports: [mail()], providers })).log.entries).toEqual(['echoed', 'early']);
+});
+
+it('warns of a wait that keeps onModuleInit from ending', async () => {
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  onTestFinished(() => void vi.useRealTimers());
+  const waiting = hook('onModuleInit', async (mail) => {
+    const { id } = await mail.enqueue('echo', null);
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    onTestFinished(followFakeTimers());
+    mail.waitFor(id).catch(() => {});
+    vi.advanceTimersByTime(STALLED_HOOK_MS);
+    vi.useRealTimers();
+  });
+  await startApp({ imports: [mail()], providers: [Mailer, waiting] });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('move that to onApplicationBootstrap'));
 });
 
 it('a request that waits for a job during shutdown starts none, and does not block a hook that awaits it', async () => {
