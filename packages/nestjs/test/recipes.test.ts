@@ -174,7 +174,7 @@ describe('recipes', () => {
     });
   }, 60_000);
 
-  it('live progress: ends its streams at a shutdown, although the store is shared', async () => {
+  it('live progress: passes global interceptors, and ends its streams at a shutdown of a shared store', async () => {
     expect(await run('progress', 'streams', { DIRECTORY: temporaryDirectory() })).toEqual({
       open: { status: 200, type: 'text/event-stream', lines: ['data: {"state":"ready"}'] },
       late: { status: 200, type: 'text/event-stream', lines: [] },

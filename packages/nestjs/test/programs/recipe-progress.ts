@@ -3,6 +3,7 @@ import 'reflect-metadata';
 import { getQueueToken, HoldfastModule, logStore } from '@holdfast/nestjs';
 import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { map, timeout } from 'rxjs';
 import { ProgressController } from './progress.controller.js';
 
 @Module({
@@ -21,6 +22,14 @@ async function read(response: Response) {
 
 const other = await NestFactory.createApplicationContext(AppModule, { logger: false });
 const app = await NestFactory.create(AppModule, { logger: false });
+// Common interceptors, which would wrap the events of an @Sse route and end it.
+app.useGlobalInterceptors({
+  intercept: (_, next) =>
+    next.handle().pipe(
+      timeout(1),
+      map((body) => ({ body })),
+    ),
+});
 await app.listen(0, '127.0.0.1');
 const { id } = await app.get(getQueueToken('exports')).enqueue('customers', null);
 const url = `${await app.getUrl()}/exports/${id}/progress`;
