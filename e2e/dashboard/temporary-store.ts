@@ -8,6 +8,8 @@ export type StoreKind = 'log' | 'postgres';
 
 export interface TemporaryStore {
   readonly source: StoreSource;
+  /** The options with which another process opens the same store. */
+  readonly location: { readonly directory: string } | { readonly connectionString: string; readonly schema: string };
   /** Deletes the data. Close the store first. */
   remove(): Promise<void>;
 }
@@ -25,7 +27,8 @@ let stores = 0;
 export async function temporaryStore(kind: StoreKind): Promise<TemporaryStore> {
   if (kind === 'postgres') return postgresSchema();
   const directory = await temporaryDirectory();
-  return { source: logStore({ directory: directory.path }), remove: () => directory.remove() };
+  const location = { directory: directory.path };
+  return { source: logStore(location), location, remove: () => directory.remove() };
 }
 
 function postgresSchema(): TemporaryStore {
@@ -33,6 +36,7 @@ function postgresSchema(): TemporaryStore {
   const schema = `hf_browser_${process.pid}_${Date.now().toString(36)}_${stores++}`;
   return {
     source: postgresStore({ connectionString, schema, connectionsMax: 4 }),
+    location: { connectionString, schema },
     remove: () => withClient(connectionString, (client) => client.query(`drop schema if exists ${schema} cascade`)),
   };
 }
