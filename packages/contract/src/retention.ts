@@ -22,7 +22,7 @@ export interface RetentionBounds {
    */
   readonly ageMs: number | null;
   /**
-   * The maximum total size of payloads and results, without the store's overhead, or `null` for no limit.
+   * The maximum total size of payloads and results, or `null` for no limit. Streams and overhead do not count.
    * @defaultValue No limit
    * @range At least 0
    */

@@ -4,6 +4,7 @@ import { Snooze } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { fail } from '../../test/steps/step-fixture.js';
 import { nextBatch, RETRIES, streamFixture, words } from '../../test/streams/stream-fixture.js';
+import { afterMicrotasks } from '../runtime/delays.js';
 
 /** Calls a function as a connection does that was opened before the job. */
 const connection = new AsyncResource('Connection');
@@ -25,6 +26,13 @@ describe('a handler that runs again', () => {
     expect(await f.finish(id)).toMatchObject({ values: expected, resets: 0, incomplete: false });
     expect(await live.ended).toMatchObject({ values: expected, resets, end: 'completed', incomplete: false });
     expect(await f.follow(id, live.cursor).ended).toMatchObject({ values: [], resets: 0 });
+  });
+
+  it('after the retry of its dead job, and streams nothing, leaves no values', async () => {
+    const f = streamFixture(({ stream }, run) => run === 1 && [stream('half'), fail()]);
+    const id = await f.start();
+    await f.redrive(id);
+    expect(await f.finish(id)).toMatchObject({ values: [], end: 'completed', incomplete: false });
   });
 
   it('compares decoded values, because a codec can encrypt', async () => {
@@ -104,6 +112,21 @@ describe('the values of steps', () => {
     expect(await f.finish(id)).toMatchObject({ values: ['saved', 'unsaved 1'], end: 'dead' });
     await f.redrive(id);
     expect(await f.finish(id)).toMatchObject({ values: ['saved', 'unsaved 2'], end: 'completed' });
+  });
+
+  it('that follow a checkpoint are replaced, even if they are saved with it', async () => {
+    const f = streamFixture(({ step, stream }, run) =>
+      step.run('rows', async ({ cursor, checkpoint }) => {
+        if (cursor === undefined) stream('saved');
+        const saving = checkpoint(1);
+        await afterMicrotasks();
+        stream(`unsaved ${run}`);
+        await saving;
+        if (run === 1) fail();
+      }),
+    );
+    f.faults.delay('entries', 10, f.clock);
+    expect((await f.finish(await f.start(RETRIES))).values).toEqual(['saved', 'unsaved 2']);
   });
 
   it.each(['rethrows', 'returns'])('stay if the step fails for good and the handler %s', async (ending) => {

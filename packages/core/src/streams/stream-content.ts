@@ -59,6 +59,7 @@ export class StreamContent {
   readonly #placesAhead: Set<string | undefined>;
   /** For each step, the number of its values that are not stale. */
   readonly #counts = new Map<string, number>();
+  readonly #confirmed = new Map<string, number>();
   readonly #ownersWithGap = new Set<string>();
   readonly #restarted = new Set<string>();
 
@@ -82,8 +83,9 @@ export class StreamContent {
     return this.from + this.#values.length;
   }
 
-  countOf(step: string): number {
-    return this.#counts.get(step) ?? 0;
+  /** The number of values that a step had when this run last confirmed it. */
+  confirmedOf(step: string): number {
+    return this.#confirmed.get(step) ?? 0;
   }
 
   valuesFrom(position: number): StreamValue[] {
@@ -100,7 +102,7 @@ export class StreamContent {
   /** Whether the released values must be passed to `restore` before this change. */
   needsReleased(change: Change): boolean {
     if (this.from === 0) return false;
-    if (change.kind === 'restart') return this.countOf(change.step) > change.recorded;
+    if (change.kind === 'restart') return this.#countOf(change.step) > change.recorded;
     return change.kind === 'write' && this.#placesAhead.has(change.place);
   }
 
@@ -115,7 +117,7 @@ export class StreamContent {
     else if (this.#parts.steps.isCompleted(change.step)) return;
     else if (change.kind === 'write') this.#write(change);
     else if (change.kind === 'restart') this.#restart(change.step, change.recorded);
-    else this.#remove(this.#staleByStep.get(change.step) ?? []);
+    else this.#confirm(change.step);
   }
 
   #write(value: StreamValue): void {
@@ -176,11 +178,16 @@ export class StreamContent {
     // The handler may have written the values that it shares with this step, and it does not run again within a run.
     const keepsShared = this.#restarted.has(step);
     this.#restarted.add(step);
-    if (this.countOf(step) > recorded) {
+    if (this.#countOf(step) > recorded) {
       const unrecorded = this.#values.filter((value) => value.step === step).slice(recorded);
       this.#makeStale(unrecorded.filter((one) => !keepsShared || one.place === undefined || this.#stale.has(one)));
     }
     if (this.#staleByStep.has(step)) this.#isAtLimit = false;
+  }
+
+  #confirm(step: string): void {
+    this.#remove(this.#staleByStep.get(step) ?? []);
+    this.#confirmed.set(step, this.#countOf(step));
   }
 
   /** @param values Oldest first, and all that are then stale of their steps. */
@@ -230,8 +237,12 @@ export class StreamContent {
     return [...this.#stale].every(({ data }) => data === GAP) && !this.#fits(bytesOf(value, undefined));
   }
 
+  #countOf(step: string): number {
+    return this.#counts.get(step) ?? 0;
+  }
+
   #count(value: StreamValue, change: 1 | -1): void {
-    if (value.step !== undefined) this.#counts.set(value.step, this.countOf(value.step) + change);
+    if (value.step !== undefined) this.#counts.set(value.step, this.#countOf(value.step) + change);
     if (value.data === GAP) this.#ownersWithGap[change === 1 ? 'add' : 'delete'](keyOf(value));
   }
 
