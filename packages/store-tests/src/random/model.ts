@@ -286,9 +286,11 @@ export class Model {
     }[method];
     const selected = args[0].ids.map((id) => this.job(id));
     const changed = this.#plans.get(args[0].asOf ?? '');
-    const jobs = selected.filter((job) => !job.deletedBy && !changed?.has(job) && applies(job));
-    assert(result.done === jobs.length, `${method} changed ${result.done} of ${describe(...selected)}.`);
-    for (const job of jobs) {
+    let done = 0;
+    // One at a time, because a retried job takes its debounce key from the jobs after it.
+    for (const job of selected) {
+      if (job.deletedBy || changed?.has(job) || !applies(job)) continue;
+      done++;
       if (method === 'remove' && args[1].actor !== BY.actor && args[1].actor !== STEPS_ACTOR) {
         this.#delete(job, 'retention');
         continue;
@@ -300,6 +302,7 @@ export class Model {
       else if (isUnfinished(job)) this.#set(job, 'cancelled');
       if (method === 'remove') this.#delete(job, 'remove');
     }
+    assert(result.done === done, `${method} changed ${result.done} of ${describe(...selected)}.`);
   }
 
   #end({ args: [{ ids, asOf = '' }, { state }], result }: CallOf<'endJobs'>): void {
