@@ -1,6 +1,6 @@
 import type { EntryStore, JobStore } from '@holdfast/contract';
 import type { MovedEntry, StoreContents } from '@holdfast/contract/moving';
-import { type Job, openLogStore, Queue, type StepContext, startWorker } from '@holdfast/core';
+import { type Job, openLogStore, Queue, type StepContext, type StreamContext, startWorker } from '@holdfast/core';
 import { describe, expect, it, vi } from 'vitest';
 import { compareStores } from '../../src/move/compare.js';
 import { holdfast, scratchDirectory } from '../harness/cli.js';
@@ -80,6 +80,45 @@ it.for(DATABASES)('steps, waits and unread messages survive a move to $kind and 
   expect(await move([schema.url, back, '--schema', schema.name])).toMatchObject({ code: 0 });
   await using(openLogStore({ directory: back }), sendAndWork('back', 4, 'completed'));
   expect(charge).toHaveBeenCalledOnce();
+});
+
+it.for(DATABASES)('a half-done stream and its cursor survive a move to $kind and back', async (database, context) => {
+  const schema = database.schemaFor(context);
+  const [directory, back] = [scratchDirectory(), scratchDirectory()];
+  const valuesOf = (part: string) => Array.from({ length: 200 }, (_, index) => `${part} é ${index}`.padEnd(100));
+  const handler = async (_: Job, { step, stream }: StreamContext) => {
+    for (const part of ['first', 'there', 'back']) {
+      await step.receive(`before ${part}`, { messages: [part], timeoutMs: 3_600_000 });
+      await step.run(part, () => valuesOf(part).map((value) => stream(value)).length);
+    }
+  };
+  const { id } = await using(openLogStore({ directory }), (store) => new Queue('answers', { store }).enqueue('x', 1));
+  let after: string | undefined;
+  const sendAndRead = (part: string, state: string) => async (store: JobStore) => {
+    const queue = new Queue('answers', { store });
+    await queue.send(id, part);
+    const worker = startWorker({ store, queue: queue.name, steps: true, handler });
+    const read: unknown[] = [];
+    for await (const { values, reset, cursor, incomplete } of queue.stream(id, { after })) {
+      expect([reset, incomplete]).toEqual([false, undefined]);
+      after = cursor;
+      if (read.push(...values) >= 200) break;
+    }
+    await vi.waitFor(async () => expect(await queue.job(id)).toMatchObject({ state })).finally(() => worker.close());
+    expect(read).toEqual(valuesOf(part));
+  };
+
+  await using(openLogStore({ directory }), sendAndRead('first', 'scheduled'));
+  expect(await move([directory, schema.url, '--schema', schema.name])).toMatchObject({ code: 0 });
+  await using(schema.open(), sendAndRead('there', 'scheduled'));
+  await schema.forgetWorkers();
+  expect(await move([schema.url, back, '--schema', schema.name])).toMatchObject({ code: 0 });
+  await using(openLogStore({ directory: back }), async (store) => {
+    await sendAndRead('back', 'completed')(store);
+    const all: unknown[] = [];
+    for await (const { values } of new Queue('answers', { store }).stream(id)) all.push(...values);
+    expect(all).toEqual(['first', 'there', 'back'].flatMap(valuesOf));
+  });
 });
 
 describe('comparing a copy', () => {

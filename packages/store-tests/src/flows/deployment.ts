@@ -1,6 +1,14 @@
 import type { Clock, FlowDetail, FlowId, FlowState, JobStore, RetentionOptions } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
-import { Flows, Queue, type StartWorkerOptions, type StepHandler, startWorker } from '@holdfast/core';
+import {
+  Flows,
+  type JobMap,
+  Queue,
+  type StartWorkerOptions,
+  type StepHandler,
+  type StreamContext,
+  startWorker,
+} from '@holdfast/core';
 import { systemClock } from '@holdfast/core/internal';
 import { FaultInjector, VirtualClock } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
@@ -85,7 +93,10 @@ export class Deployment {
     this.startWorkers({ queue, handler, concurrency });
   }
 
-  startWorkers(options: Omit<StartWorkerOptions, 'store'>, stores: readonly JobStore[] = this.#stores): void {
+  startWorkers(
+    options: Omit<StartWorkerOptions<JobMap, StreamContext>, 'store'>,
+    stores: readonly JobStore[] = this.#stores,
+  ): void {
     for (const store of stores) {
       const worker = startWorker({ store, clock: this.#workerClock, leaseMs: LEASE_MS, steps: true, ...options });
       worker.on('error', (error) => this.#errors.push(error));

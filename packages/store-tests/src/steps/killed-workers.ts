@@ -6,6 +6,7 @@ import { FLOW_TEST_TIMEOUT_MS, IS_FULL_SIZE } from '../flows/acceptance.js';
 import { countJobs } from '../flows/deployment.js';
 import type { ProofHarness, WorkerOpening } from '../proof/proof.js';
 import { WorkerProcess } from '../proof/worker-process.js';
+import { StreamView, words } from '../streams/stream-view.js';
 
 /** The built file, even if this module runs from its source. */
 const PROGRAM = new URL('../../dist/steps/worker-program.js', import.meta.url);
@@ -19,14 +20,20 @@ const WITHIN = { timeout: FLOW_TEST_TIMEOUT_MS / 2, interval: 50 };
 const RETRIES = { maxAttempts: null, backoff: { kind: 'fixed', baseMs: 10 } } as const;
 
 /** Each kind of job has a queue with its name. */
-type Kind = 'receive' | 'spawn' | 'loop' | 'insert';
+type Kind = 'receive' | 'spawn' | 'loop' | 'insert' | 'answer';
 
 export interface StepWorkerPlan {
   readonly opening: WorkerOpening;
   readonly queues: readonly Kind[];
   readonly concurrency: number;
   /** Where the process kills itself. */
-  readonly death?: `${'commit' | 'row'} ${number}` | 'after spawn' | 'before commit' | 'after commit' | undefined;
+  readonly death?:
+    | `${'commit' | 'row'} ${number}`
+    | 'after spawn'
+    | 'before commit'
+    | 'after commit'
+    | 'in answer'
+    | undefined;
 }
 
 /** Values that a process has seen, by subject. */
@@ -93,7 +100,7 @@ export async function killStepWorkers(opening: WorkerOpening, open: () => Promis
   for (const [step, values] of Object.entries(steps)) expect([...new Set(values)], step).toHaveLength(1);
 }
 
-/** The row and the step's result both identify the process that wrote them. */
+/** The row, the step's result and its streamed value all identify the process that wrote them. */
 export async function killInTransaction(harness: ProofHarness, url: string, module: URL): Promise<void> {
   const store = await harness.open();
   const table = `${harness.schema}.charge`;
@@ -107,6 +114,29 @@ export async function killInTransaction(harness: ProofHarness, url: string, modu
   await processes.finish(store, { jobs: 1, kills: 2 });
   const pid = await new Queue('insert', { store }).waitFor(id);
   expect(await harness.query(`select pid from ${table}`)).toEqual([{ pid }]);
+  const view = await new StreamView().follow(new Queue('insert', { store }), id);
+  expect(view).toMatchObject({ values: [pid, 'done'], incomplete: false });
+}
+
+/** A connected reader keeps the victim's first step, and gets the second one only from its successor. */
+export async function killWhileStreaming(opening: WorkerOpening, open: () => Promise<JobStore>): Promise<void> {
+  const processes = new Processes(opening);
+  const victim = processes.start(['answer'], 1, 'in answer');
+  await victim.isWorking;
+  const store = await open();
+  onTestFinished(() => store.close());
+  const queue = new Queue('answer', { store });
+  const id = await enqueue(store, 'answer', words('word', 100));
+  const view = new StreamView();
+  const ended = view.follow(queue, id);
+  await vi.waitFor(() => expect(view.values).toHaveLength(200), WITHIN);
+  const plan = view.values.slice(0, 100);
+  victim.proceed();
+  await victim.ended;
+  processes.start(['answer'], 1);
+  await processes.finish(store, { jobs: 1, kills: 1 });
+  const values = [...plan, ...((await queue.waitFor(id)) as string[])];
+  expect(await ended).toMatchObject({ values, end: 'completed', incomplete: false, resets: 1 });
 }
 
 async function enqueue(store: JobStore, kind: Kind, payload: unknown): Promise<JobId> {

@@ -4,7 +4,7 @@ import { writeSync } from 'node:fs';
 import process from 'node:process';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Commit, type CommitResult, type JobStore, UnrecoverableError } from '@holdfast/contract';
-import { type Job, Queue, type StepContext, startWorker } from '@holdfast/core';
+import { type Job, Queue, type StepContext, type StreamContext, startWorker } from '@holdfast/core';
 import { FaultInjector } from '@holdfast/testing';
 import type { Application, Report, StepWorkerPlan } from './killed-workers.js';
 
@@ -16,7 +16,7 @@ print({});
 
 let commits = 0;
 faults.override('commit', commitOrDie);
-const handlers = { receive, spawn, loop, insert, echo: ({ payload }: Job) => payload };
+const handlers = { receive, spawn, loop, insert, answer, echo: ({ payload }: Job) => payload };
 const worker = startWorker<Record<keyof typeof handlers, never>>({
   store,
   queue: queues,
@@ -61,16 +61,35 @@ function loop({ payload: rows }: Job<number>, { step }: StepContext) {
   });
 }
 
-async function insert({ payload: { module, url, table } }: Job<Application>, { step, defer }: StepContext) {
+async function insert({ payload: { module, url, table } }: Job<Application>, { step, stream, defer }: StreamContext) {
   const { connection, transaction } = await (await import(module)).default(url);
   defer(() => connection.end());
-  return step.transaction('insert', async ({ record }) => {
+  const pid = await step.transaction('insert', async ({ record }) => {
     await connection.query('begin');
     await connection.query(`insert into ${table} values (${process.pid})`);
+    stream(process.pid);
     await record(process.pid, { transaction });
     dieAt('before commit');
     await connection.query('commit');
     dieAt('after commit');
+  });
+  stream('done');
+  return pid;
+}
+
+/** A victim dies when it is told to proceed. */
+async function answer({ payload: words }: Job<string[]>, { step, stream }: StreamContext) {
+  const say = (subject: string) => {
+    const values = words.map((word) => `${subject} of ${process.pid}: ${word}`);
+    for (const value of values) stream(value);
+    return values;
+  };
+  await step.run('plan', () => say('plan'));
+  return step.run('answer', async () => {
+    const values = say('answer');
+    if (death === 'in answer') await once(process.stdin, 'data');
+    dieAt('in answer');
+    return values;
   });
 }
 

@@ -1,0 +1,50 @@
+import type { JobId } from '@holdfast/contract';
+import type { Queue, StreamUpdate } from '@holdfast/core';
+
+/** What a browser holds after it has applied the updates of a stream. */
+export class StreamView<Value = unknown> {
+  values: readonly Value[];
+  cursor: string | undefined;
+  end: StreamUpdate['end'];
+  incomplete = false;
+  resets = 0;
+
+  constructor(values: readonly Value[] = [], cursor?: string) {
+    this.values = values;
+    this.cursor = cursor;
+  }
+
+  /** Another browser that has got this far. */
+  copy(): StreamView<Value> {
+    return new StreamView(this.values, this.cursor);
+  }
+
+  apply({ values, reset, cursor, end, incomplete }: StreamUpdate): void {
+    this.values = [...(reset ? [] : this.values), ...(values as Value[])];
+    this.resets += Number(reset);
+    Object.assign(this, { cursor, end, incomplete: incomplete === true });
+  }
+
+  /** Reads from the cursor to the end of the stream, or until `leaves` returns true after an update. */
+  async follow(queue: Queue, id: JobId, leaves?: (view: this) => boolean, signal?: AbortSignal): Promise<this> {
+    for await (const update of queue.stream(id, {
+      ...(this.cursor && { after: this.cursor }),
+      ...(signal && { signal }),
+    })) {
+      signal?.throwIfAborted();
+      this.apply(update);
+      if (leaves?.(this)) break;
+    }
+    return this;
+  }
+
+  /** Reads until it holds `value`, and then leaves. */
+  followTo(queue: Queue, id: JobId, value: Value): Promise<this> {
+    return this.follow(queue, id, ({ values }) => values.includes(value));
+  }
+}
+
+/** Returns distinct values. A few dozen of them fill a page. */
+export function words(prefix: string, count: number): string[] {
+  return Array.from({ length: count }, (_, index) => `${prefix} ${index}`.padEnd(100, '.'));
+}
