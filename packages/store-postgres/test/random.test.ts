@@ -1,5 +1,11 @@
 import { storeView } from '@holdfast/contract/internal';
-import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures, sqlStorage } from '@holdfast/store-tests/random';
+import {
+  RANDOM_RUN_TIMEOUT_MS,
+  randomSeeds,
+  runAllFeatures,
+  runStreams,
+  sqlStorage,
+} from '@holdfast/store-tests/random';
 import type { PostgresStore } from '../src/index.js';
 import { type PostgresHarness, reusedSchemaTests } from './harness/test-database.js';
 import { useVirtualTime } from './harness/virtual-time.js';
@@ -21,11 +27,16 @@ function withTransactions(harness: PostgresHarness) {
     });
 }
 
-for (const seed of randomSeeds(2)) {
+const RUNS = [
+  ...randomSeeds(2).map((seed) => ({ seed, title: 'all features work together', run: runAllFeatures })),
+  ...randomSeeds(1).map((seed) => ({ seed, title: 'streams survive faults', run: runStreams })),
+];
+
+for (const { seed, title, run } of RUNS) {
   databaseTest(
-    `all features work together (HOLDFAST_SEED=${seed})`,
+    `${title} (HOLDFAST_SEED=${seed})`,
     (harness) =>
-      runAllFeatures(async ({ clock, retention }) => {
+      run(async ({ clock, retention }) => {
         const wrap = withTransactions(harness);
         const open = () => harness.open({ retention, session: false, sweepMs: 60_000, pollMs: 60_000 }).then(wrap);
         return sqlStorage(open, await useVirtualTime(harness, clock.now()));

@@ -2,7 +2,7 @@ import { perStore, storeView } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import { LogStoreHarness } from '../../core/test/conformance/log-store-harness.js';
-import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures } from '../src/random/run.js';
+import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures, runStreams } from '../src/random/run.js';
 import type { Storage, StorageEnvironment } from '../src/random/storage.js';
 import { deferredStore } from '../src/random/store-calls.js';
 
@@ -14,6 +14,14 @@ describe.each([
   { kind: 'log', createStorage: logStorage, runs: process.env.HOLDFAST_TEST_FULL ? 9 : 6 },
 ])('all features work together on the $kind store', { timeout: RANDOM_RUN_TIMEOUT_MS }, ({ createStorage, runs }) => {
   it.each(randomSeeds(runs))('HOLDFAST_SEED=%i', (seed) => runAllFeatures(createStorage, seed));
+});
+
+describe.each([
+  { kind: 'memory', createStorage: memoryStorage },
+  { kind: 'log', createStorage: logStorage },
+])('streams survive faults on the $kind store', { timeout: RANDOM_RUN_TIMEOUT_MS }, ({ createStorage }) => {
+  const runs = process.env.HOLDFAST_TEST_FULL ? 16 : 4;
+  it.each(randomSeeds(runs))('HOLDFAST_SEED=%i', (seed) => runStreams(createStorage, seed));
 });
 
 it('gives each simulated process its own state, also if its connection is a view of a store', async () => {

@@ -1,2 +1,2 @@
-export { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures } from './run.js';
+export { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures, runStreams } from './run.js';
 export { sqlStorage } from './storage.js';

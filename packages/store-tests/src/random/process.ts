@@ -1,5 +1,5 @@
 import { AssertionError } from 'node:assert';
-import { type ClaimRequest, type JobStore, type LeasedJob, StoreFullError } from '@holdfast/contract';
+import { type ClaimRequest, type JobStore, type LeasedJob, StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import {
   type ChunkContext,
@@ -18,6 +18,9 @@ import { deferredStore, type PendingCall } from './store-calls.js';
 
 /** At least the longest randomized pause of a coordinator, so that its length has no effect on a run. */
 const WAKE_MS = 250;
+
+/** The detail of the store failures that a feature injects. */
+export const OUTAGE = 'The test has cut the connection.';
 
 export interface ProcessParts {
   readonly name: string;
@@ -104,7 +107,7 @@ export class Process {
       ...options,
       ...{ [ROOT_DEFAULTS]: root },
     });
-    this.worker.on('error', ({ error }) => error instanceof StoreFullError || onError(error));
+    this.worker.on('error', ({ error }) => error instanceof StoreFullError || isOutage(error) || onError(error));
     // Generated handlers make the mistakes that these warnings are about.
     Object.assign(backgroundTasksOf(store).logger, { warn() {} });
     this.#onError = onError;
@@ -121,7 +124,7 @@ export class Process {
 
   /** Starts a task that uses this process's store. It never ends if the process is killed first. */
   spawn(task: () => Promise<unknown>): void {
-    task().catch(this.#onError);
+    task().catch((error) => isOutage(error) || this.#onError(error));
   }
 
   /** Lets the worker's long poll try once. */
@@ -165,6 +168,10 @@ function narrowed({ signal: _, ...request }: ClaimRequest, narrowing: Partial<Cl
   const { queues = request.queues, limit = request.limit, names } = narrowing;
   const isUnnamed = request.names === undefined && request.exceptNames === undefined;
   return { ...request, queues, limit: Math.min(limit, request.limit), ...(isUnnamed && names && { names }), waitMs: 0 };
+}
+
+function isOutage(error: unknown): boolean {
+  return error instanceof StoreFailedError && error.detail === OUTAGE;
 }
 
 function isLongPoll({ method, args }: PendingCall): boolean {

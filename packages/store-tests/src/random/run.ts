@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { env } from 'node:process';
 import { chooseSeed, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Cluster } from './cluster.js';
+import type { Feature } from './feature.js';
 import { alerts } from './features/alerts.js';
 import { codecs } from './features/codecs.js';
 import { crashes } from './features/crashes.js';
@@ -27,6 +28,7 @@ import { runOnceMore } from './features/run-once-more.js';
 import { schedules } from './features/schedules.js';
 import { spawnedJobs } from './features/spawned-jobs.js';
 import { steps } from './features/steps.js';
+import { streams } from './features/streams.js';
 import { describe, isDead, isUnfinished } from './model.js';
 import { DAY_MS, LEASE_MS, Scenario } from './scenario.js';
 import type { CreateStorage } from './storage.js';
@@ -37,6 +39,7 @@ const FEATURES = [
   spawnedJobs,
   steps,
   finalFailures,
+  streams,
   remoteClients,
   orderedGroups,
   limits,
@@ -57,6 +60,16 @@ const FEATURES = [
   crashes,
   retryLimits,
   alerts,
+];
+/** Without the other features, many more faults meet a job that streams. */
+const STREAM_FEATURES = [
+  jobs,
+  (cluster: Cluster) => streams(cluster, 1),
+  limits,
+  retention,
+  operatorActions,
+  faults,
+  deployments,
 ];
 const STEPS = 100;
 /**
@@ -81,13 +94,26 @@ export function randomSeeds(runs: number): number[] {
  * checks that all jobs end and that retention empties the store.
  * @throws Error with the seed and the history of the jobs concerned
  */
-export async function runAllFeatures(createStorage: CreateStorage, seed: number): Promise<void> {
+export function runAllFeatures(createStorage: CreateStorage, seed: number): Promise<void> {
+  return runFeatures(FEATURES, createStorage, seed);
+}
+
+/** Like `runAllFeatures`, but every job streams. */
+export function runStreams(createStorage: CreateStorage, seed: number): Promise<void> {
+  return runFeatures(STREAM_FEATURES, createStorage, seed);
+}
+
+async function runFeatures(
+  features: readonly ((cluster: Cluster) => Feature)[],
+  createStorage: CreateStorage,
+  seed: number,
+): Promise<void> {
   const random = new SeededRandom(seed);
   const clock = new VirtualClock();
   const scenario = new Scenario(random);
   const storage = await createStorage({ clock, retention: scenario.retention, seed });
   const cluster = new Cluster({ storage, clock, random, scenario, overlapsCalls: seed % 2 === 1 });
-  cluster.features.push(...FEATURES.map((create) => create(cluster)));
+  cluster.features.push(...features.map((create) => create(cluster)));
   try {
     await cluster.start();
     await cluster.settle();

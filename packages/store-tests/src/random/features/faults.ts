@@ -1,4 +1,5 @@
 import { type Commit, StoreFullError } from '@holdfast/contract';
+import { STEPS_NAMESPACE } from '@holdfast/contract/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import type { Process } from '../process.js';
@@ -32,7 +33,7 @@ export function faults(cluster: Cluster): Feature {
   function fillDisk({ name, calls }: Process): void {
     for (const call of calls) {
       const head = call.method === 'commit' ? (call.args[0] as Commit).writes[0] : undefined;
-      if (!head?.key.startsWith('j/') || !head.value) continue;
+      if (head?.namespace !== STEPS_NAMESPACE || !head.key.startsWith('j/') || !head.value) continue;
       cluster.log(`${name} finds the disk full`);
       calls.delete(call);
       call.respond(Promise.reject(new StoreFullError('the test', 0)));

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { isDeepStrictEqual } from 'node:util';
+import type { StreamView } from '../../streams/stream-view.js';
+import { describe, type ModelJob } from '../model.js';
+import { BRANCHES, KEPT, LEVELS, type StreamScript, show, type Word } from './stream-script.js';
+
+/** What the readers of one job id may hold. */
+export class StreamChecks {
+  readonly job: ModelJob;
+  /** A replacement adds a script, unless it does not stream. */
+  readonly scripts: StreamScript[] = [];
+  /** The kept values that a reader has seen, or whose run has ended with its lease. */
+  readonly kept: Word[] = [];
+  hasMetFullDisk = false;
+
+  constructor(job: ModelJob) {
+    this.job = job;
+  }
+
+  get script(): StreamScript | undefined {
+    return this.scripts.find(({ label }) => label === this.job.label);
+  }
+
+  /** Call after every update. */
+  check(view: StreamView<Word>): void {
+    const { job, hasMetFullDisk } = this;
+    const isGone = job.deletedBy !== undefined;
+    this.#checkUnmixed(view);
+    const mayLackValues = hasMetFullDisk || isGone || this.scripts.some(({ hasSlowTransaction }) => hasSlowTransaction);
+    this.#require(!view.incomplete || mayLackValues, view, 'is incomplete without a cause');
+    this.#require(view.end !== 'missing' || isGone, view, 'is missing');
+    const isStable = this.scripts[0] === this.script && this.script?.isRepeatable && !mayLackValues;
+    this.#require(view.resets === 0 || !isStable, view, 'was reset although every run wrote the same values');
+    this.kept.push(...view.values.filter((word) => word.owner === KEPT && !includes(this.kept, word)));
+    if (view.end !== 'completed') return;
+    this.#require(job.status === 'completed', view, 'has ended before its job');
+    if (!view.incomplete) this.#checkWhole(view);
+  }
+
+  #checkUnmixed(view: StreamView<Word>): void {
+    const [first] = view.values;
+    const isOfOneJob = view.values.every(({ job }) => job === first!.job);
+    this.#require(isOfOneJob, view, 'mixes a job with its replacement');
+    const { calls } = this.scripts.find(({ label }) => label === first?.job) ?? {};
+    for (const owner of new Set(view.values.map((word) => word.owner))) {
+      const held = view.values.filter((word) => word.owner === owner);
+      const isRight =
+        owner === KEPT
+          ? held.every(({ text }, index) => index === held.findIndex((other) => other.text === text))
+          : calls!.get(owner)!.some((written) => isDeepStrictEqual(written.slice(0, held.length), held));
+      this.#require(isRight, view, `has values of "${owner}" that no single call began with`);
+    }
+  }
+
+  /**
+   * Parallel steps may interleave, and a step that writes other values in a rerun adds them after those of its recorded
+   * nested step. The order is therefore compared without each of these in turn.
+   */
+  #checkWhole(view: StreamView<Word>): void {
+    const { job, script } = this;
+    const result = script?.results.get(job.ackedToken!) ?? [];
+    for (const branch of BRANCHES) {
+      for (const level of script?.isRepeatable ? [undefined] : LEVELS) {
+        const isCompared = ({ owner }: Word) => owner !== KEPT && !owner.endsWith(branch) && !level?.test(owner);
+        const isRight = isDeepStrictEqual(view.values.filter(isCompared), result.filter(isCompared));
+        this.#require(isRight, view, `differs from the result ${show(result)}`);
+      }
+    }
+    const lost = this.kept.filter((word) => word.job === job.label && !includes(view.values, word));
+    this.#require(lost.length === 0, view, `has lost ${show(lost)}`);
+    this.#require(
+      view.values.every((word) => word.job === job.label),
+      view,
+      'has the values of a replaced job',
+    );
+  }
+
+  #require(holds: boolean, { values }: StreamView<Word>, problem: string): void {
+    if (!holds) assert.fail(`The stream of ${describe(this.job)} ${problem}. A reader holds ${show(values)}.`);
+  }
+}
+
+function includes(words: readonly Word[], word: Word): boolean {
+  return words.some((other) => isDeepStrictEqual(other, word));
+}
