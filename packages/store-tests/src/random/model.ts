@@ -195,7 +195,8 @@ export class Model {
     const nowMs = this.#clock.now();
     if (job.status === 'leased') {
       if (row?.state === 'leased') return;
-      if (job.stored.dedupe && isGatewayClient(job.lease!.worker)) job.mark = 'waiting';
+      const holdsKey = debounceKeyOf(job) === undefined ? job.stored.dedupe !== undefined : job.holdsDebounceKey;
+      if (holdsKey && isGatewayClient(job.lease!.worker)) job.mark = 'waiting';
       if (shutdown === 'closed') this.#set(job, 'waiting', job.attempts - 1);
       else if (shutdown === 'killed' || job.lease!.untilMs <= nowMs) this.#fail(job, 'backoff');
     } else if (isUnfinished(job) && job.firstClaimAtMs === undefined && job.expiresAtMs <= nowMs) {
