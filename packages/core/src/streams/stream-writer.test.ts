@@ -15,6 +15,21 @@ it('makes no store call for a job that streams nothing', async () => {
   expect(JSON.stringify(f.faults.calls)).not.toContain(STREAMS_NAMESPACE);
 });
 
+it('leaves a stream complete if a batch begins while its run ends', async () => {
+  const f = streamFixture(({ stream }) => stream('value'), { leaseMs: 3000 });
+  const commits = f.faults.hold('commit');
+  const id = await f.start();
+  await nextBatch();
+  // The batch must first confirm its lease, and the run ends meanwhile.
+  const renewals = f.faults.hold('extend', { when: 'after' });
+  await f.advance(3100);
+  commits.release();
+  await f.advance();
+  renewals.release();
+  await f.advance();
+  expect(await f.finish(id)).toMatchObject({ values: ['value'], incomplete: false });
+});
+
 describe('a value that cannot be stored', () => {
   it.each([
     ['the codec rejects it', { price: Number.NaN }, undefined, 'stream.price'],
