@@ -97,7 +97,8 @@ export async function readLatestValues(
   if (!supportsSteps(store)) return undefined;
   const { entry } = await readHead(store, job.id);
   const stored: StreamHead | undefined = entry && JSON.parse(entry.value);
-  if (stored?.identity !== identityOf(job)) return undefined;
+  // A reader can have stored an empty head.
+  if (stored?.identity !== identityOf(job) || (stored.writers.length === 0 && !stored.isCut)) return undefined;
   const head = job.state === 'completed' ? await completedHead(store, stored, job) : stored;
   const values: Payload[] = [];
   let bytes = 0;

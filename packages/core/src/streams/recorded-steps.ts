@@ -1,5 +1,5 @@
 import type { StepRecord } from '../steps/storage/step-records.js';
-import type { StreamValue } from './stream-records.js';
+import { ANY_STEP, type StreamValue } from './stream-records.js';
 
 /** What the records of a job's steps say about the values in its stream. */
 export class RecordedSteps {
@@ -41,6 +41,7 @@ export class RecordedSteps {
 
   /** A failed step may never run again. Neither may a transaction, which can commit before its step is completed. */
   #keepsValues(name: string): boolean {
+    if (name === ANY_STEP) return true;
     const step = this.#byName.get(name);
     return (
       step !== undefined && step.state !== 'completed' && (step.error !== undefined || step.kind === 'transaction')

@@ -184,6 +184,23 @@ describe('the values of steps', () => {
     expect((await f.finish(await f.start(RETRIES))).values).toEqual(['token 2', 'sent']);
   });
 
+  it('from such a connection are not lost when a parallel step is retried', async () => {
+    const f = streamFixture(({ step, stream }, run) => {
+      const receive = (value: string) => connection.runInAsyncScope(() => stream(value));
+      const first = step.run('a', () =>
+        f
+          .slowly(100)()
+          .then(() => ['a', 'same'].forEach(receive)),
+      );
+      const second = () =>
+        f
+          .slowly(200)()
+          .then(() => (run === 1 ? fail() : ['b', 'a'].forEach(receive)));
+      return Promise.all([first, step.run('b', second)]);
+    });
+    expect((await f.finish(await f.start(RETRIES))).values).toEqual(['a', 'same', 'b', 'a']);
+  });
+
   it('exclude those of a callback that has timed out, unless they have keep', async () => {
     const f = streamFixture(async ({ step, stream }) => {
       const late = () => [stream('late'), stream('late log', { keep: true })];
@@ -286,6 +303,21 @@ describe('the values between steps', () => {
       await step.sleep('pause', 1000);
     });
     expect((await f.finish(await f.start(RETRIES))).values).toEqual(['a', 'b', 'c']);
+  });
+
+  it('appear once if a parallel step is retried in a later run', async () => {
+    const f = streamFixture(({ step, stream }, run) => {
+      const work = {
+        a: f.slowly(100),
+        b: () =>
+          f
+            .slowly(200)()
+            .then(() => run === 1 && fail()),
+        c: f.slowly(300),
+      };
+      return Promise.all(Object.entries(work).map(([name, one]) => step.run(name, one).then(() => stream(name))));
+    });
+    expect((await f.finish(await f.start(RETRIES))).values).toEqual(['a', 'c', 'b']);
   });
 
   it('are not lost if the parallel step that was running beside them is retried', async () => {

@@ -2,11 +2,13 @@ import type { Clock, EntryStore, EntryWrite, LeasedJob } from '@holdfast/contrac
 import { identityOf } from '@holdfast/contract/internal';
 import { readHead } from './read-stream.js';
 import { deletePages } from './stream-cleanup.js';
-import { randomId, type StreamContent } from './stream-content.js';
+import type { StreamContent } from './stream-content.js';
 import {
   hasSameOwner,
   headWrite,
+  noValues,
   type Page,
+  randomId,
   STREAMS_NAMESPACE,
   type StreamHead,
   type StreamValue,
@@ -92,8 +94,7 @@ export class StoredStream {
   /** Marks the stream as incomplete, and leaves its values as they are. Returns false after a conflict. */
   async cut(): Promise<boolean> {
     if (this.head?.isCut && (this.head.isFinal || !this.isOwn)) return true;
-    const empty = { generation: randomId(), writers: [], count: 0, gaps: 0, paged: 0, tail: [] };
-    const head = this.#headWith({ ...(this.head ?? empty), isFinal: this.isOwn || undefined, isCut: true });
+    const head = this.#headWith({ ...(this.head ?? noValues()), isFinal: this.isOwn || undefined, isCut: true });
     return await this.#commit(head, [], true);
   }
 

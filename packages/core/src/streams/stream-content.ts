@@ -1,7 +1,15 @@
-import { randomBytes } from 'node:crypto';
 import type { StoredValue } from '../steps/storage/step-records.js';
 import type { RecordedSteps } from './recorded-steps.js';
-import { GAP, hasSameOwner, type Owner, STREAM_LIMITS, type StreamValue } from './stream-records.js';
+import {
+  ANY_STEP,
+  GAP,
+  hasSameOwner,
+  isKept,
+  type Owner,
+  randomId,
+  STREAM_LIMITS,
+  type StreamValue,
+} from './stream-records.js';
 
 /** What a run does to its stream. */
 export type Change =
@@ -23,14 +31,10 @@ interface ContentParts {
 interface Replay {
   readonly place: string;
   readonly own: StreamValue[];
-  /** For each completed step, the values that it shares with the handler. */
-  readonly shared: readonly StreamValue[][];
+  /** For each step, the values that it shares with the handler and that can no longer be taken back. */
+  shared: readonly StreamValue[][];
   /** The value before which different values are inserted. Without it, they are appended. */
   before: StreamValue | undefined;
-}
-
-export function randomId(): string {
-  return randomBytes(9).toString('base64url');
 }
 
 /**
@@ -136,6 +140,8 @@ export class StreamContent {
   /** Adds a value in place of the stale ones. Returns false if it does not fit. */
   #add(value: StreamValue): boolean {
     const replay = this.#replay;
+    // A replay repeats recorded work first, so a later value that equals a shared one is a coincidence.
+    if (replay !== undefined && value.place !== undefined) replay.shared = [];
     if (isKept(value)) {
       // The stale values may still be revived, so they are removed only to free space.
       if (this.#insert(value, this.#values.length)) return true;
@@ -162,7 +168,9 @@ export class StreamContent {
     const { steps } = this.#parts;
     const here = this.#values.filter((value) => value.place === place);
     const own = here.filter(({ step }) => step === undefined);
-    const shared = byStep(here.filter((value) => steps.isCompleted(value.step) && !this.#stale.has(value)));
+    const shared = byStep(
+      here.filter((one) => one.step === ANY_STEP || (steps.isCompleted(one.step) && !this.#stale.has(one))),
+    );
     this.#makeStale(own);
     const later = own.length === 0 ? [] : this.#values.slice(this.#values.lastIndexOf(own.at(-1)!) + 1);
     // A plain retry continues after the values that were kept, so that readers can follow it.
@@ -261,10 +269,6 @@ function byStep(values: readonly StreamValue[]): Map<string, StreamValue[]> {
     groups.get(value.step)!.push(value);
   }
   return groups;
-}
-
-function isKept({ step, place }: Owner): boolean {
-  return step === undefined && place === undefined;
 }
 
 function keyOf({ step, place }: Owner): string {

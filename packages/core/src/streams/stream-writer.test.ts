@@ -3,6 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fail } from '../../test/steps/step-fixture.js';
 import { nextBatch, RETRIES, streamFixture, words } from '../../test/streams/stream-fixture.js';
 import { startWorker } from '../start-worker.js';
+import { runOf } from '../worker/handlers/handler-context.js';
 import { STREAM_LIMITS, STREAMS_NAMESPACE } from './stream-records.js';
 
 const isOfStreams = ({ writes }) => writes[0].namespace === STREAMS_NAMESPACE;
@@ -127,6 +128,31 @@ describe('a failing store', () => {
     expect(f.errors).toEqual(['note']);
   });
 
+  it.each([
+    [true, ['stored', 'retry'], true],
+    [false, ['retry'], false],
+  ])('that outlasts the lease marks the stream if its lost values have keep: %s', async (keep, values, incomplete) => {
+    const f = streamFixture(
+      async ({ stream }, run) => {
+        if (run > 1)
+          return f
+            .slowly(10_000)()
+            .then(() => stream('retry', { keep }));
+        stream('stored', { keep });
+        await f.slowly(1000)();
+        stream('lost', { keep });
+      },
+      { leaseMs: 3000 },
+    );
+    const id = await f.start(RETRIES);
+    await f.follow(id).has(1);
+    f.faults.fail(['commit', 'extend', 'claim'], new StoreFailedError('rejected', 'Connection refused.'));
+    await f.advance(1000).then(nextBatch);
+    await f.advance(10_000);
+    f.faults.clear();
+    expect(await f.finish(id)).toMatchObject({ values, end: 'completed', incomplete });
+  });
+
   it('does not keep a worker from closing', async () => {
     const f = streamFixture(({ stream }) => stream('value'), { graceMs: 1000 });
     f.faults.fail('commit', new StoreFailedError('rejected', 'Connection refused.'));
@@ -158,6 +184,23 @@ describe('a worker that has lost its lease without knowing it', () => {
     await takeOver(f, id, (_, { stream }) => stream('new'));
     await f.advance(1000);
     expect((await f.finish(id)).values).toEqual(['new']);
+  });
+
+  it.each([0, 1])('adds nothing to the %i values that a reader of its cancelled job has had', async (count) => {
+    const f = streamFixture(async (context) => {
+      // The notification of the cancellation is late.
+      Object.assign(runOf(context)!, { loseLease: () => false });
+      if (count > 0) context.stream('before');
+      await f.slowly(1000)();
+      context.stream('after');
+    }, options);
+    const id = await f.start();
+    const live = f.follow(id);
+    await live.has(count);
+    await f.queue.cancel([id]);
+    await live.ended;
+    await f.advance(1000);
+    expect(await f.finish(id)).toMatchObject({ values: live.values, end: 'cancelled', incomplete: false });
   });
 
   it('writes nothing after its lease has expired', async () => {

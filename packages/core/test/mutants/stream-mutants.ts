@@ -15,7 +15,7 @@ export const STREAM_MUTANTS: readonly Mutant[] = [
     name: 'step-recorded-after-its-values-were-replaced',
     mistake: 'A step has the result of one call, and the values of another.',
     file: `${STREAMS}/stream-writer.ts`,
-    text: 'step !== undefined && !steps.isCompleted(step)',
+    text: '!steps.isCompleted(step)',
     replacement: 'false',
     caughtBy: {
       file: `${STREAMS}/stream-writer.test.ts`,

@@ -44,9 +44,11 @@ export class RunningCallbacks {
     return [...this.#unrecorded.values()].some(({ limit }) => limit !== undefined);
   }
 
-  /** The step whose callback has started last, of those whose outcomes are not being recorded yet. */
-  get latest(): string | undefined {
-    return this.#unrecorded.size === 0 ? undefined : [...this.#unrecorded.keys()].at(-1);
+  /** The steps whose outcomes are not being recorded yet, and which have no running step inside them. */
+  innermost(): string[] {
+    const names: string[] = [];
+    for (const [name, { inner }] of this.#unrecorded) if (inner.size === 0) names.push(name);
+    return names;
   }
 
   get(name: string | undefined): RunningCallback | undefined {
