@@ -72,7 +72,12 @@ export class TransactionRecords implements StepTransactions {
     const [entry] = (await this.#calls.retrying(name, () => this.#store.entries(query))).entries;
     if (entry === undefined) return this.#steps.ensureRecorded(name);
     const { result, streamed, token }: TransactionRecord = JSON.parse(entry.value);
-    if (!this.#steps.wasCalled(name)) return this.#steps.recover(name, result, streamed);
+    if (!this.#steps.wasCalled(name)) {
+      const status = await this.#steps.recover(name, result, streamed);
+      // Removes the values of an earlier call, if the one that has committed streamed none.
+      this.#attempt.streamWriter?.confirm(name);
+      return status;
+    }
     // This call has replaced the values of the one whose transaction has committed.
     if (token !== this.#attempt.leased.token) this.#attempt.streamWriter?.markMissing(name);
     return this.#steps.complete(name, result);

@@ -12,6 +12,7 @@ export class StreamChecks {
   /** The kept values that a reader has seen, or whose run has ended with its lease. */
   readonly kept: Word[] = [];
   hasMetFullDisk = false;
+  hasLostCommit = false;
 
   constructor(job: ModelJob) {
     this.job = job;
@@ -27,7 +28,10 @@ export class StreamChecks {
     const isGone = job.deletedBy !== undefined;
     this.#checkUnmixed(view);
     const mayLackValues = hasMetFullDisk || isGone || this.scripts.some(({ hasSlowTransaction }) => hasSlowTransaction);
-    this.#require(!view.incomplete || mayLackValues, view, 'is incomplete without a cause');
+    // The writer of a lost commit cannot know whether its kept values were stored.
+    const mayLackKept = () =>
+      this.scripts.some(({ kept }) => kept.some((word) => this.hasLostCommit || !includes(view.values, word)));
+    this.#require(!view.incomplete || mayLackValues || mayLackKept(), view, 'is incomplete without a cause');
     this.#require(view.end !== 'missing' || isGone, view, 'is missing');
     const isStable = this.scripts[0] === this.script && this.script?.isRepeatable && !mayLackValues;
     this.#require(view.resets === 0 || !isStable, view, 'was reset although every run wrote the same values');
@@ -58,14 +62,17 @@ export class StreamChecks {
    */
   #checkWhole(view: StreamView<Word>): void {
     const { job, script } = this;
+    const isHeld = (result: readonly Word[]): boolean =>
+      BRANCHES.every((branch) =>
+        (script?.isRepeatable ? [undefined] : LEVELS).every((level) => {
+          const isCompared = ({ owner }: Word) => owner !== KEPT && !owner.endsWith(branch) && !level?.test(owner);
+          return isDeepStrictEqual(view.values.filter(isCompared), result.filter(isCompared));
+        }),
+      );
     const result = script?.results.get(job.ackedToken!) ?? [];
-    for (const branch of BRANCHES) {
-      for (const level of script?.isRepeatable ? [undefined] : LEVELS) {
-        const isCompared = ({ owner }: Word) => owner !== KEPT && !owner.endsWith(branch) && !level?.test(owner);
-        const isRight = isDeepStrictEqual(view.values.filter(isCompared), result.filter(isCompared));
-        this.#require(isRight, view, `differs from the result ${show(result)}`);
-      }
-    }
+    // A run that streams nothing leaves the whole output of a run that had returned, but whose ack was lost.
+    const unacked = script === undefined || script.writers.has(job.ackedToken!) ? [] : script.results.values();
+    this.#require([result, ...unacked].some(isHeld), view, `differs from the result ${show(result)}`);
     const lost = this.kept.filter((word) => word.job === job.label && !includes(view.values, word));
     this.#require(lost.length === 0, view, `has lost ${show(lost)}`);
     this.#require(

@@ -48,6 +48,10 @@ export class StreamScript {
   readonly calls = new Map<string, Word[][]>();
   /** The results of the runs that have returned. */
   readonly results = new Map<LeaseToken, Word[]>();
+  /** All values that were written with `keep`. */
+  readonly kept: Word[] = [];
+  /** The runs that have streamed a value. */
+  readonly writers = new Set<LeaseToken>();
   /** Every call of an owner writes the same values. */
   readonly isRepeatable: boolean;
   /** A transaction may have been recorded without the number of its values. */
@@ -199,9 +203,11 @@ export class StreamScript {
     if (random.chance(this.#keepRate)) {
       const word = { job: this.label, owner: KEPT, text: String(++this.#texts) };
       burst.splice(random.below(burst.length + 1), 0, word);
+      this.kept.push(word);
       if (!run.hasEnded && !signal?.aborted) run.kept.push(word);
     }
     this.#cluster.log(`  ${this.label}: run ${run.context.token} streams ${show(burst)} in ${owner}`);
+    if (burst.length > 0) this.writers.add(run.context.token);
     for (const word of burst) run.context.stream(word, { keep: word.owner === KEPT });
   }
 }

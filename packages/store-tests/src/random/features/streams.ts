@@ -166,12 +166,14 @@ class Streams implements Feature {
   /** A call that fails with an unknown outcome may be applied before its caller learns that, later, or never. */
   #cutCalls({ name, calls }: Process): void {
     for (const call of [...calls]) {
-      const { job } = this.#writtenBy(call) ?? {};
+      const stream = this.#writtenBy(call);
+      const job = stream?.job;
       const readsStream =
         call.method === 'entries' && Reflect.get(Object(call.args[0]), 'namespace') === STREAMS_NAMESPACE;
       if (job === undefined && !readsStream) continue;
       const applied = this.#cluster.random.pick(['before', 'later', 'never']);
       this.#cluster.log(`${name} loses its ${call.method} call ${job ? `for ${job.label}` : ''}, applied ${applied}`);
+      if (stream !== undefined) stream.hasLostCommit = true;
       const fail = () => call.respond(Promise.reject(new StoreFailedError('unknown', OUTAGE)));
       calls.delete(call);
       if (applied !== 'before') fail();
