@@ -4,12 +4,11 @@ import { ANY_STEP, type StreamValue } from './stream-records.js';
 /** What the records of a job's steps say about the values in its stream. */
 export class RecordedSteps {
   readonly #byName: ReadonlyMap<string, StepRecord>;
-  /** The order of the last step that the handler itself has called. */
-  readonly #lastOrder: number;
+  readonly #passedPlaces: ReadonlySet<string | undefined>;
 
   constructor(steps: readonly StepRecord[]) {
     this.#byName = new Map(steps.map((step) => [step.name, step]));
-    this.#lastOrder = Math.max(0, ...steps.filter(({ parent }) => parent === undefined).map(({ order }) => order));
+    this.#passedPlaces = new Set(steps.map(({ follows }) => follows));
   }
 
   isCompleted(step: string | undefined): boolean {
@@ -18,8 +17,7 @@ export class RecordedSteps {
 
   /** Whether a run has gone on from this place to a step that is recorded. */
   isPassed(place: string): boolean {
-    const order = place === '' ? 0 : this.#byName.get(place)?.order;
-    return order !== undefined && order < this.#lastOrder;
+    return this.#passedPlaces.has(place);
   }
 
   /**

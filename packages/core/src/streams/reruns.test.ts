@@ -320,6 +320,19 @@ describe('the values between steps', () => {
     expect((await f.finish(await f.start(RETRIES))).values).toEqual(['a', 'c', 'b']);
   });
 
+  it('after parallel steps are taken back, whichever of those was recorded first', async () => {
+    const f = streamFixture(async ({ step, stream }, run) => {
+      const snoozeOnce = () =>
+        f
+          .slowly(100)()
+          .then(() => run === 1 && Promise.reject(new Snooze(1000)));
+      await Promise.all([step.run('left', snoozeOnce), step.run('right', () => {})]);
+      stream('kept', { keep: true });
+      return run === 2 && [stream('half'), fail()];
+    });
+    expect((await f.finish(await f.start(RETRIES))).values).toEqual(['kept', 'kept']);
+  });
+
   it('are not lost if the parallel step that was running beside them is retried', async () => {
     let calls = 0;
     const f = streamFixture(async ({ step, stream }) => {

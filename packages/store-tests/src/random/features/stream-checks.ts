@@ -33,7 +33,9 @@ export class StreamChecks {
       this.scripts.some(({ kept }) => kept.some((word) => this.hasLostCommit || !includes(view.values, word)));
     this.#require(!view.incomplete || mayLackValues || mayLackKept(), view, 'is incomplete without a cause');
     this.#require(view.end !== 'missing' || isGone, view, 'is missing');
-    const isStable = this.scripts[0] === this.script && this.script?.isRepeatable && !mayLackValues;
+    // A new value of one parallel step removes those that another has not repeated yet.
+    const repeats = this.script?.isRepeatable && !this.script.hasParallelSteps;
+    const isStable = this.scripts[0] === this.script && repeats && !mayLackValues;
     this.#require(view.resets === 0 || !isStable, view, 'was reset although every run wrote the same values');
     this.kept.push(...view.values.filter((word) => word.owner === KEPT && !includes(this.kept, word)));
     if (view.end !== 'completed') return;
@@ -51,7 +53,11 @@ export class StreamChecks {
       const isRight =
         owner === KEPT
           ? held.every(({ text }, index) => index === held.findIndex((other) => other.text === text))
-          : calls!.get(owner)!.some((written) => isDeepStrictEqual(written.slice(0, held.length), held));
+          : calls!.get(owner)!.some((written) => {
+              // An incomplete stream can lack values from before a checkpoint.
+              const stored = view.incomplete ? written.filter((word) => includes(held, word)) : written;
+              return isDeepStrictEqual(stored.slice(0, held.length), held);
+            });
       this.#require(isRight, view, `has values of "${owner}" that no single call began with`);
     }
   }

@@ -54,6 +54,7 @@ export class StreamScript {
   readonly writers = new Set<LeaseToken>();
   /** Every call of an owner writes the same values. */
   readonly isRepeatable: boolean;
+  hasParallelSteps = false;
   /** A transaction may have been recorded without the number of its values. */
   hasSlowTransaction = false;
   readonly #cluster: Cluster;
@@ -107,6 +108,7 @@ export class StreamScript {
       case 'nested':
         return this.#nested(name, this.#generate(`in ${path}`, INNER_KINDS), options);
       case 'parallel': {
+        this.hasParallelSteps = true;
         const branches = BRANCHES.map((branch) => this.#generate(path + branch, BRANCH_KINDS));
         return async (run) => (await Promise.all(branches.map((branch) => branch(run)))).flat();
       }
