@@ -24,13 +24,11 @@ interface TransactionRecord extends Lifetime {
 /** The parts of the StepRecorder that transactions use. */
 interface Steps {
   idOf(name: string): string;
-  /** Whether this run has called the step's callback. */
-  wasCalled(name: string): boolean;
   /** Checks the lease and ends the step's time limits, because the transaction may commit even after a timeout. */
   beginCommit(name: string): Promise<void>;
   ensureRecorded(name: string): Promise<StepStatus>;
   complete(name: string, result: StoredValue | undefined): Promise<StepStatus>;
-  /** Completes a step whose transaction an earlier run has committed. */
+  /** Completes a step whose transaction another run has committed. */
   recover(name: string, result: StoredValue | undefined, streamed: number | undefined): Promise<StepStatus>;
 }
 
@@ -72,15 +70,14 @@ export class TransactionRecords implements StepTransactions {
     const [entry] = (await this.#calls.retrying(name, () => this.#store.entries(query))).entries;
     if (entry === undefined) return this.#steps.ensureRecorded(name);
     const { result, streamed, token }: TransactionRecord = JSON.parse(entry.value);
-    if (!this.#steps.wasCalled(name)) {
-      const status = await this.#steps.recover(name, result, streamed);
-      // Removes the values of an earlier call, if the one that has committed streamed none.
-      this.#attempt.streamWriter?.confirm(name);
-      return status;
-    }
-    // This call has replaced the values of the one whose transaction has committed.
-    if (token !== this.#attempt.leased.token) this.#attempt.streamWriter?.markMissing(name);
-    return this.#steps.complete(name, result);
+    if (token === this.#attempt.leased.token) return this.#steps.complete(name, result);
+    const stream = this.#attempt.streamWriter;
+    // A call of this run may have replaced the values of the one whose transaction has committed.
+    if (stream?.hasStreamed(name)) stream.markMissing();
+    const status = await this.#steps.recover(name, result, streamed);
+    // Removes the values of an earlier call, if the one that has committed streamed none.
+    stream?.confirm(name);
+    return status;
   }
 
   async #saveStreamed(name: string): Promise<number | undefined> {

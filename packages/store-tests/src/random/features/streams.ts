@@ -154,13 +154,16 @@ class Streams implements Feature {
   ): Promise<void> {
     const { job } = stream;
     const { codec } = this.#cluster.scenario.worker;
+    const [label, queue] = [job.label, job.stored.queue];
     let count = 0;
     const leaves = (): boolean => {
       this.#cluster.log(`  ${job.label}: ${name} holds ${show(view.values)} at ${view.cursor} ${view.end ?? ''}`);
-      stream.check(view);
+      // A job that was transferred and then replaced is no longer in the reader's queue.
+      const isElsewhere = job.label !== label && job.stored.queue !== queue;
+      if (!(isElsewhere && view.end === 'missing')) stream.check(view);
       return ++count === updates;
     };
-    await view.follow(new Queue(job.stored.queue, { store, ...(codec && { codec }) }), job.id, leaves, signal);
+    await view.follow(new Queue(queue, { store, ...(codec && { codec }) }), job.id, leaves, signal);
   }
 
   /** A call that fails with an unknown outcome may be applied before its caller learns that, later, or never. */
