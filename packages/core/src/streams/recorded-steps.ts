@@ -15,6 +15,10 @@ export class RecordedSteps {
     return step !== undefined && this.#byName.get(step)?.state === 'completed';
   }
 
+  hasFailed(step: string): boolean {
+    return this.#byName.get(step)?.state === 'failed';
+  }
+
   /** Whether a run has gone on from this place to a step that is recorded. */
   isPassed(place: string): boolean {
     return this.#passedPlaces.has(place);

@@ -23,6 +23,8 @@ export type Change =
 
 interface ContentParts {
   readonly steps: RecordedSteps;
+  /** Whether another run has decided the step's outcome, so that its values must stay. */
+  hasEnded(step: string): boolean;
   isSame(one: StoredValue, other: StoredValue): boolean;
   onLimit(): void;
 }
@@ -118,7 +120,7 @@ export class StreamContent {
   apply(change: Change): void {
     this.isInserting = false;
     if (change.kind === 'finish') this.#remove([...this.#stale]);
-    else if (this.#parts.steps.isCompleted(change.step)) return;
+    else if (change.step !== undefined && this.#parts.hasEnded(change.step)) return;
     else if (change.kind === 'write') this.#write(change);
     else if (change.kind === 'restart') this.#restart(change.step, change.recorded);
     else this.#confirm(change.step);
