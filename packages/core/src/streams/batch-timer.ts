@@ -2,8 +2,8 @@ import type { Clock } from '@holdfast/contract';
 import type { ContextRunner } from '../runtime/context-runner.js';
 
 const INTERVAL_MS_MIN = 40;
-/** With many busy streams the interval grows, so that a process makes at most 2,000 commits a second. */
-const INTERVAL_MS_PER_STREAM = 0.5;
+/** With many busy streams the interval grows, so that a process makes at most about 1,800 commits a second. */
+const INTERVAL_MS_PER_STREAM = 0.55;
 
 /** Starts the commits of all streams together, so that they share a sync or a transaction. */
 export class BatchTimer {
