@@ -1,5 +1,6 @@
 import { Snooze, StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { expectWarnings } from '../../test/expect-warnings.js';
 import { fail } from '../../test/steps/step-fixture.js';
 import { nextBatch, RETRIES, streamFixture, words } from '../../test/streams/stream-fixture.js';
 import { startWorker } from '../start-worker.js';
@@ -132,6 +133,7 @@ describe('a failing store', () => {
     [true, ['stored', 'retry'], true],
     [false, ['retry'], false],
   ])('that outlasts the lease marks the stream if its lost values have keep: %s', async (keep, values, incomplete) => {
+    expectWarnings(...Array(3).fill('has failed'), ...Array(3).fill('has recovered'));
     const f = streamFixture(
       async ({ stream }, run) => {
         if (run > 1)
@@ -204,6 +206,7 @@ describe('a worker that has lost its lease without knowing it', () => {
   });
 
   it('writes nothing after its lease has expired', async () => {
+    expectWarnings('died of LeaseExpired', '"lease renewal" has failed');
     const f = streamFixture(
       ({ stream }) =>
         f
