@@ -34,9 +34,14 @@ export async function runSuite(name: string, suite: Suite, args: readonly string
   return [runLine(facts), '', ...report, ...(savedFile === undefined ? [] : ['', `Results: ${savedFile}`])].join('\n');
 }
 
+const temporaryDirectories: string[] = [];
+process.on('exit', () => {
+  for (const directory of temporaryDirectories) rmSync(directory, { recursive: true, force: true });
+});
+
 function temporaryDirectory(parent: string, name: string): string {
   const directory = mkdtempSync(join(parent, `holdfast-bench-${name}-`));
-  process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
+  temporaryDirectories.push(directory);
   return directory;
 }
 
