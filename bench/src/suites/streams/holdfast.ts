@@ -4,6 +4,8 @@ import { JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
 import type { StoreLocation } from '../../runner/temporary-store.js';
 import type { Transport } from './plan.js';
 
+const JOBS_PER_CALL = 1000;
+
 export async function openHoldfast(location: StoreLocation): Promise<Transport> {
   const store =
     location.kind === 'log'
@@ -21,7 +23,11 @@ export async function openHoldfast(location: StoreLocation): Promise<Transport> 
     },
     async enqueue(jobs) {
       const inputs = Array.from({ length: jobs }, (_, payload) => ({ name: JOB_NAME, payload }));
-      return (await queue.enqueueMany(inputs)).map(({ id }) => id);
+      const ids: string[] = [];
+      while (inputs.length > 0) {
+        for (const { id } of await queue.enqueueMany(inputs.splice(0, JOBS_PER_CALL))) ids.push(id);
+      }
+      return ids;
     },
     async *read(id) {
       for await (const { values } of queue.stream(id)) yield values as readonly string[];
