@@ -77,7 +77,7 @@ async function insert({ payload: { module, url, table } }: Job<Application>, { s
   return pid;
 }
 
-/** A victim dies when it is told to proceed. */
+/** A victim dies when it receives the signal to proceed. */
 async function answer({ payload: words }: Job<string[]>, { step, stream }: StreamContext) {
   const say = (subject: string) => {
     const values = words.map((word) => `${subject} of ${process.pid}: ${word}`);

@@ -64,7 +64,7 @@ async function plant(store: JobStore, { field, value = SECRET, text, key }: Poli
   return { ids, json, flow, errorFingerprint: errorKind(error).fingerprint };
 }
 
-/** Creates a job that waits in a step and one that died in a step, with the secret in every recorded and streamed value. */
+/** Creates a job that waits in a step and one that died in a step, with the secret in every stored value. */
 async function plantSteps(store: JobStore, { field, value = SECRET, text }: Policy): Promise<string[]> {
   const data = { [field]: value };
   const orders = new Queue('orders', { store });
