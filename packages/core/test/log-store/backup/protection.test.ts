@@ -100,7 +100,8 @@ it('prunes old states from a directory, and keeps old jobs', async () => {
   await store.ack(await claim(store, 'other'));
   const extents = () => readdirSync(path('target/data'));
   const segments = () => readdirSync(path('log')).filter((name) => name.endsWith('.segment'));
-  await expect.poll(() => segments().length, WITHIN).toBeLessThan(20);
+  // Compaction bounds the log's size. The number of files depends on timing, because a rotation can leave an empty one.
+  await expect.poll(async () => (await store.storage()).bytes, WITHIN).toBeLessThan(2 * 40_000 + 3 * 65_536);
   await expect.poll(() => extents().length - segments().length, WITHIN).toBeLessThanOrEqual(0);
   await expect(backedUp(startMs)).rejects.toThrow('reaches back only to');
   expect(await backedUp()).toEqual(['old']);
