@@ -1,5 +1,6 @@
 import type { Attempt, DeadGroup, JobDetail, JobError, Payload } from '@holdfast/contract';
 import { RETRY_FOR_HEADER, withRetryForOption } from '@holdfast/contract/internal';
+import { redactChunks } from './redact-chunks.js';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson, stringValues } from './redact-json.js';
 import { ARRAY_INDEX, type JobPart, RedactPaths } from './redact-paths.js';
@@ -28,8 +29,8 @@ export interface RedactedJob {
 export interface StreamRedaction {
   /** @param text consecutive strings, joined, so that a secret is found even if it spans them */
   text(text: string): string;
-  /** For a value that is not a string. */
-  value(json: string): string;
+  /** @param values the JSON of all values that are not strings, so that a secret is found even if it spans them */
+  values(values: readonly string[], mayContinue: boolean): string[];
   /** For text that may continue. Omits what may be the start of a secret, which the rules cannot recognize yet. */
   unfinished(text: string): string;
 }
@@ -132,13 +133,17 @@ export class Redaction {
     const quotable = (): readonly string[] => (found ??= this.#hiddenStrings(payload, this.#payload(payload).value));
     const withoutQuotable = (text: string): string =>
       quotable().reduce((rest, secret) => rest.replaceAll(secret, REDACTED), text);
+    const unfinished = (text: string): string =>
+      this.hidesAnything ? withoutUnfinishedSecret(text, quotable()) : text;
+    const value = (json: string): string => {
+      const shown = String(this.#payload(json, 'result').value);
+      return redactJson(shown, () => false, withoutQuotable)?.text ?? withoutQuotable(shown);
+    };
     return {
       text: (text) => this.text(text, quotable()),
-      value: (json) => {
-        const shown = String(this.#payload(json, 'result').value);
-        return redactJson(shown, () => false, withoutQuotable)?.text ?? withoutQuotable(shown);
-      },
-      unfinished: (text) => (this.hidesAnything ? withoutUnfinishedSecret(text, quotable()) : text),
+      values: (values, mayContinue) =>
+        redactChunks(values, (text) => withoutQuotable(this.content(mayContinue ? unfinished(text) : text))).map(value),
+      unfinished,
     };
   }
 

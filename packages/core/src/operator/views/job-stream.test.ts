@@ -142,6 +142,30 @@ describe('redaction', () => {
     );
   });
 
+  it('finds secrets that span the chunks of text in objects', async () => {
+    const deltas = ['Use pass', 'word=hun', 'ter', '2 or sword', 'fish.'];
+    const values = deltas.flatMap((delta) => [{ type: 'text-delta', delta }, { choices: [{ content: delta }] }]);
+    const { text } = (await shown(values, { payload: { secret: 'swordfish' } }))!;
+    const lines = text!.trim().split('\n');
+    const expected = ['Use pass', 'word=[redacted]', '[redacted]', '[redacted] or [redacted]', '[redacted].'];
+    expect(lines.map((line) => JSON.parse(line))).toEqual(
+      expected.flatMap((delta) => [{ type: 'text-delta', delta }, { choices: [{ content: delta }] }]),
+    );
+  });
+
+  it('hides the possible start of a secret in the last chunks while a job is writing', async () => {
+    const values = ['Open postgres:', '//ada:hun', 'ter2'].map((delta) => ({ delta }));
+    expect((await shown(values, { after: never }))?.text).toBe(
+      '{"delta":"Open postgres:"}\n{"delta":"//ada:[redacted]"}\n{"delta":"[redacted]"}\n',
+    );
+  });
+
+  it('does not join the other fields of objects', async () => {
+    expect((await shown([{ url: '/login?token=abc' }, { url: '/home' }]))?.text).toBe(
+      '{"url":"/login?token=[redacted]"}\n{"url":"/home"}\n',
+    );
+  });
+
   it('finds a secret that starts before the text that is shown', async () => {
     const key = ['-----BEGIN PRIVATE KEY-----', ...Array(50).fill('K'.repeat(64)), '-----END PRIVATE KEY-----'];
     const after = Array(SHOWN_BYTES - 1000).fill('.');

@@ -94,6 +94,8 @@ function storedPart(stored: Payload): Part {
 }
 
 function joined(parts: readonly Part[], rules: StreamRedaction, mayContinue: boolean): string {
+  const lines = parts.flatMap((part) => (typeof part === 'string' ? [] : part.line));
+  const shownLines = rules.values(lines, mayContinue).reverse();
   let shown = '';
   let strings = '';
   for (const part of parts) {
@@ -102,7 +104,7 @@ function joined(parts: readonly Part[], rules: StreamRedaction, mayContinue: boo
       continue;
     }
     const lineEnd = strings === '' || strings.endsWith('\n') ? '' : '\n';
-    shown += `${rules.text(strings)}${lineEnd}${rules.value(part.line)}\n`;
+    shown += `${rules.text(strings)}${lineEnd}${shownLines.pop()}\n`;
     strings = '';
   }
   return shown + rules.text(mayContinue ? rules.unfinished(strings) : strings);
