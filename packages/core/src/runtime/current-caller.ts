@@ -26,8 +26,9 @@ export function inheritCaller(_id: number, _type: string, _triggerId: number, re
 
 /** Call it only in an async resource that was created for `work`. */
 export function runAsCaller<Result>(caller: Caller, work: () => Result): Result {
-  if (storage !== undefined) return storage.run(caller, work);
-  (executionAsyncResource() as Resource)[CALLER] = caller;
+  // Leaving the resource restores the context, which `storage.run` would copy a second time to do.
+  if (storage !== undefined) storage.enterWith(caller);
+  else (executionAsyncResource() as Resource)[CALLER] = caller;
   return work();
 }
 
