@@ -191,6 +191,7 @@ export type {
   AttentionFact,
   AttentionItem,
   ProblemSummary,
+  QueueThresholds,
   SchedulesAttention,
 } from './rest/attention.js';
 export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
@@ -297,6 +298,7 @@ export type {
 } from './rest/steps.js';
 export type { FailingJob, WhyReason } from './rest/why.js';
 export type {
+  FlowRetentionOptions,
   QueueRetention,
   QueueRetentionOptions,
   RequestIdBounds,

@@ -68,7 +68,7 @@ export interface AlertThresholds extends QueueThresholds {
   readonly queues?: Readonly<Record<string, QueueThresholds>>;
 }
 
-interface QueueThresholds {
+export interface QueueThresholds {
   /**
    * The share of a job name's recent jobs that must have failed to raise an alert.
    *

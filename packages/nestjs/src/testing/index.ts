@@ -6,7 +6,13 @@ export {
   type ExpectedJob,
   StillWorkingError,
 } from '@holdfast/testing';
-export { createJob, createJobContext } from './handler-arguments.js';
+export {
+  createJob,
+  createJobContext,
+  type TestContextFields,
+  type TestJobContext,
+  type TestJobFields,
+} from './handler-arguments.js';
 export { HoldfastTesting } from './holdfast-testing.js';
 export { HoldfastTestingModule } from './holdfast-testing.module.js';
 export type { HoldfastTestingOptions } from './holdfast-testing-options.js';
