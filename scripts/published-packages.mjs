@@ -2,6 +2,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './command.mjs';
+import { MANUAL_PACKAGE, writeManual } from './pack-manual.mjs';
 
 /**
  * @typedef {object} Manifest
@@ -37,14 +38,15 @@ export function readManifest(folder) {
 }
 
 /**
- * Copies a built package, without its source maps.
+ * Copies the files of a built package that `pnpm pack` would publish.
  *
  * @param {string} folder
  * @param {string} target
  */
 export function copyPackage(folder, target) {
-  for (const part of ['package.json', 'dist']) {
+  for (const part of ['package.json', 'README.md', 'dist']) {
     cpSync(join(folder, part), join(target, part), { recursive: true, filter: (file) => !file.endsWith('.map') });
   }
   cpSync(join(root, 'LICENSE'), join(target, 'LICENSE'));
+  if (folder === MANUAL_PACKAGE) writeManual(target);
 }

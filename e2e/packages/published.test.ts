@@ -17,7 +17,7 @@ const COMMONJS_SETTINGS: readonly { readonly options: string; readonly errors: r
   { options: '--module node18', errors: ['TS1479'] },
 ];
 const PUBLISHED_FILE =
-  /^package\/(package\.json|LICENSE|(README|CHANGELOG)\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|woff2|txt|br|gz))$/;
+  /^package\/(package\.json|LICENSE|(README|CHANGELOG)\.md|docs\/.+\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|woff2|txt|br|gz))$/;
 const EXAMPLES = readdirSync(fileURLToPath(new URL('../../examples', import.meta.url)), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
@@ -40,6 +40,11 @@ function packed(name: string): Published {
   return published.find((one) => one.name === name)!;
 }
 
+async function filesOf(name: string): Promise<string[]> {
+  const listing = outputOf(await runProgram('tar', ['-tzf', packed(name).tarball], { cwd: directory.path }));
+  return listing.trim().split(/\r?\n/);
+}
+
 describe('the published packages', () => {
   it.each(PACKAGES)('publint reports no problems in $name', async ({ name }) => {
     const options = ['run', packed(name).tarball, '--strict'];
@@ -59,9 +64,12 @@ describe('the published packages', () => {
   });
 
   it.each(PACKAGES)('$name contains no tests or stray files', async ({ name }) => {
-    const listing = outputOf(await runProgram('tar', ['-tzf', packed(name).tarball], { cwd: directory.path }));
-    const files = listing.trim().split(/\r?\n/);
+    const files = await filesOf(name);
     expect(files.filter((file) => !PUBLISHED_FILE.test(file) || /[./](test|spec)[./]/.test(file))).toEqual([]);
+  });
+
+  it('@holdfast/core contains the manual', async () => {
+    expect(await filesOf('@holdfast/core')).toContain('package/docs/guides/retries.md');
   });
 });
 

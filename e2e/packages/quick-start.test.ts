@@ -200,6 +200,13 @@ describe.each(SETUPS)('the quick start in a new Nest $nest application, from $so
     expect(output).not.toMatch(/did not exit|ERROR/);
   });
 
+  it("has the manual where the package's README says", async () => {
+    const inside = setup.source === 'git' ? 'node_modules/@holdfast/nestjs/dist/' : '';
+    const manual = `${inside}node_modules/@holdfast/core/docs`;
+    expect(await app.shell('cat node_modules/@holdfast/nestjs/README.md')).toContain(`\`${manual}\``);
+    expect(await app.shell(`cat ${manual}/guides/retries.md`)).toMatch(/^# Retries/);
+  });
+
   it('loads one copy of each class when a program mixes require and import', async () => {
     const same = "import('@holdfast/nestjs').then((m) => console.log(m.Queue === require('@holdfast/nestjs').Queue))";
     expect(await app.shell(`node -e "${same}"`)).toMatch(/^true$/m);
