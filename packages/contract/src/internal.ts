@@ -10,7 +10,7 @@ export { HEARTBEAT_NAMESPACES, HEARTBEATS, isAlive, isRenewed } from './rules/ba
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export { backoffDetail } from './rules/backoff.js';
 export { promiseApi, usesCallbacks } from './rules/callback-api.js';
-export { ALL_CAPABILITIES, hasLimits, hasWritableEntries, logReport } from './rules/capabilities.js';
+export { COMMON_CAPABILITIES, hasLimits, hasWritableEntries, logReport } from './rules/capabilities.js';
 export { groupMatcher, groupPosition, groupText, largestCounts, pageOfGroups } from './rules/dead-groups.js';
 export {
   AFTER_DEATH_COPIES,

@@ -28,6 +28,11 @@ export interface StoreCapabilities {
   readonly jobMarks?: boolean;
   /** The store applies the entries in `RETENTION_NAMESPACE`, which `retention` in `registerQueue` needs. */
   readonly storedRetention?: boolean;
+  /**
+   * The store does its work on a local thread, even while the application is blocked. A busy worker then keeps two
+   * calls pending, and one that runs a job suspected of crashes leaves no claim waiting.
+   */
+  readonly hasOwnThread?: boolean;
   /** Present if the store is read-only. Calls that would change data are rejected with StoreReadOnlyError. */
   readonly readOnly?: StoreReadOnly;
 }

@@ -62,8 +62,8 @@ import {
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
-  ALL_CAPABILITIES,
   type BackgroundTasks,
+  COMMON_CAPABILITIES,
   checkedDeadGroupQuery,
   checkedEnding,
   checkedKeyLookup,
@@ -134,7 +134,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     { kind, threadRenewal, warnings = [], isView }: SqlStoreParts<Transaction>,
     runtime: StoreRuntime<Transaction>,
   ) {
-    this.capabilities = { kind, ...ALL_CAPABILITIES };
+    this.capabilities = { kind, ...COMMON_CAPABILITIES };
     this.#runtime = runtime;
     this.#threadRenewal = threadRenewal;
     this.#warnings = warnings;

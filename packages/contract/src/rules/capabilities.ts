@@ -7,8 +7,8 @@ import { supportsEntries } from './entries.js';
 import { supportsLimits } from './limiting/limits-in-force.js';
 import { STORE_LIMITS } from './limits.js';
 
-/** Holdfast's own stores have every capability. */
-export const ALL_CAPABILITIES: Required<Omit<StoreCapabilities, 'kind' | 'readOnly'>> = {
+/** The capabilities that all of Holdfast's own stores have. */
+export const COMMON_CAPABILITIES: Required<Omit<StoreCapabilities, 'kind' | 'readOnly' | 'hasOwnThread'>> = {
   payloadBytesMax: STORE_LIMITS.payloadBytesMax,
   enqueueJobsMax: STORE_LIMITS.enqueueJobsMax,
   claimJobsMax: STORE_LIMITS.claimJobsMax,

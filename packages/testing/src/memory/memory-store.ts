@@ -62,7 +62,7 @@ import {
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
-  ALL_CAPABILITIES,
+  COMMON_CAPABILITIES,
   checkedEnding,
   checkedKeyLookup,
   checkedRunAt,
@@ -111,7 +111,7 @@ export function memoryStore(options: MemoryStoreOptions): MemoryStore {
 
 /** The in-memory store that `memoryStore` creates. */
 export class MemoryStore implements JobStore {
-  readonly capabilities: StoreCapabilities = { kind: 'memory', ...ALL_CAPABILITIES };
+  readonly capabilities: StoreCapabilities = { kind: 'memory', ...COMMON_CAPABILITIES };
   readonly #clock: Clock;
   readonly #ignoresTransactions: boolean;
   readonly #table: JobTable;

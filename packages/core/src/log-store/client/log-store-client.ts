@@ -64,8 +64,8 @@ import {
   type WorkerSummary,
 } from '@holdfast/contract';
 import {
-  ALL_CAPABILITIES,
   BackgroundTasks,
+  COMMON_CAPABILITIES,
   checkedDeadGroupQuery,
   releaseHeldCalls,
   type ThreadRenewal,
@@ -119,7 +119,7 @@ type PublicCalls = Record<Exclude<CallName, 'act' | 'namedQueues'>, unknown>;
 
 /** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
 export class LogStoreClient implements LogStore, PublicCalls {
-  readonly capabilities: StoreCapabilities = { kind: 'log', ...ALL_CAPABILITIES };
+  readonly capabilities: StoreCapabilities = { kind: 'log', ...COMMON_CAPABILITIES, hasOwnThread: true };
   readonly backgroundTasks = new BackgroundTasks(() => this.#engine.supervisor.health.now);
   backup: { readonly health: BackupHealth; close(): Promise<void> } | undefined;
   readonly #engine: EngineConnection;

@@ -198,7 +198,7 @@ export class ClaimLoop {
    * process that is about to run out of memory.
    */
   get #mustPoll(): boolean {
-    return this.#parts.suspects.isTurnTaken && this.#parts.plan.store.capabilities.kind === 'log';
+    return this.#parts.suspects.isTurnTaken && this.#parts.plan.store.capabilities.hasOwnThread === true;
   }
 
   get #half(): number {

@@ -16,7 +16,7 @@ interface OpenClaim {
  * Starts a worker on a stub store. The test resolves each claim, ends each handler and, with `acksWait`, resolves each
  * ack.
  */
-function start(kind: string, { concurrency = CONCURRENCY, acksWait = false } = {}) {
+function start({ hasOwnThread = true, concurrency = CONCURRENCY, acksWait = false } = {}) {
   const clock = new VirtualClock();
   const claims: OpenClaim[] = [];
   const acks: { readonly count: number; readonly resolve: () => void }[] = [];
@@ -24,7 +24,7 @@ function start(kind: string, { concurrency = CONCURRENCY, acksWait = false } = {
   const released: string[] = [];
   let lastId = 0;
   const store: WorkerStore = {
-    capabilities: { kind, payloadBytesMax: 1000, enqueueJobsMax: 1000, claimJobsMax: 1000 },
+    capabilities: { kind: 'stub', hasOwnThread, payloadBytesMax: 1000, enqueueJobsMax: 1000, claimJobsMax: 1000 },
     claim: (request) =>
       new Promise((resolve, fail) => {
         claims.push({ request, resolve, fail });
@@ -71,7 +71,7 @@ function job(id: number): LeasedJob {
 }
 
 it('claims half of the slots at a time during a backlog, and never more than are free', async () => {
-  const { limits, waits, give, end, worker } = start('log');
+  const { limits, waits, give, end, worker } = start();
   await settled();
   expect(limits()).toEqual([100]);
   await give(100);
@@ -89,7 +89,7 @@ it('claims half of the slots at a time during a backlog, and never more than are
 });
 
 it('returns to one long-polling claim when the second claim is not filled', async () => {
-  const { claims, limits, waits, give, end } = start('log');
+  const { claims, limits, waits, give, end } = start();
   await settled();
   await give(100);
   await end(100);
@@ -104,7 +104,7 @@ it('returns to one long-polling claim when the second claim is not filled', asyn
 });
 
 it('long-polls again when the second claim reserved all free slots and got no jobs', async () => {
-  const { limits, waits, give, end } = start('log');
+  const { limits, waits, give, end } = start();
   await settled();
   await give(100);
   await end(40);
@@ -114,7 +114,7 @@ it('long-polls again when the second claim reserved all free slots and got no jo
 });
 
 it('has up to two acks pending at a time', async () => {
-  const { acks, give, end } = start('log', { acksWait: true });
+  const { acks, give, end } = start({ acksWait: true });
   await settled();
   await give(100);
   await end(10);
@@ -127,10 +127,10 @@ it('has up to two acks pending at a time', async () => {
 });
 
 it.each([
-  ['a database store', 'postgres', CONCURRENCY],
-  ['few slots', 'log', 10],
-])('has only one call of each kind pending with %s', async (_why, kind, concurrency) => {
-  const { acks, limits, give, end } = start(kind, { concurrency, acksWait: true });
+  ['a database store', false, CONCURRENCY],
+  ['few slots', true, 10],
+])('has only one call of each kind pending with %s', async (_why, hasOwnThread, concurrency) => {
+  const { acks, limits, give, end } = start({ hasOwnThread, concurrency, acksWait: true });
   await settled();
   await give(concurrency);
   await end(concurrency / 2);
@@ -140,7 +140,7 @@ it.each([
 });
 
 it('reports a failure of either claim, and continues with one', async () => {
-  const { clock, claims, errors, give, end, limits } = start('log');
+  const { clock, claims, errors, give, end, limits } = start();
   await settled();
   await give(100);
   await end(100);
@@ -153,7 +153,7 @@ it('reports a failure of either claim, and continues with one', async () => {
 });
 
 it('releases the jobs that either claim returns after close', async () => {
-  const { claims, give, end, worker, released } = start('log');
+  const { claims, give, end, worker, released } = start();
   await settled();
   await give(100);
   await end(100);

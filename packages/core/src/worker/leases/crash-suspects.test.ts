@@ -179,7 +179,7 @@ it.each([
 
 it('leaves no claim waiting in a log while a suspect runs', async () => {
   const [id] = await add(1, ['crash', 'crash']);
-  Object.assign(store.capabilities, { kind: 'log' });
+  Object.assign(store.capabilities, { hasOwnThread: true });
   const waiting = new Set();
   const claim = (request) => {
     if (request.waitMs > 0) waiting.add(request);

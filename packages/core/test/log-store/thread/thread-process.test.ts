@@ -1,5 +1,6 @@
 import { openLogStore } from '@holdfast/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { usesParallelClaims } from '../../../src/worker/worker-options.js';
 import { Child } from './child-process.js';
 import { scratchDirectory } from './scratch-directory.js';
 
@@ -28,6 +29,12 @@ describe('a store and its process', () => {
     expect(await store.job(poisonId!)).toMatchObject({ attempts: 1, attemptLog: [{ outcome: 'processEnded' }] });
     const jobs = await Promise.all(ids.map((id) => store.job(id)));
     expect(jobs.filter((job) => job?.state !== 'ready')).toEqual([]);
+  });
+
+  it('declares its thread, so that busy workers keep two calls pending', async () => {
+    const store = await openLogStore({ directory: scratchDirectory() });
+    onTestFinished(() => store.close());
+    expect(usesParallelClaims(store, 100)).toBe(true);
   });
 
   it('lets the process exit after close', async () => {
