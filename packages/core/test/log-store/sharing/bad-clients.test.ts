@@ -180,7 +180,7 @@ describe('a client that breaks the protocol', () => {
     client.flood('job', [large!.id], 200);
     const paused = client.call('pause', [{ queue: 'mail', by: { actor: 'raw' } }]);
     await expectUnharmed(owner, other);
-    expect((await owner.queues(['mail']))[0]?.pause).toBeUndefined();
+    expect((await owner.queues(['mail']))[0]?.paused).toBeUndefined();
     client.socket.resume();
     expect((await paused).error).toBeUndefined();
     expect(client.results.size).toBe(200);

@@ -76,7 +76,7 @@ describe.each([
       store.cancel({ ids: [spare!.id] }, BY),
       store.resume('other', BY),
     ]);
-    await vi.waitFor(async () => expect((await owner.store.queues(['other']))[0]?.pause).toBeUndefined(), EVENTUALLY);
+    await vi.waitFor(async () => expect((await owner.store.queues(['other']))[0]?.paused).toBeUndefined(), EVENTUALLY);
     await vi.waitFor(async () => expect(await countsOf(owner.store)).toMatchObject({ ready: 2 }), EVENTUALLY);
     await endOwner(owner);
     const [batch, single, ...others] = await calls;
