@@ -8,7 +8,7 @@ const WRITES = (Object.keys(STORE_CALLS) as CallName[]).filter((name) => STORE_C
 it('rejects every write to a read-only engine, but serves queries and close', () => {
   const engine = { readOnly: true, workers: () => [] } as unknown as HostedEngine;
   const close = vi.fn();
-  const handlers = storeCallHandlers(engine, { monotonicMs: () => 0, applicationStallMsMax: () => 0, close });
+  const handlers = storeCallHandlers(engine, { applicationStallMsMax: () => 0, close });
   const call = (name: CallName) => {
     const reply = vi.fn();
     handlers[name]([] as never, reply);

@@ -7,7 +7,7 @@ const SECRET = 'hunter2';
 
 function shown(payload: string, redactPaths: string[] = []) {
   const given: Partial<JobDetail> = { payload, attemptLog: [] };
-  const { job, payloadRedacted } = new Redaction({ path: '/admin', redactPaths }).job(given as JobDetail);
+  const { job, payloadRedacted } = new Redaction({ redactPaths }).job(given as JobDetail);
   return { text: job.payload, payloadRedacted };
 }
 
@@ -44,8 +44,8 @@ describe('a richCodec payload', () => {
   });
 
   it('cannot be searched by array index', () => {
-    expect(new Redaction({ path: '/admin' }).hides('3')).toBe(true);
-    expect(new Redaction({ path: '/admin', redactByDefault: false }).hides('3')).toBe(false);
+    expect(new Redaction({}).hides('3')).toBe(true);
+    expect(new Redaction({ redactByDefault: false }).hides('3')).toBe(false);
   });
 });
 
