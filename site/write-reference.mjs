@@ -1,53 +1,60 @@
 // Writes the manual's reference tables from the source. See "The manual" in CONTRIBUTING.md.
 //   node site/write-reference.mjs [--check] [PAGE...]
 // A line `<!-- generated: KIND ARGUMENT... -->` in a page precedes each table. `TABLES` has the kinds.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import ts from 'typescript';
+import { code, markersIn, pathFrom, ROOT, tableOf } from './reference-tables/markdown.mjs';
+import { OptionTypes } from './reference-tables/option-types.mjs';
 
-/** @typedef {Record<string, string>} Row The cells by column name. */
+/** @typedef {import('./reference-tables/markdown.mjs').Row} Row */
 
-const ROOT = join(import.meta.dirname, '..');
 const PACKAGES = join(ROOT, 'packages');
-const MARKED_TABLE = /^<!-- generated: (.+) -->\n(?:\n(?:\|.*\n)+)?/gm;
+/** A duration with its unit, or a point in time. */
+const TIME = /\d[\d,]* (?:ms|s|min|h|days?|years?)\b|\byear \d+|\b(?:date|time)\b/g;
 
 const { values, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
-const pages = positionals.length > 0 ? positionals.map((page) => resolve(page)) : pagesIn(join(ROOT, 'docs'));
+const manual = pagesIn(join(ROOT, 'docs'));
+const pages = positionals.length > 0 ? positionals.map((page) => resolve(page)) : manual;
 const program = programOf(pages);
 const checker = program.getTypeChecker();
 /** @type {Set<string>} */
 const problems = new Set();
+const typeTables = typeTablesIn([...new Set([...manual, ...pages])]);
 
 /**
  * A FILE is a path under `packages`. The last three kinds read the built packages.
  *
- * @type {Record<string, (...words: string[]) => Row[] | Promise<Row[]>>}
+ * @type {Record<string, (words: string[], page: string) => Row[] | Promise<Row[]>>}
  */
 const TABLES = {
   /** `options FILE TYPE...` lists the properties of the types, required ones first, except those of a `-TYPE`. */
-  options: (...words) =>
-    propertiesOf(words)
+  options: (words, page) => {
+    const links = new Map(typeTables.map((table) => [table.name, pathFrom(page, table.page) + table.anchor]));
+    const types = new OptionTypes(checker, links);
+    return propertiesOf(words)
       .sort((a, b) => Number(b.isRequired) - Number(a.isRequired))
-      .map(optionRow),
+      .map((property) => optionRow(property, types));
+  },
   /** `members FILE TYPE...` does the same for an object that users receive. */
-  members: (...words) => propertiesOf(words).map(memberRow),
+  members: (words) => propertiesOf(words).map(memberRow),
   /** `events FILE TYPE` lists an interface that maps event names to their fields. */
-  events: (...words) =>
+  events: (words) =>
     propertiesOf(words).map(({ symbol, type }) => ({
       Event: code(symbol.name),
       Fields: fieldsOf(type),
       Meaning: summaryOf(symbol),
     })),
   /** `kinds FILE TYPE` lists a union of strings, or of objects with a `kind`. */
-  kinds: (file, name) => {
+  kinds: ([file = '', name = '']) => {
     const union = symbolOf(file, name).declarations?.find(ts.isTypeAliasDeclaration)?.type;
     if (union === undefined || !ts.isUnionTypeNode(union)) throw new Error(`${name} in ${file} must be a union.`);
     return union.types.map(kindRow);
   },
   /** `errors FILE...` lists the error classes that the files export. */
-  errors: (...files) => {
+  errors: (files) => {
     const symbols = new Set(files.flatMap((file) => checker.getExportsOfModule(moduleOf(file)).map(unaliased)));
     const isError = (/** @type {ts.Symbol} */ symbol) => checker.getDeclaredTypeOfSymbol(symbol).getProperty('stack');
     return [...symbols]
@@ -87,9 +94,8 @@ const TABLES = {
 for (const page of pages) {
   const text = readFileSync(page, 'utf8');
   let updated = text;
-  for (const [old, marker = ''] of text.matchAll(MARKED_TABLE)) {
-    const [kind = '', ...words] = marker.split(' ');
-    const rows = await TABLES[kind]?.(...words);
+  for (const { text: old, marker, kind, words } of markersIn(page)) {
+    const rows = await TABLES[kind]?.(words, page);
     if (!rows?.length) throw new Error(`"${marker}" in ${page} has no rows. Check its kind and its arguments.`);
     updated = updated.replace(old, () => `<!-- generated: ${marker} -->\n\n${tableOf(rows, page)}`);
   }
@@ -107,13 +113,25 @@ function pagesIn(folder) {
 }
 
 /**
+ * Returns where each type has its table. The other words of a marker are files and `-TYPE`s.
+ *
+ * @param {readonly string[]} pages
+ */
+function typeTablesIn(pages) {
+  return pages.flatMap((page) =>
+    markersIn(page).flatMap(({ words, anchor }) =>
+      words.filter((word) => /^\w+$/.test(word)).map((name) => ({ name, page, anchor })),
+    ),
+  );
+}
+
+/**
  * Loads the files that the pages name. Imports of other packages lead to their source instead of their build.
  *
  * @param {readonly string[]} pages
  */
 function programOf(pages) {
-  const markers = pages.flatMap((page) => [...readFileSync(page, 'utf8').matchAll(MARKED_TABLE)]);
-  const files = markers.flatMap(([, marker = '']) => marker.split(' ').filter((word) => word.endsWith('.ts')));
+  const files = pages.flatMap(markersIn).flatMap(({ words }) => words.filter((word) => word.endsWith('.ts')));
   const paths = readdirSync(PACKAGES).flatMap((name) => {
     const source = join(PACKAGES, name, 'src');
     return [
@@ -201,19 +219,45 @@ function isPresent(symbol) {
   return symbol !== undefined && !(symbol.flags & ts.SymbolFlags.Optional);
 }
 
-/** @param {Property} property */
-function optionRow({ symbol, type, isRequired }) {
+/**
+ * @param {Property} property
+ * @param {OptionTypes} types
+ */
+function optionRow({ symbol, type, isRequired, inVariants }, types) {
   const flags = (type.isUnion() ? type.types : [type]).reduce((all, member) => all | member.flags, 0);
   const [defaultValue, range] = [tagOf(symbol, 'defaultValue'), tagOf(symbol, 'range')];
   const needsDefault = !isRequired && flags & (ts.TypeFlags.NumberLike | ts.TypeFlags.BooleanLike);
   if (needsDefault && defaultValue === undefined) report(symbol, 'has no @defaultValue');
   if (flags & ts.TypeFlags.Number && range === undefined) report(symbol, 'has no @range');
+  if (defaultValue !== undefined && isOtherWordForNone(defaultValue)) {
+    report(symbol, `has the default "${defaultValue}". Write "None", or "No limit" if the option is a limit`);
+  }
+  if (range !== undefined && /Ms(Min|Max)?$/.test(symbol.name) && !hasUnits(range)) {
+    report(symbol, `has the range "${range}". Give each bound a unit, as in "1 ms to 49 days"`);
+  }
   return {
     Option: code(symbol.name),
-    Default: defaultValue ?? (isRequired ? 'Required' : ''),
+    Type: types.cellOf(inVariants.flatMap((variant) => variant?.declarations ?? [])),
+    Default: defaultValue ?? (isRequired ? 'Required' : 'None'),
     Range: range ?? '',
     Meaning: summaryOf(symbol),
   };
+}
+
+/** @param {string} defaultValue */
+function isOtherWordForNone(defaultValue) {
+  const isNegative = /^\W*($|(no|none|not|nothing|unset|unlimited|undefined|empty)\b)/i.test(defaultValue);
+  return isNegative && !/^(None|No limit)(,|$)/.test(defaultValue);
+}
+
+/**
+ * Only 0 needs no unit, and only if the other bound has one.
+ *
+ * @param {string} range
+ */
+function hasUnits(range) {
+  const rest = range.replace(TIME, '');
+  return rest !== range && !/[1-9]/.test(rest);
 }
 
 /** @param {Property} property */
@@ -314,44 +358,4 @@ function report(symbol, problem) {
 /** @param {string} comment */
 function firstParagraph(comment) {
   return comment.trim().replace(/\n\s*\n.*/s, '');
-}
-
-/** @param {string} text */
-function code(text) {
-  return `\`${text}\``;
-}
-
-/**
- * Leaves out the columns that are empty in every row.
- *
- * @param {readonly Row[]} rows
- * @param {string} page
- */
-function tableOf(rows, page) {
-  const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => row[column] !== ''));
-  const cellOf = (text = '') =>
-    withLinks(text, page).replaceAll('\n- ', '<br>• ').replace(/\s+/g, ' ').replaceAll('|', '\\|');
-  const lines = [columns, columns.map(() => '---'), ...rows.map((row) => columns.map((column) => cellOf(row[column])))];
-  return lines.map((cells) => `| ${cells.join(' | ')} |\n`.replaceAll('  ', ' ')).join('');
-}
-
-/**
- * Turns a path such as `docs/guides/limits.md#groups` into a link that has the heading as its text.
- *
- * @param {string} text
- * @param {string} page
- */
-function withLinks(text, page) {
-  return text.replace(/\b(docs\/[\w/-]+\.md)(#[\w-]+)?/g, (_, path, anchor = '') => {
-    const target = join(ROOT, path);
-    const headings = existsSync(target) ? (readFileSync(target, 'utf8').match(/(?<=^#+ ).+/gm) ?? []) : [];
-    const slugOf = (/** @type {string} */ heading) =>
-      heading
-        .toLowerCase()
-        .replace(/[^\w -]/g, '')
-        .replaceAll(' ', '-');
-    const title = headings.find((heading) => anchor === '' || anchor === `#${slugOf(heading)}`) ?? basename(path);
-    const link = target === page ? '' : relative(dirname(page), target).replaceAll(sep, '/');
-    return `[${title}](${link}${anchor})`;
-  });
 }

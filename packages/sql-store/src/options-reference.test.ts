@@ -7,7 +7,7 @@ const SECTION = PAGE.slice(PAGE.indexOf('### SQL stores'), PAGE.indexOf('### TLS
 
 function rowOf(option: string) {
   const row = SECTION.split('\n').find((line) => line.startsWith(`| \`${option}\` |`));
-  const [, , value = '', range = ''] = row?.split('|') ?? [];
+  const [, , , value = '', range = ''] = row?.split('|') ?? [];
   return { value, range };
 }
 

@@ -12,7 +12,7 @@ export interface DrainOptions {
    *
    * The default is below the usual timeout of a test, so that the test reports this error.
    * @defaultValue 4 s
-   * @range Any positive number
+   * @range At least 1 ms
    */
   readonly timeoutMs?: number;
   /**
@@ -31,7 +31,7 @@ export interface AdvanceOptions extends Pick<DrainOptions, 'attemptsMax'> {
    * This wait is why a handler's I/O takes no virtual time. A slower handler is assumed to be waiting for the clock or
    * its signal.
    * @defaultValue 1 s
-   * @range Any positive number
+   * @range At least 1 ms
    */
   readonly patienceMs?: number;
 }

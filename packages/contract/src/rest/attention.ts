@@ -126,7 +126,7 @@ export interface QueueThresholds {
   /**
    * How long a queue or group may be paused without an end time before it raises a warning.
    * @defaultValue 1 h
-   * @range At least 0
+   * @range At least 0 ms
    */
   readonly pausedMs?: number;
   /**

@@ -11,5 +11,5 @@ function size(bytes: number): string {
 
 it.each(['segmentBytes', 'diskReserveBytes'] as const)('documents the default and limits of %s', (option) => {
   const range = `${size(LIMITS[`${option}Min`])} to ${size(LIMITS[`${option}Max`])}`;
-  expect(PAGE).toContain(`| \`${option}\` | ${size(LIMITS[`${option}Default`])} | ${range} |`);
+  expect(PAGE).toContain(`| \`${option}\` | \`number\` | ${size(LIMITS[`${option}Default`])} | ${range} |`);
 });

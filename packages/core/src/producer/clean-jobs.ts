@@ -19,7 +19,7 @@ export interface CleanOptions {
    *
    * An explicit `undefined` is an error, so that a missing setting cannot delete all jobs.
    * @defaultValue 0
-   * @range At least 0
+   * @range At least 0 ms
    */
   readonly olderThanMs?: number;
 }

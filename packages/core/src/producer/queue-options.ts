@@ -62,8 +62,7 @@ export interface QueueOptions<Jobs extends object = JobMap, Transaction = never>
   /** An open store, such as the result of `await openLogStore(...)`. */
   readonly store: QueueStore<Transaction>;
   /**
-   * The `priority`, `maxAttempts`, `backoff` and `timeoutMs` of jobs that do not set their own. See
-   * docs/guides/retries.md#precedence.
+   * Default job options, which the options of an `enqueue` call override. See docs/guides/retries.md#precedence.
    *
    * Without this option, the queue uses the defaults that an application has published in the store. It waits up to 2
    * seconds to read them before it enqueues its first job. Later calls refresh them in the background once they are 10

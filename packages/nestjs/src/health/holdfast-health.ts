@@ -19,7 +19,7 @@ export interface HealthLimits {
    * Jobs that a concurrency limit or a rate holds back count too. Jobs in a paused queue or group do not count, nor do
    * those in an ordered group whose first job is delayed, sleeping or waiting for a message.
    * @defaultValue No limit
-   * @range Any number
+   * @range At least 0 ms
    */
   readonly oldestReadyMsMax?: number;
 }

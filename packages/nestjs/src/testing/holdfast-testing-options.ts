@@ -6,7 +6,6 @@ export interface HoldfastTestingOptions {
   /**
    * For a test without `HoldfastModule.forRoot`: the edition of your application. See docs/guides/nestjs.md#editions.
    * @defaultValue None
-   * @range `2027`
    */
   readonly edition?: 2027;
   /**
@@ -28,7 +27,7 @@ export interface HoldfastTestingOptions {
   /**
    * With `inline`, how long an `enqueue` waits for handlers, in real time.
    * @defaultValue 4 s
-   * @range Any positive number
+   * @range At least 1 ms
    */
   readonly timeoutMs?: number;
   /**

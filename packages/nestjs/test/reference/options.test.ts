@@ -21,6 +21,11 @@ import { numbersIn, rowsOf } from './reference-page.js';
 const { completed, cancelled, dead } = DEFAULT_RETENTION;
 const requestIds = requestIdBoundsOf(DEFAULT_RETENTION);
 
+/** A limit that is not a round time is documented as the whole days within it. */
+function wholeDays(ms: number): number {
+  return ms - (ms % 86_400_000);
+}
+
 /** The numbers in an option's Default and Range cells, in order. */
 const NUMBERS: readonly (readonly [heading: string, option: string, ...numbers: (number | null)[]])[] = [
   ['forRoot', 'graceMs', GRACE_MS, 0, LIMITS.leaseMsMax],
@@ -31,13 +36,13 @@ const NUMBERS: readonly (readonly [heading: string, option: string, ...numbers: 
   ['Job', 'maxAttempts', DEFAULT_MAX_ATTEMPTS, 1, LIMITS.maxAttemptsMax],
   ['Job', 'retryForMs', RETRY_FOR_MS_MIN, LIMITS.delayMsMax],
   ['Job', 'backoff', DEFAULT_BACKOFF.baseMs, DEFAULT_BACKOFF.maxMs],
-  ['Job', 'timeoutMs', 1, LIMITS.timeoutMsMax],
+  ['Job', 'timeoutMs', 1, wholeDays(LIMITS.timeoutMsMax)],
   ['Job', 'headers', LIMITS.headersBytesMax],
   ['Job', 'group', 1, LIMITS.groupBytesMax],
   ['Job', 'cost', DEFAULT_COST, 1, LIMITS.limitAmountMax],
   ['Job', 'requestId', 1, LIMITS.requestIdBytesMax],
-  ['Backoff', 'baseMs', DEFAULT_BACKOFF.baseMs, 0, LIMITS.backoffMsMax],
-  ['Backoff', 'maxMs', DEFAULT_BACKOFF.maxMs, 0, LIMITS.backoffMsMax],
+  ['Backoff', 'baseMs', DEFAULT_BACKOFF.baseMs, 0, wholeDays(LIMITS.backoffMsMax)],
+  ['Backoff', 'maxMs', DEFAULT_BACKOFF.maxMs, 0, wholeDays(LIMITS.backoffMsMax)],
   ['Backoff', 'name', 1, LIMITS.backoffNameBytesMax],
   ['Dedupe', 'key', 1, LIMITS.dedupeKeyBytesMax],
   ['Dedupe', 'forMs', 1, LIMITS.delayMsMax],
@@ -59,7 +64,8 @@ const NUMBERS: readonly (readonly [heading: string, option: string, ...numbers: 
   ['Actions', 'forMs', 1, LIMITS.delayMsMax],
   ['Processor', 'concurrency', checkedRun({}).concurrency, 1, LIMITS.claimJobsMax],
   ['Processor', 'leaseMs', checkedRun({}).leaseMs, LIMITS.leaseMsMin, LIMITS.leaseMsMax],
-  ['Processor', 'timeoutMs', 1, LIMITS.timeoutMsMax],
+  ['Processor', 'timeoutMs', 1, wholeDays(LIMITS.timeoutMsMax)],
+  ['Step', 'timeoutMs', 1, wholeDays(LIMITS.timeoutMsMax)],
   ['Chunk', 'size', 1, LIMITS.claimJobsMax],
   ['Chunk', 'waitMs', checkedChunk('chunk', { size: 1 }).waitMs, 0, LIMITS.leaseMsMax],
   ['Worker', 'graceMs', GRACE_MS, 0, LIMITS.leaseMsMax],

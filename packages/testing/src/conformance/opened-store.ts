@@ -14,7 +14,7 @@ export interface OpenedStore {
   catchUp?(): Promise<void>;
   /**
    * Set if the store applies the retention options that it was opened with. Otherwise the retention tests are skipped.
-   * @defaultValue Not set
+   * @defaultValue None
    */
   readonly heedsRetention?: true;
   /** Releases all resources. Called after the test, even if the store was closed or reopened. */

@@ -6,7 +6,10 @@ export interface MemoryStoreOptions {
   readonly clock: Clock;
   /** The source of randomness, usually a `SeededRandom`. */
   readonly random: Random;
-  /** How many finished jobs to keep, and for how long. See docs/reference/options.md#retention. */
+  /**
+   * How many finished jobs to keep, and for how long. See docs/reference/options.md#retention.
+   * @defaultValue The built-in bounds
+   */
   readonly retention?: RetentionOptions;
   /**
    * Ignores the `transaction` option of a call instead of rejecting it. The call then takes effect at once, even if the
