@@ -6,8 +6,7 @@ export interface RetryForOption {
    * How long the job is retried, counted from its first failure in a row. It is then dead, even if it has attempts
    * left. `null` means no limit. See docs/guides/retries.md#giving-up-sooner.
    *
-   * It adds no attempts, so to retry for the whole time, also set `maxAttempts: null`. Each step has this time for
-   * itself. If the job also has `expiresInMs`, no retry starts after its expiry, unless it has completed a step.
+   * It adds no attempts, so to retry for the whole time, also set `maxAttempts: null`.
    * @defaultValue No limit
    * @range 2 s to 10 years
    */

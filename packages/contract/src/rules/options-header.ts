@@ -6,13 +6,7 @@ import { STORE_LIMITS } from './limits.js';
 
 /**
  * The header that lists the options that a job's call or queue has set. A worker cannot tell them by their values from
- * the defaults of an application, which its own settings override.
- *
- * For example, suppose that `forRoot` has `defaults: { timeoutMs: 20_000 }` and a processor has `timeoutMs: 5000`. A
- * job without a timeout of its own must get 5 seconds, and one that was enqueued with `timeoutMs: 20_000` must get 20.
- * Both are stored with the same `timeoutMs`, so the second one gets this header. It does the same for `maxAttempts` and
- * `backoff` if the `steps` option of `forRoot` sets them. `NewJob.timeoutMs` lists the cases in which the header is
- * missing.
+ * the defaults of an application, which its own settings override. See packages/core/src/queue-rules/README.md.
  *
  * Stores forget a job's expiry at its first start, so the list can also have the item `expiresInMs=<number>`.
  */
