@@ -19,10 +19,8 @@ import { startSharedEngine } from './start-shared-engine.js';
  * it creates no store and never takes over the log, so it cannot apply other options, such as a shorter retention, to
  * the application's jobs.
  *
- * If the process that owns the log ends, the store continues with the next owner. While the application is stopped,
- * `health()` reports `failed`, calls are rejected with `StoreFailedError` (`STORE_FAILED`), and the store keeps trying
- * to reconnect.
- *
+ * While the application is stopped, calls are rejected with `StoreFailedError`, and the store keeps trying to
+ * reconnect.
  * @returns `undefined` if no running process shares the directory.
  * @throws StoreOpenError if the directory cannot be read, or its owner does not respond within `openTimeoutMs`.
  * @example

@@ -27,11 +27,7 @@ export interface LogStoreOptions extends StoreRetentionOptions {
    * docs/operations/log-store.md#where-to-put-the-directory. Only `logStore` has a default, which is `QUEUE_DIRECTORY`
    * if that variable is set.
    *
-   * `openLogStore` and `logStore` create it if it is missing. A relative path or a symbolic link is resolved once, when
-   * the store opens, so the store keeps working if a deployment later deletes the link.
-   *
-   * A path with outer spaces or quotes, a line break or a leading `~` causes the warning `DIRECTORY_PATH`. The store
-   * then uses the corrected path, unless the literal one already holds a log.
+   * It is created if it is missing. A relative path or a symbolic link is resolved once, when the store opens.
    */
   readonly directory: string | URL;
   /**
@@ -99,12 +95,9 @@ export interface LogStoreOptions extends StoreRetentionOptions {
    * Turns off the warning about a directory that can lose jobs, which is given if `NODE_ENV` is `production`. Set it in
    * every process that opens the directory. See docs/operations/log-store.md#where-to-put-the-directory.
    *
-   * The warning is about these locations:
-   * - A relative path inside the working directory, unless it is on another volume or is a symbolic link to a folder
-   *   outside. A new release folder, `rsync --delete` or a fresh disk would lose all jobs.
-   * - On Linux, tmpfs or ramfs, which lose all jobs when the machine restarts or the container is replaced.
-   * - On Linux, a container's overlay, which loses all jobs when the container is replaced.
-   * - On Linux, NFS, SMB, CephFS, Lustre, 9P or FUSE, which may not honour locks and syncs.
+   * The warning is about a relative path inside the working directory, unless it leads to another volume or through a
+   * link to a folder outside. On Linux, it is also about a directory in memory, in a container's own file system, or on
+   * a network or FUSE file system.
    * @defaultValue `false`
    */
   readonly acceptDataLoss?: boolean;
@@ -136,36 +129,14 @@ const OPEN_TIMEOUT_MS = 300_000;
 const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
 
 /**
- * Opens the job store in a directory and runs its engine on a separate thread. Resolves when the log has been replayed.
+ * Opens the job store in a directory, and resolves when its log has been read. See docs/operations/log-store.md.
  *
- * Guarantees:
- * - `enqueue` resolves after its jobs are on stable storage (`fdatasync` has returned). No crash, kill or power failure
- *   loses them.
- * - A job is leased to one claim at a time, and an ack with a stale token changes nothing. A job that is not acked is
- *   delivered again.
- * - Claims, acks, failures and releases are written before they resolve, so they survive a process crash. They reach
- *   stable storage with the next sync, which starts within 50 ms or after the running one. A power failure before that
- *   runs the job again.
- * - While 1,000,000 jobs or 256 MiB are waiting to be synced, further enqueues are rejected with `StoreFailedError`,
- *   so that they cannot pile up in memory.
- * - When the disk is full, new jobs are rejected with `StoreFullError` and `health()` reports `full` until there is
- *   space again (see `diskReserveBytes`). When almost no space is left, operator actions are rejected too, long errors
- *   are truncated and large results are dropped.
- * - If the engine is lost (its thread exited or the disk failed), writes in flight fail with `StoreFailedError` and the
- *   outcome `unknown`. The store then reopens automatically. Calls made meanwhile wait up to 10 seconds and are then
- *   rejected; see `health()` and `onHealthChange`. If the directory is missing, empty or holds a different store, the
- *   store stays failed until it is restored.
- *
- * The store keeps the process alive only while a call is pending, including a waiting claim. So a worker keeps its
- * process running, and a script that only enqueues exits normally. Exiting without `close` loses nothing, but leased
- * jobs use up an attempt and the next open runs crash recovery.
- *
- * @throws StoreLockedError if the directory is already open, unless both stores share it. It includes the holder's pid.
- * @throws LogCorruptError if the log has damage that a crash cannot explain, or `strictTail` rejects it. Nothing is
- *   modified.
- * @throws LogVersionError if the log was written by a newer Holdfast, or is not a Holdfast log.
- * @throws BackupError if this directory must not continue the backup, or needs it and cannot reach it.
- * @throws StoreOpenError if the directory is unusable, or opening takes longer than `openTimeoutMs`.
+ * The store keeps the process alive only while a call is pending, such as a worker's claim. Exiting without `close`
+ * loses nothing, but running jobs use up an attempt.
+ * @throws StoreLockedError if the directory is already open, unless both stores share it
+ * @throws LogCorruptError, LogVersionError if the log is damaged or from a newer version
+ * @throws BackupError if the backup is unreachable or belongs to another log
+ * @throws StoreOpenError if the directory is unusable, or opening exceeds `openTimeoutMs`
  * @example
  * const store = await openLogStore({ directory: 'data/queue' });
  */

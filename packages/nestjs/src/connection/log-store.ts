@@ -22,11 +22,9 @@ const TEST_RUNNER_VARIABLES = ['VITEST', 'JEST_WORKER_ID', 'NODE_TEST_CONTEXT'];
  * - The environment variable `QUEUE_DIRECTORY`, if it is set. With `NODE_ENV=production`, the boot fails without it.
  * - Under Vitest, Jest or Node's test runner, a new temporary directory. It has no `backup`, and is deleted when the
  *   store closes.
- * - Otherwise, `data/queue`. The boot line says so. Unless you set `acceptDataLoss`, that line is a warning on a known
- *   host, such as Kubernetes, or if `NODE_ENV` is set to something other than `development`, `dev` or `local`.
+ * - Otherwise, `data/queue`.
  *
- * Any number of processes on one machine can share the directory: the first owns the log, the others connect to it, and
- * one of them takes over when the owner ends. See docs/operations/log-store.md.
+ * Any number of processes on one machine can share the directory. See docs/operations/log-store.md.
  * @example
  * HoldfastModule.forRoot({ edition: 2027, store: logStore() });
  */
