@@ -244,8 +244,7 @@ export interface AttentionResponse extends ServerTime {
    * - `undeclaredSchedules`: no running process declares these schedules any more.
    * - `unsafeDirectory`: the log is in a location that can lose jobs.
    *
-   * An alert can still be firing although no item describes its problem, for example during a recovery. It is then
-   * listed with the kind `firingAlert`, and its own kind is in `alertKind`.
+   * An alert that no other item describes has the kind `firingAlert`, and its own kind in `alertKind`.
    */
   readonly items: readonly AttentionItem[];
   /** The total number of items, including those not listed. */

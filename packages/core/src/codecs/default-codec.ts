@@ -6,20 +6,15 @@ import { limitable } from './size-limit.js';
 import { parseWithTypes } from './typed-strings.js';
 
 /**
- * The default codec: JSON that also keeps the type of a `Date`, a `BigInt` and a `Buffer`, which it stores as strings.
- * A class instance arrives as what its `toJSON` method returns, or else as its public fields.
+ * The default codec: JSON that also keeps the type of a `Date`, a `BigInt` and a `Buffer`. A class instance arrives as
+ * what its `toJSON` method returns, or else as its public fields. See
+ * docs/guides/payloads.md#what-the-handler-receives.
  *
- * These values would lose data, and are rejected with a `PayloadNotJsonError` that names their path:
- * - NaN, infinities and invalid dates;
- * - maps, sets, regular expressions and typed arrays other than `Uint8Array`;
- * - promises, functions and symbols;
- * - streams, and iterators and async iterables that have no public fields;
- * - class instances that have getters, but neither public fields nor `toJSON`;
- * - circular references, and nesting of 500 levels.
+ * A value that would lose data, such as `NaN`, a map, a function or a circular reference, is rejected with a
+ * `PayloadNotJsonError` that names its path. So is nesting of 500 levels. A getter in an object literal can run twice,
+ * so it must have no side effects.
  *
- * The value of a getter in an object literal is stored. The getter can run twice, so it must have no side effects.
- *
- * Plain JSON values are written exactly as `jsonCodec` writes them, and everything that it wrote is read unchanged.
+ * It reads everything that `jsonCodec` has written, and writes plain JSON in the same way.
  */
 export const defaultCodec: PayloadCodec = {
   encode: limitable((value, path, budget) => {

@@ -6,10 +6,8 @@ export interface PayloadCodec {
    * Names the stored form, such as `'aes-orders'`. Holdfast uses it to decide whether two queues or processes have the
    * same format. Codecs with the same id must be able to read each other's output, so two encryption keys need two ids.
    *
-   * A process that lacks this codec can offer only JSON. When Holdfast publishes the codec, it therefore tests with a
-   * sample value whether the codec also reads JSON. If so, the jobs of such a process are stored as JSON, with a
-   * warning, and otherwise they are rejected. If the codec has no id and the test is inconclusive, for example because
-   * the codec throws, they are also stored as JSON, with a warning.
+   * Without an id, a process that lacks this codec may store JSON that the codec cannot read, with only a warning. See
+   * docs/guides/payloads.md#other-processes.
    */
   readonly id?: string;
 

@@ -129,7 +129,7 @@ const OPEN_TIMEOUT_MS = 300_000;
 const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
 
 /**
- * Opens the job store in a directory, and resolves when its log has been read. See docs/operations/log-store.md.
+ * Opens the job store in a directory, and reads its log. See docs/operations/log-store.md.
  *
  * The store keeps the process alive only while a call is pending, such as a worker's claim. Exiting without `close`
  * loses nothing, but running jobs use up an attempt.

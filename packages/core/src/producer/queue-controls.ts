@@ -52,13 +52,8 @@ export abstract class QueueControls<Transaction> {
    * priority. Takes the ids of jobs in any queue, or `'allDead'` for all dead jobs of this queue. `finalFailures`
    * reports the jobs that ended at a step which a retry does not run again.
    *
-   * A debounced job takes its key back, and is skipped in two cases:
-   * - Another unfinished job holds the key, so the two could run at the same time.
-   * - The job is *superseded*: a newer job has had its key, and the old payload would overwrite that job's work. If the
-   *   job is half done, because it has completed a step or spawned jobs, you can still finish it by passing only its
-   *   id. Its remaining steps then run with the old payload.
-   *
-   * Neither case applies to a dead job that stops its ordered group, which you can always retry.
+   * A debounced job is skipped if a newer job holds or has had its key, unless the dead job stops its ordered group.
+   * See docs/guides/deduplication.md#retrying-a-debounced-job.
    * @example
    * await orders.redrive('allDead', { resetFailedStep: true, reason: 'The carrier is back.' });
    */
@@ -103,10 +98,9 @@ export abstract class QueueControls<Transaction> {
    * Makes scheduled jobs ready immediately, by ending a job's delay, its backoff, or the backoff of one of its steps.
    * Takes the ids of jobs in any queue, or `'allScheduled'` for all scheduled jobs of this queue.
    *
-   * It skips a job that is suspended until other jobs have ended. It also skips a job that waits in `sleep`, `receive`
-   * or `spawn`, because that job would only wait again, and lists it in `reasons`. If you have deployed a handler that
-   * no longer has that wait, you can make the job continue with `queue.store.runNow({ ids }, { actor })`. The store's
-   * method does not check the job's steps.
+   * It skips a job that waits for other jobs. It also skips one that waits in `sleep`, `receive` or `spawn`, and lists
+   * it in `reasons`. If you have deployed a handler that no longer has that wait, call `queue.store.runNow({ ids }, {
+   * actor })`, which does not check the job's steps.
    */
   runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<RunNowOutcome> {
     return this.#explainMissing(jobs, runJobsNow(this.store, this.#waiting(jobs), withDefaultActor(by)));

@@ -81,12 +81,9 @@ export function Process<Definition extends QueueDefinition, Name extends NameOf<
  *
  * The method receives `(job, context)`, unless it uses `@Payload()`, `@CurrentJob()` or `@JobContext()`.
  *
- * It can return a value, a promise or an Observable, whose last value is the job's result. Holdfast unsubscribes from
- * the Observable when the job is cancelled or loses its lease, and when a timeout or a shutdown ends the attempt. Its
- * remaining operators then do not run, so acquire and release a resource inside one `async` function.
- *
- * An interceptor's `retry()` does not call an aborted handler again. Each retry fails at once with the signal's reason,
- * and after ten such retries Holdfast unsubscribes from the interceptors.
+ * It can return a value, a promise or an Observable, whose last value is the job's result. When an abort ends the
+ * attempt, Holdfast unsubscribes and the remaining operators do not run, so acquire and release a resource inside one
+ * `async` function.
  */
 export function Process(
   ...args: [name?: string] | [name: string, options?: ForSingleJobs]

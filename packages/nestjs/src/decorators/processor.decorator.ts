@@ -15,15 +15,13 @@ import { isQueueDefinition, type QueueDefinition } from '../queue/define-queue.j
 
 /**
  * Marks a class as a processor of a queue. Declare its handlers with `@Process('name')` or by extending `WorkerHost`,
- * and add the class to a module's `providers`. Processors of the same queue share one worker, and their options are
- * merged. The boot fails if they set an option to different values.
+ * and add the class to a module's `providers`.
  *
- * When a module is loaded lazily, its processors join the existing workers of their queues. Jobs that are already
- * running continue, and count toward `concurrency`. The hooks of a new processor apply to the attempts that start
- * afterwards.
+ * Processors of the same queue share one worker, even if their modules are loaded lazily. Their options are merged, and
+ * the boot fails if they set one to different values.
  *
- * To read the options, and optionally the queue name, from configuration, pass a factory: `@Processor({ inject:
- * [Config], useFactory: (config: Config) => ({ queue: config.queue }) })`.
+ * To read the options, and optionally the queue name, from configuration, pass `{ inject, useFactory }`. See
+ * docs/guides/nestjs.md#async-configuration.
  * @example
  * ```ts
  * @Processor('mail', { concurrency: 4 })

@@ -210,6 +210,10 @@ export class WorkerLifecycle {
     };
   }
 
+  /**
+   * New processors join the existing workers of their queues. Running jobs continue and count toward `concurrency`, and
+   * the new hooks apply to the attempts that start afterwards.
+   */
   async #addLazyModules(loaded: ReadonlySet<NestModule>): Promise<void> {
     try {
       if (this.#phase === 'constructed') for (const module of loaded) this.#bootModules.add(module);

@@ -12,17 +12,11 @@ type Source = Pick<Queue, 'stream'> & Partial<Pick<Queue, 'name' | 'store'>>;
 const logs = new WeakMap<Source, ReturnType<typeof limited>>();
 
 /**
- * Sends a job's stream to a client as server-sent events, each with a `StreamUpdate` as JSON. It resumes from the
- * header `Last-Event-ID`, or else from the query parameter `after`. Check first that the job belongs to the user,
- * because ids can be guessed.
+ * Sends a job's stream as server-sent events, each with a `StreamUpdate` as JSON. It returns at once, and resumes from
+ * the header `Last-Event-ID` or the query parameter `after`. Check first that the job belongs to the user, because ids
+ * can be guessed. See docs/guides/streams.md#the-route.
  *
- * It returns at once, so interceptors neither wrap the events nor time them out. The response keeps the headers that
- * were set before, is never compressed, and has a comment every 15 seconds so that proxies keep it open. It ends with
- * the job, when the client leaves, or at shutdown as soon as the workers have closed.
- *
- * A BigInt is sent as a string. A value that `JSON.stringify` rejects, such as a circular one, is left out, and the
- * updates then have `incomplete`. If the stream cannot be read, for example because the queue's codec throws, the
- * response has the status 422, so that the client stops reconnecting. Both errors are logged.
+ * A BigInt is sent as a string. If the stream cannot be decoded, the response has the status 422.
  * @param response Express's response or Fastify's reply, from `@Res()` without `passthrough`.
  * @throws InvalidArgumentError if `response` or `queue` is something else
  * @example

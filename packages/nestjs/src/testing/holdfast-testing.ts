@@ -67,12 +67,11 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /**
-   * Runs jobs, including those that flows and batches release, until none is ready and no handler or hook is running. A
-   * handler that fails does not make this call fail, so check the result.
+   * Runs jobs, including those that flows and batches release, until none can start and no handler or hook is running.
+   * A handler that fails does not make this call fail, so check the result.
    *
-   * Virtual time does not pass, so delayed jobs and retries do not run. Neither do jobs that wait for a rate or a hold,
-   * jobs of paused queues or groups, of workers that are not started, or without a handler. A chunk that is not full
-   * starts at once, without waiting for its `waitMs`.
+   * Virtual time does not pass, so delayed jobs, retries and jobs that wait for a rate do not run. A chunk that is not
+   * full starts at once.
    * @returns the number of attempts with each outcome, and the attempts as `runs`
    * @throws StillWorkingError if handlers or hooks are still running after `timeoutMs`, 4 seconds by default
    * @throws EndlessWorkError if new jobs keep becoming ready
@@ -85,10 +84,8 @@ export class HoldfastTesting implements OnApplicationBootstrap {
    * Advances virtual time by `ms` milliseconds. It runs the ready jobs, and the delayed jobs, retries, sleeping steps
    * and schedules that become due. A handler that fails does not make this call fail, so check the result.
    *
-   * A handler's own I/O takes no virtual time, unless it lasts longer than `patienceMs`. A chunk that is not full waits
-   * for its `waitMs`.
-   *
-   * Every tick of a schedule takes real time, so pause a frequent schedule before you advance by days.
+   * A handler's own I/O takes no virtual time, unless it lasts longer than `patienceMs`. Every tick of a schedule takes
+   * real time, so pause a frequent schedule before you advance by days.
    * @returns the number of attempts with each outcome, and the attempts as `runs`
    * @throws EndlessWorkError if new jobs keep becoming ready while no time passes
    */
