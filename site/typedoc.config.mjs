@@ -1,8 +1,10 @@
 import { OptionDefaults } from 'typedoc';
+import { MarkdownPageEvent } from 'typedoc-plugin-markdown';
+import { withLinks } from './reference-tables/markdown.mjs';
 
 /** @type {import('typedoc').TypeDocOptions & import('typedoc-plugin-markdown').PluginOptions} */
 export default {
-  plugin: ['typedoc-plugin-markdown'],
+  plugin: ['typedoc-plugin-markdown', linksToManual],
   entryPointStrategy: 'packages',
   entryPoints: [
     '../packages/core',
@@ -34,5 +36,17 @@ export default {
   parametersFormat: 'table',
   interfacePropertiesFormat: 'table',
   typeDeclarationFormat: 'table',
+  tableColumnSettings: { hideModifiers: true, hideSources: true },
   sanitizeComments: true,
 };
+
+/**
+ * Turns the paths of the manual's pages in doc comments into links.
+ *
+ * @param {import('typedoc').Application} application
+ */
+function linksToManual({ renderer }) {
+  renderer.on(MarkdownPageEvent.END, (page) => {
+    page.contents = withLinks(page.contents ?? '', page.filename);
+  });
+}

@@ -57,7 +57,7 @@ export function pathFrom(page, target) {
  * @param {string} text
  * @param {string} page
  */
-function withLinks(text, page) {
+export function withLinks(text, page) {
   return text.replace(/\b(docs\/[\w/-]+\.md)(#[\w-]+)?/g, (_, path, anchor = '') => {
     const target = join(ROOT, path);
     const headings = existsSync(target) ? (readFileSync(target, 'utf8').match(HEADING) ?? []) : [];
