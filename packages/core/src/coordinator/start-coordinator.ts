@@ -10,6 +10,10 @@ export class Coordinator extends BaseCoordinator {
   }
 }
 
+/**
+ * The options of `startCoordinator` and `createCoordinator`.
+ * @interface
+ */
 export type StartCoordinatorOptions = Omit<CoordinatorOptions, 'clock'> & Partial<Pick<CoordinatorOptions, 'clock'>>;
 
 /**

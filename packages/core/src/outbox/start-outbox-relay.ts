@@ -1,6 +1,10 @@
 import { systemClock } from '../runtime/system-clock.js';
 import { OutboxRelay, type OutboxRelayOptions } from './outbox-relay.js';
 
+/**
+ * The options of `startOutboxRelay`.
+ * @interface
+ */
 export type StartOutboxRelayOptions = Omit<OutboxRelayOptions, 'clock'> & Partial<Pick<OutboxRelayOptions, 'clock'>>;
 
 /**

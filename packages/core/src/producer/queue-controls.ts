@@ -30,7 +30,10 @@ import type { QueueStore } from './queue-options.js';
 import { type RescheduleOptions, type RescheduleOutcome, rescheduleJobs, startTimeOf } from './reschedule-jobs.js';
 import { type RunNowOutcome, runJobsNow } from './run-jobs-now.js';
 
-/** The options of `Queue.groups`. `limit` is from 1 to 200, and defaults to 50. */
+/**
+ * The options of `Queue.groups`. `limit` is from 1 to 200, and defaults to 50.
+ * @interface
+ */
 export type GroupsOptions = Partial<Omit<GroupsRequest, 'queue'>>;
 
 /**

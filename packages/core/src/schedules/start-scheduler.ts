@@ -11,6 +11,10 @@ export class Scheduler extends BaseScheduler {
   }
 }
 
+/**
+ * The options of `startScheduler` and `createScheduler`.
+ * @interface
+ */
 export type StartSchedulerOptions = Omit<SchedulerOptions, 'clock' | 'id'> &
   Partial<Pick<SchedulerOptions, 'clock' | 'id'>>;
 

@@ -4,7 +4,10 @@ import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { checkJobOptions, type JobOptions } from '../../options/job-options.js';
 
-/** The options of `Queue.draft`. */
+/**
+ * The options of `Queue.draft`.
+ * @interface
+ */
 export type DraftOptions<After extends string = string> = Omit<JobOptions, 'dedupe'> & {
   /**
    * The keys of the jobs in the same flow that this job waits for. Not in a batch.
