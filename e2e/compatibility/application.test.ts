@@ -1,61 +1,12 @@
-import 'reflect-metadata';
-import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
-import type { Job, StepContext } from '@holdfast/core';
-import {
-  getQueueToken,
-  HoldfastAdminModule,
-  HoldfastMetrics,
-  HoldfastModule,
-  logStore,
-  Processor,
-  WorkerHost,
-} from '@holdfast/nestjs';
-import type { INestApplication } from '@nestjs/common';
-import { NestFactory } from '@nestjs/core';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { temporaryDirectory } from '../demo/temporary-directory.js';
-import { RELEASES } from './release.js';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { type Application, startApplication } from './application.js';
+import { RELEASES, type ReleasedMetric } from './release.js';
 
-interface ReleasedMetric {
-  readonly name: string;
-  readonly type: string;
-  readonly labels: readonly string[];
-}
-
-interface Operation {
-  readonly parameters: readonly { readonly name: string; readonly in: string }[];
-  readonly requestBody?: { readonly content: Record<string, { readonly schema: { readonly properties?: object } }> };
-}
-
-class Mailer extends WorkerHost {
-  /** A step fails and the result is too large to store, so one scheduled job gives every metric a sample. */
-  async process(_: Job, { step }: StepContext): Promise<string> {
-    await step.run('send', () => Promise.reject(new Error('Declined.'))).catch(() => {});
-    return 'x'.repeat(20_000_000);
-  }
-}
-Processor('mail', { steps: { maxAttempts: 1 } })(Mailer);
-
-let app: INestApplication;
-let api: string;
+let app: Application;
 
 beforeAll(async () => {
-  const { path, remove } = await temporaryDirectory();
-  const backup = { to: join(path, 'backup') };
-  mkdirSync(backup.to);
-  const imports = [
-    HoldfastModule.forRoot({ store: logStore({ directory: join(path, 'log'), backup }) }),
-    HoldfastModule.registerQueue({ name: 'mail' }),
-    HoldfastAdminModule.forRoot({ path: '/admin', authorize: () => ({ role: 'admin', actor: 'test' }) }),
-  ];
-  app = await NestFactory.create(
-    { module: class AppModule {}, imports, providers: [Mailer] },
-    { logger: false, abortOnError: false },
-  );
-  await app.listen(0, '127.0.0.1');
-  api = `${await app.getUrl()}/admin/api/v1`;
-  return () => app.close().finally(remove);
+  app = await startApplication();
+  return app.close;
 });
 
 describe.each(RELEASES)('a Nest application written for $name', (release) => {
@@ -69,35 +20,26 @@ describe.each(RELEASES)('a Nest application written for $name', (release) => {
   });
 
   it('has every query parameter and body field of the admin routes', async () => {
-    const { paths } = await (await fetch(`${api}/openapi.json`)).json();
-    const documented = Object.entries<Record<string, Operation>>(paths).flatMap(([path, operations]) =>
-      Object.entries(operations).flatMap(([method, operation]) =>
-        namesOf(`${method.toUpperCase()} ${path}`, operation),
-      ),
-    );
+    const documented = await app.routes();
     expect(routes.filter((name) => !documented.includes(name))).toEqual([]);
   });
 
   it('has every metric with its type and labels', async () => {
-    const metrics = app.get(HoldfastMetrics);
-    await metrics.text();
-    await app.get(getQueueToken('mail')).schedule(release.name, { everyMs: 1000, runsMax: 1 });
-    await vi.waitFor(async () => {
-      const lines = (await metrics.text()).split('\n');
-      for (const { name, type, labels } of release.json<ReleasedMetric[]>('metrics.json')) {
-        expect(lines).toContain(`# TYPE ${name} ${type}`);
-        const sample = lines.find((line) => new RegExp(`^${name}(_count)?[{ ]`).test(line));
-        expect(sample, name).toBeDefined();
-        expect(sample?.match(/\w+(?==")/g) ?? [], name).toEqual(expect.arrayContaining([...labels]));
-      }
-    }, 30_000);
+    const metrics = await app.metrics();
+    for (const { name, type, labels } of release.json<ReleasedMetric[]>('metrics.json')) {
+      expect(metrics.find((metric) => metric.name === name)).toEqual({
+        name,
+        type,
+        labels: expect.arrayContaining([...labels]),
+      });
+    }
   });
 });
 
 /** Whether a handler exists for the route. It may still reject the empty request. */
 async function isRouted(route: string): Promise<boolean> {
   const [method, path] = route.split(' ') as [string, string];
-  const response = await fetch(api + path.replace('{id}', 'a-1'), {
+  const response = await fetch(app.api + path.replace('{id}', 'a-1'), {
     method,
     headers: { 'content-type': 'application/json', 'x-holdfast-request': '1' },
     body: method === 'POST' ? '{}' : null,
@@ -105,11 +47,4 @@ async function isRouted(route: string): Promise<boolean> {
   if (response.status === 404) return (await response.json()).code !== 'ROUTE_NOT_FOUND';
   await response.body?.cancel();
   return response.status < 500;
-}
-
-/** The route, its query parameters and its body fields, in the notation of api.json. */
-function namesOf(route: string, { parameters, requestBody }: Operation): string[] {
-  const query = parameters.filter((parameter) => parameter.in === 'query').map(({ name }) => `${route} ?${name}`);
-  const fields = Object.keys(requestBody?.content['application/json']?.schema.properties ?? {});
-  return [route, ...query, ...fields.map((field) => `${route} body.${field}`)];
 }

@@ -2,74 +2,20 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  Coordinator,
-  type FlowContext,
-  Flows,
-  Limits,
-  type LogStore,
-  openLogStore,
-  Queue,
-  Scheduler,
-  Schedules,
-  startWorker,
-  Worker,
-} from '@holdfast/core';
-import { HoldfastGatewayModule } from '@holdfast/gateway';
-import { HoldfastAdminModule, HoldfastModule, HoldfastWorkers } from '@holdfast/nestjs';
-import { SqlStore } from '@holdfast/sql-store';
-import { MemoryStore } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { run } from '../packages/command.js';
-import { RELEASES } from './release.js';
-
-interface ReleasedError {
-  readonly code: string;
-  readonly from: string;
-  readonly name: string;
-  readonly args: readonly unknown[];
-}
+import { hasOwner, missingMembers } from './owners.js';
+import { entryPointsOf, RELEASES, type ReleasedError } from './release.js';
 
 const require = createRequire(import.meta.url);
 const HERE = fileURLToPath(new URL('.', import.meta.url));
-
-/** An object that must have the members of a list in api.json. The other lists are checked against their types. */
-const OWNERS: Readonly<Record<string, () => object | Promise<object>>> = {
-  Queue: async () => new Queue('mail', { store: await logStore() }),
-  Worker: () => Worker.prototype,
-  JobStore: logStore,
-  LogStore: logStore,
-  EntryStore: logStore,
-  LimitStore: logStore,
-  Limits: () => Limits.prototype,
-  Schedules: () => Schedules.prototype,
-  Scheduler: () => Scheduler.prototype,
-  Flows: () => Flows.prototype,
-  Coordinator: () => Coordinator.prototype,
-  FlowContext: handlerContext,
-  async Batch() {
-    const store = await logStore();
-    return new Flows({ store }).openBatch({ callback: new Queue('mail', { store }).draft('report', null) });
-  },
-  HoldfastModule: () => HoldfastModule,
-  HoldfastAdminModule: () => HoldfastAdminModule,
-  HoldfastGatewayModule: () => HoldfastGatewayModule,
-  HoldfastWorkers: () => HoldfastWorkers.prototype,
-  MemoryStore: () => MemoryStore.prototype,
-  'SqlStore (PostgreSQL, MySQL)': () => SqlStore.prototype,
-};
-
-/** Optional members of `JobStore` that the log store has never had. */
-const SQL_MEMBERS = ['jobDetails', 'jobInTransaction', 'maxPlanAgeMs'];
 
 describe.each(RELEASES)('the packages of $name', (release) => {
   const errors = release.json<ReleasedError[]>('errors.json');
 
   it.each(release.names('package'))('%s keeps its entry points', (name, entries) => {
-    const { exports = {}, bin = {} } = manifestOf(name);
-    const commands = Object.keys(bin).map((command) => `bin ${command}`);
-    expect([...Object.keys(exports), ...commands]).toEqual(expect.arrayContaining(entries));
+    expect(entryPointsOf(manifestOf(name))).toEqual(expect.arrayContaining(entries));
   });
 
   it.each(release.names('exports'))('%s keeps its exports', async (specifier, names) => {
@@ -77,13 +23,10 @@ describe.each(RELEASES)('the packages of $name', (release) => {
     expect(names.filter((name) => exported[name] === undefined)).toEqual([]);
   });
 
-  it.each(release.names('members').filter(([name]) => name in OWNERS))(
+  it.each(release.names('members').filter(([name]) => hasOwner(name)))(
     '%s keeps its members',
     async (name, members) => {
-      const owner = await OWNERS[name]!();
-      const ownerOf = (member: string) =>
-        name === 'JobStore' && SQL_MEMBERS.includes(member) ? SqlStore.prototype : owner;
-      expect(members.filter((member) => !(member in ownerOf(member)))).toEqual([]);
+      expect(await missingMembers(name, members)).toEqual([]);
     },
   );
 
@@ -103,7 +46,7 @@ describe.each(RELEASES)('the packages of $name', (release) => {
       );
     const members = release
       .names('members')
-      .filter(([name]) => !(name in OWNERS))
+      .filter(([name]) => !hasOwner(name))
       .map(([name, keys]) => {
         const [from] = release.names('types').find(([, names]) => names.includes(name))!;
         return `${JSON.stringify(keys)} satisfies (keyof import('${from}').${name})[];`;
@@ -129,23 +72,6 @@ it('the CLI keeps the commands and flags of every release', { timeout: 300_000 }
     expect(await run(cli, args, { cwd: HERE }), command).toMatchObject({ code: 0 });
   }
 });
-
-async function logStore(): Promise<LogStore> {
-  const { path, remove } = await temporaryDirectory();
-  onTestFinished(remove);
-  const store = await openLogStore({ directory: path, diskReserveBytes: 0 });
-  onTestFinished(() => store.close());
-  return store;
-}
-
-async function handlerContext(): Promise<FlowContext> {
-  const store = await logStore();
-  await new Flows({ store }).enqueue({ send: new Queue('mail', { store }).draft('send', null) });
-  return new Promise((resolve) => {
-    const worker = startWorker({ store, queue: 'mail', handler: (_, context) => resolve(context) });
-    onTestFinished(() => worker.close());
-  });
-}
 
 async function typeCheck(source: string) {
   const { path, remove } = await temporaryDirectory();

@@ -1,7 +1,23 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
-const FOLDER = new URL('./releases/', import.meta.url);
+export const RELEASES_FOLDER = resolve(process.env.HOLDFAST_TEST_RELEASES ?? join(import.meta.dirname, 'releases'));
+
+/** An item of errors.json. */
+export interface ReleasedError {
+  readonly code: string;
+  readonly from: string;
+  readonly name: string;
+  readonly args: readonly unknown[];
+}
+
+/** An item of metrics.json. */
+export interface ReleasedMetric {
+  readonly name: string;
+  readonly type: string;
+  readonly labels: readonly string[];
+}
 
 /** The files recorded from one release. README.md describes them. */
 export class Release {
@@ -17,7 +33,7 @@ export class Release {
 
   /** The contents of a file, decompressed. */
   bytes(file: string): Buffer {
-    const bytes = readFileSync(new URL(`${this.name}/${file}`, FOLDER));
+    const bytes = readFileSync(join(RELEASES_FOLDER, this.name, file));
     return file.endsWith('.gz') ? gunzipSync(bytes) : bytes;
   }
 
@@ -42,8 +58,13 @@ export class Release {
   }
 }
 
+/** A package's entry points and commands, in the notation of api.json. */
+export function entryPointsOf({ exports = {}, bin = {} }: { exports?: object; bin?: object }): string[] {
+  return [...Object.keys(exports), ...Object.keys(bin).map((command) => `bin ${command}`)];
+}
+
 /** Oldest first. */
-export const RELEASES: readonly Release[] = readdirSync(FOLDER, { withFileTypes: true })
+export const RELEASES: readonly Release[] = readdirSync(RELEASES_FOLDER, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => new Release(name))
   .sort((one, other) => one.writtenAtMs - other.writtenAtMs);

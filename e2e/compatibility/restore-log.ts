@@ -15,8 +15,8 @@ const CLI = join(import.meta.dirname, '..', 'node_modules', 'holdfast', 'dist/bi
 type RestoredLog = RestoredStore & { readonly directory: string };
 
 /** A copy of the recorded log directory. */
-export function restoreLog(release: Release): Promise<RestoredLog> {
-  return createCopy(release, (parent) => unpack(release, 'log', parent));
+export function restoreLog(release: Release, ageMs?: number): Promise<RestoredLog> {
+  return createCopy(release, (parent) => unpack(release, 'log', parent), ageMs);
 }
 
 /**
@@ -48,13 +48,15 @@ export function unpack(release: Release, folder: 'log' | 'backup', parent: strin
 async function createCopy(
   release: Release,
   createLog: (parent: string) => string | Promise<string>,
+  ageMs?: number,
 ): Promise<RestoredLog> {
   const expected = release.json<ExpectedData>('log.expected.json');
   const { path, remove } = await temporaryDirectory();
   try {
     const directory = await createLog(path);
-    const clock = clockFor(expected);
-    const options = { directory, ...retentionOf(expected), clock, random: new SeededRandom(1) };
+    const clock = clockFor(expected, ageMs);
+    // A recording continues the previous one, so a constant seed would repeat the random values that it has stored.
+    const options = { directory, ...retentionOf(expected), clock, random: new SeededRandom(expected.writtenAtMs) };
     const open = () => openInThreadStore({ ...options, fileSystem: new NodeFileSystem() });
     return { expected, directory, clock, open, remove };
   } catch (error) {

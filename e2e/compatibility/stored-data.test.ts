@@ -2,11 +2,10 @@ import { dirname } from 'node:path';
 import type { JobDetail, JobStore } from '@holdfast/contract';
 import { openLogStore, Queue } from '@holdfast/core';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { eventually } from '../demo/eventually.js';
 import { type ExpectedData, recorded, retentionOf } from './expected-data.js';
 import { RELEASES } from './release.js';
 import { restoreBackup, restoreLog, unpack } from './restore-log.js';
-import type { RestoredStore } from './restored-store.js';
+import { leasesEnded, type RestoredStore } from './restored-store.js';
 import { sourcesWith } from './sources.js';
 
 describe.each(await sourcesWith('jobs'))('the $name', ({ unavailable, restore }) => {
@@ -82,14 +81,7 @@ function testStoredData(restore: () => Promise<RestoredStore>): void {
     return () => store.close();
   });
 
-  beforeEach(async () => {
-    // Only SQS holds outlast the killed process.
-    await eventually("the workers' leases end", 60_000, async () =>
-      (await store.queues()).every(({ name, counts }) => counts.leased === 0 || name.endsWith('-held'))
-        ? true
-        : undefined,
-    );
-  });
+  beforeEach(() => leasesEnded(store));
 
   it('has every job with its payload, result and history, and none that was removed', async () => {
     await expectJobs(store, Object.values(expected.jobs));
