@@ -20,6 +20,8 @@ export const TYPED = {
   big: 2n ** 70n,
   bytes: Buffer.from([0, 255]),
 };
+/** What the step of each recorded stream wrote. It fills several pages. */
+export const STREAMED = Array.from({ length: 200 }, (_, index) => `value ${index}`.padEnd(100, '.'));
 
 /** The contents of `<store>.expected.json`. Jobs and queues list only the fields that are compared. */
 export interface ExpectedData {
@@ -136,6 +138,14 @@ interface RecordedFacts {
   readonly moved: readonly string[];
   /** The ids of the paused bulk operations, by the name of their queue without its prefix. */
   readonly operations: Readonly<Record<'moved' | 'reset', string>>;
+}
+
+/** The expected data of a release that has streams and `retryForMs`. */
+export interface ExpectedStreams extends ExpectedFacts {
+  /** The ids of two jobs that streamed the same values, and the last cursor of the completed one. */
+  readonly streams: Readonly<Record<'completed' | 'failed' | 'cursor', string>>;
+  /** The ids of jobs that failed once, in the handler or in a step, and of one that `retryForMs` has ended. */
+  readonly retryLimits: Readonly<Record<'job' | 'step' | 'ended', string>>;
 }
 
 /** The options with which to open a copy. A saved retention must apply without being passed again. */

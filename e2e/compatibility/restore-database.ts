@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import type { JobStore, RetentionOptions } from '@holdfast/contract';
 import { openMysqlStore } from '@holdfast/store-mysql';
@@ -11,6 +12,7 @@ import type { Release } from './release.js';
 import { clockFor, type RestoredStore } from './restored-store.js';
 
 const CONNECT_TIMEOUT_MS = 5000;
+const DUMP_OPTIONS = { encoding: 'utf8', maxBuffer: 2 ** 28 } as const;
 /** The `asOf` of a stored plan: the store's id, then the server's id and a transaction number in base 36. */
 const AS_OF = /("asOf":"[0-9a-f]{32})\w+\.(\w+)/g;
 
@@ -30,6 +32,9 @@ export interface Database {
   run(url: string, script: string): Promise<void>;
   /** Replaces what ties a dump to the server that wrote it. */
   adaptDump?(url: string, dump: string): Promise<string>;
+  readonly dumpProgram: string;
+  /** A script that `run` can load, without owners, host names or the offset of the clock. */
+  dump(url: string, schema: string): string;
   drop(schema: string): string;
   open(options: OpenOptions): Promise<JobStore>;
   /** Opens an existing schema, whose statements then add this offset to the server's time. */
@@ -44,6 +49,14 @@ export const POSTGRES: Database = {
     await queryPostgres(url, script);
   },
   adaptDump: adoptPlans,
+  dumpProgram: 'pg_dump',
+  dump(url, schema) {
+    const options = ['--column-inserts', '--no-owner', '--no-privileges', '--encoding=UTF8'];
+    // Only psql understands the commands that start with a backslash.
+    return execFileSync(this.dumpProgram, [...options, `--schema=${schema}`, url], DUMP_OPTIONS)
+      .replace(/^\\(un)?restrict \w+\n/gm, '')
+      .replace(/(clock_timestamp\(\)\) \* 1000\)::int8) \+ -?\d+(?=\$\$)/, '$1');
+  },
   drop: (schema) => `drop schema if exists ${schema} cascade`,
   open: openPostgresStore,
   async openWithOffset(options, offsetMs) {
@@ -75,6 +88,19 @@ export const MARIADB: Database = {
       await connection.end();
     }
   },
+  dumpProgram: 'mariadb-dump',
+  dump(url, schema) {
+    const { hostname, port, username, password } = new URL(url);
+    const server = [`--host=${hostname}`, `--port=${port || 3306}`, `--user=${decodeURIComponent(username)}`];
+    const options = ['--single-transaction', '--hex-blob', '--skip-comments', '--default-character-set=utf8mb4'];
+    const env = { ...process.env, MYSQL_PWD: decodeURIComponent(password) };
+    const args = ['--no-defaults', '--protocol=tcp', ...server, ...options, '--databases', schema];
+    const dump = execFileSync(this.dumpProgram, args, { ...DUMP_OPTIONS, env });
+    if (!dump.includes('utf8mb4_nopad_bin'))
+      throw new Error(`${hostname} runs MySQL. Set ${this.urlVariable} to a MariaDB server.`);
+    // Only MariaDB's own client understands the line that enables its sandbox.
+    return dump.replace(/^\/\*M?!999999.*\n/, '');
+  },
   drop: (schema) => `drop database if exists ${schema}`,
   open: openMysqlStore,
   openWithOffset(options, offsetMs) {
@@ -82,6 +108,10 @@ export const MARIADB: Database = {
     return openMysqlStoreIn(options, { ...REAL_ENVIRONMENT, now });
   },
 };
+
+export function urlOf({ urlVariable, localUrl }: Database): string {
+  return process.env[urlVariable] ?? localUrl;
+}
 
 /** Why the database's tests must be skipped, if they must. A server that the environment names is never skipped. */
 export async function skipReason({ urlVariable, localUrl, run }: Database): Promise<string | undefined> {
@@ -93,8 +123,8 @@ export async function skipReason({ urlVariable, localUrl, run }: Database): Prom
 }
 
 /** Loads the dump into a schema with a unique name. */
-export async function restoreDatabase(database: Database, release: Release): Promise<RestoredDatabase> {
-  const url = process.env[database.urlVariable] ?? database.localUrl;
+export async function restoreDatabase(database: Database, release: Release, ageMs?: number): Promise<RestoredDatabase> {
+  const url = urlOf(database);
   const schema = `holdfast_released_${randomUUID().slice(0, 8)}`;
   const expected = release.json<ExpectedData>(`${database.name}.expected.json`);
   const remove = () => database.run(url, database.drop(schema));
@@ -105,7 +135,7 @@ export async function restoreDatabase(database: Database, release: Release): Pro
     await remove();
     throw error;
   }
-  const clock = clockFor(expected);
+  const clock = clockFor(expected, ageMs);
   const options = { connectionString: url, schema, ...retentionOf(expected) };
   const open = () => database.openWithOffset(options, clock.now() - Date.now());
   return { expected, url, schema, clock, open, remove };
