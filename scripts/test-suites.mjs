@@ -141,6 +141,8 @@ export const RELEASE_TESTS = [
   'e2e/packages/published.test.ts',
   // The example's Dockerfile, which installs from the registry, and its Compose file.
   'e2e/examples/docker.test.ts',
+  // Records the current build, and runs the compatibility tests on the result.
+  'e2e/compatibility/record-release.test.ts',
   // The hosted workflow runs this smoke test for each change, on the systems that it is meant for.
   'e2e/crash/platform-smoke.test.ts',
   // The demo and PM2, under signals that the long suite sends to other applications.

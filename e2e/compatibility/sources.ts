@@ -13,7 +13,7 @@ export interface Source {
 }
 
 /** Every store and backup of the releases whose expected data has this section. */
-export function sourcesWith(section: 'jobs' | 'features' | 'durable' | 'facts'): Promise<Source[]> {
+export function sourcesWith(section: 'jobs' | 'features' | 'durable' | 'facts' | 'streams'): Promise<Source[]> {
   const releases = RELEASES.filter((release) => release.has(section));
   return Promise.all(
     releases.flatMap((release) => [

@@ -1,0 +1,78 @@
+import type { JobStore } from '@holdfast/contract';
+import { type Job, Queue, type StreamContext, startWorker } from '@holdfast/core';
+import { Operator } from '@holdfast/core/internal/operator';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { StreamView } from '../../packages/store-tests/src/streams/stream-view.js';
+import { type ExpectedStreams, STREAMED, TYPED } from './expected-data.js';
+import type { RestoredStore } from './restored-store.js';
+import { sourcesWith } from './sources.js';
+
+const sources = await sourcesWith('streams');
+
+let copy: RestoredStore;
+let expected: ExpectedStreams;
+let store: JobStore;
+
+if (sources.length === 0) {
+  it('streams and retry limits', ({ skip }) => skip('no release has them; record-release.test.ts runs these tests'));
+}
+
+describe.each(sources)('streams and retry limits in the $name', ({ unavailable, restore }) => {
+  beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable));
+
+  beforeAll(async () => {
+    if (unavailable !== undefined) return;
+    copy = await restore();
+    expected = copy.expected as ExpectedStreams;
+    store = await copy.open();
+    return () => store.close().finally(copy.remove);
+  });
+
+  it('returns a stream from its start, and nothing more after its last cursor', async () => {
+    const { completed, cursor } = expected.streams;
+    const queue = new Queue('streamed', { store });
+    const ended = { end: 'completed', incomplete: false };
+    const values = ['kept', ...STREAMED, TYPED];
+    expect(await new StreamView().follow(queue, completed)).toMatchObject({ ...ended, values });
+    expect(await new StreamView([], cursor).follow(queue, completed)).toMatchObject({
+      ...ended,
+      values: [],
+      resets: 0,
+    });
+  });
+
+  it('replaces only the values that a retried job writes again', async () => {
+    const { failed } = expected.streams;
+    const queue = new Queue('streamed', { store });
+    await queue.redrive([failed]);
+    work(queue.name, async (_, { step, stream }) => {
+      await step.run('plan', () => stream('repeated'));
+      stream('replaced');
+    });
+    const view = await new StreamView().follow(queue, failed);
+    expect(view).toMatchObject({ values: ['kept', ...STREAMED, 'replaced'], end: 'completed', incomplete: false });
+  });
+
+  it('counts retryForMs from the recorded failure of a job or a step', async () => {
+    const { job, step } = expected.retryLimits;
+    const calls: string[] = [];
+    work('limited', ({ name }, { step }) => {
+      const fail = () => Promise.reject(new Error(`Call ${calls.push(name)} failed.`));
+      return name === 'step' ? step.run('call', fail) : fail();
+    });
+    await expect.poll(() => store.jobStates?.([job, step])).toEqual(['dead', 'dead']);
+    expect(calls.sort()).toEqual(['job', 'step']);
+  });
+
+  it('shows the limit that ended a job', async () => {
+    const { views } = new Operator({ store, clock: copy.clock, warn: expect.unreachable });
+    expect((await views.jobs.show(expected.retryLimits.ended)).job).toMatchObject({
+      retryLimit: { option: 'retryForMs' },
+    });
+  });
+});
+
+function work(queue: string, handler: (job: Job, context: StreamContext) => unknown): void {
+  const worker = startWorker({ store, clock: copy.clock, queue, steps: true, handler, scheduler: false });
+  onTestFinished(() => worker.close());
+}
