@@ -28,7 +28,7 @@ export function writeManual(folder) {
 }
 
 /**
- * Removes the pictures, which are larger than all the text, and replaces each link that leaves the manual with its path.
+ * Removes the pictures, which are larger than the text, and replaces each link that leaves the manual with its path.
  *
  * @param {string} page The path in the repository.
  * @param {string} text

@@ -9,11 +9,11 @@ import { MARIADB, POSTGRES, urlOf } from './restore-database.js';
 
 /**
  * Records the current build. Nothing is written until all files are complete.
- * @param trial A folder to write instead of the release's own. It allows uncommitted changes.
+ * @param draft A folder to write instead of the release's own. It allows uncommitted changes.
  * @returns the new folder
  */
-export async function recordRelease(trial: string | undefined, signal: AbortSignal): Promise<string> {
-  const folder = trial === undefined ? join(RELEASES_FOLDER, cleanCommit()) : resolve(trial);
+export async function recordRelease(draft: string | undefined, signal: AbortSignal): Promise<string> {
+  const folder = draft === undefined ? join(RELEASES_FOLDER, cleanCommit()) : resolve(draft);
   if (existsSync(folder)) throw new Error(`${folder} already exists, and a recording is never overwritten.`);
   const problem = await whyNotRecordable();
   if (problem !== undefined) throw new Error(problem);

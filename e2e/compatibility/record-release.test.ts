@@ -18,7 +18,7 @@ let folder: string;
 
 beforeEach(async () => {
   const { path, remove } = await temporaryDirectory();
-  [releases, folder] = [path, join(path, 'trial')];
+  [releases, folder] = [path, join(path, 'draft')];
   return remove;
 });
 

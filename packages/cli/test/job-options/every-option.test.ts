@@ -256,7 +256,7 @@ it('a request id cannot be repeated with other options', async () => {
     const first = await queue.enqueue('job', null, { ...options, requestId });
     for (const [name, other] of examples) {
       const result = await queue.enqueue('job', null, { ...other, requestId }).catch((error) => error.name);
-      const advice = `The hash in requests.ts must tell ${name} from ${requestId}`;
+      const advice = `The hash in requests.ts must distinguish ${name} from ${requestId}`;
       expect(result, advice).toEqual(name === requestId ? first : 'RequestMismatchError');
     }
   }
