@@ -58,6 +58,15 @@ export async function measure(
   }
 }
 
+/** Appends the rounds of the later runs to those of the first. All runs must have the same queues and workloads. */
+export function joinRuns(runs: readonly (readonly Measured[])[]): Measured[] {
+  return runs[0]!.map((first, index) => {
+    const names = Object.keys(first.workloads) as WorkloadName[];
+    const workloads = names.map((name) => [name, runs.flatMap((run) => run[index]!.workloads[name]!)] as const);
+    return { ...first, workloads: Object.fromEntries(workloads) };
+  });
+}
+
 async function runRound(
   applications: readonly Application[],
   workload: WorkloadName,

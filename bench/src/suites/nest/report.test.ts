@@ -32,6 +32,13 @@ it('takes ratios within each round, also where Holdfast is slower', () => {
   expect(lines).toContain('| Process a backlog, 10 at a time | – |');
 });
 
+it('gives the range of the medians of separate runs', () => {
+  const runs = { ...pair, own: measured([100, 900, 200, 400, 300, 500], 1), peer: measured(Array(6).fill(100), 2) };
+  expect(unpadded(nestTable([runs.own], 3))).toContain('| Enqueue, one at a time, jobs/s | 300 (200 – 400) |');
+  expect(unpadded(allRatios([runs], 3))).toContain('| Enqueue, one at a time | 3.0× (2.0 – 4.0) |');
+  expect(unpadded(headline([runs], 3))).toContain('| Enqueue, one at a time | 3.0× |');
+});
+
 it('counts half the latency as twice the speed', () => {
   const lines = unpadded(allRatios([pair]));
   expect(lines).toContain('| Enqueue to handler, one process | 2.0× (2.0 – 2.0) |');

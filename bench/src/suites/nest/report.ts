@@ -33,12 +33,20 @@ const ROWS: readonly Row[] = [
   ...COMPARED_ROWS.flatMap((row): Row[] => (row[2] === 'p50Ms' ? [row, [row[0], row[1], 'p99Ms']] : [row])),
 ];
 
-export function nestTable(measured: readonly Measured[]): string[] {
+/** Returns the median of every `rounds` consecutive values. */
+function mediansOf(values: readonly number[], rounds: number): number[] {
+  return Array.from({ length: Math.ceil(values.length / rounds) }, (_, index) =>
+    median(values.slice(index * rounds, (index + 1) * rounds)),
+  );
+}
+
+/** @param roundsPerSample Pass the rounds of one run for ranges that show how much separate runs differ. */
+export function nestTable(measured: readonly Measured[], roundsPerSample = 1): string[] {
   const rows = ROWS.map(([title, workload, figure]) => [
     `${title}, ${workload === 'http-only' ? 'requests/s' : FIGURES[figure].title}`,
     ...measured.map(({ workloads }) => {
       const values = (workloads[workload] ?? []).flatMap((figures) => figures[figure] ?? []);
-      return formatRange(values, FIGURES[figure].format);
+      return formatRange(mediansOf(values, roundsPerSample), FIGURES[figure].format);
     }),
   ]);
   const durability = ['Survives a power failure', ...measured.map(({ afterPowerCut }) => afterPowerCut)];
@@ -46,15 +54,17 @@ export function nestTable(measured: readonly Measured[]): string[] {
 }
 
 /** Formats how many times as fast as BullMQ Holdfast is in every workload, with ranges. */
-export function allRatios(pairs: readonly Pair[]): string[] {
-  return ratioTable(pairs, COMPARED_ROWS, (ratios) => formatRange(ratios, formatRatio, '×'));
+export function allRatios(pairs: readonly Pair[], roundsPerSample = 1): string[] {
+  return ratioTable(pairs, COMPARED_ROWS, (ratios) =>
+    formatRange(mediansOf(ratios, roundsPerSample), formatRatio, '×'),
+  );
 }
 
 /** Formats a few of those ratios for the README, rounded and without ranges. */
-export function headline(pairs: readonly Pair[]): string[] {
+export function headline(pairs: readonly Pair[], roundsPerSample = 1): string[] {
   const rows = COMPARED_ROWS.filter(([, workload]) => HEADLINE.includes(workload));
   return ratioTable(pairs, rows, (ratios) => {
-    const ratio = median(ratios);
+    const ratio = median(mediansOf(ratios, roundsPerSample));
     return `${ratio.toFixed(ratio < 4.95 ? 1 : 0)}×`;
   });
 }
