@@ -3,11 +3,12 @@ import * as current from '@holdfast/core';
 import { expect, it, onTestFinished, type TestContext, vi } from 'vitest';
 import { storedStreams } from '../../packages/store-tests/src/streams/acceptance.js';
 import { StreamView, words } from '../../packages/store-tests/src/streams/stream-view.js';
-import { RELEASES } from '../compatibility/release.js';
+import { Release } from '../compatibility/release.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { loadRelease, whyNotBuildable } from './build-release.js';
 
-const release = RELEASES.at(-1)!;
+/** The last release without streams. */
+const release = new Release('48296b05');
 const PLAN = words('plan', 200);
 
 /** A release without streams has no `stream` in its context. */
