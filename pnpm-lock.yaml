@@ -646,7 +646,7 @@ importers:
   examples/crash-demo:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
@@ -659,10 +659,10 @@ importers:
   examples/nest-mail:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/nestjs
       '@holdfast/store-postgres':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/store-postgres
       '@nestjs/common':
         specifier: 12.5.1
@@ -693,10 +693,10 @@ importers:
   examples/nest-python:
     dependencies:
       '@holdfast/gateway':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/gateway
       '@holdfast/nestjs':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -724,7 +724,7 @@ importers:
   examples/nest-webhooks:
     dependencies:
       '@holdfast/nestjs':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/nestjs
       '@nestjs/common':
         specifier: 12.5.1
@@ -752,10 +752,10 @@ importers:
   examples/postgres-outbox:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/core
       '@holdfast/store-postgres':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/store-postgres
       pg:
         specifier: 8.23.1
@@ -774,7 +774,7 @@ importers:
   examples/quick-start:
     dependencies:
       '@holdfast/core':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../packages/core
     devDependencies:
       '@types/node':
