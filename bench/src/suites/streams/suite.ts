@@ -5,7 +5,7 @@ import { redisCommand, startRedis } from '../../peers/servers/redis-server.js';
 import { formatCount, formatRange, formatSpread } from '../../runner/format.js';
 import { markdownTable } from '../../runner/markdown-table.js';
 import { UsageError } from '../../runner/options.js';
-import { BENCH_README, BENCHMARK_PAGE, PUBLISH_OPTION, publish } from '../../runner/publish.js';
+import { BENCH_README, PUBLISH_OPTION, publish } from '../../runner/publish.js';
 import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress, type SuiteContext } from '../../runner/suite.js';
@@ -49,8 +49,8 @@ export const suite = defineSuite({
       const report = memory
         ? await followMemory(stores, options.scale, context)
         : await compare([...stores, redisSubject(context)], options, context);
-      const [page, section] = memory ? [BENCH_README, 'stream-memory'] : [BENCHMARK_PAGE, 'streams'];
-      if (options.publish) publish(page, section, [runLine(context.facts), '', ...report]);
+      const section = memory ? 'stream-memory' : 'streams';
+      if (options.publish) publish(BENCH_README, section, [runLine(context.facts), '', ...report]);
       return report;
     } finally {
       await postgres.end();
