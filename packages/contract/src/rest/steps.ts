@@ -91,6 +91,9 @@ export interface RedriveOutcome extends ActionOutcome {
   /**
    * The jobs whose retry will replay a failure, so that they will probably die again: their `total`, and a `sample` of
    * up to 10, each with `jobId` and `step`. They are still retried.
+   *
+   * With `resetFailedStep`, this includes a job in which the step that reports a failure has failed too, unless some
+   * step has completed since the first failure.
    */
   readonly finalFailures?: FinalFailures;
   /**

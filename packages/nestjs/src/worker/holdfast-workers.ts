@@ -25,7 +25,8 @@ import { WorkerRegistry } from './worker-registry.js';
  * `onApplicationBootstrap` hook, unless `autoStart` is false, and stop before the first `onModuleDestroy` hook.
  *
  * If you call `app.listen()`, they claim no job until the application listens. If you catch an error from that call and
- * keep running, they begin after five seconds.
+ * keep running, they begin after five seconds. They do not wait if you call `app.init()` first, and await a timer or
+ * I/O between the two calls.
  * @example
  * app.get(HoldfastWorkers).start('mail');
  */
