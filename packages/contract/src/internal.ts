@@ -81,6 +81,7 @@ export {
 } from './rules/step-keys.js';
 export {
   heldCallsOf,
+  markUnderlyingStore,
   perStore,
   releaseHeldCalls,
   storeView,

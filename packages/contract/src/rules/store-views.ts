@@ -18,6 +18,12 @@ export function underlyingStore(store: object): object {
   return Reflect.get(store, UNDERLYING) ?? store;
 }
 
+/** Lets `underlyingStore` see through any proxy that other code puts around this store. */
+export function markUnderlyingStore(view: object): void {
+  const store = underlyingStore(view);
+  Reflect.defineProperty(store, UNDERLYING, { value: store, configurable: true });
+}
+
 /** Returns an accessor for state that this process keeps once for each store, and that its views share. */
 export function perStore<State extends object>(create: (store: object) => State): (store: object) => State {
   const states = new WeakMap<object, State>();

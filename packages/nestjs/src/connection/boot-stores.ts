@@ -1,4 +1,5 @@
 import { type JobStore } from '@holdfast/contract';
+import { markUnderlyingStore, underlyingStore } from '@holdfast/contract/internal';
 
 /** The part of a `StoreLocation` that is needed once its store is closed. */
 interface HeldLocation {
@@ -42,6 +43,8 @@ export class BootStores {
       location?.release();
       return this.fail(error);
     }
+    // Nest's `instrument` option can wrap the store in a proxy before it is injected.
+    markUnderlyingStore(store);
     this.#open.set(store, location);
     if (this.#failure === undefined) return store;
     await this.#closeAll();
@@ -62,8 +65,11 @@ export class BootStores {
 
   /** Stops tracking a store that the application has closed. */
   closed(store: JobStore): void {
-    this.#open.get(store)?.release();
-    this.#open.delete(store);
+    for (const [open, location] of this.#open) {
+      if (underlyingStore(open) !== underlyingStore(store)) continue;
+      location?.release();
+      this.#open.delete(open);
+    }
   }
 
   /** Closes all stores, unless the boot has finished. @throws `error` */

@@ -3,7 +3,11 @@ import { type Connection } from '../connection/connection.js';
 import { ConnectionScheduler } from '../schedule/connection-scheduler.js';
 import { type QueueWorker } from './queue-worker.js';
 
-/** The application's connections, with their schedulers and workers. Filled during module initialization. */
+/**
+ * The application's connections, with their schedulers and workers. Filled during module initialization.
+ *
+ * Connections are compared by name, because Nest's `instrument` option can give each provider of one its own proxy.
+ */
 @Injectable()
 export class WorkerRegistry {
   readonly #observers: ((worker: QueueWorker) => void)[] = [];
@@ -26,7 +30,7 @@ export class WorkerRegistry {
 
   /** Adds a connection, unless it is known, and creates its scheduler without starting it. */
   addConnection(connection: Connection): void {
-    if (this.#connections.includes(connection)) return;
+    if (this.#connections.some(({ name }) => name === connection.name)) return;
     this.#connections = [...this.#connections, connection];
     const scheduler = ConnectionScheduler.of(connection);
     if (scheduler === undefined) return;
@@ -34,13 +38,13 @@ export class WorkerRegistry {
     for (const observer of this.#schedulerObservers) observer(scheduler);
   }
 
-  schedulerOf(connection: Connection): ConnectionScheduler | undefined {
-    return this.#schedulers.find((scheduler) => scheduler.connection === connection);
+  schedulerOf({ name }: Connection): ConnectionScheduler | undefined {
+    return this.#schedulers.find((scheduler) => scheduler.connection.name === name);
   }
 
   /** The worker of the queue's processors, and its dynamic workers. */
-  workersOf(connection: Connection, queueName: string): QueueWorker[] {
-    return this.#workers.filter((worker) => worker.connection === connection && worker.queueName === queueName);
+  workersOf({ name }: Connection, queueName: string): QueueWorker[] {
+    return this.#workers.filter((worker) => worker.connection.name === name && worker.queueName === queueName);
   }
 
   add(worker: QueueWorker): void {
