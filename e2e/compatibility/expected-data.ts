@@ -146,6 +146,24 @@ export interface ExpectedStreams extends ExpectedFacts {
   readonly streams: Readonly<Record<'completed' | 'failed' | 'cursor', string>>;
   /** The ids of jobs that failed once, in the handler or in a step, and of one that `retryForMs` has ended. */
   readonly retryLimits: Readonly<Record<'job' | 'step' | 'ended', string>>;
+  /**
+   * The ids of jobs that crashed twice under `maxCrashes: 2`, each in the queue `crashes-` and its label. `advanced`
+   * completed a step in its second run, and `ended` was claimed once more.
+   */
+  readonly crashes: Readonly<Record<'lastChance' | 'advanced' | 'ended', string>>;
+  /** The ids of unfinished runs of `fulfilOrder`, by queue. The worker of `orders-pins` had no `steps` option. */
+  readonly orders: Readonly<
+    Record<'orders-steps' | 'orders-pins', Record<'waiting' | 'caught' | 'retrying' | 'dead', string>>
+  >;
+  /** What two Nest applications stored, by their queue. */
+  readonly applications: Readonly<Record<'no-edition' | 'edition-2027', RecordedApplication>>;
+}
+
+interface RecordedApplication {
+  /** The job of the schedule `remind`, which has an expiry. Its step failed once, with this idempotency key. */
+  readonly tick: { readonly id: string; readonly tickAtMs: number; readonly key: string };
+  /** The result of `repeatableRequests`. */
+  readonly requests: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The options with which to open a copy. A saved retention must apply without being passed again. */

@@ -7,17 +7,11 @@ import { type ExpectedStreams, STREAMED, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
 import { sourcesWith } from './sources.js';
 
-const sources = await sourcesWith('streams');
-
 let copy: RestoredStore;
 let expected: ExpectedStreams;
 let store: JobStore;
 
-if (sources.length === 0) {
-  it('streams and retry limits', ({ skip }) => skip('no release has them; record-release.test.ts runs these tests'));
-}
-
-describe.each(sources)('streams and retry limits in the $name', ({ unavailable, restore }) => {
+describe.each(await sourcesWith('streams'))('streams and retry limits in the $name', ({ unavailable, restore }) => {
   beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable));
 
   beforeAll(async () => {
