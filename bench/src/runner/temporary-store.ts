@@ -5,8 +5,7 @@ import { openLogStore } from '@holdfast/core';
 import { type Database, database } from './databases.js';
 
 export type StoreLocation =
-  | { readonly kind: 'log'; readonly directory: string }
-  | { readonly kind: Database['kind']; readonly url: string };
+  { readonly kind: 'log'; readonly directory: string } | { readonly kind: Database['kind']; readonly url: string };
 
 export interface TemporaryStore {
   readonly store: JobStore;

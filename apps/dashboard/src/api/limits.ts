@@ -48,7 +48,7 @@ export function lastJobOfGroupQuery(queue: string, group: string) {
   return queryOptions({
     queryKey: ['lastJobOfGroup', queue, group],
     async queryFn({ signal }) {
-      for (let cursor: string | undefined; ; ) {
+      for (let cursor: string | undefined; ;) {
         const parameters = { queue, group, cursor, limit: 1, scanMax: SCAN_MAX };
         const page: JobsResponse = await getJson(['jobs'], parameters, signal);
         if (page.rows.length > 0 || page.next === undefined) return page;

@@ -8,8 +8,7 @@ import { useServerNow } from './server-now.js';
 
 /** `waiting` means that no response has arrived yet. `sinceMs` is server time in epoch milliseconds. */
 export type Freshness =
-  | { readonly kind: 'waiting' }
-  | { readonly kind: 'live' | 'paused' | 'stale'; readonly sinceMs: number };
+  { readonly kind: 'waiting' } | { readonly kind: 'live' | 'paused' | 'stale'; readonly sinceMs: number };
 
 /** The freshness of the oldest data on the page. */
 export function useFreshness(): Freshness {

@@ -49,7 +49,7 @@ export async function fillLog(directory: string, jobs: number, limit: GroupLimit
   const add = () => addMany(queue, jobs, (number) => (isGrouped ? groupKey(number) : undefined));
   if (limit === 'rate') {
     await add();
-    for (let left = jobs; left > 0; ) {
+    for (let left = jobs; left > 0;) {
       const claimed = await queue.claim(PER_CLAIM);
       await claimed.complete();
       left -= claimed.jobs;

@@ -67,7 +67,7 @@ async function runAndSampleMemory(writer: Side, reader: Side, load: Load): Promi
   const startMs = performance.now();
   const finished = reader.request('finish', 2 * seconds + 60).then(() => true);
   const growthMiB: number[] = [];
-  for (let isFinished = false; !isFinished; ) {
+  for (let isFinished = false; !isFinished;) {
     isFinished = await Promise.race([finished, pause(SAMPLE_MS, false)]);
     const { residentBytes } = await writer.request('usage');
     // A run ends a little late, and those seconds belong to its last minute.

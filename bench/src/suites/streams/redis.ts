@@ -19,7 +19,7 @@ export function openRedis(port: number): Transport {
     async *read(id) {
       // A blocking read occupies its connection.
       const client = new Redis(server);
-      for (let after = '0'; ; ) {
+      for (let after = '0'; ;) {
         const [, entries] = (await client.xread('COUNT', 1000, 'BLOCK', 0, 'STREAMS', id, after))![0]!;
         const values = entries.map(([, [, value]]) => value!);
         yield values.filter((value) => value !== END);

@@ -47,7 +47,7 @@ export class ImportJournal {
 
   /** @param recover whether to write the outcome of an interrupted batch */
   async load(recover: boolean): Promise<void> {
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       const query = { namespace: NAMESPACE, prefix: this.#prefix, after: this.#key(this.#length), limit: 100 };
       const page = await this.#store.entries!(query);
       for (const entry of page.entries) {

@@ -158,7 +158,7 @@ describe('a log in use', () => {
     await linesOf(writer, 3);
     let lastSeq = 0;
     // Only dumps that find new frames count, because the writer's speed depends on the disk.
-    for (let advances = 0; advances < 15; ) {
+    for (let advances = 0; advances < 15;) {
       const { code, out } = await holdfast(['dump', directory, '--no-payload']);
       expect(code).toBe(0);
       const seqs = jsonLines(out).flatMap(({ type, seq }) => (type === 'frame' ? [Number(seq)] : []));

@@ -47,7 +47,7 @@ function readSegment(file: string, bytes: Buffer, add: Add, readBody: ReadBody):
     rankFloor: u64(bytes, 132),
     previousCrc: hex32(bytes, 128),
   });
-  for (let at = bytes.readUInt16LE(10); at < bytes.length; ) at = readFrame(segment, bytes, at, add, readBody);
+  for (let at = bytes.readUInt16LE(10); at < bytes.length;) at = readFrame(segment, bytes, at, add, readBody);
 }
 
 function readFrame(segment: number, bytes: Buffer, at: number, add: Add, readBody: ReadBody): number {
@@ -73,7 +73,7 @@ function readFrame(segment: number, bytes: Buffer, at: number, add: Add, readBod
     recordsCrc: hex32(bytes, at + 48),
     headerCrc: hex32(bytes, at + 60),
   });
-  for (let from = 0; from < recordsBytes; ) {
+  for (let from = 0; from < recordsBytes;) {
     const bodyBytes = records.readUInt32LE(from);
     const end = from + 12 + bodyBytes;
     if (records.readUInt32LE(from + 4) !== crc(records.subarray(from + 8, end)))

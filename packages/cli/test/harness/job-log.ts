@@ -82,7 +82,7 @@ export async function jobsOf(directory: string): Promise<Map<string, string>> {
   const store = await openLogStore({ directory });
   try {
     const states = new Map<string, string>();
-    for (let cursor: string | undefined; ; ) {
+    for (let cursor: string | undefined; ;) {
       const page = await store.browse({}, { limit: 200, ...(cursor === undefined ? {} : { cursor }) });
       for (const { id, state } of page.rows) {
         states.set(id, state === 'ready' || state === 'scheduled' ? 'waiting' : state);

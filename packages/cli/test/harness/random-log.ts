@@ -72,7 +72,7 @@ export async function openFrozen(directory: string, random: Random = new SeededR
 
 export async function statesOf(store: LogStore): Promise<Map<string, JobState>> {
   const states = new Map<string, JobState>();
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = await store.browse({}, { limit: 200, ...(cursor === undefined ? {} : { cursor }) });
     for (const { id, state } of page.rows) states.set(id, state);
     cursor = page.next;

@@ -232,7 +232,7 @@ export async function viewOf(store: JobStore): Promise<StoreView> {
     };
   });
   const jobs = new Map<string, JobDetail>();
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = await store.browse({}, { limit: 200, ...(cursor === undefined ? {} : { cursor }) });
     for (const row of page.rows) {
       const detail = await store.job(row.id);

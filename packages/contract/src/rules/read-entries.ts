@@ -8,7 +8,7 @@ export async function readKeys(
   keys: readonly string[],
 ): Promise<Pick<EntryPage, 'entries' | 'nowMs'>> {
   const entries: Entry[] = [];
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const batch = keys.slice(from, from + STORE_LIMITS.entriesMax);
     const page = await store.entries({ namespace, keys: batch });
     entries.push(...page.entries);

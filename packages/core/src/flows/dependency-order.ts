@@ -3,8 +3,7 @@ export type Dependencies = readonly (readonly number[])[];
 
 /** `cycle` starts and ends with the same job, and each of its jobs waits for the next. */
 type Sorted =
-  | { readonly order: number[]; readonly cycle?: never }
-  | { readonly cycle: number[]; readonly order?: never };
+  { readonly order: number[]; readonly cycle?: never } | { readonly cycle: number[]; readonly order?: never };
 
 /** Orders the jobs so that each follows its dependencies. Iterative, because a chain can be 10,000 jobs long. */
 export function sortByDependencies(dependencies: Dependencies): Sorted {

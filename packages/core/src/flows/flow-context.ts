@@ -67,7 +67,7 @@ export const NO_FLOW: FlowReads = {
 
 export function flowMethods(reads: FlowReads): FlowMethods {
   async function* eachDependency(): AsyncGenerator<readonly [string, DependencyOutcome]> {
-    for (let from = 0, more = true; more; ) {
+    for (let from = 0, more = true; more;) {
       const page = await reads.dependencyPage(from);
       yield* page.outcomes;
       from += page.outcomes.length;

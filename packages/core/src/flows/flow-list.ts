@@ -40,7 +40,7 @@ async function findHeads(store: EntryStore, request: FlowsRequest): Promise<Foun
   const oldest = idPrefixAt(createdFromMs);
   let below = idPrefixAt(createdBeforeMs);
   if (cursor !== undefined && cursor < below) below = cursor;
-  for (let scanned = 0; scanned < SCAN_MAX; ) {
+  for (let scanned = 0; scanned < SCAN_MAX;) {
     const { entries, more } = await store.entries({
       namespace: FLOWS_NAMESPACE,
       prefix: HEAD_PREFIX,

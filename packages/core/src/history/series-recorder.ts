@@ -103,7 +103,7 @@ export class SeriesRecorder {
 
   /** Writes unless nothing has happened. Calls must not overlap. */
   async flush(isFinal: boolean): Promise<void> {
-    for (let conflicts = 0; conflicts < ATTEMPTS_MAX; ) {
+    for (let conflicts = 0; conflicts < ATTEMPTS_MAX;) {
       if (!(await this.#tryFlush(isFinal))) conflicts++;
       else if (this.#sent.length === 0) return;
     }

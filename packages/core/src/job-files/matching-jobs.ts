@@ -28,7 +28,7 @@ export async function* jobDetails(
   store: Pick<JobStore, 'job' | 'jobDetails'>,
   ids: readonly JobId[],
 ): AsyncGenerator<JobDetail> {
-  for (let start = 0; start < ids.length; ) {
+  for (let start = 0; start < ids.length;) {
     const jobs = await (store.jobDetails?.(ids.slice(start, start + STORE_LIMITS.pageRowsMax)) ??
       Promise.all(ids.slice(start, start + CONCURRENT_READS).map((id) => store.job(id))));
     start += jobs.length;

@@ -121,7 +121,7 @@ export class PassLoop {
 
   async #run(delayMs: number, afterPass: () => void): Promise<void> {
     if (delayMs > 0) await this.#changes.sleep(delayMs);
-    for (let conflicts = 0; !this.#isStopped; ) {
+    for (let conflicts = 0; !this.#isStopped;) {
       const result = await this.#tryPass();
       afterPass();
       conflicts = result?.outcome === 'conflict' ? conflicts + 1 : 0;

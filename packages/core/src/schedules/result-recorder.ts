@@ -47,7 +47,7 @@ export class ResultRecorder {
 
   async #drain(): Promise<void> {
     const { signal } = this.#closing;
-    for (let failures = 0; this.#pending.length > 0; ) {
+    for (let failures = 0; this.#pending.length > 0;) {
       try {
         const batch = this.#pending.slice(0, BATCH_RUNS);
         if (await this.#save(batch)) this.#pending.splice(0, batch.length);

@@ -113,7 +113,7 @@ export async function readLatestValues(
 async function* newestFirst(store: EntryStore, head: StreamHead): AsyncGenerator<StreamValue> {
   yield* fromGroups(head.tail).reverse();
   const prefix = streamKeys.pages(head.jobId, head.identity, head.generation);
-  for (let end = head.paged; end > 0; ) {
+  for (let end = head.paged; end > 0;) {
     const query = { prefix, after: streamKeys.page(head, end + 1), descending: true, limit: PAGES_PER_READ };
     const { entries } = await store.entries({ namespace: STREAMS_NAMESPACE, ...query });
     if (entries.length === 0) return;

@@ -16,7 +16,7 @@ it(`grants the store to exactly one of many racing processes or threads (seed ${
 
 it('never has two owners while processes open, close and are killed', { timeout: 300_000 }, async () => {
   // A run lasts a fixed time, in which a busy machine starts fewer processes.
-  for (let owners = 0; owners <= 3; ) {
+  for (let owners = 0; owners <= 3;) {
     const { stats, problems } = await shortRun({ name: 'openers', run: (settings) => compete(settings, 4) }, seed, 6);
     expect(problems).toEqual([]);
     owners = stats.owners;

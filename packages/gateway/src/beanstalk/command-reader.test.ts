@@ -9,7 +9,7 @@ function read(input: string, chunkBytes: () => number): string[] {
   const reader = new CommandReader();
   const bytes = Buffer.from(`stats\r\n${input}`, 'latin1');
   const requests: Request[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const chunk = bytes.subarray(start, start + chunkBytes());
     start += chunk.length;
     reader.push(chunk);

@@ -102,7 +102,7 @@ async function compare(seed: number, gatewayPort: number, referencePort: number)
   for (const side of sides) for (const tube of tubes) await side.send(2, `watch ${tube}`);
   const commands = script(new SeededRandom(seed), tubes);
   let history = `HOLDFAST_SEED=${seed}\n`;
-  for (let next = commands.next(); !next.done; ) {
+  for (let next = commands.next(); !next.done;) {
     const [client, command] = next.value;
     const [actual, expected] = await Promise.all(sides.map((side) => side.send(client, command)));
     history += `${JSON.stringify([client, command, expected])}\n`;

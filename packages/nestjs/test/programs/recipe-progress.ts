@@ -35,7 +35,7 @@ const { id } = await app.get(getQueueToken('exports')).enqueue('customers', null
 const url = `${await app.getUrl()}/exports/${id}/progress`;
 const response = await fetch(url);
 const updates = response.clone().body?.getReader();
-for (let text = ''; !text.includes('data:'); ) text += Buffer.from((await updates?.read())?.value ?? 'data:');
+for (let text = ''; !text.includes('data:');) text += Buffer.from((await updates?.read())?.value ?? 'data:');
 
 // A browser can reconnect after the hooks have run, but before the server has closed.
 const adapter = app.getHttpAdapter();

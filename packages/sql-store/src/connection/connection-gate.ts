@@ -62,7 +62,7 @@ export class ConnectionGate {
   async run<Result>(call: () => Promise<Result>): Promise<Result> {
     const sinceMs = realTime.monotonicMs();
     this.#shrinkIfDue(sinceMs);
-    for (const order = this.#calls++; ; ) {
+    for (const order = this.#calls++; ;) {
       if (this.#inUse < this.#limit) this.#peak = Math.max(this.#peak, ++this.#inUse);
       else if (this.#full !== undefined && this.#hasGivenUp) throw this.#full.error;
       else await this.#wait(order, sinceMs);

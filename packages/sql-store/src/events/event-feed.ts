@@ -77,7 +77,7 @@ export class EventFeed {
       // A read in flight may have started before the latest events were written.
       await this.#reading;
       await this.#read();
-      for (let after = request.after; !this.#ended && !listening.isOver; ) {
+      for (let after = request.after; !this.#ended && !listening.isOver;) {
         const { events, cursor } = this.#buffer.read({ ...request, after: after! }, PAGE_EVENTS_MAX, realTime.now());
         after = cursor;
         for (const event of events) {
@@ -133,7 +133,7 @@ export class EventFeed {
     await this.#started;
     if (!this.#hasBegun) await this.#beginLate();
     await this.#database.run('listenOn', [LISTENING_MS]);
-    for (let rows = READ_EVENTS_MAX; rows === READ_EVENTS_MAX; ) {
+    for (let rows = READ_EVENTS_MAX; rows === READ_EVENTS_MAX;) {
       const events = await this.#database.run('events', [this.#floor, [...this.#seen.keys()], READ_EVENTS_MAX]);
       for (const event of events) this.#record(event);
       rows = events.length;

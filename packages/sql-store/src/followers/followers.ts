@@ -41,7 +41,7 @@ export async function resumeFollowers(
   database: SqlDatabase,
   resumed: (jobs: readonly EnqueuedRow[]) => void,
 ): Promise<void> {
-  for (let count = BATCH_ROWS; count >= BATCH_ROWS; ) {
+  for (let count = BATCH_ROWS; count >= BATCH_ROWS;) {
     const checked = await processKeyChecks(database).catch(() => ({ count: 0, resumed: [] }));
     resumed(checked.resumed);
     count = checked.count;

@@ -31,7 +31,7 @@ export async function skippingLocks<Lease extends LeaseKey, Row extends LeaseLoc
   attempt: (leases: readonly Lease[]) => Promise<readonly Row[]>,
 ): Promise<readonly Row[]> {
   let rows = await attempt(leases);
-  for (let waitedMs = 0; waitedMs < waitMs; ) {
+  for (let waitedMs = 0; waitedMs < waitMs;) {
     const tokens = new Map(rows.filter((row) => row.is_locked).map(({ number, token }) => [number, token]));
     if (tokens.size === 0) return rows;
     const locked = leases.filter(({ number, token }) => tokens.get(number) === token);

@@ -49,7 +49,7 @@ export class DueWork {
 
   /** Processes the work that `due` reports, and any that becomes due in the meantime. */
   async process(due: DueWorkRow): Promise<void> {
-    for (let stages = this.#stagesOf(due); stages.length > 0; ) {
+    for (let stages = this.#stagesOf(due); stages.length > 0;) {
       const isDone = await roundRobin(stages);
       // A check only sees the earliest item of each kind, so the next one is visible only now.
       const nextDue = await this.check();

@@ -193,7 +193,7 @@ export class Sweep {
 
   /** @param batch resolves to whether more may remain */
   async #inBatches(batch: () => Promise<boolean>): Promise<void> {
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       more = await batch();
       await this.#due.processIfDue();
     }

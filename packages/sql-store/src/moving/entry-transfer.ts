@@ -10,7 +10,7 @@ const BEFORE_ALL_ENTRIES = { namespace: '', entry_key: '' };
 
 /** Reads all entries in batches. The sizes are read first, so that large values make a batch shorter. */
 export async function* exportEntries(rows: TableReader, jobIds: JobIds): AsyncGenerator<MovedEntry[]> {
-  for (let after = BEFORE_ALL_ENTRIES; ; ) {
+  for (let after = BEFORE_ALL_ENTRIES; ;) {
     let [count, bytes] = [0, 0];
     for (const { value_size } of await rows.entrySizes(after, BATCH_ENTRIES)) {
       if (bytes >= BATCH_BYTES) break;

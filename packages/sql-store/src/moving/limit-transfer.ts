@@ -15,7 +15,7 @@ import type { TableReader, TableRow, TableWriter } from './movable-rows.js';
 const BATCH_SCOPES = 1000;
 
 export async function* exportLimitUsage(rows: TableReader): AsyncGenerator<MovedUsage[]> {
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const batch = await rows.scopes(after, BATCH_SCOPES);
     if (batch.length === 0) return;
     const usage = batch.flatMap(usageOf);

@@ -61,7 +61,7 @@ export class StoreExport implements StoreContents {
   }
 
   async *jobs(): AsyncGenerator<ExportedJob[]> {
-    for (let after = 0; ; ) {
+    for (let after = 0; ;) {
       const sizes = await this.#rows.sizes(after, BATCH_JOBS);
       const [first, last] = rangeOf(sizes);
       if (first === undefined || last === undefined) return;
@@ -71,7 +71,7 @@ export class StoreExport implements StoreContents {
   }
 
   async *keys(): AsyncGenerator<MovedKey[]> {
-    for (let after = BEFORE_ALL_KEYS; ; ) {
+    for (let after = BEFORE_ALL_KEYS; ;) {
       const rows = await this.#rows.windows(after, BATCH_KEYS);
       const last = rows.at(-1);
       if (last === undefined) return;
@@ -89,7 +89,7 @@ export class StoreExport implements StoreContents {
 
   /** Includes requests of any age, because only the application knows how long it keeps them. */
   async *requests(): AsyncGenerator<MovedRequest[]> {
-    for (let after = BEFORE_ALL_REQUESTS; ; ) {
+    for (let after = BEFORE_ALL_REQUESTS; ;) {
       const page = await this.#rows.requests(after.at_ms, after.id, BATCH_REQUESTS);
       const last = page.at(-1);
       if (last === undefined) return;

@@ -88,7 +88,7 @@ async function* scanJobs(
 ): AsyncGenerator<ScannedJobs> {
   let { scan } = source;
   let [cursor, span] = [below, BATCH_ROWS];
-  for (let left = scanMax; left > 0; ) {
+  for (let left = scanMax; left > 0;) {
     const batch = left === scanMax && limit === 1 ? FIRST_ROWS : BATCH_ROWS;
     const [wanted, startedAtMs] = [Math.min(scan ? span : batch, left), realTime.monotonicMs()];
     left -= wanted;

@@ -8,8 +8,7 @@ import type { Change, Moment, StatementContext } from './statement-context.js';
 
 /** A change that is reported if the job has a notice tag. */
 export type NoticedChange =
-  | JobEnd
-  | { readonly state: 'removed' | 'revived'; readonly job: Pick<LiveRow, 'notice_tag'> };
+  JobEnd | { readonly state: 'removed' | 'revived'; readonly job: Pick<LiveRow, 'notice_tag'> };
 
 /** Like `insertEnds`, and writes the notices of the jobs under their end numbers. */
 export async function endJobs(db: StatementContext, change: Change, ends: readonly JobEnd[]): Promise<void> {

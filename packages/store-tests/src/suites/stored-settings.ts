@@ -70,7 +70,7 @@ async function boot(source: StoreSource, settings: QueueSettings = {}, onApplica
 
 async function complete(store: JobStore, count: number): Promise<void> {
   await store.enqueue(Array.from({ length: count }, () => ({ queue: 'q', name: 'x', payload: '' })));
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     const jobs = await store.claim({ queues: ['q'], limit: 500, leaseMs: 60_000, worker: 'test' });
     await store.ack(jobs);
     left -= jobs.length;

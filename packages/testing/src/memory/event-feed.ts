@@ -35,7 +35,7 @@ export class EventFeed {
 
   async *#follow(request: CheckedEvents, listening: Listening): AsyncGenerator<StoreEvent, undefined> {
     try {
-      for (let after = request.after; !this.#ended && !listening.isOver; ) {
+      for (let after = request.after; !this.#ended && !listening.isOver;) {
         const { events, cursor } = this.#buffer.read({ ...request, after: after! }, PAGE_EVENTS_MAX, this.#now());
         after = cursor;
         for (const event of events) {

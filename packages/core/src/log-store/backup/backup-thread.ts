@@ -11,8 +11,7 @@ export type BackupCall = 'boot' | 'start' | 'close';
 
 /** A warning, or the end of the current call. */
 export type BackupMessage =
-  | { readonly warning: readonly [code: string, message: string] }
-  | { readonly error?: ErrorData };
+  { readonly warning: readonly [code: string, message: string] } | { readonly error?: ErrorData };
 
 const settings: BackupSettings = workerData;
 const post = (message: BackupMessage): void => parentPort!.postMessage(message);

@@ -96,7 +96,7 @@ async function positionOf({ settings, fileSystem, clock }: BackupParts, { head }
  */
 async function awaitStop(parts: BackupParts, first: Latest, onWrite: (head: BackupHead) => void): Promise<Latest> {
   const { archive, clock, warn } = parts;
-  for (let latest = first; ; ) {
+  for (let latest = first; ;) {
     const { head, source, version } = latest;
     if (head === undefined || head.closed) return latest;
     const { host, heartbeatMs } = head;

@@ -11,7 +11,7 @@ export const DUE_BATCH = 10_000;
 
 /** Makes all due jobs ready and ends expired pauses. Neither is logged, so a replay does not do it. */
 export function letTimePass(table: JobTable, nowMs: number): void {
-  for (let moved = DUE_BATCH; moved === DUE_BATCH; ) moved = table.due(nowMs, DUE_BATCH);
+  for (let moved = DUE_BATCH; moved === DUE_BATCH;) moved = table.due(nowMs, DUE_BATCH);
   table.pauses.endDue(nowMs);
 }
 

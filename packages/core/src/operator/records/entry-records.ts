@@ -154,7 +154,7 @@ export class EntryRecords<Value> implements Records<Value> {
 
   /** Reads all pages of a query, in descending order. Its limit applies to the first page. */
   async *#scan(query: Omit<EntriesByPrefix, 'namespace'>): AsyncGenerator<{ entry: Entry; nowMs: number }> {
-    for (let next = { ...query, namespace: this.#namespace, descending: true }; ; ) {
+    for (let next = { ...query, namespace: this.#namespace, descending: true }; ;) {
       const { entries, more, nowMs } = await this.#store.entries(next);
       for (const entry of entries) yield { entry, nowMs };
       const last = entries.at(-1);

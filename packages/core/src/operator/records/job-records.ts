@@ -91,7 +91,7 @@ export class JobRecords<Value> implements Records<Value> {
   /** Omits the empty pages that a store without `capabilities.fillsPages` may return. */
   async *#pages(limit: number, start: string, name?: string): AsyncGenerator<JobPage, undefined> {
     const filter = { queue: this.#options.queue, state: 'scheduled', ...(name === undefined ? {} : { name }) } as const;
-    for (let cursor: string | undefined = start; cursor !== undefined; ) {
+    for (let cursor: string | undefined = start; cursor !== undefined;) {
       const { rows, next } = await this.#store.browse(filter, cursor === '' ? { limit } : { limit, cursor });
       if (rows.length > 0) yield { ids: rows.map(({ id }) => id), cursor };
       cursor = next;

@@ -87,7 +87,7 @@ export class WaitingHandlers implements SlotWaits {
   async #checkWhileWaiting(): Promise<void> {
     this.#workers.add(this);
     let suspect: JobDetail | undefined;
-    for (let pauseMs = CHECK_MS_MIN; this.#waits.size > 0 && !this.#hasWarned; ) {
+    for (let pauseMs = CHECK_MS_MIN; this.#waits.size > 0 && !this.#hasWarned;) {
       await this.#alarm.sleep(pauseMs);
       if (this.#stopped.aborted) break;
       const own = this.#fullSlots();

@@ -101,7 +101,7 @@ export class CrashRun {
     if (broken || harness.files.ended) this.faults++;
     const powerLost = random.chance(0.5);
     harness.fatal.length = 0;
-    for (let opened = false; !opened; ) {
+    for (let opened = false; !opened;) {
       const plan = random.chance(0.3) ? { atStep: random.below(20), fault: 'end' as const } : undefined;
       opened = this.#unlessEnded(() => this.#reopen(powerLost ? 'crashed' : 'killed', plan));
       this.opens++;

@@ -266,7 +266,7 @@ export class ModelRun {
     const { model } = this;
     const { wallMs, monotonicMs } = this.#time;
     const endMs = monotonicMs + ms;
-    for (let nowMs = monotonicMs; nowMs <= endMs; ) {
+    for (let nowMs = monotonicMs; nowMs <= endMs;) {
       const time = { wallMs: wallMs + nowMs - monotonicMs, monotonicMs: nowMs };
       for (let job = model.nextExpiry(nowMs); job !== undefined; job = model.nextExpiry(nowMs)) {
         model.expire(job, time.wallMs);

@@ -33,15 +33,7 @@ export type RepeatReason = 'expired' | 'failed' | 'released' | 'process ended' |
 
 /** A call on a job that has not returned yet. */
 export type OpenCall =
-  | 'ack'
-  | 'fail'
-  | 'release'
-  | 'cancel'
-  | 'remove'
-  | 'runNow'
-  | 'reprioritise'
-  | 'transfer'
-  | 'redrive';
+  'ack' | 'fail' | 'release' | 'cancel' | 'remove' | 'runNow' | 'reprioritise' | 'transfer' | 'redrive';
 
 /** What clients know about one job. */
 export class KnownJob {

@@ -34,7 +34,7 @@ async function drain() {
   await once(process.stdin, 'data');
   process.stdin.destroy();
   let intact = 0;
-  for (let next = 0; ; ) {
+  for (let next = 0; ;) {
     const jobs = await store.claim({
       queues: ['large'],
       limit: JOBS_PER_CALL,

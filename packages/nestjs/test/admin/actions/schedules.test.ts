@@ -52,7 +52,7 @@ type App = Awaited<ReturnType<typeof start>>;
 /** Follows the cursors, and returns `queue key` for each schedule. */
 async function listAll({ get }: App, query: string): Promise<string[]> {
   const names: string[] = [];
-  for (let cursor = ''; ; ) {
+  for (let cursor = ''; ;) {
     const page: SchedulesResponse = (await get(`schedules?limit=2&${query}${cursor}`).expect(200)).body;
     names.push(...page.schedules.map(({ queue, key }) => `${queue} ${key}`));
     if (page.next === undefined) {

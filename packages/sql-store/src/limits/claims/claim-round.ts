@@ -95,7 +95,7 @@ export class ClaimRound {
     const { limit, before } = this.#claim;
     const numbers: number[] = [];
     // A queue that leaves a line can unblock one that was asked before it.
-    for (let repeats = this.#queues.length; numbers.length < limit; ) {
+    for (let repeats = this.#queues.length; numbers.length < limit;) {
       const linesLeft = this.#linesLeft();
       const { best, unread } = this.#offers();
       if (unread.length > 0) await this.#reader.more(unread, Math.ceil((limit - numbers.length) / this.#queues.length));

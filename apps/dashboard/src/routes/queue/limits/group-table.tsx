@@ -50,14 +50,7 @@ export interface GroupContext extends Pick<SubjectProps, 'onRequest'> {
 type RowProps = GroupContext & { readonly status: GroupStatus };
 
 type GroupCondition =
-  | 'Held by dead job'
-  | 'Paused'
-  | 'Held by failing job'
-  | 'Rate limited'
-  | 'At limit'
-  | 'Running'
-  | 'Queued'
-  | 'Idle';
+  'Held by dead job' | 'Paused' | 'Held by failing job' | 'Rate limited' | 'At limit' | 'Running' | 'Queued' | 'Idle';
 
 export function GroupTable({ groups, ...context }: GroupContext & { readonly groups: readonly GroupStatus[] }) {
   return (

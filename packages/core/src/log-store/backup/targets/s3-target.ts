@@ -58,7 +58,7 @@ export class S3Target implements Target {
   async list(folder: string): Promise<ListedObject[]> {
     const first = this.#listingPath(folder);
     const objects: ListedObject[] = [];
-    for (let path = first; ; ) {
+    for (let path = first; ;) {
       const xml = textOf(this.#checked(await this.#send({ method: 'GET', path })));
       for (const entry of xml.split('<Contents>').slice(1)) {
         const isArchived = ARCHIVE_CLASSES.includes(elementText(entry, 'StorageClass'));

@@ -98,7 +98,7 @@ function olderOwnerError(error: unknown, filter: JobFilter): Error | undefined {
  */
 async function listPage(slice: (page: PageRequest) => Promise<Page<JobRow>>, page: PageRequest): Promise<Page<JobRow>> {
   const rows: JobRow[] = [];
-  for (let request = page; ; ) {
+  for (let request = page; ;) {
     const { rows: found, next, total } = await slice({ ...request, limit: page.limit + 1 - rows.length });
     rows.push(...found);
     if (rows.length > page.limit) return { rows: rows.slice(0, -1), next: rows[page.limit - 1]!.id, total };

@@ -134,7 +134,7 @@ export class Compaction {
     if (this.#stop !== undefined && startMs >= this.#stop.untilMs) this.#stop = undefined;
     this.#forecast.beginStep();
     const budget = this.#pace.begin(startMs, log.appendedBytes, this.#forecast.urgency(), lateMs);
-    for (let task = this.#task(); task !== undefined && this.#do(task, budget); ) {
+    for (let task = this.#task(); task !== undefined && this.#do(task, budget);) {
       task = budget.isOver ? undefined : this.#task();
     }
     this.#forecast.endStep();

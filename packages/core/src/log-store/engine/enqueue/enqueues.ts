@@ -342,7 +342,7 @@ export class Enqueues {
   /** Also finds hidden jobs, which are in id order. */
   #slotOf(id: number): number {
     const { ids, columns } = this.#parts.table;
-    for (let low = 0, high = this.#hiddenCount; low < high; ) {
+    for (let low = 0, high = this.#hiddenCount; low < high;) {
       const middle = (low + high) >>> 1;
       const slot = this.#hidden[(this.#hiddenFrom + middle) & (this.#hidden.length - 1)]!;
       if (columns.id[slot] === id) return slot;

@@ -210,7 +210,7 @@ describe('on a full disk', () => {
 
   /** Writes entries until one is rejected, and returns their keys. */
   function fill(harness: EngineHarness, prefix: string, essential: boolean): string[] {
-    for (const keys: string[] = []; keys.length < 10_000; ) {
+    for (const keys: string[] = []; keys.length < 10_000;) {
       const key = `${prefix} ${keys.length}`;
       const result = startCommit(harness, { writes: [put(key, VALUE)], essential });
       harness.settle();

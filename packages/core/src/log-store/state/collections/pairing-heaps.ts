@@ -73,7 +73,7 @@ export class PairingHeaps {
   /** Merges the children in pairs from left to right, and then the pairs from right to left. */
   #mergeChildren(parent: number): number {
     let pairs = NO_NODE;
-    for (let one = this.#child.at(parent); one !== NO_NODE; ) {
+    for (let one = this.#child.at(parent); one !== NO_NODE;) {
       const other = this.#next.at(one);
       const rest = other === NO_NODE ? NO_NODE : this.#next.at(other);
       const pair = this.#merge(other, one);

@@ -31,7 +31,7 @@ export class RingBits {
   stepsToNext(place: number): number {
     const words = this.#words;
     const mask = this.#places - 1;
-    for (let steps = 1; steps < this.#places; ) {
+    for (let steps = 1; steps < this.#places;) {
       const at = (place + steps) & mask;
       const ahead = words[at >>> 5]! >>> (at & 31);
       if (ahead !== 0) {

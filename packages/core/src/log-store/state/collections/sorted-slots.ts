@@ -85,7 +85,7 @@ export class SortedSlots {
 /** Binary search for the first index below `length` that does not match; `length` if all match. */
 function countLeading(length: number, matches: (index: number) => boolean): number {
   let low = 0;
-  for (let high = length; low < high; ) {
+  for (let high = length; low < high;) {
     const middle = (low + high) >>> 1;
     if (matches(middle)) low = middle + 1;
     else high = middle;

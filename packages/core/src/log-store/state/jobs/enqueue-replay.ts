@@ -63,7 +63,7 @@ export class EnqueueReplay implements NewRows {
     const count = this.#readNumbers(record, from, this.#readShapes(record, from, end - from));
     if (count === 0) return 0;
     this.count = count;
-    for (let index = 0; index < count; ) index = this.#arriveTogether(index);
+    for (let index = 0; index < count;) index = this.#arriveTogether(index);
     table.columns.addRows(this);
     table.ids.insertRows(this);
     this.#keepOptions(record);
@@ -115,7 +115,7 @@ export class EnqueueReplay implements NewRows {
   #keepOptions(record: RecordBody): void {
     const { keys, expiries, shapes } = this.#table;
     const kept = this.#kept;
-    for (let at = 0; at < this.#keptEnd && kept[at]! < this.count; ) {
+    for (let at = 0; at < this.#keptEnd && kept[at]! < this.count;) {
       const index = kept[at++]!;
       const keyAt = kept[at++]!;
       const expiryAt = kept[at++]!;
@@ -198,7 +198,7 @@ export class EnqueueReplay implements NewRows {
   #tally(from: number, end: number): number {
     const { shape } = this;
     let shapes = 0;
-    for (let index = from; index < end; ) {
+    for (let index = from; index < end;) {
       const first = index;
       const shapeIndex = shape[index++]!;
       while (index < end && shape[index] === shapeIndex) index++;

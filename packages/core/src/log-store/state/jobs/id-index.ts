@@ -54,7 +54,7 @@ export class IdIndex {
 
   /** The new ids must be higher than all existing ones. */
   insertRows(rows: NewRows): void {
-    for (let from = 0; from < rows.count; ) from = this.#insertAlike(rows, from);
+    for (let from = 0; from < rows.count;) from = this.#insertAlike(rows, from);
   }
 
   /** Inserts the rows from `from` on that share a chunk and a state. @returns the index after the last one */

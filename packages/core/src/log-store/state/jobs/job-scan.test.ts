@@ -30,7 +30,7 @@ function tableOf(jobs: number): JobTable {
 
 function pages(table: JobTable, filter: Parameters<typeof scanJobs>[1], limit: number): number[][] {
   const found: number[][] = [];
-  for (let belowId = table.nextId; belowId !== 0; ) {
+  for (let belowId = table.nextId; belowId !== 0;) {
     const page = scanJobs(table, filter, belowId, limit);
     found.push(page.slots.map((slot) => table.columns.id[slot]!));
     belowId = page.nextBelowId;

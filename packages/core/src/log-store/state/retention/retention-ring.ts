@@ -141,7 +141,7 @@ export class RetentionRing {
     this.#unsorted = undefined;
     const late = Array.from({ length: this.#span - from }, (_, index) => this.#entry(from + index));
     late.sort((one, other) => one.order - other.order);
-    for (let rank = from - 1; late.length > 0; ) {
+    for (let rank = from - 1; late.length > 0;) {
       const to = this.#at(rank + late.length);
       const endedLater = rank >= 0 && this.#orders[this.#at(rank)]! > late.at(-1)!.order;
       const { slot, token, order, bytes } = endedLater ? this.#entry(rank--) : late.pop()!;

@@ -70,7 +70,7 @@ export class WaitingJobs {
   }
 
   #placeAll(slots: Uint32Array, laneOf: (slot: number) => Lane): void {
-    for (let from = 0; from < slots.length; ) {
+    for (let from = 0; from < slots.length;) {
       const slot = slots[from++]!;
       this.#placeIfWaiting(slot, laneOf);
       const end = endOfFollowers(this.#columns, slot, slots, from);

@@ -39,7 +39,7 @@ export class EndOrders {
 
 function countBelow(ascending: ArrayLike<number>, bound: number): number {
   let below = 0;
-  for (let above = ascending.length; below < above; ) {
+  for (let above = ascending.length; below < above;) {
     const middle = (below + above) >>> 1;
     if (ascending[middle]! < bound) below = middle + 1;
     else above = middle;

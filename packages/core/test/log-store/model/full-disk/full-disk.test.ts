@@ -247,7 +247,7 @@ it('frees a full disk by compaction, using the reserve', () => {
   const ids = fill(harness);
   leave(harness, 0);
   const { bytes } = harness.engine.storage();
-  for (let done = 0; done < ids.length * 0.8; ) {
+  for (let done = 0; done < ids.length * 0.8;) {
     const jobs = harness.claim({ limit: 50 });
     harness.ack(...jobs);
     done += jobs.length;

@@ -45,7 +45,7 @@ export class LimitRun {
   /** Whatever has happened, workers with separate queues must be able to finish all jobs. */
   drain(): void {
     this.step({ kind: 'reopen', how: 'closed' });
-    for (let idleMs = 0; this.#oracle.jobs.length > 0; ) {
+    for (let idleMs = 0; this.#oracle.jobs.length > 0;) {
       expect(idleMs, 'the time without a start').toBeLessThan(STALL_MS);
       const { starts } = this.seen;
       this.harness.act('remove', { all: { state: 'dead' } });

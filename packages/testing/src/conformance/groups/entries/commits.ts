@@ -16,7 +16,7 @@ function winners(results: readonly CommitResult[]): number[] {
 
 /** Retries until it succeeds, and checks that each conflict is explained by the read that follows it. */
 async function increment(entries: EntryFixture, key: string): Promise<void> {
-  for (let entry = await entries.get(key); ; ) {
+  for (let entry = await entries.get(key); ;) {
     const value = String(Number(entry?.value ?? 0) + 1);
     const { outcome } = await entries.commit([{ key, value, ifVersion: entry?.version ?? null }]);
     if (outcome === 'committed') return;
