@@ -212,6 +212,7 @@ function hasGetters(instance: object): boolean {
 
 /** The standard properties of an error are not enumerable. */
 function errorFields(error: Error): object {
-  const { name, message, stack, cause, errors } = error as AggregateError;
-  return Object.assign({ name, message, stack, cause, errors }, error);
+  const { name, message, stack, cause, errors, suppressed, error: later } = error as AggregateError & SuppressedError;
+  const ofDisposal = name === 'SuppressedError' && { suppressed, error: later };
+  return Object.assign({ name, message, stack, cause, errors }, ofDisposal, error);
 }

@@ -6,6 +6,8 @@ import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
 const CAUSE_BYTES_MAX = 500;
 const DEPTH_MAX = 10;
 const AGGREGATED_MAX = 5;
+/** Each resource whose disposal fails adds a level. The limit guards against cycles. */
+const DISPOSALS_MAX = 1000;
 /** Descriptions are truncated to at most this length before they are stored. */
 const DESCRIBED_LENGTH = STORE_LIMITS.errorMessageBytesMax + STORE_LIMITS.errorStackBytesMax;
 export const UNREADABLE = '(cannot be read)';
@@ -16,7 +18,8 @@ export const UNREADABLE = '(cannot be read)';
  */
 export function innermostCause(thrown: unknown): string | undefined {
   return readOr(undefined, () => {
-    const cause = causesOf(thrown, DEPTH_MAX).at(-1);
+    const causes = causesOf(thrown, DEPTH_MAX);
+    const cause = causes.find(isSuppressedError) ?? causes.at(-1);
     const text = responseText(cause ?? thrown) || causeText(cause);
     return text === '' || messageOf(thrown as Error).includes(text) ? undefined : text;
   });
@@ -27,22 +30,47 @@ export function innermostCause(thrown: unknown): string | undefined {
  * error's own properties.
  */
 export function messageOf(error: Error): string {
+  const errors = [...new Set(aggregatedErrors(error).map((part) => oneLine(partText(part))))];
+  // Its own message says only that an error was suppressed.
+  if (isSuppressedError(error) && errors.length > 0)
+    return `${errors[0]}; then a disposal failed: ${errors.slice(1).join('; ') || errors[0]}`;
   const message = String(error.message ?? '');
-  const errors = aggregatedErrors(error).map((part) => (isError(part) ? withCode(part) : describeValue(part)));
-  const details = [...new Set(errors.map(oneLine))].filter((text) => !message.includes(text)).join('; ');
+  const details = errors.filter((text) => !message.includes(text)).join('; ');
   if (details !== '') return message === '' ? details : `${message}: ${details}`;
   if (message !== '') return message;
   const { name: _name, message: _message, ...properties }: Record<string, unknown> = { ...error };
   return Object.keys(properties).length === 0 ? '' : oneLine(describeValue(properties));
 }
 
-/** Returns the first few errors of an `AggregateError`, or of a library's own class of that name. */
+/** Returns the first few errors of an `AggregateError` or a `SuppressedError`, or of another class with such a name. */
 export function aggregatedErrors(error: unknown): readonly unknown[] {
   return readOr([], () => {
+    if (isSuppressedError(error)) return unwrapSuppressed(error).slice(0, AGGREGATED_MAX);
     const { name, errors } = error as AggregateError;
     const isAggregate = error instanceof AggregateError || name === 'AggregateError';
     return isAggregate && Array.isArray(errors) ? errors.slice(0, AGGREGATED_MAX) : [];
   });
+}
+
+/** Returns the error that ended a block with `using`, even if a disposal has failed since. Never throws. */
+export function firstError(thrown: unknown): unknown {
+  return readOr(thrown, () => unwrapSuppressed(thrown)[0]);
+}
+
+/** By name, because a compiler that targets an older language version creates its own error. */
+function isSuppressedError(thrown: unknown): thrown is SuppressedError {
+  return isError(thrown) && thrown.name === 'SuppressedError' && 'suppressed' in thrown;
+}
+
+/** Lists the errors inside nested `SuppressedError`s, in the order in which they were thrown. */
+function unwrapSuppressed(thrown: unknown): unknown[] {
+  const errors = [thrown];
+  for (let count = 0, index = 0; count < DISPOSALS_MAX && index < errors.length; count++) {
+    const error = errors[index];
+    if (isSuppressedError(error)) errors.splice(index, 1, error.suppressed, error.error);
+    else index++;
+  }
+  return errors.filter((error) => !isSuppressedError(error));
 }
 
 /** Formats any value as JSON where possible, and otherwise like `console.log`. Never throws. */
@@ -79,7 +107,7 @@ export function causesOf(thrown: unknown, countMax: number): readonly unknown[] 
 
 /** Also recognises errors from another realm, such as Node's own errors under Jest. */
 export function isError(thrown: unknown): thrown is Error {
-  return readOr(false, () => thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]');
+  return readOr(false, () => thrown instanceof Error || Error.isError(thrown));
 }
 
 /** Returns `otherwise` if `read` throws. A thrown value may be a proxy or have getters that throw. */
@@ -92,7 +120,8 @@ export function readOr<Value>(otherwise: Value, read: () => Value): Value {
 }
 
 function causeOf(thrown: unknown): unknown {
-  return isError(thrown) ? readOr(undefined, () => thrown.cause) : undefined;
+  if (!isError(thrown)) return undefined;
+  return readOr(undefined, () => (isSuppressedError(thrown) ? firstError(thrown) : thrown.cause));
 }
 
 /** The message of a Nest `HttpException` with an object response is generic (`Bad Request Exception`). */
@@ -107,8 +136,12 @@ function responseText(error: unknown): string {
 
 function causeText(cause: unknown): string {
   if (cause === undefined) return '';
-  if (!isError(cause)) return oneLine(describeValue(cause));
-  return oneLine(aggregatedErrors(cause).length > 0 ? messageOf(cause) : withCode(cause));
+  return oneLine(aggregatedErrors(cause).length > 0 ? messageOf(cause as Error) : partText(cause));
+}
+
+function partText(part: unknown): string {
+  if (!isError(part)) return describeValue(part);
+  return isSuppressedError(part) ? messageOf(part) : withCode(part);
 }
 
 /** The message of an error, after its code unless the message contains it. */

@@ -1,15 +1,29 @@
-import { CancelJob, type JobAbortedError, RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
-import { causesOf, isError, readOr } from './error-cause.js';
+import {
+  CancelJob,
+  type JobAbortedError,
+  RateLimited,
+  RetryAfter,
+  Snooze,
+  UnrecoverableError,
+} from '@holdfast/contract';
+import { causesOf, firstError, isError, readOr } from './error-cause.js';
 
 const CAUSES_MAX = 3;
 
 /** Also matches by name, which covers BullMQ's class of that name and a second copy of this package. */
 export function isUnrecoverable(thrown: unknown): boolean {
-  if (typeof thrown !== 'object' || thrown === null) return false;
+  const error = firstError(thrown);
+  if (typeof error !== 'object' || error === null) return false;
   return readOr(
     false,
-    () => thrown instanceof UnrecoverableError || ('name' in thrown && thrown.name === 'UnrecoverableError'),
+    () => error instanceof UnrecoverableError || ('name' in error && error.name === 'UnrecoverableError'),
   );
+}
+
+/** The delay that a handler has asked for with `RetryAfter`, if it has. Never throws. */
+export function requestedDelayMs(thrown: unknown): number | undefined {
+  const error = firstError(thrown);
+  return readOr(undefined, () => (error instanceof RetryAfter ? error.delayMs : undefined));
 }
 
 /**

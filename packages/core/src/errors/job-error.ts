@@ -5,6 +5,7 @@ import {
   aggregatedErrors,
   causesOf,
   describeValue,
+  firstError,
   innermostCause,
   isError,
   messageOf,
@@ -92,7 +93,7 @@ export function fromJobError(
 
 /** Never throws. */
 export function codesOf(thrown: unknown): Codes {
-  const entries = ['code', 'status', 'statusCode'].map((name) => [name, valueAt(thrown, [name])]);
+  const entries = ['code', 'status', 'statusCode'].map((name) => [name, valueAt(firstError(thrown), [name])]);
   return Object.fromEntries(entries.filter(([, value]) => typeof value === 'string' || typeof value === 'number'));
 }
 
@@ -110,7 +111,8 @@ function messageWithCause(error: Error): string {
 
 function stackWithCauses(error: Error): string {
   const stack = readOr('', () => String(error.stack ?? ''));
-  const causes = [error, ...causesOf(error, CAUSES_MAX)].flatMap((link) => [link, ...aggregatedErrors(link)]).slice(1);
+  const chain = [error, ...causesOf(error, CAUSES_MAX)];
+  const causes = [...chain.slice(1), ...chain.flatMap(aggregatedErrors).filter((part) => !chain.includes(part))];
   return [stack, ...causes.map((cause) => `caused by ${describeCause(cause)}`)].join('\n');
 }
 

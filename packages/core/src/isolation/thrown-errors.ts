@@ -7,7 +7,7 @@ import {
   UnrecoverableError,
 } from '@holdfast/contract';
 import { readOr } from '../errors/error-cause.js';
-import { isCausedByAbort, isUnrecoverable } from '../errors/handler-errors.js';
+import { isCausedByAbort, isUnrecoverable, requestedDelayMs } from '../errors/handler-errors.js';
 import { codesOf, fromJobError, toJobError } from '../errors/job-error.js';
 import { holdOf } from '../worker/outcomes/outcome.js';
 import type { Thrown, ThrownClass } from './isolate-messages.js';
@@ -21,7 +21,8 @@ export function toThrown(thrown: unknown, aborted?: JobAbortedError): Thrown {
 
 function classOf(thrown: unknown): ThrownClass {
   if (thrown instanceof Snooze) return { kind: 'snooze', delayMs: thrown.delayMs };
-  if (thrown instanceof RetryAfter) return { kind: 'retryAfter', delayMs: thrown.delayMs };
+  const delayMs = requestedDelayMs(thrown);
+  if (delayMs !== undefined) return { kind: 'retryAfter', delayMs };
   if (thrown instanceof RateLimited) return { kind: 'rateLimited', hold: holdOf(thrown) };
   if (thrown instanceof CancelJob) return { kind: 'cancelJob' };
   return { kind: isUnrecoverable(thrown) ? 'unrecoverable' : 'error' };

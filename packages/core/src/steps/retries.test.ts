@@ -1,4 +1,4 @@
-import { RateLimited, RetryAfter, StepFailedError } from '@holdfast/contract';
+import { RateLimited, RetryAfter, StepFailedError, UnrecoverableError } from '@holdfast/contract';
 import { STEPS_ACTOR } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
@@ -6,6 +6,21 @@ import { fail, stepFixture } from '../../test/steps/step-fixture.js';
 const HOUR_MS = 3_600_000;
 const fixed = (baseMs) => ({ kind: 'fixed', baseMs, jitter: 'none' });
 const hang = () => new Promise(() => {});
+
+it("treats a step's failure as its first error says, if a disposal has failed too", async () => {
+  let calls = 0;
+  const f = stepFixture(async (step) => {
+    const ship = async () => {
+      calls++;
+      await using _connection = { [Symbol.asyncDispose]: () => Promise.reject(new Error('closed')) };
+      throw new UnrecoverableError('rejected');
+    };
+    return step.run('ship', ship, { maxAttempts: 5 }).catch(({ cause }) => [cause.code, cause.message]);
+  });
+  const id = await f.start();
+  const result = ['UNRECOVERABLE', 'UNRECOVERABLE: rejected; then a disposal failed: closed'];
+  expect([await f.queue.job(id), calls]).toMatchObject([{ state: 'completed', result }, 1]);
+});
 
 describe('what the options of a step omit', () => {
   it.each([

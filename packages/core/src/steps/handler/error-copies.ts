@@ -9,7 +9,7 @@ import {
   StepTimeoutError,
   UnrecoverableError,
 } from '@holdfast/contract';
-import { readOr } from '../../errors/error-cause.js';
+import { firstError, readOr } from '../../errors/error-cause.js';
 import { withoutFrames } from '../../errors/job-error.js';
 import { isOutcomeUnknown, type StepRecord } from '../storage/step-records.js';
 
@@ -36,7 +36,8 @@ const CLASSES_BY_CODE = new Map<unknown, { readonly prototype: Error }>([
 const IS_FOREIGN = '$foreign';
 
 /** Returns the primitive properties that fit into about `lengthMax` characters, as JSON. Never throws. */
-export function errorProperties(thrown: unknown, lengthMax = LENGTH_MAX): string {
+export function errorProperties(error: unknown, lengthMax = LENGTH_MAX): string {
+  const thrown = firstError(error);
   let length = 0;
   const fits = (name: string, value: unknown): boolean => {
     if (value !== null && !['string', 'number', 'boolean'].includes(typeof value)) return false;

@@ -1,8 +1,9 @@
 import { runInNewContext } from 'node:vm';
-import { JobAbortedError, JobTimeoutError, type LeasedJob, UnrecoverableError } from '@holdfast/contract';
+import { JobAbortedError, JobTimeoutError, type LeasedJob, RetryAfter, UnrecoverableError } from '@holdfast/contract';
 import { errorKind } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
 import { toJobError } from '../../errors/job-error.js';
+import { fromThrown, toThrown } from '../../isolation/thrown-errors.js';
 import { type Outcome, outcomeOfThrow } from './outcome.js';
 
 const throwOnRead = (): never => {
@@ -138,6 +139,65 @@ describe('toJobError', () => {
     expect(toJobError(new AggregateError([new Error('a'), 'b'], 'All promises were rejected')).message).toBe(
       'All promises were rejected: a; b',
     );
+  });
+
+  describe('after a failed disposal', () => {
+    /** Returns what a block throws whose resources fail to be disposed of with these errors, after its own. */
+    function suppressing(first: unknown, ...disposals: unknown[]): unknown {
+      try {
+        using resources = new DisposableStack();
+        for (const error of disposals.toReversed()) {
+          resources.defer(() => {
+            throw error;
+          });
+        }
+        throw first;
+      } catch (error) {
+        return error;
+      }
+    }
+    const declined = Object.assign(new Error('declined'), { code: 'E_CARD', status: 402 });
+    const closed = new Error('closed');
+
+    it('stores each error once, and starts with the first', () => {
+      const errors = [declined, closed, new Error('unlocked')];
+      const { message, stack } = toJobError(suppressing(...errors));
+      expect(message).toBe('E_CARD: declined; then a disposal failed: closed; unlocked');
+      for (const error of errors) expect(stack!.split(`caused by ${error.stack}`)).toHaveLength(2);
+      expect(stack!.split('\n').at(-1)).toBe(toJobError(declined).stack!.split('\n').at(-1));
+    });
+
+    it('keeps the cause of the first error, however many disposals fail', () => {
+      const first = new TypeError('fetch failed', { cause: new Error('socket hang up') });
+      const { message, stack } = toJobError(suppressing(first, ...Array(50).fill(closed)));
+      expect(message).toBe('fetch failed; then a disposal failed: closed (caused by socket hang up)');
+      expect(stack).toContain('caused by Error: socket hang up');
+    });
+
+    it('names both errors if another one wraps them', () => {
+      const both = suppressing(new Error('declined'), closed);
+      for (const wrapper of [new Error('no order', { cause: both }), new AggregateError([both])])
+        expect(toJobError(wrapper).message).toContain('declined; then a disposal failed: closed');
+    });
+
+    it("accepts a compiler's own error, values that are not errors, and a cycle", () => {
+      const compiled = Object.assign(new Error('An error was suppressed'), { name: 'SuppressedError', error: closed });
+      expect(toJobError(Object.assign(compiled, { suppressed: 42 })).message).toBe(
+        '42; then a disposal failed: closed',
+      );
+      expect(toJobError(Object.assign(compiled, { suppressed: compiled })).message).toContain('closed');
+    });
+
+    it.each([
+      [new UnrecoverableError('declined'), 'dead'],
+      [new RetryAfter(5000), { retryInMs: 5000 }],
+      [declined, 'backoff'],
+    ])('lets the first error, %s, decide the retry', (first, next) => {
+      const thrown = suppressing(first, closed);
+      const timeout = { job: { id: 'a-1' }, timeoutMs: 1000 };
+      expect(outcomeOfThrow(thrown, undefined, timeout)).toEqual({ kind: 'failed', thrown, next });
+      expect(outcomeOfThrow(fromThrown(toThrown(thrown), undefined), undefined, timeout)).toMatchObject({ next });
+    });
   });
 
   it.each([

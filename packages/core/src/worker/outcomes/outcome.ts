@@ -7,11 +7,10 @@ import {
   JobTimeoutError,
   type Payload,
   RateLimited,
-  RetryAfter,
   Snooze,
 } from '@holdfast/contract';
 import { readOr } from '../../errors/error-cause.js';
-import { isCausedByAbort, isUnrecoverable } from '../../errors/handler-errors.js';
+import { isCausedByAbort, isUnrecoverable, requestedDelayMs } from '../../errors/handler-errors.js';
 import type { RetryNote } from '../../errors/retry-notes.js';
 
 /** The outcome of an attempt, before it is sent to the store. */
@@ -58,7 +57,8 @@ function outcomeOfClass(thrown: unknown): Outcome {
   if (thrown instanceof Snooze) return { kind: 'released', delayMs: thrown.delayMs };
   if (thrown instanceof RateLimited) return { kind: 'released', hold: holdOf(thrown) };
   if (thrown instanceof CancelJob) return { kind: 'cancelled', thrown };
-  if (thrown instanceof RetryAfter) return { kind: 'failed', thrown, next: { retryInMs: thrown.delayMs } };
+  const retryInMs = requestedDelayMs(thrown);
+  if (retryInMs !== undefined) return { kind: 'failed', thrown, next: { retryInMs } };
   return { kind: 'failed', thrown, next: isUnrecoverable(thrown) ? 'dead' : 'backoff' };
 }
 

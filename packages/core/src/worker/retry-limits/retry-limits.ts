@@ -1,7 +1,7 @@
-import { type JobDetail, type JobError, type LeasedJob, RetryAfter, type RetryLimit } from '@holdfast/contract';
+import type { JobDetail, JobError, LeasedJob, RetryLimit } from '@holdfast/contract';
 import { recordedExpiresInMs, retryForMsOf } from '@holdfast/contract/internal';
 import { DEFAULT_BACKOFF, scheduleOfHeaders, supportsEntries } from '@holdfast/contract/rules';
-import { readOr } from '../../errors/error-cause.js';
+import { requestedDelayMs } from '../../errors/handler-errors.js';
 import { holdingQueues } from '../../flows/retention/dead-members.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { calendarOf } from '../../schedules/calendar/calendar.js';
@@ -91,7 +91,7 @@ export class RetryLimits implements StepLimits {
       const attempts = stored.attemptLog.with(-1, { ...current, outcome: 'failed', endedAtMs: nowMs });
       const row = failureRowOf(stored, attempts, job.leaseMs)!;
       const delayMs = typeof failure.next === 'object' ? failure.next.retryInMs : backoffMsOf(stored, job);
-      const isRequested = readOr(false, () => failure.thrown instanceof RetryAfter);
+      const isRequested = requestedDelayMs(failure.thrown) !== undefined;
       const retry = { nowMs, delayMs, isRequested, runMs: endedAtMs - startedAtMs };
       const { retryInMs = 0, limit } = await this.#decide(job, stored, row, retry);
       // Another job in the chunk may have caused the failure, so the job is retried until it runs alone.
