@@ -109,6 +109,7 @@ const forbiddenCode: Example[] = [
   [`${core}/worker`, 'use(realTime.now());'],
   [`${core}/worker`, 'queueMicrotask(send);'],
   ['packages/sql-store/src', 'process.nextTick(send);'],
+  [`${store}/state`, `import { parentPort } from 'node:worker_threads'; use(parentPort);`],
   ['packages/nestjs/src', 'setTimeout(wake, 5);'],
   ['packages/nestjs/src', `import { setTimeout as pause } from 'node:timers/promises'; pause(1);`],
   [`${store}/state`, 'setTimeout(wake, 5);'],

@@ -62,7 +62,8 @@ export class WorkerStartError extends Error {}
 
 function untilOpened(child: ChildProcess): Promise<void> {
   return new Promise((resolve, reject) => {
-    child.once('message', () => resolve());
+    // Under `node --watch`, Node sends messages too.
+    child.on('message', (message) => message === 'opened' && resolve());
     child.once('exit', () => reject(new WorkerStartError(`Worker ${child.pid} could not start; see its error above.`)));
   });
 }

@@ -1,6 +1,6 @@
 /** The entry point of the backup's thread, which keeps running while a handler blocks the main thread. */
 
-import { parentPort, workerData } from 'node:worker_threads';
+import { type MessagePort, workerData } from 'node:worker_threads';
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { type ErrorData, toErrorData } from '../protocol/error-data.js';
 import type { BackupSettings } from './backup-options.js';
@@ -13,15 +13,15 @@ export type BackupCall = 'boot' | 'start' | 'close';
 export type BackupMessage =
   { readonly warning: readonly [code: string, message: string] } | { readonly error?: ErrorData };
 
-const settings: BackupSettings = workerData;
-const post = (message: BackupMessage): void => parentPort!.postMessage(message);
+const { port, settings }: { port: MessagePort; settings: BackupSettings } = workerData;
+const post = (message: BackupMessage): void => port.postMessage(message);
 const runner = new BackupRunner({
   ...openBackup(settings.directory, settings.address),
   settings,
   warn: (...warning) => post({ warning }),
 });
 
-parentPort!.on('message', (call: BackupCall) => {
+port.on('message', (call: BackupCall) => {
   runner[call]().then(
     () => post({}),
     (error: Error) =>

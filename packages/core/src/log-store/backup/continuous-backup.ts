@@ -1,7 +1,8 @@
-import { Worker } from 'node:worker_threads';
 import type { BackupHealth, Clock } from '@holdfast/contract';
+import { asError } from '../../errors/error-cause.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
+import { listenToThread, startThread, type Thread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
 import type { LogStoreClient } from '../client/log-store-client.js';
 import { fromErrorData } from '../protocol/error-data.js';
@@ -44,7 +45,7 @@ class ContinuousBackup {
   readonly #clock: Clock;
   readonly #warn: BackupParts['warn'];
   readonly #local: LocalState;
-  readonly #thread: Worker;
+  readonly #thread: Thread;
   #status: BackupStatus = {};
   #endCall: (error?: Error) => void = () => {};
   #threadError: Error | undefined;
@@ -56,29 +57,23 @@ class ContinuousBackup {
     this.#clock = clock;
     this.#warn = warn;
     this.#local = new LocalState(fileSystem, settings.directory, settings.address);
-    const options = {
-      workerData: settings,
-      name: 'holdfast-backup',
-      execArgv: [],
-      env: process.env,
-      resourceLimits: RESOURCE_LIMITS,
-    };
-    this.#thread = new Worker(threadEntry('log-store/backup/backup-thread.js'), options)
-      .on('message', (message: BackupMessage) => {
-        if ('warning' in message) warn(...message.warning);
-        else this.#endCall(message.error && fromErrorData(message.error));
-      })
-      .on('error', ({ message }) => {
-        this.#threadError = new Error(`The backup thread failed: ${message}. Restart the application.`);
-        this.#endCall(this.#threadError);
-      });
+    const options = { name: 'holdfast-backup', execArgv: [], env: process.env, resourceLimits: RESOURCE_LIMITS };
+    this.#thread = startThread(threadEntry('log-store/backup/backup-thread.js'), { settings }, options);
+    listenToThread(this.#thread, (message: BackupMessage) => {
+      if ('warning' in message) warn(...message.warning);
+      else this.#endCall(message.error && fromErrorData(message.error));
+    });
+    this.#thread.worker.on('error', (error) => {
+      this.#threadError = new Error(`The backup thread failed: ${asError(error).message}. Restart the application.`);
+      this.#endCall(this.#threadError);
+    });
   }
 
   call(name: BackupCall): Promise<void> {
     return new Promise((resolve, reject) => {
       if (this.#threadError !== undefined) throw this.#threadError;
       this.#endCall = (error) => (error ? reject(error) : resolve());
-      this.#thread.postMessage(name);
+      this.#thread.port.postMessage(name);
     });
   }
 
@@ -90,7 +85,7 @@ class ContinuousBackup {
     this.#status = this.#local.status;
     this.#monitor = new PassLoop(pass, { store, clock: this.#clock });
     void this.#monitor.start();
-    this.#thread.unref();
+    this.#thread.worker.unref();
     store.backup = this;
   }
 
@@ -107,7 +102,7 @@ class ContinuousBackup {
 
   /** A thread cannot be ended during a system call, which may hang on a network file system. */
   async terminate(): Promise<void> {
-    await endsWithin(this.#clock, CHECK_MS_MAX, this.#thread.terminate());
+    await endsWithin(this.#clock, CHECK_MS_MAX, this.#thread.worker.terminate());
   }
 
   async #close(): Promise<void> {

@@ -1,4 +1,5 @@
-import { MessageChannel, Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
+import { startThread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
 import type { EngineThreadData } from '../engine-thread.js';
 import { ThreadPort } from '../protocol/thread-port.js';
@@ -7,29 +8,20 @@ import type { EngineProcess } from './supervisor/engine-process.js';
 
 /** Starts an engine on its own thread. */
 export function startEngineThread(options: Omit<EngineThreadData, 'port'>): EngineProcess {
-  return startThread('log-store/engine-thread.js', options, 'holdfast-engine');
+  return startOnThread('log-store/engine-thread.js', options, 'holdfast-engine');
 }
 
 /** Starts a read-only view of a log on its own thread. */
 export function startViewThread(options: Omit<ViewThreadData, 'port'>): EngineProcess {
-  return startThread('log-store/view-thread.js', options, 'holdfast-view');
+  return startOnThread('log-store/view-thread.js', options, 'holdfast-view');
 }
 
-function startThread(path: string, options: object, name: string): EngineProcess {
-  const entry = threadEntry(path);
-  const { port1, port2 } = new MessageChannel();
-  const worker = new Worker(entry, {
-    workerData: { ...options, port: port2 },
-    transferList: [port2],
-    name,
-    // Do not inherit the application's preloads (tracers, transpilers). They would slow the engine or interfere with
-    // it.
-    execArgv: [],
-  });
-  // The port is unreferenced: while calls are pending, the worker itself keeps the process alive.
-  const port = new ThreadPort(port1, false);
+function startOnThread(path: string, options: object, name: string): EngineProcess {
+  // Do not inherit the application's preloads (tracers, transpilers). They would slow the engine or interfere with it.
+  const { worker, port } = startThread(threadEntry(path), options, { name, execArgv: [] });
   return {
-    port,
+    // The port is unreferenced: while calls are pending, the worker itself keeps the process alive.
+    port: new ThreadPort(port, false),
     gone: goneOf(worker),
     kill: () => void worker.terminate(),
     hold: (alive) => (alive ? worker.ref() : worker.unref()),

@@ -1,15 +1,16 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { type PrefetchSource, produceBlocks } from './prefetch/block-producer.js';
 import { BlockRing, type RingMemory } from './prefetch/block-ring.js';
 import { prefault } from './prefetch/prefault.js';
 
 export interface PrefetchThreadData extends Omit<PrefetchSource, 'open'> {
   readonly memory: RingMemory;
+  readonly port: MessagePort;
 }
 
 /** Entry point of the thread that reads ahead during replay. It has few imports so that it starts quickly. */
-const { memory, ...segments }: PrefetchThreadData = workerData;
+const { memory, port, ...segments }: PrefetchThreadData = workerData;
 
 const ring = new BlockRing(memory);
 
@@ -19,7 +20,7 @@ const ring = new BlockRing(memory);
  */
 function prefaultWhatWasSent(): void {
   while (ring.isOverHalfFull) {
-    const sent = receiveMessageOnPort(parentPort!);
+    const sent = receiveMessageOnPort(port);
     if (sent === undefined) return;
     for (const view of sent.message) prefault(view);
   }

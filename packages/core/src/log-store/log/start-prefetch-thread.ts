@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { Worker } from 'node:worker_threads';
+import { startThread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
 import { SEGMENT_HEADER_BYTES } from './format/segment-header.js';
 import { BlockRing, ringMemory } from './prefetch/block-ring.js';
@@ -18,15 +18,12 @@ export const startPrefetchThread: StartPrefetch = (segments) => {
   if (bytes < LOG_BYTES_MIN || availableParallelism() < 2) return undefined;
   const memory = ringMemory(RING);
   const files = segments.map(({ file }) => file);
-  const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
+  const data: Omit<PrefetchThreadData, 'port'> = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
   try {
-    const thread = new Worker(threadEntry('log-store/log/prefetch-thread.js'), {
-      workerData,
-      execArgv: [],
-      name: 'holdfast-prefetch',
-    });
-    thread.on('error', () => {}).unref();
-    return new Prefetch(new BlockRing(memory), BLOCK_TIMEOUT_MS, (views) => thread.postMessage(views));
+    const options = { execArgv: [], name: 'holdfast-prefetch' };
+    const { worker, port } = startThread(threadEntry('log-store/log/prefetch-thread.js'), data, options);
+    worker.on('error', () => {}).unref();
+    return new Prefetch(new BlockRing(memory), BLOCK_TIMEOUT_MS, (views) => port.postMessage(views));
   } catch {
     return undefined;
   }

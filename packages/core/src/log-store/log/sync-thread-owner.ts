@@ -1,7 +1,8 @@
 import { fdatasyncSync } from 'node:fs';
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import { realTime } from '@holdfast/contract/internal';
 import { invariant } from '../../runtime/invariant.js';
+import { listenToThread, startThread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
 
 const NO_REQUEST = -1;
@@ -100,13 +101,11 @@ export class SyncThreadOwner {
   }
 
   #start(): Worker {
-    const worker = new Worker(threadEntry('log-store/log/sync-thread.js'), {
-      workerData: this.#shared.buffer,
-      execArgv: [],
-      name: 'holdfast-sync',
-    });
+    const options = { execArgv: [], name: 'holdfast-sync' };
+    const thread = startThread(threadEntry('log-store/log/sync-thread.js'), { memory: this.#shared.buffer }, options);
+    const { worker } = thread;
     worker.unref();
-    worker.on('message', (message: 'ready' | 'done' | SyncFailure) => {
+    listenToThread(thread, (message: 'ready' | 'done' | SyncFailure) => {
       if (message === 'ready') this.#ready = true;
       else if (message === 'done') this.#reportFromThread();
       else this.#finish(this.#requests[0], Object.assign(new Error(message.message), { code: message.code }));

@@ -1,19 +1,20 @@
 // Usage: `node prefaulter.mjs <segment>…`. Sends memory to the prefetch thread and prints "resident" once half of it
 // is. It runs in its own process because garbage collection from other tests would mask the growth.
 import { setTimeout } from 'node:timers/promises';
-import { Worker } from 'node:worker_threads';
+import { fileURLToPath } from 'node:url';
 
 const built = (/** @type {string} */ file) => new URL(`../../../dist/log-store/log/${file}`, import.meta.url);
 const { SEGMENT_HEADER_BYTES } = await import(built('index.js').href);
 const { BlockRing, ringMemory } = await import(built('prefetch/block-ring.js').href);
 const { Prefetch } = await import(built('prefetch/prefetch.js').href);
+const { startThread } = await import(built('../../runtime/system-thread.js').href);
 
 const WAIT_MS = 30_000;
 const memory = ringMemory({ blocks: 4, blockBytes: 512 });
 const workerData = { memory, files: process.argv.slice(2), framesAt: SEGMENT_HEADER_BYTES };
-const worker = new Worker(built('prefetch-thread.js'), { workerData });
+const { port } = startThread(fileURLToPath(built('prefetch-thread.js')), workerData, {});
 const ring = new BlockRing(memory);
-const prefetch = new Prefetch(ring, WAIT_MS, (/** @type {unknown} */ views) => worker.postMessage(views));
+const prefetch = new Prefetch(ring, WAIT_MS, (/** @type {unknown} */ views) => port.postMessage(views));
 
 ring.oldest(WAIT_MS);
 const column = new Uint8Array(new SharedArrayBuffer(2 ** 28, { maxByteLength: 2 ** 29 }), 0, 2 ** 28);

@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { Worker } from 'node:worker_threads';
 import { LogCorruptError } from '@holdfast/contract';
 import { SeededRandom } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -19,7 +18,7 @@ import {
 import { type PrefetchSource, produceBlocks } from '../../../src/log-store/log/prefetch/block-producer.js';
 import { BlockRing, ringMemory } from '../../../src/log-store/log/prefetch/block-ring.js';
 import { Prefetch, type StartPrefetch } from '../../../src/log-store/log/prefetch/prefetch.js';
-import type { PrefetchThreadData } from '../../../src/log-store/log/prefetch-thread.js';
+import { startThread } from '../../../src/runtime/system-thread.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';
 import { DIRECTORY, describeLog, diskOf, type LogSample } from './log-sample.js';
@@ -143,11 +142,8 @@ describe('the prefetch thread', () => {
   function startWithThread(damagedAt?: number) {
     const { directory, files } = writeSample(damagedAt);
     const memory = ringMemory({ blocks: 2, blockBytes: BLOCK_BYTES });
-    const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
-    const exit = once(
-      new Worker(new URL('../../../dist/log-store/log/prefetch-thread.js', import.meta.url), { workerData }),
-      'exit',
-    );
+    const entry = join(import.meta.dirname, '../../../dist/log-store/log/prefetch-thread.js');
+    const exit = once(startThread(entry, { memory, files, framesAt: SEGMENT_HEADER_BYTES }, {}).worker, 'exit');
     const ring = new BlockRing(memory);
     expect(ring.oldest(30_000)).toBeDefined();
     const ahead = examine(new NodeFileSystem(), () => new Prefetch(ring, 30_000), directory);

@@ -1,3 +1,7 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { openLogStore } from '@holdfast/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { usesParallelClaims } from '../../../src/worker/worker-options.js';
@@ -14,6 +18,15 @@ describe('a store and its process', () => {
     await holder.ended;
     const store = await openLogStore({ directory });
     await store.close();
+  });
+
+  it('works as usual under node --watch, which posts messages from every thread', { timeout: 60_000 }, async () => {
+    const program = join(import.meta.dirname, 'children', 'work-in-watch-mode.mjs');
+    const watcher = spawn(process.execPath, ['--watch', program, scratchDirectory()]);
+    // SIGTERM, so that the watcher ends the program too.
+    onTestFinished(() => void watcher.kill());
+    const [line] = await once(createInterface({ input: watcher.stdout }), 'line');
+    expect(line).toBe(JSON.stringify({ results: [2, 4, 6, 2, 4, 6].map((result) => [result, 1]), problems: [] }));
   });
 
   it('keeps every confirmed job after a kill, and counts the interrupted attempt', async () => {
