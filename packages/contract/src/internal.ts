@@ -118,3 +118,4 @@ export {
 export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
 export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';
 export { payloadProblem, tooLarge } from './rules/validation/text.js';
+export { builtInTypeOf, isOpaque, isSameData, objectsIn } from './rules/value-parts.js';

@@ -10,6 +10,7 @@ describe('matchesPart', () => {
     [{ of: new Map([[1, 2n]]) }, { of: new Map([[1, 2n]]) }],
     [{ a: 'text' }, { a: expect.stringContaining('ex') }],
     [{ a: 1 }, { b: undefined }],
+    [{ day: Temporal.PlainDate.from('2027-01-31') }, { day: Temporal.PlainDate.from('2027-01-31') }],
     [null, null],
     [Number.NaN, Number.NaN],
   ])('%j matches %j', (actual, expected) => {
@@ -18,6 +19,8 @@ describe('matchesPart', () => {
 
   it.each([
     [{ a: 1 }, { a: 2 }],
+    [{ day: Temporal.PlainDate.from('2027-01-31') }, { day: Temporal.PlainDate.from('2027-02-01') }],
+    [new Set([new URLSearchParams('page=1')]), new Set([new URLSearchParams('page=2')])],
     [{ a: 1 }, { a: '1' }],
     [{ a: [1, 2] }, { a: [1] }],
     [{ a: [1] }, { a: { 0: 2 } }],

@@ -27,7 +27,7 @@ it('does not reply to an extension of a finished attempt', async () => {
   const extend = () => new Promise<void>((resolve) => void results.push(resolve));
   const first = isolate.run(JOB, contextOf(extend));
   receive({ kind: 'extend', run: 1, call: 1, leaseMs: undefined });
-  receive({ kind: 'returned', run: 1, value: 1 });
+  receive({ kind: 'returned', run: 1, value: { encoded: '1' } });
   await first;
   const second = isolate.run(JOB, contextOf(extend));
   receive({ kind: 'extend', run: 2, call: 1, leaseMs: undefined });
@@ -37,11 +37,11 @@ it('does not reply to an extension of a finished attempt', async () => {
   results[1]?.();
   await settled();
   expect(posted.at(-1)).toEqual({ kind: 'reply', call: 1 });
-  receive({ kind: 'returned', run: 2, value: 2 });
+  receive({ kind: 'returned', run: 2, value: { encoded: '2' } });
   expect(await second).toBe(2);
 });
 
-it('treats an unreadable message as a lost result instead of waiting forever', async () => {
+it('treats a result that it cannot deserialize as lost', async () => {
   let receive: (message: FromIsolate) => void = () => {};
   const isolate = new HandlerIsolate({
     isolation: 'thread',
@@ -51,11 +51,10 @@ it('treats an unreadable message as a lost result instead of waiting forever', a
       return { gone: new Promise(() => {}), post: () => {}, kill: () => {} };
     },
   });
-  receive({ kind: 'unreadable', run: 0, why: 'No attempt is running.' });
   const run = isolate.run(
     JOB,
     contextOf(async () => {}),
   );
-  receive({ kind: 'unreadable', run: 0, why: 'It is too deep.' });
-  expect(await run).toEqual(new LostResult('It is too deep.'));
+  receive({ kind: 'returned', run: 1, value: { packed: new Uint8Array([0xff]) } });
+  expect(await run).toEqual(new LostResult(expect.stringContaining('deserialize')));
 });

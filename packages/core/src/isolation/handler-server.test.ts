@@ -1,22 +1,20 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { settled, VirtualClock } from '@holdfast/testing';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Job } from '../worker/handlers/handler.js';
 import { serveHandlers } from './handler-server.js';
 
-const MODULE = 'data:text/javascript,export default (_, { signal, extend }) => ({ signal, extending: extend() })';
+const MODULE =
+  'data:text/javascript,export default ({ payload }, { signal, extend }) => void payload(signal, extend())';
 const RUN = { run: 1, job: { name: 'send' } as Job, context: { token: 't', attempt: 1, worker: 'tester' } };
 
 it('ignores an abort or a reply that arrives after the attempt has ended', async () => {
-  let receive: (value: unknown) => void = () => {};
-  const returned = new Promise((resolve) => {
-    receive = resolve;
-  });
-  const server = serveHandlers(MODULE, new VirtualClock(), (message) => {
-    if (message.kind === 'returned') receive(message.value);
-  });
-  server.receive({ kind: 'run', hasDefaultCodec: false, ...RUN });
-  const { signal, extending } = (await returned) as { signal: AbortSignal; extending: Promise<void> };
+  const returned = Promise.withResolvers<void>();
+  const server = serveHandlers(MODULE, new VirtualClock(), ({ kind }) => kind === 'returned' && returned.resolve());
+  const payload = vi.fn();
+  server.receive({ kind: 'run', hasDefaultCodec: false, ...RUN, job: { ...RUN.job, payload } });
+  await returned.promise;
+  const [signal, extending] = payload.mock.lastCall;
   const rejections: unknown[] = [];
   extending.catch((error) => rejections.push(error));
   await settled();

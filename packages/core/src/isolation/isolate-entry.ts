@@ -1,8 +1,8 @@
-import { serialize } from 'node:v8';
-import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import { isMainThread, type MessagePort, Worker, workerData } from 'node:worker_threads';
 import { systemClock } from '../runtime/system-clock.js';
-import { serveHandlers } from './handler-server.js';
+import { type HandlerServer, serveHandlers } from './handler-server.js';
 import type { FromIsolate, IsolateStart, ToIsolate } from './isolate-messages.js';
+import { fromPortable, type Portable, unpack } from './portable-values.js';
 import { killGroup } from './process-group.js';
 import { toThrown } from './thrown-errors.js';
 
@@ -11,29 +11,15 @@ if (isMainThread) startInProcess();
 else startInThread();
 
 function startInThread(): void {
-  const port = parentPort!;
-  const { module }: IsolateStart = workerData;
-  const server = serveHandlers(module, systemClock, (message) => {
-    listen();
-    port.postMessage(message);
-  });
+  const { module, port }: IsolateStart & { port: MessagePort } = workerData;
+  const server = serveHandlers(module, systemClock, (message) => port.postMessage(message));
   process.on('exit', server.flush);
-  const receive = (message: ToIsolate) => {
-    if (message.kind === 'end') void server.end().then(() => process.exit());
-    else server.receive(message);
-  };
+  port.on('message', (message: Portable<ToIsolate>) => deliver(server, fromPortable(message)));
   // The worker is waiting for a reply to the unreadable message. Crashing the thread makes the attempt fail instead of
   // hang.
-  const crash = (error: Error) => {
+  port.on('messageerror', (error) => {
     throw error;
-  };
-  // Called before every outgoing message, because a handler may have removed all listeners. A port ignores a listener
-  // that it already has.
-  const listen = () => {
-    port.on('message', receive);
-    port.on('messageerror', crash);
-  };
-  listen();
+  });
 }
 
 function startInProcess(): void {
@@ -43,17 +29,15 @@ function startInProcess(): void {
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
   const server = serveHandlers(module, systemClock, (message) => {
     listen();
-    send(message);
+    process.send?.(message);
   });
   process.on('exit', server.flush);
   // Handlers must not start, and possibly block this thread, before the watchdog thread runs.
   const watched = watchParent(Number(parent));
-  const receive = (message: unknown) => {
-    const received = message as ToIsolate; // Only the worker writes to this channel.
-    void watched.then(() => {
-      if (received.kind === 'end') void server.end().then(() => process.exit());
-      else server.receive(received);
-    });
+  // Only the worker writes to this channel.
+  const receive = (packed: unknown) => {
+    const message = unpack<ToIsolate>(packed as Uint8Array);
+    void watched.then(() => deliver(server, message));
   };
   // Called before every outgoing message, because a handler may have removed all listeners, including Node's own that
   // keep the process alive.
@@ -68,6 +52,11 @@ function startInProcess(): void {
   listen();
 }
 
+function deliver(server: HandlerServer, message: ToIsolate): void {
+  if (message.kind === 'end') void server.end().then(() => process.exit());
+  else server.receive(message);
+}
+
 function end(): void {
   // Added last, so that the handlers' own listeners run first.
   process.on('exit', () => killGroup(process.pid));
@@ -75,15 +64,7 @@ function end(): void {
 }
 
 function sendUncaught(error: unknown): void {
-  send({ kind: 'uncaught', run: 0, thrown: toThrown(error) });
-}
-
-/**
- * Serializes results itself: if the IPC channel failed to deserialize one, it would throw in the parent where nothing
- * can catch it.
- */
-function send(message: FromIsolate): void {
-  process.send?.(message.kind === 'returned' ? { ...message, value: serialize(message.value) } : message);
+  process.send?.({ kind: 'uncaught', run: 0, thrown: toThrown(error) } satisfies FromIsolate);
 }
 
 /**

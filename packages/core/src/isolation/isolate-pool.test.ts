@@ -8,7 +8,10 @@ const JOB = { name: 'send', payload: null } as Job;
 const CONTEXT = { token: 't', attempt: 1, worker: 'tester', signal: new AbortController().signal } as JobContext;
 
 /** Isolates that finish every attempt immediately and ignore the request to exit. */
-function stubbornIsolates(reported: string[], result: FromIsolate = { kind: 'returned', run: 0, value: 1 }) {
+function stubbornIsolates(
+  reported: string[],
+  result: FromIsolate = { kind: 'returned', run: 0, value: { encoded: '1' } },
+) {
   return (receive: (message: FromIsolate) => void) => {
     let kill: () => void = () => {};
     const gone = new Promise<object>((resolve) => {

@@ -2,10 +2,12 @@
 
 import type { JobStep } from '@holdfast/contract';
 import { defaultCodec } from '../codecs/default-codec.js';
+import { richCodec } from '../codecs/rich-codec.js';
 import { readOr } from '../errors/error-cause.js';
 import type { CallbackStart, CallbackTimeout, StepBackend } from '../steps/handler/step-backend.js';
 import { encodeValue, fromStored } from '../steps/storage/step-records.js';
 import type { StepCall, Thrown } from './isolate-messages.js';
+import { pack, unpack } from './portable-values.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
 
 type CallWorker = <Result>(call: StepCall) => Promise<Result>;
@@ -14,12 +16,12 @@ type CallWorker = <Result>(call: StepCall) => Promise<Result>;
 export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDefaultCodec: boolean): StepBackend {
   const forward =
     (method: StepCall['method']) =>
-    <Result>(...args: unknown[]): Promise<Result> =>
-      callWorker({ method, args });
+    async <Result>(...args: unknown[]): Promise<Result> =>
+      callWorker({ method, args: pack(args) });
   const notify =
     (method: StepCall['method']) =>
     (...args: unknown[]): void =>
-      void callWorker({ method, args }).catch(() => {});
+      void forward(method)(...args).catch(() => {});
   let starts = 0;
   return {
     open: forward('open'),
@@ -42,14 +44,11 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
     sleep: forward('sleep'),
     receive: forward('receive'),
     spawn: (name, jobs) => forward('spawn')(name, jobs),
-    // A structured clone ignores `toJSON`, and turns a Buffer into a plain array of bytes.
+    // A structured clone ignores `toJSON`.
     encode: hasDefaultCodec ? (...args) => encodeValue(defaultCodec, ...args) : forward('encode'),
-    encodeJob: (job, payload, path) => forward('encodeJob')(job, hasDefaultCodec ? reduced(payload) : payload, path),
-    async decode(value, queue) {
-      if (hasDefaultCodec && queue === undefined) return defaultCodec.decode(fromStored(value));
-      const decoded = await forward('decode')(value, queue);
-      return hasDefaultCodec ? reduced(decoded) : decoded;
-    },
+    encodeJob: (job, payload, path) => forward('encodeJob')(job, withoutInstances(payload), path),
+    decode: (value, queue) =>
+      hasDefaultCodec && queue === undefined ? defaultCodec.decode(fromStored(value)) : forward('decode')(value, queue),
     around({ name, kind }, work) {
       void forward('enter')(name, kind);
       const working = work();
@@ -62,8 +61,12 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
   };
 }
 
-/** The value as the default codec returns it. One that it rejects may be meant for the codec of another queue. */
-function reduced(value: unknown): unknown {
+/**
+ * Only the worker knows the codec of a spawned job's queue. A value that `richCodec` accepts reaches it unchanged. Any
+ * other may have instances of classes, whose `toJSON` methods can run only here.
+ */
+function withoutInstances(value: unknown): unknown {
+  if (readOr(false, () => Boolean(richCodec.encode(value, 'payload')))) return value;
   return readOr(value, () => defaultCodec.decode(defaultCodec.encode(value, 'payload')));
 }
 
@@ -81,7 +84,8 @@ export class StepServer {
     this.#signal = signal;
   }
 
-  serve({ method, args }: StepCall): unknown {
+  serve({ method, args: packed }: StepCall): unknown {
+    const args = unpack<unknown[]>(packed);
     if (method === 'enter' || method === 'leave' || method === 'start' || method === 'end')
       return Reflect.apply(this[method], this, args);
     return Reflect.apply(this.#backend[method], this.#backend, args);

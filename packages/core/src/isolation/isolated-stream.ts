@@ -1,5 +1,4 @@
 /** Carries streamed values from an isolate to its worker. Each is sent at once, to keep its order among steps. */
-import { deserialize, serialize } from 'node:v8';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { CallbackCall } from '../steps/handler/callback-call.js';
@@ -9,6 +8,7 @@ import { encodeStreamed } from '../streams/value-encoding.js';
 import { limitError, WriteBudget } from '../streams/write-budget.js';
 import type { StreamContext } from '../worker/handlers/handler.js';
 import type { Streamed } from './isolate-messages.js';
+import { pack, unpack } from './portable-values.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
 
 /**
@@ -27,15 +27,14 @@ export function remoteStream(
     const call = { caller: CallbackCall.callerIn(context), keep: options?.keep === true };
     const streamed = toStreamed(value, hasDefaultCodec);
     const length = 'data' in streamed ? streamed.data.length : 0;
-    if (budget.take('serialized' in streamed ? streamed.serialized.length : length)) send(call, streamed);
+    if (budget.take('packed' in streamed ? streamed.packed.length : length)) send(call, streamed);
     else send({ caller: undefined, keep: true }, { thrown: toThrown(limitError()) });
   };
 }
 
 function toStreamed(value: unknown, hasDefaultCodec: boolean): Streamed {
   try {
-    // A message that the worker cannot deserialize would end the attempt.
-    return hasDefaultCodec ? { data: encodeStreamed(defaultCodec, value) } : { serialized: serialize(value) };
+    return hasDefaultCodec ? { data: encodeStreamed(defaultCodec, value) } : { packed: pack(value) };
   } catch (error) {
     return { thrown: toThrown(error) };
   }
@@ -44,5 +43,5 @@ function toStreamed(value: unknown, hasDefaultCodec: boolean): Streamed {
 /** The worker's side. @throws why the value cannot be stored */
 export function encodeRemote(codec: PayloadCodec, value: Streamed): StoredValue {
   if ('thrown' in value) throw fromThrown(value.thrown, undefined);
-  return 'data' in value ? value.data : encodeStreamed(codec, deserialize(value.serialized));
+  return 'data' in value ? value.data : encodeStreamed(codec, unpack(value.packed));
 }

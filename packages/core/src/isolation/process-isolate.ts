@@ -1,8 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { deserialize } from 'node:v8';
-import { toJobError } from '../errors/job-error.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
-import { type FromIsolate, isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
+import { isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
+import { pack } from './portable-values.js';
 import { HAS_PROCESS_GROUPS, killGroup } from './process-group.js';
 import { toThrown } from './thrown-errors.js';
 
@@ -22,13 +21,13 @@ export function processIsolates(entry: string, module: string): StartIsolate {
     child.on('message', (message: unknown) => {
       if (!isFromIsolate(message)) return;
       if (message.kind === 'uncaught') uncaught = message.thrown;
-      receive(message.kind === 'returned' ? readResult(message) : message);
+      receive(message);
     });
     const isolate: Isolate = {
       gone: goneOf(child).then((end) => (uncaught === undefined ? end : { ...end, uncaught })),
       // Send errors are ignored: `gone` reports that the child has exited.
       post: (message: ToIsolate) => {
-        if (child.connected) child.send(message, () => {});
+        if (child.connected) child.send(pack(message), () => {});
       },
       kill: () => {
         if (HAS_PROCESS_GROUPS && child.pid !== undefined) killGroup(child.pid);
@@ -37,15 +36,6 @@ export function processIsolates(entry: string, module: string): StartIsolate {
     };
     return isolate;
   };
-}
-
-/** Deserializing needs more stack than serializing, so a deeply nested result can fail here. */
-function readResult({ run, value }: Extract<FromIsolate, { kind: 'returned' }>): FromIsolate {
-  try {
-    return { kind: 'returned', run, value: deserialize(value as Uint8Array) };
-  } catch (error) {
-    return { kind: 'lostResult', run, why: toJobError(error).message };
-  }
 }
 
 /** Returns the Node options that are safe to pass to a child. */

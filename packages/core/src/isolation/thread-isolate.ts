@@ -1,22 +1,20 @@
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
+import { listenToThread, startThread } from '../runtime/system-thread.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
-import { type IsolateStart, isFromIsolate, type ToIsolate } from './isolate-messages.js';
+import type { IsolateStart, ToIsolate } from './isolate-messages.js';
+import { toPortable } from './portable-values.js';
 import { toThrown } from './thrown-errors.js';
 
 /** Starts isolates as worker threads. */
 export function threadIsolates(entry: string, module: string): StartIsolate {
   return (receive) => {
-    const workerData: IsolateStart = { module };
-    const worker = new Worker(entry, { workerData, name: 'holdfast-handlers' });
-    worker.on('message', (message: unknown) => {
-      if (isFromIsolate(message)) receive(message);
-    });
-    worker.on('messageerror', (error) => receive({ kind: 'unreadable', run: 0, why: error.message }));
-    // Must come after the listeners, because adding a `message` listener references the thread again.
+    const thread = startThread(entry, { module } satisfies IsolateStart, { name: 'holdfast-handlers' });
+    const { worker, port } = thread;
+    listenToThread(thread, receive);
     worker.unref();
     const isolate: Isolate = {
       gone: goneOf(worker),
-      post: (message: ToIsolate) => worker.postMessage(message),
+      post: (message: ToIsolate) => port.postMessage(toPortable(message)),
       kill: () => void worker.terminate(),
     };
     return isolate;

@@ -1,5 +1,5 @@
-import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError, type JobStore, type Payload, type PlanRequest } from '@holdfast/contract';
+import { isSameData } from '@holdfast/contract/internal';
 import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { convertsJson, isPlainJson, mayBeSame } from '../codecs/codec-profile.js';
 import { defaultCodec } from '../codecs/default-codec.js';
@@ -58,8 +58,7 @@ function canRead(target: QueueRules, payload: Payload, source: QueueRules): bool
   const writer = isJson ? defaultCodec : source.localCodec;
   if (to.format === 'unknown' || (from.format === 'unknown' && !isJson)) return codec && true;
   // A codec may return a wrong value instead of throwing.
-  if (codec && writer)
-    return decodes(writer, payload) && isDeepStrictEqual(writer.decode(payload), codec.decode(payload));
+  if (codec && writer) return decodes(writer, payload) && isSameData(writer.decode(payload), codec.decode(payload));
   if (isJson) return false;
   if (codec !== undefined) return from.format === to.format || !decodes(defaultCodec, payload);
   return mayBeSame(from, to) ? undefined : false;

@@ -4,6 +4,7 @@ import { Snooze } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { fail } from '../../test/steps/step-fixture.js';
 import { nextBatch, RETRIES, streamFixture, words } from '../../test/streams/stream-fixture.js';
+import { richCodec } from '../codecs/rich-codec.js';
 import { afterMicrotasks } from '../runtime/delays.js';
 
 /** Calls a function as a connection does that was opened before the job. */
@@ -46,6 +47,20 @@ describe('a handler that runs again', () => {
     await live.has(1);
     await f.finish(id);
     expect(await live.ended).toMatchObject({ values: [{ a: 1 }, 'b'], resets: 0 });
+  });
+
+  it.each([
+    ['2027-01-31', 0],
+    ['2027-02-01', 1],
+  ])('compares the contents of Temporal values, such as %s', async (day, resets) => {
+    const dayOf = (run: number) => ({ day: Temporal.PlainDate.from(run === 1 ? '2027-01-31' : day) });
+    const f = streamFixture(({ stream }, run) => [stream(dayOf(run)), run === 1 && fail()], { codec: richCodec });
+    const id = await f.start(RETRIES);
+    const live = f.follow(id);
+    await live.has(1);
+    await f.finish(id);
+    const ended = await live.ended;
+    expect([JSON.stringify(ended.values), ended.resets]).toEqual([JSON.stringify([{ day }]), resets]);
   });
 
   it('appends every value with keep, and replaces only the others', async () => {

@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import { invalidArgument, tooLarge } from '@holdfast/contract/internal';
+import { invalidArgument, isSameData, tooLarge } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { readOr } from '../errors/error-cause.js';
 import { encodeValue, fromStored, type StoredValue } from '../steps/storage/step-records.js';
@@ -19,5 +18,5 @@ export function encodeStreamed(codec: PayloadCodec, value: unknown): StoredValue
 /** A codec that encrypts never returns the same text twice. */
 export function isSameValue(codec: PayloadCodec, one: StoredValue, other: StoredValue): boolean {
   if (one === other || one === GAP || other === GAP) return one === other;
-  return readOr(false, () => isDeepStrictEqual(codec.decode(fromStored(one)), codec.decode(fromStored(other))));
+  return readOr(false, () => isSameData(codec.decode(fromStored(one)), codec.decode(fromStored(other))));
 }

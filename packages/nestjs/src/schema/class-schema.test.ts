@@ -38,6 +38,18 @@ describe('classSchema', () => {
     expect(order.lines[0]).toBeInstanceOf(Line);
   });
 
+  it('keeps the built-in values that richCodec restores', async () => {
+    const day = Temporal.PlainDate.from('2027-01-31');
+    const values = [day, new URL('https://example.org'), /a/g, new Uint8Array([1, 2]), new ArrayBuffer(2)];
+    const result = await validate({ id: 'o-1', lines: [{ product: 'tea', count: 2, values }], day });
+    expect(result).toMatchObject({ value: expect.any(Order) });
+    expect(result.value.day).toBe(day);
+    for (const [index, value] of values.entries()) {
+      expect(result.value.lines[0].values[index]).toBe(value);
+      expect(Object.hasOwn(value, 'constructor')).toBe(false);
+    }
+  });
+
   it('reports the path of every issue', async () => {
     const { issues } = await validate({ id: 7, lines: [{ product: 'tea', count: 0 }] });
     expect(issues).toMatchObject([

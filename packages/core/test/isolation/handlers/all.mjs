@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
-import { parentPort } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
 import { CancelJob, RateLimited, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 
 /** Blocks the thread forever. */
@@ -133,7 +133,7 @@ export default {
   },
 
   /** Simulates a message that the thread cannot deserialize. */
-  unreadable: () => new Promise(() => parentPort?.emit('messageerror', new RangeError('it cannot be read'))),
+  unreadable: () => new Promise(() => workerData.port.emit('messageerror', new RangeError('it cannot be read'))),
 
   /** Like a library that removes listeners it does not own. */
   removeListeners({ payload: event }) {
@@ -147,6 +147,7 @@ export default {
       if (parentPort === null) process.send?.(junk);
       else parentPort.postMessage(junk);
     }
+    parentPort?.postMessage({ kind: 'oversizedResult', run: 1 });
     return 'done';
   },
 };

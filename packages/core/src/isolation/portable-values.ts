@@ -1,0 +1,111 @@
+/**
+ * Carries the application's values between a worker and an isolate. A structured clone alone would reject URLs and
+ * Temporal values, turn a `Buffer` into a `Uint8Array`, and give a prototype to an object that has none.
+ */
+import { Deserializer, Serializer } from 'node:v8';
+import { builtInTypeOf, isOpaque, objectsIn } from '@holdfast/contract/internal';
+import { richCodec } from '../codecs/rich-codec.js';
+
+/** For each kind of object that a clone would change, how to make its stand-in and how to restore it from that. */
+const CONVERSIONS = {
+  // A small Buffer is a view of a shared pool, all of which would be cloned.
+  buffer: { standIn: (buffer) => new Uint8Array(buffer as Buffer), restore: (bytes) => Buffer.from(bytes as Buffer) },
+  bare: { standIn: () => ({}), restore: () => Object.create(null) },
+  opaque: {
+    standIn: (value) => Object(richCodec.encode(value, 'value')),
+    restore: (text) => richCodec.decode(String(text)) as object,
+  },
+} satisfies Record<string, Record<'standIn' | 'restore', (object: object) => object>>;
+
+type Kind = keyof typeof CONVERSIONS;
+
+/** A form of a value that a structured clone keeps whole. */
+export interface Portable<Value = unknown> {
+  readonly value: Value;
+  /** The parts of `value` that stand for another object. A clone preserves their identity. */
+  readonly standIns?: ReadonlyMap<object, Kind>;
+}
+
+export function toPortable<Value>(value: Value): Portable<Value> {
+  if (!objectsIn(value).some(kindOf)) return { value };
+  const standIns = new Map<object, Kind>();
+  const substitute = (object: object): object | undefined => {
+    const kind = kindOf(object);
+    if (kind === undefined) return undefined;
+    const standIn = CONVERSIONS[kind].standIn(object);
+    standIns.set(standIn, kind);
+    return standIn;
+  };
+  return { value: copyWith(value, substitute), standIns };
+}
+
+export function fromPortable<Value>({ value, standIns }: Portable<Value>): Value {
+  if (standIns === undefined) return value;
+  return copyWith(value, (object) => {
+    const kind = standIns.get(object);
+    return kind && CONVERSIONS[kind].restore(object);
+  });
+}
+
+/**
+ * Serializes a value. Unlike `v8.serialize`, it keeps a typed array's own `ArrayBuffer`.
+ * @throws Error if a part cannot be cloned, such as a function
+ */
+export function pack(value: unknown): Uint8Array {
+  const serializer = new Serializer();
+  serializer.writeHeader();
+  serializer.writeValue(toPortable(value));
+  return serializer.releaseBuffer();
+}
+
+/** @throws RangeError if the value is too deep for this thread's stack */
+export function unpack<Value>(bytes: Uint8Array): Value {
+  const deserializer = new Deserializer(bytes);
+  deserializer.readHeader();
+  return fromPortable(deserializer.readValue());
+}
+
+function kindOf(object: object): Kind | undefined {
+  if (Buffer.isBuffer(object)) return 'buffer';
+  if (Object.getPrototypeOf(object) === null) return 'bare';
+  return isOpaque(object) ? 'opaque' : undefined;
+}
+
+/** Copies the arrays, maps, sets and fields of a value. Shared and circular references stay so. */
+function copyWith<Value>(value: Value, substitute: (object: object) => object | undefined): Value {
+  const copies = new Map<object, object>();
+  const copyOf = (part: unknown): unknown =>
+    typeof part === 'object' && part !== null
+      ? copies.getOrInsertComputed(part, () => substitute(part) ?? emptyLike(part))
+      : part;
+  const root = copyOf(value);
+  // The loop also reaches the objects that it adds.
+  for (const [source, copy] of copies) if (copy !== source) fill(copy, source, copyOf);
+  return root as Value;
+}
+
+/** Returns the object itself if it is not a container. */
+function emptyLike(object: object): object {
+  switch (builtInTypeOf(object)) {
+    case 'Object':
+      return {};
+    case 'Array':
+      return new Array((object as unknown[]).length);
+    case 'Map':
+      return new Map();
+    case 'Set':
+      return new Set();
+    default:
+      return object;
+  }
+}
+
+function fill(copy: object, source: object, copyOf: (part: unknown) => unknown): void {
+  if (copy instanceof Map) for (const [key, item] of source as typeof copy) copy.set(copyOf(key), copyOf(item));
+  else if (copy instanceof Set) for (const item of source as typeof copy) copy.add(copyOf(item));
+  else if (Array.isArray(copy) || builtInTypeOf(copy) === 'Object') {
+    // An assignment to the key `__proto__` would change the prototype.
+    for (const [key, part] of Object.entries(source))
+      Object.defineProperty(copy, key, { value: copyOf(part), enumerable: true, writable: true, configurable: true });
+  }
+}
