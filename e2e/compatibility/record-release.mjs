@@ -1,4 +1,4 @@
-// Entry point of `npm run record-release`. Loads the program through Vite, because Node 20 cannot load TypeScript.
+// Entry point of `npm run record-release`. Vite loads the program, because Node does not map .js imports to .ts.
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// Runs dev-server.ts through Vite, because Node 20 cannot load TypeScript.
+// Runs dev-server.ts through Vite, because Node does not map .js imports to .ts files.
 import { join } from 'node:path';
 import { runnerImport } from 'vite';
 

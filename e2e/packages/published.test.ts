@@ -54,7 +54,7 @@ describe('the published packages', () => {
   });
 
   it.each(PACKAGES.filter(({ hasTypes }) => hasTypes))('attw finds the types of $name', async ({ name }) => {
-    // The types describe the ES modules, which is also what `require` loads in Node 20.19 and later.
+    // The types describe the ES modules, which is also what `require` loads.
     // attw does not know the module-sync condition, so it pairs them with the CommonJS build for Jest.
     const options = [packed(name).tarball, '--profile', 'esm-only', '--ignore-rules', 'false-esm', '--no-emoji'];
     const { code, output } = await run(binaryOf('@arethetypeswrong/cli', 'dist/index.js'), options, {

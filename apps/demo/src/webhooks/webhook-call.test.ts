@@ -110,6 +110,6 @@ describe('the flaky receiver', () => {
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   const collect: unknown = runInNewContext('gc');
-  if (typeof collect !== 'function') throw new Error('Could not expose gc() in this Node version.');
+  if (typeof collect !== 'function') throw new Error('Could not expose gc().');
   collect();
 }

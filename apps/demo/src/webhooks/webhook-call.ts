@@ -17,7 +17,11 @@ export async function callWebhook(
   order: Order,
   signal: AbortSignal,
 ): Promise<{ readonly status: number }> {
-  const { status, body, retryAfter } = await withTimeout(TIMEOUT_MS, signal, (timed) => post(url, order, timed));
+  const timeout = AbortSignal.timeout(TIMEOUT_MS);
+  const { status, body, retryAfter } = await post(url, order, AbortSignal.any([signal, timeout])).catch((error) => {
+    if (error !== timeout.reason) throw error;
+    throw staged(new DOMException(`No response within ${TIMEOUT_MS} ms`, 'TimeoutError'));
+  });
   if (status === 410) throw staged(new UnrecoverableError(`The receiver returned 410: ${body}`));
   if (status === 429 && /^\d{1,5}$/.test(retryAfter)) throw new RateLimited(Number(retryAfter) * 1_000);
   if (status < 200 || status > 299) throw staged(new Error(`The receiver returned ${status}: ${body}`));
@@ -35,32 +39,4 @@ async function post(url: string, order: Order, signal: AbortSignal) {
   // Read the whole body, so that the connection can be reused.
   const body = (await response.text()).trim().slice(0, 200);
   return { status: response.status, body, retryAfter: response.headers.get('Retry-After') ?? '' };
-}
-
-/**
- * Runs `work` with a signal that aborts when `signal` does, or with a TimeoutError after `timeoutMs`.
- *
- * `AbortSignal.any([signal, AbortSignal.timeout(…)])` is unreliable in Node 20: the timeout signal can be garbage
- * collected, and the call then hangs forever (https://github.com/nodejs/node/pull/57867).
- */
-async function withTimeout<Result>(
-  timeoutMs: number,
-  signal: AbortSignal,
-  work: (signal: AbortSignal) => Promise<Result>,
-): Promise<Result> {
-  const controller = new AbortController();
-  const forwardAbort = () => controller.abort(signal.reason);
-  const timeout = new DOMException(`No response within ${timeoutMs} ms`, 'TimeoutError');
-  const timer = setTimeout(() => controller.abort(timeout), timeoutMs);
-  signal.addEventListener('abort', forwardAbort, { once: true });
-  if (signal.aborted) forwardAbort();
-  try {
-    return await work(controller.signal);
-  } catch (error) {
-    // Mark it only now, because fetch replaces the stack of an abort reason.
-    throw error === timeout ? staged(timeout) : error;
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener('abort', forwardAbort);
-  }
 }

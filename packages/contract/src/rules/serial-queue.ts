@@ -6,10 +6,7 @@ export class SerialQueue {
   /** Starts `work` immediately unless an earlier task with the same key is pending. */
   async take<Result>(work: () => Promise<Result>, key = ''): Promise<Result> {
     const earlier = this.#latest.get(key);
-    let end = (): void => {};
-    const ended = new Promise<void>((resolve) => {
-      end = resolve;
-    });
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     this.#latest.set(key, ended);
     try {
       if (earlier !== undefined) await earlier;

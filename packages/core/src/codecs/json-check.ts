@@ -14,8 +14,7 @@ export interface JsonProblem {
 
 /**
  * Finds what `JSON.stringify` would change or drop. A replacer cannot do this, because it runs after `toJSON`, and it
- * is slower (for an order with 5 items on Node 20: stringify 1.6 µs, this check 0.24 µs, with a replacer 2.8 µs). The
- * path is built only after a problem is found.
+ * is slower. The path is built only after a problem is found.
  *
  * Exceeding the budget counts as a problem. The size is an estimate: it includes inherited fields and ignores `toJSON`.
  */

@@ -19,7 +19,6 @@ import {
   addSlot,
   DURATIONS,
   type Figures,
-  getOrAdd,
   MINUTE_MS,
   newSlot,
   QUEUES_MAX,
@@ -128,7 +127,7 @@ function sumByQueue(slots: Intervals['slots']): Map<string, Figures> {
   for (const slot of slots) {
     for (const [queue, figures] of slot?.parts ?? [])
       addFigures(
-        getOrAdd(sums, queue, () => ({})),
+        sums.getOrInsertComputed(queue, () => ({})),
         figures,
       );
   }

@@ -66,15 +66,7 @@ export function addSlot(series: string, into: Slot, slot: Slot): void {
 
 export function partOf(series: string, { parts }: Slot, name: string): Figures {
   const fits = parts.size < (series === ALL ? QUEUES_MAX : NAMES_MAX);
-  return parts.get(name) ?? getOrAdd(parts, fits ? name : '', () => ({}));
-}
-
-export function getOrAdd<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const created = create();
-  map.set(key, created);
-  return created;
+  return parts.get(name) ?? parts.getOrInsertComputed(fits ? name : '', () => ({}));
 }
 
 /** The slots of one minute, by series. */
@@ -86,8 +78,8 @@ export class Changes {
 
   /** Beyond `QUEUES_MAX`, returns a slot that is not kept. */
   slot(atMs: number, series: string): Slot {
-    const slots = getOrAdd(this.minutes, floorTo(MINUTE_MS, atMs), () => new Map([[ALL, newSlot()]]));
-    return slots.get(series) ?? (slots.size <= QUEUES_MAX ? getOrAdd(slots, series, newSlot) : newSlot());
+    const slots = this.minutes.getOrInsertComputed(floorTo(MINUTE_MS, atMs), () => new Map([[ALL, newSlot()]]));
+    return slots.get(series) ?? (slots.size <= QUEUES_MAX ? slots.getOrInsertComputed(series, newSlot) : newSlot());
   }
 
   /** Counts for a queue, and for its part of `ALL`. The caller counts for `ALL` itself. */

@@ -3,7 +3,7 @@ import type { JobStore, QueueSummary } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { gainOf } from './distribution.js';
 import { type Cursor, START } from './history-table.js';
-import { ALL, addFigures, Changes, floorTo, getOrAdd, MINUTE_MS, QUEUES_MAX, THROUGHPUT } from './slots.js';
+import { ALL, addFigures, Changes, floorTo, MINUTE_MS, QUEUES_MAX, THROUGHPUT } from './slots.js';
 
 /** How far back counts can still grow. A transaction's jobs are counted at their time, but only once it commits. */
 const LOOKBACK_MS = 2 * MINUTE_MS;
@@ -78,8 +78,8 @@ function throughputByMinute(
         const atMs = floorTo(MINUTE_MS, throughput.fromMs + interval * throughput.stepMs);
         if (count === 0 || atMs < fromMs) continue;
         for (const series of [ALL, name]) {
-          const minutes = getOrAdd(bySeries, series, () => new Map<number, number[]>());
-          getOrAdd(minutes, atMs, () => [atMs, 0, 0, 0])[index + 1]! += count;
+          const minutes = bySeries.getOrInsertComputed(series, () => new Map<number, number[]>());
+          minutes.getOrInsertComputed(atMs, () => [atMs, 0, 0, 0])[index + 1]! += count;
         }
       }
     }

@@ -111,7 +111,7 @@ function parseObject(text: string): Fields {
     return fields;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    // Newer versions of Node add "(line 1 column 7)", which would contradict the line number in the file.
+    // Node adds "(line 1 column 7)", which would contradict the line number in the file.
     throw new LineError(`Invalid JSON: ${error.message.replace(/ \(line \d+ column \d+\)/, '')}.`);
   }
 }

@@ -66,10 +66,7 @@ type OpenEngine = EngineHostOptions['openEngine'];
 /** Starts an engine on the current thread. `kill` cannot stop it there, and only makes the client treat it as gone. */
 export function startEngineInThread(clock: Clock, openEngine: OpenEngine): EngineProcess {
   const [port, hostPort] = openPortPair();
-  let end: (how: string) => void = () => {};
-  const gone = new Promise<string>((resolve) => {
-    end = resolve;
-  });
+  const { promise: gone, resolve: end } = Promise.withResolvers<string>();
   const host = new EngineHost({ port: hostPort, clock, openEngine, onEnd: () => end('The engine stopped.') });
   realTime.queueMicrotask(() => void host.start());
   return { port, gone, kill: () => end('The engine was killed.'), hold: () => {} };

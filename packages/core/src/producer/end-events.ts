@@ -24,8 +24,7 @@ export class EndEvents {
   listen(id: JobId): Waiter {
     this.#listening ??= this.#begin();
     const waiter = new Waiter(() => this.#stop(id, waiter));
-    const waiters = this.#waiting.get(id) ?? new Set();
-    this.#waiting.set(id, waiters.add(waiter));
+    this.#waiting.getOrInsertComputed(id, () => new Set()).add(waiter);
     return waiter;
   }
 

@@ -8,8 +8,8 @@ const ended = new WeakSet<object>();
 
 /** Calls `listener` at the shutdown of `owner`, or now if that has happened. Returns a function that removes it. */
 export function onStreamShutdown(owner: object, listener: () => void): () => void {
-  const listeners = listenersOf.get(owner) ?? new Set();
-  listenersOf.set(owner, listeners.add(listener));
+  const listeners = listenersOf.getOrInsertComputed(owner, () => new Set());
+  listeners.add(listener);
   if (ended.has(owner)) listener();
   return () => void listeners.delete(listener);
 }

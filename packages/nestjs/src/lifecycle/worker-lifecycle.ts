@@ -196,10 +196,8 @@ export class WorkerLifecycle {
    * @returns a function to call at the end of the last hook, after which Nest listens
    */
   #holdClaims(): () => void {
-    let release: () => void;
-    this.#claimAfter = new Promise((resolve) => {
-      release = resolve;
-    });
+    const { promise, resolve: release } = Promise.withResolvers<void>();
+    this.#claimAfter = promise;
     // The application may listen only after a job has run, for example if a Fastify plugin waits for one.
     const isCancelled = (): boolean =>
       this.#phase === 'stopping' || this.#registry.connections.some(({ queues }) => queues.waits.hasPending);

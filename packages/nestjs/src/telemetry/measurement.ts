@@ -130,8 +130,7 @@ export class Instruments {
 
   async #measureStore(connection: Connection): Promise<StoreMeasurement> {
     const store = monitoringView(connection.store);
-    const syncs = this.#syncs.get(connection) ?? new SyncDurations();
-    this.#syncs.set(connection, syncs);
+    const syncs = this.#syncs.getOrInsertComputed(connection, () => new SyncDurations());
     const [queues, metrics, warned] = await Promise.allSettled([
       unlessFailed(store, () => this.#readQueues(connection)),
       unlessFailed(store, () => store.metrics()),

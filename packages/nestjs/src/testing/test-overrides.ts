@@ -37,11 +37,9 @@ export class TestOverrides implements RuntimeOverrides {
   readonly inlineDrain: DrainOptions;
   /** Runs the ready jobs after an enqueue in inline mode. */
   afterEnqueue: (() => Promise<unknown>) | undefined;
-  #resolveDefaultRoot!: (instances: readonly unknown[]) => void;
+  readonly #defaultRoot = Promise.withResolvers<readonly unknown[]>();
   /** The instances that the default connection's `forRoot` exports. Stays pending if there is no such call. */
-  readonly defaultRoot = new Promise<readonly unknown[]>((resolve) => {
-    this.#resolveDefaultRoot = resolve;
-  });
+  readonly defaultRoot = this.#defaultRoot.promise;
   readonly #inHandler = new AsyncLocalStorage<true>();
   /** Detects repeated requests, for which the memory store returns the same result objects. */
   readonly #noted = new WeakSet<object>();
@@ -91,7 +89,7 @@ export class TestOverrides implements RuntimeOverrides {
   }
 
   afterRootCreated(connection: string, instances: readonly unknown[]): void {
-    if (connection === DEFAULT_CONNECTION) this.#resolveDefaultRoot(instances);
+    if (connection === DEFAULT_CONNECTION) this.#defaultRoot.resolve(instances);
   }
 
   createFlows(store: JobStore): Flows {

@@ -80,8 +80,10 @@ export class WorkerInstances {
   runTemporarily(name: string | undefined): Release | undefined {
     const plan = planOfName(this.#plan, name);
     if (plan === undefined) return undefined;
-    const temporary = this.#temporary.get(name) ?? { worker: this.#create(plan, 'temporary').start(), uses: 0 };
-    this.#temporary.set(name, temporary);
+    const temporary = this.#temporary.getOrInsertComputed(name, () => ({
+      worker: this.#create(plan, 'temporary').start(),
+      uses: 0,
+    }));
     temporary.uses++;
     return async () => {
       if (--temporary.uses > 0 || this.#temporary.get(name) !== temporary) return;

@@ -13,7 +13,6 @@ export function serializeInTransaction<Result>(
   call: () => Promise<Result>,
 ): Promise<Result> {
   const source = transaction.source ?? transaction;
-  const calls = callsBySource.get(source) ?? new SerialQueue();
-  callsBySource.set(source, calls);
+  const calls = callsBySource.getOrInsertComputed(source, () => new SerialQueue());
   return calls.take(call, connection);
 }

@@ -125,9 +125,7 @@ export class DedupePlan {
   }
 
   #holdersOf(name: string): Holder[] {
-    const holders = this.#holders.get(name) ?? [];
-    this.#holders.set(name, holders);
-    return holders;
+    return this.#holders.getOrInsert(name, []);
   }
 }
 

@@ -38,8 +38,10 @@ export class EntryWatch {
    * @returns a function that removes the listener
    */
   listen(namespace: string, listener: () => void): () => void {
-    const watched = this.#watched.get(namespace) ?? { listeners: new Listeners<void>(), commits: 0 };
-    this.#watched.set(namespace, watched);
+    const watched = this.#watched.getOrInsertComputed(namespace, () => ({
+      listeners: new Listeners<void>(),
+      commits: 0,
+    }));
     const remove = watched.listeners.add(() => listener());
     if (watched.listeners.size === 1) this.check();
     return () => {

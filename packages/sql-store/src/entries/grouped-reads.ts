@@ -48,9 +48,8 @@ export class GroupedReads {
     if (group.length === 1) return this.#readAll(group);
     const keys = new Map<string, Set<string>>();
     for (const query of group.filter(isByKey)) {
-      const wanted = keys.get(query.namespace) ?? new Set();
+      const wanted = keys.getOrInsertComputed(query.namespace, () => new Set());
       for (const key of query.keys) wanted.add(key);
-      keys.set(query.namespace, wanted);
     }
     const merged = [...keys].map(([namespace, wanted]) => ({ namespace, keys: [...wanted] }));
     const pages = await this.#readAll([...merged, ...group.filter((query) => !isByKey(query))]);

@@ -44,9 +44,7 @@ function groupsOf(rows: readonly Row[], query: DeadGroupQuery): Group[] {
   const { text, firstDeadFromMs = 0 } = query;
   const byFingerprint = new Map<string, Row[]>();
   for (const row of rows) {
-    const ofGroup = byFingerprint.get(row.fingerprint) ?? [];
-    ofGroup.push(row);
-    byFingerprint.set(row.fingerprint, ofGroup);
+    byFingerprint.getOrInsert(row.fingerprint, []).push(row);
   }
   return Array.from(byFingerprint.values(), toGroup)
     .filter(groupMatcher(query))

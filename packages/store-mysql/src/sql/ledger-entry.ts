@@ -14,8 +14,7 @@ export class LedgerEntry {
   readonly #grouped: GroupedJob[] = [];
 
   add(queueId: number, count: Count, by = 1): void {
-    const counts = this.#queues.get(queueId) ?? new Map<Count, number>();
-    this.#queues.set(queueId, counts);
+    const counts = this.#queues.getOrInsertComputed(queueId, () => new Map<Count, number>());
     counts.set(count, (counts.get(count) ?? 0) + by);
   }
 

@@ -86,9 +86,7 @@ async function throughputs(db: StatementContext, where: SqlText): Promise<Readon
     group by queue_id, step`);
   const points = new Map<number, Point[]>();
   for (const { queue_id, step, enqueued, completed, failed } of rows) {
-    const known = points.get(queue_id) ?? [];
-    known.push([step, enqueued, completed, failed]);
-    points.set(queue_id, known);
+    points.getOrInsert(queue_id, []).push([step, enqueued, completed, failed]);
   }
   return points;
 }
@@ -160,8 +158,7 @@ function added<Column extends string>(
   for (const line of lines) {
     const key = keyOf(line);
     const name = Object.values(key).join(' ');
-    const row = rows.get(name) ?? { key, sums: {} };
-    rows.set(name, row);
+    const row = rows.getOrInsertComputed(name, () => ({ key, sums: {} }));
     for (const column of columns) row.sums[column] = (row.sums[column] ?? 0) + value(line, column);
   }
   return [...rows.values()]

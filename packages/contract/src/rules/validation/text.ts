@@ -33,18 +33,10 @@ export function tooLarge(bytesMax: number, bytes: number | string): string {
   return mustBe(`at most ${bytesMax} bytes`, inWords(`${bytes} bytes`));
 }
 
-/**
- * Whether the buffer was transferred to another thread. It then looks empty, and on Node 20 only a copy reveals the
- * difference.
- */
+/** Whether the buffer was transferred to another thread. It then looks empty. */
 export function isDetached(bytes: Uint8Array): boolean {
-  if (bytes.length > 0) return false;
-  try {
-    bytes.set(bytes);
-    return false;
-  } catch {
-    return true;
-  }
+  // Reading `buffer` would move a small array off the JavaScript heap.
+  return bytes.length === 0 && (bytes.buffer as ArrayBuffer).detached === true;
 }
 
 /** Returns the total UTF-8 size of the items' payloads if it exceeds `bytesMax`, otherwise `undefined`. */

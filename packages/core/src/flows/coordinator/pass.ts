@@ -92,9 +92,7 @@ function groupByFlow(
   const byFlow = new Map<FlowId, Work>();
   const unknown: Entry[] = [];
   const workOf = (id: FlowId): Work => {
-    const work = byFlow.get(id) ?? { notices: [], due: [], writes: 0 };
-    byFlow.set(id, work);
-    return work;
+    return byFlow.getOrInsertComputed(id, () => ({ notices: [], due: [], writes: 0 }));
   };
   for (const entry of notices) {
     const notice = parseNotice(entry.value);

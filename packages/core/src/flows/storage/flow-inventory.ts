@@ -67,9 +67,7 @@ export class FlowInventory {
   }
 
   #partsOf(id: FlowId): Parts {
-    const parts = this.#flows.get(id) ?? { keys: new Map(), lastAddedId: 0, lastListedId: 0 };
-    this.#flows.set(id, parts);
-    return parts;
+    return this.#flows.getOrInsertComputed(id, () => ({ keys: new Map(), lastAddedId: 0, lastListedId: 0 }));
   }
 }
 

@@ -1,6 +1,5 @@
 /** Describes the leases that processes have lost, and the takeovers of a log, as warnings. No I/O. */
 import type { LeaseExpiry, ProcessIdentity, Takeover } from '@holdfast/contract';
-import { getOrAdd } from '../slots.js';
 
 const JOBS_SHOWN = 3;
 
@@ -55,7 +54,7 @@ function byHolder(leases: Iterable<LeaseExpiry>): Map<string, LeaseExpiry[]> {
   const groups = new Map<string, LeaseExpiry[]>();
   for (const lease of leases) {
     const name = processOf(lease.worker);
-    getOrAdd(groups, name === lease.worker ? `Worker "${name}"` : `Process ${name}`, () => []).push(lease);
+    groups.getOrInsert(name === lease.worker ? `Worker "${name}"` : `Process ${name}`, []).push(lease);
   }
   return groups;
 }

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
-import { loadCrc32c, loadTryLock, runtimeProblem } from './native-addons.js';
+import { loadTryLock, runtimeProblem } from './native-addons.js';
 
 const requireNothing = Object.assign(
   () => {
@@ -8,11 +8,6 @@ const requireNothing = Object.assign(
   },
   createRequire(import.meta.url),
 );
-
-it('loads the checksum addon, and returns undefined when it is missing', () => {
-  expect(loadCrc32c()?.(new TextEncoder().encode('123456789'), 0)).toBe(0xe3069283);
-  expect(loadCrc32c(requireNothing)).toBeUndefined();
-});
 
 it('names the platform, the reason and the alternatives when the lock addon cannot be loaded', () => {
   expect(() => loadTryLock(requireNothing)).toThrow(

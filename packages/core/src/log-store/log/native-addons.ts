@@ -2,21 +2,10 @@ import { createRequire } from 'node:module';
 import process from 'node:process';
 import { codeOf } from './disk/system-error.js';
 
-// Native addons are loaded on first use, so a program that never opens a log runs on platforms that have none.
-
-export type NativeCrc32c = (bytes: Uint8Array, previous: number) => number;
+// The addon is loaded on first use, so a program that never opens a log runs on platforms that it does not support.
 
 /** Locks a byte range without waiting; length 0 means "to the end". Returns `false` if another lock conflicts. */
 export type TryLock = (descriptor: number, offset: number, length: number, options: { shared: boolean }) => boolean;
-
-/** Returns `undefined` if the addon has no binary for this platform, or npm did not install it. */
-export function loadCrc32c(require: NodeJS.Require = createRequire(import.meta.url)): NativeCrc32c | undefined {
-  try {
-    return require('@node-rs/crc32').crc32c;
-  } catch {
-    return undefined;
-  }
-}
 
 /** @throws Error if the addon cannot be loaded. There is no fallback: two owners would corrupt the log. */
 export function loadTryLock(require: NodeJS.Require = createRequire(import.meta.url)): TryLock {

@@ -97,10 +97,9 @@ it('replaces and removes files, and syncs the directory', () => {
   expect(fileSystem.freeBytes(directory)).toBeGreaterThan(0);
 });
 
-it('counts free blocks in the fragment size where Node reports one', () => {
+it('counts free blocks in the fragment size where the system reports one', () => {
   expect(availableBytes({ bavail: 10, bsize: 1024 * 1024, frsize: 4096 })).toBe(40_960);
   expect(availableBytes({ bavail: 10, bsize: 512, frsize: 0 })).toBe(5120);
-  expect(availableBytes({ bavail: 10, bsize: 512 })).toBe(5120);
 });
 
 it('removes files in the background and ignores missing ones', async () => {

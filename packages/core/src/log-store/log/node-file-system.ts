@@ -228,8 +228,8 @@ function refersTo(path: string, { dev, ino }: FileIdentity): boolean {
   return found?.ino === ino && (IS_WINDOWS || found.dev === dev);
 }
 
-/** Blocks are counted in units of `frsize`, which only newer Node versions report. `bsize` can be far larger. */
-export function availableBytes(stats: { bavail: number; bsize: number; frsize?: number }): number {
+/** Blocks are counted in units of `frsize`, unless the system leaves that 0. `bsize` can be far larger. */
+export function availableBytes(stats: { bavail: number; bsize: number; frsize: number }): number {
   return stats.bavail * (stats.frsize || stats.bsize);
 }
 

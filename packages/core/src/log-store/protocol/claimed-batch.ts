@@ -76,7 +76,7 @@ export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, l
     const group = batch.groups?.[index];
     const crashes = batch.crashes?.[index] ?? 0;
     const { name: backoffName } = shape.backoff;
-    // No object spread: on Node 20 it would cost more than the rest of this loop.
+    // Conditional spreads would allocate an object for each property.
     if (backoffName !== undefined) job.backoffName = backoffName;
     if (extras?.timeoutMs !== undefined) job.timeoutMs = extras.timeoutMs;
     if (extras?.headers !== undefined) job.headers = extras.headers;

@@ -1,6 +1,5 @@
 import type { JobFilter, JobRow, JobStore, PageRequest, RetryGroup, RetryGroupsResponse } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { getOrAdd } from '../../history/slots.js';
 import { retryFingerprints } from './retry-search.js';
 import { browseRetries } from './unordered-retries.js';
 
@@ -47,7 +46,7 @@ export async function retryGroups(
 
 function add(tallies: Map<string, Tally>, fingerprint: string, row: JobRow): void {
   const { queue, name, runAtMs } = row;
-  const tally = getOrAdd(tallies, fingerprint, () => {
+  const tally = tallies.getOrInsertComputed(fingerprint, () => {
     return { first: row, count: 0, nextAttemptAtMs: runAtMs, queues: new Map(), names: new Map() };
   });
   tally.count++;

@@ -14,7 +14,6 @@ import { STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { readOr } from '../../errors/error-cause.js';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
-import { getOrAdd } from '../../history/slots.js';
 import type { Writable } from '../../runtime/writable.js';
 import { hasAnySteps } from '../../steps/read-heads.js';
 import type { FailingStep, Head } from '../../steps/storage/step-records.js';
@@ -35,7 +34,7 @@ export async function countByStep(store: JobStore, queue: string): Promise<StepC
   for (const [jobId, current] of jobs) {
     if (current === undefined) continue;
     const { name, startedAtMs: sinceMs, failures } = current;
-    const count = getOrAdd(steps, name, () => ({ name, jobs: 0, failing: 0, oldest: { jobId, sinceMs } }));
+    const count = steps.getOrInsertComputed(name, () => ({ name, jobs: 0, failing: 0, oldest: { jobId, sinceMs } }));
     count.jobs++;
     if (failures) count.failing++;
     if (sinceMs <= count.oldest.sinceMs) count.oldest = { jobId, sinceMs };

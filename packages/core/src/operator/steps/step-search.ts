@@ -2,7 +2,6 @@ import type { JobFilter, JobId, JobRow, JobStore, Page, PageRequest } from '@hol
 import { storeView } from '@holdfast/contract/internal';
 import { TextSearch } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
-import { getOrAdd } from '../../history/slots.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import type { FailingStep } from '../../steps/storage/step-records.js';
 import { countListed } from '../redaction/redacted-search.js';
@@ -112,7 +111,7 @@ async function nextFailures(store: JobStore, { id }: JobFilter, search: TextSear
   const matches = new Map<JobId, FailingStep[]>();
   for await (const listed of listedFailures(store)) {
     for (const failure of listed.filter(({ jobId }) => jobId > after && jobId === (id ?? jobId))) {
-      const steps = getOrAdd(matches, failure.jobId, () => []);
+      const steps = matches.getOrInsert(failure.jobId, []);
       if (search.inError(failure.error)) steps.push(failure);
     }
   }

@@ -12,7 +12,7 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { processOf } from '../../history/incidents/losses.js';
 import { type PausedWorker, readPausedWorkers, stillPaused } from '../../history/paused-workers.js';
-import { getOrAdd, MINUTE_MS } from '../../history/slots.js';
+import { MINUTE_MS } from '../../history/slots.js';
 import { isSilent, isUnresponsive } from '../../worker/present-workers.js';
 import { unsupported } from '../operator-error.js';
 import { RECENT_MS } from '../warnings/thresholds.js';
@@ -145,7 +145,7 @@ function nameOf({ process }: { readonly process: ProcessIdentity }): string {
 
 function byProcess(workers: readonly WorkerSummary[]): Map<string, WorkerSummary[]> {
   const groups = new Map<string, WorkerSummary[]>();
-  for (const worker of workers) getOrAdd(groups, processOf(worker.name), () => []).push(worker);
+  for (const worker of workers) groups.getOrInsert(processOf(worker.name), []).push(worker);
   return groups;
 }
 

@@ -1,6 +1,5 @@
 import type { QueueSummary } from '@holdfast/contract';
 import { storeView } from '@holdfast/contract/internal';
-import { getOrAdd } from '../../history/slots.js';
 import type { FailingStep } from '../../steps/storage/step-records.js';
 import { readFailingSteps } from '../steps/step-progress.js';
 import { deletedDeadJobs } from './deaths.js';
@@ -126,7 +125,7 @@ function withReads(facts: Facts, reads: Map<string, unknown> | undefined): Facts
       const read = async (...values: unknown[]): Promise<unknown> => {
         if (reads === undefined) throw POSTPONED;
         const call = source[method] as (...values: unknown[]) => unknown;
-        return getOrAdd(reads, JSON.stringify([method, values]), () => call.apply(source, values));
+        return reads.getOrInsertComputed(JSON.stringify([method, values]), () => call.apply(source, values));
       };
       return [method, read];
     });

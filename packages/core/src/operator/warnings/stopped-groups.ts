@@ -60,9 +60,7 @@ async function readGroupPauses(store: EntryStore): Promise<GroupPauses> {
     for (const { target, settings } of entries.map(({ key, value }) => parseLimitEntry(key, value))) {
       const { paused } = settings;
       if (target.kind !== 'group' || paused === undefined || (paused.untilMs ?? Infinity) <= nowMs) continue;
-      const pauses = byQueue.get(target.queue) ?? [];
-      pauses.push(paused);
-      byQueue.set(target.queue, pauses);
+      byQueue.getOrInsert(target.queue, []).push(paused);
     }
   }
   return byQueue;

@@ -49,7 +49,7 @@ function createZone(name: string): Zone {
 }
 
 function formatterFor(timeZone: string): Intl.DateTimeFormat | undefined {
-  // Only some versions of Node accept an offset such as +01:00, and every process must be able to read the schedule.
+  // An offset such as +01:00 is rejected, because it would not follow daylight saving time.
   if (typeof timeZone !== 'string' || !/^[a-z]/i.test(timeZone)) return undefined;
   try {
     return new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });

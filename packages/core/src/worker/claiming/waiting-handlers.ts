@@ -73,8 +73,8 @@ export class WaitingHandlers implements SlotWaits {
   begin(slot: Slot, store: object, awaited: Awaited): (() => void) | undefined {
     if (this.#hasWarned || underlyingStore(store) !== underlyingStore(this.#plan.store)) return undefined;
     const wait = { awaited, sinceMs: this.#plan.clock.monotonicMs() };
-    const waits = this.#waits.get(slot) ?? new Set();
-    this.#waits.set(slot, waits.add(wait));
+    const waits = this.#waits.getOrInsertComputed(slot, () => new Set());
+    waits.add(wait);
     // The checks must not run in the handler's context, such as its transaction or span.
     if (!this.#workers.has(this)) void this.#runInContext(() => this.#checkWhileWaiting());
     return () => {

@@ -30,8 +30,7 @@ export class ClaimLimiter {
     if (request.signal.aborted) return [];
     const { clock, workers } = this.#parts;
     const key = `${request.waitMs > 0} ${request.queues[0]}`;
-    const semaphore = this.#semaphores.get(key) ?? { running: 0, waiters: new Set() };
-    this.#semaphores.set(key, semaphore);
+    const semaphore = this.#semaphores.getOrInsertComputed(key, () => ({ running: 0, waiters: new Set() }));
     const startMs = clock.monotonicMs();
     if (semaphore.running < CLAIMS_MAX) semaphore.running++;
     else if (!(await this.#acquire(semaphore, request))) return [];

@@ -30,8 +30,7 @@ export class EntryTable {
   }
 
   write({ namespace, key, value, dueAtMs }: EntryWrite, jobIds: readonly JobId[]): WrittenEntry {
-    const entries = this.#namespaces.get(namespace) ?? new Map<string, Entry>();
-    this.#namespaces.set(namespace, entries);
+    const entries = this.#namespaces.getOrInsertComputed(namespace, () => new Map<string, Entry>());
     if (value === null) {
       entries.delete(key);
       return { jobIds: [] };

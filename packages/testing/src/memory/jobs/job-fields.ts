@@ -21,14 +21,3 @@ export function jobsAhead(jobs: readonly MemoryJob[], job: MemoryJob): number | 
 export function digits(value: number, length: number): string {
   return String(value).padStart(length, '0');
 }
-
-/** Keeps the order of the jobs within each list. */
-export function groupBy<Key>(jobs: readonly MemoryJob[], keyOf: (job: MemoryJob) => Key): Map<Key, MemoryJob[]> {
-  const lists = new Map<Key, MemoryJob[]>();
-  for (const job of jobs) {
-    const list = lists.get(keyOf(job));
-    if (list === undefined) lists.set(keyOf(job), [job]);
-    else list.push(job);
-  }
-  return lists;
-}

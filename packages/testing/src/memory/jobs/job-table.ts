@@ -106,9 +106,7 @@ export class JobTable {
   }
 
   throughputOf(queue: string): ThroughputLog {
-    const log = this.throughput.get(queue) ?? new ThroughputLog();
-    this.throughput.set(queue, log);
-    return log;
+    return this.throughput.getOrInsertComputed(queue, () => new ThroughputLog());
   }
 
   /** Starts a new epoch after a restart. Delayed jobs are scheduled again if the wall clock was set back. */

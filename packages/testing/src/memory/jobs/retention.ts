@@ -1,6 +1,5 @@
 import type { Retention, RetentionBounds } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, payloadBytes, retentionOf } from '@holdfast/contract/rules';
-import { groupBy } from './job-fields.js';
 import type { MemoryJob } from './memory-job.js';
 
 /** The result of applying the retention limits. */
@@ -52,8 +51,8 @@ type Ended = readonly MemoryJob[];
 /** Groups finished jobs by queue and state, in the order in which they ended. */
 function endedJobs(jobs: readonly MemoryJob[]): Ended[] {
   const ended = jobs.filter((job) => job.endedNumber !== undefined).sort((one, other) => endOf(one) - endOf(other));
-  const byState = [...groupBy(ended, ({ state }) => state).values()];
-  return byState.flatMap((ofState) => [...groupBy(ofState, ({ shape }) => shape.queue).values()]);
+  const byState = [...Map.groupBy(ended, ({ state }) => state).values()];
+  return byState.flatMap((ofState) => [...Map.groupBy(ofState, ({ shape }) => shape.queue).values()]);
 }
 
 function endOf({ endedNumber = 0 }: MemoryJob): number {

@@ -16,9 +16,8 @@ export class ThroughputLog {
     const step = Math.floor(atMs / STEP_MS);
     if (step <= this.#last - STEPS) this.#counts = new Map();
     this.#last = this.#endOf(step);
-    const counts = this.#counts.get(step) ?? { enqueued: 0, completed: 0, failed: 0 };
+    const counts = this.#counts.getOrInsertComputed(step, () => ({ enqueued: 0, completed: 0, failed: 0 }));
     counts[what]++;
-    this.#counts.set(step, counts);
   }
 
   /** Returns the window, oldest step first. It ends at `nowMs`, or at a later step that already has counts. */

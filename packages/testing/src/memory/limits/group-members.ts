@@ -1,5 +1,5 @@
 import type { CheckedClaim } from '@holdfast/contract/rules';
-import { groupBy, inOrder } from '../jobs/job-fields.js';
+import { inOrder } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 
@@ -15,7 +15,7 @@ export function groupMembers({ jobs, settings }: JobTable, queue: string): Map<s
       (one, other) =>
         Number(one.mark === undefined) - Number(other.mark === undefined) || one.position - other.position,
     );
-  return groupBy(members, ({ group }) => group!);
+  return Map.groupBy(members, ({ group }) => group!);
 }
 
 /** Returns the jobs of a queue that only limits can keep from starting, in claim order within each group. */
@@ -30,5 +30,5 @@ export function startableJobs(
     .filter(({ shape }) => names?.includes(shape.name) ?? !exceptNames?.includes(shape.name))
     .filter((job) => ordered === undefined || job.group === undefined || ordered.get(job.group)?.[0] === job)
     .sort(inOrder);
-  return groupBy(jobs, ({ group }) => group);
+  return Map.groupBy(jobs, ({ group }) => group);
 }

@@ -1,5 +1,4 @@
 import { DEFAULT_WEIGHT } from '@holdfast/contract/rules';
-import { groupBy } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 import { Admission } from './admission.js';
@@ -52,7 +51,7 @@ export class GroupTurns {
     const startable = [...startableJobs(this.#table, queue).values()];
     // A claim may see only the jobs of some names, so a group can run if its first job of any name can.
     const runnable = startable.filter((jobs) => {
-      const byName = [...groupBy(jobs, ({ shape }) => shape.name).values()];
+      const byName = [...Map.groupBy(jobs, ({ shape }) => shape.name).values()];
       const atMs = Math.min(...byName.map(([first]) => admission.groupAllowsAtMs(first!)));
       if (atMs > wallMs) this.changeAtMs = Math.min(this.changeAtMs, atMs);
       return atMs <= wallMs;

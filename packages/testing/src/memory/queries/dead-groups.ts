@@ -18,9 +18,8 @@ export function deadGroupList(jobs: readonly MemoryJob[], query: DeadGroupQuery)
     const kind = errorKind(error);
     if (errorClass !== undefined && kind.errorClass !== errorClass) continue;
     if (text !== undefined && !containsText(groupText(kind), text)) continue;
-    const group = groups.get(kind.fingerprint) ?? { kind, jobs: [] };
+    const group = groups.getOrInsertComputed(kind.fingerprint, () => ({ kind, jobs: [] }));
     group.jobs.push(job);
-    groups.set(kind.fingerprint, group);
   }
   const shown = [...groups.values()]
     .map((group) => toGroup(group.kind, group.jobs))

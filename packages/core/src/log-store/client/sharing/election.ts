@@ -167,28 +167,24 @@ export class Election {
 class Handshake {
   rejection: HoldfastError | undefined;
   readonly #listener: LinkListener;
-  readonly #greeted: Promise<void>;
-  #greet: () => void = () => {};
+  readonly #greeted = Promise.withResolvers<void>();
   #isGreeted = false;
 
   constructor(listener: LinkListener) {
     this.#listener = listener;
-    this.#greeted = new Promise((resolve) => {
-      this.#greet = resolve;
-    });
   }
 
   take(message: HostMessage, link: Link): void {
     if (message.kind === 'opened') {
       this.#isGreeted = true;
-      this.#greet();
+      this.#greeted.resolve();
     }
     if (this.#isGreeted) this.#listener(message, link);
     else if (message.kind === 'rejected') this.rejection = fromErrorData(message.error);
   }
 
   async isGreetedBefore(gone: Promise<unknown>): Promise<boolean> {
-    await Promise.race([this.#greeted, gone]);
+    await Promise.race([this.#greeted.promise, gone]);
     return this.#isGreeted;
   }
 }

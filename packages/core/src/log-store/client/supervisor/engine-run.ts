@@ -30,15 +30,13 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   readonly #options: EngineRunOptions<Calls>;
   readonly #process: EngineProcess;
   #greet: (greeting: unknown) => void = () => {};
-  #lose: (why: string) => void = () => {};
+  readonly #lost = Promise.withResolvers<string>();
   #lastError: HoldfastError | undefined;
 
   constructor(options: EngineRunOptions<Calls>) {
     this.#options = options;
     this.#process = options.startEngine();
-    this.lost = new Promise((resolve) => {
-      this.#lose = resolve;
-    });
+    this.lost = this.#lost.promise;
     this.gone = this.#process.gone.then((how) => this.#drainMessages(how));
     this.ready = this.#handshake();
     options.calls.attach(this.#process.port, this);
@@ -74,7 +72,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
 
   fatal(error: HoldfastError): void {
     this.#lastError = error;
-    this.#lose(errorDetail(error));
+    this.#lost.resolve(errorDetail(error));
     this.#options.calls.detach(errorDetail(error));
     void this.#awaitExit();
   }
@@ -108,7 +106,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   #drainMessages(how: string): string {
     this.#options.calls.drain(this.#process.port, this);
     const why = this.#lastError === undefined ? how : errorDetail(this.#lastError);
-    this.#lose(why);
+    this.#lost.resolve(why);
     return why;
   }
 

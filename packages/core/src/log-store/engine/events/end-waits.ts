@@ -56,8 +56,8 @@ export class EndWaits {
       return undefined;
     }
     call.lastError = job?.attemptLog.at(-1)?.error;
-    const calls = this.#calls.get(number) ?? new Set();
-    this.#calls.set(number, calls.add(call));
+    const calls = this.#calls.getOrInsertComputed(number, () => new Set());
+    calls.add(call);
     return {
       cancel: () => {
         if (this.#calls.get(number) !== calls || !calls.delete(call)) return;

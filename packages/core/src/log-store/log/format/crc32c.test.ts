@@ -1,8 +1,8 @@
-import { crc32c as nativeCrc32c } from '@node-rs/crc32';
+import { crc32c as nativeCrc32c } from 'node:zlib';
 import { expect, it, vi } from 'vitest';
 import { crc32c } from './crc32c.js';
 
-const LENGTHS = [0, 1, 15, 16, 17, 31, 32, 33, 63, 200, 383, 384, 385, 1000, 70_000];
+const LENGTHS = [0, 1, 15, 16, 17, 31, 32, 33, 63, 191, 192, 193, 1000, 70_000];
 const bytes = Uint8Array.from({ length: 70_100 }, (_, index) => (index * 7919) >>> 3);
 
 it("computes CRC-32C (Castagnoli), not zlib's CRC-32", () => {
@@ -18,16 +18,14 @@ it.each(LENGTHS)('gives the same checksum for %i bytes in chunks and in one call
   expect(crc32c(bytes, middle, length, crc32c(bytes, 0, middle))).toBe(crc32c(bytes, 0, length));
 });
 
-it('computes the same checksums in JavaScript when the addon cannot be loaded', async () => {
-  const loadCrc32c = vi.fn(() => undefined);
+it('computes the same checksums in JavaScript on a runtime without zlib.crc32c', async () => {
   vi.resetModules();
-  vi.doMock('../native-addons.js', () => ({ loadCrc32c }));
-  const { crc32c: withoutAddon } = await import('./crc32c.js');
-  vi.doUnmock('../native-addons.js');
+  vi.doMock('node:zlib', () => ({ default: {} }));
+  const { crc32c: inJavaScript } = await import('./crc32c.js');
+  vi.doUnmock('node:zlib');
   for (const length of LENGTHS) {
-    expect(withoutAddon(bytes, 5, 5 + length, 77)).toBe(nativeCrc32c(bytes.subarray(5, 5 + length), 77));
+    expect(inJavaScript(bytes, 5, 5 + length, 77)).toBe(nativeCrc32c(bytes.subarray(5, 5 + length), 77));
   }
-  expect(loadCrc32c).toHaveBeenCalledOnce();
 });
 
 it('gives runs of zeros of different lengths different checksums', () => {

@@ -1,10 +1,10 @@
-import { loadCrc32c, type NativeCrc32c } from '../native-addons.js';
+import zlib from 'node:zlib';
 
-/**
- * Up to this size the JavaScript loop beats the native call, which has about 160 ns of overhead and allocates a view.
- * Loop vs. native on Node 20: 64 vs. 159 ns for 128 bytes, 108 vs. 171 for 200, 257 vs. 224 for 512.
- */
-const LOOP_BYTES_MAX = 384;
+/** Node's types do not declare this function yet, and Bun does not have it. */
+const { crc32c: nativeCrc32c } = zlib as { crc32c?: (bytes: Uint8Array, previous: number) => number };
+
+/** Up to this size the JavaScript loop beats the native call, which has a fixed overhead and needs a new view. */
+const LOOP_BYTES_MAX = 192;
 
 /** Slicing-by-16: table k holds a byte's contribution to the checksum k bytes later. */
 const STEP = 16;
@@ -24,9 +24,6 @@ function makeTables(): Int32Array {
   return tables;
 }
 
-/** Loaded on the first input longer than LOOP_BYTES_MAX. */
-let longCrc32c: NativeCrc32c | undefined;
-
 let lastBytes = new Uint8Array(0);
 let lastView = new DataView(lastBytes.buffer);
 
@@ -45,13 +42,8 @@ function viewOf(bytes: Uint8Array): DataView<ArrayBufferLike> {
  * @param view a view of `bytes`, if the caller already has one
  */
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, previous = 0, view?: DataView): number {
-  if (end - start <= LOOP_BYTES_MAX) return loopCrc32c(bytes, view ?? viewOf(bytes), start, end, previous);
-  longCrc32c ??= loadCrc32c() ?? fallbackCrc32c;
-  return longCrc32c(bytes.subarray(start, end), previous);
-}
-
-function fallbackCrc32c(bytes: Uint8Array, previous: number): number {
-  return loopCrc32c(bytes, new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength), 0, bytes.length, previous);
+  if (end - start > LOOP_BYTES_MAX && nativeCrc32c) return nativeCrc32c(bytes.subarray(start, end), previous);
+  return loopCrc32c(bytes, view ?? viewOf(bytes), start, end, previous);
 }
 
 function loopCrc32c(bytes: Uint8Array, view: DataView, start: number, end: number, previous: number): number {
