@@ -1,11 +1,9 @@
 // The other processes that the smoke test starts.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { request } from 'node:http';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
 
 export const HOLDFAST = join(
   dirname(createRequire(import.meta.url).resolve('holdfast/package.json')),
@@ -39,15 +37,4 @@ export async function serve(test, ...args) {
   test.after(kill);
   for await (const address of createInterface({ input: child.stdout })) return { address, pid: child.pid, kill };
   throw new Error(`${args.join(' ')} exited before it printed an address.`);
-}
-
-/**
- * Sends one request to a server. `fetch` cannot connect under Wine 8.
- *
- * @param {'GET' | 'POST'} method
- * @param {string} url
- */
-export async function send(method, url) {
-  const [response] = await once(request(url, { method, agent: false }).end(), 'response');
-  return { status: response.statusCode, body: await text(response) };
 }

@@ -1,5 +1,5 @@
 // Tests what depends on the operating system: addons, locks, syncs, and renaming or removing open files. Needs only
-// Node and the installed packages, so it also runs under Wine.
+// Node and the installed packages.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, closeSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { after, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
 import pg from 'pg';
-import { HOLDFAST, node, send, serve } from './processes.mjs';
+import { HOLDFAST, node, serve } from './processes.mjs';
 
 /** @typedef {import('@holdfast/core').LogStore} LogStore */
 
@@ -36,8 +36,8 @@ test('a Nest application serves its dashboard, excludes a second owner and survi
   const directory = join(newPath(), 'data', 'queue');
   for (let kills = 1; kills <= 2; kills++) {
     const shop = await serve(t, SHOP, directory);
-    assert.equal((await send('POST', `${shop.address}/orders`)).status, 201);
-    assert.match((await send('GET', `${shop.address}/admin/queues/`)).body, /<script/);
+    assert.equal((await fetch(`${shop.address}/orders`, { method: 'POST' })).status, 201);
+    assert.match(await (await fetch(`${shop.address}/admin/queues/`)).text(), /<script/);
     await assert.rejects(openLogStore({ directory }), { code: 'STORE_LOCKED', holderPid: shop.pid });
     assert.equal(verify(directory).owner.pid, shop.pid);
     assert.match(node(HOLDFAST, 'repair', directory, '--to', newPath()).output, new RegExp(`${shop.pid}`));
@@ -55,7 +55,7 @@ test('a Nest application serves its dashboard, excludes a second owner and survi
 test('a killed application restarts while the dashboard command shows its log', LIMIT, async (t) => {
   const directory = newPath();
   const first = await serve(t, SHOP, directory);
-  await send('POST', `${first.address}/orders`);
+  await fetch(`${first.address}/orders`, { method: 'POST' });
   await serve(t, HOLDFAST, 'dashboard', directory);
   await first.kill();
   await serve(t, SHOP, directory);
