@@ -64,7 +64,9 @@ it.each([true, false])('lists the open alerts, and says if no process sends any 
   expect((await alerts()).err).toContain('No running process sends alerts');
   const monitor = new Operator({ store, warn: expect.fail }).alerts.monitor({ label: 'shop', deliver() {} });
   onTestFinished(() => monitor.stop());
-  await expect.poll(alerts, { timeout: 20_000 }).toMatchObject({ out: expect.stringContaining('No carrier'), err: '' });
+  await expect
+    .poll(() => alerts(), { timeout: 20_000 })
+    .toMatchObject({ out: expect.stringContaining('No carrier'), err: '' });
   expect(JSON.parse((await alerts('--json')).out)).toMatchObject({ configured: true, alerts: [{ queue: 'orders' }] });
 });
 
