@@ -41,6 +41,7 @@ export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
 export { filtersByDuration, matchesDuration, summarizeAttempt } from './rules/last-attempts.js';
 export { memoizeRecent } from './rules/memoize.js';
+export { checkNodeVersion } from './rules/node-version.js';
 export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
 export {
   expiryItem,
@@ -118,4 +119,4 @@ export {
 export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
 export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';
 export { payloadProblem, tooLarge } from './rules/validation/text.js';
-export { builtInTypeOf, isOpaque, isSameData, objectsIn } from './rules/value-parts.js';
+export { builtInTypeOf, haveSameOpaqueParts, isOpaque, objectsIn } from './rules/value-parts.js';

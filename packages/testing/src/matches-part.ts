@@ -1,4 +1,5 @@
-import { isSameData } from '@holdfast/contract/internal';
+import { isDeepStrictEqual } from 'node:util';
+import { haveSameOpaqueParts } from '@holdfast/contract/internal';
 
 /**
  * Partial deep equality: `actual` may have extra properties where `expected` is a plain object. Supports asymmetric
@@ -13,7 +14,7 @@ export function matchesPart(actual: unknown, expected: unknown): boolean {
       expected.every((item, index) => matchesPart(actual[index], item))
     );
   }
-  if (!isPlain(expected)) return isSameData(actual, expected);
+  if (!isPlain(expected)) return isDeepStrictEqual(actual, expected) && haveSameOpaqueParts(actual, expected);
   if (typeof actual !== 'object' || actual === null) return false;
   return Object.entries(expected).every(([key, part]) => matchesPart(Reflect.get(actual, key), part));
 }

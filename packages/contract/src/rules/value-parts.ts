@@ -1,5 +1,4 @@
 /** Looks inside the application's values, such as payloads and results. */
-import { isDeepStrictEqual } from 'node:util';
 
 const OPAQUE_TYPE = /^(Temporal\.\w+|URL|URLSearchParams)$/;
 
@@ -25,10 +24,10 @@ export function objectsIn(value: unknown): object[] {
   return [...objects];
 }
 
-/** Like `isDeepStrictEqual`, for which all Temporal values of one type are equal. */
-export function isSameData(one: unknown, other: unknown): boolean {
-  const opaqueTexts = (value: unknown): string[] => objectsIn(value).filter(isOpaque).map(String);
-  return isDeepStrictEqual(one, other) && isDeepStrictEqual(opaqueTexts(one), opaqueTexts(other));
+/** Complements `isDeepStrictEqual`, for which all Temporal values of one type are equal. */
+export function haveSameOpaqueParts(one: unknown, other: unknown): boolean {
+  const textOf = (value: unknown): string => JSON.stringify(objectsIn(value).filter(isOpaque).map(String));
+  return textOf(one) === textOf(other);
 }
 
 function partsOf(object: object): unknown[] {

@@ -1,5 +1,5 @@
 import type { Worker } from 'node:worker_threads';
-import { listenToThread, startThread } from '../runtime/system-thread.js';
+import { listenToThread, startThread } from '../runtime/threads.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import type { IsolateStart, ToIsolate } from './isolate-messages.js';
 import { toPortable } from './portable-values.js';

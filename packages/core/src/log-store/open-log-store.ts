@@ -2,7 +2,13 @@ import { readdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { InvalidArgumentError, StoreOpenError, type StoreRetentionOptions } from '@holdfast/contract';
-import { checkStoreOptions, optionsOf, publishFailures, withSavedRetention } from '@holdfast/contract/internal';
+import {
+  checkNodeVersion,
+  checkStoreOptions,
+  optionsOf,
+  publishFailures,
+  withSavedRetention,
+} from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
 import type { BackupOptions } from './backup/backup-options.js';
@@ -141,6 +147,7 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * const store = await openLogStore({ directory: 'data/queue' });
  */
 export async function openLogStore(given: LogStoreOptions): Promise<LogStore> {
+  checkNodeVersion();
   checkStoreOptions('the log store', given, "{ directory: '/var/lib/shop/queue' }");
   checkKeys(optionsOf('openLogStore', 'openLogStore'), given, Object.keys(OPTIONS));
   const warn = warningEmitter(given);

@@ -1,5 +1,6 @@
-import { invalidArgument, isSameData, tooLarge } from '@holdfast/contract/internal';
+import { invalidArgument, tooLarge } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { isSameData } from '../codecs/same-data.js';
 import { readOr } from '../errors/error-cause.js';
 import { encodeValue, fromStored, type StoredValue } from '../steps/storage/step-records.js';
 import { GAP, STREAM_LIMITS } from './stream-records.js';

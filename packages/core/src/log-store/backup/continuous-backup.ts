@@ -1,9 +1,8 @@
 import type { BackupHealth, Clock } from '@holdfast/contract';
-import { asError } from '../../errors/error-cause.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
-import { listenToThread, startThread, type Thread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
+import { listenToThread, startThread, type Thread } from '../../runtime/threads.js';
 import type { LogStoreClient } from '../client/log-store-client.js';
 import { fromErrorData } from '../protocol/error-data.js';
 import { type BackupOptions, type BackupSettings, backupSettings, MISSED_HEARTBEATS } from './backup-options.js';
@@ -63,8 +62,8 @@ class ContinuousBackup {
       if ('warning' in message) warn(...message.warning);
       else this.#endCall(message.error && fromErrorData(message.error));
     });
-    this.#thread.worker.on('error', (error) => {
-      this.#threadError = new Error(`The backup thread failed: ${asError(error).message}. Restart the application.`);
+    this.#thread.worker.on('error', ({ message }: Error) => {
+      this.#threadError = new Error(`The backup thread failed: ${message}. Restart the application.`);
       this.#endCall(this.#threadError);
     });
   }

@@ -1,6 +1,6 @@
 import type { Worker } from 'node:worker_threads';
-import { startThread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
+import { startThread } from '../../runtime/threads.js';
 import type { EngineThreadData } from '../engine-thread.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import type { ViewThreadData } from '../view-thread.js';

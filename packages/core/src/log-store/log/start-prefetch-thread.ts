@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
-import { startThread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
+import { startThread } from '../../runtime/threads.js';
 import { SEGMENT_HEADER_BYTES } from './format/segment-header.js';
 import { BlockRing, ringMemory } from './prefetch/block-ring.js';
 import { Prefetch, type StartPrefetch } from './prefetch/prefetch.js';

@@ -2,8 +2,8 @@ import { fdatasyncSync } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { realTime } from '@holdfast/contract/internal';
 import { invariant } from '../../runtime/invariant.js';
-import { listenToThread, startThread } from '../../runtime/system-thread.js';
 import { threadEntry } from '../../runtime/thread-entry.js';
+import { listenToThread, startThread } from '../../runtime/threads.js';
 
 const NO_REQUEST = -1;
 const DESCRIPTOR = 0;

@@ -7,7 +7,7 @@ const built = (/** @type {string} */ file) => new URL(`../../../dist/log-store/l
 const { SEGMENT_HEADER_BYTES } = await import(built('index.js').href);
 const { BlockRing, ringMemory } = await import(built('prefetch/block-ring.js').href);
 const { Prefetch } = await import(built('prefetch/prefetch.js').href);
-const { startThread } = await import(built('../../runtime/system-thread.js').href);
+const { startThread } = await import(built('../../runtime/threads.js').href);
 
 const WAIT_MS = 30_000;
 const memory = ringMemory({ blocks: 4, blockBytes: 512 });

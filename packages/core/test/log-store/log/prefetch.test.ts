@@ -18,7 +18,7 @@ import {
 import { type PrefetchSource, produceBlocks } from '../../../src/log-store/log/prefetch/block-producer.js';
 import { BlockRing, ringMemory } from '../../../src/log-store/log/prefetch/block-ring.js';
 import { Prefetch, type StartPrefetch } from '../../../src/log-store/log/prefetch/prefetch.js';
-import { startThread } from '../../../src/runtime/system-thread.js';
+import { startThread } from '../../../src/runtime/threads.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';
 import { DIRECTORY, describeLog, diskOf, type LogSample } from './log-sample.js';
