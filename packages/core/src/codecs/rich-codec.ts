@@ -6,10 +6,10 @@ import { limitable, type SizeBudget } from './size-limit.js';
 import { streamProblem } from './streams.js';
 
 /**
- * A codec for values that JSON cannot hold: Date, BigInt, Map, Set, typed arrays, RegExp, URL, `undefined`, NaN,
- * infinities, -0, and repeated or circular references. Functions, symbols, promises and other class instances are
- * rejected with a `PayloadUnsupportedError` that names their path. A Buffer is decoded as a Uint8Array. It cannot read
- * payloads that another codec wrote.
+ * A codec for values that JSON cannot hold: Date, Temporal values, BigInt, Map, Set, typed arrays, RegExp, URL,
+ * `undefined`, NaN, infinities, -0, and repeated or circular references. Functions, symbols, promises and other class
+ * instances are rejected with a `PayloadUnsupportedError` that names their path. A Buffer is decoded as a Uint8Array.
+ * It cannot read payloads that another codec wrote.
  * @example
  * new Queue('events', { store, codec: richCodec });
  */
