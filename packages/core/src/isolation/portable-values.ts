@@ -2,14 +2,17 @@
  * Carries the application's values between a worker and an isolate. A structured clone alone would reject URLs and
  * Temporal values, turn a `Buffer` into a `Uint8Array`, and give a prototype to an object that has none.
  */
+import { types } from 'node:util';
 import { Deserializer, Serializer } from 'node:v8';
 import { builtInTypeOf, isOpaque, objectsIn } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { richCodec } from '../codecs/rich-codec.js';
 
 /** For each kind of object that a clone would change, how to make its stand-in and how to restore it from that. */
 const CONVERSIONS = {
   // A small Buffer is a view of a shared pool, all of which would be cloned.
   buffer: { standIn: (buffer) => new Uint8Array(buffer as Buffer), restore: (bytes) => Buffer.from(bytes as Buffer) },
+  view: { standIn: (view) => (view as Uint8Array).slice(), restore: (copy) => copy },
   bare: { standIn: () => ({}), restore: () => Object.create(null) },
   opaque: {
     standIn: (value) => Object(richCodec.encode(value, 'value')),
@@ -67,8 +70,14 @@ export function unpack<Value>(bytes: Uint8Array): Value {
 
 function kindOf(object: object): Kind | undefined {
   if (Buffer.isBuffer(object)) return 'buffer';
+  if (types.isTypedArray(object) && !hasStorableBuffer(object)) return 'view';
   if (Object.getPrototypeOf(object) === null) return 'bare';
   return isOpaque(object) ? 'opaque' : undefined;
+}
+
+/** A view of shared or very large memory, such as WebAssembly's, travels without the rest of that memory. */
+function hasStorableBuffer({ buffer }: ArrayBufferView): boolean {
+  return !types.isSharedArrayBuffer(buffer) && buffer.byteLength <= STORE_LIMITS.payloadBytesMax;
 }
 
 /** Copies the arrays, maps, sets and fields of a value. Shared and circular references stay so. */
