@@ -51,5 +51,6 @@ it('gives up on an unresponsive registry after one retry', { timeout: 60_000 }, 
   const failure = await installOptional(folder, { silenceMs: 500, env });
   expect(failure).toContain(`cannot install the packages in ${folder}`);
   expect(failure).toContain('operation timed out');
-  expect(registry.requests).toEqual(Array(2).fill('/nowhere/-/nowhere-1.0.0.tgz'));
+  // In each of the two tries, pnpm sends a request that times out three times.
+  expect(registry.requests).toEqual(Array(2 * 3).fill('/nowhere/-/nowhere-1.0.0.tgz'));
 });
