@@ -21,6 +21,7 @@ const CONNECT_OPTIONS = new Set([
   ...['uri', 'host', 'port', 'socketPath', 'localAddress', 'database', 'ssl', 'flags', 'compress', 'connectAttributes'],
   ...['user', 'password', 'password1', 'password2', 'password3', 'passwordSha1', 'charset', 'charsetNumber'],
   ...['authPlugins', 'authSwitchHandler', 'insecureAuth', 'enableCleartextPlugin'],
+  ...['allowPublicKeyRetrieval', 'serverPublicKey'],
 ]);
 
 /**
@@ -38,7 +39,7 @@ export function poolConfig(given: SqlConnectionOptions<unknown>): PoolConfig {
     );
   }
   const tls = new TlsRequest({ url: uri, connection, ssl: given.ssl }, { profile });
-  const plain: mysql.PoolOptions = { ...tls.connection, ...(tls.url === undefined ? {} : { uri: tls.url }) };
+  const plain = withKeyRetrieval({ ...tls.connection, ...(tls.url === undefined ? {} : { uri: tls.url }) });
   const isPlain = tls.encryption === undefined || tls.encryption === 'off';
   return {
     options: isPlain ? plain : { ...plain, ssl: sslOf(tls, plain) },
@@ -56,9 +57,19 @@ export function optionsOf({ pool }: MysqlPool): mysql.PoolOptions | undefined {
 export function renewalModule(given: RenewalData): RenewalModule | undefined {
   if (given.options.stream) return undefined;
   const options = Object.fromEntries(Object.entries(given.options).filter(([name]) => CONNECT_OPTIONS.has(name)));
-  const data: RenewalData = { ...given, options };
+  const data: RenewalData = { ...given, options: withKeyRetrieval(options) };
   // The path is the same from the source, the build and the CommonJS bundle.
   return { base: import.meta.url, path: '../../dist/connection/renew-leases.js', data };
+}
+
+/**
+ * Without TLS, MySQL 8 needs the password to be encrypted with the server's key, but only in a user's first login after
+ * each restart. With the driver's default, which is not to ask for that key, a store could work for months and then be
+ * unable to reconnect. As with TLS that verifies nothing, an impostor of the server can learn the password.
+ */
+function withKeyRetrieval(options: mysql.PoolOptions): mysql.PoolOptions {
+  const isInUrl = URL.parse(options.uri ?? '')?.searchParams.has('allowPublicKeyRetrieval');
+  return isInUrl ? options : { ...options, allowPublicKeyRetrieval: options.allowPublicKeyRetrieval ?? true };
 }
 
 function sslOf(tls: TlsRequest, { uri, host }: mysql.PoolOptions): mysql.SslOptions {
