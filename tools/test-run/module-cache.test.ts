@@ -31,11 +31,10 @@ async function run(beforeLoad = (_file: string) => {}) {
     load: (id) => void beforeLoad(basename(id)),
     transform: (_, id) => void transformed.push(basename(id)),
   };
-  const experimental = { fsModuleCachePath: join(root, 'cache') };
+  const cache = { fsModuleCachePath: join(root, 'cache') };
   const vitest = await createVitest(
-    'test',
     { root, config: false, watch: false, globals: true, reporters: [{}] },
-    { plugins: [observer, constantImports(), moduleCache([join(root, 'settings.json')])], test: { experimental } },
+    { plugins: [observer, constantImports(), moduleCache([join(root, 'settings.json')])], test: cache },
   );
   const { testModules } = await vitest.start().finally(() => vitest.close());
   const [test] = testModules[0].children.allTests();

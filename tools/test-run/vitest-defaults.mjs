@@ -10,6 +10,8 @@ export const LOOPBACK_ENV = { NODE_EXTRA_CA_CERTS: '' };
 export const TEST_DEFAULTS = {
   // Modules load once per worker, so a test must restore any timers, environment variables and globals that it changes.
   isolate: false,
+  // Only the plugin in module-cache.mjs knows when an entry is out of date, and it turns the cache on.
+  fsModuleCache: false,
   // Node loads the built packages itself, as it does in an application. That is also faster than Vite's transform.
   server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
   setupFiles: [

@@ -25,11 +25,12 @@ export class MutantRunner {
   static async open(root: string, files: readonly string[]): Promise<MutantRunner> {
     let mutated: Mutant | undefined;
     const vitest = await createVitest(
-      'test',
       {
         root,
         config: false,
         watch: false,
+        // A mutant changes no file, so the cache would return the original.
+        fsModuleCache: false,
         include: [...files],
         setupFiles: join(import.meta.dirname, 'runner-setup.ts'),
         server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
