@@ -81,7 +81,9 @@ function compile({ name }: Release, directory: string): void {
     const source = join(directory, 'packages', folder);
     const manifest = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
     for (const dependency of Object.keys({ ...manifest.dependencies, ...manifest.devDependencies })) {
-      link(directory, dependency, join(ROOT, 'packages', folder, 'node_modules', dependency));
+      // This package keeps the dependencies that only earlier releases have.
+      for (const owner of [`packages/${folder}`, 'e2e'])
+        link(directory, dependency, join(ROOT, owner, 'node_modules', dependency));
     }
     execFileSync(process.execPath, [COMPILER, '-p', join(source, 'tsconfig.build.json'), '--noCheck']);
   }
