@@ -50,6 +50,17 @@ describe('classSchema', () => {
     }
   });
 
+  it('keeps the values of a map', async () => {
+    const entries = [
+      ['tea', 2],
+      [7, { at: new Date(0) }],
+      ['constructor', 1],
+    ];
+    const stock = new Map(entries);
+    const { value } = await validate({ id: 'o-1', lines: [], stock });
+    expect([[...value.stock], [...stock]]).toEqual([entries, entries]);
+  });
+
   it('reports the path of every issue', async () => {
     const { issues } = await validate({ id: 7, lines: [{ product: 'tea', count: 0 }] });
     expect(issues).toMatchObject([

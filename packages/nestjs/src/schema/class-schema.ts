@@ -1,8 +1,7 @@
-import { builtInTypeOf, isOpaque, objectsIn, readFlag } from '@holdfast/contract/internal';
+import { readFlag } from '@holdfast/contract/internal';
 import { type Type } from '@nestjs/common';
 import { type StandardSchemaV1 } from '@standard-schema/spec';
-
-const EMPTIED_TYPE = /^(RegExp|ArrayBuffer|DataView|\w+Array)$/;
+import { keepingBuiltIns } from './built-in-values.js';
 
 /** Options that are passed to class-validator, along with any others that you set. */
 export interface ClassSchemaOptions {
@@ -54,28 +53,6 @@ async function validated<Instance extends object>(
   const instance = keepingBuiltIns(value, () => plainToInstance(type, value));
   const errors = await validate(instance, { ...options, forbidUnknownValues: true });
   return errors.length === 0 ? { value: instance } : { issues: errors.flatMap((error) => issuesOf(error, [])) };
-}
-
-/**
- * class-transformer copies an object into the result of `new object.constructor()`, which throws for a Temporal value or
- * a URL, and empties a regular expression or a typed array. During `transform`, that call returns the object itself.
- */
-function keepingBuiltIns<Result>(value: object, transform: () => Result): Result {
-  const kept = objectsIn(value).filter((object) => isOpaque(object) || EMPTIED_TYPE.test(builtInTypeOf(object)));
-  for (const object of kept) {
-    Reflect.defineProperty(object, 'constructor', { value: constructorOf(object), configurable: true });
-  }
-  try {
-    return transform();
-  } finally {
-    for (const object of kept) Reflect.deleteProperty(object, 'constructor');
-  }
-}
-
-function constructorOf(object: object): () => object {
-  return function same() {
-    return object;
-  };
 }
 
 /** The part of class-validator's `ValidationError` that is used here. */
