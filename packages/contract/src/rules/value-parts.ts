@@ -4,6 +4,8 @@ const OPAQUE_TYPE = /^(Temporal\.\w+|URL|URLSearchParams)$/;
 
 /** The name of a built-in type, such as `Map`, in any realm. It is `Object` for most instances of other classes. */
 export function builtInTypeOf(value: object): string {
+  if (Object.getPrototypeOf(value) === Object.prototype) return 'Object';
+  if (Array.isArray(value)) return 'Array';
   return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 

@@ -7,7 +7,7 @@ import { readOr } from '../errors/error-cause.js';
 import type { CallbackStart, CallbackTimeout, StepBackend } from '../steps/handler/step-backend.js';
 import { encodeValue, fromStored } from '../steps/storage/step-records.js';
 import type { StepCall, Thrown } from './isolate-messages.js';
-import { pack, unpack } from './portable-values.js';
+import { packForCodec, unpack } from './portable-values.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
 
 type CallWorker = <Result>(call: StepCall) => Promise<Result>;
@@ -17,7 +17,7 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
   const forward =
     (method: StepCall['method']) =>
     async <Result>(...args: unknown[]): Promise<Result> =>
-      callWorker({ method, args: pack(args) });
+      callWorker({ method, args: packForCodec(args) });
   const notify =
     (method: StepCall['method']) =>
     (...args: unknown[]): void =>
@@ -44,7 +44,6 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
     sleep: forward('sleep'),
     receive: forward('receive'),
     spawn: (name, jobs) => forward('spawn')(name, jobs),
-    // A structured clone ignores `toJSON`.
     encode: hasDefaultCodec ? (...args) => encodeValue(defaultCodec, ...args) : forward('encode'),
     encodeJob: (job, payload, path) => forward('encodeJob')(job, withoutInstances(payload), path),
     decode: (value, queue) =>

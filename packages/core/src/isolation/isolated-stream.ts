@@ -8,7 +8,7 @@ import { encodeStreamed } from '../streams/value-encoding.js';
 import { limitError, WriteBudget } from '../streams/write-budget.js';
 import type { StreamContext } from '../worker/handlers/handler.js';
 import type { Streamed } from './isolate-messages.js';
-import { pack, unpack } from './portable-values.js';
+import { packForCodec, unpack } from './portable-values.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
 
 /**
@@ -34,7 +34,7 @@ export function remoteStream(
 
 function toStreamed(value: unknown, hasDefaultCodec: boolean): Streamed {
   try {
-    return hasDefaultCodec ? { data: encodeStreamed(defaultCodec, value) } : { packed: pack(value) };
+    return hasDefaultCodec ? { data: encodeStreamed(defaultCodec, value) } : { packed: packForCodec(value) };
   } catch (error) {
     return { thrown: toThrown(error) };
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pack, toPortable, unpack } from './portable-values.js';
+import { pack, packForCodec, toPortable, unpack } from './portable-values.js';
 
 it.each([
   ['shared', new SharedArrayBuffer(8)],
@@ -10,8 +10,8 @@ it.each([
   expect(packed.length).toBeLessThan(200);
 });
 
-it('leaves the value itself unchanged, and copies it only if a clone would change it', () => {
-  const plain = { at: new Date(0), items: [new Map([[1, new Uint8Array(2)]])] };
+it('leaves the value itself unchanged, and does not copy plain data', () => {
+  const plain = { at: new Date(0), items: [{ id: 1 }] };
   expect(toPortable(plain).value).toBe(plain);
   const url = new URL('https://example.org');
   const frozen = Object.freeze({ urls: Object.freeze([url]) });
@@ -24,4 +24,25 @@ it('keeps the values in the fields of an instance', () => {
     day = Temporal.PlainDate.from('2027-01-31');
   }
   expect(unpack(pack(new Booking())).day.toString()).toBe('2027-01-31');
+});
+
+it('copies a proxy, which cannot be cloned', () => {
+  expect(unpack(pack({ order: new Proxy({ lines: new Proxy([1], {}) }, {}) }))).toStrictEqual({
+    order: { lines: [1] },
+  });
+});
+
+it('is not slowed by a value that reaches its parts by very many paths', () => {
+  const shared = Array.from({ length: 50 }).reduce((next) => [next, next], []);
+  const [left, right] = unpack(pack(shared));
+  expect(left).toBe(right);
+});
+
+it("passes the result of an instance's toJSON to a codec, and leaves built-in values to the codec", () => {
+  class Money {
+    #amount = '5.00';
+    toJSON = () => this.#amount;
+  }
+  const builtIn = { at: new Date(0), bytes: Buffer.from('hi'), url: new URL('https://example.org') };
+  expect(unpack(packForCodec({ price: new Money(), ...builtIn }))).toStrictEqual({ price: '5.00', ...builtIn });
 });

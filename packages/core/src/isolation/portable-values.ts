@@ -4,7 +4,7 @@
  */
 import { types } from 'node:util';
 import { Deserializer, Serializer } from 'node:v8';
-import { builtInTypeOf, isOpaque, objectsIn } from '@holdfast/contract/internal';
+import { builtInTypeOf, isOpaque } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { richCodec } from '../codecs/rich-codec.js';
 
@@ -22,6 +22,10 @@ const CONVERSIONS = {
 
 type Kind = keyof typeof CONVERSIONS;
 
+/** Beyond these limits a value may be circular, or reach the same parts by very many paths. */
+const PLAIN_LEVELS_MAX = 64;
+const PLAIN_OBJECTS_MAX = 1_000_000;
+
 /** A form of a value that a structured clone keeps whole. */
 export interface Portable<Value = unknown> {
   readonly value: Value;
@@ -29,8 +33,9 @@ export interface Portable<Value = unknown> {
   readonly standIns?: ReadonlyMap<object, Kind>;
 }
 
-export function toPortable<Value>(value: Value): Portable<Value> {
-  if (!objectsIn(value).some(kindOf)) return { value };
+/** @param formOf Returns what is copied in the place of an object. */
+export function toPortable<Value>(value: Value, formOf?: (object: object) => unknown): Portable<Value> {
+  if (isPlainData(value, { objectsLeft: PLAIN_OBJECTS_MAX })) return { value };
   const standIns = new Map<object, Kind>();
   const substitute = (object: object): object | undefined => {
     const kind = kindOf(object);
@@ -39,11 +44,11 @@ export function toPortable<Value>(value: Value): Portable<Value> {
     standIns.set(standIn, kind);
     return standIn;
   };
-  return { value: copyWith(value, substitute), standIns };
+  return { value: copyWith(value, substitute, formOf), standIns };
 }
 
 export function fromPortable<Value>({ value, standIns }: Portable<Value>): Value {
-  if (standIns === undefined) return value;
+  if (!standIns?.size) return value;
   return copyWith(value, (object) => {
     const kind = standIns.get(object);
     return kind && CONVERSIONS[kind].restore(object);
@@ -54,11 +59,19 @@ export function fromPortable<Value>({ value, standIns }: Portable<Value>): Value
  * Serializes a value. Unlike `v8.serialize`, it keeps a typed array's own `ArrayBuffer`.
  * @throws Error if a part cannot be cloned, such as a function
  */
-export function pack(value: unknown): Uint8Array {
+export function pack(value: unknown, formOf?: (object: object) => unknown): Uint8Array {
   const serializer = new Serializer();
   serializer.writeHeader();
-  serializer.writeValue(toPortable(value));
+  serializer.writeValue(toPortable(value, formOf));
   return serializer.releaseBuffer();
+}
+
+/** Packs a value for the worker's codec, which cannot call `toJSON` or read private fields once the class is gone. */
+export function packForCodec(value: unknown): Uint8Array {
+  return pack(value, (object) => {
+    if (!('toJSON' in object) || typeof object.toJSON !== 'function') return object;
+    return types.isDate(object) || kindOf(object) ? object : object.toJSON('');
+  });
 }
 
 /** @throws RangeError if the value is too deep for this thread's stack */
@@ -66,6 +79,16 @@ export function unpack<Value>(bytes: Uint8Array): Value {
   const deserializer = new Deserializer(bytes);
   deserializer.readHeader();
   return fromPortable(deserializer.readValue());
+}
+
+/** Recognizes the usual values, which need no copy, in a fraction of the time that a copy takes. */
+function isPlainData(value: unknown, budget: { objectsLeft: number }, level = 0): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  if (level === PLAIN_LEVELS_MAX || budget.objectsLeft-- === 0 || types.isProxy(value)) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype !== Object.prototype && prototype !== Array.prototype) return prototype === Date.prototype;
+  for (const part of Object.values(value)) if (!isPlainData(part, budget, level + 1)) return false;
+  return true;
 }
 
 function kindOf(object: object): Kind | undefined {
@@ -81,12 +104,17 @@ function hasStorableBuffer({ buffer }: ArrayBufferView): boolean {
 }
 
 /** Copies the arrays, maps, sets and fields of a value. Shared and circular references stay so. */
-function copyWith<Value>(value: Value, substitute: (object: object) => object | undefined): Value {
+function copyWith<Value>(
+  value: Value,
+  substitute: (object: object) => object | undefined,
+  formOf = (object: object): unknown => object,
+): Value {
   const copies = new Map<object, object>();
-  const copyOf = (part: unknown): unknown =>
-    typeof part === 'object' && part !== null
-      ? copies.getOrInsertComputed(part, () => substitute(part) ?? emptyLike(part))
-      : part;
+  const create = (object: object): object => substitute(object) ?? emptyLike(object);
+  const copyOf = (given: unknown): unknown => {
+    const part = typeof given === 'object' && given !== null ? formOf(given) : given;
+    return typeof part === 'object' && part !== null ? copies.getOrInsertComputed(part, create) : part;
+  };
   const root = copyOf(value);
   // The loop also reaches the objects that it adds.
   for (const [source, copy] of copies) if (copy !== source) fill(copy, source, copyOf);
@@ -113,8 +141,11 @@ function fill(copy: object, source: object, copyOf: (part: unknown) => unknown):
   if (copy instanceof Map) for (const [key, item] of source as typeof copy) copy.set(copyOf(key), copyOf(item));
   else if (copy instanceof Set) for (const item of source as typeof copy) copy.add(copyOf(item));
   else if (Array.isArray(copy) || builtInTypeOf(copy) === 'Object') {
-    // An assignment to the key `__proto__` would change the prototype.
-    for (const [key, part] of Object.entries(source))
-      Object.defineProperty(copy, key, { value: copyOf(part), enumerable: true, writable: true, configurable: true });
+    const [from, to] = [source, copy] as [Record<string, unknown>, Record<string, unknown>];
+    for (const key of Object.keys(from)) {
+      // An assignment to this key would otherwise change the prototype.
+      if (key === '__proto__') Object.defineProperty(to, key, { enumerable: true, writable: true, configurable: true });
+      to[key] = copyOf(from[key]);
+    }
   }
 }
