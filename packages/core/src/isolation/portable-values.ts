@@ -11,7 +11,10 @@ import { richCodec } from '../codecs/rich-codec.js';
 /** For each kind of object that a clone would change, how to make its stand-in and how to restore it from that. */
 const CONVERSIONS = {
   // A small Buffer is a view of a shared pool, all of which would be cloned.
-  buffer: { standIn: (buffer) => new Uint8Array(buffer as Buffer), restore: (bytes) => Buffer.from(bytes as Buffer) },
+  buffer: {
+    standIn: (buffer) => new Uint8Array(buffer as Buffer),
+    restore: (bytes) => Buffer.from((bytes as Uint8Array).buffer),
+  },
   view: { standIn: (view) => (view as Uint8Array).slice(), restore: (copy) => copy },
   bare: { standIn: () => ({}), restore: () => Object.create(null) },
   opaque: {
