@@ -71,7 +71,9 @@ describe('a log whose segment numbers are used up', () => {
       for (;;) confirmed.push((await store.enqueue([LARGE_JOB]))[0]!.id);
     };
     await expect(fill()).rejects.toMatchObject({ code: 'STORE_FAILED', message: expect.stringMatching(ADVICE) });
-    await expect(store.close()).rejects.toThrow(ADVICE);
+    // The engine reports its failure in a later message. A close that is sent before that one arrives would fail too.
+    await expect.poll(() => store.health()).toMatchObject({ status: 'failed', detail: expect.stringMatching(ADVICE) });
+    await store.close();
     expect(confirmed).not.toEqual([]);
     expect([...(await jobsOf(await repaired(directory))).keys()]).toEqual(expect.arrayContaining(confirmed));
   });
