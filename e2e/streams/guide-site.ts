@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse, request as send } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { pipeline } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import type { TemporaryStore } from '../dashboard/temporary-store.js';
 import type { BuiltGuide } from './build-guide.js';
 
@@ -92,7 +92,10 @@ export class GuideSite {
       return void response.setHeader('content-type', 'text/javascript').end(this.#guide.pageScript);
     if (this.#webUrl === undefined) return void response.writeHead(502).end('Bad gateway');
     const forwarded = send(this.#webUrl + url, { method, headers, agent: false }, (upstream) => {
-      pipeline(upstream, response.writeHead(upstream.statusCode ?? 502, upstream.headers), () => {});
+      // If the page has already left, `pipeline` fails without closing its source.
+      pipeline(upstream, response.writeHead(upstream.statusCode ?? 502, upstream.headers)).catch(() =>
+        upstream.destroy(),
+      );
     });
     forwarded.on('error', () => response.destroy());
     request.pipe(forwarded);

@@ -1,8 +1,11 @@
+import { once } from 'node:events';
 import type { ActivityResponse } from '@holdfast/contract';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
+import { AdminReply, rawResponse } from '../../../src/admin/http/admin-reply.js';
 import { UPLOAD_TYPE } from '../../../src/admin/job-files/uploaded-file.js';
+import { EscapingLogger } from '../../../src/escaping-logger.js';
 import { HoldfastModule } from '../../../src/holdfast.module.js';
 import { startRealApp } from '../real-app.js';
 
@@ -64,6 +67,25 @@ describe.each(['express', 'fastify'] as const)('on %s', (platform) => {
     expect(await upload(file, '?preview=true')).toMatchObject({ errors: [{ line: 2 }], duplicates: 1 });
     for (let more = 0; more < 5; more++) expect((await get('export?q=state:nope')).status).toBe(400);
     expect(await download('state=dead')).toBe('');
+  });
+
+  it('logs no error if the client leaves before its export starts', async () => {
+    const client = new AbortController();
+    const guard = {
+      async canActivate(context) {
+        const response = rawResponse(context.switchToHttp().getResponse());
+        client.abort();
+        await once(response, 'close');
+        return true;
+      },
+    };
+    const { api } = await start({ guards: [guard] });
+    const logError = vi.spyOn(EscapingLogger.prototype, 'error');
+    const download = vi.spyOn(AdminReply.prototype, 'downloadStream');
+    onTestFinished(() => void vi.restoreAllMocks());
+    await expect(fetch(`${api}/export`, { signal: client.signal })).rejects.toThrow('aborted');
+    await expect.poll(() => download).toHaveBeenCalled();
+    expect(logError).not.toHaveBeenCalled();
   });
 
   it('breaks the connection if an export fails', async () => {
