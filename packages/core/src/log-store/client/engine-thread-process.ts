@@ -32,7 +32,8 @@ function goneOf(worker: Worker): Promise<string> {
   return new Promise((resolve) => {
     let how: string | undefined;
     worker.once('error', (error) => {
-      how = `The engine thread failed: ${error instanceof Error ? error.message : String(error)}.`;
+      const message = error instanceof Error ? error.message : String(error);
+      how = `The engine thread failed: ${message.replace(/\.$/, '')}.`;
     });
     // After `exit` the thread's files are closed and its lock is free.
     worker.once('exit', (code) => resolve(how ?? `The engine thread exited unexpectedly (code ${code}).`));

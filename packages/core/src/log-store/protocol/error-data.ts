@@ -54,7 +54,9 @@ export function toErrorData(thrown: unknown): ErrorData {
   const error =
     thrown instanceof HoldfastError
       ? thrown
-      : new StoreFailedError('unknown', `Internal engine error: ${messageOf(thrown)}.`, { cause: thrown });
+      : new StoreFailedError('unknown', `Internal engine error: ${messageOf(thrown).replace(/\.$/, '')}.`, {
+          cause: thrown,
+        });
   return {
     class: error.name,
     code: error.code,
