@@ -18,7 +18,8 @@ const store = POSTGRES_OPTIONS
   ? (await import(POSTGRES_PACKAGE)).postgresStore(JSON.parse(POSTGRES_OPTIONS))
   : logStore({ directory: QUEUE_DIRECTORY });
 
-@Processor('shop', { leaseMs: 500 })
+// A worker that cannot read and mark a job's history within a sixth of the lease gives the job another chance.
+@Processor('shop', { leaseMs: 1500 })
 class Shop {
   @Process('often')
   @Scheduled({ everyMs: 1000 })
