@@ -218,7 +218,7 @@ export type {
   LimitActionResponse,
   LimitsResponse,
   SetLimitsBody,
-} from './rest/limits.js';
+} from './rest/limit-routes.js';
 export type { ProcessesResponse, WorkerProcess } from './rest/processes.js';
 export type {
   DurationPercentiles,

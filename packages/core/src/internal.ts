@@ -5,13 +5,21 @@ export { flowMethods } from './flows/flow-context.js';
 export { JobDependencies } from './flows/job-dependencies.js';
 export { LossReporter } from './history/incidents/loss-reporter.js';
 export { checkHistoryAge, startRecentWork } from './history/start-history.js';
-export { LimitTable } from './limits/limit-table.js';
-export { BULL_PROPERTY_HINT, readsBullProperty, readsProperty, warnOfBullProperty } from './options/bull-leftovers.js';
-export { jobWith, plainDefaults } from './options/job-options.js';
+export {
+  BULL_PROPERTY_HINT,
+  readsBullProperty,
+  readsProperty,
+  warnOfBullProperty,
+} from './job-options/bull-leftovers.js';
+export { jobWith, plainDefaults } from './job-options/job-options.js';
 export { runJobsNow } from './producer/run-jobs-now.js';
-export { completeJob, mergedDefaults } from './queue-rules/job-defaults.js';
-export { hasPublishedRules } from './queue-rules/published-rules.js';
-export { type DeclaredRules, QueueRules } from './queue-rules/queue-rules.js';
+export { REGISTER } from './queue-settings/declarations/declared-settings.js';
+export { queuesInUse } from './queue-settings/declarations/queues-in-use.js';
+export { SettingTable, settingsOfQueue } from './queue-settings/declarations/setting-table.js';
+export { LimitTable } from './queue-settings/limits/limit-table.js';
+export { completeJob, mergedDefaults } from './queue-settings/rules/job-defaults.js';
+export { hasPublishedRules } from './queue-settings/rules/published-rules.js';
+export { type DeclaredRules, QueueRules } from './queue-settings/rules/queue-rules.js';
 export {
   cachedRules,
   declareAmbiguousOptions,
@@ -20,8 +28,8 @@ export {
   publishRules,
   type RuleReader,
   readRules,
-} from './queue-rules/rule-table.js';
-export { followerTimeOf } from './queue-rules/start-rule-follower.js';
+} from './queue-settings/rules/rule-table.js';
+export { followerTimeOf } from './queue-settings/rules/start-rule-follower.js';
 export { listenForAbort } from './runtime/abort-listener.js';
 export { runInFreshContext } from './runtime/async-context.js';
 export { asCallingListener } from './runtime/awaited-listeners.js';
@@ -35,9 +43,6 @@ export { idleFor, PassLoop, type PassResult, periodicPass } from './runtime/pass
 export { stoppableIterator } from './runtime/stoppable-iterator.js';
 export { systemClock } from './runtime/system-clock.js';
 export { warnOnce } from './runtime/warn-once.js';
-export { REGISTER } from './settings/declared-settings.js';
-export { queuesInUse } from './settings/queues-in-use.js';
-export { SettingTable, settingsOfQueue } from './settings/setting-table.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
 export { JobRetry } from './steps/retry/job-retry.js';
 export { type StepWait, stepRuns } from './steps/step-runs.js';

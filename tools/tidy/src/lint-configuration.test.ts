@@ -60,7 +60,7 @@ const forbiddenImports: Example[] = [
   [`${store}/backup/targets/directory-target.ts`, `import '../../log/node-file-system.js';`],
   [`${store}/open-log-view.ts`, `import '../producer/queue.js';`],
   [`${store}/view-thread.ts`, `import './tools/repair.js';`],
-  [`${store}/limits.ts`, `import '@holdfast/contract';`],
+  [`${store}/bounds.ts`, `import '@holdfast/contract';`],
   [`${core}/index.ts`, `import { systemClock } from './runtime/system-clock.js';`],
   [`${core}/worker`, `await import('../log-store/log/segmented-log.js');`],
   [`${core}/worker`, `import '../runtime/system-clock.js';`],

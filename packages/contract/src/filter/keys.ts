@@ -1,7 +1,7 @@
 import { JOB_STATES } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
+import { STORE_LIMITS } from '../rules/bounds.js';
 import { isInternalQueue, isRetryFingerprint } from '../rules/filter-matching.js';
-import { STORE_LIMITS } from '../rules/limits.js';
 import { didYouMean, folded, nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
 import { comparisonOf, durationMs, FINGERPRINT_SHAPE, FLOW_ID_SHAPE, jobIdOf, knownName, stateOf } from './values.js';

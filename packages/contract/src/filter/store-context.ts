@@ -1,5 +1,5 @@
 import type { JobStore } from '../job-store.js';
-import { STORE_LIMITS } from '../rules/limits.js';
+import { STORE_LIMITS } from '../rules/bounds.js';
 import type { FilterContext } from './keys.js';
 import { type Term, termsOf } from './terms.js';
 import { ID_SHAPE, jobIdOf, stateOf } from './values.js';

@@ -3,9 +3,9 @@ import type { JobStore } from '../job-store.js';
 import type { LimitStore } from '../limit-store.js';
 import type { StoreCapabilities } from '../store-capabilities.js';
 import type { StorageReport } from '../store-report.js';
+import { STORE_LIMITS } from './bounds.js';
 import { supportsEntries } from './entries.js';
 import { supportsLimits } from './limiting/limits-in-force.js';
-import { STORE_LIMITS } from './limits.js';
 
 /** The capabilities that all of Holdfast's own stores have. */
 export const COMMON_CAPABILITIES: Required<Omit<StoreCapabilities, 'kind' | 'readOnly' | 'hasOwnThread'>> = {

@@ -2,9 +2,9 @@
 import type { DeadGroup, DeadGroupPage, DeadGroupQuery } from '../dead-group.js';
 import { CursorInvalidError } from '../errors.js';
 import type { PageRequest } from '../job-selection.js';
+import { STORE_LIMITS } from './bounds.js';
 import { compareKeys } from './entries.js';
 import type { ErrorKind } from './error-fingerprint.js';
-import { STORE_LIMITS } from './limits.js';
 
 /** A cursor is the position of the last group that was returned. */
 const CURSOR = /^(\d{1,15})\.([0-9a-z-]{1,40})$/;

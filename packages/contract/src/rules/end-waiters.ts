@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '../errors.js';
 import type { Attempt, JobDetail, JobEnd, JobId, Payload } from '../job.js';
-import { STORE_LIMITS as LIMITS } from './limits.js';
+import { STORE_LIMITS as LIMITS } from './bounds.js';
 import { checkText } from './validation/calls.js';
 
 export const MISSING: JobEnd = { state: 'missing' };

@@ -1,5 +1,5 @@
 import type { Entry, EntryStore, EntryWrite } from '../entries.js';
-import { STORE_LIMITS as LIMITS } from './limits.js';
+import { STORE_LIMITS as LIMITS } from './bounds.js';
 
 export function supportsEntries<Store extends Partial<EntryStore>>(store: Store): store is Store & EntryStore {
   return [store.entries, store.commit, store.jobStates, store.onEntriesChanged].every(

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { JobError } from '../job.js';
+import { STORE_LIMITS as LIMITS } from './bounds.js';
 import { codesOfFields, codesOfStack, codesSuffix, replaceAroundCodes } from './error-codes.js';
 import { generalStep, namedSteps, stepsOfError, stepsSuffix } from './error-steps.js';
-import { STORE_LIMITS as LIMITS } from './limits.js';
 import { memoizeRecent } from './memoize.js';
 import { maskIds, maskLabelledIds, maskProviderIds } from './random-ids.js';
 import { cutText } from './truncate.js';

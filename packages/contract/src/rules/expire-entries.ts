@@ -1,5 +1,5 @@
 import type { Entry, EntryStore, EntryWrite } from '../entries.js';
-import { STORE_LIMITS } from './limits.js';
+import { STORE_LIMITS } from './bounds.js';
 
 interface ExpiryOptions {
   /** The number of due entries in one commit. */

@@ -4,6 +4,7 @@
 
 export { describedValue } from '../described-value.js';
 export { backoffMs } from './backoff.js';
+export { STORE_LIMITS } from './bounds.js';
 export * from './deprecated.js';
 export { droppedIdsWarner, emitDroppedIdsWarning } from './dropped-request-ids.js';
 export { checkEndWait, completedEnd, EndWaiters, endOfJob, type JobOutcome, MISSING } from './end-waiters.js';
@@ -51,7 +52,6 @@ export {
   supportsLimits,
 } from './limiting/limits-in-force.js';
 export { addStart, nextStartMs, pruneStarts, startedCost, startsEndMs } from './limiting/rate-window.js';
-export { STORE_LIMITS } from './limits.js';
 export { Listeners } from './listeners.js';
 export {
   LOST_NOTICE_TAG,
@@ -118,7 +118,6 @@ export {
   type JobExtras,
   type JobShape,
 } from './validation/jobs.js';
-export { checkLimitSupport } from './validation/limit-support.js';
 export {
   checkedGroupsRequest,
   checkedHold,
@@ -128,7 +127,8 @@ export {
   checkedLimitTarget,
   checkedOverride,
   parseLimitEntry,
-} from './validation/limits.js';
+} from './validation/limit-settings.js';
+export { checkLimitSupport } from './validation/limit-support.js';
 export { checkNewJobs, shapeOfJob } from './validation/new-jobs.js';
 export { type CheckedNote, checkedNote, LineAllowance } from './validation/notes.js';
 export { checkedRequestId, rejectTransaction, requestFingerprint } from './validation/requests.js';

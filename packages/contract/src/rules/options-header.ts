@@ -2,11 +2,11 @@
 import type { JobHeaders } from '../job.js';
 import { mustBe } from '../messages.js';
 import type { RetryForOption } from '../retry-limits.js';
-import { STORE_LIMITS } from './limits.js';
+import { STORE_LIMITS } from './bounds.js';
 
 /**
  * The header that lists the options that a job's call or queue has set. A worker cannot tell them by their values from
- * the defaults of an application, which its own settings override. See packages/core/src/queue-rules/README.md.
+ * the defaults of an application, which its own settings override. See packages/core/src/queue-settings/rules/README.md.
  *
  * Stores forget a job's expiry at its first start, so the list can also have the item `expiresInMs=<number>`.
  */

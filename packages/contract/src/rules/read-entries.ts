@@ -1,5 +1,5 @@
 import type { Entry, EntryPage, EntryStore } from '../entries.js';
-import { STORE_LIMITS } from './limits.js';
+import { STORE_LIMITS } from './bounds.js';
 
 /** Reads any number of keys. Unknown ones are left out. `nowMs` is from the last read. */
 export async function readKeys(

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from './limits.js';
+import { STORE_LIMITS } from './bounds.js';
 
 /** Yields all pages of a list that has cursors. A page is read only when the caller asks for it. */
 export async function* readPages<Page extends { readonly next?: string | undefined }>(

@@ -9,7 +9,7 @@ import type {
   RetentionBounds,
   RetentionOptions,
 } from '../retention.js';
-import { STORE_LIMITS as LIMITS } from './limits.js';
+import { STORE_LIMITS as LIMITS } from './bounds.js';
 import { checkInteger, checkKeys, checkText } from './validation/calls.js';
 
 const HOUR_MS = 3_600_000;

@@ -1,7 +1,7 @@
 import type { DependencyOutcome, FlowCounts, FlowId } from '@holdfast/contract';
 import type { Notice } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { type RuleReader, ruleReader } from '../queue-rules/rule-table.js';
+import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { countsOf } from './flow-view.js';
 import { checkAncestors, mayBeSpawned } from './spawned-members.js';

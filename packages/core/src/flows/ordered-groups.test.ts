@@ -1,8 +1,8 @@
 import { checkKeys } from '@holdfast/contract/rules';
 import { expect, it, vi } from 'vitest';
 import { FlowFixture, HOUR_MS } from '../../test/flows/flow-fixture.js';
-import { Limits } from '../limits/limits.js';
 import { Queue } from '../producer/queue.js';
+import { Limits } from '../queue-settings/limits/limits.js';
 
 const group = 'g';
 

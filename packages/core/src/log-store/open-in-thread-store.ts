@@ -3,14 +3,13 @@
 import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { checkedRetention } from '@holdfast/contract/rules';
+import { LIMITS } from './bounds.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
-
 import { type AfterOverdueWork, afterOverdueWork } from './client/port-client.js';
 import type { EngineProcess } from './client/supervisor/engine-process.js';
 import { LogEngine } from './engine/log-engine.js';
 import { EngineHost, type EngineHostOptions } from './host/engine-host.js';
-import { LIMITS } from './limits.js';
 import type { FileSystem } from './log/disk/file-system.js';
 import { openPortPair } from './protocol/port-pair.js';
 

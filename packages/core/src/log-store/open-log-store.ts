@@ -12,6 +12,7 @@ import {
 import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
 import type { BackupOptions } from './backup/backup-options.js';
+import { LIMITS } from './bounds.js';
 import { watchCompaction } from './client/compaction-watch.js';
 import { logDirectoryPath } from './client/directory-path.js';
 import { startEngineThread } from './client/engine-thread-process.js';
@@ -20,7 +21,6 @@ import { LogStoreClient } from './client/log-store-client.js';
 import { afterOverdueWork } from './client/port-client.js';
 import { chooseBackupDirectory, chooseLogDirectory } from './directory-choice.js';
 import { fileSystemWarningFor } from './file-system-warning.js';
-import { LIMITS } from './limits.js';
 import { prepareCopyDirectory } from './log/copy-directory.js';
 import { runtimeProblem } from './log/native-addons.js';
 import { NodeFileSystem } from './log/node-file-system.js';

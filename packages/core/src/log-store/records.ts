@@ -4,6 +4,7 @@
 
 export { FlowInventory } from '../flows/storage/flow-inventory.js';
 export { FLOWS_NAMESPACE } from '../flows/storage/flow-keys.js';
+export { LIMITS } from './bounds.js';
 export { featuresOfJob } from './engine/commit/log-features.js';
 export { highestNoticeNumber } from './engine/entries/notices.js';
 export { exportedJobReader } from './engine/history/exported-job-reader.js';
@@ -11,7 +12,6 @@ export { HistoryWalk } from './engine/history/history.js';
 export { requireSkippable } from './engine/recovery/corrupt-record.js';
 export { Replay } from './engine/recovery/replay.js';
 export { formatId, formatToken, parseId, storeTag } from './identity.js';
-export { LIMITS } from './limits.js';
 export * from './records-deprecated.js';
 export { JobColumns, NONE } from './state/jobs/job-columns.js';
 export { EVENT, rejectsEvent, STATE, stateName, stateNumber } from './state/jobs/job-state.js';

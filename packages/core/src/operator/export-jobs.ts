@@ -7,7 +7,7 @@ import { exportedJob } from '../job-files/job-line.js';
 import { type JobToExport, jobsWithSteps } from '../job-files/jobs-with-steps.js';
 import { matchingJobs } from '../job-files/matching-jobs.js';
 import { printable } from '../job-files/printable.js';
-import { type RuleReader, ruleReader } from '../queue-rules/rule-table.js';
+import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
 import { withDurationSearch } from './search/duration-search.js';
 
 export type ExportFormat = 'jsonl' | 'csv';

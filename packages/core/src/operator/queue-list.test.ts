@@ -1,7 +1,7 @@
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
 import { startHistory } from '../history/start-history.js';
-import { Limits } from '../limits/limits.js';
+import { Limits } from '../queue-settings/limits/limits.js';
 import { Operator } from './start-operator.js';
 
 const BY = { actor: 'olga' };

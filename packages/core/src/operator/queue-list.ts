@@ -9,7 +9,7 @@ import type {
 } from '@holdfast/contract';
 import { readPausedWorkers } from '../history/paused-workers.js';
 import { MINUTE_MS, QUEUES_MAX } from '../history/slots.js';
-import { queuesInUse, readConfiguredQueues } from '../settings/queues-in-use.js';
+import { queuesInUse, readConfiguredQueues } from '../queue-settings/declarations/queues-in-use.js';
 import type { Application } from './checks/application.js';
 import type { HistoryReader } from './views/history-reader.js';
 import type { QueueSnapshots } from './views/queue-snapshots.js';

@@ -1,5 +1,5 @@
 import { promiseApi, usesCallbacks } from '@holdfast/contract/internal';
-import type { JobMap } from '../options/job-options.js';
+import type { JobMap } from '../job-options/job-options.js';
 import { quotedTable } from './table-name.js';
 import { type ColumnValue, type OutboxSession, TableOutbox, type TableOutboxOptions } from './table-outbox.js';
 

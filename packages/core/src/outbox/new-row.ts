@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { checkedNewJob } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { checkJobOptions, type JobOptions, jobWith } from '../options/job-options.js';
+import { checkJobOptions, type JobOptions, jobWith } from '../job-options/job-options.js';
 import { encodePayload } from '../producer/payload-encoder.js';
 
 /** The column values of a new outbox row. */

@@ -1,7 +1,7 @@
 import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
 import { type OptionKinds, readOptions, typeOnly } from '@holdfast/contract/internal';
 import { checkedMs, checkInteger } from '@holdfast/contract/rules';
-import type { JobOptions } from '../options/job-options.js';
+import type { JobOptions } from '../job-options/job-options.js';
 import { Queue } from '../producer/queue.js';
 import { warn } from '../runtime/emitter.js';
 import { idleFor, PassLoop, type PassResult } from '../runtime/pass-loop.js';

@@ -1,4 +1,4 @@
-import type { JobMap } from '../options/job-options.js';
+import type { JobMap } from '../job-options/job-options.js';
 import { quotedTable } from './table-name.js';
 import { type ColumnValue, type OutboxSession, TableOutbox, type TableOutboxOptions } from './table-outbox.js';
 

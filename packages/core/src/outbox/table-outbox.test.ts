@@ -1,7 +1,7 @@
 import { InvalidArgumentError, InvalidJobError, PayloadNotJsonError } from '@holdfast/contract';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { richCodec } from '../codecs/rich-codec.js';
-import type { JobOptions } from '../options/job-options.js';
+import type { JobOptions } from '../job-options/job-options.js';
 import { mysqlOutbox, mysqlOutboxTable } from './mysql-outbox.js';
 import { OutboxRowRejectedError } from './outbox-errors.js';
 import { type PgOutboxClient, pgOutbox, pgOutboxTable } from './pg-outbox.js';

@@ -3,7 +3,7 @@ import { bytesAsText, readSqlRows, warnUnknownOptions } from '@holdfast/contract
 import { cutText } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import type { JobMap, JobName, JobOptions } from '../options/job-options.js';
+import type { JobMap, JobName, JobOptions } from '../job-options/job-options.js';
 import { newRow } from './new-row.js';
 import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 

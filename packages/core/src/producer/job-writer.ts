@@ -8,11 +8,11 @@ import {
 import { checkLimitSupport } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { type JobDefaults, type JobOptions, jobWith } from '../options/job-options.js';
-import { completeJob } from '../queue-rules/job-defaults.js';
-import { comparablePayload, draftedForms } from '../queue-rules/passed-jobs.js';
-import type { RuleFollower } from '../queue-rules/rule-table.js';
-import { followRules } from '../queue-rules/start-rule-follower.js';
+import { type JobDefaults, type JobOptions, jobWith } from '../job-options/job-options.js';
+import { completeJob } from '../queue-settings/rules/job-defaults.js';
+import { comparablePayload, draftedForms } from '../queue-settings/rules/passed-jobs.js';
+import type { RuleFollower } from '../queue-settings/rules/rule-table.js';
+import { followRules } from '../queue-settings/rules/start-rule-follower.js';
 import { encodePayload } from './payload-encoder.js';
 import type { QueueOptions, QueueStore } from './queue-options.js';
 

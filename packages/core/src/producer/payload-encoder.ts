@@ -4,7 +4,7 @@ import { checkPayload as checkStorable, STORE_LIMITS } from '@holdfast/contract/
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';
-import type { AnyJobToEnqueue } from '../options/job-options.js';
+import type { AnyJobToEnqueue } from '../job-options/job-options.js';
 
 const OVERSIZED_CALL_BYTES = OVERSIZE_FACTOR * STORE_LIMITS.enqueueBytesMax;
 

@@ -19,10 +19,10 @@ import {
 import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
-import { Limits } from '../limits/limits.js';
-import { warnIfKey } from '../options/bull-leftovers.js';
-import { REDRIVE_OPTIONS, withDefaultActor } from '../options/default-actor.js';
-import { checkTransfer } from '../queue-rules/check-transfer.js';
+import { warnIfKey } from '../job-options/bull-leftovers.js';
+import { Limits } from '../queue-settings/limits/limits.js';
+import { checkTransfer } from '../queue-settings/rules/check-transfer.js';
+import { REDRIVE_OPTIONS, withDefaultActor } from '../runtime/default-actor.js';
 import { JobRetry } from '../steps/retry/job-retry.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';

@@ -10,7 +10,7 @@ import { invalidValue, type NamedValue, oneOf } from '@holdfast/contract/interna
 import { checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type InputSchemas } from '../codecs/schemas.js';
-import { checkDefaults, type JobDefaults, type JobMap } from '../options/job-options.js';
+import { checkDefaults, type JobDefaults, type JobMap } from '../job-options/job-options.js';
 
 /** The store methods that a queue uses. */
 export type QueueStore<Transaction = never> = Pick<

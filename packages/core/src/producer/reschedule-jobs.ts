@@ -13,7 +13,7 @@ import { checkedMs, checkedSelection, checkKeys, STORE_LIMITS } from '@holdfast/
 import { NO_OUTCOME, sumOfOutcomes } from '../flows/flow-actions.js';
 import { isPostponed } from '../flows/start-check.js';
 import { jobDetails } from '../job-files/matching-jobs.js';
-import { notNegative } from '../options/job-options.js';
+import { notNegative } from '../job-options/job-options.js';
 import { chunksOf } from '../runtime/chunks.js';
 import { awaitedSteps, readHeads, releaseOf } from '../steps/read-heads.js';
 import { type QueueStore, storeWith } from './queue-options.js';

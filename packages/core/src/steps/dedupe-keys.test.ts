@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
-import { Limits } from '../limits/limits.js';
+import { Limits } from '../queue-settings/limits/limits.js';
 
 const DEBOUNCED = { dedupe: { key: 'k', onConflict: 'debounce' } } as const;
 const TWICE = { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 60_000, jitter: 'none' } } as const;

@@ -1,8 +1,8 @@
 import { StoreFullError } from '@holdfast/contract';
 import { expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
-import { Limits } from '../limits/limits.js';
 import { Queue } from '../producer/queue.js';
+import { Limits } from '../queue-settings/limits/limits.js';
 import { startWorker } from '../start-worker.js';
 
 /** The parent's dead child holds an ordered group of another queue, in which one more job waits. */

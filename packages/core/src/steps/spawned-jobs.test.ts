@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
-import { Limits } from '../limits/limits.js';
 import { Queue } from '../producer/queue.js';
 import { Flows } from '../producer/start-flows.js';
+import { Limits } from '../queue-settings/limits/limits.js';
 
 const CHILD = { queue: 'work', name: 'child', payload: null, maxAttempts: 1 };
 

@@ -2,9 +2,9 @@ import { FlowRunningError, MailboxFullError, StoreFailedError, StoreFullError } 
 import { memoryStore, SeededRandom } from '@holdfast/testing';
 import { describe, expect, it, vi } from 'vitest';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
-import { Limits } from '../limits/limits.js';
 import { Queue } from '../producer/queue.js';
 import { Flows } from '../producer/start-flows.js';
+import { Limits } from '../queue-settings/limits/limits.js';
 import { DAY_MS } from './storage/step-records.js';
 
 const KEY = { key: 'order-1' };

@@ -1,7 +1,7 @@
 import { storeView } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
-import { Limits } from '../../src/limits/limits.js';
 import { Operator } from '../../src/operator/start-operator.js';
+import { Limits } from '../../src/queue-settings/limits/limits.js';
 import { App, isCritical, isFiring, MINUTE, retryEvery, SECOND, STORY_OPTIONS, succeed } from './story-fixture.js';
 
 const READS = ['browse', 'entries', 'groups', 'job', 'limitUsage', 'queues', 'workers'];

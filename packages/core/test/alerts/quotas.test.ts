@@ -1,7 +1,7 @@
 import { RateLimited } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { Limits } from '../../src/limits/limits.js';
 import { Queue } from '../../src/producer/queue.js';
+import { Limits } from '../../src/queue-settings/limits/limits.js';
 import { App, isCritical, MINUTE, QUEUE, SECOND, STORY_OPTIONS, succeed } from './story-fixture.js';
 
 /** `pull` makes a handler that throws `RateLimited` with the given options. */

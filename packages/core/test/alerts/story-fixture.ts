@@ -8,9 +8,9 @@ import { MemoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { onTestFinished } from 'vitest';
 import { incidentWrite } from '../../src/history/incidents/incident-table.js';
 import { startHistory } from '../../src/history/start-history.js';
-import { Limits } from '../../src/limits/limits.js';
 import { Operator } from '../../src/operator/start-operator.js';
 import { Queue } from '../../src/producer/queue.js';
+import { Limits } from '../../src/queue-settings/limits/limits.js';
 import { startWorker, type Worker } from '../../src/start-worker.js';
 
 export const SECOND = 1000;

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { checkedRetention } from '@holdfast/contract/rules';
+import { LIMITS } from '../../src/log-store/bounds.js';
 import type { LogStore } from '../../src/log-store/client/log-store.js';
 import { LogStoreClient } from '../../src/log-store/client/log-store-client.js';
 import type { SharedDirectory } from '../../src/log-store/client/sharing/election.js';
@@ -10,7 +11,6 @@ import type { EngineProcess } from '../../src/log-store/client/supervisor/engine
 import { LogEngine } from '../../src/log-store/engine/log-engine.js';
 import { EngineHost } from '../../src/log-store/host/engine-host.js';
 import { PeerServer } from '../../src/log-store/host/sharing/peer-server.js';
-import { LIMITS } from '../../src/log-store/limits.js';
 import type { InThreadStoreOptions } from '../../src/log-store/open-in-thread-store.js';
 import { openPortPair } from '../../src/log-store/protocol/port-pair.js';
 import { type Hello, PROTOCOL_VERSIONS } from '../../src/log-store/protocol/socket/socket-messages.js';

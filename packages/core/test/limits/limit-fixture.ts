@@ -1,7 +1,7 @@
 import type { JobStore, LeasedJob } from '@holdfast/contract';
 import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
-import { Limits } from '../../src/limits/limits.js';
 import { Queue } from '../../src/producer/queue.js';
+import { Limits } from '../../src/queue-settings/limits/limits.js';
 
 export const BY = { actor: 'ada', reason: 'a busy day' };
 

@@ -2,7 +2,7 @@ import type { JobId, RetentionOptions } from '@holdfast/contract';
 import { DEAD_SPAWNS_NAMESPACE, SPAWNS_NAMESPACE, STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import { FaultInjector, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { onTestFinished } from 'vitest';
-import type { JobOptions } from '../../src/options/job-options.js';
+import type { JobOptions } from '../../src/job-options/job-options.js';
 import { Queue } from '../../src/producer/queue.js';
 import { type StartWorkerOptions, startWorker } from '../../src/start-worker.js';
 import type { Step } from '../../src/steps/step.js';

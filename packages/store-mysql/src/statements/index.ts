@@ -14,7 +14,7 @@ import * as jobs from './job-queries.js';
 import * as keys from './keys-and-requests.js';
 import * as lanes from './lanes.js';
 import { holdLeases, leasesToAwait } from './lease-locks.js';
-import * as limits from './limits.js';
+import * as limits from './limit-statements.js';
 import * as notes from './notes.js';
 import * as plans from './plans.js';
 import * as queues from './queues.js';

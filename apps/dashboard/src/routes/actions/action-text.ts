@@ -1,6 +1,6 @@
 import type { AdminRole, BulkAction, JobResponse, LimitScope } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
-import { formatScope } from '../../format/limits.js';
+import { formatScope } from '../../format/limit-text.js';
 import { formatNoun } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
 

@@ -1,5 +1,5 @@
 import type { ActivityEntry, BulkOperation, GroupLimits } from '@holdfast/contract';
-import { formatLimits } from '../../format/limits.js';
+import { formatLimits } from '../../format/limit-text.js';
 import { formatCount, formatNoun, formatRate } from '../../format/number.js';
 import { formatAge } from '../../format/time.js';
 

@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '../../errors.js';
 import type { JobId, Payload } from '../../job.js';
 import type { ActionOrigin } from '../../job-selection.js';
 import type { PauseOptions } from '../../job-store.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { checkedActor, checkedMs, checkInteger, checkText } from './calls.js';
 import { invalidArgument } from './subject.js';
 import { payloadProblem } from './text.js';

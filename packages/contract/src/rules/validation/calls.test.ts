@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { InvalidArgumentError } from '../../errors.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { checkedClone } from './actions.js';
 import { checkedActor, checkedClaim } from './calls.js';
 import { checkedFilter, checkedPage, checkedSelection } from './selections.js';

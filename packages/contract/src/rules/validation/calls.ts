@@ -4,7 +4,7 @@ import type { WorkerName } from '../../job.js';
 import type { ActionOrigin } from '../../job-selection.js';
 import type { ClaimRequest } from '../../job-store.js';
 import { integerRange, mustBe, oneOf } from '../../messages.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { invalidArgument, invalidValue, type Subject, unknownKey } from './subject.js';
 import { nameProblem, textProblem } from './text.js';
 

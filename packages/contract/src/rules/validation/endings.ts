@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '../../errors.js';
 import type { JobEnding, Selection } from '../../job-selection.js';
-import { STORE_LIMITS } from '../limits.js';
+import { STORE_LIMITS } from '../bounds.js';
 import { checkOneOf } from './calls.js';
 import { shortened } from './settling.js';
 

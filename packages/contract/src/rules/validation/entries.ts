@@ -2,8 +2,8 @@ import type { Commit, CommitJob, Decision, EntryQuery, EntryWrite, JobMark } fro
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { JobId } from '../../job.js';
 import { mustBe } from '../../messages.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { LIMITS_NAMESPACE } from '../limiting/limit-keys.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { checkedRetention } from '../retention.js';
 import { RETENTION_NAMESPACE } from '../stored-retention.js';
 import {
@@ -15,7 +15,7 @@ import {
   checkText,
   checkTextOrEmpty,
 } from './calls.js';
-import { parseLimitEntry } from './limits.js';
+import { parseLimitEntry } from './limit-settings.js';
 import { checkNewJobs } from './new-jobs.js';
 import { shortened } from './settling.js';
 import { bytesBeyond } from './text.js';

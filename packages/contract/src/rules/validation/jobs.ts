@@ -2,7 +2,7 @@ import { typeOnly } from '../../described-value.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { Backoff, BackoffOptions, Dedupe, JobHeaders, NewJob, Payload } from '../../job.js';
 import { integerRange, type JobLabel, jobLabel, mustBe, oneOf, unknownOption } from '../../messages.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { OPTIONS_HEADER, OPTIONS_HEADER_LENGTH_MAX } from '../options-header.js';
 import { bytesBeyond, nameProblem, payloadProblem, textProblem, tooLarge } from './text.js';
 

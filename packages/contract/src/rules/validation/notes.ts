@@ -2,7 +2,7 @@ import { inWords } from '../../described-value.js';
 import { InvalidArgumentError } from '../../errors.js';
 import type { LogLine } from '../../job.js';
 import type { NoteItem } from '../../job-store.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { cutText } from '../truncate.js';
 import { checkInteger, checkTextOrEmpty } from './calls.js';
 

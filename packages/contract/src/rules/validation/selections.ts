@@ -11,7 +11,7 @@ import type {
   Selection,
 } from '../../job-selection.js';
 import { oneOf } from '../../messages.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { checkBoolean, checkInteger, checkItems, checkOneOf, checkText } from './calls.js';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { STORE_LIMITS } from '../limits.js';
+import { STORE_LIMITS } from '../bounds.js';
 import { checkedClone } from './actions.js';
 import { checkedNote } from './notes.js';
 import { checkResult } from './settling.js';

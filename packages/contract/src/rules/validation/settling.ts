@@ -2,7 +2,7 @@ import { describedValue } from '../../described-value.js';
 import { InvalidArgumentError } from '../../errors.js';
 import type { JobError } from '../../job.js';
 import type { AckItem, FailItem, LeaseRef } from '../../job-store.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { cutText } from '../truncate.js';
 import { checkedMs, checkItems } from './calls.js';
 import { invalidArgument } from './subject.js';

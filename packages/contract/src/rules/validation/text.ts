@@ -1,7 +1,7 @@
 import { inWords, typeOnly } from '../../described-value.js';
 import type { Payload } from '../../job.js';
 import { mustBe } from '../../messages.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 
 /**
  * Returns why a string cannot be stored, or `undefined` if it can. UTF-8 cannot encode a lone surrogate, so storing one

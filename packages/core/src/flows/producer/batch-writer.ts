@@ -13,7 +13,7 @@ import {
 } from '@holdfast/contract';
 import { readPrefix, SerialQueue } from '@holdfast/contract/internal';
 import { checkedCommit, checkNewJobs, describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import { draftsFingerprint } from '../../queue-rules/passed-jobs.js';
+import { draftsFingerprint } from '../../queue-settings/rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import type { CheckedFlowStore } from '../flow-support.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { DAY_MS, FlowFixture, HOUR_MS } from '../../../test/flows/flow-fixture.js';
 import { withCommit } from '../../../test/schedules/schedule-fixture.js';
 import { createCoordinator } from '../../coordinator/start-coordinator.js';
-import { Limits } from '../../limits/limits.js';
 import { Queue } from '../../producer/queue.js';
 import { Flows } from '../../producer/start-flows.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 
 async function setUp(callbackOptions = {}) {
   const f = new FlowFixture();

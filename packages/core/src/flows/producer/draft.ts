@@ -2,7 +2,7 @@ import { type IfFailed, InvalidArgumentError, InvalidJobError, type NewJob } fro
 import { underlyingStore } from '@holdfast/contract/internal';
 import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
-import { checkJobOptions, type JobOptions } from '../../options/job-options.js';
+import { checkJobOptions, type JobOptions } from '../../job-options/job-options.js';
 
 /**
  * The options of `Queue.draft`.

@@ -10,7 +10,7 @@ import {
   RequestMismatchError,
 } from '@holdfast/contract';
 import { checkNewJobs, describedValue } from '@holdfast/contract/rules';
-import { draftsFingerprint, type JobForms } from '../../queue-rules/passed-jobs.js';
+import { draftsFingerprint, type JobForms } from '../../queue-settings/rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { sortByDependencies } from '../dependency-order.js';
 import type { Lineage, SpawnedJob } from '../spawned-members.js';

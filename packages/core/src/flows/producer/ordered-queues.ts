@@ -1,7 +1,7 @@
 import type { EntryStore } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
 import { LIMITS_NAMESPACE, limitKey, limitsInForce } from '@holdfast/contract/rules';
-import { LimitTable } from '../../limits/limit-table.js';
+import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 
 /** Returns those of the queues whose groups are ordered. */
 export async function orderedQueues(store: EntryStore, queues: readonly string[]): Promise<Set<string>> {

@@ -2,7 +2,7 @@
 import type { EntryStore, JobId, JobStore, Retention } from '@holdfast/contract';
 import { isFlowMemberTag, readPages } from '@holdfast/contract/internal';
 import { deadJobsHold, limitsInForce, retentionOf } from '@holdfast/contract/rules';
-import { LimitTable } from '../../limits/limit-table.js';
+import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { isQuiet } from '../coordinator/reconcile.js';
 import { isHeldBack } from '../flow-view.js';

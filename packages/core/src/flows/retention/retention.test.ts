@@ -3,8 +3,8 @@ import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
 import { BY, DAY_MS, FlowFixture, HOUR_MS, numbered } from '../../../test/flows/flow-fixture.js';
-import { Limits } from '../../limits/limits.js';
 import { Queue } from '../../producer/queue.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 
 async function retaining(retention: RetentionOptions, f = new FlowFixture()): Promise<FlowFixture> {
   const write = { namespace: RETENTION_NAMESPACE, key: retentionKey(), value: JSON.stringify(retention) };

@@ -1,6 +1,6 @@
 import type { JobId } from '@holdfast/contract';
+import { LIMITS } from '../bounds.js';
 import { storeTag } from '../identity.js';
-import { LIMITS } from '../limits.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { JobTable } from '../state/jobs/job-table.js';
 import type { SessionTable } from '../state/sessions/session-table.js';

@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 import type { Random, SnapshotReport } from '@holdfast/contract';
-import { LIMITS } from '../limits.js';
+import { LIMITS } from '../bounds.js';
 import type { FileSystem, LogFile } from './disk/file-system.js';
 import { isWithin } from './disk/is-within.js';
 import { codeOf } from './disk/system-error.js';

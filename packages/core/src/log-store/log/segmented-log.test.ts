@@ -9,7 +9,7 @@ import { SeededRandom } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SimDisk } from '../../../test/sim/sim-disk.js';
 import { SimFileSystem } from '../../../test/sim/sim-file-system.js';
-import { LIMITS } from '../limits.js';
+import { LIMITS } from '../bounds.js';
 import { encodeFrameHeader, FRAME_TYPE } from './format/frame-codec.js';
 import { encodeSegmentHeader } from './format/segment-header.js';
 import { LogSnapshot } from './reading/log-snapshot.js';

@@ -22,8 +22,8 @@ import {
   type JobExtras,
   shortened,
 } from '@holdfast/contract/rules';
+import { LIMITS } from '../bounds.js';
 import type { EngineCommit, FlowOptions, PayloadColumn, RequestColumn, ShapeColumn } from '../engine/engine-calls.js';
-import { LIMITS } from '../limits.js';
 import { isConsistent, PayloadColumnReader } from './payload-column.js';
 import type {
   AckBatch,

@@ -65,6 +65,7 @@ import {
   checkInteger,
   type EventsPage,
 } from '@holdfast/contract/rules';
+import { LIMITS } from '../bounds.js';
 import type {
   Cancellable,
   CloneResult,
@@ -80,7 +81,6 @@ import type {
   JobAction,
   PlanPart,
 } from '../engine/engine-calls.js';
-import { LIMITS } from '../limits.js';
 import {
   checkedAckBatch,
   checkedEngineCommit,

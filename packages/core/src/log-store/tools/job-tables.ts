@@ -1,7 +1,7 @@
 import { JOB_STATES, type JobState, type Retention } from '@holdfast/contract';
 import { newKeySeed } from '../../runtime/system-random.js';
+import { LIMITS } from '../bounds.js';
 import { Replay } from '../engine/recovery/replay.js';
-import { LIMITS } from '../limits.js';
 import type { LogReplay } from '../log/log-record.js';
 import type { LogSnapshot } from '../log/reading/log-snapshot.js';
 import { JobTable } from '../state/jobs/job-table.js';

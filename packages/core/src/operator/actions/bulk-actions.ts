@@ -10,7 +10,7 @@ import {
 } from '@holdfast/contract';
 import { filtersByDuration } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
-import { checkTransfer } from '../../queue-rules/check-transfer.js';
+import { checkTransfer } from '../../queue-settings/rules/check-transfer.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import { affectedJobs } from '../bulk/affected-jobs.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';

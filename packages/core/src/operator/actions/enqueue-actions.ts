@@ -12,7 +12,7 @@ import {
 } from '@holdfast/contract';
 import { checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { ImportSource } from '../../job-files/import-lines.js';
-import { readRules } from '../../queue-rules/rule-table.js';
+import { readRules } from '../../queue-settings/rules/rule-table.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { createdOutcome } from '../audit/entry-parts.js';

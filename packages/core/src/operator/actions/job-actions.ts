@@ -14,8 +14,8 @@ import {
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { type RescheduleOutcome, rescheduleJobs, SKIP_REASONS } from '../../producer/reschedule-jobs.js';
 import { runJobsNow } from '../../producer/run-jobs-now.js';
-import { checkTransfer } from '../../queue-rules/check-transfer.js';
-import { readRules } from '../../queue-rules/rule-table.js';
+import { checkTransfer } from '../../queue-settings/rules/check-transfer.js';
+import { readRules } from '../../queue-settings/rules/rule-table.js';
 import { JobRetry } from '../../steps/retry/job-retry.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';

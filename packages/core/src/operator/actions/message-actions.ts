@@ -4,7 +4,7 @@ import { MailboxFullError } from '@holdfast/contract';
 import { checkText, describedValue } from '@holdfast/contract/rules';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
-import { readRules } from '../../queue-rules/rule-table.js';
+import { readRules } from '../../queue-settings/rules/rule-table.js';
 import { createMailboxes } from '../../steps/start-mailboxes.js';
 import { encodeValue, hasEnded, STEP_LIMITS } from '../../steps/storage/step-records.js';
 import { supportsSteps } from '../../steps/storage/step-store.js';

@@ -1,6 +1,6 @@
 import type { JobStore, QueuePause } from '@holdfast/contract';
 import { checkedPause, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
-import type { Limits } from '../../limits/limits.js';
+import type { Limits } from '../../queue-settings/limits/limits.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { checkQueueName, type NamedQueue } from '../checks/queue-names.js';

@@ -2,7 +2,7 @@ import type { BulkTarget, JobId, JobStore } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
 import { checkText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { jobDetails } from '../../job-files/matching-jobs.js';
-import { isDeclared } from '../../queue-rules/rule-table.js';
+import { isDeclared } from '../../queue-settings/rules/rule-table.js';
 import { InternalQueueError, MisspelledQueueError } from '../operator-error.js';
 
 export interface NamedQueue {

@@ -1,8 +1,8 @@
 import type { EntryStore, JobStore } from '@holdfast/contract';
 import { hasLimits } from '@holdfast/contract/internal';
 import { supportsEntries, supportsFlows } from '@holdfast/contract/rules';
-import { Limits } from '../../limits/limits.js';
 import { Flows } from '../../producer/start-flows.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { unsupported } from '../operator-error.js';
 
 /** @throws OperatorError if the store does not support limits */

@@ -12,8 +12,8 @@ import { checkLimitSupport, checkNewJobs, STORE_LIMITS } from '@holdfast/contrac
 import { contentHash } from '../../job-files/content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
 import { ImportWriter } from '../../job-files/import-writer.js';
-import type { QueueRules } from '../../queue-rules/queue-rules.js';
-import { ruleReader } from '../../queue-rules/rule-table.js';
+import type { QueueRules } from '../../queue-settings/rules/queue-rules.js';
+import { ruleReader } from '../../queue-settings/rules/rule-table.js';
 import { ImportWarnings } from './import-warnings.js';
 
 const ERRORS_MAX = 100;

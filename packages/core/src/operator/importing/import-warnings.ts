@@ -2,7 +2,7 @@ import type { JobStore, NewJob } from '@holdfast/contract';
 import { knownName, nearMiss } from '@holdfast/contract/filter';
 import { hiddenDifference } from '@holdfast/contract/internal';
 import type { ValidLine } from '../../job-files/import-lines.js';
-import { Limits } from '../../limits/limits.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 
 /** Each new name is compared with this many earlier ones at most. */
 const NAMES_MAX = 200;

@@ -16,7 +16,7 @@ import type {
 } from '@holdfast/contract';
 import { errorSummary } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { type RuleReader, ruleReader } from '../../queue-rules/rule-table.js';
+import { type RuleReader, ruleReader } from '../../queue-settings/rules/rule-table.js';
 import { exampleJob } from './example-job.js';
 import { mapInBatches } from './map-in-batches.js';
 import { payloadValues } from './payload-values.js';

@@ -1,8 +1,8 @@
 import { LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { type Script, stepFixture } from '../../../test/steps/step-fixture.js';
-import { Limits } from '../../limits/limits.js';
 import { Flows } from '../../producer/start-flows.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { Operator } from '../start-operator.js';
 
 const MINUTE_MS = 60_000;

@@ -5,7 +5,7 @@ import { payloadText } from '../../codecs/payload-codec.js';
 import { richCodec } from '../../codecs/rich-codec.js';
 import { encodeWithin } from '../../codecs/size-limit.js';
 import { readOr } from '../../errors/error-cause.js';
-import { readRules } from '../../queue-rules/rule-table.js';
+import { readRules } from '../../queue-settings/rules/rule-table.js';
 import { readLatestValues } from '../../streams/read-stream.js';
 import type { Redaction, StreamRedaction } from '../redaction/redaction.js';
 

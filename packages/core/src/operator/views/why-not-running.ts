@@ -12,7 +12,7 @@ import type {
 import { hasLimits } from '@holdfast/contract/internal';
 import { readUnavailableWorkers, type UnavailableWorkers } from '../../history/current-work.js';
 import { stillPaused } from '../../history/paused-workers.js';
-import { Limits } from '../../limits/limits.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { handlesName, presentWorkers } from '../../worker/present-workers.js';
 import type { LimitReader } from './limit-reader.js';
 

@@ -1,7 +1,7 @@
 import { MemoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { incidentWrite } from '../../history/incidents/incident-table.js';
-import { Limits } from '../../limits/limits.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { Operator } from '../start-operator.js';
 
 const NOW = Date.UTC(2026, 10, 30, 10);

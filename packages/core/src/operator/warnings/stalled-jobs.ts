@@ -12,7 +12,7 @@ import type {
 import { hasLimits, readPages } from '@holdfast/contract/internal';
 import { limitsInForce, STORE_LIMITS } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
-import { LimitTable } from '../../limits/limit-table.js';
+import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 import { hasCallback } from '../../steps/storage/step-records.js';
 import { isInWait, readProgress } from '../steps/step-progress.js';
 import { storedSteps } from '../views/job-steps.js';

@@ -4,7 +4,7 @@ import { InvalidArgumentError, type NewJob } from '@holdfast/contract';
 import { durationMs } from '@holdfast/contract/filter';
 import { checkInteger, checkKeys, checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { encodeDrafts, type JobDraft } from '../../flows/producer/draft.js';
-import { checkJobOptions, jobWith } from '../../options/job-options.js';
+import { checkJobOptions, jobWith } from '../../job-options/job-options.js';
 import type { PlainDraft, ReceiveOptions } from '../step.js';
 import { STEP_LIMITS } from '../storage/step-records.js';
 import type { StepBackend } from './step-backend.js';

@@ -1,8 +1,8 @@
 import type { NewJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
-import { completeJob } from '../../queue-rules/job-defaults.js';
-import type { RuleReader } from '../../queue-rules/rule-table.js';
+import { completeJob } from '../../queue-settings/rules/job-defaults.js';
+import type { RuleReader } from '../../queue-settings/rules/rule-table.js';
 import { encodeValue, fromStored, type StoredValue } from '../storage/step-records.js';
 
 /** The part of `StepBackend` that converts values. Those of spawned jobs follow the rules of their own queues. */

@@ -2,10 +2,10 @@ import { CancelJob, type ClaimRequest, RateLimited, Snooze, UnrecoverableError }
 import { storeView } from '@holdfast/contract/internal';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Limits } from '../../limits/limits.js';
-import type { JobOptions } from '../../options/job-options.js';
+import type { JobOptions } from '../../job-options/job-options.js';
 import { Queue } from '../../producer/queue.js';
 import { Flows } from '../../producer/start-flows.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import type { ChunkHandler } from '../handlers/handler.js';
 import { Worker } from '../worker.js';
 import type { WorkerOptions } from '../worker-options.js';

@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { warnUnknownOptions } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
-import { readsBullProperty } from '../../options/bull-leftovers.js';
-import type { JobName } from '../../options/job-options.js';
+import { readsBullProperty } from '../../job-options/bull-leftovers.js';
+import type { JobName } from '../../job-options/job-options.js';
 import type {
   ChunkHandler,
   ChunkHandlers,

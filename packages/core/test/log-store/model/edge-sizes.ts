@@ -1,6 +1,6 @@
 import type { JobError, JobHeaders, Payload } from '@holdfast/contract';
 import type { SeededRandom } from '@holdfast/testing';
-import { LIMITS } from '../../../src/log-store/limits.js';
+import { LIMITS } from '../../../src/log-store/bounds.js';
 
 const KIB = 1024;
 /** Sizes at which a length needs another byte, a buffer ends, or a different code path is taken. */

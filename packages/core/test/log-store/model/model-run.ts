@@ -1,8 +1,8 @@
 import type { Attempt, RetentionOptions } from '@holdfast/contract';
 import { checkedRetention } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
+import { LIMITS } from '../../../src/log-store/bounds.js';
 import { formatToken, parseToken } from '../../../src/log-store/identity.js';
-import { LIMITS } from '../../../src/log-store/limits.js';
 import { EngineHarness, type HarnessOptions, SHAPE } from './engine-harness.js';
 import { commit, put } from './entry-harness.js';
 import { expectEqual } from './expect-equal.js';

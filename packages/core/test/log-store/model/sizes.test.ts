@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { JobError, JobStore, LeaseRef, LogLine, NewJob, Payload } from '@holdfast/contract';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { LIMITS } from '../../../src/log-store/limits.js';
+import { LIMITS } from '../../../src/log-store/bounds.js';
 import { LogStoreHarness } from '../../conformance/log-store-harness.js';
 import { EdgeSizes } from './edge-sizes.js';
 

@@ -1,5 +1,5 @@
 import type { JobFlow, JobRow, QueuePause, WhyReason } from '@holdfast/contract';
-import { formatRateLimit, formatScope } from '../../../format/limits.js';
+import { formatRateLimit, formatScope } from '../../../format/limit-text.js';
 import { formatCount, formatNoun, formatTotal } from '../../../format/number.js';
 import { formatAge, formatMoment } from '../../../format/time.js';
 import { visibleText } from '../../../format/untrusted-text.js';

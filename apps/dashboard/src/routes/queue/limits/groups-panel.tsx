@@ -2,7 +2,7 @@ import type { GroupsResponse } from '@holdfast/contract';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useLocation, useSearch } from 'wouter';
-import type { GroupsFilter } from '../../../api/limits.js';
+import type { GroupsFilter } from '../../../api/limit-queries.js';
 import { SelectField } from '../../../components/controls/field.js';
 import { Skeleton } from '../../../components/feedback/skeleton.js';
 import { VisibleText } from '../../../components/text/visible-text.js';

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'wouter';
-import { lastJobOfGroupQuery } from '../../../api/limits.js';
+import { lastJobOfGroupQuery } from '../../../api/limit-queries.js';
 import { Age } from '../../../components/text/relative-time.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { useOpenJob } from '../../job-detail/open-job.js';

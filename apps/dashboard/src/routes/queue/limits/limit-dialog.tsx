@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useSetLimits } from '../../../api/limits.js';
+import { useSetLimits } from '../../../api/limit-queries.js';
 import { showToast } from '../../../components/feedback/toasts.js';
 import { Dialog } from '../../../components/overlays/dialog.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';

@@ -1,5 +1,5 @@
 import type { ChangeEvent } from 'react';
-import { formatRateLimit } from '../../../format/limits.js';
+import { formatRateLimit } from '../../../format/limit-text.js';
 import { formatCount } from '../../../format/number.js';
 import { InputField } from '../../actions/action-form.js';
 import form from '../../actions/action-form.module.css';

@@ -2,7 +2,7 @@ import type { JobRow, QueueLimitStatus } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useSearch } from 'wouter';
-import { type GroupsFilter, groupsQuery, limitsQuery } from '../../../api/limits.js';
+import { type GroupsFilter, groupsQuery, limitsQuery } from '../../../api/limit-queries.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';

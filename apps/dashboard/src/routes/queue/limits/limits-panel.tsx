@@ -3,7 +3,7 @@ import { classNames } from '../../../components/class-names.js';
 import badge from '../../../components/data/state-badge.module.css';
 import { ProgressBar } from '../../../components/feedback/progress-bar.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
-import { formatRateLimit } from '../../../format/limits.js';
+import { formatRateLimit } from '../../../format/limit-text.js';
 import { formatCount } from '../../../format/number.js';
 import { countdown } from '../../../format/time.js';
 import { useServerNow } from '../../../live/server-now.js';

@@ -1,5 +1,5 @@
 import type { GroupDefaults, GroupsResponse, LimitOverride, LimitScope, LimitTarget, Total } from '@holdfast/contract';
-import { formatLimits, formatScope } from '../../../format/limits.js';
+import { formatLimits, formatScope } from '../../../format/limit-text.js';
 import { formatCount, formatTotal } from '../../../format/number.js';
 import { formatMoment } from '../../../format/time.js';
 import { visibleText } from '../../../format/untrusted-text.js';

@@ -1,5 +1,5 @@
 import { StoreFailedError } from '@holdfast/contract';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 
 /**
  * Limits the enqueues in flight, which bounds the memory of a producer that does not await them. Counting is per batch,

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, InvalidJobError, type NewJob } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { listedJobs } from '../../../../test/log-store/client/listed-jobs.js';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { EnqueueBatching } from './enqueue-batching.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };

@@ -1,7 +1,7 @@
 import type { FailItem, Payload } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
+import { LIMITS } from '../../bounds.js';
 import { formatId, formatToken, makeToken } from '../../identity.js';
-import { LIMITS } from '../../limits.js';
 import { readAckBatch, readFailBatch } from '../../protocol/settle-batch.js';
 import { AckBatching, ExtendBatching, FailBatching, ReleaseBatching } from './settle-batching.js';
 

@@ -10,8 +10,8 @@ import {
   checkResult,
   shortened,
 } from '@holdfast/contract/rules';
+import { LIMITS } from '../../bounds.js';
 import { parseId, parseToken } from '../../identity.js';
-import { LIMITS } from '../../limits.js';
 import { buffersOf } from '../../protocol/payload-column.js';
 import {
   AckBatchWriter,

@@ -1,6 +1,6 @@
 import type { Clock, HoldfastError } from '@holdfast/contract';
 import { invariant } from '../../../runtime/invariant.js';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import type { LogRecord } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { Metrics } from '../metrics/metrics.js';

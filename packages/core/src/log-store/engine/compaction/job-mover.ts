@@ -1,5 +1,5 @@
 import { cutBytes } from '@holdfast/contract/rules';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';

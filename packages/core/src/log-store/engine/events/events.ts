@@ -1,7 +1,7 @@
 import type { Clock, HoldfastError, JobError, StoreEventData } from '@holdfast/contract';
 import { type CheckedEvents, EventBuffer, type EventsPage } from '@holdfast/contract/rules';
+import { LIMITS } from '../../bounds.js';
 import { formatId } from '../../identity.js';
-import { LIMITS } from '../../limits.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Call, Commits } from '../commit/commits.js';
 import type { Cancellable, Done, EngineEvents } from '../engine-calls.js';

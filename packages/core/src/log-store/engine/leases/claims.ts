@@ -1,6 +1,6 @@
 import { type Clock, type HoldfastError, LogCorruptError, type Payload } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { attemptBodyBytes, encodeAttemptHead, encodeAttemptItem } from '../../state/records/lease-records.js';

@@ -1,7 +1,7 @@
 import type { Clock, LeaseExpiry } from '@holdfast/contract';
 import { leaseExpiredError } from '@holdfast/contract/rules';
+import { LIMITS } from '../../bounds.js';
 import { formatId } from '../../identity.js';
-import { LIMITS } from '../../limits.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { DETACHED, OWNER } from '../../state/jobs/lease-table.js';
 import { CAUSE } from '../../state/records/record-kinds.js';

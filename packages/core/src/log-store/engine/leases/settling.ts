@@ -10,7 +10,7 @@ import type {
 } from '@holdfast/contract';
 import { isGatewayClient } from '@holdfast/contract/internal';
 import { backoffMs, formatId, processEndedError } from '@holdfast/contract/rules';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { SKIPPABLE } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';

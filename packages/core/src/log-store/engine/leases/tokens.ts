@@ -1,6 +1,6 @@
 import { invariant } from '../../../runtime/invariant.js';
+import { LIMITS } from '../../bounds.js';
 import { makeToken } from '../../identity.js';
-import { LIMITS } from '../../limits.js';
 
 /** Issues the lease tokens or entry versions of one epoch: consecutive numbers above those of all previous epochs. */
 export class Tokens {

@@ -14,8 +14,8 @@ import type {
 } from '@holdfast/contract';
 import { backoffDetail, errorSummary, summarizeAttempt } from '@holdfast/contract/internal';
 import { DEFAULT_COST, type JobExtras, type JobOutcome } from '@holdfast/contract/rules';
+import { LIMITS } from '../../bounds.js';
 import { formatId, formatToken, parseId } from '../../identity.js';
-import { LIMITS } from '../../limits.js';
 import type { RecordSource } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { NONE } from '../../state/jobs/job-columns.js';

@@ -14,8 +14,8 @@ import {
 } from '@holdfast/contract';
 import { JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
 import { isSearch } from '@holdfast/contract/rules';
+import { LIMITS } from '../../bounds.js';
 import { formatId, parseId } from '../../identity.js';
-import { LIMITS } from '../../limits.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { type AsOf, asOfText, parseAsOf } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';

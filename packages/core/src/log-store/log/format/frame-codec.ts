@@ -1,4 +1,4 @@
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { crc32c } from './crc32c.js';
 import { isExactU64, readU64, writeU64 } from './u64.js';
 

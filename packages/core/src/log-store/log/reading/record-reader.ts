@@ -1,5 +1,5 @@
 import { LogCorruptError } from '@holdfast/contract';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import type { FileSystem, LogFile } from '../disk/file-system.js';
 import { RECORD_HEADER_BYTES, RecordCursor, recordMatches } from '../format/record-codec.js';
 import type { LogRecord } from '../log-record.js';

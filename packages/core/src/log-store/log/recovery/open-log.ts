@@ -1,6 +1,6 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { InvariantError } from '../../../runtime/invariant.js';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { DiskSpace } from '../disk/disk-space.js';
 import type { FileLock } from '../disk/file-system.js';
 import { requireWritable, type SegmentHeader } from '../format/segment-header.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import type { LogExamination } from './log-examination.js';
 import { EPOCHS_SKIPPED, restoredFloors } from './restored-backup.js';
 

@@ -1,4 +1,4 @@
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import type { SegmentHeader } from '../format/segment-header.js';
 import type { LogExamination } from './log-examination.js';
 

@@ -1,5 +1,5 @@
 import { invariant } from '../../../runtime/invariant.js';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { crc32c } from '../format/crc32c.js';
 import {
   encodeFrameHeader,

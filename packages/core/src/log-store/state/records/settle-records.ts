@@ -1,6 +1,6 @@
 import type { JobError } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import type { ActionBytes } from './action-records.js';
 import { BodyReader, BodyWriter, type JobEntry, type RecordBody, RecordError } from './record-body.js';
 import { CAUSE, type Cause } from './record-kinds.js';

@@ -1,4 +1,4 @@
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { FRAME_HEADER_BYTES } from '../../log/format/frame-codec.js';
 import { RECORD_HEADER_BYTES, recordMatches } from '../../log/format/record-codec.js';
 import type { ReadWindow } from '../../log/reading/read-window.js';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { StoreLockedError } from '@holdfast/contract';
 import { systemClock } from '../../../runtime/system-clock.js';
 import { systemRandom } from '../../../runtime/system-random.js';
-import { LIMITS } from '../../limits.js';
+import { LIMITS } from '../../bounds.js';
 import { prepareCopyDirectory } from '../../log/copy-directory.js';
 import type { FileLock, FileSystem } from '../../log/disk/file-system.js';
 import type { SegmentHeader } from '../../log/format/segment-header.js';

@@ -1,7 +1,7 @@
 import { type Clock, type EntryStore, type JobStore, StoreFullError } from '@holdfast/contract';
 import { HEARTBEATS } from '@holdfast/contract/internal';
-import { endsWithin } from '../runtime/delays.js';
-import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
+import { endsWithin } from '../../runtime/delays.js';
+import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { AnnouncementTable } from './announcement-table.js';
 import { type Announcement, type Announcements, settledValue, valueBeforeStartup, winnerOf } from './announcements.js';
 import { defaultsClaims, publishRegistrations, type QueueRegistration } from './registered-queues.js';

@@ -4,11 +4,11 @@ import { AsyncResource } from 'node:async_hooks';
 import type { Clock, EntryStore } from '@holdfast/contract';
 import { heldCallsOf, perStore, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
 import { describedValue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
-import { type CodecProfile, convertsJson, mayBeSame, profileOf } from '../codecs/codec-profile.js';
-import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { endsWithin } from '../runtime/delays.js';
-import { LruMap } from '../runtime/lru-map.js';
-import { warnOnce } from '../runtime/warn-once.js';
+import { type CodecProfile, convertsJson, mayBeSame, profileOf } from '../../codecs/codec-profile.js';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { endsWithin } from '../../runtime/delays.js';
+import { LruMap } from '../../runtime/lru-map.js';
+import { warnOnce } from '../../runtime/warn-once.js';
 import { type PublishedRules, type RuleChange, type RuleStore, syncPublished } from './published-rules.js';
 import { type DeclaredRules, QueueRules } from './queue-rules.js';
 

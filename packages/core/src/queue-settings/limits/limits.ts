@@ -28,7 +28,7 @@ import {
   checkText,
   STORE_LIMITS as LIMITS,
 } from '@holdfast/contract/rules';
-import { storeFor } from '../runtime/checked-store.js';
+import { storeFor } from '../../runtime/checked-store.js';
 import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from './limit-declaration.js';
 import { readReasons } from './limit-reasons.js';
 import { readGroup, readGroups, readQueueStatus } from './limit-status.js';

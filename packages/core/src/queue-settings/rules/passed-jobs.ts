@@ -2,13 +2,13 @@
 
 import type { NewJob, PassedJob, Payload } from '@holdfast/contract';
 import { requestFingerprint, STORE_LIMITS } from '@holdfast/contract/rules';
-import { defaultCodec } from '../codecs/default-codec.js';
-import { jsonCodec } from '../codecs/json-codec.js';
-import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { rawCodec } from '../codecs/raw-codec.js';
-import { richCodec } from '../codecs/rich-codec.js';
-import { encodeWithin, OVERSIZED } from '../codecs/size-limit.js';
-import { readOr } from '../errors/error-cause.js';
+import { defaultCodec } from '../../codecs/default-codec.js';
+import { jsonCodec } from '../../codecs/json-codec.js';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { rawCodec } from '../../codecs/raw-codec.js';
+import { richCodec } from '../../codecs/rich-codec.js';
+import { encodeWithin, OVERSIZED } from '../../codecs/size-limit.js';
+import { readOr } from '../../errors/error-cause.js';
 
 /** The forms of a job that a stored fingerprint may have been computed from. */
 export interface JobForms {

@@ -1,9 +1,9 @@
 import { InvalidArgumentError, type JobStore, type Payload, type PlanRequest } from '@holdfast/contract';
 import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
-import { convertsJson, isPlainJson, mayBeSame } from '../codecs/codec-profile.js';
-import { defaultCodec } from '../codecs/default-codec.js';
-import { isSameData } from '../codecs/same-data.js';
-import { warnOnce } from '../runtime/warn-once.js';
+import { convertsJson, isPlainJson, mayBeSame } from '../../codecs/codec-profile.js';
+import { defaultCodec } from '../../codecs/default-codec.js';
+import { isSameData } from '../../codecs/same-data.js';
+import { warnOnce } from '../../runtime/warn-once.js';
 import type { RuleStore } from './published-rules.js';
 import { decodes, type QueueRules } from './queue-rules.js';
 import { readRules } from './rule-table.js';

@@ -3,9 +3,9 @@
 import type { Entry, JobStore } from '@holdfast/contract';
 import { QUEUE_RULES_NAMESPACE as namespace } from '@holdfast/contract/internal';
 import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
-import type { CodecProfile } from '../codecs/codec-profile.js';
-import type { JobDefaults } from '../options/job-options.js';
-import { chunksOf } from '../runtime/chunks.js';
+import type { CodecProfile } from '../../codecs/codec-profile.js';
+import type { JobDefaults } from '../../job-options/job-options.js';
+import { chunksOf } from '../../runtime/chunks.js';
 import { mergedDefaults, queuePartOf } from './job-defaults.js';
 
 export type RuleStore = Partial<Pick<JobStore, 'capabilities' | 'entries' | 'commit'>>;

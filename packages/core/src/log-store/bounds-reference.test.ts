@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { LIMITS } from './limits.js';
+import { LIMITS } from './bounds.js';
 
 const PAGE = readFileSync(new URL('../../../../docs/reference/options.md', import.meta.url), 'utf8');
 

@@ -1,7 +1,7 @@
 import { StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
-import { expectWarnings } from '../../test/expect-warnings.js';
+import { expectWarnings } from '../../../test/expect-warnings.js';
 import { Limits } from '../limits/limits.js';
 import { DeclaredSettings } from './declared-settings.js';
 import { retentionSetting, SettingTable } from './setting-table.js';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import process from 'node:process';
-import { systemClock } from '../runtime/system-clock.js';
+import { systemClock } from '../../runtime/system-clock.js';
 import { DeclaredSettings, type DeclaredSettingsOptions } from './declared-settings.js';
 
 /**

@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
-import { BY, setUp, withoutLimits } from '../../test/limits/limit-fixture.js';
-import { Queue } from '../producer/queue.js';
+import { BY, setUp, withoutLimits } from '../../../test/limits/limit-fixture.js';
+import { Queue } from '../../producer/queue.js';
 import { Limits } from './limits.js';
 
 const RATE = { max: 2, perMs: 1000 };

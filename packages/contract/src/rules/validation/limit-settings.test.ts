@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LimitScope } from '../../limit-store.js';
 import { LIMITS_NAMESPACE, limitKey, parseLimitKey } from '../limiting/limit-keys.js';
 import { checkedCommit } from './entries.js';
-import { checkedLimitScope, checkedLimits, checkedOverride, parseLimitEntry } from './limits.js';
+import { checkedLimitScope, checkedLimits, checkedOverride, parseLimitEntry } from './limit-settings.js';
 
 describe('limits', () => {
   it('have one form, whatever the order of their fields', () => {

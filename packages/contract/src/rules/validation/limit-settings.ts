@@ -3,8 +3,8 @@ import { InvalidArgumentError } from '../../errors.js';
 import type { Hold } from '../../job-store.js';
 import type { GroupsRequest, LimitScope } from '../../limit-store.js';
 import type { GroupDefaults, LimitSettings, LimitsByKind, LimitTarget, Rate } from '../../limits.js';
+import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { parseLimitKey } from '../limiting/limit-keys.js';
-import { STORE_LIMITS as LIMITS } from '../limits.js';
 import { checkBoolean, checkedActor, checkedMs, checkInteger, checkKeys, checkOneOf, checkText } from './calls.js';
 
 type Kind = keyof LimitsByKind;

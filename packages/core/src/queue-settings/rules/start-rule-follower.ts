@@ -1,7 +1,7 @@
 import type { Clock } from '@holdfast/contract';
 import { perStore } from '@holdfast/contract/internal';
-import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { systemClock } from '../runtime/system-clock.js';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { systemClock } from '../../runtime/system-clock.js';
 import type { RuleStore } from './published-rules.js';
 import { RuleFollower } from './rule-table.js';
 

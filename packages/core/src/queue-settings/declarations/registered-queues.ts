@@ -2,12 +2,12 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { describedValue } from '@holdfast/contract/rules';
-import { profileOf } from '../codecs/codec-profile.js';
-import type { JobDefaults } from '../options/job-options.js';
-import { queuePartOf } from '../queue-rules/job-defaults.js';
-import type { PublishedRules, RuleStore } from '../queue-rules/published-rules.js';
-import { declaredRules, syncRules, withAmbiguousOptions } from '../queue-rules/rule-table.js';
-import { warnOnce } from '../runtime/warn-once.js';
+import { profileOf } from '../../codecs/codec-profile.js';
+import type { JobDefaults } from '../../job-options/job-options.js';
+import { warnOnce } from '../../runtime/warn-once.js';
+import { queuePartOf } from '../rules/job-defaults.js';
+import type { PublishedRules, RuleStore } from '../rules/published-rules.js';
+import { declaredRules, syncRules, withAmbiguousOptions } from '../rules/rule-table.js';
 import { type Announcement, latestFirst } from './announcements.js';
 
 export interface QueueRegistration {

@@ -7,12 +7,12 @@ import {
   isPlainJson,
   mayBeSame,
   profileOf,
-} from '../codecs/codec-profile.js';
-import { defaultCodec } from '../codecs/default-codec.js';
-import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
-import { readOr } from '../errors/error-cause.js';
-import { type JobDefaults, jobWith } from '../options/job-options.js';
+} from '../../codecs/codec-profile.js';
+import { defaultCodec } from '../../codecs/default-codec.js';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
+import { readOr } from '../../errors/error-cause.js';
+import { type JobDefaults, jobWith } from '../../job-options/job-options.js';
 import { completeJob, mergedDefaults } from './job-defaults.js';
 import type { PublishedRules } from './published-rules.js';
 

@@ -10,10 +10,10 @@ import {
   withoutOptionsHeader,
 } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { richCodec } from '../codecs/rich-codec.js';
-import { type JobDefaults, jobWith, plainDefaults } from '../options/job-options.js';
-import type { Writable } from '../runtime/writable.js';
+import type { PayloadCodec } from '../../codecs/payload-codec.js';
+import { richCodec } from '../../codecs/rich-codec.js';
+import { type JobDefaults, jobWith, plainDefaults } from '../../job-options/job-options.js';
+import type { Writable } from '../../runtime/writable.js';
 
 /** Leaves space for the options header and for those that a schedule adds later. */
 const HEADERS_BYTES_MAX = STORE_LIMITS.headersBytesMax - 512;
