@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { recordDatabase, recordLog } from './record-data.js';
-import { recordNames } from './record-names.js';
 import { RELEASES, RELEASES_FOLDER } from './release.js';
 import { MARIADB, POSTGRES, urlOf } from './restore-database.js';
 
@@ -20,12 +19,7 @@ export async function recordRelease(draft: string | undefined, signal: AbortSign
 
   const previous = RELEASES.at(-1)!;
   const files: Record<string, unknown> = {};
-  for (const record of [
-    recordNames,
-    recordLog,
-    recordDatabase.bind(null, POSTGRES),
-    recordDatabase.bind(null, MARIADB),
-  ]) {
+  for (const record of [recordLog, recordDatabase.bind(null, POSTGRES), recordDatabase.bind(null, MARIADB)]) {
     Object.assign(files, await record(previous));
     signal.throwIfAborted();
   }

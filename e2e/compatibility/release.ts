@@ -4,21 +4,6 @@ import { gunzipSync } from 'node:zlib';
 
 export const RELEASES_FOLDER = resolve(process.env.HOLDFAST_TEST_RELEASES ?? join(import.meta.dirname, 'releases'));
 
-/** An item of errors.json. */
-export interface ReleasedError {
-  readonly code: string;
-  readonly from: string;
-  readonly name: string;
-  readonly args: readonly unknown[];
-}
-
-/** An item of metrics.json. */
-export interface ReleasedMetric {
-  readonly name: string;
-  readonly type: string;
-  readonly labels: readonly string[];
-}
-
 /** The files recorded from one release. README.md describes them. */
 export class Release {
   readonly name: string;
@@ -49,18 +34,6 @@ export class Release {
   has(section: string): boolean {
     return section in this.json<object>('log.expected.json');
   }
-
-  /** The lists in api.json whose keys start with `kind`, each with the rest of its key. */
-  names(kind: 'package' | 'exports' | 'types' | 'members' | 'admin routes' | 'cli'): [string, string[]][] {
-    return Object.entries(this.json<Record<string, string[]>>('api.json'))
-      .filter(([key]) => key.startsWith(kind))
-      .map(([key, names]) => [key.slice(kind.length).trim(), names]);
-  }
-}
-
-/** A package's entry points and commands, in the notation of api.json. */
-export function entryPointsOf({ exports = {}, bin = {} }: { exports?: object; bin?: object }): string[] {
-  return [...Object.keys(exports), ...Object.keys(bin).map((command) => `bin ${command}`)];
 }
 
 /** Oldest first. */
