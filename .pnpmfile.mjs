@@ -1,7 +1,6 @@
 /**
  * Lists a package's workspace dependencies as peers too, in the packed manifest. Given a set of tarballs, pnpm looks
- * dependencies up in the registry but takes peers from the set. The peers are not in package.json because Changesets
- * would then make every minor release a major one.
+ * dependencies up in the registry but takes peers from the set.
  *
  * @param {{ dependencies?: Record<string, string>, peerDependencies?: Record<string, string> }} manifest
  */

@@ -12,7 +12,7 @@ const PICTURE = /^!\[.*\]\(.+\)\n+/gm;
 const CODE_OR_LINK = /^```.*?^```|`[^`\n]*`|\[((?:`[^`\n]*`|[^[\]`])+)\]\(([^)\s]+)\)/gms;
 
 /**
- * Writes the folder `docs`. Its index is the repository's README.
+ * Writes the folder `docs`, with the changelog. Its index is the repository's README.
  *
  * @param {string} folder The package's folder, or a copy of it.
  */
@@ -20,7 +20,7 @@ export function writeManual(folder) {
   const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.md'))
     .map((path) => `docs/${path.replaceAll(sep, '/')}`);
-  for (const page of ['README.md', ...pages]) {
+  for (const page of ['README.md', 'CHANGELOG.md', ...pages]) {
     const file = join(folder, packedPath(page));
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, packedPage(page, readFileSync(join(root, page), 'utf8')));
@@ -44,7 +44,7 @@ export function packedPage(page, text) {
 
 /** @param {string} path */
 function packedPath(path) {
-  return path.replace(/^README\.md/, 'docs/README.md');
+  return path.replace(/^(README|CHANGELOG)\.md/, 'docs/$&');
 }
 
 if (process.argv[1] === import.meta.filename) {

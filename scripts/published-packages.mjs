@@ -21,9 +21,9 @@ import { MANUAL_PACKAGE, writeManual } from './pack-manual.mjs';
 /** @typedef {{ readonly folder: string, readonly manifest: Manifest }} Package */
 
 /** @returns {Package[]} */
-export function publishedPackages() {
+export function publishedPackages(workspace = root) {
   return ['packages', 'apps']
-    .flatMap((parent) => readdirSync(join(root, parent)).map((name) => join(root, parent, name)))
+    .flatMap((parent) => readdirSync(join(workspace, parent)).map((name) => join(workspace, parent, name)))
     .filter((folder) => existsSync(join(folder, 'package.json')))
     .map((folder) => ({ folder, manifest: readManifest(folder) }))
     .filter(({ manifest }) => manifest.private !== true);

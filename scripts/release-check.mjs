@@ -1,6 +1,6 @@
 // Checks that a release can be published. Prints each problem and exits with code 1 if there are any.
 //   node scripts/release-check.mjs v1.2.3 https://github.com/owner/repository
-import { readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './command.mjs';
 import { publishedPackages } from './published-packages.mjs';
@@ -10,17 +10,17 @@ import { publishedPackages } from './published-packages.mjs';
  * @property {string} tag The git tag being released.
  * @property {string} repository The URL of the repository that publishes.
  * @property {readonly { name: string, version: string, repository: string | undefined }[]} packages
- * @property {readonly string[]} changesets Changeset files that have not been applied.
+ * @property {string} changelog The text of CHANGELOG.md.
  */
 
 /**
  * @param {Release} release
  * @returns {string[]}
  */
-export function releaseProblems({ tag, repository, packages, changesets }) {
-  const problems = changesets.map(
-    (file) => `${file} has not been applied: run \`npm run changeset version\` and commit`,
-  );
+export function releaseProblems({ tag, repository, packages, changelog }) {
+  const problems = [];
+  const latest = /^## (.+)$/m.exec(changelog)?.[1];
+  if (tag !== `v${latest}`) problems.push(`CHANGELOG.md begins with the section "${latest}", but the tag is ${tag}`);
   for (const { name, version, repository: named } of packages) {
     if (tag !== `v${version}`) problems.push(`${name} has the version ${version}, but the tag is ${tag}`);
     // npm rejects a package whose repository differs from its provenance.
@@ -30,11 +30,11 @@ export function releaseProblems({ tag, repository, packages, changesets }) {
   return problems;
 }
 
-/** @returns {Pick<Release, 'packages' | 'changesets'>} */
+/** @returns {Pick<Release, 'packages' | 'changelog'>} */
 function workspace() {
   return {
     packages: publishedPackages().map(({ manifest }) => ({ ...manifest, repository: manifest.repository?.url })),
-    changesets: readdirSync(join(root, '.changeset')).filter((file) => file.endsWith('.md') && file !== 'README.md'),
+    changelog: readFileSync(join(root, 'CHANGELOG.md'), 'utf8'),
   };
 }
 

@@ -145,7 +145,6 @@ async function lint(execute) {
     biome: localCommand('biome', ['check', '--error-on-warnings', '.']),
     'dependency-cruiser': localCommand('depcruise', ['.'], 'tools/tidy'),
     knip: localCommand('knip', []),
-    changesets: { file: process.execPath, args: [join(root, 'tools', 'tidy', 'check-changesets.mjs'), root] },
   };
   const failed = [];
   for (const [name, command] of Object.entries(linters)) {

@@ -17,7 +17,7 @@ const COMMONJS_SETTINGS: readonly { readonly options: string; readonly errors: r
   { options: '--module node18', errors: ['TS1479'] },
 ];
 const PUBLISHED_FILE =
-  /^package\/(package\.json|LICENSE|(README|CHANGELOG)\.md|docs\/.+\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|woff2|txt|br|gz))$/;
+  /^package\/(package\.json|LICENSE|README\.md|docs\/.+\.md|dist\/.+\.(c?js|d\.ts|css|html|svg|woff2|txt|br|gz))$/;
 const EXAMPLES = readdirSync(fileURLToPath(new URL('../../examples', import.meta.url)), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
@@ -68,8 +68,10 @@ describe('the published packages', () => {
     expect(files.filter((file) => !PUBLISHED_FILE.test(file) || /[./](test|spec)[./]/.test(file))).toEqual([]);
   });
 
-  it('@holdfast/core contains the manual', async () => {
-    expect(await filesOf('@holdfast/core')).toContain('package/docs/guides/retries.md');
+  it('@holdfast/core contains the manual and the changelog', async () => {
+    expect(await filesOf('@holdfast/core')).toEqual(
+      expect.arrayContaining(['package/docs/guides/retries.md', 'package/docs/CHANGELOG.md']),
+    );
   });
 });
 

@@ -21,12 +21,7 @@ export default defineConfig({
   cleanUrls: false,
   // The tutorial links to the reader's own application.
   ignoreDeadLinks: 'localhostLinks',
-  srcExclude: [
-    '.changeset/**',
-    isManualOnly ? 'site/reference/**' : 'site/reference/_media/**',
-    '**/.test-results/**',
-    '**/dist/**',
-  ],
+  srcExclude: [isManualOnly ? 'site/reference/**' : 'site/reference/_media/**', '**/.test-results/**', '**/dist/**'],
   rewrites: (page) => page.replace(/^site\/reference\//, 'reference/').replace(/README\.md$/, 'index.md'),
   markdown: {
     config(markdown) {
@@ -54,7 +49,7 @@ export default defineConfig({
       { text: 'Operations', link: '/docs/operations/deployment' },
       { text: 'Reference', link: '/docs/reference/options' },
       { text: 'API', link: '/docs/reference/api' },
-      { text: version, link: '/docs/operations/upgrading' },
+      { text: version, link: '/CHANGELOG' },
     ],
     sidebar: {
       '/reference/': [
@@ -157,6 +152,7 @@ export default defineConfig({
         {
           text: 'Project',
           items: [
+            { text: 'Changelog', link: '/CHANGELOG' },
             { text: 'Architecture', link: '/ARCHITECTURE' },
             { text: 'Test strategy', link: '/TESTING' },
             { text: 'Security', link: '/SECURITY' },

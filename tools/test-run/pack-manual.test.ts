@@ -7,14 +7,14 @@ import { packedPage, writeManual } from '../../scripts/pack-manual.mjs';
 
 const filesIn = (folder) => readdirSync(folder, { recursive: true }).filter((path) => /\.\w+$/.test(path));
 
-it('writes every page and an index, no picture, and no link that leads nowhere', () => {
+it('writes every page, an index and the changelog, no picture, and no link that leads nowhere', () => {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-manual-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeManual(folder);
 
   const pages = filesIn(join(root, 'docs')).filter((path) => path.endsWith('.md'));
   const written = filesIn(join(folder, 'docs'));
-  expect(written.sort()).toEqual(['README.md', ...pages].sort());
+  expect(written.sort()).toEqual(['README.md', 'CHANGELOG.md', ...pages].sort());
   const targets = written.flatMap((page) => {
     const file = join(folder, 'docs', page);
     const prose = readFileSync(file, 'utf8').replace(/^```.*?^```/gms, '');
@@ -27,6 +27,7 @@ it('writes every page and an index, no picture, and no link that leads nowhere',
 it.each([
   ['a picture', 'Before.\n\n![The Jobs page](../images/jobs.png)\n\nAfter.', 'Before.\n\nAfter.'],
   ['a link to the index', 'See the [README](../../README.md#limits).', 'See the [README](../README.md#limits).'],
+  ['a link to the changelog', 'See the [changes](../../CHANGELOG.md).', 'See the [changes](../CHANGELOG.md).'],
   [
     'a link out of the manual',
     'See the [design\nnote](../../packages/core/src/flows/README.md#retention).',

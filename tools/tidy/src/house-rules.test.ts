@@ -64,10 +64,7 @@ it('comments name existing pages and headings', () => {
 });
 
 it('published packages have complete manifests, and the others are private', () => {
-  const { fixed } = JSON.parse(fileAt('.changeset/config.json').text) as {
-    readonly fixed: readonly (readonly string[])[];
-  };
-  expectNone(publishedManifestFindings(members, JSON.parse(fileAt('package.json').text), fixed.flat()));
+  expectNone(publishedManifestFindings(members, JSON.parse(fileAt('package.json').text)));
 });
 
 it('the root package declares what an installation from git needs', () => {

@@ -106,9 +106,7 @@ const complete: Manifest = {
 
 describe('published manifests', () => {
   const messages = (manifest: Manifest, more: readonly Member[] = []) =>
-    publishedManifestFindings([{ folder: 'packages/core', manifest }, ...more], root, ['@holdfast/core']).map(
-      ({ message }) => message,
-    );
+    publishedManifestFindings([{ folder: 'packages/core', manifest }, ...more], root).map(({ message }) => message);
 
   it('accepts a complete manifest', () => {
     expect(messages(complete)).toEqual([]);
@@ -155,10 +153,16 @@ describe('published manifests', () => {
     expect(messages({ ...complete, peerDependencies: nest })).toEqual([]);
   });
 
-  it('finds a tool that is not private, and a released package that is', () => {
+  it('finds a tool that is not private', () => {
     const tool = { folder: 'tools/tidy', manifest: { name: '@holdfast/tidy' } };
     expect(messages(complete, [tool])).toEqual(['is not meant to be published, so it must set "private": true']);
-    expect(messages({ ...complete, private: true })).toEqual(['@holdfast/core is not published']);
+  });
+
+  it('finds a published package with another version', () => {
+    const manifest = { ...complete, version: '1.2.4', repository: { ...repository, directory: 'packages/cli' } };
+    expect(messages(complete, [{ folder: 'packages/cli', manifest }])).toEqual([
+      'must have the version 1.2.3, as the other published packages do',
+    ]);
   });
 });
 

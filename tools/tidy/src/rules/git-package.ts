@@ -22,7 +22,6 @@ export function gitPackageFindings(
   );
   const release = members.find(isPublished)?.manifest.version;
   const problems = [
-    // Changesets does not version the root.
     ...(release === undefined || root.version === `${release}-git` ? [] : [`must have the version ${release}-git`]),
     ...typeFallbackProblems(root),
     ...[...needed]

@@ -15,28 +15,25 @@ const DEVELOPMENT_TOOL = /^(?:vitest|vite|jest|typescript|@nestjs\/(?:cli|testin
 export function publishedManifestFindings(
   members: readonly Member[],
   root: Pick<Manifest, 'engines' | 'license' | 'repository'>,
-  releasedTogether: readonly string[],
 ): Finding[] {
   const published = members.filter(isPublished);
   const names = new Set(published.map(({ manifest }) => manifest.name));
-  const findings = members.flatMap((member) => {
+  const version = published[0]?.manifest.version;
+  return members.flatMap((member) => {
     const problems = isPublished(member)
-      ? problemsOf(member, root, names, releasedTogether)
+      ? problemsOf(member, root, names, version)
       : member.manifest.private === true
         ? []
         : ['is not meant to be published, so it must set "private": true'];
     return problems.map((message) => ({ path: `${member.folder}/package.json`, line: 1, message }));
   });
-  const unpublished = releasedTogether.filter((name) => !names.has(name));
-  const config = { path: '.changeset/config.json', line: 1 };
-  return [...findings, ...unpublished.map((name) => ({ ...config, message: `${name} is not published` }))];
 }
 
 function problemsOf(
   { folder, manifest }: Member,
   root: Pick<Manifest, 'engines' | 'license' | 'repository'>,
   published: ReadonlySet<string>,
-  releasedTogether: readonly string[],
+  version: string | undefined,
 ): string[] {
   const rules: readonly (readonly [boolean, string])[] = [
     [NAME.test(manifest.name), 'must be named holdfast or @holdfast/…'],
@@ -55,7 +52,7 @@ function problemsOf(
     [manifest.scripts?.prepack !== undefined, 'must run scripts/check-pack.mjs as its prepack script'],
     [manifest.publishConfig?.access === 'public', 'must set publishConfig.access to public'],
     [manifest.exports?.['./package.json'] !== undefined, 'does not export its package.json'],
-    [releasedTogether.includes(manifest.name), 'must be listed under "fixed" in .changeset/config.json'],
+    [manifest.version === version, `must have the version ${version}, as the other published packages do`],
   ];
   return [
     ...rules.filter(([kept]) => !kept).map(([, problem]) => problem),
