@@ -75,7 +75,7 @@ const TABLES = {
   routes: async () => {
     /** @type {{ API_ROUTES: { method: string, path: string, role: string, summary: string, deprecated?: true }[] }} */
     const { API_ROUTES } = await built('nestjs/dist/admin/open-api/api-routes.js');
-    return API_ROUTES.filter(({ deprecated }) => !deprecated).map(({ method, path, role, summary }) => ({
+    return API_ROUTES.map(({ method, path, role, summary }) => ({
       Route: code(`${method.toUpperCase()} ${path.replace(/:(\w+)/g, '{$1}')}`),
       Role: role,
       Purpose: summary,

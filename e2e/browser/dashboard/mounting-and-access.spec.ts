@@ -168,8 +168,8 @@ test.describe('a viewer', () => {
         };
         return [
           await post('redrives', { ids: [job] }),
-          await post(`jobs/${job}/acts/redrive`, {}),
-          await post(`jobs/${job}/acts/remove`, {}),
+          await post(`jobs/${job}/actions/redrive`, {}),
+          await post(`jobs/${job}/actions/remove`, {}),
           await post('queues/pause', { queue: 'mail' }),
         ];
       },

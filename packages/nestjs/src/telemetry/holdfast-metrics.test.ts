@@ -15,7 +15,7 @@ import { Processor } from '../decorators/processor.decorator.js';
 import { HoldfastModule } from '../holdfast.module.js';
 import { getQueueToken, HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { HoldfastMetrics } from './holdfast-metrics.js';
-import { METRICS, METRICS_WITH_DEPRECATED } from './metrics.js';
+import { METRICS } from './metrics.js';
 
 @Processor('mail')
 class Mailer {
@@ -47,8 +47,6 @@ const registerMail = () =>
     defaults: { backoff: { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } },
   });
 
-const CONVENTIONAL = { includeDeprecated: false };
-
 async function startMail(options: Parameters<typeof startApp>[1] = {}) {
   const { app, log } = await startApp({ imports: [registerMail()], providers: [Mailer] }, options);
   return { app, log, mail: app.get(getQueueToken('mail')), metrics: app.get(HoldfastMetrics) };
@@ -66,7 +64,7 @@ async function startMailAndSend(directory = temporaryDirectory()) {
 async function scrapeCluster(workers: readonly HoldfastMetrics[]): Promise<Map<string, number>> {
   const reports = workers.map((metrics) => {
     const register = new Registry();
-    metrics.registerIn(register, CONVENTIONAL);
+    metrics.registerIn(register);
     return register.getMetricsAsJSON();
   });
   return samplesIn(await AggregatorRegistry.aggregate(await Promise.all(reports)).metrics());
@@ -87,7 +85,7 @@ it('counts jobs by state and attempts by outcome, and records durations', async 
   await mail.enqueue('fail', null);
   await mail.enqueue('fax "1"', null);
   await Promise.all([log.seen('completed'), log.seen('dead')]);
-  const samples = samplesIn(await metrics.text(CONVENTIONAL));
+  const samples = samplesIn(await metrics.text());
   const queue = 'connection="default",queue="mail"';
   expect(samples.get(`holdfast_jobs{${queue},state="completed"}`)).toBe(1);
   expect(samples.get(`holdfast_jobs{${queue},state="ready"}`)).toBe(1);
@@ -107,31 +105,29 @@ it('counts jobs by state and attempts by outcome, and records durations', async 
   expect([...samples.keys()]).toContain('holdfast_event_loop_delay_max_seconds');
 });
 
-it('includes the job label and the quantile gauges unless they are turned off', async () => {
+it('uses no label that Prometheus reserves', async () => {
   const { metrics } = await startMailAndSend();
-  const samples = samplesIn(await metrics.text());
-  const job = 'connection="default",queue="mail",job_name="send",job="send"';
-  expect(samples.get(`holdfast_job_start_seconds_count{${job}}`)).toBe(1);
-  expect(samples.get('holdfast_store_sync_seconds{connection="default",quantile="0.99"}')).toBeGreaterThan(0);
-  expect(samples.get('holdfast_event_loop_delay_seconds{quantile="1"}')).toBe(
-    samples.get('holdfast_event_loop_delay_max_seconds') ?? 'missing',
-  );
-  const register = new Registry();
-  metrics.registerIn(register, CONVENTIONAL);
-  for (const text of [await metrics.text(CONVENTIONAL), await register.metrics()]) {
-    expect(text).toContain('job_name="send"');
-    expect(text).not.toMatch(/\b(job|quantile)="/);
-  }
-  await expect(metrics.text({ deprecated: false } as never)).rejects.toThrow(/includeDeprecated/);
+  const text = await metrics.text();
+  expect(text).toContain('job_name="send"');
+  expect(text).not.toMatch(/\b(job|quantile)="/);
 });
 
-it('passes promtool check metrics without the deprecated series', async ({ skip }) => {
+it('rejects a request for series that do not exist', async () => {
+  const { metrics } = await startMail();
+  // @ts-expect-error The methods take no options.
+  await expect(metrics.text({ includeDeprecated: true })).rejects.toThrow(/includeDeprecated/);
+  // @ts-expect-error The methods take no options.
+  expect(() => metrics.registerIn(new Registry(), { includeDeprecated: true })).toThrow(/includeDeprecated/);
+});
+
+it('passes promtool check metrics', async ({ skip }) => {
   if (spawnSync('promtool', ['--version']).error !== undefined) skip('promtool is not installed');
   const { metrics } = await startMailAndSend();
-  const check = (input: string) => spawnSync('promtool', ['check', 'metrics'], { input, encoding: 'utf8' });
-  expect(check(await metrics.text(CONVENTIONAL))).toMatchObject({ status: 0, stderr: '' });
-  const complaints = check(await metrics.text()).stderr.match(/^\w+/gm);
-  expect(new Set(complaints)).toEqual(new Set(['holdfast_event_loop_delay_seconds', 'holdfast_store_sync_seconds']));
+  const input = await metrics.text();
+  expect(spawnSync('promtool', ['check', 'metrics'], { input, encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stderr: '',
+  });
 });
 
 it('counts a store that cluster workers share once', async () => {
@@ -196,7 +192,7 @@ it.each([
   await app.get(getQueueToken('mail')).enqueue('send', null);
   await log.seen('completed');
   const samples = samplesIn(await app.get(HoldfastMetrics).text());
-  const labels = 'connection="default",queue="mail",job_name="send",outcome="completed",job="send"';
+  const labels = 'connection="default",queue="mail",job_name="send",outcome="completed"';
   expect(samples.get(`holdfast_job_attempts_total{${labels}}`)).toBe(1);
 });
 
@@ -210,10 +206,9 @@ it('exposes the same metrics through a prom-client registry, in both text format
   const ours = samplesIn(await metrics.text());
   const theirs = samplesIn(await register.metrics());
   expect([...theirs.keys()]).toEqual([...ours.keys()]);
-  const attempts =
-    'holdfast_job_attempts_total{connection="default",queue="mail",job_name="send",outcome="completed",job="send"}';
+  const attempts = 'holdfast_job_attempts_total{connection="default",queue="mail",job_name="send",outcome="completed"}';
   expect([ours.get(attempts), theirs.get(attempts)]).toEqual([1, 1]);
-  expect(await register.getMetricsAsJSON()).toHaveLength(METRICS_WITH_DEPRECATED.length);
+  expect(await register.getMetricsAsJSON()).toHaveLength(METRICS.length);
   register.resetMetrics();
 
   const open = new Registry();

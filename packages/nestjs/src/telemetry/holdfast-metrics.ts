@@ -1,23 +1,13 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
-import { checkOptions, FLAG } from '../option-rules.js';
+import { checkOptions } from '../option-rules.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 import { Instruments, type Measurement } from './measurement.js';
 import { metricText, type Sample } from './metric.js';
-import { METRICS, METRICS_WITH_DEPRECATED, type Metric } from './metrics.js';
+import { METRICS, type Metric } from './metrics.js';
 
 /** The part of a prom-client `Registry` that Holdfast uses. */
 export interface MetricsRegistry {
   registerMetric(metric: never): void;
-}
-
-export interface MetricsOptions {
-  /**
-   * Adds the label `job`, which repeats `job_name`, and the quantile gauges `holdfast_store_sync_seconds` and
-   * `holdfast_event_loop_delay_seconds`. They are deprecated because they break Prometheus naming conventions, so set
-   * this to `false` unless your queries use them.
-   * @defaultValue `true`
-   */
-  readonly includeDeprecated?: boolean;
 }
 
 /**
@@ -39,17 +29,17 @@ export class HoldfastMetrics implements OnApplicationShutdown {
   }
 
   /** Adds all metrics to a prom-client registry. They are measured whenever the registry is read. */
-  registerIn(registry: MetricsRegistry, options: MetricsOptions = {}): void {
-    const metrics = selectMetrics('HoldfastMetrics.registerIn', options);
+  registerIn(registry: MetricsRegistry, ...none: []): void {
+    checkNoOptions('HoldfastMetrics.registerIn', none);
     const instruments = this.#start();
-    for (const metric of metrics) registry.registerMetric(collectorOf(metric, instruments) as never);
+    for (const metric of METRICS) registry.registerMetric(collectorOf(metric, instruments) as never);
   }
 
   /** All metrics in the Prometheus text format. Serve them as `text/plain; version=0.0.4`. */
-  async text(options: MetricsOptions = {}): Promise<string> {
-    const metrics = selectMetrics('HoldfastMetrics.text', options);
+  async text(...none: []): Promise<string> {
+    checkNoOptions('HoldfastMetrics.text', none);
     const measurement = await this.#start().measure();
-    return metrics.map((metric) => metricText(metric, metric.read(measurement))).join('\n');
+    return METRICS.map((metric) => metricText(metric, metric.read(measurement))).join('\n');
   }
 
   onApplicationShutdown(): void {
@@ -62,9 +52,9 @@ export class HoldfastMetrics implements OnApplicationShutdown {
   }
 }
 
-function selectMetrics(method: string, options: MetricsOptions): readonly Metric[] {
-  checkOptions(method, options, { includeDeprecated: FLAG });
-  return options.includeDeprecated === false ? METRICS : METRICS_WITH_DEPRECATED;
+/** A caller in plain JavaScript must not get other series than it has asked for. */
+function checkNoOptions(method: string, [options = {}]: readonly object[]): void {
+  checkOptions(method, options, {});
 }
 
 /** A metric in the shape that prom-client expects. For OpenMetrics, prom-client changes the `name` of counters. */

@@ -193,21 +193,6 @@ export function ofWorkers({ registry }: Measurement, read: (report: QueueWorkerR
   return sums.samples;
 }
 
-export function ofSyncQuantiles({ stores }: Measurement): Sample[] {
-  return stores.flatMap(({ connection, metrics }) => {
-    const latest = metrics?.syncLatency.at(-1);
-    return latest === undefined ? [] : quantiles({ connection }, latest);
-  });
-}
-
-export function quantiles(labels: Labels, { p50Ms, p99Ms, maxMs }: Percentiles): Sample[] {
-  return [
-    { labels: { ...labels, quantile: '0.5' }, value: p50Ms / 1000 },
-    { labels: { ...labels, quantile: '0.99' }, value: p99Ms / 1000 },
-    { labels: { ...labels, quantile: '1' }, value: maxMs / 1000 },
-  ];
-}
-
 function sample(labels: Labels, value: number | undefined): Sample[] {
   return value === undefined ? [] : [{ labels, value }];
 }

@@ -5,10 +5,8 @@ import {
   ofScheduleWarnings,
   ofStates,
   ofStores,
-  ofSyncQuantiles,
   ofTotals,
   ofWorkers,
-  quantiles,
 } from './measurement.js';
 import { type MetricKind, type Sample } from './metric.js';
 
@@ -256,41 +254,6 @@ export const METRICS: readonly Metric[] = [
     read: ({ loopDelay }) => [{ labels: {}, value: loopDelay.maxMs / 1000 }],
   },
 ];
-
-/** Deprecated because Prometheus reserves the `quantile` label for summaries. */
-const DEPRECATED_METRICS: readonly Metric[] = [
-  {
-    name: 'holdfast_store_sync_seconds',
-    help: 'Deprecated: use holdfast_store_sync_duration_seconds. Sync time in the latest interval with a sync.',
-    type: 'gauge',
-    labels: [...STORE, 'quantile'],
-    aggregation: 'max',
-    read: ofSyncQuantiles,
-  },
-  {
-    name: 'holdfast_event_loop_delay_seconds',
-    help: 'Deprecated: use holdfast_event_loop_delay_p50_seconds, _p99_seconds and _max_seconds.',
-    type: 'gauge',
-    labels: ['quantile'],
-    aggregation: 'max',
-    read: ({ loopDelay }) => quantiles({}, loopDelay),
-  },
-];
-
-export const METRICS_WITH_DEPRECATED: readonly Metric[] = [...METRICS.map(withJobLabel), ...DEPRECATED_METRICS];
-
-/** Repeats `job_name` as `job`. Prometheus uses `job` for the scrape target, and renames this one to `exported_job`. */
-function withJobLabel(metric: Metric): Metric {
-  if (!metric.labels.includes('job_name')) return metric;
-  return {
-    ...metric,
-    labels: [...metric.labels, 'job'],
-    read: (measurement) =>
-      metric
-        .read(measurement)
-        .map((sample) => ({ ...sample, labels: { ...sample.labels, job: sample.labels.job_name! } })),
-  };
-}
 
 function seconds(ms: number | undefined): number | undefined {
   return ms === undefined ? undefined : ms / 1000;

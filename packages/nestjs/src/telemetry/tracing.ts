@@ -77,9 +77,6 @@ function traceAttempts(api: typeof OpenTelemetry, tracer: OpenTelemetry.Tracer):
     const ofOneJob = {
       'messaging.message.id': job.id,
       'messaging.holdfast.job.attempt': context.attempt,
-      // Deprecated: the conventions put a system's own attributes under `messaging.<system>`.
-      'holdfast.job.name': job.name,
-      'holdfast.job.attempt': context.attempt,
     };
     const attributes = {
       ...messaging(job.queue, 'process', 'process'),

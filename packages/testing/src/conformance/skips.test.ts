@@ -1,20 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { groups } from './groups/index.js';
-import { RENAMED_TESTS } from './renamed-tests.js';
 import { skippedTests } from './skips.js';
 
-const names = Object.entries(groups).flatMap(([group, tests]) => Object.keys(tests).map((test) => `${group}: ${test}`));
-
 describe('skippedTests', () => {
-  it('accepts the released name of a renamed test', () => {
-    const skips = [{ reason: 'no cursors', tests: ['browse: refuses a cursor that it did not give out'] }];
-    expect([...skippedTests(skips, names)]).toEqual([['browse: rejects an invalid cursor', 'no cursors']]);
-  });
-
-  it('maps every released name to an existing test', () => {
-    expect([...RENAMED_TESTS.values()].filter((name) => !names.includes(name))).toEqual([]);
-  });
-
   it('maps each test to its reason', () => {
     const skips = [
       { reason: 'slow', tests: ['a: one', 'a: two'] },

@@ -1,5 +1,3 @@
-import { currentName } from './renamed-tests.js';
-
 /** Tests that do not apply to a store, and the reason. */
 export interface Skip {
   /** Shown in the test report. It cannot be empty. */
@@ -16,7 +14,7 @@ export function skippedTests(skips: readonly Skip[], existing: readonly string[]
   const reasons = new Map<string, string>();
   for (const { reason, tests } of skips) {
     if (reason.trim() === '') throw new Error(`A skip needs a reason: ${tests.join(', ')}.`);
-    for (const test of tests.map(currentName)) {
+    for (const test of tests) {
       if (!existing.includes(test))
         throw new Error(
           `Cannot skip the unknown test "${test}". Use the name from the test report, as "<group>: <test>".`,

@@ -6,9 +6,9 @@ import { ProblemFilter } from './problem.filter.js';
 import { StoreFailureInterceptor } from './store-failure.interceptor.js';
 
 /** Declares an admin API controller. It is guarded, reports errors as problem details and ignores route versioning. */
-export function ApiController(...paths: string[]): ClassDecorator {
+export function ApiController(path: string): ClassDecorator {
   return applyDecorators(
-    Controller({ path: paths.map((path) => `api/v1/${path}`), version: VERSION_NEUTRAL }),
+    Controller({ path: `api/v1/${path}`, version: VERSION_NEUTRAL }),
     UseGuards(AdminAccessGuard, SameOriginGuard, RateLimitGuard),
     UseInterceptors(StoreFailureInterceptor),
     UseFilters(ProblemFilter),

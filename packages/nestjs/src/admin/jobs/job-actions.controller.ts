@@ -16,11 +16,8 @@ import {
   validate,
 } from '../http/request-schema.js';
 
-/**
- * Operator actions on a single job. If the job's state does not allow the action, the response is 409. The `acts` path
- * is a deprecated alias.
- */
-@ApiController('jobs/:id/actions', 'jobs/:id/acts')
+/** Operator actions on a single job. If the job's state does not allow the action, the response is 409. */
+@ApiController('jobs/:id/actions')
 export class JobActionsController extends OperatorController {
   @Post('redrive')
   @NeedsRole('operator')

@@ -70,7 +70,6 @@ export interface ApiRoute {
   /** For a response without such a type: the schema of each media type. */
   readonly content?: Readonly<Record<string, { readonly schema: object }>>;
   readonly status?: number;
-  readonly deprecated?: true;
 }
 
 /** Adds a description, whose lines are joined. */
@@ -78,19 +77,14 @@ function described(route: ApiRoute, description: string): ApiRoute {
   return { ...route, description: description.replace(/\s+/g, ' ') };
 }
 
-/** Describes a job action and its deprecated alias. */
 function action(
   name: string,
   summary: string,
   role: AdminRole,
   body: z.ZodType = JOB_ACTION_BODY,
   responseType = 'JobActionResponse',
-): ApiRoute[] {
-  const route = { method: 'post', role, summary, body, responseType } as const;
-  return [
-    { ...route, path: `jobs/:id/actions/${name}` },
-    { ...route, path: `jobs/:id/acts/${name}`, deprecated: true },
-  ];
+): ApiRoute {
+  return { method: 'post', path: `jobs/:id/actions/${name}`, role, summary, body, responseType };
 }
 
 const control = (name: string, summary: string): ApiRoute => ({
@@ -248,14 +242,14 @@ export const API_ROUTES: readonly ApiRoute[] = [
     operatorAction('redrives', 'Retry dead jobs by id, or all of them', 'RedrivesResponse', REDRIVES_BODY),
     'Skips the jobs that are not dead.',
   ),
-  ...action('redrive', 'Retry a dead job', 'operator', RETRY_BODY),
-  ...action('runNow', 'Run a scheduled job now', 'operator'),
-  ...action('cancel', 'Cancel a job', 'operator'),
-  ...action('remove', 'Delete a job', 'admin'),
-  ...action('reschedule', "Change a job's start time", 'operator', RESCHEDULE_BODY),
-  ...action('reprioritise', "Change a job's priority", 'operator', REPRIORITISE_BODY),
-  ...action('transfer', 'Move a job to another queue', 'operator', TRANSFER_BODY),
-  ...action('clone', 'Enqueue a copy of a job, if `allowClone` is set', 'admin', CLONE_BODY, 'CloneResponse'),
+  action('redrive', 'Retry a dead job', 'operator', RETRY_BODY),
+  action('runNow', 'Run a scheduled job now', 'operator'),
+  action('cancel', 'Cancel a job', 'operator'),
+  action('remove', 'Delete a job', 'admin'),
+  action('reschedule', "Change a job's start time", 'operator', RESCHEDULE_BODY),
+  action('reprioritise', "Change a job's priority", 'operator', REPRIORITISE_BODY),
+  action('transfer', 'Move a job to another queue', 'operator', TRANSFER_BODY),
+  action('clone', 'Enqueue a copy of a job, if `allowClone` is set', 'admin', CLONE_BODY, 'CloneResponse'),
   {
     ...operatorAction('jobs/:id/messages', 'Send a message to a job', 'SendMessageResponse', SEND_MESSAGE_BODY),
     role: 'admin',

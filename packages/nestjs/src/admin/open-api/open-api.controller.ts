@@ -68,13 +68,11 @@ function operationOf({
   responseType,
   content,
   status = 200,
-  deprecated,
 }: ApiRoute): object {
   return {
     operationId: `${method} ${path}`.replace(/[^a-z]+(.)/gi, (_, next: string) => next.toUpperCase()),
     summary,
     description,
-    ...(deprecated && { deprecated }),
     'x-holdfast-role': role,
     parameters: [...pathParameters(path), ...queryParameters(query), ...(method === 'post' ? [OWN_HEADER] : [])],
     ...(body === undefined

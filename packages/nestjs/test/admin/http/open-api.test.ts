@@ -197,7 +197,7 @@ it('documents the real response of every route', async () => {
   const { app, document } = await start();
   const samples = await samplesFor(app);
   // The event stream and the deprecated aliases have their own tests.
-  for (const { method, path } of API_ROUTES.filter((route) => route.path !== 'events' && !route.deprecated)) {
+  for (const { method, path } of API_ROUTES.filter((route) => route.path !== 'events')) {
     const route = `${method} ${path}`;
     const { responses } = document.paths[`/${path.replace(':id', '{id}')}`]![method]!;
     for (const { id = '', query = '', body } of samples[route] ?? [{}]) {
@@ -209,18 +209,6 @@ it('documents the real response of every route', async () => {
       const value = response.type === 'application/json' ? response.body : String(response.text ?? response.body);
       expect.soft(mismatches(document, schema!, value), route).toEqual([]);
     }
-  }
-}, 60_000);
-
-it('serves each job action under its deprecated path too', async () => {
-  const { app, document } = await start();
-  const samples = await samplesFor(app);
-  const aliases = API_ROUTES.filter(({ deprecated }) => deprecated);
-  expect(aliases).toHaveLength(8);
-  for (const { path } of aliases) {
-    const [{ id, body }] = samples[`post ${path.replace('/acts/', '/actions/')}`] as [Sample];
-    expect((await app.post(path.replace(':id', id!), body)).status, path).toBeLessThan(300);
-    expect(document.paths[`/${path.replace(':id', '{id}')}`]!.post).toMatchObject({ deprecated: true });
   }
 }, 60_000);
 
