@@ -80,6 +80,7 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   leaseMs: {
     ...SHARED,
     ...RETENTION,
+    attempts: "use maxAttempts in the queue's defaults",
     autorun: 'use createWorker(), and call start() later',
     lockDuration: 'use leaseMs',
     lockRenewTime: 'leases are renewed automatically, so set only leaseMs',
@@ -95,6 +96,8 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   // The module and queues
   defaults: {
     ...SHARED,
+    ...RETENTION,
+    attempts: 'use maxAttempts in defaults',
     defaultJobOptions: 'use defaults',
     processors: 'use a @Processor() class, with isolation and file for a separate process',
     extraOptions: 'for manualRegistration, set autoStart: false on the processor',
@@ -104,6 +107,26 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   // registerQueueAsync
   isGlobal: { configKey: SHARED.configKey },
 };
+
+/** Names that the configuration of an application is unlikely to use for anything else. */
+const GOVERNING = new Set([
+  ...Object.keys(RETENTION),
+  'attempts',
+  'autorun',
+  'defaultJobOptions',
+  'limiter',
+  'lockDuration',
+  'maxStalledCount',
+  'maxStartedAttempts',
+  'processors',
+  'stalledInterval',
+  'useWorkerThreads',
+]);
+
+/** Whether a queue or a worker that ignored this option would run its jobs differently than the caller expects. */
+export function governsJobs(name: string, known: readonly string[]): boolean {
+  return GOVERNING.has(name) && (known.includes('defaults') || known.includes('leaseMs'));
+}
 
 /** @param known The options that are valid where `name` was given. */
 export function bullOptionAdvice(name: string, known: readonly string[]): string | undefined {

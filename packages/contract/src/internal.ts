@@ -110,13 +110,24 @@ export { checkedEnding } from './rules/validation/endings.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';
 export { checkedNewJob, wholeMs } from './rules/validation/new-jobs.js';
 export {
+  checkObject,
+  checkOptions,
   checkStoreOptions,
   type OptionKinds,
+  type OptionRule,
   readFlag,
   readOptions,
-  warnUnknownOptions,
+  WARN_OF_OTHERS,
 } from './rules/validation/options.js';
 export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
-export { invalidArgument, invalidValue, type NamedValue, optionOf, optionsOf } from './rules/validation/subject.js';
+export {
+  invalidArgument,
+  invalidValue,
+  type NamedValue,
+  optionOf,
+  optionsFor,
+  optionsOf,
+  type Subject,
+} from './rules/validation/subject.js';
 export { payloadProblem, tooLarge } from './rules/validation/text.js';
 export { builtInTypeOf, haveSameOpaqueParts, isOpaque, objectsIn } from './rules/value-parts.js';

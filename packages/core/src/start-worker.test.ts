@@ -28,17 +28,16 @@ it('starts a worker on the system clock', async () => {
   await worker.close();
 });
 
-it('warns once about each unknown option of a worker or a queue', () => {
+it('rejects a misspelt option of a worker or a queue, and warns once of each other unknown one', () => {
   const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => emitWarning.mockRestore());
   const store = memoryStore({ clock: systemClock, random: systemRandom });
-  for (const queue of ['mail', 'fax']) {
-    createWorker({ store, queue, handler: () => undefined, concurency: 5 });
-    new Queue(queue, { store, default: {} });
-  }
+  const handler = () => undefined;
+  expect(() => createWorker({ store, queue: 'mail', handler, concurency: 5 })).toThrow('did you mean concurrency?');
+  expect(() => new Queue('mail', { store, default: {} })).toThrow('did you mean defaults?');
+  for (const queue of ['mail', 'fax']) createWorker({ store, queue, handler, queueLabel: 'Mail' });
   expect(emitWarning.mock.calls.map(([message]) => message)).toEqual([
-    'Unknown option "concurency" of a worker is ignored. Did you mean "concurrency"?',
-    'Unknown option "default" of new Queue() is ignored. Did you mean "defaults"?',
+    'Worker: option queueLabel is unknown, and is ignored. Did you mean "queue"?',
   ]);
 });
 

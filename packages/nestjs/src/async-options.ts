@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { invalidValue, optionsOf } from '@holdfast/contract/internal';
+import { invalidValue, type OptionRule, optionsOf } from '@holdfast/contract/internal';
 import { type FactoryProvider, type InjectionToken, type Provider, type Type } from '@nestjs/common';
 import { type FromProviders } from './holdfast-options.js';
-import { CHECKED_ELSEWHERE, FUNCTION, LIST, type OptionRule } from './option-rules.js';
+import { CHECKED_ELSEWHERE, FUNCTION, LIST } from './option-rules.js';
 
 /** Rules for the options that `forRootAsync` and `registerQueueAsync` have in common. */
 export const ASYNC_OPTION_RULES: Readonly<Record<string, OptionRule>> = {

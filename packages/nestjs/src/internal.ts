@@ -5,4 +5,4 @@ export type { Connection } from './connection/connection.js';
 export type { ConnectionGateway } from './connection/connection-gateways.js';
 export { connectionToken } from './holdfast.tokens.js';
 export type { AsyncImports, FromProviders } from './holdfast-options.js';
-export { checkOptions, TEXT } from './option-rules.js';
+export { TEXT } from './option-rules.js';

@@ -1,5 +1,12 @@
 import type { JobStore, LeaseRow } from '@holdfast/contract';
-import { readOptions, realTime, storeView, testControlOf, waitingChunksOf } from '@holdfast/contract/internal';
+import {
+  optionsOf,
+  readOptions,
+  realTime,
+  storeView,
+  testControlOf,
+  waitingChunksOf,
+} from '@holdfast/contract/internal';
 import { ClaimGate } from './claim-gate.js';
 import { realTurn } from './real-time.js';
 import { StillWorkingError } from './still-working-error.js';
@@ -96,7 +103,7 @@ export class HeldWorkers {
    * @throws StillWorkingError, EndlessWorkError
    */
   drain(options: DrainOptions = {}): Promise<void> {
-    const read = readOptions('drain()', options, { timeoutMs: 'number', attemptsMax: 'number' });
+    const read = readOptions(optionsOf('drain'), options, { timeoutMs: 'number', attemptsMax: 'number' });
     const { timeoutMs = 4000, attemptsMax = ATTEMPTS_MAX } = read;
     return this.#gate.during(attemptsMax, async () => {
       const stuck = await this.#untilQuiet(timeoutMs, new Set(), () => this.#startChunks());
@@ -114,7 +121,7 @@ export class HeldWorkers {
    * @throws EndlessWorkError
    */
   advance(ms: number, options: AdvanceOptions = {}): Promise<void> {
-    const read = readOptions('advance()', options, { patienceMs: 'number', attemptsMax: 'number' });
+    const read = readOptions(optionsOf('advance'), options, { patienceMs: 'number', attemptsMax: 'number' });
     const { patienceMs = PATIENCE_MS, attemptsMax = ATTEMPTS_MAX } = read;
     return this.#gate.during(attemptsMax, async () => {
       const endMs = this.#clock.monotonicMs() + ms;

@@ -1,5 +1,5 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import { readOptions } from '@holdfast/contract/internal';
+import { optionsOf, readOptions } from '@holdfast/contract/internal';
 import { realTurn } from './real-time.js';
 
 interface VirtualTimer extends TimerHandle {
@@ -35,7 +35,8 @@ export class VirtualClock implements Clock {
   #order = 0;
 
   constructor(options: VirtualClockOptions = {}) {
-    this.#wallOffsetMs = readOptions('VirtualClock', options, { wallMs: 'number' }).wallMs ?? WALL_MS_DEFAULT;
+    this.#wallOffsetMs =
+      readOptions(optionsOf('new VirtualClock'), options, { wallMs: 'number' }).wallMs ?? WALL_MS_DEFAULT;
   }
 
   /** The virtual time, in epoch milliseconds. */

@@ -1,7 +1,7 @@
 // Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
 
 import type { EntryStore, JobStore, RetentionOptions } from '@holdfast/contract';
-import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
 import { logDirectoryPath } from './client/directory-path.js';
@@ -48,7 +48,7 @@ export async function openLogView({
   everyMs = EVERY_MS,
   ...given
 }: LogViewOptions): Promise<JobStore & EntryStore> {
-  warnUnknownOptions('openLogView', given, ['directory', 'because', 'everyMs', 'retention']);
+  checkOptions(optionsOf('openLogView'), given, ['directory', 'because', 'everyMs', 'retention'], WARN_OF_OTHERS);
   const fileSystem = new NodeFileSystem();
   const directory = logDirectoryPath(fileSystem, given.directory);
   checkInteger('everyMs', everyMs, EVERY_MS_MIN, EVERY_MS_MAX);

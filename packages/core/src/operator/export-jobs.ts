@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type JobDetail, type JobFilter, type JobId, type JobStore } from '@holdfast/contract';
-import { relationIn, warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkOptions, optionsOf, relationIn, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
 import { contentHash } from '../job-files/content-hash.js';
 import { CSV_HEADER, csvRecord } from '../job-files/csv.js';
@@ -34,7 +34,7 @@ export async function exportJobs(
   filter: JobFilter,
   options: ExportOptions,
 ): Promise<AsyncIterable<string>> {
-  warnUnknownOptions('exportJobs', options, ['format', 'redact', 'dependencies', 'signal']);
+  checkOptions(optionsOf('exportJobs'), options, ['format', 'redact', 'dependencies', 'signal'], WARN_OF_OTHERS);
   const relation = relationIn(filter);
   if (relation && !store.capabilities.filtersRelations) {
     throw new InvalidArgumentError(

@@ -137,8 +137,8 @@ describe('OutboxRelay', () => {
     await relay.close();
   });
 
-  it.each(['pollIntervalMs', 'lookEveryMs'])('polls every %s, and once for a burst of wake calls', async (option) => {
-    const relay = start({ [option]: 1000 });
+  it('polls every pollIntervalMs, and once for a burst of wake calls', async () => {
+    const relay = start({ pollIntervalMs: 1000 });
     await clock.advance(999);
     expect(outbox.carries).toHaveLength(1);
     await clock.advance(1);
@@ -366,8 +366,8 @@ describe('OutboxRelay', () => {
     ['rowsMax', 0],
     ['rowsMax', 1001],
     ['retryRejectedEveryMs', -1],
-    ['lookEveryMs', 0],
-    ['retryRefusedEveryMs', -1],
+    ['lookEveryMs', 1000],
+    ['retryRefusedEveryMs', 1000],
     ['onError', undefined],
   ])('rejects %s: %s', (option, value) => {
     expect(() => start({ [option]: value })).toThrow(InvalidArgumentError);

@@ -1,5 +1,5 @@
 import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
-import { type OptionKinds, readOptions, typeOnly } from '@holdfast/contract/internal';
+import { type OptionKinds, optionsOf, readOptions, typeOnly } from '@holdfast/contract/internal';
 import { checkedMs, checkInteger } from '@holdfast/contract/rules';
 import type { JobOptions } from '../job-options/job-options.js';
 import { Queue } from '../producer/queue.js';
@@ -38,10 +38,6 @@ export interface OutboxRelayOptions {
    * @range 1 ms to 24 h
    */
   readonly retryRejectedEveryMs?: number;
-  /** @deprecated Use `pollIntervalMs`. */
-  readonly lookEveryMs?: number;
-  /** @deprecated Use `retryRejectedEveryMs`. */
-  readonly retryRefusedEveryMs?: number;
   /** Called for each row that the queue rejects, and once for each outage of the database or the store. */
   readonly onError: (error: OutboxFailedError | OutboxRowRejectedError) => void;
   /**
@@ -57,8 +53,6 @@ const OPTIONS: OptionKinds<OutboxRelayOptions> = {
   pollIntervalMs: 'number',
   rowsMax: 'number',
   retryRejectedEveryMs: 'number',
-  lookEveryMs: 'number',
-  retryRefusedEveryMs: 'number',
   onError: 'other',
   clock: 'other',
 };
@@ -90,13 +84,14 @@ export class OutboxRelay {
 
   /** @throws InvalidArgumentError if an option is invalid */
   static start(options: OutboxRelayOptions): OutboxRelay {
-    const relay = new OutboxRelay(readOptions('an outbox relay', options, OPTIONS));
+    const relay = new OutboxRelay(readOptions(optionsOf('startOutboxRelay'), options, OPTIONS));
     void relay.#loop.start();
     return relay;
   }
 
   private constructor(options: OutboxRelayOptions) {
     const { queue, clock, rowsMax = ROWS } = options;
+    const { pollIntervalMs = POLL_INTERVAL_MS, retryRejectedEveryMs = RETRY_REJECTED_EVERY_MS } = options;
     if (typeof options.onError !== 'function') {
       throw new InvalidArgumentError(
         'onError',
@@ -106,9 +101,8 @@ export class OutboxRelay {
       );
     }
     checkInteger('rowsMax', rowsMax, 1, ROWS_MAX);
-    this.#pollIntervalMs = intervalOf(options, 'pollIntervalMs', 'lookEveryMs') ?? POLL_INTERVAL_MS;
-    this.#retryRejectedEveryMs =
-      intervalOf(options, 'retryRejectedEveryMs', 'retryRefusedEveryMs') ?? RETRY_REJECTED_EVERY_MS;
+    this.#pollIntervalMs = checkedMs('pollIntervalMs', pollIntervalMs, 1, EVERY_MS_MAX);
+    this.#retryRejectedEveryMs = checkedMs('retryRejectedEveryMs', retryRejectedEveryMs, 1, EVERY_MS_MAX);
     this.#rowsMax = rowsMax;
     this.#queue = queue;
     this.#loop = new PassLoop(
@@ -224,13 +218,4 @@ function parseJobOptions(text: string | undefined): object {
 /** Distinguishes errors that would affect every row from those caused by one job's name, size, options or payload. */
 function isFailureOfStore(error: unknown): boolean {
   return error instanceof HoldfastError && (error.outcome === 'unknown' || /^(STORE|LOG)_/.test(error.code));
-}
-
-/** Validates the first of the options that is set, so that an error uses the name that the caller wrote. */
-function intervalOf(
-  options: OutboxRelayOptions,
-  ...names: Extract<keyof OutboxRelayOptions, `${string}Ms`>[]
-): number | undefined {
-  const name = names.find((candidate) => options[candidate] !== undefined);
-  return name === undefined ? undefined : checkedMs(name, options[name]!, 1, EVERY_MS_MAX);
 }

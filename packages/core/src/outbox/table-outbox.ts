@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { bytesAsText, readSqlRows, warnUnknownOptions } from '@holdfast/contract/internal';
+import { bytesAsText, checkOptions, optionsFor, readSqlRows, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
@@ -76,7 +76,7 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   readonly #database: OutboxDatabase<Client>;
 
   constructor(database: OutboxDatabase<Client>, options: TableOutboxOptions) {
-    warnUnknownOptions('an outbox', options, ['table', 'codec']);
+    checkOptions(optionsFor('Outbox'), options, ['table', 'codec'], WARN_OF_OTHERS);
     const { codec = defaultCodec } = options;
     this.codec = codec;
     this.#database = database;

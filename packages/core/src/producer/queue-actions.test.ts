@@ -1,5 +1,5 @@
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { Queue } from './queue.js';
 
 const BY = { actor: 'ada', reason: 'a bad night' };
@@ -122,10 +122,9 @@ it.each([
   expect(await stateOf(ready)).toBe('ready');
 });
 
-it('warns that an action ignores a transaction', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  await queue.pause({ ...BY, forMs: 1000 });
-  expect(await queue.cancel([ready], { transaction: {} })).toEqual(ONE);
-  expect(warn.mock.calls.map(([message]) => message)).toEqual([expect.stringMatching(/"transaction" .* is ignored/)]);
+it('rejects a transaction or a misspelt option of an action, and changes nothing', async () => {
+  await expect(queue.cancel([ready], { transaction: {} })).rejects.toThrow('option transaction is unknown');
+  await expect(queue.pause({ forMS: 1000 })).rejects.toThrow('did you mean forMs?');
+  expect([await stateOf(ready), await queue.isPaused()]).toEqual(['ready', false]);
+  expect(await queue.cancel([ready], { transaction: undefined })).toEqual(ONE);
 });

@@ -16,7 +16,7 @@ import {
   type RedriveOutcome,
   type Selection,
 } from '@holdfast/contract';
-import { optionsOf, warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { warnIfKey } from '../job-options/bull-leftovers.js';
@@ -72,7 +72,10 @@ export abstract class QueueControls<Transaction> {
    * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes the ids of jobs in any
    * queue, or selects all scheduled or ready jobs of this queue.
    */
-  cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+  async cancel(
+    jobs: readonly JobId[] | 'allScheduled' | 'allReady',
+    by?: Partial<ActionOrigin>,
+  ): Promise<ActionOutcome> {
     return this.#explainMissing(jobs, this.store.cancel(this.#waiting(jobs), withDefaultActor(by)));
   }
 
@@ -83,7 +86,7 @@ export abstract class QueueControls<Transaction> {
    * The next job of a deleted job's ordered group can start, and the jobs of a flow that still wait for it are
    * cancelled. The data can remain on the disk: see docs/recipes/erasing-personal-data.md.
    */
-  remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+  async remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.#explainMissing(jobs, new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by)));
   }
 
@@ -93,7 +96,7 @@ export abstract class QueueControls<Transaction> {
    * @example
    * const { done } = await mail.clean({ state: 'dead', olderThanMs: 86_400_000 });
    */
-  clean(options: CleanOptions, by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
+  async clean(options: CleanOptions, by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return cleanJobs(this.store, this.name, options, withDefaultActor(by));
   }
 
@@ -105,7 +108,7 @@ export abstract class QueueControls<Transaction> {
    * it in `reasons`. If you have deployed a handler that no longer has that wait, call `queue.store.runNow({ ids }, {
    * actor })`, which does not check the job's steps.
    */
-  runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<RunNowOutcome> {
+  async runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<RunNowOutcome> {
     return this.#explainMissing(jobs, runJobsNow(this.store, this.#waiting(jobs), withDefaultActor(by)));
   }
 
@@ -132,7 +135,7 @@ export abstract class QueueControls<Transaction> {
    * ready jobs of this queue.
    * @param priority From 0 to 4,294,967,295. Jobs with a lower number run first.
    */
-  reprioritise(
+  async reprioritise(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
     priority: number,
     by?: Partial<ActionOrigin>,
@@ -165,13 +168,14 @@ export abstract class QueueControls<Transaction> {
    * Stops jobs of this queue from starting, until `resume` is called or `forMs` milliseconds have passed. Running jobs
    * continue. The pause survives restarts.
    */
-  pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
-    if (typeof by !== 'string') warnUnknownOptions('pause()', { ...by, ...options }, ['actor', 'reason', 'forMs']);
+  async pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
+    if (typeof by !== 'string')
+      checkOptions(optionsOf('pause'), { ...by, ...options }, ['actor', 'reason', 'forMs'], WARN_OF_OTHERS);
     return this.store.pause(this.name, withDefaultActor(by, Object.keys({ ...by })), options ?? by);
   }
 
   /** Ends a pause. Returns whether the queue was paused. */
-  resume(by?: Partial<ActionOrigin>): Promise<boolean> {
+  async resume(by?: Partial<ActionOrigin>): Promise<boolean> {
     return this.store.resume(this.name, withDefaultActor(by));
   }
 

@@ -1,4 +1,4 @@
-import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { FlowClient, type FlowsOptions } from '../flows/flows.js';
 import { systemClock } from '../runtime/system-clock.js';
 import { JobRetry } from '../steps/retry/job-retry.js';
@@ -16,7 +16,7 @@ import { JobRetry } from '../steps/retry/job-retry.js';
 export class Flows<Transaction = never> extends FlowClient<Transaction> {
   /** @throws InvalidArgumentError if the store does not support flows */
   constructor(options: FlowsOptions<Transaction>) {
-    warnUnknownOptions('new Flows()', options, ['store', 'clock']);
+    checkOptions(optionsOf('new Flows'), options, ['store', 'clock'], WARN_OF_OTHERS);
     const { store, clock = systemClock } = options;
     super(store, clock, (retryOptions) => new JobRetry(store, retryOptions));
   }

@@ -1,11 +1,10 @@
-import { optionsOf } from '@holdfast/contract/internal';
+import { checkOptions, optionsOf } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import type { OnConnection } from '@holdfast/nestjs';
 import {
   ASYNC_OPTION_RULES,
   type AsyncImports,
   type Connection,
-  checkOptions,
   connectionToken,
   type FromProviders,
   providersOf,
@@ -42,14 +41,14 @@ export class HoldfastGatewayModule {
     const place = 'HoldfastGatewayModule.forRoot';
     checkKeys(optionsOf(place, place), given);
     const { connection, ...options } = given;
-    checkOptions(place, { connection }, { connection: TEXT });
+    checkOptions(optionsOf(place, place), { connection }, { connection: TEXT });
     return gatewayModule(connection, [{ provide: OPTIONS, useValue: options }]);
   }
 
   /** Like `forRoot`, with options from `useFactory`, `useClass` or `useExisting`. */
   static forRootAsync(options: GatewayAsyncOptions): DynamicModule {
     const place = 'HoldfastGatewayModule.forRootAsync';
-    checkOptions(place, options, { connection: TEXT, ...ASYNC_OPTION_RULES });
+    checkOptions(optionsOf(place, place), options, { connection: TEXT, ...ASYNC_OPTION_RULES });
     const { connection, imports = [], extraProviders = [] } = options;
     const created = providersOf(place, OPTIONS, options, 'createGatewayOptions');
     return { ...gatewayModule(connection, [...extraProviders, ...created]), imports };

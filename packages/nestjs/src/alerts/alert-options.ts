@@ -1,7 +1,7 @@
 import type { AlertThresholds } from '@holdfast/contract';
-import { invalidArgument, optionOf } from '@holdfast/contract/internal';
+import { checkOptions, invalidArgument, type OptionRule, optionOf } from '@holdfast/contract/internal';
 import type { AlertOptions } from '../holdfast-options.js';
-import { CHECKED_ELSEWHERE, checkOptions, FUNCTION, type OptionRule, ROOT_OPTIONS, TEXT } from '../option-rules.js';
+import { CHECKED_ELSEWHERE, FUNCTION, ROOT_OPTIONS, TEXT } from '../option-rules.js';
 
 const OPTIONS: Record<keyof AlertOptions, OptionRule> = {
   webhook: CHECKED_ELSEWHERE,

@@ -1,4 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
+import { checkOptions, optionsOf } from '@holdfast/contract/internal';
 import { supportsFlows } from '@holdfast/contract/rules';
 import { checkedRun, checkLimitDeclaration, Flows, type FlowsOptions } from '@holdfast/core';
 import type { FactoryProvider, InjectionToken, Provider } from '@nestjs/common';
@@ -7,7 +8,7 @@ import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
 import { SeveralRootsError } from '../holdfast.errors.js';
 import { connectionToken, DEFAULT_CONNECTION, getFlowsToken, getStoreToken, optionsToken } from '../holdfast.tokens.js';
 import type { HoldfastAsyncOptions, HoldfastOptions } from '../holdfast-options.js';
-import { checkOptions, TEXT } from '../option-rules.js';
+import { TEXT } from '../option-rules.js';
 import { checkProcessorClass } from '../processor/processor-settings.js';
 import { QueueRegistration } from '../queue/queue-registration.js';
 import { checkRootDefaults, checkSettings } from '../queue/queue-settings.js';
@@ -104,7 +105,7 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
 
 export function optionsProviders(options: HoldfastAsyncOptions): Provider[] {
   const place = 'HoldfastModule.forRootAsync';
-  checkOptions(place, options, { connection: TEXT, ...ASYNC_OPTION_RULES });
+  checkOptions(optionsOf(place, place), options, { connection: TEXT, ...ASYNC_OPTION_RULES });
   return providersOf(place, optionsToken(options.connection), options, 'createHoldfastOptions');
 }
 

@@ -92,13 +92,12 @@ it('warns of a QUEUE_DIRECTORY from a file with Windows line ends, and corrects 
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`"${directory}\\r" has a line break`));
 });
 
-it('warns that a database ignores lockWaitMs', async () => {
+it('rejects lockWaitMs for a database, which has no lock to wait for', async () => {
   const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
   Object.assign(store.capabilities, { kind: 'postgres' });
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
-  await startApp({}, { store: { open: async () => store }, lockWaitMs: 0 });
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('lockWaitMs is ignored'));
+  const boot = startApp({}, { store: { open: async () => store }, lockWaitMs: 0 });
+  await expect(boot).rejects.toThrow('lockWaitMs applies only to logStore');
+  expect(store.health().status).toBe('closed');
 });
 
 it('does not let two connections share the default directory', async () => {

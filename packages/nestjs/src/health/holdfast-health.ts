@@ -1,5 +1,5 @@
 import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
-import { backgroundTasksOf, readOptions, realTime } from '@holdfast/contract/internal';
+import { backgroundTasksOf, optionsFor, readOptions, realTime } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
@@ -71,7 +71,7 @@ export class HoldfastHealth {
 
   /** Reports `down`, with the reasons in `problems`, or `up`. See docs/operations/monitoring.md#health-checks. */
   async check(limits: HealthLimits = {}): Promise<HealthReport> {
-    const { oldestReadyMsMax = Number.POSITIVE_INFINITY } = readOptions('HoldfastHealth', limits, {
+    const { oldestReadyMsMax = Number.POSITIVE_INFINITY } = readOptions(optionsFor('HoldfastHealth'), limits, {
       oldestReadyMsMax: 'number',
     });
     const { connections, workers } = this.#registry;

@@ -148,13 +148,22 @@ describe('the file of isolated handlers', () => {
 
 describe('decorators', () => {
   it.each([
+    [Process('a', { timeoutMs: 1 }), 'option timeoutMs is unknown'],
+    [Process('a', { concurrency: '1' }), "concurrency must be an integer from 1 to 1000, but received '1'"],
+    [Process(undefined, { concurrency: 1 }), 'concurrency needs a job name'],
+    [Process('a', 5), 'options must be an object'],
+  ])('fail the boot for an option of @Process that would have no effect: $1', async (Misused, text) => {
+    class Ported extends Mailer {
+      @Misused
+      other() {}
+    }
+    await expect(warningsOf([Ported])).rejects.toThrow(`@Process on Ported.other: ${text}`);
+  });
+
+  it.each([
     [Process({ name: 'a', concurrency: 1 }), "has @Process({ name: 'a', concurrency: 1 })"],
     [Process(['a', 'b']), "has @Process([ 'a', 'b' ])"],
     [Process('*'), "has @Process('*')"],
-    [Process('a', { timeoutMs: 1 }), 'passes timeoutMs to @Process'],
-    [Process('a', { concurrency: '1' }), 'passes concurrency to @Process'],
-    [Process(undefined, { concurrency: 1 }), 'passes concurrency to @Process'],
-    [Process('a', 5), 'passes 5 to @Process'],
     [OnJobEvent('active'), "has @OnJobEvent('active')"],
     [SetMetadata('bull:module_queue_process', {}), 'has a decorator from @nestjs/bull,'],
     [SetMetadata('bullmq:worker_events_metadata', {}), 'has a decorator from @nestjs/bullmq,'],

@@ -1,4 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
+import { checkOptions, invalidArgument, optionOf, optionsFor } from '@holdfast/contract/internal';
 import { checkedChunk, checkedConcurrency } from '@holdfast/core/internal';
 import { NoHandlerError } from '../holdfast.errors.js';
 import { enhancersOf } from '../nest-metadata.js';
@@ -13,29 +14,25 @@ import {
 
 /**
  * Returns the options that `@Process` gives a job name.
- * @param warn receives the options that are ignored. They do not fail the boot, because earlier releases ignored all.
+ * @throws InvalidArgumentError if an option is invalid
  * @throws NoHandlerError if the method cannot handle chunks
  */
-export function processOptionsOf(handler: HandlerMethod, queue: string, warn: (text: string) => void): ProcessOptions {
+export function processOptionsOf(handler: HandlerMethod, queue: string): ProcessOptions {
   const { processor, name, job } = handler;
   const method = processor.type.prototype[name];
   const all: ProcessOptionsMetadata[] = Reflect.getMetadata(PROCESS_OPTIONS_METADATA, method) ?? [];
   const given = all.find((each) => each.job === job)?.options ?? {};
-  const ignore = (what: string, advice: string): ProcessOptions => {
-    warn(`${placeOf(handler)} passes ${what} to @Process, where it is ignored. ${advice}`);
-    return {};
-  };
-  if (typeof given !== 'object') return ignore(String(given), 'Pass an object, such as { concurrency: 2 }.');
-  const { chunk, concurrency, ...others } = given;
-  for (const option of Object.keys(others))
-    ignore(option, 'Set options other than chunk and concurrency in @Processor.');
+  const subject = optionsFor(`@Process on ${placeOf(handler)}`);
+  checkOptions(subject, given, ['chunk', 'concurrency']);
+  const { chunk, concurrency } = given;
 
   const problem = all.some(({ options }) => options?.chunk !== undefined) && chunkProblem(handler, chunk);
   if (problem) throw new NoHandlerError(processor.name, queue, `${placeOf(handler)}: ${problem}`);
   const options = { ...(chunk && { chunk }) };
   if (concurrency === undefined) return options;
-  const invalid = job === ANY_JOB ? 'It needs a job name.' : messageOf(() => checkedConcurrency(concurrency));
-  return { ...options, ...(invalid === undefined ? { concurrency } : ignore('concurrency', invalid)) };
+  const option = optionOf(subject, 'concurrency');
+  if (job === ANY_JOB) throw invalidArgument(option, 'needs a job name', 'Name the job, or set it in @Processor.');
+  return { ...options, concurrency: checkedConcurrency(concurrency, option) };
 }
 
 function chunkProblem({ processor, name, job }: HandlerMethod, chunk: ProcessOptions['chunk']): string | undefined {

@@ -130,7 +130,7 @@ export class ProcessorExplorer {
     const all: HandlerMethod['job'][] = isHost && !jobs.includes(ANY_JOB) ? [...jobs, ANY_JOB] : jobs;
     return all
       .map((job): HandlerMethod => ({ job, processor, name }))
-      .map((handler) => ({ ...handler, ...processOptionsOf(handler, queue, (text) => this.#warnings.add(text)) }));
+      .map((handler) => ({ ...handler, ...processOptionsOf(handler, queue) }));
   }
 
   #listenersOf(processor: ProcessorClass, name: string): ListenerMethod[] {

@@ -1,5 +1,5 @@
 import { createWorker } from '@holdfast/core';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { startApp } from '../../test/start-app.js';
 import { getQueueToken, HoldfastModule, Processor } from '../index.js';
 
@@ -27,10 +27,9 @@ it("says what replaces Bull's options of jobs, schedules and workers", async () 
   await expect(queue.schedule('a', { pattern: '* * * * *' })).rejects.toThrow('(use cron)');
   await expect(queue.schedule('a', { jobId: 'a' })).rejects.toThrow("the schedule's key");
 
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  await createWorker({ store: queue.store, queue: 'mail', handler() {}, lockDuration: 5 }).close();
-  expect(warn.mock.calls[0][0]).toBe('Unknown option "lockDuration" of a worker is ignored: use leaseMs.');
+  expect(() => createWorker({ store: queue.store, queue: 'mail', handler() {}, lockDuration: 5 })).toThrow(
+    '(use leaseMs)',
+  );
 });
 
 it("says what replaces Bull's options of modules, queues and processors", async () => {

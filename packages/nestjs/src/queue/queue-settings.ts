@@ -1,5 +1,5 @@
 import { InvalidDefaultsError } from '@holdfast/contract';
-import { invalidArgument, optionOf } from '@holdfast/contract/internal';
+import { checkOptions, invalidArgument, type OptionRule, optionOf, optionsOf } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { checkQueue, type JobDefaults } from '@holdfast/core';
 import { ASYNC_OPTION_RULES } from '../async-options.js';
@@ -9,15 +9,7 @@ import {
   type RegisterQueueAsyncOptions,
   type RegisterQueueOptions,
 } from '../holdfast-options.js';
-import {
-  CHECKED_ELSEWHERE,
-  checkOptions,
-  FLAG,
-  type OptionRule,
-  queueOptions,
-  ROOT_OPTIONS,
-  TEXT,
-} from '../option-rules.js';
+import { CHECKED_ELSEWHERE, FLAG, queueOptions, ROOT_OPTIONS, TEXT } from '../option-rules.js';
 import { checkStoredSettings } from './connection-settings.js';
 
 const NAMED: Record<keyof NamedQueue, OptionRule> = { name: CHECKED_ELSEWHERE, connection: TEXT, isGlobal: FLAG };
@@ -35,12 +27,12 @@ const SETTINGS: Record<keyof QueueSettings, OptionRule> = {
 
 /** @throws InvalidArgumentError */
 export function checkRegistered(options: RegisterQueueOptions): void {
-  checkOptions('registerQueue', options, { ...NAMED, ...SETTINGS });
+  checkOptions(optionsOf('registerQueue', 'registerQueue'), options, { ...NAMED, ...SETTINGS });
 }
 
 /** @throws InvalidArgumentError, also if queue settings are passed next to the factory instead of returned by it */
 export function checkRegisteredAsync(options: RegisterQueueAsyncOptions): void {
-  checkOptions('registerQueueAsync', options, { ...NAMED, ...ASYNC_OPTION_RULES });
+  checkOptions(optionsOf('registerQueueAsync', 'registerQueueAsync'), options, { ...NAMED, ...ASYNC_OPTION_RULES });
 }
 
 /** Validates queue settings, whether static or from a factory. @throws InvalidArgumentError, InvalidDefaultsError */

@@ -1,4 +1,4 @@
-import { readFlag } from '@holdfast/contract/internal';
+import { checkOptions, optionOf, optionsOf, readFlag } from '@holdfast/contract/internal';
 import { type Type } from '@nestjs/common';
 import { type StandardSchemaV1 } from '@standard-schema/spec';
 import { keepingBuiltIns } from './built-in-values.js';
@@ -19,6 +19,9 @@ export interface ClassSchemaOptions {
   readonly groups?: string[];
 }
 
+/** Any other option is class-validator's. */
+const PASSED_ON = { warn(): void {} };
+
 /**
  * Creates a payload schema from a class with class-validator and class-transformer decorators, like those used with
  * `ValidationPipe`. Handlers receive an instance of the class. Both libraries must be installed, and are loaded on
@@ -30,8 +33,9 @@ export function classSchema<Instance extends object>(
   type: Type<Instance>,
   given: ClassSchemaOptions = {},
 ): StandardSchemaV1<Instance, Instance> {
-  const flag = (name: keyof ClassSchemaOptions) => readFlag(`classSchema(): ${name}`, given?.[name]) ?? false;
-  // Any other option is class-validator's.
+  const subject = optionsOf('classSchema');
+  checkOptions(subject, given, ['whitelist', 'forbidNonWhitelisted', 'groups'], PASSED_ON);
+  const flag = (name: keyof ClassSchemaOptions) => readFlag(optionOf(subject, name), given[name]) ?? false;
   const options = { ...given, whitelist: flag('whitelist'), forbidNonWhitelisted: flag('forbidNonWhitelisted') };
   return {
     '~standard': { version: 1, vendor: 'class-validator', validate: (value) => validated(type, options, value) },

@@ -118,6 +118,8 @@ it('rejects a request for series that do not exist', async () => {
   await expect(metrics.text({ includeDeprecated: true })).rejects.toThrow(/includeDeprecated/);
   // @ts-expect-error The methods take no options.
   expect(() => metrics.registerIn(new Registry(), { includeDeprecated: true })).toThrow(/includeDeprecated/);
+  // @ts-expect-error The methods take no options.
+  expect(await metrics.text({ includeDeprecated: false })).toContain('holdfast_jobs');
 });
 
 it('passes promtool check metrics', async ({ skip }) => {

@@ -1,5 +1,5 @@
+import { checkOptions, optionsOf } from '@holdfast/contract/internal';
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
-import { checkOptions } from '../option-rules.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 import { Instruments, type Measurement } from './measurement.js';
 import { metricText, type Sample } from './metric.js';
@@ -54,7 +54,7 @@ export class HoldfastMetrics implements OnApplicationShutdown {
 
 /** A caller in plain JavaScript must not get other series than it has asked for. */
 function checkNoOptions(method: string, [options = {}]: readonly object[]): void {
-  checkOptions(method, options, {});
+  checkOptions(optionsOf(method), options, []);
 }
 
 /** A metric in the shape that prom-client expects. For OpenMetrics, prom-client changes the `name` of counters. */

@@ -1,4 +1,4 @@
-import { type OptionKinds, optionOf, optionsOf, readOptions } from '@holdfast/contract/internal';
+import { checkOptions, type OptionKinds, optionOf, optionsOf, readOptions } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
@@ -7,7 +7,6 @@ import { connectionTokens } from '../connection/connection.providers.js';
 import { HOLDFAST_OPTION_RULES } from '../connection/open-store.js';
 import { HoldfastModule } from '../holdfast.module.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
-import { checkOptions } from '../option-rules.js';
 import { HoldfastWorkersModule } from '../worker/holdfast-workers.module.js';
 import { fallbackRootProviders, spareFallbacksFromOverrides, UNUSED_STORE } from './fallback-root.js';
 import { HoldfastTesting } from './holdfast-testing.js';
@@ -52,7 +51,7 @@ export class HoldfastTestingModule {
   static forRoot(given: HoldfastTestingOptions): DynamicModule {
     checkKeys(SUBJECT, given, [...Object.keys(OPTIONS), 'connections']);
     const { connections, ...rest } = given;
-    const options = readOptions('HoldfastTestingModule', rest, OPTIONS);
+    const options = readOptions(SUBJECT, rest, OPTIONS);
     return {
       module: HoldfastTestingModule,
       imports: connections === undefined ? [] : rootModules(connections, options),

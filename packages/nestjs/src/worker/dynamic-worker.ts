@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { checkOptions, optionsOf } from '@holdfast/contract/internal';
 import {
   type ChunkOptions,
   type Handler,
@@ -12,7 +13,7 @@ import { type Connection } from '../connection/connection.js';
 import { DuplicateHandlerError } from '../holdfast.errors.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type OnConnection } from '../holdfast-options.js';
-import { CHECKED_ELSEWHERE, checkOptions, FUNCTION, TEXT } from '../option-rules.js';
+import { CHECKED_ELSEWHERE, FUNCTION, TEXT } from '../option-rules.js';
 import { ANY_JOB, type HandlerMethod, type ProcessorOptions } from '../processor/processor-metadata.js';
 import { PROCESSOR_OPTION_RULES } from '../processor/processor-settings.js';
 import { findConnection, type QueueWorkerPlan } from './worker-plans.js';
@@ -76,7 +77,7 @@ export function planDynamicWorker(
   connections: readonly Connection[],
   dynamic: NonNullable<QueueWorkerPlan['dynamic']>,
 ): QueueWorkerPlan {
-  checkOptions(PLACE, given, RULES);
+  checkOptions(optionsOf(PLACE, PLACE), given, RULES);
   const { queue: named, connection: name = DEFAULT_CONNECTION, ...rest } = given;
   const { handler, handlers: byName = {}, chunks: inChunks = {}, ...options } = rest;
   const connection = findConnection(name, PLACE, connections);

@@ -1,5 +1,5 @@
 import type { Clock, JobStore } from '@holdfast/contract';
-import { readOptions } from '@holdfast/contract/internal';
+import { optionsFor, readOptions } from '@holdfast/contract/internal';
 
 /** Matches every function type. */
 type AnyFunction = (...args: never[]) => unknown;
@@ -164,7 +164,7 @@ export class FaultInjector<Store extends JobStore = JobStore> {
   }
 
   #add(methods: readonly string[], run: Interceptor['run'], options: FaultOptions = {}): Fault {
-    const { times = Infinity } = readOptions('a fault', options, { times: 'number', when: 'other' });
+    const { times = Infinity } = readOptions(optionsFor('FaultInjector'), options, { times: 'number', when: 'other' });
     const interceptor = { methods, run, remaining: times };
     this.#interceptors.add(interceptor);
     return { remove: () => void this.#interceptors.delete(interceptor) };

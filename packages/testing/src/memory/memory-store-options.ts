@@ -1,5 +1,5 @@
 import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
-import { checkStoreOptions, readOptions } from '@holdfast/contract/internal';
+import { checkStoreOptions, optionsOf, readOptions } from '@holdfast/contract/internal';
 
 export interface MemoryStoreOptions {
   /** The source of time, usually a `VirtualClock`. */
@@ -23,7 +23,7 @@ export interface MemoryStoreOptions {
 
 export function readMemoryOptions(options: MemoryStoreOptions): MemoryStoreOptions {
   checkStoreOptions('memoryStore', options, '{ clock: new VirtualClock(), random: new SeededRandom(1) }');
-  return readOptions('memoryStore', options, {
+  return readOptions(optionsOf('memoryStore'), options, {
     clock: 'other',
     random: 'other',
     retention: 'other',

@@ -5,7 +5,8 @@ import type { ActionOrigin } from '../../job-selection.js';
 import type { ClaimRequest } from '../../job-store.js';
 import { integerRange, mustBe, oneOf } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
-import { invalidArgument, invalidValue, type Subject, unknownKey } from './subject.js';
+import { checkObject, checkOptions } from './options.js';
+import { invalidArgument, invalidValue, type Subject } from './subject.js';
 import { nameProblem, textProblem } from './text.js';
 
 /** Validation of call arguments. Each function throws an InvalidArgumentError that names the argument. */
@@ -107,11 +108,8 @@ export function checkedMs(argument: string, ms: number, min: number, max: number
  * @throws InvalidArgumentError
  */
 export function checkKeys(subject: Subject, given: object, allowed?: readonly string[]): void {
-  if (typeof given !== 'object' || given === null || Array.isArray(given))
-    throw invalidValue(subject, given, 'an object');
-  for (const name of Object.keys(given)) {
-    if (allowed !== undefined && !allowed.includes(name)) throw unknownKey(subject, name, allowed);
-  }
+  if (allowed === undefined) checkObject(subject, given);
+  else checkOptions(subject, given, allowed);
 }
 
 export function checkInteger(subject: Subject, value: number, min: number, max: number): void {

@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
-import { readOptions } from './options.js';
+import { checkOptions, readOptions } from './options.js';
+import { optionsFor } from './subject.js';
 
 const KINDS = { migrate: 'flag', connectionsMax: 'number', pollMs: 'number', callTimeoutMs: 'number', schema: 'other' };
+const STORE = optionsFor('Store');
 
 function read(given: object) {
   const warnings: string[] = [];
-  return { options: readOptions('the store', given, KINDS, { warn: (line) => warnings.push(line) }), warnings };
+  return { options: readOptions(STORE, given, KINDS, { warn: (line) => warnings.push(line) }), warnings };
 }
 
 it.each([
@@ -16,11 +18,8 @@ it.each([
   expect(read({ migrate: value })).toEqual({ options: { migrate }, warnings: [] });
 });
 
-it('keeps reading any other text as true, with a warning', () => {
-  expect(read({ migrate: 'always' })).toEqual({
-    options: { migrate: true },
-    warnings: ["migrate must be a boolean, but received 'always'. It is read as true."],
-  });
+it.each(['always', 2, {}, []])('rejects %j as a flag', (migrate) => {
+  expect(() => read({ migrate })).toThrow(/^Store: migrate must be a boolean, but received /);
 });
 
 it('converts decimal numbers, and leaves other text to validation', () => {
@@ -33,11 +32,55 @@ it('reads inherited options', () => {
 });
 
 it.each([
-  ['migarte', 'Did you mean "migrate"?'],
-  ['POLL_MS', 'Did you mean "pollMs"?'],
+  ['migarte', '(did you mean migrate?)'],
+  ['POLL_MS', '(did you mean pollMs?)'],
+  ['transaction', 'is unknown'],
+])('rejects the mistaken option %s, without quoting its value', (name, advice) => {
+  expect(() => read({ [name]: 'secret' })).toThrow(advice);
+  expect(() => read({ [name]: 'secret' })).not.toThrow('secret');
+  expect(read({ [name]: undefined }).warnings).toEqual([]);
+});
+
+it.each([
   ['maxConnections', 'Did you mean "connectionsMax"?'],
   ['callTimeout', 'Did you mean "callTimeoutMs"?'],
-  ['idleMs', 'The options are migrate, connectionsMax, pollMs, callTimeoutMs, schema.'],
-])('warns about the unknown option %s', (name, advice) => {
-  expect(read({ [name]: 'secret' }).warnings).toEqual([`Unknown option "${name}" of the store is ignored. ${advice}`]);
+  ['schemas', 'Did you mean "schema"?'],
+  ['attempts', 'The options are migrate, connectionsMax, pollMs, callTimeoutMs, schema.'],
+])('only warns of %s, which may belong to the rest of a configuration', (name, advice) => {
+  const { warnings } = read({ schema: 'jobs', [name]: 'secret' });
+  expect(warnings).toEqual([`Store: option ${name} is unknown, and is ignored. ${advice}`]);
+});
+
+it.each([
+  ['leaseMs', 'limiter', 'url'],
+  ['defaults', 'attempts', 'prefix'],
+])("beside %s, rejects BullMQ's %s but not its %s", (known, governing, common) => {
+  const warnings: string[] = [];
+  const check = (name: string) => checkOptions(STORE, { [name]: 1 }, [known], { warn: (line) => warnings.push(line) });
+  expect(() => check(governing)).toThrow(`option ${governing} is unknown (use `);
+  check(common);
+  expect(warnings).toEqual([expect.stringContaining(`option ${common} is unknown, and is ignored (use `)]);
+});
+
+it('rejects every unknown name without a logger, and a value that breaks its rule', () => {
+  const rules = { size: { allowed: 'a number', accepts: Number.isFinite } };
+  expect(() => checkOptions(STORE, { url: undefined }, rules)).toThrow('option url is unknown');
+  expect(() => checkOptions(STORE, { size: 'big' }, rules)).toThrow(
+    "Store: size must be a number, but received 'big'.",
+  );
+  expect(() => checkOptions(STORE, { size: undefined }, rules)).not.toThrow();
+});
+
+it.each([{ edition: 2027 }, { edition: undefined }, { includeDeprecated: false }])('accepts a leftover %j', (given) => {
+  expect(read(given)).toEqual({ options: {}, warnings: [] });
+  expect(() => checkOptions(STORE, given, [])).not.toThrow();
+});
+
+it.each([
+  ['edition', 2026, 'Remove it'],
+  ['includeDeprecated', true, 'Remove it'],
+  ['lookEveryMs', 100, 'Use pollIntervalMs.'],
+  ['retryRefusedEveryMs', 100, 'Use retryRejectedEveryMs.'],
+])('rejects %s: %j, which would otherwise be ignored', (name, value, advice) => {
+  expect(() => read({ [name]: value })).toThrow(`Store: option ${name} is not supported. ${advice}`);
 });

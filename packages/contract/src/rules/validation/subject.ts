@@ -19,8 +19,14 @@ export function optionsOf(call: string, argument = `the options of ${call}`): Na
   return { argument, owner: `${call}()` };
 }
 
-export function optionOf(options: NamedValue, path: string): NamedValue {
-  return { ...options, argument: `${path} of ${options.argument}`, path };
+/** Options that no single call receives, such as those of a worker. @param owner Starts the error's message. */
+export function optionsFor(owner: string): NamedValue {
+  return { argument: `the options of ${owner}`, owner };
+}
+
+export function optionOf(options: Subject, path: string): NamedValue {
+  const parent = named(options);
+  return { ...parent, argument: `${path} of ${parent.argument}`, path };
 }
 
 /** @param problem Follows the subject's path, and has no final period. */
@@ -40,12 +46,14 @@ export function invalidValue(
 }
 
 export function unknownKey(subject: Subject, key: string, known: readonly string[]): InvalidArgumentError {
+  return invalidOption(subject, key, unknownOption(key, known));
+}
+
+/** For an option whose name is the mistake. */
+export function invalidOption(subject: Subject, key: string, problem: string, hint?: string): InvalidArgumentError {
   const parent = named(subject);
   const path = parent.path === undefined ? `option ${describedKey(key)}` : `${parent.path}.${describedKey(key)}`;
-  return invalidArgument(
-    { ...parent, argument: `An option name in ${parent.argument}`, path },
-    unknownOption(key, known),
-  );
+  return invalidArgument({ ...parent, argument: `An option name in ${parent.argument}`, path }, problem, hint);
 }
 
 function named(subject: Subject): NamedValue {

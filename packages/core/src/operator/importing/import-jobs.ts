@@ -7,7 +7,7 @@ import {
   type NewJob,
 } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
-import { didYouMean, readOptions } from '@holdfast/contract/internal';
+import { didYouMean, optionsOf, readOptions } from '@holdfast/contract/internal';
 import { checkLimitSupport, checkNewJobs, STORE_LIMITS } from '@holdfast/contract/rules';
 import { contentHash } from '../../job-files/content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
@@ -37,7 +37,7 @@ export interface ImportOptions {
  * importing the file again adds the rest.
  */
 export async function importJobs(store: JobStore, source: ImportSource, given: ImportOptions): Promise<ImportReport> {
-  const options = readOptions('importJobs', given, {
+  const options = readOptions(optionsOf('importJobs'), given, {
     nowMs: 'number',
     preview: 'flag',
     allowSimilarQueues: 'flag',

@@ -1,5 +1,11 @@
 import type { Clock, EntryStore, JobStore, TickOutcome } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf, type OptionKinds, readOptions } from '@holdfast/contract/internal';
+import {
+  type BackgroundTask,
+  backgroundTasksOf,
+  type OptionKinds,
+  optionsFor,
+  readOptions,
+} from '@holdfast/contract/internal';
 import { checkInteger, checkText, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 import { storeFor } from '../../runtime/checked-store.js';
 import { runInCurrentContext } from '../../runtime/context-runner.js';
@@ -107,7 +113,7 @@ export class Scheduler {
       id,
       unref = false,
       maintenanceMs = MAINTENANCE_MS,
-    } = readOptions('a scheduler', options, OPTIONS);
+    } = readOptions(optionsFor('Scheduler'), options, OPTIONS);
     checkText('id', id, STORE_LIMITS.workerNameBytesMax);
     checkInteger('maintenanceMs', maintenanceMs, 1000, MAINTENANCE_MS_MAX);
     this.#events = new Emitter(runInContext);

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { warnUnknownOptions } from '@holdfast/contract/internal';
+import { checkOptions, type Subject, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { readsBullProperty } from '../../job-options/bull-leftovers.js';
 import type { JobName } from '../../job-options/job-options.js';
@@ -127,7 +127,7 @@ export function planWarnings(
 }
 
 /** @throws InvalidArgumentError */
-export function checkedConcurrency(concurrency: number, option = 'concurrency'): number {
+export function checkedConcurrency(concurrency: number, option: Subject = 'concurrency'): number {
   checkInteger(option, concurrency, 1, STORE_LIMITS.claimJobsMax);
   return concurrency;
 }
@@ -141,7 +141,7 @@ export function checkedNewConcurrency(concurrency: number): number {
 /** Applies the default. @throws InvalidArgumentError */
 export function checkedChunk(option: string, chunk: ChunkOptions): Required<ChunkOptions> {
   checkKeys(option, chunk);
-  warnUnknownOptions(option, chunk, ['size', 'waitMs']);
+  checkOptions(option, chunk, ['size', 'waitMs'], WARN_OF_OTHERS);
   const { size, waitMs = 50 } = chunk;
   checkInteger(`${option}.size`, size, 1, STORE_LIMITS.claimJobsMax);
   checkInteger(`${option}.waitMs`, waitMs, 0, STORE_LIMITS.leaseMsMax);
