@@ -15,6 +15,8 @@ export interface PublishedRules {
   readonly defaults?: JobDefaults | undefined;
   /** See `declareAmbiguousOptions`. */
   readonly ambiguousOptions?: readonly string[];
+  /** Whether an application has registered the queue. */
+  readonly isRegistered?: boolean;
   /** Whether each part comes from a process that does not run the queue's jobs. */
   readonly isProducerCodec?: boolean;
   readonly isProducerDefaults?: boolean;
@@ -46,7 +48,7 @@ export async function syncPublished(
   return published;
 }
 
-/** A worker publishes rules for its queue, as does an application that has a processor but runs no workers. */
+/** A worker publishes rules for its queue, as does an application that registers it. */
 export async function hasPublishedRules(store: RuleStore, queue: string): Promise<boolean> {
   return Boolean((await store.entries?.({ namespace, keys: [queue] }))?.entries.length);
 }
@@ -60,7 +62,8 @@ function parse(entry: Entry | undefined): PublishedRules {
   };
 }
 
-function stringify({ codec, defaults, ambiguousOptions, isProducerCodec, isProducerDefaults }: PublishedRules): string {
+function stringify(rules: PublishedRules): string {
+  const { codec, defaults, ambiguousOptions, isRegistered, isProducerCodec, isProducerDefaults } = rules;
   const { format, id, readsJson } = codec ?? {};
   const queueDefaults = queuePartOf(defaults);
   return JSON.stringify({
@@ -70,6 +73,7 @@ function stringify({ codec, defaults, ambiguousOptions, isProducerCodec, isProdu
     defaults,
     queueDefaults,
     ambiguousOptions,
+    isRegistered,
     isProducerCodec,
     isProducerDefaults,
   });

@@ -38,6 +38,7 @@ export class QueueRules {
   readonly followedCodec: PayloadCodec;
   readonly defaults: JobDefaults | undefined;
   readonly ambiguousOptions: readonly string[];
+  readonly isRegistered: boolean;
   readonly declared: DeclaredRules;
   readonly #ownCodec: PayloadCodec | undefined;
   readonly #warn: ((message: string) => void) | undefined;
@@ -59,6 +60,7 @@ export class QueueRules {
     this.defaults =
       declared.defaults ?? (rootDefaults ? mergedDefaults(rootDefaults, published.defaults) : published.defaults);
     this.ambiguousOptions = published.ambiguousOptions ?? [];
+    this.isRegistered = published.isRegistered ?? false;
     this.declared = declared;
     this.#ownCodec = codec;
     this.#warn = warn;
