@@ -5,6 +5,7 @@ import { checkedRun, checkLimitDeclaration, Flows, type FlowsOptions } from '@ho
 import type { FactoryProvider, InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
+import { reportingWaits } from '../flow/flow-waits.js';
 import { SeveralRootsError } from '../holdfast.errors.js';
 import { connectionToken, DEFAULT_CONNECTION, getFlowsToken, getStoreToken, optionsToken } from '../holdfast.tokens.js';
 import type { HoldfastAsyncOptions, HoldfastOptions } from '../holdfast-options.js';
@@ -173,10 +174,7 @@ function flowsProvider(connection: string | undefined): FactoryProvider {
 
 function flowsOf({ applicationStore: store, overrides, queues }: Connection): Flows {
   if (!supportsFlows(store)) return throwingOnUse({ store });
-  const flows = overrides?.createFlows(store) ?? new Flows({ store });
-  const watch = flows.watch.bind(flows);
-  flows.watch = (id, options) => queues.waits.watch(options?.signal, (signal) => watch(id, { ...options, signal }));
-  return flows;
+  return reportingWaits(overrides?.createFlows(store) ?? new Flows({ store }), queues.waits);
 }
 
 /**

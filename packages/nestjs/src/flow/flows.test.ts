@@ -1,7 +1,8 @@
 import 'reflect-metadata';
+import { setTimeout as pause } from 'node:timers/promises';
 import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { Injectable, Logger } from '@nestjs/common';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { startApp, storeIn } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
@@ -107,6 +108,70 @@ it.each(['onApplicationBootstrap', 'onModuleDestroy'])('%s can wait for a flow',
   const providers = [...APP.providers, { provide: 'hook', inject: [Calculator], useFactory }];
   await (await startApp({ ...APP, providers })).app.close();
   expect(sums).toEqual([5]);
+});
+
+describe('a bootstrap hook', () => {
+  /** Boots an application, and returns what its hook returned. */
+  async function resultOfHook(run: (calculator: Calculator) => Promise<unknown>, directory?: string): Promise<unknown> {
+    let result: unknown;
+    const useFactory = (calculator: Calculator) => ({
+      onApplicationBootstrap: async () => (result = await run(calculator)),
+    });
+    const providers = [...APP.providers, { provide: 'hook', inject: [Calculator], useFactory }];
+    await startApp({ ...APP, providers }, directory === undefined ? {} : { directory });
+    return result;
+  }
+
+  const finalState = async (flows: Flows, id: string) => (await Array.fromAsync(flows.watch(id))).at(-1)?.state;
+
+  it('can watch a flow, while other jobs stay queued', async () => {
+    const states = await resultOfHook(async ({ flows, numbers, sums }) => {
+      const other = await sums.enqueue('sum', null);
+      const { id } = await flows.enqueue({
+        a: numbers.draft('value', 1),
+        b: numbers.draft('value', 2, { after: ['a'] }),
+      });
+      return [await finalState(flows, id), (await sums.job(other.id))?.state];
+    });
+    expect(states).toEqual(['completed', 'ready']);
+  });
+
+  it('can watch a flow and a batch that an earlier process enqueued', async () => {
+    const directory = temporaryDirectory();
+    const producer = await startApp(APP, { directory, workers: false });
+    const calculator = producer.app.get(Calculator);
+    const flow = await calculator.enqueue(2, 3);
+    const batch = await calculator.flows.openBatch({ callback: calculator.sums.draft('sum', null) });
+    await batch.add([calculator.numbers.draft('value', 1)]);
+    await batch.seal();
+    await producer.app.close();
+    const watchBoth = async ({ flows }: Calculator) => [
+      await finalState(flows, batch.id),
+      await finalState(flows, flow.id),
+    ];
+    expect(await resultOfHook(watchBoth, directory)).toEqual(['completed', 'completed']);
+  });
+
+  it('can watch a batch that is still growing', async () => {
+    const state = await resultOfHook(async ({ flows, numbers, sums }) => {
+      const batch = await flows.openBatch({ callback: sums.draft('sum', null) });
+      const watching = finalState(flows, batch.id);
+      await pause(50);
+      await batch.add([numbers.draft('value', 1)]);
+      await batch.seal();
+      return watching;
+    });
+    expect(state).toBe('completed');
+  });
+
+  it('can poll a flow', async () => {
+    const state = await resultOfHook(async (calculator) => {
+      const { id } = await calculator.enqueue(2, 3);
+      while ((await calculator.flows.get(id))?.state === 'running') await pause(5);
+      return (await calculator.flows.get(id))?.state;
+    });
+    expect(state).toBe('completed');
+  });
 });
 
 it('logs once that flows cannot advance, and recovers', async () => {

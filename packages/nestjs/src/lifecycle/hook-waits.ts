@@ -1,4 +1,11 @@
-import { type CommitJob, type JobId, type JobState, type JobStore } from '@holdfast/contract';
+import {
+  type CommitJob,
+  type FlowDetail,
+  type FlowId,
+  type JobId,
+  type JobState,
+  type JobStore,
+} from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import type { Logger } from '@nestjs/common';
 import type { ConnectionGateways } from '../connection/connection-gateways.js';
@@ -6,9 +13,9 @@ import { EscapingLogger } from '../escaping-logger.js';
 import { isFlowJob } from '../flow/flow-commits.js';
 import type { ShutdownHookContext } from './nest-internals.js';
 
-/** This many reads of one unfinished job, or of the counts of one busy queue, are a polling loop. */
+/** This many reads of one unfinished job or flow, or of the counts of one busy queue, are a polling loop. */
 const POLLING_READS = 3;
-/** Hooks that are still running this long after one of them enqueued a job may be waiting for it. */
+/** Hooks that are still running this long after one of them enqueued a job cause a warning. */
 export const STALLED_HOOK_MS = 10_000;
 
 /** A job that a hook waits for. Without a name: all jobs of the queue. */
@@ -53,6 +60,8 @@ export class HookWaits {
   readonly #stallTimers = new Map<string, NodeJS.Timeout>();
   /** The jobs of the flows that hooks have enqueued, once for each queue and name. */
   readonly #flowJobs = new Map<string, Awaited>();
+  /** The waits for flows. A batch can grow while a hook waits for it. */
+  readonly #onFlowJob = new Set<(job: Awaited) => void>();
   #connection: HookConnection | undefined;
   #workersOf: (queue: string) => HookWorker[] = () => [];
 
@@ -87,74 +96,153 @@ export class HookWaits {
 
   /** Runs the job that a hook is waiting for with `waitFor`. Settles as `waiting` does. */
   async during(waiting: Promise<unknown>, queue: string, id: JobId, signal?: AbortSignal): Promise<unknown> {
-    let isWaiting = true;
-    let releases: Release[] = [];
-    const serve = async () => {
+    const end = this.#beginWait(`Holdfast ${queue}`, `job ${id}`, signal, async () => {
       // If the read fails, the name is unknown and the whole queue runs.
       const job = await this.#connection!.store.job(id).catch(() => ({ state: 'ready', name: undefined }) as const);
-      if (!isWaiting || !isUnfinished(job?.state)) return;
+      if (job === undefined || !isUnfinished(job.state)) return undefined;
+      const awaited = { queue, name: job.name };
       // A job of a flow can start only after other jobs have run.
-      const others = job !== undefined && 'noticeTag' in job ? this.#flowJobs.values() : [];
-      releases = [{ queue, name: job?.name }, ...others].map((awaited) => this.#run(awaited));
-    };
-    const timer = this.#connection === undefined ? this.#serveLater(serve, queue, id) : void serve();
+      return () => ('noticeTag' in job ? this.#runFlow([awaited, ...this.#flowJobs.values()]) : this.#run(awaited));
+    });
+    return waiting.finally(end);
+  }
+
+  /** Runs the jobs of the flow that a hook is watching. Yields what `updates` does. */
+  async *duringFlow<Update>(
+    updates: AsyncIterable<Update>,
+    id: FlowId,
+    read: () => Promise<FlowDetail | undefined>,
+    signal: AbortSignal | undefined,
+  ): AsyncIterable<Update> {
+    const end = this.#beginWait('Holdfast', `flow ${id}`, signal, async () => {
+      // If the read fails, only the jobs that hooks have enqueued are known.
+      const flow = await read().catch(() => 'unknown' as const);
+      if (flow === 'unknown') return () => this.#runFlow(this.#flowJobs.values());
+      return flow?.state === 'running' ? () => this.#runFlow(this.#jobsOf(flow)) : undefined;
+    });
     try {
-      return await waiting;
+      yield* updates;
     } finally {
-      isWaiting = false;
-      realTime.clearTimeout(timer);
-      this.#early.delete(serve);
-      const released = Promise.all(releases.map((release) => release()));
-      // The hook may next close a resource that the handler uses, so other jobs of that name must finish first.
-      if (!signal?.aborted) await released;
+      await end();
     }
   }
 
-  /** Records that a hook read a job or, without an id, the counts of a queue. */
-  async noteRead(job: Awaited, id: JobId | undefined, isPending: boolean): Promise<void> {
-    if (this.#connection === undefined) return;
-    const key = JSON.stringify([job.queue, id]);
-    const poll = this.#polls.get(key) ?? { reads: 0 };
-    if (isPending) {
-      this.#polls.set(key, poll);
-      if (++poll.reads === POLLING_READS) poll.release = this.#run(job);
-    } else {
-      this.#polls.delete(key);
-      await poll.release?.();
-    }
+  /** Records that a hook read a job. */
+  noteJobRead(job: Awaited, id: JobId, isPending: boolean): Promise<void> {
+    return this.#noteRead(`job ${id}`, isPending, () => this.#run(job));
+  }
+
+  /** Records that a hook read a flow or a batch. */
+  noteFlowRead(id: FlowId, flow: FlowDetail | undefined): Promise<void> {
+    return this.#noteRead(`flow ${id}`, flow?.state === 'running', () => this.#runFlow(this.#jobsOf(flow!)));
+  }
+
+  /** Records that a hook read the counts of a queue. During the boot that may be for a gauge, so it starts no job. */
+  noteCountsRead(queue: string, isBusy: boolean): Promise<void> {
+    return this.#noteRead(`queue ${queue}`, isBusy, () => {
+      if (this.#shutdownHooks !== undefined) return this.#run({ queue });
+      if (this.#workersOf(queue).length > 0 || this.#connection!.gateways.delivers(queue)) {
+        this.#warn(`The counts of the queue "${queue}" were read ${POLLING_READS} times while the application starts.`);
+      }
+      return undefined;
+    });
   }
 
   /** Records that a hook enqueued a job. It may wait for it in a way that cannot be detected, such as on an event. */
   noteEnqueued(job: CommitJob): void {
     const { queue, name } = job;
     const key = JSON.stringify([queue, name]);
-    if (isFlowJob(job)) this.#flowJobs.set(key, { queue, name });
-    if (this.#stallTimers.has(key) || !this.#workersOf(queue).some((worker) => worker.handles(name))) return;
-    const onStalled = () => {
-      this.#connection?.logger.warn(
+    if (!this.#stallTimers.has(key) && this.#workersOf(queue).some((worker) => worker.handles(name))) {
+      const problem =
         `Lifecycle hooks are still running ${STALLED_HOOK_MS} ms after one of them enqueued a "${name}" job on the ` +
-          `queue "${queue}". Starting "${name}" jobs now, in case the hook is waiting for one. ` +
-          'To wait for a job in a hook, use queue.waitFor().',
-      );
-      this.#run({ queue, name });
+        `queue "${queue}".`;
+      this.#stallTimers.set(key, realTime.setTimeout(() => this.#warn(problem), STALLED_HOOK_MS).unref());
+    }
+    if (!isFlowJob(job) || this.#flowJobs.has(key)) return;
+    this.#flowJobs.set(key, { queue, name });
+    for (const onAdded of this.#onFlowJob) onAdded({ queue, name });
+  }
+
+  #warn(problem: string): void {
+    this.#connection!.logger.warn(
+      `${problem} While hooks run, this process starts only the jobs that they wait for with queue.waitFor(id). ` +
+        'If a hook is waiting for a job in another way, call waitFor instead.',
+    );
+  }
+
+  async #noteRead(key: string, isPending: boolean, onPolling: () => Release | undefined): Promise<void> {
+    if (this.#connection === undefined) return;
+    const poll = this.#polls.get(key) ?? { reads: 0 };
+    if (isPending) {
+      this.#polls.set(key, poll);
+      if (++poll.reads === POLLING_READS) poll.release = onPolling();
+    } else {
+      this.#polls.delete(key);
+      await poll.release?.();
+    }
+  }
+
+  /**
+   * @param prepare reads what is awaited, and returns the function that runs it unless it has finished
+   * @returns the function to call when the wait ends
+   */
+  #beginWait(
+    context: string,
+    subject: string,
+    signal: AbortSignal | undefined,
+    prepare: () => Promise<(() => Release) | undefined>,
+  ): Release {
+    let isWaiting = true;
+    let release: Release | undefined;
+    const serve = async () => {
+      const run = await prepare();
+      if (isWaiting) release = run?.();
     };
-    this.#stallTimers.set(key, realTime.setTimeout(onStalled, STALLED_HOOK_MS).unref());
+    const timer = this.#connection === undefined ? this.#serveLater(serve, context, subject) : void serve();
+    return async () => {
+      isWaiting = false;
+      realTime.clearTimeout(timer);
+      this.#early.delete(serve);
+      const released = release?.();
+      // The hook may next close a resource that the handler uses, so other jobs of that name must finish first.
+      if (!signal?.aborted) await released;
+    };
   }
 
   /** A handler may need any provider, so none runs until all of them are initialized. */
-  #serveLater(serve: () => Promise<void>, queue: string, id: JobId): NodeJS.Timeout {
+  #serveLater(serve: () => Promise<void>, context: string, subject: string): NodeJS.Timeout {
     this.#early.add(serve);
     const onStalled = () => {
       if (!this.#early.has(serve)) return;
-      new EscapingLogger(`Holdfast ${queue}`).warn(
-        `A wait for job ${id} began ${STALLED_HOOK_MS} ms ago, and modules are still being initialized. This process ` +
-          'runs no job until then. If onModuleInit or a factory awaits the job, move that to onApplicationBootstrap.',
+      new EscapingLogger(context).warn(
+        `A wait for ${subject} began ${STALLED_HOOK_MS} ms ago, and modules are still being initialized. This process ` +
+          'runs no job until then. If onModuleInit or a factory awaits it, move that to onApplicationBootstrap.',
       );
     };
     return realTime.setTimeout(onStalled, STALLED_HOOK_MS).unref();
   }
 
+  /** Runs the jobs of a flow, and those that are added to a flow until the release. */
+  #runFlow(jobs: Iterable<Awaited>): Release {
+    const releases = [...jobs].map((job) => this.#run(job));
+    const onAdded = (job: Awaited) => void releases.push(this.#run(job));
+    this.#onFlowJob.add(onAdded);
+    return async () => {
+      this.#onFlowJob.delete(onAdded);
+      await Promise.all(releases.map((release) => release()));
+    };
+  }
+
+  /** A batch records only the queues of its jobs. Their names are known if a hook has enqueued them. */
+  #jobsOf({ members, queues = [] }: FlowDetail): Awaited[] {
+    const enqueued = Map.groupBy(this.#flowJobs.values(), ({ queue }) => queue);
+    return [...members, ...queues.flatMap((queue) => enqueued.get(queue) ?? { queue })];
+  }
+
   #run({ queue, name }: Awaited): Release {
+    const key = JSON.stringify([queue, name]);
+    realTime.clearTimeout(this.#stallTimers.get(key));
+    this.#stallTimers.delete(key);
     const releases = this.#workersOf(queue).flatMap((worker) => worker.runTemporarily(name) ?? []);
     const { overrides, logger } = this.#connection!;
     const started = releases.length === 0 ? this.#startGateways({ queue, name }) : overrides?.afterWorkersStart();

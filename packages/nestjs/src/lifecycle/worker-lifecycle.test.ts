@@ -58,6 +58,12 @@ function hook(name: string, run: (mail: Queue, log: EventLog) => unknown): Provi
   };
 }
 
+function spyOnWarnings() {
+  const warn = vi.spyOn(Logger.prototype, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  return warn;
+}
+
 function moduleWith(metadata: Omit<DynamicModule, 'module'>): DynamicModule {
   return { module: class Feature {}, ...metadata };
 }
@@ -147,31 +153,46 @@ describe.each(['onApplicationBootstrap', 'onModuleDestroy', 'beforeApplicationSh
     expect(during).toEqual(['echoed', 'done']);
   });
 
-  it('can poll until the queue is empty', async () => {
-    const draining = hook(name, async (mail, log) => {
-      await mail.enqueue('echo', null);
-      while ((await mail.counts()).completed === 0) await pause(5);
-      log.add('drained');
-    });
-    const { app, log } = await startApp({ imports: [mail()], providers: [Mailer, draining] });
-    await app.close();
-    expect(log.entries).toEqual(['echoed', 'drained']);
-  });
-
-  it('can wait for an effect of a job that it enqueued', async () => {
+  it('starts no job by being slow, and gets a warning that names waitFor', async () => {
+    const warn = spyOnWarnings();
     onTestFinished(() => void vi.useRealTimers());
-    const during = await duringHook(async (mail, log) => {
+    const during = await duringHook(async (mail) => {
       vi.useFakeTimers({ toFake: ['setTimeout'] });
       onTestFinished(followFakeTimers());
       const enqueued = mail.enqueue('echo', null);
       vi.advanceTimersByTime(STALLED_HOOK_MS);
       vi.useRealTimers();
       await enqueued;
-      await log.seen('echoed');
+      await pause(100);
       return 'done';
     });
-    expect(during).toEqual(['echoed', 'done']);
+    expect(during).toEqual(['done']);
+    expect(warn).toHaveBeenCalledWith(expect.stringMatching(/enqueued a "echo" job.*queue\.waitFor/));
   });
+});
+
+it.each(['onModuleDestroy', 'beforeApplicationShutdown'])('%s can poll until the queue is empty', async (name) => {
+  const draining = hook(name, async (mail, log) => {
+    await mail.enqueue('echo', null);
+    while ((await mail.counts()).completed === 0) await pause(5);
+    log.add('drained');
+  });
+  const { app, log } = await startApp({ imports: [mail()], providers: [Mailer, draining] });
+  await app.close();
+  expect(log.entries).toEqual(['echoed', 'drained']);
+});
+
+it('reading the counts during the boot starts no job, and causes one warning that names waitFor', async () => {
+  const warn = spyOnWarnings();
+  const gauge = hook('onApplicationBootstrap', async (mail, log) => {
+    await mail.enqueue('echo', null);
+    for (let reads = 0; reads < 10; reads++) await mail.counts().then(() => pause(10));
+    log.add('ready');
+  });
+  const { log } = await startApp({ imports: [mail()], providers: [Mailer, gauge] });
+  await log.seen('echoed');
+  expect(log.entries).toEqual(['ready', 'echoed']);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/counts of the queue "mail".*queue\.waitFor/)]]);
 });
 
 it('a wait that began in onModuleInit can be awaited in onApplicationBootstrap', async () => {
@@ -187,8 +208,7 @@ it('a wait that began in onModuleInit can be awaited in onApplicationBootstrap',
 });
 
 it('warns of a wait that keeps onModuleInit from ending', async () => {
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
+  const warn = spyOnWarnings();
   onTestFinished(() => void vi.useRealTimers());
   const waiting = hook('onModuleInit', async (mail) => {
     const { id } = await mail.enqueue('echo', null);
