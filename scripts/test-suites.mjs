@@ -143,6 +143,8 @@ export const RELEASE_TESTS = [
   'e2e/examples/docker.test.ts',
   // Records the current build, and runs the compatibility tests on the result.
   'e2e/compatibility/record-release.test.ts',
+  // Compiles the first release, to write its form of bulk operations.
+  'e2e/upgrades/operator-actions.test.ts',
   // The hosted workflow runs this smoke test for each change, on the systems that it is meant for.
   'e2e/crash/platform-smoke.test.ts',
   // The demo and PM2, under signals that the long suite sends to other applications.
@@ -186,9 +188,6 @@ export const EXTENDED_TESTS = [
   'e2e/crash/demo-output.test.ts',
   'e2e/crash/killed-shop.test.ts',
   'e2e/packages/quick-start.test.ts',
-  'e2e/sharing/older-owner.test.ts',
-  'e2e/sharing/previous-release.test.ts',
-  'e2e/upgrades/',
   'packages/cli/test/bullmq/import-bullmq.test.ts',
   'packages/core/test/alerts/outages.test.ts',
   'packages/gateway/test/beanstalk/clients.test.ts',

@@ -18,6 +18,8 @@ import { RELEASES, type Release } from '../compatibility/release.js';
 const ROOT = join(import.meta.dirname, '..', '..');
 const COMPILER = join(ROOT, 'e2e', 'node_modules', 'typescript', 'bin', 'tsc');
 const CACHE = join(ROOT, 'node_modules', '.cache', 'holdfast-releases');
+/** The only release that can run beside the current code. */
+export const PREVIOUS_RELEASE = RELEASES.at(-1)!;
 /** In dependency order. */
 const FOLDERS = ['contract', 'core', 'sql-store', 'store-postgres', 'store-mysql', 'nestjs'] as const;
 /** A change to this file invalidates the cached builds. */
@@ -27,14 +29,10 @@ const BUILD_ID = createHash('sha256')
   .slice(0, 8);
 
 /**
- * Why this run does not build the release, or `undefined` if it does. Builds are slow, so only the release suite makes
- * those before the latest. A release is named after its commit.
+ * Why the release cannot be built, or `undefined` if it can. A release is named after its commit.
  * @throws Error on GitHub Actions, whose default shallow checkout would otherwise skip these tests unnoticed
  */
 export function whyNotBuildable({ name }: Release): string | undefined {
-  if (name !== RELEASES.at(-1)?.name && process.env.HOLDFAST_TEST_FULL !== '1') {
-    return `${name} is not the latest release. Set HOLDFAST_TEST_FULL=1 to build it.`;
-  }
   const { status } = spawnSync('git', ['cat-file', '-e', `${name}^{commit}`], { cwd: ROOT });
   if (status === 0) return undefined;
   const problem = `The commit ${name} is not in this checkout.`;
@@ -42,9 +40,9 @@ export function whyNotBuildable({ name }: Release): string | undefined {
   return `${problem} Run git fetch --unshallow.`;
 }
 
-/** Loads the main entry point of one of the release's packages. */
-export function loadRelease<Exports>(release: Release, folder: (typeof FOLDERS)[number]): Exports {
-  return createRequire(import.meta.url)(join(buildRelease(release), 'packages', folder, 'dist', 'index.js'));
+/** Loads one of the release's packages. @param file A path in its `dist` folder. */
+export function loadRelease<Exports>(release: Release, folder: (typeof FOLDERS)[number], file = 'index.js'): Exports {
+  return createRequire(import.meta.url)(join(buildRelease(release), 'packages', folder, 'dist', file));
 }
 
 /**

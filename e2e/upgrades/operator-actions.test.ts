@@ -75,17 +75,11 @@ it(`continues the audit trail and the bulk operations of ${release.name}`, async
   const before = (await auditTrail(app)).map(({ id, act }) => ({ id, act }));
   await app.close();
 
-  // Booting, reading and finishing an operation of the release leave the log readable for it.
   app = await startApp(current, directory);
   expect(await reached(app, interrupted, 'done')).toMatchObject({ done: JOBS });
   await vi.waitFor(async () => expect((await auditTrail(app))[0]).toMatchObject({ status: 'done' }));
   expect(await auditTrail(app)).toMatchObject(before);
-  await app.close();
-  app = await startApp(released, directory);
-  await reached(app, interrupted, 'done');
-  await app.close();
 
-  app = await startApp(current, directory);
   await app.post(`bulk/operations/${resumed}/resume`);
   await app.post(`bulk/operations/${aborted}/abort`);
   const created = await startCancelling(app, 'created');
@@ -95,6 +89,4 @@ it(`continues the audit trail and the bulk operations of ${release.name}`, async
   expect(operations).toMatchObject([created, interrupted, aborted, resumed].map((id) => ({ id })));
   const added = ['bulk cancel', 'bulk abort', 'bulk resume'].map((act) => ({ act }));
   expect(await auditTrail(app)).toMatchObject([...added, ...before]);
-  await app.close();
-  await expect(startApp(released, directory)).rejects.toMatchObject({ code: 'LOG_VERSION' });
 }, 120_000);

@@ -3,13 +3,10 @@ import type { JobStore } from '@holdfast/contract';
 import { skipMysqlIds } from '@holdfast/store-mysql/moving';
 import { skipPostgresIds } from '@holdfast/store-postgres/moving';
 import { describe, expect, it, onTestFinished, type TestContext, vi } from 'vitest';
-import { RELEASES, type Release } from '../compatibility/release.js';
 import { type Database, MARIADB, POSTGRES, skipReason } from '../compatibility/restore-database.js';
-import { loadRelease, whyNotBuildable } from './build-release.js';
+import { loadRelease, PREVIOUS_RELEASE as release, whyNotBuildable } from './build-release.js';
 import { Traffic } from './traffic.js';
 
-/** Every migration since these releases is additive, so they can open an upgraded schema. */
-const ROLLBACK_RELEASES = RELEASES.filter(({ name }) => name !== '6f373f23');
 const STORES = [
   { database: POSTGRES, folder: 'store-postgres', opener: 'openPostgresStore', skipIds: skipPostgresIds },
   { database: MARIADB, folder: 'store-mysql', opener: 'openMysqlStore', skipIds: skipMysqlIds },
@@ -24,7 +21,7 @@ async function passJob(producer: JobStore, worker: JobStore, queue = 'mail'): Pr
 
 describe.each(STORES)('$folder', ({ database, folder, opener, skipIds }) => {
   /** Returns functions that open one new schema with the release and with the current code. */
-  async function deployment(release: Release, skip: TestContext['skip']) {
+  async function deployment(skip: TestContext['skip']) {
     const reason = whyNotBuildable(release) ?? (await skipReason(database));
     if (reason !== undefined) skip(reason);
     const released = loadRelease<Record<typeof opener, Database['open']>>(release, folder);
@@ -43,39 +40,33 @@ describe.each(STORES)('$folder', ({ database, folder, opener, skipIds }) => {
     return { options, startReleased: () => start(released[opener]), startCurrent: () => start(database.open) };
   }
 
-  it.for(RELEASES)(
-    'runs every migration while $name is busy, and none of its calls fails',
-    async (release, { skip }) => {
-      const { options, startReleased, startCurrent } = await deployment(release, skip);
-      const running = await startReleased();
-      const traffic = new Traffic(running);
-      onTestFinished(() => traffic.stop());
-      await traffic.completes(50);
-      const upgraded = await startCurrent();
-      await traffic.completes(50);
-      await traffic.stop();
+  it('runs every migration while the previous release is busy, and none of its calls fails', async ({ skip }) => {
+    const { options, startReleased, startCurrent } = await deployment(skip);
+    const running = await startReleased();
+    const traffic = new Traffic(running);
+    onTestFinished(() => traffic.stop());
+    await traffic.completes(50);
+    const upgraded = await startCurrent();
+    await traffic.completes(50);
+    await traffic.stop();
 
-      expect(options.logger.warn).not.toHaveBeenCalledWith(expect.stringContaining('lacks migrations'));
-      expect(traffic.errors).toEqual([]);
-      expect(traffic.completed.toSorted()).toEqual(traffic.enqueued.toSorted());
-      await passJob(running, upgraded);
-      await passJob(upgraded, running);
-    },
-  );
+    expect(options.logger.warn).not.toHaveBeenCalledWith(expect.stringContaining('lacks migrations'));
+    expect(traffic.errors).toEqual([]);
+    expect(traffic.completed.toSorted()).toEqual(traffic.enqueued.toSorted());
+    await passJob(running, upgraded);
+    await passJob(upgraded, running);
+  });
 
-  it.for(ROLLBACK_RELEASES)(
-    '$name works with skipped ids, and starts again after an upgrade',
-    async (release, { skip }) => {
-      const { options, startReleased, startCurrent } = await deployment(release, skip);
-      const running = await startReleased();
-      await passJob(running, running);
-      const upgraded = await startCurrent();
-      // A restart of the database has the same effect: job, token, queue and process numbers become large.
-      await skipIds(options);
-      await passJob(running, running, 'new');
-      const rolledBack = await startReleased();
-      await passJob(upgraded, rolledBack);
-      await passJob(rolledBack, rolledBack);
-    },
-  );
+  it('the previous release works with skipped ids, and starts again after an upgrade', async ({ skip }) => {
+    const { options, startReleased, startCurrent } = await deployment(skip);
+    const running = await startReleased();
+    await passJob(running, running);
+    const upgraded = await startCurrent();
+    // A restart of the database has the same effect: job, token, queue and process numbers become large.
+    await skipIds(options);
+    await passJob(running, running, 'new');
+    const rolledBack = await startReleased();
+    await passJob(upgraded, rolledBack);
+    await passJob(rolledBack, rolledBack);
+  });
 });

@@ -83,7 +83,7 @@ test('processes share a directory, and take over from a killed and from a closed
   assert.equal(verify(options.directory).jobs.ready, 201);
 });
 
-test('the whole-file lock used by the first release blocks the store from opening', LIMIT, async (t) => {
+test('a lock on the whole lock file blocks the store from opening', LIMIT, async (t) => {
   const directory = await filledLog(1);
   const core = createRequire(import.meta.url).resolve('@holdfast/core');
   const binary = `fs-native-extensions/prebuilds/${process.platform}-${process.arch}/fs-native-extensions.node`;

@@ -1,12 +1,12 @@
 // A Nest application that enqueues one job per order, and appends a line to RUNS_FILE for each run of a job. It uses
-// only what the first release offers, so that it also runs on that release.
+// only what the previous release offers, so that it also runs on that release.
 import 'reflect-metadata';
 import { appendFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastModule, InjectQueue, InjectStore, logStore, Process, Processor } from '@holdfast/nestjs';
 import { Controller, Get, Module, Param, Post } from '@nestjs/common';
 
-const { QUEUE_DIRECTORY = '', RUNS_FILE = '', GRACE_MS = '5000' } = process.env;
+const { QUEUE_DIRECTORY = '', RUNS_FILE = '', ROOT_OPTIONS = '{}' } = process.env;
 /** Long enough that some jobs are running whenever a process ends. */
 const JOB_MS = 20;
 
@@ -58,7 +58,8 @@ export function shopModule(options = {}) {
     imports: [
       HoldfastModule.forRoot({
         store: logStore({ directory: QUEUE_DIRECTORY }),
-        graceMs: Number(GRACE_MS),
+        graceMs: 5000,
+        ...JSON.parse(ROOT_OPTIONS),
         ...options,
       }),
       HoldfastModule.registerQueue({ name: 'receipts', defaults: { backoff: { kind: 'fixed', baseMs: 10 } } }),

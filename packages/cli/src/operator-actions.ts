@@ -10,8 +10,7 @@ export function actionsOn(store: JobStore, context: CommandContext): Operator['a
 
 export function operatorOn(store: JobStore, { err, now }: CommandContext): Operator {
   const clock = { now, monotonicMs: () => performance.now() };
-  // The application that owns the store may be of an older release than this command.
-  return new Operator({ store, clock, keepLogFormat: true, warn: (message) => err.line(message, 'warning') });
+  return new Operator({ store, clock, warn: (message) => err.line(message, 'warning') });
 }
 
 /**

@@ -35,7 +35,7 @@ function keyed(name: string, term: Term, following: Term[], context: FilterConte
   const more = first.isQuoted ? [] : restOfValue(key, first, following, context);
   const value = [first.value, ...more.map(({ source }) => source)].join(' ');
   const source = sourceOf([...new Set([term, first]), ...more]);
-  return { source, meaning: value === '' ? `"${source}" needs a value.` : key.read(value, context, first.isQuoted) };
+  return { source, meaning: value === '' ? `"${source}" needs a value.` : key.read(value, context) };
 }
 
 function restOfValue({ spans }: Key, first: Term, following: Term[], context: FilterContext): readonly Term[] {

@@ -4,7 +4,7 @@ import { STORE_LIMITS } from '../rules/bounds.js';
 import { isInternalQueue, isRetryFingerprint } from '../rules/filter-matching.js';
 import { didYouMean, folded, nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
-import { comparisonOf, durationMs, FINGERPRINT_SHAPE, FLOW_ID_SHAPE, jobIdOf, knownName, stateOf } from './values.js';
+import { comparisonOf, durationMs, FLOW_ID_SHAPE, jobIdOf, knownName, stateOf } from './values.js';
 
 /** The context needed to interpret a filter. `filterContextOf` reads the first three fields from a store. */
 export interface FilterContext {
@@ -25,7 +25,7 @@ export type Meaning = JobFilter | string;
 export interface Key {
   /** Which following words belong to an unquoted value: all of them, or those that continue a number or a time. */
   readonly spans?: 'phrase' | 'quantity';
-  read(value: string, context: FilterContext, isQuoted?: boolean): Meaning;
+  read(value: string, context: FilterContext): Meaning;
 }
 
 const RETRYING: JobFilter = { state: 'scheduled', retrying: true };
@@ -34,7 +34,7 @@ const KEYS: Readonly<Record<string, Key>> = {
   state: { read: readState },
   queue: { read: readQueue },
   name: { read: (name, { names = [] }) => ({ name: knownName(name, names) ?? name }) },
-  group: { read: readGroup },
+  group: { read: (group) => ({ group }) },
   flow: { read: readFlow },
   schedule: { read: (schedule) => ({ schedule }) },
   worker: { read: (worker) => ({ worker }) },
@@ -102,11 +102,6 @@ function readQueue(value: string, { queues }: FilterContext): Meaning {
   if (queue !== undefined) return { queue };
   const similar = nearMiss(value, queues);
   return `Unknown queue "${value}".${similar === undefined ? '' : ` ${didYouMean(value, similar)}`}`;
-}
-
-/** Saved views and links of the first release use `group:` for what is now `cause:`. They never quote the value. */
-function readGroup(value: string, _context: FilterContext, isQuoted = false): Meaning {
-  return !isQuoted && FINGERPRINT_SHAPE.test(value) ? { errorFingerprint: value } : { group: value };
 }
 
 function readAttempts(value: string): Meaning {

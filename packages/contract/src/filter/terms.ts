@@ -1,5 +1,3 @@
-import { FINGERPRINT_SHAPE } from './values.js';
-
 /** One word of a filter: `key:value`, `key=value`, or a value alone. */
 export interface Term {
   /** As it was typed. */
@@ -37,6 +35,6 @@ export function termsOf(text: string): readonly Term[] {
 
 /** `key:value`, quoted where needed, so that it is parsed back to the same value. */
 export function filterToken(key: string, value: string): string {
-  const isPlain = /^(?![/'‘’‚“”„«])[^\s"\\]+$/.test(value) && !(key === 'group' && FINGERPRINT_SHAPE.test(value));
+  const isPlain = /^(?![/'‘’‚“”„«])[^\s"\\]+$/.test(value);
   return `${key}:${isPlain ? value : `"${value.replaceAll(/["\\]/g, '\\$&')}"`}`;
 }

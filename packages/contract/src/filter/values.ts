@@ -16,7 +16,6 @@ export const ID_SHAPE = /^[a-z0-9]{2,12}-[a-z0-9]+$/i;
 export const FLOW_ID_SHAPE = /^[a-z0-9]{24}$/i;
 
 /** The error fingerprints of version 1. */
-export const FINGERPRINT_SHAPE = /^(?:1-other|[123]-[0-9a-f]{16}(?:-[0-9a-f]{8})?)$/;
 
 /** The state that a word names, in any case. */
 export function stateOf(word: string): JobState | undefined {

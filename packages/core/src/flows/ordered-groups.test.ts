@@ -1,4 +1,3 @@
-import { checkKeys } from '@holdfast/contract/rules';
 import { expect, it, vi } from 'vitest';
 import { FlowFixture, HOUR_MS } from '../../test/flows/flow-fixture.js';
 import { Queue } from '../producer/queue.js';
@@ -105,10 +104,9 @@ it.each([
 ] as const)('resolves a deadlock from an earlier release when the %s is retried', async (retried, order) => {
   const f = new OrderFixture();
   const commit = f.store.commit.bind(f.store);
-  const earlierRelease = vi.spyOn(f.store, 'commit').mockImplementation(async (change) => {
-    checkKeys('commit', change, ['writes', 'cancel', 'decide', 'essential']);
-    return commit(change);
-  });
+  const earlierRelease = vi
+    .spyOn(f.store, 'commit')
+    .mockImplementation(({ moveToBack: _, ...change }) => commit(change));
   const stuck = await f.crossBatchWithFlow();
   earlierRelease.mockRestore();
   expect(await f.drain()).toBe('');

@@ -1,6 +1,6 @@
 /**
  * The entry that lists the workers with a concurrency of 0. They make no claims, so the store soon forgets them. It is
- * separate from the recent work, whose presence affects alerts, and from which older releases drop unknown fields.
+ * separate from the recent work, whose presence affects alerts.
  */
 import type { Entry, EntryStore, JobStore, WorkerName, WorkerSummary } from '@holdfast/contract';
 import { HEARTBEATS, isAlive, HISTORY_NAMESPACE as namespace, perStore } from '@holdfast/contract/internal';

@@ -9,14 +9,14 @@ const ADA = { actor: 'ada', role: 'admin' } as const;
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const MAIL = { queue: 'mail' };
 
-async function open(keepLogFormat = false) {
+async function open() {
   const disk = new SimDisk();
   const harness = new LogStoreHarness({ disk, segmentBytes: 64 * KIB, diskReserveBytes: 256 * KIB });
   const store = await harness.open();
   onTestFinished(() => harness.close());
   await store.enqueue([JOB, JOB]);
   const warn = vi.fn();
-  const operator = new Operator({ store, warn, keepLogFormat, clock: harness.clock });
+  const operator = new Operator({ store, warn, clock: harness.clock });
   return {
     disk,
     harness,
@@ -34,20 +34,8 @@ it('computes warnings from a store alone, and shows the effect of an action at o
   expect((await operator.warnings.list()).items).toMatchObject([{ kind: 'pausedQueue', queue: 'mail' }]);
 });
 
-it('with keepLogFormat, writes no entry to a log until another writer has', async () => {
-  const { store, warn, operator, trail } = await open(true);
-  const commit = vi.spyOn(store, 'commit');
-  await operator.actions.queue.pause(MAIL, ADA);
-  expect(commit).not.toHaveBeenCalled();
-
-  await new Operator({ store, warn }).actions.queue.resume(MAIL, ADA);
-  await operator.actions.queue.pause(MAIL, ADA);
-  expect(await store.queues(['holdfast.activity'])).toMatchObject([{ counts: { scheduled: 1 } }]);
-  expect(await trail()).toHaveLength(3);
-});
-
-it.each([true, false])('acts on a full disk, even without space to record it (keepLogFormat: %s)', async (keep) => {
-  const { disk, harness, store, warn, operator, trail } = await open(keep);
+it('acts on a full disk, even without space to record it', async () => {
+  const { disk, harness, store, warn, operator, trail } = await open();
   const { queue, selection } = operator.actions;
   // Less than the reserve is free.
   disk.capacityBytes = disk.usedBytes + 160 * KIB;

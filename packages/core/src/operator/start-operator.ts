@@ -48,8 +48,6 @@ export interface OperatorOptions {
   readonly thresholds?: AlertThresholds | undefined;
   /** Default: no queue is registered. */
   readonly application?: Application;
-  /** See `ActivityLogOptions`. Default: false. */
-  readonly keepLogFormat?: boolean;
 }
 
 const NO_APPLICATION: Application = { queues: () => new Map(), handledNames: () => [] };
@@ -96,7 +94,7 @@ export class Operator {
   readonly bulkRunner: BulkRunner;
 
   constructor(options: OperatorOptions) {
-    const { store, warn, clock = systemClock, application = NO_APPLICATION, keepLogFormat = false } = options;
+    const { store, warn, clock = systemClock, application = NO_APPLICATION } = options;
     this.store = store;
     this.clock = clock;
 
@@ -136,7 +134,7 @@ export class Operator {
     this.queueList = new QueueList({ ...this.views, warnings: this.warnings, store: monitored, application }, clock);
     this.facets = new Facets({ ...this.views, store: monitored, queueList: this.queueList }, clock);
     const onChange = () => queues.invalidate();
-    const activity = new ActivityLog(store, { clock, redaction, keepLogFormat, warn, onChange });
+    const activity = new ActivityLog(store, { clock, redaction, warn, onChange });
     this.activity = activity;
     this.alerts = new Alerts(store, { warnings: this.warnings, activity, redaction, processName, clock: systemClock });
     this.events = new HistoryEvents(monitored, this.alerts, activity, clock);

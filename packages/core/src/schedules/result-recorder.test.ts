@@ -55,7 +55,7 @@ it('counts a job that died outside a handler, until it is retried successfully',
   expect(await schedules.failing()).toEqual([]);
 });
 
-it('adds the result of a job that an older release ran', async () => {
+it('adds the result of a job that no worker has recorded', async () => {
   const { clock, store, queue, work, states, claim } = await setUp({ completed: { count: 2 } });
   await queue.runScheduleNow('digest');
   await store.ack(await claim());

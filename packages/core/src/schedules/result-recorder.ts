@@ -83,7 +83,7 @@ export class ResultRecorder {
     return (await this.#store.commit({ writes })).outcome === 'committed';
   }
 
-  /** Finds the results that no worker recorded, such as those of cancelled jobs and of an older release's workers. */
+  /** Finds the results that no worker recorded, such as those of cancelled jobs. */
   async #addRetained(known: Map<string, RunResult>, jobIds: readonly string[]): Promise<void> {
     const ids = jobIds.filter((id) => !known.has(id));
     if (ids.length === 0) return;

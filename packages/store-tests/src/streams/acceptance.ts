@@ -41,7 +41,7 @@ export function exerciseStreams(test: FlowTest): void {
 }
 
 /** The text of all stored streams. */
-export async function storedStreams(store: JobStore): Promise<string> {
+async function storedStreams(store: JobStore): Promise<string> {
   const { entries } = await store.entries!({ namespace: STREAMS_NAMESPACE, prefix: '', limit: 1000 });
   return entries.map(({ key, value }) => `${key} ${value}`).join('\n');
 }

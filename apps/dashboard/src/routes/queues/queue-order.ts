@@ -9,8 +9,6 @@ export const QUEUE_SORTS: readonly QueueOrder['sort'][] = [
   'leased',
   'retrying',
   'upcoming',
-  // For the links of earlier releases. No column has this order.
-  'scheduled',
   'dead',
   'completed',
   'oldest',

@@ -40,8 +40,6 @@ function countChange(flow: StoredFlow, { index, dependants }: Member, before: Ou
     const progress = flow.edit(dependant);
     progress.ended ??= {};
     moveInTally(progress.ended, before, outcome);
-    // The coordinators of earlier versions need a cause with every dead dependency.
-    if (outcome === 'dead') progress.cause ??= index;
   }
 }
 

@@ -5,20 +5,18 @@ import {
   type EntryWrite,
   type FlowId,
   FlowNotFoundError,
-  InvalidArgumentError,
   type JobId,
   type LeaseToken,
   type NewJob,
   RequestMismatchError,
 } from '@holdfast/contract';
 import { readPrefix, SerialQueue } from '@holdfast/contract/internal';
-import { checkedCommit, checkNewJobs, describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { checkNewJobs, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { draftsFingerprint } from '../../queue-settings/rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import type { CheckedFlowStore } from '../flow-support.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';
 import { AT_ONCE, guardedWrite, type Intake } from '../storage/flow-records.js';
-import { orderedQueues } from './ordered-queues.js';
 
 const QUEUES_LISTED = 100;
 
@@ -125,9 +123,7 @@ export class BatchWriter {
         throw new BatchSealedError(id);
       const writes = [intakeWrite(id, stored, jobs), ...additions];
       const movesCallback = callbackGroup !== undefined && jobs.length > 0;
-      const result = await (movesCallback
-        ? this.#commitAheadOfCallback(id, writes, stored.intake)
-        : this.store.commit({ writes }));
+      const result = await (movesCallback ? this.#commitAheadOfCallback(id, writes) : this.store.commit({ writes }));
       if (result.outcome === 'committed') return result.written.flatMap(({ jobIds }) => jobIds);
     }
   }
@@ -161,31 +157,9 @@ export class BatchWriter {
   }
 
   /** The callback will wait for the new jobs, so it must have a later position than they do. */
-  async #commitAheadOfCallback(id: FlowId, writes: readonly EntryWrite[], intake: Intake): Promise<CommitResult> {
+  async #commitAheadOfCallback(id: FlowId, writes: readonly EntryWrite[]): Promise<CommitResult> {
     const { entries } = await this.store.entries({ namespace: FLOWS_NAMESPACE, keys: [flowKeys.plan(id, 0)] });
-    try {
-      return await this.store.commit({ writes, moveToBack: entries.flatMap(({ jobIds }) => jobIds) });
-    } catch (error) {
-      if (!(error instanceof InvalidArgumentError)) throw error;
-      // If the rest is valid, a custom store or the owner of a shared log is from a release without `moveToBack`.
-      const withoutMove = checkedCommit({ writes });
-      const jobs = writes.flatMap((write) => write.jobs ?? []);
-      await this.#checkNotBehindCallback(id, jobs, intake);
-      return this.store.commit(withoutMove);
-    }
-  }
-
-  /** If the callback stays first in an ordered group, the later jobs would wait for it, and it for them. */
-  async #checkNotBehindCallback(id: FlowId, jobs: readonly NewJob[], { callbackGroup }: Intake): Promise<void> {
-    if (callbackGroup === undefined) return;
-    const { queue, group } = callbackGroup;
-    const index = jobs.findIndex((job) => job.queue === queue && job.group === group);
-    if (index < 0 || !(await orderedQueues(this.store, [queue])).has(queue)) return;
-    throw new InvalidArgumentError(
-      `drafts[${index}].group`,
-      `The batch ${id} would never finish, because drafts[${index}] would wait behind its callback in the ordered ` +
-        `group ${describedValue(group)}. Put the callback into another group or queue.`,
-    );
+    return this.store.commit({ writes, moveToBack: entries.flatMap(({ jobIds }) => jobIds) });
   }
 }
 

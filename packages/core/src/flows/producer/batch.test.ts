@@ -1,11 +1,9 @@
-import { InvalidArgumentError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { DAY_MS, FlowFixture, HOUR_MS } from '../../../test/flows/flow-fixture.js';
 import { withCommit } from '../../../test/schedules/schedule-fixture.js';
 import { createCoordinator } from '../../coordinator/start-coordinator.js';
 import { Queue } from '../../producer/queue.js';
 import { Flows } from '../../producer/start-flows.js';
-import { Limits } from '../../queue-settings/limits/limits.js';
 
 async function setUp(callbackOptions = {}) {
   const f = new FlowFixture();
@@ -162,17 +160,4 @@ it('lets a second attempt finish after one of several concurrent additions faile
   }
   expect(await attempt()).toEqual(['fulfilled', 'rejected', 'rejected']);
   expect(await attempt()).toEqual(['fulfilled', 'fulfilled', 'fulfilled']);
-});
-
-it('rejects a job behind its callback if the store cannot move the callback', async () => {
-  const f = new FlowFixture();
-  await new Limits(f.store).declare({ queues: { rows: { groups: { ordered: true } } } });
-  const store = withCommit(f.store, async (commit) => {
-    if (commit.moveToBack) throw new InvalidArgumentError('commit', 'Unknown field.');
-    return f.store.commit(commit);
-  });
-  const queue = new Queue('rows', { store });
-  const batch = await new Flows({ store }).openBatch({ callback: queue.draft('report', null, { group: 'a' }) });
-  await expect(batch.add([queue.draft('row', 1, { group: 'a' })])).rejects.toThrow('would never finish');
-  expect(await batch.add([queue.draft('row', 1, { group: 'b' })])).toHaveLength(1);
 });

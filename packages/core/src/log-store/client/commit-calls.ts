@@ -1,12 +1,4 @@
-import {
-  type Commit,
-  type CommitJob,
-  type CommitOptions,
-  type CommitResult,
-  InvalidArgumentError,
-  type NewJob,
-  type WrittenEntry,
-} from '@holdfast/contract';
+import type { Commit, CommitJob, CommitOptions, CommitResult, NewJob, WrittenEntry } from '@holdfast/contract';
 import { checkedCommit, jobsOfCommit, rejectTransaction } from '@holdfast/contract/rules';
 import type { CommitOutcome, EngineCommit, EngineJobs } from '../engine/engine-calls.js';
 import { formatId, formatToken } from '../identity.js';
@@ -38,14 +30,7 @@ export class CommitCalls {
       weight,
     );
     const message = { jobs, ...checked, writes, ...flowOptionsOf(given) };
-    try {
-      return resultOf(message, await this.#engine.send('commit', [message], total), this.#engine.storeTag);
-    } catch (error) {
-      const { mark, ...unmarked } = message;
-      if (mark === undefined || !(error instanceof InvalidArgumentError)) throw error;
-      // The owner of a shared log may be from a release without marks. That can change with any takeover.
-      return resultOf(message, await this.#engine.send('commit', [unmarked], total), this.#engine.storeTag);
-    }
+    return resultOf(message, await this.#engine.send('commit', [message], total), this.#engine.storeTag);
   }
 
   /** Copies the jobs, so the caller may reuse its buffers at once. */

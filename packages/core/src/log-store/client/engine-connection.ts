@@ -40,8 +40,6 @@ export class EngineConnection {
   readonly problems = new Listeners<string>();
   /** Notified when a queue's jobs have very many names, and again after each reopen or takeover. */
   readonly manyNames = new Listeners<ManyNames>();
-  /** False while an earlier release owns the log. */
-  hasLastingKeys = true;
   #storeTag = '';
   #process: EngineProcess | undefined;
 
@@ -58,7 +56,6 @@ export class EngineConnection {
       onOpened: (greeting) => {
         const isReopen = this.#storeTag !== '';
         this.#storeTag = (greeting as EngineGreeting).storeTag;
-        this.hasLastingKeys = (greeting as EngineGreeting).hasLastingKeys === true;
         // A lost engine may not have reported its last commits. Deferred until the supervisor accepts calls again.
         if (isReopen) realTime.queueMicrotask(() => this.changedEntries.emit('all'));
       },
@@ -107,7 +104,6 @@ export class EngineConnection {
   /** The owner of a shared log may run a later release, so unknown notices are ignored. */
   #readNotice(notice: EngineNotification): Partial<EngineCondition> | undefined {
     if ('full' in notice || 'unresponsive' in notice) return notice;
-    if ('newOwner' in notice) this.hasLastingKeys = notice.newOwner.hasLastingKeys === true;
     if ('cancelled' in notice) this.cancelledLeases.emit(readLeases(notice.cancelled, this.#storeTag));
     if ('entriesChanged' in notice) this.changedEntries.emit(notice.entriesChanged);
     if ('manyNames' in notice) this.manyNames.emit(notice.manyNames);

@@ -22,8 +22,6 @@ import {
   type GroupsRequest,
   type HistogramSeries,
   type HistogramsRequest,
-  HoldfastError,
-  InvalidArgumentError,
   type JobDetail,
   type JobEnd,
   type JobEnding,
@@ -244,12 +242,12 @@ export class LogStoreClient implements LogStore, PublicCalls {
     });
   }
 
-  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[] | undefined> {
-    return this.#searches.lastAttempts(checkedJobIds('ids', ids)).catch(ignoreUnknownCall);
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[]> {
+    return this.#searches.lastAttempts(checkedJobIds('ids', ids));
   }
 
-  async jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[] | undefined> {
-    return this.#searches.jobNames(checkedFilter(filter)).catch(ignoreUnknownCall);
+  async jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[]> {
+    return this.#searches.jobNames(checkedFilter(filter));
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
@@ -260,8 +258,8 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#engine.call('deadGroups', filter, page);
   }
 
-  async findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage | undefined> {
-    return this.#engine.call('findDeadGroups', checkedDeadGroupQuery(query)).catch(ignoreUnknownCall);
+  async findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage> {
+    return this.#engine.call('findDeadGroups', checkedDeadGroupQuery(query));
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
@@ -339,8 +337,8 @@ export class LogStoreClient implements LogStore, PublicCalls {
     return this.#engine.call('leases', limit);
   }
 
-  async retentionInForce(): Promise<Retention | undefined> {
-    return this.#engine.call('retentionInForce').catch(ignoreUnknownCall);
+  async retentionInForce(): Promise<Retention> {
+    return this.#engine.call('retentionInForce');
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
@@ -437,11 +435,7 @@ export class LogStoreClient implements LogStore, PublicCalls {
 }
 
 async function compactLog(engine: EngineConnection): Promise<CompactionResult> {
-  const result = await engine.call('compact').catch((cause) => {
-    if (!(cause instanceof InvalidArgumentError)) throw cause;
-    const problem = 'Could not compact the log, because its owner runs an earlier release of Holdfast.';
-    throw new HoldfastError('COMPACTION_FAILED', 'rejected', `${problem} Upgrade all processes first.`, { cause });
-  });
+  const result = await engine.call('compact');
   // Closing a store cancels its waiting calls, which then have no result.
   if (result === undefined) throw new StoreClosedError();
   return result;
@@ -468,10 +462,4 @@ async function namedQueues(engine: EngineConnection, names: readonly string[]): 
     from += QUEUES_PER_CALL;
   } while (from < names.length);
   return queues;
-}
-
-/** The owner of a shared log may be an earlier release, which rejects a newer call. */
-function ignoreUnknownCall(error: unknown): undefined {
-  if (error instanceof InvalidArgumentError) return undefined;
-  throw error;
 }

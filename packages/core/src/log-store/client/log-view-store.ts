@@ -121,11 +121,11 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
     return this.#changedEntries.add(namespace, listener);
   }
 
-  lastAttempts(ids: readonly string[]): Promise<LastAttempt[] | undefined> {
+  lastAttempts(ids: readonly string[]): Promise<LastAttempt[]> {
     return this.#request((store) => store.lastAttempts(ids));
   }
 
-  jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[] | undefined> {
+  jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[]> {
     return this.#request((store) => store.jobNames(filter));
   }
 
@@ -137,7 +137,7 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
     return this.#request((store) => store.deadGroups(filter, page));
   }
 
-  findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage | undefined> {
+  findDeadGroups(query: DeadGroupQuery): Promise<DeadGroupPage> {
     return this.#request((store) => store.findDeadGroups(query));
   }
 

@@ -233,10 +233,7 @@ export interface EngineCommit extends Omit<Commit, 'writes'> {
   readonly writes: readonly EngineWrite[];
   /** The jobs of all writes, in order. They have no dedupe keys or request ids. */
   readonly jobs?: EngineJobs | undefined;
-  /**
-   * One item per job; absent if no job has such options. Not a column of `jobs`, because an owner from a release
-   * without flows would ignore that, whereas it rejects this field.
-   */
+  /** One item per job; absent if no job has such options. */
   readonly flowOptions?: readonly FlowOptions[];
 }
 

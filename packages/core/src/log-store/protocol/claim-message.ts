@@ -1,6 +1,6 @@
 // A claim sends a long list of queues or names once. Later claims send its digest, which the host looks up. A host that
 // does not know the digest rejects the claim with INVALID_ARGUMENT, and the client repeats it with the lists. That
-// covers a reopen, a takeover, an eviction, and an owner from a release without digests.
+// covers a reopen, a takeover and an eviction.
 
 import { createHash } from 'node:crypto';
 import type { ClaimRequest } from '@holdfast/contract';

@@ -221,7 +221,6 @@ export const STORE_CALLS = {
   histograms: query<[HistogramsRequest], HistogramSeries>((request) => [checkedHistograms(request)]),
   storage: query<[], StorageReport>(() => []),
 
-  // Earlier releases neither send nor read the second argument.
   entries: wait<[EntryQuery, allowUnsynced: boolean], EntryPage>((query, allowUnsynced) => [
     checkedEntryQuery(query),
     allowUnsynced === true,

@@ -17,8 +17,6 @@ import type { Welcome } from './socket/socket-messages.js';
 
 /** Notifications that the host sends without a request. */
 export type EngineNotification =
-  /** From this process's side of a shared log: the greeting of a new owner. */
-  | { readonly newOwner: EngineGreeting }
   /** Why new jobs are now rejected; `undefined` when they are accepted again. */
   | { readonly full: string | undefined }
   /** Why calls are waiting for the owner of a shared log; `undefined` when it responds again. Made by the client. */
@@ -35,9 +33,9 @@ export type EngineNotification =
 /** Sent to the client when the engine is ready. */
 export interface EngineGreeting {
   readonly storeTag: string;
-  /** Absent in earlier releases, which would ignore `CheckedDedupe.until`. */
-  readonly hasLastingKeys?: true;
-  /** Absent in earlier releases, which ignore that a thread renews leases through its session's file. */
+  /** A client rejects the owner of a shared log unless it sends this field and the next. */
+  readonly hasLastingKeys: true;
+  /** The owner notices when a thread renews leases through its session's file. Present if the log is shared. */
   readonly readsSessionTimes?: true;
   /** Present if the log is shared. */
   readonly sharing?: Welcome;
@@ -70,7 +68,7 @@ export interface ClaimedBatch {
   readonly extras?: readonly (JobExtras | undefined)[];
   /** Indexed by job. Absent if no job has a group. */
   readonly groups?: readonly (string | undefined)[];
-  /** Indexed by job. Absent if all are 0, and in earlier releases. */
+  /** Indexed by job. Absent if all are 0. */
   readonly crashes?: readonly number[];
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;

@@ -4,14 +4,15 @@ import {
   type ActivityEntry,
   type ActivityResponse,
   type Clock,
+  CursorInvalidError,
   type GroupLimits,
   HoldfastError,
   type JobStore,
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
-import { END_POSITION, EntryRecords } from '../records/entry-records.js';
-import { JobRecords, positionOfCursor } from '../records/job-records.js';
+import { EntryRecords } from '../records/entry-records.js';
+import { JobRecords } from '../records/job-records.js';
 import { newestOf, type Positions, type Records } from '../records/records.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { ActingPerson } from './acting-person.js';
@@ -42,11 +43,6 @@ type Ended = EntryDetails & Pick<ActivityEntry, 'status' | 'error' | 'uncertain'
 interface ActivityLogOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly redaction: Redaction;
-  /**
-   * The first release cannot open a log that has had an entry. With this option, a log's audit trail is written as jobs
-   * until another writer has put some of it in entries.
-   */
-  readonly keepLogFormat: boolean;
   readonly warn: (message: string) => void;
   /** Called when an action ends, even with an error, because part of it may have been applied. */
   readonly onChange: () => void;
@@ -63,7 +59,6 @@ export class ActivityLog {
   readonly #jobs: JobRecords<StoredEntry>;
   readonly #collections: readonly Records<StoredEntry>[];
   readonly #options: ActivityLogOptions;
-  readonly #keepsFormat: boolean;
   readonly #trimming: BackgroundTask;
   #written = 0;
 
@@ -73,7 +68,6 @@ export class ActivityLog {
     this.#jobs = new JobRecords<StoredEntry>(store, { queue: ACTIVITY, retentionMs, nameOf: ({ act }) => act });
     this.#collections = this.#entries === undefined ? [this.#jobs] : [this.#entries, this.#jobs];
     this.#options = options;
-    this.#keepsFormat = options.keepLogFormat && store.capabilities.kind === 'log';
     this.#trimming = backgroundTasksOf(store).create('activity log retention');
   }
 
@@ -96,7 +90,7 @@ export class ActivityLog {
     limits: GroupLimits | null,
     run: () => Promise<Result>,
   ): Promise<Result> {
-    const pending = await this.#pending(by, act, target, randomUUID());
+    const pending = this.#pending(by, act, target, randomUUID());
     const begun = { ...pending, entry: { ...pending.entry, limits } };
     await this.#create(begun);
     return this.execute(begun, run);
@@ -131,7 +125,7 @@ export class ActivityLog {
     target: ActivityEntry['target'],
     key: string = randomUUID(),
   ): Promise<PendingEntry> {
-    const begun = await this.#pending(by, act, target, key);
+    const begun = this.#pending(by, act, target, key);
     await this.#create(begun);
     return begun;
   }
@@ -143,8 +137,8 @@ export class ActivityLog {
     target: ActivityEntry['target'],
     key: string,
   ): Promise<{ begun: PendingEntry; before?: StoredEntry }> {
-    const begun = await this.#pending(by, act, target, key);
-    // The first attempt of the request may have reached a process of the first release.
+    const begun = this.#pending(by, act, target, key);
+    // The first attempt of the request may have been stored as a job.
     const asJob = begun.inEntries ? await this.#jobs.findRecent(key, act) : undefined;
     if (asJob !== undefined) return { begun: { key, entry: begun.entry }, before: asJob.value };
     const before = await this.#create(begun);
@@ -165,10 +159,9 @@ export class ActivityLog {
     return { entries, ...(next && { next: cursorOf(next) }), kept: ACTIVITY_RETENTION };
   }
 
-  async #pending(by: ActingPerson, act: string, target: ActivityEntry['target'], key: string): Promise<PendingEntry> {
+  #pending(by: ActingPerson, act: string, target: ActivityEntry['target'], key: string): PendingEntry {
     const entry = { atMs: this.#options.clock.now(), ...by, act, target, status: 'begun' as const };
-    const asJob = this.#entries === undefined || (this.#keepsFormat && (await this.#entries.isEmpty()));
-    return asJob ? { key, entry } : { key, entry, inEntries: true };
+    return this.#entries === undefined ? { key, entry } : { key, entry, inEntries: true };
   }
 
   /** @returns the entry that already has the key, if any */
@@ -231,14 +224,9 @@ function cursorOf(positions: Positions): string {
   return CURSOR_PREFIX + positions.map((position = '') => Buffer.from(position).toString('base64url')).join('.');
 }
 
-/**
- * Decodes a cursor for `collections` collections, of which the last holds jobs. Any other text is taken as a cursor of
- * `browse`, which the first release returned, and the store checks it.
- */
+/** @throws CursorInvalidError unless the cursor has a position for each of the `collections` */
 function positionsOf(cursor: string, collections: number): Positions {
   const parts = cursor.slice(CURSOR_PREFIX.length).split('.');
-  if (!cursor.startsWith(CURSOR_PREFIX) || parts.length !== collections) {
-    return [END_POSITION, positionOfCursor(cursor)].slice(-collections);
-  }
+  if (!cursor.startsWith(CURSOR_PREFIX) || parts.length !== collections) throw new CursorInvalidError();
   return parts.map((part) => (part === '' ? undefined : Buffer.from(part, 'base64url').toString()));
 }

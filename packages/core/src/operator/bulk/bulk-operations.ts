@@ -23,10 +23,10 @@ import {
   toResponse,
 } from './operation-record.js';
 import {
-  ENTRY_RUN_NAMES,
   EntryOperationStorage,
-  entryRunName,
   JobOperationStorage,
+  NAMESPACES,
+  namespaceOf,
   type OperationStorage,
 } from './operation-storage.js';
 
@@ -55,7 +55,7 @@ export interface StartOptions {
 /**
  * Stores bulk operations, so that they survive a restart. Each has a record (its progress), a requested state (run,
  * pause or abort) and, while work remains, a run job that one process at a time leases. New operations go to the
- * store's entries if it has them. One that is stored as jobs stays there, where the first release can also run it.
+ * store's entries if it has them. One that is stored as jobs stays there.
  */
 export class BulkOperations {
   readonly #store: JobStore;
@@ -65,7 +65,7 @@ export class BulkOperations {
   readonly #redaction: Redaction;
   readonly #jobs: JobOperationStorage;
   /** Where new operations are stored. Empty if the store has no entries. */
-  readonly #entries: readonly OperationStorage[];
+  readonly #entries: readonly EntryOperationStorage[];
   readonly #storages: readonly OperationStorage[];
   readonly #requests = new SerialQueue();
 
@@ -82,7 +82,9 @@ export class BulkOperations {
     this.#groups = groups;
     this.#redaction = redaction;
     this.#jobs = new JobOperationStorage(store);
-    this.#entries = supportsEntries(store) ? ENTRY_RUN_NAMES.map((name) => new EntryOperationStorage(store, name)) : [];
+    this.#entries = supportsEntries(store)
+      ? Object.values(NAMESPACES).map((name) => new EntryOperationStorage(store, name))
+      : [];
     this.#storages = [...this.#entries, this.#jobs];
   }
 
@@ -100,7 +102,7 @@ export class BulkOperations {
     const nowMs = this.#clock.now();
     const key = requestKey(by.actor, requestId);
     const start = { ...target, ...by, asOf: plan.asOf, planned: plan.planned, ratePerSecond };
-    // The first attempt of the request may have reached a process of the first release.
+    // The first attempt of the request may have been stored as a job.
     const asJob = this.#entries.length === 0 ? undefined : await this.#jobs.records.findRecent(key);
     if (asJob !== undefined) return this.#repeated(asJob, start);
     const storage = this.#storageOf(target);
@@ -191,7 +193,7 @@ export class BulkOperations {
 
   #storageOf(record: Pick<OperationRecord, 'wishId' | 'act' | 'selection'>): OperationStorage {
     if (record.wishId !== undefined) return this.#jobs;
-    return this.#entries.find(({ runName }) => runName === entryRunName(record)) ?? this.#jobs;
+    return this.#entries.find(({ namespace }) => namespace === namespaceOf(record)) ?? this.#jobs;
   }
 
   /**
@@ -262,8 +264,7 @@ export class BulkOperations {
    * have read the previous requested state.
    */
   async enqueueRun(id: string, record: OperationRecord): Promise<void> {
-    const name = this.#storageOf(record).runName;
-    const job = { queue: RUNS_QUEUE, name, payload: JSON.stringify({ id }), maxAttempts: null };
+    const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
     const delayMs = record.startsAtMs - this.#clock.now();

@@ -26,7 +26,6 @@ import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf } from './bulk-plan.js';
 import { isOver, type OperationRecord } from './operation-record.js';
-import type { RunName } from './operation-storage.js';
 
 /** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
 const BATCH_MS = 200;
@@ -95,15 +94,13 @@ export class BulkRunner {
     // The worker's claims replace polling.
     this.#polls.stop();
     const run = (job: { payload: { id: string } }, context: JobContext) => this.#run(job.payload.id, context);
-    const worker = startWorker<Record<RunName, { id: string }>>({
+    const worker = startWorker<Record<string, { id: string }>>({
       store: this.#store,
       queue: RUNS_QUEUE,
       concurrency: CONCURRENCY,
       scheduler: false,
-      handlers: { run, runEntry: run, runExtended: run, runTimed: run, runRetries: run } satisfies Record<
-        RunName,
-        unknown
-      >,
+      // Releases up to 0.5.0 stored jobs with the other names.
+      handlers: { run, runEntry: run, runExtended: run, runTimed: run, runRetries: run },
     });
     const { warn } = this.#options;
     worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));

@@ -12,34 +12,29 @@ const RETENTION_MS = 30 * 86_400_000;
 /** The job name of a record until its operation ends. */
 const UNFINISHED = 'unfinished';
 
-/** A release claims only the names that it knows, so it leaves alone the operations whose records it cannot read. */
-export type RunName = 'run' | EntryRunName;
-type EntryRunName = keyof typeof NAMESPACES;
-
-const NAMESPACES = {
-  runEntry: 'holdfast.operations',
-  runExtended: 'holdfast.operations.extended',
-  runTimed: 'holdfast.operations.timed',
-  runRetries: 'holdfast.operations.retries',
+/**
+ * An operation's action and filter determine its namespace. The rule is part of the stored format: every release uses
+ * it to decide where to save the progress of an operation that it has read.
+ */
+export const NAMESPACES = {
+  plain: 'holdfast.operations',
+  extended: 'holdfast.operations.extended',
+  timed: 'holdfast.operations.timed',
+  retries: 'holdfast.operations.retries',
 } as const;
-export const ENTRY_RUN_NAMES = Object.keys(NAMESPACES) as EntryRunName[];
-const FIRST_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
+const PLAIN_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
 
-export function entryRunName(target: BulkTarget): EntryRunName {
+export function namespaceOf(target: BulkTarget): string {
   const filter = filterOf(target) ?? {};
-  if (needsRetrySearch(filter)) return 'runRetries';
-  // Releases up to 0.3.0 pass the bounds of a duration to stores that may ignore them.
-  if (filtersByDuration(filter)) return 'runTimed';
+  if (needsRetrySearch(filter)) return NAMESPACES.retries;
+  if (filtersByDuration(filter)) return NAMESPACES.timed;
   const { act } = target;
-  // Release 0.1.0 runs an unknown action as a deletion, and ignores unknown options.
-  const isExtended = !FIRST_ACTIONS.includes(act.kind) || (act.kind === 'redrive' && act.resetFailedStep === true);
-  return isExtended ? 'runExtended' : 'runEntry';
+  const isExtended = !PLAIN_ACTIONS.includes(act.kind) || (act.kind === 'redrive' && act.resetFailedStep === true);
+  return isExtended ? NAMESPACES.extended : NAMESPACES.plain;
 }
 
 /** Keeps the progress and the requested state of operations. Writing one never overwrites the other. */
 export interface OperationStorage {
-  /** The name of the jobs that run these operations. */
-  readonly runName: RunName;
   readonly records: Records<OperationRecord>;
   unfinishedIds(): Promise<string[]>;
   has(key: string): Promise<boolean>;
@@ -51,17 +46,13 @@ export interface OperationStorage {
 
 /** Keeps an operation in one record, which its runner and operators change with compare-and-set. */
 export class EntryOperationStorage implements OperationStorage {
-  readonly runName: RunName;
+  readonly namespace: string;
   readonly records: EntryRecords<OperationRecord>;
 
-  constructor(store: EntryStore, runName: EntryRunName) {
-    this.runName = runName;
+  constructor(store: EntryStore, namespace: string) {
+    this.namespace = namespace;
     const isUnfinished = (record: OperationRecord) => !isOver(record);
-    this.records = new EntryRecords(store, {
-      namespace: NAMESPACES[runName],
-      retentionMs: RETENTION_MS,
-      isUnfinished,
-    });
+    this.records = new EntryRecords(store, { namespace, retentionMs: RETENTION_MS, isUnfinished });
   }
 
   unfinishedIds(): Promise<string[]> {
@@ -94,7 +85,6 @@ export class EntryOperationStorage implements OperationStorage {
 
 /** The format of the first release. Jobs have no compare-and-set, so the requested state is a record of its own. */
 export class JobOperationStorage implements OperationStorage {
-  readonly runName = 'run';
   readonly records: JobRecords<OperationRecord>;
   readonly #requests: JobRecords<{ readonly wish: RequestedState }>;
 

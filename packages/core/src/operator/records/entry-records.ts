@@ -22,9 +22,6 @@ const ID = /^[0-9a-f]{20}$/;
 /** Deleting a record takes three of the 1,000 writes of a commit. */
 const BATCH = 300;
 
-/** A position that no record follows. */
-export const END_POSITION = '0'.repeat(20);
-
 export interface EntryRecordsOptions<Value> {
   readonly namespace: string;
   readonly retentionMs: number;
@@ -60,10 +57,6 @@ export class EntryRecords<Value> implements Records<Value> {
 
   async has(key: string): Promise<boolean> {
     return (await this.#read(KEY + key)).entry !== undefined;
-  }
-
-  async isEmpty(): Promise<boolean> {
-    return (await this.#store.entries({ namespace: this.#namespace, prefix: RECORD, limit: 1 })).entries.length === 0;
   }
 
   async create(key: string, value: Value): Promise<CreatedRecord<Value>> {

@@ -117,11 +117,6 @@ export class JobRecords<Value> implements Records<Value> {
   }
 }
 
-/** The position just before the page that a cursor of `browse` reads. */
-export function positionOfCursor(cursor: string): string {
-  return ` ${cursor}`;
-}
-
 function parsePosition(position: string): [id: string, cursor: string] {
   const space = position.indexOf(' ');
   if (space < 0) throw new CursorInvalidError();

@@ -92,7 +92,7 @@ describe.each([
     expect(slowest([...durationsOf(first), ...durationsOf(second)]).slice(0, 3)).toEqual([448, 447, 446]);
   });
 
-  it('applies a bulk action to exactly the listed jobs, under a name that no earlier release claims', async () => {
+  it('applies a bulk action to exactly the listed jobs', async () => {
     const { store, operator, list } = await setUp([10, 3000, 20, 4000], wrap);
     const { filter } = await list({ q: 'took:>2s' });
     const { plan } = await operator.actions.bulk.plan({ act: { kind: 'redrive' }, selection: { filter } });
@@ -100,8 +100,9 @@ describe.each([
     const { id } = await operator.actions.bulk.start(plan, ADA, { undoWindowMs: 0, ratePerSecond: 10_000 });
     await expect.poll(() => operator.bulkOperations.get(id)).toMatchObject({ status: 'done', done: 2 });
     expect(durationsOf(await list({ state: 'ready', preview: true }))).toEqual([4000, 3000]);
-    const runs = await store.browse({ queue: 'holdfast.operation-runs' }, { limit: 10 });
-    expect(runs.rows.map(({ name }) => name)).toEqual(['runTimed']);
+    expect(
+      (await store.entries({ namespace: 'holdfast.operations.timed', prefix: '', limit: 1 })).entries,
+    ).toHaveLength(1);
   });
 });
 

@@ -11,7 +11,6 @@ export type TimedRow = JobRow & LastAttempt;
 
 /** The store, except that `browse` and `plan` apply the bounds of a duration even if the store cannot. */
 export function withDurationSearch(store: JobStore): JobStore {
-  // Asked each time, because a process of another release can take over a shared log.
   const isNative = async (filter: JobFilter): Promise<boolean> =>
     !filtersByDuration(filter) || (await store.lastAttempts?.([])) !== undefined;
   const browse: JobStore['browse'] = async (filter, page) => {

@@ -58,12 +58,13 @@ describe('upcoming jobs', () => {
     expect(browse).not.toHaveBeenCalled();
   });
 
-  it('are deleted in bulk without the retrying ones, by a runner that no earlier release has', async () => {
+  it('are deleted in bulk without the retrying ones', async () => {
     const { store, actions, bulkRunner, names } = await outage();
     const { plan } = await actions.bulk.plan({ act: { kind: 'remove' }, selection: { filter: { upcoming: true } } });
     await actions.bulk.start(plan, { ...BY, reason: 'test' }, { undoWindowMs: 0, ratePerSecond: 10_000 });
-    const runs = await store.browse({ queue: 'holdfast.operation-runs' }, { limit: 5 });
-    expect(runs.rows.map(({ name }) => name)).toEqual(['runRetries']);
+    expect(
+      (await store.entries({ namespace: 'holdfast.operations.retries', prefix: '', limit: 1 })).entries,
+    ).toHaveLength(1);
     bulkRunner.start();
     await expect.poll(() => names({})).toEqual(['step', 'plain', 'plain', 'plain']);
   });

@@ -10,7 +10,7 @@ import { browseRetries } from './unordered-retries.js';
 /** Keeps each page quick, although it reads the error of every job that it passes. */
 const ERRORS_SCAN_MAX = 5000;
 
-/** Whether `withRetrySearch` is needed. No release up to 0.4.0 can apply such a filter. */
+/** Whether `withRetrySearch` is needed. */
 export function needsRetrySearch({ upcoming, errorFingerprint }: JobFilter): boolean {
   return upcoming === true || isRetryFingerprint(errorFingerprint);
 }

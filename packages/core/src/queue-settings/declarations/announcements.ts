@@ -32,7 +32,7 @@ export function latestFirst(one: Announcement, other: Announcement): number {
 
 /**
  * The value that a setting should have. Every process reaches the same result, so any of them can write it. A value
- * that no process announced stays, because its writer may still run: a caller of `Limits.declare`, or an older release.
+ * that no process announced stays, because its writer may be a caller of `Limits.declare` that still runs.
  */
 export function settledValue(setting: string, stored: SettingValue, { running, ended }: Announcements): SettingValue {
   const winner = winnerOf(setting, running);

@@ -43,7 +43,7 @@ describe.each(['owner', 'connected process'])('a blocked %s', (role) => {
   });
 });
 
-it('gives an unresponsive client of an earlier release neither jobs nor its turn in a limiter', async () => {
+it('gives an unresponsive client whose claim is not recallable neither jobs nor its turn in a limiter', async () => {
   const directory = scratchDirectory();
   const healthy = await join(directory);
   const limited = { limits: { limiters: ['api'] } };

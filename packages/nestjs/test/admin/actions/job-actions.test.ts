@@ -61,7 +61,7 @@ describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['fastify'])('job act
     await app.http.get(`${API}/jobs?payloadPath=to`).expect(400);
   });
 
-  it('reschedules one job or many, and stores the operation where release 0.1.0 does not run it', async () => {
+  it('reschedules one job or many, and stores the operation in the namespace for extended actions', async () => {
     await start(operator);
     const job = { queue: 'print', name: 'page', payload: '{}' };
     const [first, second, expiring] = await store.enqueue([job, job, { ...job, expiresInMs: 600_000 }]);

@@ -73,14 +73,12 @@ it('pauses, resumes and finishes an operation on a store without entries, and re
 }, 30_000);
 
 it('lists the audit entries of both formats in one order', async () => {
-  const { store, old, current } = await startServers();
+  const { old, current } = await startServers();
   for (const [index, server] of [old, old, current, old, current, current, old].entries()) {
     await server.post('queues/pause', { queue: `q${index}` });
   }
   expect(await pausedQueues(current)).toEqual(['q6', 'q5', 'q4', 'q3', 'q2', 'q1', 'q0']);
   expect(await pausedQueues(old)).toEqual(['q6', 'q3', 'q1', 'q0']);
-  const released = await store.browse({ queue: 'holdfast.activity', state: 'scheduled' }, { limit: 1 });
-  expect(await pausedQueues(current, released.next)).toEqual(['q3', 'q1', 'q0']);
   for (const cursor of ['nonsense', 'a.eA.', 'a..eA', 'a.']) {
     const { body } = await current.http.get(`${API}/activity?cursor=${cursor}`);
     expect([cursor, body.code]).toEqual([cursor, 'CURSOR_INVALID']);
@@ -88,13 +86,10 @@ it('lists the audit entries of both formats in one order', async () => {
 });
 
 it('lists the operations of both formats in one order, and aborts either', async () => {
-  const { store, old, current, ids } = await startServers();
+  const { old, current, ids } = await startServers();
   const body = await startBody(old, 'remove', ids);
   const started: string[] = [];
   for (const server of [old, current, old]) started.unshift((await server.post('bulk/operations', body)).operation.id);
-  // The first release claims the jobs named `run`, and discards one whose record it cannot find.
-  const runs = await store.browse({ queue: 'holdfast.operation-runs', name: 'run' }, { limit: 10 });
-  expect(runs.rows).toHaveLength(2);
   for (const id of started) await current.post(`bulk/operations/${id}/abort`);
   expect((await current.get('bulk/operations')).operations).toMatchObject(
     started.map((id) => ({ id, status: 'aborted' })),

@@ -1,11 +1,4 @@
-import {
-  type Clock,
-  type DroppedRequestIds,
-  type Enqueued,
-  type HoldfastError,
-  InvalidJobError,
-  type NewJob,
-} from '@holdfast/contract';
+import type { Clock, DroppedRequestIds, Enqueued, HoldfastError, NewJob } from '@holdfast/contract';
 import { wholeMs } from '@holdfast/contract/internal';
 import {
   checkEnqueue,
@@ -28,7 +21,6 @@ import type { Batching, IdentifiedRequest } from './merged-calls.js';
 
 interface EngineFacts {
   readonly storeTag: string;
-  readonly hasLastingKeys: boolean;
   readonly clock: Pick<Clock, 'monotonicMs'>;
 }
 
@@ -36,9 +28,6 @@ interface EngineFacts {
 const EARLY_WEIGHT_MIN = 64 * 1024;
 /** A batch must have taken as long to produce as this many syncs, so that the engine has time left to process it. */
 const EARLY_SYNCS_MIN = 2;
-
-const OLDER_OWNER =
-  'cannot have until or windowMs while an older version of Holdfast owns this log; upgrade that process';
 
 /** Validates the jobs of a turn's enqueue calls and collects them into one batch. */
 export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedBatch, Enqueued> {
@@ -48,7 +37,7 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
   readonly #onDropped: ((dropped: DroppedRequestIds) => void) | undefined;
   /** When the first call of the batch was appended. */
   #startedAtMs: number | undefined;
-  /** How long the latest sync took. Engines up to version 0.3.0 do not report it. */
+  /** How long the latest sync took. */
   #syncMs = Number.POSITIVE_INFINITY;
 
   /** @param onDropped Called when a batch has displaced request ids that had not expired. */
@@ -95,7 +84,6 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
     const hasGroupOrCost = group !== undefined || cost !== undefined;
     if (hasGroupOrCost) checkGroupAndCost({ group, cost }, index);
     const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
-    if (dedupe?.until && !this.#engine.hasLastingKeys) throw new InvalidJobError(index, 'dedupe', OLDER_OWNER);
     this.#writer.add(shape, payload, wholeMs(delayMs), wholeMs(runAtMs), wholeMs(expiresInMs), extras, dedupe);
     if (hasGroupOrCost) this.#writer.addGroupAndCost(group, cost);
   }

@@ -1,15 +1,13 @@
-import {
-  type Clock,
-  InvalidArgumentError,
-  type JobFilter,
-  type JobId,
-  type JobRow,
-  type LastAttempt,
-  type Page,
-  type PageRequest,
-  type SelectionPlan,
+import type {
+  Clock,
+  JobFilter,
+  JobId,
+  JobRow,
+  LastAttempt,
+  Page,
+  PageRequest,
+  SelectionPlan,
 } from '@holdfast/contract';
-import { relationIn } from '@holdfast/contract/internal';
 import { isSearch } from '@holdfast/contract/rules';
 import type { EnginePlan } from '../../engine/engine-calls.js';
 import type { EngineConnection } from '../engine-connection.js';
@@ -51,7 +49,7 @@ export class Searches {
     return { ...plan, samples: rows.map(({ id }) => id) };
   }
 
-  /** Asks the engine even if there are no ids, so that the caller learns whether the log's owner knows the call. */
+  /** Asks the engine even if there are no ids, so that a closed store rejects the call. */
   async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[]> {
     const attempts: LastAttempt[] = [];
     do attempts.push(...(await this.#engine.call('lastAttempts', ids.slice(attempts.length))));
@@ -64,10 +62,7 @@ export class Searches {
   }
 
   #slice<Result>(filter: JobFilter | undefined, request: () => Promise<Result>): Promise<Result> {
-    if (filter === undefined || !isSearch(filter)) return request();
-    return this.#inTurn(request).catch((error: unknown) => {
-      throw olderOwnerError(error, filter) ?? error;
-    });
+    return filter !== undefined && isSearch(filter) ? this.#inTurn(request) : request();
   }
 
   async #inTurn<Result>(request: () => Promise<Result>): Promise<Result> {
@@ -81,15 +76,6 @@ export class Searches {
       else next();
     }
   }
-}
-
-/** The client has validated the filter, so an owner that rejects one of its fields predates that field. */
-function olderOwnerError(error: unknown, filter: JobFilter): Error | undefined {
-  const field = relationIn(filter);
-  if (!(field && error instanceof InvalidArgumentError && /^(filter|plan\.all)\./.test(error.argument)))
-    return undefined;
-  const problem = `The process that owns this log runs an older version of Holdfast, which cannot filter by ${field}.`;
-  return new InvalidArgumentError(error.argument, `${problem} Upgrade that process, or use another filter.`);
 }
 
 /**

@@ -1,5 +1,7 @@
+import { Duplex } from 'node:stream';
 import { VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
+import { ValueWriter } from '../../protocol/socket/value-codec.js';
 import { Election } from './election.js';
 
 /** An election in a process whose release folder has been deleted. */
@@ -36,4 +38,19 @@ it.for([
   const { clock, errors } = withoutEngine(hello);
   await clock.advance(afterMs);
   expect(errors).toEqual([expect.stringContaining('The file is missing.')]);
+});
+
+it.for(['hasLastingKeys', 'readsSessionTimes'])('rejects an owner whose greeting lacks %s', async (field) => {
+  const greeting = { hasLastingKeys: true, readsSessionTimes: true, sharing: { owner: { pid: 42 } } };
+  const writer = new ValueWriter();
+  writer.writeFrame({ kind: 'opened', greeting: { ...greeting, [field]: undefined } });
+  const socket = Object.assign(new Duplex({ read() {}, write() {} }), { ref() {} });
+  socket.push(writer.take());
+  const directory = { location: '/data/queue', tryLockOwnership: () => undefined, connect: () => ({ socket }) };
+  const listener = vi.fn();
+  await expect(new Election(directory, new VirtualClock()).run({}, listener)).rejects.toThrow(
+    /process 42, runs a release of Holdfast that is too old.*Stop all processes/,
+  );
+  expect(listener).not.toHaveBeenCalled();
+  expect(socket.destroyed).toBe(true);
 });

@@ -3,6 +3,7 @@ import { type Clock, HoldfastError, StoreLockedError, StoreOpenError } from '@ho
 import { fromErrorData } from '../../protocol/error-data.js';
 import type { HostMessage } from '../../protocol/messages.js';
 import type { Hello } from '../../protocol/socket/socket-messages.js';
+import type { EngineGreeting } from '../../protocol/store-messages.js';
 import type { EngineProcess } from '../supervisor/engine-process.js';
 import { SocketLink } from './socket-link.js';
 
@@ -94,9 +95,12 @@ export class Election {
     const connection = this.#directory.connect();
     if (connection === undefined) return undefined;
     const handshake = new Handshake(listener);
-    const socket = new SocketLink(connection.socket, { ...hello, secret: connection.secret }, (message) =>
-      handshake.take(message, link),
-    );
+    const socket = new SocketLink(connection.socket, { ...hello, secret: connection.secret }, (message) => {
+      const error = message.kind === 'opened' ? this.#oldOwnerError(message.greeting as EngineGreeting) : undefined;
+      if (error === undefined) return handshake.take(message, link);
+      handshake.rejection = error;
+      socket.kill();
+    });
     const link: Link = { kind: 'socket', socket };
     this.#use(socket);
     if (await handshake.isGreetedBefore(socket.gone)) return link;
@@ -150,6 +154,16 @@ export class Election {
       const timer = this.#clock.setTimer(ms, end, !this.#isHeld);
       this.#endPause = end;
     });
+  }
+
+  /** Such an owner would release dedupe keys early, and end the leases of a busy process. */
+  #oldOwnerError({ hasLastingKeys, readsSessionTimes, sharing }: EngineGreeting): StoreOpenError | undefined {
+    if (hasLastingKeys && readsSessionTimes) return undefined;
+    return new StoreOpenError(
+      this.#directory.location,
+      `its owner, process ${sharing?.owner.pid}, runs a release of Holdfast that is too old to share a log with this ` +
+        'one. Stop all processes of that release first.',
+    );
   }
 
   #noOwnerError(): StoreOpenError {

@@ -26,8 +26,6 @@ export interface SharedEngineOptions {
   onUnshared(reason: string): void;
 }
 
-const OLDER_OWNER = 'A thread will renew the leases once the owner of the log runs this release of Holdfast too.';
-
 /**
  * Presents the successive owners of a shared log as one engine. When an owner in another process ends, the calls that
  * it had not answered go to the next, so the layers above never see a takeover. Once this process is the owner,
@@ -45,7 +43,6 @@ export class SharedEngine implements EngineProcess, Port {
   #link: Link | undefined;
   /** The latest greeting. */
   #greeted: { readonly storeTag: string; readonly welcome: Welcome } | undefined;
-  #readsSessionTimes = false;
   #isFull = false;
   #isEnded = false;
 
@@ -58,8 +55,7 @@ export class SharedEngine implements EngineProcess, Port {
   }
 
   get threadRenewal(): ThreadRenewal | undefined {
-    if (this.#link?.kind === 'thread' || this.#isEnded) return undefined;
-    return this.#readsSessionTimes ? this.#options.renewal : { problem: OLDER_OWNER };
+    return this.#link?.kind === 'thread' || this.#isEnded ? undefined : this.#options.renewal;
   }
 
   get hasUnsent(): boolean {
@@ -162,7 +158,6 @@ export class SharedEngine implements EngineProcess, Port {
     const { storeTag, sharing: welcome } = greeting;
     const isFirst = this.#greeted === undefined;
     this.#greeted = { storeTag, welcome };
-    this.#readsSessionTimes = greeting.readsSessionTimes === true;
     this.#link = link;
 
     const results = this.#journal.restart(welcome.results);
@@ -170,7 +165,7 @@ export class SharedEngine implements EngineProcess, Port {
     else this.#becomeOwner(link, welcome);
     this.#watchdog.heard();
     if (link.kind === 'thread') this.#watchdog.stop();
-    this.#deliver(isFirst ? { kind: 'opened', greeting } : { kind: 'notice', notice: { newOwner: greeting } });
+    if (isFirst) this.#deliver({ kind: 'opened', greeting });
     // The new owner sends its own notice if the disk is still full.
     if (this.#isFull) this.#takeRemote({ kind: 'notice', notice: { full: undefined } });
     this.#deliverResults(results);

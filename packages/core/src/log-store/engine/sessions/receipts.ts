@@ -77,7 +77,6 @@ export class Receipts {
     this.#append(session, fields);
   }
 
-  /** The record is skippable: a release that cannot share a directory has no other process to serve. */
   #append(owner: Session, fields: ReceiptFields): void {
     const record = this.#parts.commits.reserve(RECORD.receipt, receiptBodyBytes(fields), SKIPPABLE);
     encodeReceipt(record, fields);

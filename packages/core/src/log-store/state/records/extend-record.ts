@@ -11,7 +11,7 @@ export interface ExtendFields {
   readonly leaseMs: number;
 }
 
-/** The record is written with the flag SKIPPABLE, so that a process of an earlier release can still take over. */
+/** The record is written with the flag SKIPPABLE. */
 export function encodeExtend(body: RecordBody, { id, token, leaseMs }: ExtendFields): void {
   new BodyWriter(body).u64(id).u64(token).u32(leaseMs);
 }

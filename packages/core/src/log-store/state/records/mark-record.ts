@@ -16,7 +16,7 @@ export interface MarkFields {
   readonly mark: Mark;
 }
 
-/** The record is written with the flag SKIPPABLE, so that a process of an earlier release can still take over. */
+/** The record is written with the flag SKIPPABLE. */
 export function encodeMark(body: RecordBody, { id, mark }: MarkFields): void {
   new BodyWriter(body).u64(id).u8(MARKS.indexOf(mark));
 }

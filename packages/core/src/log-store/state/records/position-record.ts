@@ -10,7 +10,7 @@ export interface PositionFields {
   readonly groupPosition: number;
 }
 
-/** The record is written with the flag SKIPPABLE, so that a process of an earlier release can still take over. */
+/** The record is written with the flag SKIPPABLE. */
 export function encodePosition(body: RecordBody, { id, groupPosition }: PositionFields): void {
   new BodyWriter(body).u64(id).u64(groupPosition);
 }
