@@ -5,12 +5,6 @@ export { flowMethods } from './flows/flow-context.js';
 export { JobDependencies } from './flows/job-dependencies.js';
 export { LossReporter } from './history/incidents/loss-reporter.js';
 export { checkHistoryAge, startRecentWork } from './history/start-history.js';
-export {
-  BULL_PROPERTY_HINT,
-  readsBullProperty,
-  readsProperty,
-  warnOfBullProperty,
-} from './job-options/bull-leftovers.js';
 export { jobWith, plainDefaults } from './job-options/job-options.js';
 export { runJobsNow } from './producer/run-jobs-now.js';
 export { REGISTER } from './queue-settings/declarations/declared-settings.js';
@@ -43,6 +37,7 @@ export { idleFor, PassLoop, type PassResult, periodicPass } from './runtime/pass
 export { stoppableIterator } from './runtime/stoppable-iterator.js';
 export { systemClock } from './runtime/system-clock.js';
 export { warnOnce } from './runtime/warn-once.js';
+export { watchedType } from './runtime/watched-objects.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
 export { JobRetry } from './steps/retry/job-retry.js';
 export { type StepWait, stepRuns } from './steps/step-runs.js';

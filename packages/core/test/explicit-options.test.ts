@@ -155,13 +155,13 @@ describe('a worker without richCodec', () => {
   });
 
   it.each([
-    ['[{"userId":1},7]', undefined, true],
-    ['[{"id":1},{"id":2}]', undefined, false],
-    ['[7]', undefined, false],
+    ['[{"userId":1},7]', undefined],
+    ['[{"id":1,"quantity":2},{"id":2,"quantity":1},{"id":1,"quantity":1}]', undefined],
+    ['[7]', undefined],
     // A clone with an edited payload.
-    ['{"userId":8}', { 'holdfast-options': 'richCodec' }, false],
-  ])('reads %s with the headers %j as JSON; warning: %s', async (payload, headers, warns) => {
-    expect(await receive(() => store.enqueue([{ ...JOB, payload, headers }]))).toEqual([JSON.parse(payload), warns]);
+    ['{"userId":8}', { 'holdfast-options': 'richCodec' }],
+  ])('reads %s with the headers %j as JSON, without a warning', async (payload, headers) => {
+    expect(await receive(() => store.enqueue([{ ...JOB, payload, headers }]))).toEqual([JSON.parse(payload), false]);
   });
 });
 

@@ -53,18 +53,6 @@ export function enhancersOf(type: object, name: string, method: object): Enhance
   };
 }
 
-/** The position of the parameter that has this decorator from `createParamDecorator`, if there is one. */
-export function parameterIndex(type: object, name: string, decorator: ParameterDecorator): number | undefined {
-  class Bare {}
-  decorator(Bare.prototype, name, 0);
-  const parametersOf = (target: object) =>
-    Object.values<{ readonly index: number; readonly factory?: unknown }>(
-      Reflect.getMetadata(PARAMETERS, target, name) ?? {},
-    );
-  const { factory } = parametersOf(Bare)[0]!;
-  return parametersOf(type).find((parameter) => parameter.factory === factory)?.index;
-}
-
 export function hasPipes(type: object): boolean {
   return Reflect.hasMetadata(PIPES, type);
 }

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { settled, VirtualClock } from '@holdfast/testing';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Job } from '../worker/handlers/handler.js';
 import { serveHandlers } from './handler-server.js';
 
@@ -22,6 +22,23 @@ it('ignores an abort or a reply that arrives after the attempt has ended', async
   server.receive({ kind: 'reply', call: 1, thrown: { kind: 'aborted' } });
   await settled();
   expect([signal.aborted, rejections]).toEqual([false, []]);
+});
+
+it("warns when a handler reads a property of BullMQ's jobs, and passes on the whole job", async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const received = Promise.withResolvers<Job & { data?: unknown }>();
+  const job = { ...RUN.job, queue: 'mail', group: 'acme', payload: received.resolve };
+  const server = serveHandlers(
+    'data:text/javascript,export default (job) => job.payload(job)',
+    new VirtualClock(),
+    () => {},
+  );
+  server.receive({ kind: 'run', hasDefaultCodec: false, ...RUN, job });
+  expect(await received.promise).toEqual(job);
+  expect(warn).not.toHaveBeenCalled();
+  expect((await received.promise).data).toBeUndefined();
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/"mail".*job\.payload/), expect.anything());
 });
 
 it('starts each attempt in a fresh async context', async () => {

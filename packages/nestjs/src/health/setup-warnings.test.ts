@@ -10,16 +10,13 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { storeIn } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
 import {
-  CurrentJob,
   HoldfastHealth,
   HoldfastModule,
   HoldfastWorkers,
   JobContext,
   OnJobEvent,
-  Payload,
   Process,
   Processor,
-  WorkerHost,
 } from '../index.js';
 import { HoldfastTestingModule } from '../testing/index.js';
 
@@ -176,94 +173,13 @@ describe('decorators', () => {
     expect(await warningsOf([Ported])).toEqual([expect.stringContaining(`Ported.other ${text}`)]);
   });
 
-  it('report the parameters that Bull passes', async () => {
+  it('report a hook with the parameters that Bull passes', async () => {
     @Processor('mail')
-    class Ported {
-      @Process('send')
-      send(_job: unknown, done: () => void) {
-        done();
-      }
-
-      @OnJobEvent('failed')
-      failed(_job: unknown, _error: Error) {}
-
-      @OnJobEvent('completed')
-      completed(job: { id: string }) {
-        return job.id;
-      }
-    }
-    expect(await warningsOf([Ported])).toEqual([
-      expect.stringContaining('Ported.send takes a callback'),
-      expect.stringContaining('Ported.failed takes 2 parameters'),
-      expect.stringContaining('Ported.completed has a parameter named job'),
-      expect.stringContaining('no dead hook'),
-    ]);
-  });
-
-  it("report a handler that reads BullMQ's properties from its job, but not from its payload", async () => {
-    @Processor('mail')
-    class Ported extends WorkerHost {
-      process(job) {
-        return job.data;
-      }
-
-      @Process('send')
-      send({ attemptsMade }) {
-        return attemptsMade;
-      }
-
-      @Process('forward')
-      forward(@Payload() event) {
-        return event.data;
-      }
-
-      @Process('retry')
-      retry(@Payload() _, @CurrentJob() job) {
-        return job.opts;
-      }
-    }
-    expect(await warningsOf([Ported])).toEqual([
-      expect.stringMatching(/^Ported\.process reads data.*job\.payload/),
-      expect.stringMatching(/^Ported\.send reads data/),
-      expect.stringMatching(/^Ported\.retry reads data/),
-    ]);
-  });
-
-  it('do not judge a variable by its name', async () => {
-    @Processor('mail')
-    class Printer {
-      @Process('load')
-      load(@Payload() id) {
-        const job = { id, data: 'pages' };
-        return job.data;
-      }
-
-      @Process('print')
-      print(@Payload() job, @CurrentJob() current) {
-        return [job.data, current.id];
-      }
-
-      @Process('notify')
-      notify(@Payload('id') id, @Payload('callback') callback) {
-        return [id, callback];
-      }
-
-      @Process('ported')
-      ported(@Payload() { to, from }, @CurrentJob() current) {
-        return [to, from, current.opts];
-      }
-
+    class Ported extends Mailer {
       @OnJobEvent('dead')
-      dead(job) {
-        return [job.job.id, job.error];
-      }
-
-      @OnJobEvent('unhandled')
-      unhandled(job) {
-        return job.name;
-      }
+      dead(_job: unknown, _error: Error) {}
     }
-    expect(await warningsOf([Printer])).toEqual([expect.stringMatching(/^Printer\.ported reads data/)]);
+    expect(await warningsOf([Ported])).toEqual([expect.stringContaining('Ported.dead takes 2 parameters')]);
   });
 
   it('report a second @Processor, and options that are ignored', async () => {

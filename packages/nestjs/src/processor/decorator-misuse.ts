@@ -1,9 +1,6 @@
 import { inspect } from 'node:util';
 import { oneOf } from '@holdfast/contract/internal';
-import { BULL_PROPERTY_HINT, readsBullProperty, readsProperty } from '@holdfast/core/internal';
 import { type Type } from '@nestjs/common';
-import { CurrentJob } from '../decorators/parameter.decorators.js';
-import { PARAMETERS, parameterIndex } from '../nest-metadata.js';
 import { WORKER_EVENTS } from '../worker/job-scopes.js';
 import { type Methods } from './processor-class.js';
 import {
@@ -12,18 +9,11 @@ import {
   PROCESSOR_METADATA,
   type ProcessorMetadata,
 } from './processor-metadata.js';
-import { WorkerHost } from './worker-host.js';
 
 const EVENTS: readonly string[] = [...WORKER_EVENTS, 'unhandled'];
 
 /** Each of these Nest packages prefixes its metadata keys with its name. */
 const OTHER_PACKAGES = ['bull', 'bullmq'];
-
-/** Matches the source of `method(job, done)`. Parameter types do not help: some imported ones compile to `Function`. */
-const TAKES_DONE = /^[^(]*\([^()]*,\s*(done|callback|cb)\s*\)/;
-const TAKES_JOB = /^[^(]*\(\s*job\s*\)/;
-/** The properties of a job, here or in BullMQ, that no event has. */
-const JOB_PROPERTIES = ['id', 'payload', 'attempt', 'data', 'opts', 'attemptsMade', 'returnvalue', 'failedReason'];
 
 /**
  * Describes the decorators of a processor that do not do what they appear to. Most are habits from Bull and BullMQ,
@@ -55,15 +45,6 @@ function* ofHandler({ prototype }: Type<Methods>, name: string): Iterable<string
         "Use @Process('name') for each name, or @Process('name', { concurrency }).";
     }
   }
-  const isHandler = jobs.length > 0 || (name === 'process' && prototype instanceof WorkerHost);
-  const isDecorated = Reflect.hasMetadata(PARAMETERS, prototype.constructor, name);
-  const jobIndex = isDecorated ? parameterIndex(prototype.constructor, name, CurrentJob()) : 0;
-  if (isHandler && jobIndex !== undefined && readsBullProperty(prototype[name], jobIndex)) {
-    yield `reads data, opts or attemptsMade from its job. ${BULL_PROPERTY_HINT}`;
-  }
-  if (jobs.length > 0 && !isDecorated && TAKES_DONE.test(String(prototype[name]))) {
-    yield 'takes a callback, but a handler receives (job, context). Return the result or throw an error instead.';
-  }
 }
 
 function* ofHook({ prototype }: Type<Methods>, name: string): Iterable<string> {
@@ -75,13 +56,7 @@ function* ofHook({ prototype }: Type<Methods>, name: string): Iterable<string> {
   }
   if (events.length > 0 && method.length > 1) {
     yield `takes ${method.length} parameters, but @OnJobEvent passes only an event. Destructure it, as in ({ job }).`;
-  } else if (events.length > 0 && TAKES_JOB.test(String(method)) && readsProperty(method, 0, onlyOfJobs(events))) {
-    yield 'has a parameter named job, but @OnJobEvent passes an event. Destructure it, as in ({ job }).';
   }
-}
-
-function onlyOfJobs(events: readonly string[]): readonly string[] {
-  return events.includes('unhandled') ? JOB_PROPERTIES : [...JOB_PROPERTIES, 'name', 'queue'];
 }
 
 /** During a migration, a class may also be a processor of the other package, which then calls these methods. */

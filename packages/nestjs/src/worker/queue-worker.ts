@@ -7,6 +7,7 @@ import type { Release } from '../lifecycle/hook-waits.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { ANY_JOB, type UnhandledName } from '../processor/processor-metadata.js';
+import { warnIfTakenForJob } from './event-as-job.js';
 import { JobLog } from './job-log.js';
 import { UnhandledNames } from './unhandled-names.js';
 import { WorkerInstances } from './worker-instances.js';
@@ -195,7 +196,7 @@ function watchFor(
   const log = new JobLog(queue, connection.repeats);
   const hooks = listeners
     .filter(({ event }) => event === 'unhandled')
-    .map((listener) => calls.hook(listener, log.hookErrors('unhandled')));
+    .map((listener) => warnIfTakenForJob(plan, 'unhandled', calls.hook(listener, log.hookErrors('unhandled'))));
   const report = (found: UnhandledName): void => {
     log.unhandled(found);
     for (const hook of hooks) hook(found, new JobScope());

@@ -8,41 +8,28 @@ import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { richCodec } from '../../codecs/rich-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
 import { readOr } from '../../errors/error-cause.js';
-import { warnOnce } from '../../runtime/warn-once.js';
 
 type EncodedJob = Pick<LeasedJob, 'queue' | 'name' | 'payload'> & {
   readonly headers?: LeasedJob['headers'] | undefined;
 };
 type Reader = { readonly codec: PayloadCodec; readonly schemas?: AnySchemas | undefined };
 
-/** How `richCodec` begins an object: its first property refers to the next item of the array. */
-const RICH_OBJECT = /^\[\{"[^"]*":1[,}]/;
-
 /**
- * What `richCodec` writes is valid JSON, so another codec may return a wrong value for it instead of throwing. A job
- * that only resembles such a payload could also be plain JSON, and therefore gets just a warning.
- * @param store Its logger receives the warning.
+ * What `richCodec` writes is valid JSON, so another codec may return a wrong value for it instead of throwing.
  * @throws the codec's error, or UnrecoverableError if the codec would misread the payload
  */
-export function decodePayload(job: EncodedJob, codec: PayloadCodec, store?: object): unknown {
+export function decodePayload(job: EncodedJob, codec: PayloadCodec): unknown {
   const { payload } = job;
   const value = codec.decode(payload);
-  if (codec === richCodec || typeof payload !== 'string') return value;
-  const isRich = isExplicit(job, 'richCodec');
-  if (!isRich && !(Array.isArray(value) && RICH_OBJECT.test(payload))) return value;
+  if (codec === richCodec || typeof payload !== 'string' || !isExplicit(job, 'richCodec')) return value;
   // A clone keeps the header even if its payload was replaced.
   if (isPlainJson({ format: 'rich' }, payload, true)) return value;
   if (!readOr(false, () => isDeepStrictEqual(value, defaultCodec.decode(payload)))) return value;
-  const queue = describedValue(job.queue);
-  const advice = 'Give producers and workers the same codec';
   // Decoding only the payload would still corrupt the job's result and messages.
-  if (isRich)
-    throw new UnrecoverableError(
-      `The payload was written with richCodec, but this worker of the queue ${queue} reads JSON. ${advice}, then retry the job.`,
-    );
-  const problem = `Jobs of the queue ${queue} appear to be written with richCodec, but this worker reads them as JSON.`;
-  if (store) warnOnce(store, 'codec', `${problem} ${advice}.`);
-  return value;
+  throw new UnrecoverableError(
+    `The payload was written with richCodec, but this worker of the queue ${describedValue(job.queue)} reads JSON. ` +
+      'Give producers and workers the same codec, then retry the job.',
+  );
 }
 
 /** Returns the payload that a handler would receive, or `undefined` if it cannot be decoded or is invalid. */

@@ -1,6 +1,5 @@
 import { deepStrictEqual } from 'node:assert';
 import { inspect } from 'node:util';
-import { runInNewContext } from 'node:vm';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -27,7 +26,7 @@ async function runOne(options = {}, retention = {}) {
     queue,
     warn,
     event,
-    jobs: { handler: handler.mock.calls[0][0], event: event.job, stored: await queue.job(id) },
+    jobs: { handler: handler.mock.calls[0]?.[0], event: event.job, stored: await queue.job(id) },
   };
 }
 
@@ -41,34 +40,21 @@ it('the job of an event warns of a BullMQ property, once for its queue', async (
 });
 
 it.each([
-  ['(job) => send(job.data)', 1],
-  ['async mail => mail?.opts.attempts', 1],
-  ['async function send($job, context) { return { ...$job.data } }', 1],
-  ['({ id, attemptsMade }) => id', 1],
-  ['(job) => { const { id, data: mail } = job; }', 1],
-  ['(job) => { validate(job); return { job, to: job.data.to }; }', 1],
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: the source of a handler
-  ['(job) => get(`https://example.org/${job.data.id}`)', 1],
-  ['(job) => { const { data } = job.payload; }', 0],
-  ['(job) => job.payload.prints.map((job) => job.data)', 0],
-  ['job => job.payload.prints.map(function (job, index) { return job.data; })', 0],
-  ['e=>get(e.payload).then(e=>e.data)', 0],
-  ['(job) => { for (const job of printJobs) print(job.data); }', 0],
-  ['(job) => { if (ready) { const { job, user } = load(); print(job.opts); } }', 0],
-  ['(job) => { job = load(job.payload); return job.data; }', 0],
-  ['(job) => { job.data = job.payload; return job.data; }', 0],
-  ['(job) => query(`select job.data from print_job job`)', 0],
-  ['(job) => log("say \\"job.data\\"")', 0],
-  ['(job) => { send(job.payload);// was job.data\n }', 0],
-  ['(job) => job.payload.data ?? job.payload.job.data ?? job.database ?? myjob.data', 0],
-  ['(job) => log("job.data")', 0],
-  ['({ payload: data }) => data', 0],
-  ['({ payload: { id, data } }) => data', 0],
-  ['() => legacy.getJob().then((job) => job.data)', 0],
-  ['(job) => { /* job.opts */ send(job.payload); // was job.data\n }', 0],
-])('a worker with the handler %j gives %i warnings when it starts', async (source, count) => {
-  const { warn } = await runOne({ handlers: { other: runInNewContext(`(${source})`) } });
-  expect(warn.mock.calls).toEqual(Array(count).fill([expect.stringMatching(/"mail".*job\.payload/)]));
+  ['data', { handler: (job) => job.data }],
+  ['opts', { handler: ({ opts }) => opts }],
+  [
+    'attemptsMade in a chunk',
+    { chunks: { send: { size: 1, handler: (jobs) => jobs.map((job) => job.attemptsMade) } } },
+  ],
+])('a handler that reads %s gets undefined and a warning', async (_, options) => {
+  const { warn, event } = await runOne(options);
+  expect(event.result).toBeUndefined();
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/"mail".*job\.payload/)]]);
+});
+
+it('a handler that supports both kinds of job gets no warning', async () => {
+  const { warn, event } = await runOne({ handler: (job) => ('data' in job ? job.data : job.payload) });
+  expect([event.result, warn.mock.calls]).toEqual([{ to: 'ada' }, []]);
 });
 
 it('a job can be tested, logged, encoded and extended like a plain object, without a warning', async () => {
@@ -78,6 +64,10 @@ it('a job can be tested, logged, encoded and extended like a plain object, witho
     expect(inspect(job)).toBe(inspect({ ...job }));
     for (const codec of [defaultCodec, jsonCodec, richCodec]) expect(codec.decode(codec.encode(job))).toEqual(job);
   }
+  const enumerated: string[] = [];
+  for (const key in jobs.handler) enumerated.push(key);
+  expect(enumerated).toEqual(Object.keys(jobs.handler));
+  expect([String(jobs.handler), 'toString' in jobs.handler]).toEqual(['[object Object]', true]);
   defaultCodec.encode(jobs.event);
   expect(jobs.event).toBeInstanceOf(Object);
   for (const job of Object.values(jobs)) {

@@ -1,21 +1,78 @@
 import type { LeasedJob } from '@holdfast/contract';
 import { visibleHeaders } from '@holdfast/contract/internal';
 import { SCHEDULE_HEADER, scheduleOfHeaders } from '@holdfast/contract/rules';
+import { BULL_PROPERTIES, warnOfBullProperty } from '../../job-options/bull-leftovers.js';
+import { watchedType } from '../../runtime/watched-objects.js';
 import type { Writable } from '../../runtime/writable.js';
 import { SCHEDULE_ID_HEADER } from '../../schedules/ticks.js';
 import type { Job } from './handler.js';
 
-/** The job as its handler receives it. */
-export function toHandlerJob(leased: LeasedJob, payload: unknown): Job {
-  const { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, timeoutMs, group } = leased;
+const WatchedJob = watchedType(BULL_PROPERTIES, (job) => HandlerJob.warn(job));
+
+/** A subclass defines its fields on the given object. Adding them by assignment would take the proxy's slow path. */
+class FieldsOf {
+  constructor(object: object) {
+    // biome-ignore lint/correctness/noConstructorReturn: the object must not inherit from a class
+    return object;
+  }
+}
+
+class WithTimeout extends FieldsOf {
+  timeoutMs: Job['timeoutMs'];
+}
+
+class WithGroup extends FieldsOf {
+  group: Job['group'];
+}
+
+class WithHeaders extends FieldsOf {
+  headers: Job['headers'];
+}
+
+class HandlerJob extends FieldsOf {
+  readonly id: Job['id'];
+  readonly queue: Job['queue'];
+  readonly name: Job['name'];
+  readonly payload: unknown;
+  readonly priority: Job['priority'];
+  readonly attempt: Job['attempt'];
+  readonly maxAttempts: Job['maxAttempts'];
+  readonly enqueuedAtMs: Job['enqueuedAtMs'];
+  readonly #store: object;
+
+  static warn(job: object): void {
+    if (#store in job) warnOfBullProperty(job.#store, job.queue);
+  }
+
+  constructor(facts: Job, payload: unknown, store: object) {
+    super(new WatchedJob());
+    this.id = facts.id;
+    this.queue = facts.queue;
+    this.name = facts.name;
+    this.payload = payload;
+    this.priority = facts.priority;
+    this.attempt = facts.attempt;
+    this.maxAttempts = facts.maxAttempts;
+    this.enqueuedAtMs = facts.enqueuedAtMs;
+    this.#store = store;
+  }
+}
+
+/** Restores the warnings of a job that was copied to an isolate. It has no store, so they are process warnings. */
+export function toIsolatedJob(copy: Job): Job {
+  return Object.assign(new HandlerJob(copy, copy.payload, process), copy);
+}
+
+/** The job as its handler receives it: plain data that warns if a property of BullMQ's jobs is read. */
+export function toHandlerJob(leased: LeasedJob, payload: unknown, store: object): Job {
+  const { timeoutMs, group } = leased;
   const headers = visibleHeaders(leased);
-  const job: Writable<Job> = { id, queue, name, payload, priority, attempt, maxAttempts, enqueuedAtMs };
-  // A spread would be slow: see `jobWith`.
-  if (timeoutMs !== undefined) job.timeoutMs = timeoutMs;
-  if (group !== undefined) job.group = group;
+  const job: Writable<Job> = new HandlerJob(leased, payload, store);
+  if (timeoutMs !== undefined) new WithTimeout(job).timeoutMs = timeoutMs;
+  if (group !== undefined) new WithGroup(job).group = group;
   if (headers === undefined) return job;
   const schedule = scheduleOfHeaders(headers);
-  if (schedule === undefined) job.headers = headers;
+  if (schedule === undefined) new WithHeaders(job).headers = headers;
   else {
     // Removed, so that a handler that forwards its headers does not mark other jobs as scheduled.
     const { [SCHEDULE_HEADER]: _tick, [SCHEDULE_ID_HEADER]: _id, ...own } = headers;

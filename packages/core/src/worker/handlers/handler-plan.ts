@@ -1,7 +1,6 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { checkOptions, type Subject, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
-import { readsBullProperty } from '../../job-options/bull-leftovers.js';
 import type { JobName } from '../../job-options/job-options.js';
 import type {
   ChunkHandler,
@@ -49,8 +48,6 @@ export interface HandlerPlan {
   readonly handlerOf: (name: string) => StreamHandler;
   readonly chunks: ReadonlyMap<string, ChunkPlan>;
   readonly concurrencyByName: ReadonlyMap<string, number>;
-  /** Whether a handler expects a job from BullMQ. */
-  readonly hasBullHandler: boolean;
 }
 
 /** @throws InvalidArgumentError if an option is invalid */
@@ -94,7 +91,6 @@ export function planHandlers<Jobs extends object>(
     handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName,
     chunks,
     concurrencyByName,
-    hasBullHandler: [...byName.values(), fallback].some((handler) => readsBullProperty(handler)),
   };
 }
 
