@@ -6,11 +6,18 @@ import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { DEFAULT_COST } from '../limiting/limits-in-force.js';
 import { retryForMsOf, visibleHeaders } from '../options-header.js';
 import { checkText } from './calls.js';
-import { checkedDedupe, checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from './jobs.js';
+import { checkedDedupe, checkedShape } from './jobs.js';
 
 const FINGERPRINT_HEX = 32;
 const NO_TERMS = '}';
 const RECENT_NAMES_MAX = 1000;
+
+/** What an omitted option is hashed as. Fingerprints are persisted, so these values must not follow the defaults. */
+const OMITTED = {
+  priority: 0,
+  maxAttempts: 5,
+  backoff: { kind: 'exponential', baseMs: 1000, maxMs: 3_600_000, jitter: 'full' },
+} as const;
 
 type BackoffFields = { readonly [Field in keyof Backoff]?: unknown };
 
@@ -59,8 +66,8 @@ export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): 
 }
 
 /**
- * Hashes the validated jobs of an enqueue call to 16 bytes, in hexadecimal. An omitted option hashes like its default,
- * and trace headers and the options header are ignored.
+ * Hashes the validated jobs of an enqueue call to 16 bytes, in hexadecimal. Trace headers and the options header are
+ * ignored.
  *
  * Fingerprints are persisted, so a new job option must not change the hash of jobs that do not use it.
  * @param asPassed See `StoreEnqueueOptions`.
@@ -91,9 +98,9 @@ function headOf(job: NewJob, passed: PassedJob, index: number): string {
 
 /** The terms are one JSON object, whose key order is part of the hash. This is its start, which many jobs share. */
 function shapeTermsOf({ queue, name }: NewJob, passed: PassedJob, index: number): ShapeTerms {
-  const { maxAttempts = DEFAULT_MAX_ATTEMPTS } = passed;
-  const priority = passed.priority ?? DEFAULT_PRIORITY;
-  const shape = { queue, name, priority, maxAttempts, backoff: passed.backoff ?? DEFAULT_BACKOFF };
+  const { maxAttempts = OMITTED.maxAttempts } = passed;
+  const priority = passed.priority ?? OMITTED.priority;
+  const shape = { queue, name, priority, maxAttempts, backoff: passed.backoff ?? OMITTED.backoff };
   const recent = recentTerms.get(name);
   if (recent !== undefined && isSameShape(recent.shape, shape)) return recent;
   const { kind, baseMs, maxMs, jitter, name: backoffName } = checkedShape(shape, index).backoff;
