@@ -200,9 +200,7 @@ export class RuleFollower {
     const all = await syncPublished(this.#store, [this.#queue], (stored) => {
       const { codec, offeredCodec } = declaredRules(this.#store, this.#queue);
       const offered = codec ?? this.#codec ?? offeredCodec;
-      // This process's worker may have started before its codec was usable.
-      const isOpen = stored.codec === undefined || (stored.codec.format === 'unknown' && codec !== undefined);
-      const profile = isOpen && offered && profileOf(offered);
+      const profile = stored.codec === undefined && offered && profileOf(offered);
       return profile && convertsJson(profile)
         ? { codec: profile, isProducerCodec: stored.isProducerCodec ?? true }
         : {};
@@ -222,8 +220,7 @@ export class RuleFollower {
 }
 
 function mayRead(reader: CodecProfile | undefined, writer: CodecProfile): boolean {
-  if (reader === undefined || [reader, writer].some(({ format }) => format === 'raw' || format === 'unknown'))
-    return true;
+  if (reader === undefined || reader.format === 'raw' || writer.format === 'raw') return true;
   return mayBeSame(reader, writer) || (writer.format === 'json' && reader.readsJson === true);
 }
 
