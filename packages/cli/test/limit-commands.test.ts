@@ -26,7 +26,7 @@ async function application(shared: boolean) {
 it.each([true, false])('shows limits and groups while an application runs (shared: %s)', async (shared) => {
   const { run } = await application(shared);
   const { out } = await run('limits', 'sync');
-  expect(out).toMatch(/^queue +1 of 5 +no limit\neach group +2 +no limit\nlimiter crm +no limit +1 of 100 per 1h$/m);
+  expect(out).toMatch(/^queue +1 of 5 +no limit\neach group +2 +no limit\nlimiter crm +no limit +1 of 100 per 1 h$/m);
   expect(out).toMatch(/^acme +2 +1 +\S+Z +1 of 2 +no limit +weight 3; overridden by ada \(paid\)$/m);
   expect(JSON.parse((await run('limits', 'sync', '--prefix=x', '--json')).out)).toMatchObject({ groups: [] });
   expect(await run('limits', 'snyc')).toMatchObject({ code: 2, err: expect.stringContaining('no queue "snyc"') });

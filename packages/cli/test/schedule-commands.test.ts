@@ -103,7 +103,7 @@ it('prints text, escapes what users stored, and writes nothing when it reads', a
   expect(paused.out).toBe('Paused the schedule "digest\\u001b[2J" of the queue "mail".\n');
   const before = stateOf(directory);
   const [list, shown] = [await run('schedules', directory), await run('show-schedule', ...digest)];
-  expect(list.out).toMatch(/^mail +digest\\u001b\[2J +every 1h 30m, offset 1s +paused +enqueued \S+ on request$/m);
+  expect(list.out).toMatch(/^mail +digest\\u001b\[2J +every 1 h 30 min, offset 1 s +paused +enqueued \S+ on request$/m);
   expect(list.out).toMatch(/^reports +nightly +30 0 \* \* \* \(Europe\/Berlin\) +active +20\S+:30:00Z$/m);
   expect(shown.out).toMatch(/^Status: +paused since \S+ by cli:ada \(a\\u000ab\)$/m);
   expect(shown.out).toMatch(/^Options: +retryForMs: 5000$/m);

@@ -102,7 +102,7 @@ it('lists the lease of a killed process, and the latency of fsyncs with and with
   await kill(await startSharing(directory));
   const store = await openLogStore({ directory, shared: true });
   await new Queue('mail', { store }).enqueue('send', 1);
-  const expected = /^ {2}\S+ +\S+ +mail .* process ended +retried\n\nLatency of fsyncs .*: median [\d.]+ ms/m;
+  const expected = /^ {2}\S+ +\S+ +mail .* process ended +retried\n\nLatency of fsyncs .*: median [\d.]+ (µs|ms|s)/m;
   expect((await run(['status', directory])).out).toMatch(expected);
   const history = startHistory({ store });
   await new Queue('mail', { store }).enqueue('send', 1);

@@ -3,6 +3,7 @@
 export { escapedText, inWords, receivedValue, typeOnly } from './described-value.js';
 export { errorSummary } from './error-summary.js';
 export { didYouMean, hiddenDifference } from './filter/near-miss.js';
+export { formatDuration } from './format-duration.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
 export type { RetryFindings } from './rest/steps.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';

@@ -1,65 +1,17 @@
 /** Formats durations and timestamps for display. All inputs are in milliseconds. */
 
-import { formatNoun } from './number.js';
+import { formatDuration } from '@holdfast/contract/filter';
 
-const SECOND = 1_000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
-
-const UNITS = [
-  ['day', DAY],
-  ['hour', HOUR],
-  ['minute', MINUTE],
-  ['second', SECOND],
-  ['millisecond', 1],
-] as const;
+export { formatDuration };
 
 /** Formats a configured duration without rounding: `1 hour 30 minutes`. */
 export function exactDuration(ms: number): string {
-  let rest = ms;
-  const parts = UNITS.flatMap(([unit, unitMs]) => {
-    const count = Math.floor(rest / unitMs);
-    rest -= count * unitMs;
-    return count === 0 ? [] : [formatNoun(count, unit)];
-  });
-  return parts.join(' ') || '0 seconds';
+  return formatDuration(ms, { precision: 'exact', inWords: true });
 }
 
-/** Formats an age in one unit, rounded down: `4 s`, `12 min`, `3 h`, `2 d`. Negative ages (clock skew) become `0 s`. */
+/** Formats an age in one unit, rounded down: `4 s`, `12 min`, `3 h`, `2 d`. */
 export function formatAge(ms: number): string {
-  const age = Math.max(0, ms);
-  if (age < MINUTE) return `${Math.floor(age / SECOND)} s`;
-  if (age < HOUR) return `${Math.floor(age / MINUTE)} min`;
-  if (age < 2 * DAY) return `${Math.floor(age / HOUR)} h`;
-  return `${Math.floor(age / DAY)} d`;
-}
-
-/** Formats a duration to about three significant digits: `840 µs`, `1.25 ms`, `12.3 s`, `4 min 12 s`. */
-export function formatDuration(ms: number): string {
-  const span = Math.max(0, ms);
-  if (span === 0) return '0 ms';
-  if (span < 0.9995) return `${significant(span * 1_000)} µs`;
-  if (span < 999.5) return `${significant(span)} ms`;
-  if (span < MINUTE) return `${significant(span / SECOND)} s`;
-  return twoUnits(span);
-}
-
-function twoUnits(ms: number): string {
-  const seconds = Math.round(ms / SECOND);
-  if (seconds < 3_600) return join(Math.floor(seconds / 60), 'min', seconds % 60, 's');
-  const minutes = Math.round(ms / MINUTE);
-  if (minutes < 1_440) return join(Math.floor(minutes / 60), 'h', minutes % 60, 'min');
-  const hours = Math.round(ms / HOUR);
-  return join(Math.floor(hours / 24), 'd', hours % 24, 'h');
-}
-
-function join(large: number, largeUnit: string, small: number, smallUnit: string): string {
-  return small === 0 ? `${large} ${largeUnit}` : `${large} ${largeUnit} ${small} ${smallUnit}`;
-}
-
-function significant(value: number): string {
-  return String(Number(value.toPrecision(3)));
+  return formatDuration(ms, { precision: 'coarse' });
 }
 
 /**
@@ -68,8 +20,8 @@ function significant(value: number): string {
  */
 export function countdown(remainingMs: number): { readonly overdue: boolean; readonly text: string } {
   if (remainingMs < 0) return { overdue: true, text: formatAge(-remainingMs) };
-  const seconds = Math.ceil(remainingMs / SECOND);
-  return { overdue: false, text: seconds < 120 ? `${seconds} s` : twoUnits(seconds * SECOND) };
+  const seconds = Math.ceil(remainingMs / 1000);
+  return { overdue: false, text: seconds < 120 ? `${seconds} s` : formatDuration(seconds * 1000) };
 }
 
 type Zone = 'local' | 'utc';

@@ -1,5 +1,5 @@
 import type { JobFilter, JobStore, JobsResponse } from '@holdfast/contract';
-import { filtersByDuration } from '@holdfast/contract/internal';
+import { filtersByDuration, formatDuration } from '@holdfast/contract/internal';
 import {
   dueJobs,
   matchingPages,
@@ -11,7 +11,7 @@ import {
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import type { StoreCommand } from '../source/run-on-store.js';
-import { counted, durationText } from '../terminal/format.js';
+import { counted } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import { type FilterWords, jobFilter } from './job-filter.js';
 import { errorText, jobStateText, timeText } from './job-text.js';
@@ -28,7 +28,7 @@ const GROUP: Column<Row> = { title: 'GROUP', text: ({ group = '' }) => group };
 const TOOK: Column<Row> = {
   title: 'TOOK',
   alignRight: true,
-  text: ({ durationMs }) => (durationMs === undefined ? '' : durationText(durationMs)),
+  text: ({ durationMs }) => (durationMs === undefined ? '' : formatDuration(durationMs)),
 };
 const DUE: Column<Row> = { title: 'DUE', text: ({ runAtMs }) => timeText(runAtMs) };
 const COLUMNS: readonly Column<Row>[] = [

@@ -3,7 +3,7 @@ import { jobIdOf } from '@holdfast/contract/filter';
 import type { CommandContext } from '../command-context.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
-import { counted, durationText } from '../terminal/format.js';
+import { counted, exactDuration } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import { failingJobText } from './failing-job-text.js';
 import { errorText, jobStateText, pauseText, stateText, timeText } from './job-text.js';
@@ -74,7 +74,7 @@ function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverT
     'Waits for': failing && failingJobText(failing),
     Cause: job.cancelCause,
     Attempts: `${job.attempts}/${job.maxAttempts ?? '∞'}`,
-    'Retry for': job.retryForMs ? durationText(job.retryForMs) : undefined,
+    'Retry for': job.retryForMs ? exactDuration(job.retryForMs) : undefined,
     Enqueued: timeText(job.enqueuedAtMs),
     'Last error': lastError && `${lastError.class}: ${lastError.message}`,
     Unread: unreadMessages?.map(({ name }) => name).join(', '),

@@ -10,7 +10,7 @@ import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
-import { counted, countText, durationText } from '../terminal/format.js';
+import { counted, countText, exactDuration } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import { failingJobText } from './failing-job-text.js';
 import { pauseText, timeText } from './job-text.js';
@@ -90,7 +90,7 @@ function usedText(used: number | undefined, max: number | null | undefined): str
 }
 
 function rateText({ limits: { rate }, use }: Limited): string {
-  const period = rate ? ` per ${durationText(rate.perMs)}${rate.spread ? ', spread' : ''}` : '';
+  const period = rate ? ` per ${exactDuration(rate.perMs)}${rate.spread ? ', spread' : ''}` : '';
   return usedText(use?.started, rate?.max) + period;
 }
 

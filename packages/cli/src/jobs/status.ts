@@ -1,4 +1,5 @@
 import type { AttentionItem, GroupsResponse, HistoryDurations, JobStore, LeasesResponse } from '@holdfast/contract';
+import { formatDuration } from '@holdfast/contract/internal';
 import { histogramPercentile, mergedHistogram, supportsLimits } from '@holdfast/contract/rules';
 import type { Operator } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
@@ -156,9 +157,9 @@ function printSection<Row>(out: Output, title: string, columns: readonly Column<
 }
 
 function printSyncs(out: Output, syncs: HistoryDurations | null, operation: 'fsync' | 'commit'): void {
-  const ms = (value: number): string =>
-    `${value < 100 ? Number(value.toPrecision(2)) : countText(Math.round(value))} ms`;
-  const figures = syncs && `median ${ms(syncs.p50Ms)}, p99 ${ms(syncs.p99Ms)}, max ${ms(syncs.maxMs)}`;
+  const figures =
+    syncs &&
+    `median ${formatDuration(syncs.p50Ms)}, p99 ${formatDuration(syncs.p99Ms)}, max ${formatDuration(syncs.maxMs)}`;
   out.line();
   out.line(`Latency of ${operation}s in the last 15 minutes: ${figures ?? 'none recorded'}`);
 }

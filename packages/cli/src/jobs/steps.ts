@@ -7,11 +7,12 @@ import type {
   SendMessageBody,
   ShownStep,
 } from '@holdfast/contract';
+import { formatDuration } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser, operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
-import { counted, countText, durationText } from '../terminal/format.js';
+import { counted, countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import { errorText, timeText } from './job-text.js';
 
@@ -43,8 +44,7 @@ export const STEP_COLUMNS: readonly Column<ShownStep>[] = [
   {
     title: 'DURATION',
     alignRight: true,
-    text: ({ startedAtMs, endedAtMs }) =>
-      endedAtMs === undefined ? '' : durationText(Math.max(0, endedAtMs - startedAtMs)),
+    text: ({ startedAtMs, endedAtMs }) => (endedAtMs === undefined ? '' : formatDuration(endedAtMs - startedAtMs)),
   },
   { title: 'DETAILS', text: (step) => detailsOf(step).filter(Boolean).join(' ') },
 ];

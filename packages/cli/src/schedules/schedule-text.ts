@@ -8,7 +8,7 @@ import type {
 } from '@holdfast/contract';
 import { failingJobText } from '../jobs/failing-job-text.js';
 import { timeText } from '../jobs/job-text.js';
-import { counted, durationText } from '../terminal/format.js';
+import { counted, exactDuration } from '../terminal/format.js';
 
 export interface ScheduleName {
   readonly queue: string;
@@ -26,10 +26,10 @@ export function nameText({ queue, key }: ScheduleName): string {
   return `schedule "${key}" of the queue "${queue}"`;
 }
 
-/** `0 3 * * * (Europe/Berlin)`, or `every 15m, offset 3m`. */
+/** `0 3 * * * (Europe/Berlin)`, or `every 15 min, offset 3 min`. */
 export function timingText({ cron, zone = 'UTC', everyMs, offsetMs }: ScheduleTiming): string {
   if (everyMs === undefined) return `${cron} (${zone})`;
-  return `every ${durationText(everyMs)}${offsetMs ? `, offset ${durationText(offsetMs)}` : ''}`;
+  return `every ${exactDuration(everyMs)}${offsetMs ? `, offset ${offsetMs < 0 ? '-' : ''}${exactDuration(Math.abs(offsetMs))}` : ''}`;
 }
 
 export function outcomeText(outcome: TickOutcome): string {

@@ -1,4 +1,5 @@
 import type { JobState } from '@holdfast/contract';
+import { formatDuration } from '@holdfast/contract/internal';
 import type { LiveOwner } from '@holdfast/core/internal/log-tools';
 
 const UNITS = ['KiB', 'MiB', 'GiB', 'TiB'];
@@ -29,17 +30,9 @@ export function rangeText(first: number, last: number): string {
   return first === last ? countText(first) : `${countText(first)} to ${countText(last)}`;
 }
 
-const DURATION_UNITS_MS = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
-
-/** `15m`, or `1h 30m`. */
-export function durationText(durationMs: number): string {
-  const parts: string[] = [];
-  let restMs = Math.abs(durationMs);
-  for (const [unit, unitMs] of Object.entries(DURATION_UNITS_MS)) {
-    if (restMs >= unitMs) parts.push(`${Math.floor(restMs / unitMs)}${unit}`);
-    restMs %= unitMs;
-  }
-  return `${durationMs < 0 ? '-' : ''}${parts.join(' ') || '0s'}`;
+/** Formats a configured duration: `15 min`, or `1 h 30 min`. */
+export function exactDuration(ms: number): string {
+  return formatDuration(ms, { precision: 'exact' });
 }
 
 /** Keys are quoted, because they can contain any character. */

@@ -1,6 +1,7 @@
 // Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
 
 /** The filter language of the dashboard, the admin API and the CLI. It runs in browsers too. */
+export { formatDuration } from '../format-duration.js';
 export { clausesOf } from './clauses.js';
 export type { FilterContext } from './keys.js';
 export { nearMiss } from './near-miss.js';

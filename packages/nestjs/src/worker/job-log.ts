@@ -1,5 +1,5 @@
 import { type GroupDefaults, HoldfastError, type JobError } from '@holdfast/contract';
-import { errorSummary, generalStep } from '@holdfast/contract/internal';
+import { errorSummary, formatDuration, generalStep } from '@holdfast/contract/internal';
 import { errorKind } from '@holdfast/contract/rules';
 import { type JobFacts, toJobError, type WorkerEvents } from '@holdfast/core';
 import { type StepWait, stepRuns } from '@holdfast/core/internal';
@@ -9,13 +9,6 @@ import { type UnhandledName } from '../processor/processor-metadata.js';
 import type { RepeatLimit, RepeatLog } from '../repeat-log.js';
 
 type AddListener = <Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void) => void;
-
-const TIME_UNITS = [
-  ['day', 86_400_000],
-  ['hour', 3_600_000],
-  ['minute', 60_000],
-  ['second', 1000],
-] as const;
 
 const RETRYING_STEPS: ReadonlySet<StepWait['kind']> = new Set(['run', 'transaction']);
 
@@ -155,7 +148,7 @@ export class JobLog {
     limit?: RepeatLimit,
   ): void {
     const summarize = (count: number, elapsedMs: number): void => {
-      const omitted = `${count} more ${noun}${count === 1 ? '' : 's'} of this kind in the last ${durationText(elapsedMs).replace(/^1 /, '')}`;
+      const omitted = `${count} more ${noun}${count === 1 ? '' : 's'} of this kind in the last ${durationText(elapsedMs).replace(/^1 (?=\w+$)/, '')}`;
       this.#logger[level](`${omitted}. The latest: ${entry()[0]}`);
     };
     if (!this.#repeats.admits(`${this.#queue}\n${noun}\n${kind}`, summarize, limit)) return;
@@ -245,12 +238,8 @@ function waitLine(job: JobFacts, { name, kind, messages = [], remainingMs }: Ste
   }
 }
 
-/** Rounds to a tenth of the largest unit. A wait of an hour has a few milliseconds less left when it is logged. */
 function durationText(ms: number): string {
-  const [unit, unitMs] = TIME_UNITS.find(([, lengthMs]) => ms >= 0.99 * lengthMs) ?? [];
-  if (unitMs === undefined) return `${Math.round(ms)} ms`;
-  const count = Math.round((10 * ms) / unitMs) / 10;
-  return `${count} ${unit}${count === 1 ? '' : 's'}`;
+  return formatDuration(ms, { inWords: ms >= 1000 });
 }
 
 /** Adds the top stack frame outside Node, which locates the bug without logging a full stack for every attempt. */

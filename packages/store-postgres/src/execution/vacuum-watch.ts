@@ -1,3 +1,5 @@
+import { formatDuration } from '@holdfast/contract/internal';
+
 /** The oldest transaction whose view of the tables vacuum must preserve. */
 export interface Horizon {
   readonly holder: string;
@@ -33,7 +35,7 @@ export class VacuumWatch {
     // A replica reports no age, and its horizon stands still while idle, so count from when dead rows piled up.
     this.#firstSeen.harmfulAtMs ??= nowMs;
     if ((horizon.age_ms ?? nowMs - this.#firstSeen.harmfulAtMs) < LONG_MS) return;
-    const age = ageMs < 120_000 ? `${Math.floor(ageMs / 1000)} s` : `${Math.floor(ageMs / 60_000)} min`;
+    const age = formatDuration(ageMs);
     throw new Error(
       `Claims are slowing down, because ${horizon.holder} has been open for at least ${age} and keeps PostgreSQL ` +
         `from removing ${heldRows} dead rows. End that transaction, or run it on a replica without hot_standby_feedback.`,

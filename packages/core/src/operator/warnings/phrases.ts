@@ -1,16 +1,14 @@
 /** The parts of the texts and links of warnings. */
 import type { JobRow, ProblemSummary } from '@holdfast/contract';
-import { errorSummary, maskAddresses } from '@holdfast/contract/internal';
+import { errorSummary, formatDuration, maskAddresses } from '@holdfast/contract/internal';
 
 export function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** Checks are too far apart for seconds to mean anything, so this counts whole minutes. */
 export function duration(ms: number): string {
-  const minutes = Math.max(1, Math.round(ms / 60_000));
-  if (minutes < 120) return counted(minutes, 'minute');
-  const hours = Math.round(minutes / 60);
-  return hours < 48 ? counted(hours, 'hour') : counted(Math.round(hours / 24), 'day');
+  return formatDuration(Math.max(1, Math.round(ms / 60_000)) * 60_000, { inWords: true });
 }
 
 export function firstFew(names: readonly string[]): string {
