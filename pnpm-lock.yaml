@@ -255,6 +255,9 @@ importers:
       '@commander-js/extra-typings':
         specifier: 15.1.0
         version: 15.1.0(commander@15.1.0)
+      '@exodus/bytes':
+        specifier: 1.16.0
+        version: 1.16.0(@noble/hashes@1.8.0)
       '@nestjs/common':
         specifier: ^10.4.0 || ^11.0.0 || ^12.0.0
         version: 12.9.0(class-transformer@0.5.1)(class-validator@0.15.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
@@ -282,6 +285,9 @@ importers:
       ioredis:
         specifier: 6.2.0
         version: 6.2.0(supports-color@8.1.1)
+      jsonc-parser:
+        specifier: 3.3.1
+        version: 3.3.1
       mysql2:
         specifier: 3.27.0
         version: 3.27.0(@types/node@26.6.13)
@@ -367,6 +373,9 @@ importers:
       happy-dom:
         specifier: 21.1.2
         version: 21.1.2
+      jsonc-parser:
+        specifier: 3.3.1
+        version: 3.3.1
       radix-ui:
         specifier: 1.10.3
         version: 1.10.3(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
@@ -819,6 +828,9 @@ importers:
       ioredis:
         specifier: 6.2.0
         version: 6.2.0(supports-color@8.1.1)
+      jsonc-parser:
+        specifier: 3.3.1
+        version: 3.3.1
       reflect-metadata:
         specifier: ^0.1.13 || ^0.2.0
         version: 0.2.2
@@ -889,6 +901,9 @@ importers:
 
   packages/core:
     dependencies:
+      '@exodus/bytes':
+        specifier: 1.16.0
+        version: 1.16.0(@noble/hashes@1.8.0)
       '@holdfast/contract':
         specifier: workspace:^
         version: link:../contract
@@ -2284,6 +2299,15 @@ packages:
     engines: {node: '>=18'}
     cpu: [x64]
     os: [win32]
+
+  '@exodus/bytes@1.16.0':
+    resolution: {integrity: sha512-IcpW84uEn3N7ETtNZMlxKhfl6Pec8rUNGOTBtWbK1FKhJxIFAptZyVrvVRVBimAJxJCgc3PxepxkdWWG4DVzfA==}
+    engines: {node: ^20.19.0 || ^22.12.0 || >=24.0.0}
+    peerDependencies:
+      '@noble/hashes': ^1.8.0 || ^2.0.0
+    peerDependenciesMeta:
+      '@noble/hashes':
+        optional: true
 
   '@fastify/ajv-compiler@4.0.8':
     resolution: {integrity: sha512-xYcAFYoyP/NELMgj6I7LmMAmiqeXMal0wsM2SgueN9OyMr6bVKHomO9OxuStC7bIAEl4Z3JXBbDPwpXRp59NPQ==}
@@ -6711,6 +6735,9 @@ packages:
     engines: {node: '>=6'}
     hasBin: true
 
+  jsonc-parser@3.3.1:
+    resolution: {integrity: sha512-HUgH65KyejrUFPvHFPbqOY0rsFip3Bo5wb4ngvdi1EpCYWUQDC5V+Y7mZws+DLkr4M//zQJoanu1SP+87Dv1oQ==}
+
   kindof@2.0.0:
     resolution: {integrity: sha512-ZjkyNRo87FUdtxtpx/MLmePxaLoAhipw0CSTNgX50S1BQhPnsjkgZ/Vso0tR9pbfrzzQiAn+MSFooZAr/GfUNw==}
 
@@ -9594,6 +9621,10 @@ snapshots:
 
   '@esbuild/win32-x64@0.28.2':
     optional: true
+
+  '@exodus/bytes@1.16.0(@noble/hashes@1.8.0)':
+    optionalDependencies:
+      '@noble/hashes': 1.8.0
 
   '@fastify/ajv-compiler@4.0.8':
     dependencies:
@@ -13712,6 +13743,8 @@ snapshots:
   json-stringify-safe@5.0.1: {}
 
   json5@2.2.3: {}
+
+  jsonc-parser@3.3.1: {}
 
   kindof@2.0.0: {}
 

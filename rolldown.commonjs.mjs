@@ -9,7 +9,7 @@ import { defineConfig } from 'rolldown';
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
 
 /** Dependencies that have no CommonJS build of their own. They are inlined, with their licence. */
-const INLINED = ['devalue'].filter((name) => manifest.dependencies?.[name] !== undefined);
+const INLINED = ['devalue', '@exodus/bytes'].filter((name) => manifest.dependencies?.[name] !== undefined);
 
 const entries = Object.values(manifest.exports)
   .filter((target) => target.require !== undefined)
@@ -18,7 +18,7 @@ const entries = Object.values(manifest.exports)
 export default defineConfig({
   input: Object.fromEntries(entries),
   platform: 'node',
-  external: (id) => !id.startsWith('.') && !isAbsolute(id) && !INLINED.includes(id),
+  external: (id) => !id.startsWith('.') && !isAbsolute(id) && !INLINED.some((name) => `${id}/`.startsWith(`${name}/`)),
   output: {
     // Every file is one folder below dist, where threadEntry of @holdfast/core expects to be.
     dir: 'dist/cjs',

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { asciiJson } from '../src/terminal/visible-text.js';
 import { holdfast, jsonLines } from './harness/cli.js';
 import { readIndependently } from './harness/independent-reader.js';
 
@@ -15,7 +16,7 @@ it.each([
   ['core-v1', CORE],
   ['jobs-v1', JOBS],
 ])('dumps the golden directory %s as recorded', async (name, directory) => {
-  expect(await holdfast(['dump', directory])).toEqual({ code: 0, out: recorded(name), err: '' });
+  expect(await holdfast(['dump', directory])).toEqual({ code: 0, out: asciiJson(recorded(name)), err: '' });
 });
 
 it('matches an independent reader written from the format documentation', () => {

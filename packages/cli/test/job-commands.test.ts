@@ -42,7 +42,7 @@ it('reads a log that an application holds, and rejects changes to it', async () 
 it('lists and changes jobs by their duration', async () => {
   const { directory } = await sampleLog();
   const slowest = await holdfast(['jobs', directory, 'webhooks', '--sort', 'slowest', '--limit', '39']);
-  expect(slowest.out).toMatch(/ TOOK .*\n.* dead +1\/\d+ +\d+m?s /);
+  expect(slowest.out).toMatch(/ TOOK .*\n.* dead +1\/\d+ +[\d.]+ m?s /);
   expect((await holdfast(['jobs', directory, 'webhooks'])).out).toMatch(/ ATTEMPTS +ENQUEUED /);
   expect(slowest.err).toContain('Showing the slowest 39 jobs.');
   expect(await json('retry', directory, 'webhooks', 'took:<1h', '--dry-run')).toMatchObject({ matched: 40 });
@@ -158,7 +158,7 @@ it("sets a job's retryForMs, and shows the limit that ended its retries", async 
   expect(out).toContain(
     'Why         It was not retried, because its time for retries would have been exceeded (retryForMs).\n',
   );
-  expect(out).toContain('Retry for   1h 30m\n');
+  expect(out).toContain('Retry for   1 h 30 min\n');
   expect(await json('show-job', directory, unlimited.id)).toMatchObject({ job: { retryForMs: null } });
 });
 
@@ -175,6 +175,38 @@ it('exports to a file and imports it once', async () => {
   expect(await json('import', target.directory, file)).toMatchObject({ status: 'imported', created: 40 });
   const again = await holdfast(['import', target.directory, '-'], { input: readFileSync(file, 'utf8') });
   expect(again.out).toContain('Imported 0 jobs.\nSkipped 40 jobs');
+});
+
+it('keeps every character of an export that Windows PowerShell redirects', async () => {
+  const [source, target] = [scratchDirectory(), scratchDirectory()];
+  // The spaces make the second one a `payloadText`.
+  const payloads = ['{"to":"Zoë 😀"}', '{ "to": "数" }'];
+  const store = await openLogStore({ directory: source });
+  await store.enqueue(payloads.map((payload) => ({ queue: 'mail', name: 'grüßen', payload })));
+  await store.close();
+  await (await openLogStore({ directory: target })).close();
+
+  // PowerShell decodes the output with the console's code page, and saves it as UTF-16.
+  const shown = new TextDecoder('ibm866').decode(Buffer.from((await holdfast(['export', source])).out));
+  const file = join(scratchDirectory(), 'jobs.jsonl');
+  writeFileSync(file, `\ufeff${shown.replaceAll('\n', '\r\n')}`, 'utf16le');
+  await json('import', target, file);
+
+  const imported = await openLogStore({ directory: target });
+  const jobs = await imported.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'w' });
+  await imported.close();
+  expect(jobs).toMatchObject(payloads.map((payload) => ({ name: 'grüßen', payload })));
+});
+
+it('imports joined files with a byte order mark each, and says why it cannot import UTF-16 without one', async () => {
+  const { directory } = await sampleLog();
+  const file = join(scratchDirectory(), 'jobs.jsonl');
+  const line = '{"queue":"mail","name":"send","payload":1}\r\n';
+  writeFileSync(file, `\ufeff${line}\ufeff${line}`);
+  expect(await json('import', directory, file)).toMatchObject({ created: 2 });
+  writeFileSync(file, line, 'utf16le');
+  const { code, err } = await holdfast(['import', directory, file]);
+  expect([code, err]).toEqual([2, expect.stringMatching(/^Line 1: .*UTF-16 without a byte order mark/)]);
 });
 
 it('does not import a job again after it died and was retried', async () => {

@@ -286,7 +286,9 @@ function defineRetryFrom(program: Command, runner: Runner): void {
 function defineExport(program: Command, runner: Runner): void {
   filterCommand(program, 'export')
     .summary('Writes jobs as JSON Lines or CSV')
-    .description(`Jobs are written oldest first, with their payloads. Secrets are not redacted. ${READS}`)
+    .description(`Jobs are written oldest first, with their payloads. Secrets are not redacted. ${READS}
+
+      Save CSV with --output, because a redirect in Windows PowerShell changes the characters outside ASCII.`)
     .option('--format <format>', 'jsonl for importing, or csv (default: csv for a .csv file, otherwise jsonl)')
     .option('-o, --output <file>', 'a file that does not exist yet, or - for standard output', '-')
     .action(async (store, filter, { tz: timeZone, ...options }) => {
@@ -306,7 +308,7 @@ function defineImport(program: Command, runner: Runner): void {
   storeCommand(program, 'import')
     .summary('Enqueues the jobs of a file')
     .description(`Each line is a job, such as {"queue":"mail","name":"welcome","payload":{"userId":7}}.
-      The file can be in UTF-8 or UTF-16.
+      The file must be in UTF-8, or in UTF-16 with a byte order mark.
 
       The whole file is validated first, though not with your schemas. If any line is invalid, nothing is written. Jobs
       that were imported before are skipped. ${WRITES}`)

@@ -11,6 +11,7 @@ import { EXIT, type ExitCode } from '../exit-code.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
+import { asciiJson } from '../terminal/visible-text.js';
 import { type FilterWords, jobFilter } from './job-filter.js';
 
 interface ExportCommand extends StoreCommand<'export'>, FilterWords {
@@ -29,7 +30,7 @@ export async function exportFile(command: ExportCommand, store: JobStore, contex
   const filter = await jobFilter(command, store, context.now());
   const records = await exportJobs(withFullSearch(store), filter, { format, dependencies: new JobDependencies(store) });
   if (output === undefined) {
-    await print(records, out);
+    await print(records, format, out);
     return EXIT.ok;
   }
   const jobs = (await save(records, output)) - (format === 'csv' ? 1 : 0);
@@ -38,9 +39,10 @@ export async function exportFile(command: ExportCommand, store: JobStore, contex
   return EXIT.ok;
 }
 
-async function print(records: AsyncIterable<string>, out: Output): Promise<void> {
+async function print(records: AsyncIterable<string>, format: ExportFormat, out: Output): Promise<void> {
   for await (const record of records) {
-    out.escaped(record);
+    // CSV has no escapes that a spreadsheet reads, so it stays in UTF-8.
+    out.escaped(format === 'csv' ? record : asciiJson(record));
     await out.settle();
     if (out.gone) return;
   }

@@ -40,18 +40,18 @@ it.each([
 
 it.each([
   ['', 'is empty'],
-  ['{\r\n"queues": {},\r\n}', 'not valid JSON at line 2, column 13: a trailing comma'],
-  ['{"secretAccessKey": hunter2}', 'not valid JSON at line 1, column 21: expected a value'],
+  ['{\r\n"queues": {},\r\n}', 'not valid JSON at line 3, column 1: expected a name in double quotes; a trailing comma'],
+  ['{"secretAccessKey": hunter2}', 'not valid JSON at line 1, column 21: unexpected text'],
   ['{\n  // hunter2\n}', 'line 2, column 3: comments are not allowed'],
-  ['{“host”: "hunter2"}', 'column 2: names and strings need straight double quotes'],
-  ['{host: "hunter2"}', 'column 2: expected a name in double quotes'],
-  ['{"a": [1, "hunter2" 2]}', 'column 21: expected a comma or ]'],
-  ['{"backup": {"to": "C:\\hunter2"}}', 'column 22: a backslash in a string must be written twice'],
-  ['{"host": "hunter2\n}', 'column 18: a string lacks its closing quote'],
-  ['{"host":\u00a0"hunter2"}', 'column 9: an invisible character'],
-  ['{"queues": {}', 'column 14: the file ends too early'],
+  ['{“host”: "hunter2"}', 'column 2: unexpected text or an invisible character; names and strings need straight'],
+  ['{host: "hunter2"}', 'column 2: unexpected text'],
+  ['{"a": [1, "hunter2" 2]}', 'column 21: expected a comma'],
+  ['{"backup": {"to": "C:\\hunter2"}}', 'column 19: a backslash in a string must be written twice'],
+  ['{"host": "hunter2\n}', 'column 10: the string lacks its closing quote'],
+  ['{"host":\u00a0"hunter2"}', 'column 9: unexpected text or an invisible character'],
+  ['{"queues": {}', 'column 14: expected }'],
   ['{} {}', 'column 4: expected the end of the file'],
-  ['\ufeff\ufeff{}', 'column 1: a byte order mark'],
+  ['\ufeff\ufeff{}', 'column 1: unexpected text or an invisible character'],
   ['{\0}\0', 'UTF-16 without a byte order mark'],
   ['[]', 'must be an object'],
   ['{"queue": {}}', 'queues'],
@@ -67,6 +67,12 @@ it.each([
   const error = await usageError(['--sqs', '0', '--config', path]);
   expect(error).toContain(message);
   expect(error).toContain(path);
+});
+
+it('rejects a file with invalid bytes, instead of replacing them', () => {
+  const path = configFile(Buffer.from('{"queues": {"größen": {}}}', 'latin1'));
+  const flags = { config: path, sqs: 0, beanstalk: undefined };
+  expect(() => serveOptions(flags, {})).toThrow(/Cannot read --config .*not valid for encoding utf-8/);
 });
 
 it.each(['utf8', 'utf16le'] as const)(

@@ -4,6 +4,7 @@ import { checkBoolean } from '@holdfast/contract/internal';
 import { checkedRetention, checkKeys } from '@holdfast/contract/rules';
 import { type BackupOptions, toJobError } from '@holdfast/core';
 import { checkHistoryAge } from '@holdfast/core/internal';
+import { decoderFor } from '@holdfast/core/job-files';
 import { checkGatewayOptions, type GatewayOptions } from '@holdfast/gateway/internal';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -133,15 +134,13 @@ function describeProblem(text: string): string {
   if (text.includes('\0'))
     return 'contains null bytes, so it may be UTF-16 without a byte order mark. Save it as UTF-8';
   const problem = jsonProblem(text);
-  return `is not valid JSON${problem ? ` at line ${problem.line}, column ${problem.column}: ${problem.cause}` : ''}`;
+  return `is not valid JSON${problem ? ` at ${problem}` : ''}`;
 }
 
 function readText(path: string): string {
   try {
     const bytes = readFileSync(expandHome(path));
-    // Windows PowerShell writes UTF-16. The decoder removes the byte order mark.
-    const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return decoderFor(bytes).decode(bytes);
   } catch (cause) {
     const message = `Cannot read --config ${path} (${toJobError(cause).message}).`;
     throw new CommandError(EXIT.unreadable, message, 'Give the path of a JSON file in UTF-8.', { cause });

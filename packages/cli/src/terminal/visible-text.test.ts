@@ -14,8 +14,8 @@ it('leaves readable text unchanged', () => {
   expect(visibleText(text)).toBe(text);
 });
 
-it('escapes JSON without changing its value', () => {
-  const value = { [UNSAFE]: `${UNSAFE}\n`, half: '\ud800' };
+it('writes JSON in ASCII without changing its value', () => {
+  const value = { [UNSAFE]: `${UNSAFE}\n`, half: '\ud800 Zoë 😀' };
   for (const text of [visibleJson(value), visibleJsonLines(value)]) {
     expect(text.replaceAll('\n', '')).toMatch(/^[\x20-\x7e]*$/);
     expect(JSON.parse(text)).toEqual(value);

@@ -5,21 +5,29 @@
 const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 /** Most text is printable ASCII, and this test is ten times faster. */
 const PLAIN = /^[\x20-\x7e]*$/;
-const UNSAFE_BUT_LINE_ENDS = /[^\P{Cc}\n]|[\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+const NOT_PLAIN = /[^\n\x20-\x7e]/g;
 
 /** Replaces unsafe characters with JSON escapes. Use it for untrusted names and messages. */
 export function visibleText(text: string): string {
   return PLAIN.test(text) ? text : text.replace(UNSAFE, escaped);
 }
 
-/** One line of terminal-safe JSON that parses to the same value. */
+/**
+ * Writes JSON in printable ASCII, without changing its value. That is safe for a terminal, and survives a redirect in
+ * Windows PowerShell, which decodes a program's output with the console's code page.
+ */
+export function asciiJson(json: string): string {
+  return json.replace(NOT_PLAIN, escaped);
+}
+
+/** One line of JSON in printable ASCII. */
 export function visibleJson(value: unknown): string {
-  return visibleText(JSON.stringify(value));
+  return asciiJson(JSON.stringify(value));
 }
 
 /** Like `visibleJson`, but indented. */
 export function visibleJsonLines(value: unknown): string {
-  return JSON.stringify(value, null, 2).replace(UNSAFE_BUT_LINE_ENDS, escaped);
+  return asciiJson(JSON.stringify(value, null, 2));
 }
 
 function escaped(character: string): string {

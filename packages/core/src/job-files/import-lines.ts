@@ -16,11 +16,14 @@ export interface InvalidLine {
   readonly problem: string;
 }
 
+const NULL_BYTES = 'The line has null bytes, as UTF-16 without a byte order mark does. Save the file as UTF-8.';
+
 /** Parses each line that is not blank. */
 export async function* importLines(source: ImportSource): AsyncGenerator<ValidLine | InvalidLine> {
   const occurrences = new Map<string, number>();
   for await (const read of textLines(source())) {
     if ('problem' in read) yield read;
+    else if (read.text.includes('\0')) yield { line: read.line, problem: NULL_BYTES };
     else if (read.text.trim() !== '') yield parsed(read.line, read.text.trim(), occurrences);
   }
 }
