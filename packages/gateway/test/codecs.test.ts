@@ -11,12 +11,16 @@ import {
   readRules,
   systemClock,
 } from '@holdfast/core/internal';
+import { Operator } from '@holdfast/core/internal/operator';
+import { exportJobs } from '@holdfast/core/job-files';
 import { describe, expect, test, vi } from 'vitest';
 import { openStore, STORE_KINDS } from './harness.js';
 
 const VALUE = { account: 'DE-4711' };
 const TEXT = JSON.stringify(VALUE);
+const ADMIN = { actor: 'ada', role: 'admin' };
 const zipped = {
+  readsJson: true,
   encode: (value) => gzipSync(JSON.stringify(value)),
   decode: (stored) => JSON.parse(typeof stored === 'string' ? stored : gunzipSync(stored)),
 };
@@ -44,27 +48,23 @@ async function storeWith(context, rules) {
 const storedForm = async (store, payload) => (await readRules(store, 'q')).storedPayload('x', payload);
 
 describe('input from a process without the codec', () => {
-  const unusable = { encode: () => JSON.parse(''), decode: () => JSON.parse('') };
-
-  test.for([
-    ['reads JSON', zipped],
-    ['has no id and rejects the sample', unusable],
-  ])('is accepted with one warning if the codec %s', async ([, codec], context) => {
+  test('is accepted with one warning if the codec declares that it reads JSON', async (context) => {
     const warn = vi.fn();
-    const store = otherProcess(await storeWith(context, { codec }), warn);
+    const store = otherProcess(await storeWith(context, { codec: zipped }), warn);
     expect([await storedForm(store, TEXT), await storedForm(store, TEXT)]).toEqual([TEXT, TEXT]);
     expect(warn.mock.calls).toEqual([[expect.stringContaining('stored without it')]]);
   });
 
-  test('is rejected for a named codec that has no key yet', async (context) => {
-    const store = await storeWith(context, { codec: { ...unusable, id: 'aes' } });
-    await expect(storedForm(store, TEXT)).rejects.toThrow('the custom codec "aes"');
+  test('is rejected otherwise, and the codec is not called to find out', async (context) => {
+    const codec = { id: 'aes', encode: vi.fn(JSON.stringify), decode: vi.fn(JSON.parse) };
+    const store = await storeWith(context, { codec });
+    await expect(storedForm(store, TEXT)).rejects.toThrow(/the custom codec "aes".*readsJson: true/);
+    expect([codec.encode.mock.calls, codec.decode.mock.calls]).toEqual([[], []]);
   });
 
-  test('is accepted if it is encoded already', async (context) => {
-    const store = await storeWith(context, { codec: enveloped });
-    expect(await storedForm(store, enveloped.encode(VALUE))).toBe(enveloped.encode(VALUE));
-    await expect(storedForm(store, TEXT)).rejects.toThrow('custom codec');
+  test('is accepted if it is not JSON, and so is encoded already', async (context) => {
+    const payload = sealed().encode(VALUE);
+    expect(await storedForm(await storeWith(context, { codec: sealed() }), payload)).toBe(payload);
   });
 
   test('follows rules that an earlier release has stored', async (context) => {
@@ -90,6 +90,142 @@ describe('input from a process without the codec', () => {
     expect((await read('q')).defaults).toBeUndefined();
     declareRules(store, 'q', { defaults: { maxAttempts: 7 } });
     expect((await read('q')).defaults).toEqual({ maxAttempts: 7 });
+  });
+});
+
+describe('beside release 0.5.0', () => {
+  const key = { namespace: QUEUE_RULES_NAMESPACE, key: 'q' };
+  const entryOf = async (store) => (await store.entries({ namespace: key.namespace, keys: ['q'] })).entries[0];
+  const seenByRelease = async (store) => {
+    const { format, id, readsJson } = JSON.parse((await entryOf(store))?.value ?? '{}');
+    return JSON.stringify({ format, id, readsJson });
+  };
+  /** An application of that release does this at intervals. It drops the fields that it does not know. */
+  async function publishAsRelease(store, sampled) {
+    const value = JSON.stringify(sampled);
+    if (value !== (await seenByRelease(store))) await store.commit({ writes: [{ ...key, value }] });
+  }
+
+  test.for([
+    [{ format: 'custom:opaque', readsJson: true }, zipped],
+    [
+      { format: 'custom:opaque', id: 'zip', readsJson: true },
+      { ...zipped, id: 'zip', readsJson: undefined },
+    ],
+    [{ format: 'custom:object,.data', readsJson: false }, enveloped],
+    [{ format: 'unknown' }, zipped],
+    [{ format: 'json' }, { ...defaultCodec }],
+    [
+      { format: 'json', id: 'own' },
+      { ...defaultCodec, id: 'own', readsJson: true },
+    ],
+  ])('the entry %j settles, and has what the codec declares', async ([sampled, codec], context) => {
+    const store = await openStore(context);
+    const [worker, versions] = [otherProcess(store), []];
+    for (let round = 0; round < 4; round++) {
+      await publishRules(worker, 'q', { codec });
+      await publishAsRelease(store, sampled);
+      versions.push((await entryOf(store)).version);
+    }
+    expect(versions[3]).toBe(versions[2]);
+    const { id, readsJson = false } = codec;
+    expect((await readRules(store, 'q')).profile).toEqual({ format: 'custom', id, readsJson });
+  });
+
+  test('a codec that replaces JSON is published in a form that the release obeys', async (context) => {
+    const store = await openStore(context);
+    await publishAsRelease(store, { format: 'json' });
+    await publishRules(otherProcess(store), 'q', { codec: enveloped });
+    expect(await seenByRelease(store)).toBe('{"format":"custom:opaque","readsJson":false}');
+  });
+});
+
+describe('JSON that may be encoded already', () => {
+  const actionsOn = (store) => new Operator({ store, warn() {} }).actions;
+  const readBy = async (codec, store, id) => codec.decode((await store.job(id)).payload);
+
+  test.for([
+    ['plain JSON', enveloped, '{"account":2}', { account: 2 }],
+    ['an envelope', enveloped, '{"data":2}', undefined],
+    ['the same envelope', enveloped, enveloped.encode(VALUE), VALUE],
+    ['a plain object for richCodec', richCodec, '{"account":2}', { account: 2 }],
+    ['an array for richCodec', richCodec, '[42]', undefined],
+    ['JSON for a codec that reads it', zipped, '[42]', [42]],
+  ])('an edited clone arrives as meant or is rejected: %s', async ([, codec, payload, meant], context) => {
+    const store = await openStore(context);
+    const { id } = await new Queue('q', { store, codec }).enqueue('x', VALUE);
+    const cloning = actionsOn(store).job.clone({ id, payload }, ADMIN);
+    if (meant === undefined) await expect(cloning).rejects.toThrow('one value as plain JSON and another');
+    else expect(await readBy(codec, store, await cloning)).toEqual(meant);
+  });
+
+  test("a gateway's message is plain, but is rejected if a custom codec finds another value in it", async (context) => {
+    const store = await openStore(context);
+    declareRules(store, 'q', { codec: enveloped });
+    expect(await storedForm(store, TEXT)).toBe(enveloped.encode(VALUE));
+    await expect(storedForm(store, enveloped.encode(VALUE))).rejects.toThrow('one value as plain JSON and another');
+    declareRules(store, 'q', { codec: richCodec });
+    expect(await storedForm(store, '[{"id":1},7]')).toBe(richCodec.encode([{ id: 1 }, 7]));
+  });
+
+  async function imported(store, codec, line) {
+    const file = () => [Buffer.from(JSON.stringify({ queue: 'q', name: 'x', ...line }))];
+    const { errors } = await actionsOn(store).enqueue.import(file, {}, ADMIN);
+    return errors[0]?.message ?? readBy(codec, store, (await store.browse({ queue: 'q' }, { limit: 1 })).rows[0].id);
+  }
+
+  test.for([
+    [{ payload: { data: 1 } }, { data: 1 }, enveloped],
+    [{ payload: { data: 1 }, id: 'a' }, 1, enveloped],
+    [{ payloadText: '{"data":1}' }, 1, enveloped],
+    [{ payload: VALUE, id: 'a' }, VALUE, enveloped],
+    [{ payload: [{ id: 1 }, 7] }, [{ id: 1 }, 7], richCodec],
+    [{ payload: [{ id: 1 }, 7], id: 'a' }, { id: 7 }, richCodec],
+    [{ payload: [{ id: 1 }, 7], headers: { 'holdfast-options': 'richCodec' } }, { id: 7 }, richCodec],
+    [{ payload: [1, 2], id: 'a' }, [1, 2], richCodec],
+  ])('the imported line %j stands for %j', async ([line, meant, codec], context) => {
+    const store = await openStore(context);
+    declareRules(store, 'q', { codec });
+    expect(await imported(store, codec, line)).toEqual(meant);
+  });
+
+  test.for([
+    ['that codec', enveloped, VALUE],
+    ['JSON', defaultCodec, expect.stringContaining('"encoded": true')],
+  ])('a process without the codec imports only what it wrote: an export of %s', async ([, codec, outcome], context) => {
+    const source = await openStore(context);
+    await new Queue('q', { store: source, codec }).enqueue('x', VALUE);
+    const [line] = await Array.fromAsync(await exportJobs(otherProcess(source), { queue: 'q' }, { format: 'jsonl' }));
+    const store = await storeWith(context, { codec: enveloped });
+    expect(await imported(store, enveloped, JSON.parse(line))).toEqual(outcome);
+  });
+
+  const wrapped = { encode: (json) => JSON.stringify({ json }), decode: (text) => JSON.parse(text).json };
+
+  test('a worker applies its codec without an id to another queue, unless it could misread JSON', async (context) => {
+    const rules = await readRules(await storeWith(context, { codec: enveloped }), 'q');
+    expect(rules.codec({ ...enveloped }).decode(enveloped.encode(VALUE))).toEqual(VALUE);
+    for (const codec of [wrapped, zipped]) {
+      expect(() => rules.codec(codec).decode(enveloped.encode(VALUE))).toThrow('give the codec an id');
+    }
+    expect(() => rules.codec(wrapped).encode(VALUE, 'payload')).toThrow('give the codec an id');
+    expect(sealed().decode(rules.codec(sealed()).encode(VALUE, 'payload'))).toEqual(VALUE);
+  });
+
+  test.for([
+    ['different envelopes', enveloped, wrapped, false],
+    ['an envelope and JSON', enveloped, defaultCodec, false],
+    ['JSON and an envelope', defaultCodec, enveloped, false],
+    ['JSON and a codec that reads it', defaultCodec, zipped, true],
+    ['envelopes with one id', { ...enveloped, id: 'a' }, { ...enveloped, id: 'a' }, true],
+    ['codecs that write no JSON', sealed(), sealed(), true],
+  ])('a process without the codecs moves a job between %s', async ([, source, codec, isMoved], context) => {
+    const store = await storeWith(context, { codec });
+    await new Queue('from', { store: otherProcess(store), codec: source }).enqueue('x', VALUE);
+    const moving = new Queue('from', { store: otherProcess(store) }).transfer('allReady', 'q');
+    if (isMoved)
+      await expect(moving.then(() => store.queues(['q']))).resolves.toMatchObject([{ counts: { ready: 1 } }]);
+    else await expect(moving).rejects.toThrow('different codecs');
   });
 });
 

@@ -6,10 +6,16 @@ export interface PayloadCodec {
    * Names the stored form, such as `'aes-orders'`. Holdfast uses it to decide whether two queues or processes have the
    * same format. Codecs with the same id must be able to read each other's output, so two encryption keys need two ids.
    *
-   * Without an id, a process that lacks this codec may store JSON that the codec cannot read, with only a warning. See
-   * docs/guides/payloads.md#other-processes.
+   * Without an id, a transfer, spawn or flow between queues can be rejected if its process has only one of the codecs.
    */
   readonly id?: string;
+
+  /**
+   * Declares that `decode` also reads plain JSON, as `defaultCodec` writes it. A process that lacks this codec then
+   * stores JSON instead of rejecting the job. See docs/guides/payloads.md#other-processes.
+   * @defaultValue false
+   */
+  readonly readsJson?: boolean;
 
   /**
    * Returns the stored form of a value. The size limits apply to what it returns, so a codec can compress.

@@ -8,7 +8,7 @@ export interface JobLineFields {
   readonly redacted?: true;
   /** The job depends on others in a flow or batch. An import skips such a line, because the copy would not wait. */
   readonly hasDependencies?: boolean;
-  /** The job has recorded steps or unread messages. An import skips such a line, and earlier releases reject it. */
+  /** The job has recorded steps or unread messages. An import skips such a line. */
   readonly hasSteps?: boolean;
   readonly queue: string;
   readonly name: string;
@@ -16,9 +16,9 @@ export interface JobLineFields {
   readonly priority: number;
   readonly attempts: number;
   readonly maxAttempts: number | null;
-  /** Absent if the job does not have the option, because release 0.4.0 rejects a line with this field. */
+  /** Absent if the job does not have the option. */
   readonly retryForMs?: number | null;
-  /** Absent if neither the job nor its queue sets one, because release 0.2.0 rejects a line with this field. */
+  /** Absent if neither the job nor its queue sets one. */
   readonly backoff?: BackoffOptions;
   readonly enqueuedAt: string;
   readonly runAt: string;
@@ -31,6 +31,8 @@ export interface JobLineFields {
   /** The dedupe key that the job holds with `until: 'deleted'`. */
   readonly businessKey?: string;
   readonly lastError?: JobRow['lastError'];
+  /** The payload is the output of a custom codec. Set only if it is JSON, which could be taken for a plain payload. */
+  readonly encoded?: boolean;
   /** The payload as a JSON value. Set only if `JSON.stringify` of it equals the stored text. */
   readonly payload?: unknown;
   /** Any other text, such as JSON with the escapes that mark a Date or a BigInt. */

@@ -16,7 +16,7 @@ const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 const OPTION_FIELDS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs', 'headers', 'group', 'cost'] as const;
 const FIELDS: readonly string[] = [
   ...(['queue', 'name', ...PAYLOAD_FIELDS, ...OPTION_FIELDS, 'retryForMs'] as const),
-  ...(['runAt', 'expiresAt', 'businessKey', 'hasDependencies', 'hasSteps'] as const),
+  ...(['runAt', 'expiresAt', 'businessKey', 'hasDependencies', 'hasSteps', 'encoded'] as const),
   ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
 ] satisfies (keyof JobLineFields)[];
 
@@ -38,6 +38,8 @@ export interface ParsedLine {
   readonly retryUntilMs: number | undefined;
   readonly hasDependencies: boolean;
   readonly hasSteps: boolean;
+  /** Whether the payload is `plain` JSON, `encoded` by its queue's codec, or as it was `stored`, which can be either. */
+  readonly payloadForm: 'plain' | 'encoded' | 'stored';
   readonly businessKey: string | undefined;
 }
 
@@ -67,7 +69,14 @@ export function parseLine(text: string): ParsedLine {
     retryUntilMs: retryUntilMsOf(job, fields),
     hasDependencies,
     hasSteps,
+    payloadForm: payloadFormOf(fields),
   };
+}
+
+function payloadFormOf({ encoded, id, state, payload }: Fields): ParsedLine['payloadForm'] {
+  if (typeof encoded === 'boolean') return encoded ? 'encoded' : 'plain';
+  if (encoded != null) throw invalidField('encoded', encoded, 'a boolean');
+  return id == null && state == null && payload !== undefined ? 'plain' : 'stored';
 }
 
 /** The option becomes its header, so that the line has the same content hash as the stored job. */

@@ -1,12 +1,14 @@
 import { InvalidArgumentError, type JobDetail, type JobFilter, type JobId, type JobStore } from '@holdfast/contract';
 import { checkOptions, optionsOf, relationIn, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
+import { isJson } from '../codecs/payload-checks.js';
 import { contentHash } from '../job-files/content-hash.js';
 import { CSV_HEADER, csvRecord } from '../job-files/csv.js';
 import { exportedJob } from '../job-files/job-line.js';
 import { type JobToExport, jobsWithSteps } from '../job-files/jobs-with-steps.js';
 import { matchingJobs } from '../job-files/matching-jobs.js';
 import { printable } from '../job-files/printable.js';
+import type { QueueRules } from '../queue-settings/rules/queue-rules.js';
 import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
 import { withDurationSearch } from './search/duration-search.js';
 
@@ -74,21 +76,28 @@ async function* records(
     // A copy, because `redact` may change its argument.
     const shown = redact?.(structuredClone(job)) ?? job;
     if (format === 'csv') yield csvRecord(shown);
-    else yield jsonLine(job, await withBackoff(shown, rulesOf), hasSteps, await dependencies?.isDependant(job));
+    else yield jsonLine({ job, hasSteps }, shown, await rulesOf(job.queue), await dependencies?.isDependant(job));
   }
 }
 
 /** A store omits the built-in backoff, for which an import would substitute the default of the job's queue. */
-async function withBackoff(job: JobDetail, rulesOf: RuleReader): Promise<JobDetail> {
-  if (job.backoff !== undefined || (await rulesOf(job.queue)).defaults?.backoff === undefined) return job;
-  return { ...job, backoff: DEFAULT_BACKOFF };
+function withBackoff(job: JobDetail, { defaults }: QueueRules): JobDetail {
+  return job.backoff !== undefined || defaults?.backoff === undefined ? job : { ...job, backoff: DEFAULT_BACKOFF };
 }
 
-function jsonLine(stored: JobDetail, shown: JobDetail, hasSteps: boolean, isDependant = false): string {
+function jsonLine(
+  { job: stored, hasSteps }: JobToExport,
+  shown: JobDetail,
+  rules: QueueRules,
+  isDependant = false,
+): string {
   const isRedacted = shown !== stored && contentHash(shown) !== contentHash(stored);
+  // A process without the codec could not tell such a payload from plain JSON, which the queue must not receive.
+  const isEncoded = rules.profile?.format === 'custom' && !rules.profile.readsJson && isJson(stored.payload);
   const hasKey = stored.hasBusinessKey && shown.dedupeKey === stored.dedupeKey;
   const fields = {
-    ...exportedJob(shown, isRedacted, isDependant),
+    ...exportedJob(withBackoff(shown, rules), isRedacted, isDependant),
+    ...(isEncoded && { encoded: true }),
     ...(hasSteps && { hasSteps }),
     ...(hasKey && { businessKey: stored.dedupeKey }),
   };

@@ -93,8 +93,9 @@ export class JobActions {
     const job = await this.#find(request.id);
     if (request.payload !== undefined && this.#redacted.hasPlaceholder(job, request.payload)) throw stillRedacted();
     const rules = await readRules(this.#store, job.queue);
+    const form = request.payload === job.payload ? 'stored' : 'edited';
     const payload =
-      request.payload === undefined ? undefined : await rules.storedPayload(job.name, request.payload, true);
+      request.payload === undefined ? undefined : await rules.storedPayload(job.name, request.payload, form);
     if (payload !== undefined) rules.checkReadable(payload);
     const copy = await this.#cloner.copy({ ...request, id: job.id }, payload, by);
     if (copy === undefined) throw noSuchJob();

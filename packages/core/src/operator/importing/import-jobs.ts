@@ -161,7 +161,7 @@ async function storedJobOrProblem(
 
 /** Applies the queue's rules to a line. A copy's expiry counts from its enqueue, so it gets the time left. */
 function storedJob(
-  { job, id, expiresAtMs, retryUntilMs }: ValidLine,
+  { job, id, expiresAtMs, retryUntilMs, payloadForm }: ValidLine,
   rules: QueueRules,
   nowMs: number,
 ): Promise<NewJob> {
@@ -172,6 +172,7 @@ function storedJob(
     expiresInMs === undefined ? job : { ...job, expiresInMs },
     id !== undefined,
     timeLeft(retryUntilMs),
+    payloadForm,
   );
 }
 

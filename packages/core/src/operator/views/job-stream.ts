@@ -60,11 +60,11 @@ async function readText(store: JobStore, job: JobDetail, rules: StreamRedaction)
   return undefined;
 }
 
-/** A custom codec's values are shown as stored, like its payloads, so that the dashboard never decrypts anything. */
+/** A custom codec is not applied to its values, as to its payloads, so that the dashboard never decrypts anything. */
 function partsOf(values: readonly Payload[], format: CodecProfile['format'] = 'json'): Part[] {
   if (format === 'json') return values.map(jsonPart);
   if (format === 'rich') return values.map(richPart);
-  if (format !== 'raw') return values.map(storedPart);
+  if (format === 'custom') return values.map((value) => (typeof value === 'string' ? jsonPart : storedPart)(value));
   // One decoder reads all chunks, because a character can span two of them.
   const utf8 = new TextDecoder();
   return values.map((value) => (typeof value === 'string' ? value : utf8.decode(value, { stream: true })));

@@ -1,11 +1,12 @@
 import { InvalidArgumentError, type JobStore, type Payload, type PlanRequest } from '@holdfast/contract';
 import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
-import { convertsJson, isPlainJson, mayBeSame } from '../../codecs/codec-profile.js';
+import { convertsJson, mayBeSame } from '../../codecs/codec-profile.js';
 import { defaultCodec } from '../../codecs/default-codec.js';
+import { decodes, isJson, mayHaveEncoded } from '../../codecs/payload-checks.js';
 import { isSameData } from '../../codecs/same-data.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import type { RuleStore } from './published-rules.js';
-import { decodes, type QueueRules } from './queue-rules.js';
+import type { QueueRules } from './queue-rules.js';
 import { readRules } from './rule-table.js';
 
 type Store = RuleStore & Partial<Pick<JobStore, 'plan' | 'browse' | 'job'>>;
@@ -28,7 +29,9 @@ export async function checkTransfer(store: Store, jobs: PlanRequest, queue: stri
         warnOnce(store, 'codec', `${queues} are assumed to have the same codec. Give each codec an id to be certain.`);
       } else if (!isReadable) {
         const problem = `${queues} have different codecs, so these jobs cannot move between them.`;
-        throw new InvalidArgumentError('queue', `${problem} Enqueue new jobs instead.`);
+        const mayLackId = source.profile?.format === 'custom' && mayBeSame(source.profile, target.profile);
+        const advice = mayLackId ? ' If both have the same custom codec, give it an id.' : '';
+        throw new InvalidArgumentError('queue', `${problem} Enqueue new jobs instead.${advice}`);
       }
     }
   }
@@ -53,13 +56,16 @@ async function* payloadsOf(store: Store, jobs: PlanRequest, queue: string): Asyn
 function canRead(target: QueueRules, payload: Payload, source: QueueRules): boolean | undefined {
   const [to, codec, from = to] = [target.profile!, target.localCodec, source.profile];
   if (codec !== undefined && !decodes(codec, payload)) return false;
-  const isJson = convertsJson(from) ? isPlainJson(from, payload, true) : decodes(defaultCodec, payload);
-  if (isJson && (to.format === 'json' || to.readsJson)) return true;
-  const writer = isJson ? defaultCodec : source.localCodec;
-  if (to.format === 'unknown' || (from.format === 'unknown' && !isJson)) return codec && true;
-  // A codec may return a wrong value instead of throwing.
-  if (codec && writer) return decodes(writer, payload) && isSameData(writer.decode(payload), codec.decode(payload));
-  if (isJson) return false;
-  if (codec !== undefined) return from.format === to.format || !decodes(defaultCodec, payload);
-  return mayBeSame(from, to) ? undefined : false;
+  // The jobs of a queue that has published no codec are either plain JSON or meant for the target's codec.
+  const writer = source.profile === undefined ? codec : source.localCodec;
+  const mayBeMisread = isJson(payload);
+  const isPlain =
+    mayBeMisread &&
+    (convertsJson(from) && writer ? !mayHaveEncoded(writer, payload) : source.profile?.format !== 'custom');
+  if (isPlain && (to.format === 'json' || to.readsJson)) return true;
+  const reader = isPlain ? defaultCodec : source.localCodec;
+  if (codec && reader) return decodes(reader, payload) && isSameData(reader.decode(payload), codec.decode(payload));
+  if (isPlain) return false;
+  if (codec !== undefined) return !mayBeMisread || (from.format === to.format && mayHaveEncoded(codec, payload));
+  return !mayBeMisread && mayBeSame(from, to) ? undefined : false;
 }

@@ -1,12 +1,13 @@
 /** Stores the rules of each queue in an entry, as far as they are data. */
 
-import type { Entry, JobStore } from '@holdfast/contract';
-import { QUEUE_RULES_NAMESPACE as namespace } from '@holdfast/contract/internal';
+import type { JobStore } from '@holdfast/contract';
+import { QUEUE_RULES_NAMESPACE as namespace, perStore } from '@holdfast/contract/internal';
 import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
 import type { CodecProfile } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { mergedDefaults, queuePartOf } from './job-defaults.js';
+import { type CodecFields, codecFields, profileIn } from './published-codec.js';
 
 export type RuleStore = Partial<Pick<JobStore, 'capabilities' | 'entries' | 'commit'>>;
 
@@ -22,6 +23,11 @@ export interface PublishedRules {
   readonly isProducerDefaults?: boolean;
 }
 
+type EntryFields = Omit<PublishedRules, 'codec'> & CodecFields & { readonly queueDefaults?: JobDefaults };
+
+/** The queues for which this process has published a custom codec in place of JSON. See `codecFields`. */
+const replacedOn = perStore(() => new Set<string>());
+
 /** Returns the parts to replace. It is called again if another process writes first. */
 export type RuleChange = (stored: PublishedRules, queue: string) => PublishedRules;
 
@@ -36,14 +42,19 @@ export async function syncPublished(
   const chunks = chunksOf([...new Set(queues)], STORE_LIMITS.entriesMax);
   for (const keys of chunks) {
     const entries = new Map((await store.entries?.({ namespace, keys }))?.entries.map((entry) => [entry.key, entry]));
+    const replaced: string[] = [];
     const writes = keys.flatMap((key) => {
-      const stored = parse(entries.get(key));
+      const fields: EntryFields = JSON.parse(entries.get(key)?.value ?? '{}');
+      const stored = rulesIn(fields);
       const changed = { ...stored, ...(isWritable && change?.(stored, key)) };
       published.set(key, changed);
-      const value = stringify(changed);
-      return value === stringify(stored) ? [] : { namespace, key, value, ifVersion: entries.get(key)?.version ?? null };
+      const value = stringify(changed, codecFields(changed.codec, fields, replacedOn(store).has(key)));
+      if (value === stringify(stored, fields)) return [];
+      if (stored.codec?.format === 'json' && changed.codec?.format === 'custom') replaced.push(key);
+      return { namespace, key, value, ifVersion: entries.get(key)?.version ?? null };
     });
     if (writes.length > 0 && (await store.commit!({ writes })).outcome === 'conflict') chunks.push(keys);
+    else for (const key of replaced) replacedOn(store).add(key);
   }
   return published;
 }
@@ -53,23 +64,22 @@ export async function hasPublishedRules(store: RuleStore, queue: string): Promis
   return Boolean((await store.entries?.({ namespace, keys: [queue] }))?.entries.length);
 }
 
-function parse(entry: Entry | undefined): PublishedRules {
-  const { format, id, readsJson, defaults, queueDefaults, ...rest } = JSON.parse(entry?.value ?? '{}');
+function rulesIn({ format, id, readsJson, custom, defaults, queueDefaults, ...rest }: EntryFields): PublishedRules {
   return {
     ...rest,
-    codec: format && { format, id, readsJson },
+    codec: profileIn({ format, id, readsJson, custom }),
     defaults: defaults && mergedDefaults(defaults, queueDefaults),
   };
 }
 
-function stringify(rules: PublishedRules): string {
-  const { codec, defaults, ambiguousOptions, isRegistered, isProducerCodec, isProducerDefaults } = rules;
-  const { format, id, readsJson } = codec ?? {};
+function stringify(rules: PublishedRules, { format, id, readsJson, custom }: CodecFields): string {
+  const { defaults, ambiguousOptions, isRegistered, isProducerCodec, isProducerDefaults } = rules;
   const queueDefaults = queuePartOf(defaults);
   return JSON.stringify({
     format,
     id,
     readsJson,
+    custom,
     defaults,
     queueDefaults,
     ambiguousOptions,

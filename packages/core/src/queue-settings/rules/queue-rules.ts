@@ -1,20 +1,16 @@
 import { InvalidArgumentError, InvalidJobError, type NewJob, type Payload } from '@holdfast/contract';
+import { isExplicit } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
-import {
-  BUILT_IN_CODECS,
-  type CodecProfile,
-  convertsJson,
-  isPlainJson,
-  mayBeSame,
-  profileOf,
-} from '../../codecs/codec-profile.js';
+import { BUILT_IN_CODECS, type CodecProfile, convertsJson, mayBeSame, profileOf } from '../../codecs/codec-profile.js';
 import { defaultCodec } from '../../codecs/default-codec.js';
+import { isJson, mayHaveEncoded, readsDifferently } from '../../codecs/payload-checks.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
-import { readOr } from '../../errors/error-cause.js';
 import { type JobDefaults, jobWith } from '../../job-options/job-options.js';
 import { completeJob, mergedDefaults } from './job-defaults.js';
 import type { PublishedRules } from './published-rules.js';
+
+const USE_CODEC = 'Use an application that gives the queue its codec, or defaultCodec if the codec was removed.';
 
 /** What the workers and registrations of this process set. It takes precedence over what is published. */
 export interface DeclaredRules {
@@ -26,6 +22,19 @@ export interface DeclaredRules {
   /** The application's defaults for all queues. Published defaults take precedence. */
   readonly rootDefaults?: JobDefaults | undefined;
 }
+
+/** What the route of a payload says about its form. It matters only for JSON, because anything else is encoded. */
+export type PayloadForm =
+  /** Plain JSON. */
+  | 'plain'
+  /** Encoded by the queue's codec. */
+  | 'encoded'
+  /** As a queue has stored it, which may have had no codec. */
+  | 'stored'
+  /** Written by someone who was shown the encoded form, and may have kept to it. */
+  | 'edited'
+  /** From a gateway's client, which sends plain JSON, but may also implement the queue's custom codec. */
+  | 'message';
 
 /** What this process knows of a queue's codec, defaults and schemas at one moment. */
 export class QueueRules {
@@ -73,28 +82,37 @@ export class QueueRules {
   codec(assumed: PayloadCodec = defaultCodec): PayloadCodec {
     const { profile, localCodec } = this;
     if (this.#ownCodec !== undefined) return this.#ownCodec;
-    if (profile === undefined || mayBeSame(profile, profileOf(assumed))) return assumed;
+    if (profile === undefined) return assumed;
+    const own = profileOf(assumed);
+    const isUnproven = profile.format === 'custom' && (own.id === undefined || profile.id === undefined);
+    if (mayBeSame(profile, own)) return isUnproven ? this.#unproven(assumed) : assumed;
     return localCodec ?? { ...this.#substitute(), ...(convertsJson(profile) && { decode: () => this.#lackCodec() }) };
   }
 
   /**
    * Converts a job from outside the application.
+   * @param wasStored Whether the job was exported, and so has values for all options.
    * @param keptExpiryMs What is left of the expiry that limited the retries of an exported job.
    * @throws the errors of `storedPayload`
    */
-  async apply(job: NewJob, wasStored = false, keptExpiryMs?: number): Promise<NewJob> {
+  async apply(
+    job: NewJob,
+    wasStored = false,
+    keptExpiryMs?: number,
+    form: PayloadForm = wasStored ? 'stored' : 'plain',
+  ): Promise<NewJob> {
     const { queue, name } = job;
-    const payload = await this.storedPayload(name, job.payload, wasStored);
+    const isRich = this.profile?.format === 'rich' && isExplicit(job, 'richCodec');
+    const payload = await this.storedPayload(name, job.payload, isRich && form === 'plain' ? 'stored' : form);
     return completeJob(jobWith({ queue, name, payload }, job), payload, this, { wasStored, keptExpiryMs });
   }
 
   /**
    * Validates a payload from outside the application. Plain JSON is encoded, and anything else is stored unchanged.
-   * @param wasStored Whether it derives from a stored payload, as in an export or a clone.
    * @throws InvalidPayloadError, InvalidJobError, or the error of `codec`
    */
-  async storedPayload(name: string, given: Payload, wasStored = false): Promise<Payload> {
-    const payload = this.#encoded(given, wasStored);
+  async storedPayload(name: string, given: Payload, form: PayloadForm = 'message'): Promise<Payload> {
+    const payload = this.#encoded(given, form);
     if (schemaOf(this.declared.schemas, name) === undefined) return payload;
     await this.checkSchema(name, this.#decode(this.localCodec ?? defaultCodec, payload));
     return payload;
@@ -111,16 +129,40 @@ export class QueueRules {
     if (this.#ownCodec !== undefined) this.#decode(this.#ownCodec, payload);
   }
 
-  #encoded(given: Payload, wasStored: boolean): Payload {
+  #encoded(given: Payload, form: PayloadForm): Payload {
     const { profile, localCodec: codec } = this;
     // Gateway clients may exchange any text through a queue that has the default codec.
-    if (profile === undefined || profile.format === 'json' || profile.format === 'raw') return given;
-    const isPlain = isPlainJson(profile, given, wasStored);
-    if (codec === undefined) return isPlain || profile.format === 'unknown' ? this.#unencoded(given) : given;
-    if (!isPlain && decodes(codec, given)) return given;
-    const payload = codec.encode(this.#decode(defaultCodec, given), 'payload');
+    if (profile === undefined || !convertsJson(profile)) return given;
+    const mayBePlain = form !== 'encoded' && isJson(given);
+    if (codec === undefined) return mayBePlain ? this.#unencoded(given, form) : given;
+    const isPlain = mayBePlain && !this.#isEncoded(codec, given, form);
+    const payload = isPlain ? codec.encode(defaultCodec.decode(given), 'payload') : given;
     this.#decode(codec, payload);
     return payload;
+  }
+
+  /** @throws InvalidJobError if the JSON has two meanings, and its route allows both */
+  #isEncoded(codec: PayloadCodec, json: Payload, form: PayloadForm): boolean {
+    const { format, readsJson } = this.profile!;
+    if (form === 'plain' || (form === 'message' && format === 'rich')) return false;
+    // A codec that reads both forms is right about either.
+    if (form === 'stored' || readsJson) return mayHaveEncoded(codec, json);
+    if (!readsDifferently(codec, json)) return false;
+    const problem = `has one value as plain JSON and another for the codec of the queue ${describedValue(this.queue)}`;
+    throw new InvalidJobError(0, 'payload', `${problem}. Write the value itself as plain JSON, or enqueue a new job`);
+  }
+
+  /** A custom codec that may be the queue's own. If it is not, only JSON could be misread without an error. */
+  #unproven(assumed: PayloadCodec): PayloadCodec {
+    const advice = 'Give the queue its codec in this process, or give the codec an id in every process.';
+    return {
+      encode: (value, path) => {
+        const payload = assumed.encode(value, path);
+        return isJson(payload) ? this.#lackCodec(advice) : payload;
+      },
+      decode: (payload) =>
+        isJson(payload) && !readsDifferently(assumed, payload) ? this.#lackCodec(advice) : assumed.decode(payload),
+    };
   }
 
   /** Stands in for a custom codec that only another process has. */
@@ -128,16 +170,17 @@ export class QueueRules {
     return { encode: (value, path) => this.#unencoded(defaultCodec.encode(value, path)), decode: defaultCodec.decode };
   }
 
-  #unencoded(json: Payload): Payload {
-    const { format, readsJson } = this.profile!;
-    if (!readsJson && format !== 'unknown') this.#lackCodec();
-    const advice = readsJson ? '' : ' If the codec cannot read them, give it an id, and they will be rejected.';
-    this.#warn?.(`${this.#problem} Payloads from this process are stored without it.${advice}`);
+  #unencoded(json: Payload, form?: PayloadForm): Payload {
+    const hint =
+      form === 'stored'
+        ? 'If the codec wrote an imported payload, add "encoded": true to its line.'
+        : 'If the codec reads plain JSON, give it readsJson: true.';
+    if (!this.profile!.readsJson) this.#lackCodec(`${USE_CODEC} ${hint}`);
+    this.#warn?.(`${this.#problem} Payloads from this process are stored without it.`);
     return json;
   }
 
-  #lackCodec(): never {
-    const advice = 'Use an application that gives the queue its codec, or defaultCodec if the codec was removed.';
+  #lackCodec(advice = USE_CODEC): never {
     throw new InvalidArgumentError('payload', `${this.#problem} ${advice}`);
   }
 
@@ -155,11 +198,4 @@ export class QueueRules {
       throw new InvalidJobError(0, 'payload', problem);
     }
   }
-}
-
-export function decodes(codec: PayloadCodec, payload: Payload): boolean {
-  return readOr(false, () => {
-    codec.decode(payload);
-    return true;
-  });
 }

@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { type LeasedJob, UnrecoverableError } from '@holdfast/contract';
 import { isExplicit } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
-import { isPlainJson } from '../../codecs/codec-profile.js';
 import { defaultCodec } from '../../codecs/default-codec.js';
+import { mayHaveEncoded } from '../../codecs/payload-checks.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { richCodec } from '../../codecs/rich-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
@@ -23,7 +23,7 @@ export function decodePayload(job: EncodedJob, codec: PayloadCodec): unknown {
   const value = codec.decode(payload);
   if (codec === richCodec || typeof payload !== 'string' || !isExplicit(job, 'richCodec')) return value;
   // A clone keeps the header even if its payload was replaced.
-  if (isPlainJson({ format: 'rich' }, payload, true)) return value;
+  if (!mayHaveEncoded(richCodec, payload)) return value;
   if (!readOr(false, () => isDeepStrictEqual(value, defaultCodec.decode(payload)))) return value;
   // Decoding only the payload would still corrupt the job's result and messages.
   throw new UnrecoverableError(
