@@ -18,7 +18,7 @@ export async function fulfilOrder(job: string, step: Step, call: (job: string, s
   try {
     await step.run('charge', () => call(job, 'charge'));
   } catch (error) {
-    // Without the `steps` option, a step throws its callback's error itself.
+    // In 0.5.0 without the `steps` option, a step threw its callback's error itself.
     const { code } = (error instanceof StepFailedError ? error.cause : error) as { code?: string };
     if (code !== 'DECLINED') throw error;
     await step.run('invoice', () => call(job, 'invoice'));
@@ -45,11 +45,7 @@ export async function repeatableRequests(queue: Queue, store: JobStore): Promise
 }
 
 /** A Nest application without processors, whose background services see no due entries but those of its queue. */
-export function startProducer(
-  store: JobStore,
-  name: string,
-  edition: { edition?: 2027 },
-): Promise<INestApplicationContext> {
+export function startProducer(store: JobStore, name: string): Promise<INestApplicationContext> {
   const view = storeView(store, {
     close: async () => {},
     async entries(query, ...rest) {
@@ -58,7 +54,7 @@ export function startProducer(
     },
   });
   const imports = [
-    HoldfastModule.forRoot({ ...edition, store: { open: async () => view }, history: false }),
+    HoldfastModule.forRoot({ store: { open: async () => view }, history: false }),
     HoldfastModule.registerQueue({ name }),
   ];
   return NestFactory.createApplicationContext({ module: class Producer {}, imports }, { logger: ['error'] });

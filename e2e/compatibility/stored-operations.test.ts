@@ -12,7 +12,6 @@ import {
 import { Operator } from '@holdfast/core/internal/operator';
 import { startGateway } from '@holdfast/gateway/internal';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { AGES_AND_FORMS, expectDeprecatedForm } from './deprecated-form.js';
 import { AGES, type Age, type ExpectedWork, recorded, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
 import { type Source, sourcesWith } from './sources.js';
@@ -115,34 +114,30 @@ function testRules(): void {
     expect(rows).toMatchObject([{ id: expected.rules[age].jobs.failing }]);
   });
 
-  it.each(AGES_AND_FORMS)(
-    '%s: replays races and caught errors, and runs only the remaining steps (steps: %s)',
-    async (age, steps) => {
-      if (!steps) expectDeprecatedForm(`${age}-replay`);
-      const { race, pinned, final, failing, nested, served } = expected.rules[age].jobs;
-      const queue = new Queue(`${age}-replay`, { store });
-      for (const id of [race, final]) await queue.send(id!, 'go');
-      await store.runNow({ ids: [pinned!] }, ADMIN);
-      await operator.actions.job.retryFrom(nested!, { step: 'inner' }, ADMIN);
-      const ran: string[] = [];
-      const errors = vi.fn();
-      work(queue.name, ({ name }, { step }) => replay(name, step, ran), steps).on('error', errors);
+  it.each(AGES)('%s: replays races and caught errors, and runs only the remaining steps', async (age) => {
+    const { race, pinned, final, failing, nested, served } = expected.rules[age].jobs;
+    const queue = new Queue(`${age}-replay`, { store });
+    for (const id of [race, final]) await queue.send(id!, 'go');
+    await store.runNow({ ids: [pinned!] }, ADMIN);
+    await operator.actions.job.retryFrom(nested!, { step: 'inner' }, ADMIN);
+    const ran: string[] = [];
+    const errors = vi.fn();
+    work(queue.name, ({ name }, { step }) => replay(name, step, ran)).on('error', errors);
 
-      const signal = AbortSignal.timeout(WAIT_MS);
-      const results = await Promise.all(
-        [race, pinned, final, failing, nested].map((id) => queue.waitFor(id!, { signal })),
-      );
-      const declined = { code: 'card', status: 402 };
-      expect(results).toEqual(['fast', declined, declined, { code: 'STEP_FAILED' }, 'inner']);
-      expect(ran.sort()).toEqual(['failing call', 'nested inner', 'nested outer', 'pinned ship']);
-      // The stored backoff has no delay. Only a worker that knows its name waits.
-      await vi.waitFor(async () => {
-        const { attempts, runAtMs, updatedAtMs } = (await store.job(served!))!;
-        expect(runAtMs - updatedAtMs).toBe(1000 * 2 ** (attempts - 1));
-      }, WAIT_MS);
-      expect(errors).not.toHaveBeenCalled();
-    },
-  );
+    const signal = AbortSignal.timeout(WAIT_MS);
+    const results = await Promise.all(
+      [race, pinned, final, failing, nested].map((id) => queue.waitFor(id!, { signal })),
+    );
+    const declined = { code: 'card', status: 402 };
+    expect(results).toEqual(['fast', declined, declined, { code: 'STEP_FAILED' }, 'inner']);
+    expect(ran.sort()).toEqual(['failing call', 'nested inner', 'nested outer', 'pinned ship']);
+    // The stored backoff has no delay. Only a worker that knows its name waits.
+    await vi.waitFor(async () => {
+      const { attempts, runAtMs, updatedAtMs } = (await store.job(served!))!;
+      expect(runAtMs - updatedAtMs).toBe(1000 * 2 ** (attempts - 1));
+    }, WAIT_MS);
+    expect(errors).not.toHaveBeenCalled();
+  });
 
   it.each(AGES)('%s: applies the stored queue rules in a gateway that has no registrations', async (age) => {
     const sqs = await serveSqs();
@@ -365,8 +360,8 @@ async function replay(job: string, step: Step, ran: string[]): Promise<unknown> 
   }
 }
 
-function work(queue: string, handler: StartWorkerOptions['handler'], steps = true) {
-  const worker = startWorker({ store, clock: copy.clock, queue, steps, handler, scheduler: false });
+function work(queue: string, handler: StartWorkerOptions['handler']) {
+  const worker = startWorker({ store, clock: copy.clock, queue, handler, scheduler: false });
   onTestFinished(() => worker.close());
   return worker;
 }
@@ -382,7 +377,6 @@ function workOn(age: Age, queue: string, name: string, handle: (step: Step) => P
     store,
     clock: copy.clock,
     queue: `${age}-${queue}`,
-    steps: true,
     handlers,
     scheduler: false,
   });

@@ -81,6 +81,6 @@ async function finish(id: string, done: number): Promise<void> {
 }
 
 function work(queue: string, handler: StartWorkerOptions['handler']): void {
-  const worker = startWorker({ store, clock: copy.clock, queue, steps: true, handler, scheduler: false });
+  const worker = startWorker({ store, clock: copy.clock, queue, handler, scheduler: false });
   onTestFinished(() => worker.close());
 }

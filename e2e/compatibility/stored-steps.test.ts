@@ -2,7 +2,6 @@ import type { JobStore } from '@holdfast/contract';
 import { Queue, type Step, startWorker } from '@holdfast/core';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failOnWarnings } from '../../tools/test-run/setup/unexpected-warnings.mjs';
-import { AGES_AND_FORMS, expectDeprecatedForm } from './deprecated-form.js';
 import { AGES, type Age, type ExpectedSteps, recorded, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
 import { sourcesWith } from './sources.js';
@@ -55,15 +54,14 @@ describe.each(sources)('steps, keys and retention in the $name', ({ unavailable,
     }
   });
 
-  it.each(AGES_AND_FORMS)('%s: resumes each job without repeating a recorded step (steps: %s)', async (age, steps) => {
-    if (!steps) expectDeprecatedForm(`${age}-steps`);
+  it.each(AGES)('%s: resumes each job without repeating a recorded step', async (age) => {
     const { steps: ids, idempotencyKeys } = expected.durable[age];
     const queue = new Queue(`${age}-steps`, { store });
     for (const to of [ids.byId!, ids.unread!, ids.caught!, MAILBOX]) await queue.send(to, 'go', 'now');
     await store.redrive({ ids: [ids.dead!] }, OPERATOR);
     const results: Record<string, unknown> = {};
-    work(`${age}-children`, steps, async (name) => name);
-    work(queue.name, steps, async (name, step) => {
+    work(`${age}-children`, async (name) => name);
+    work(queue.name, async (name, step) => {
       expect(await step.run('first', () => 'repeated')).toEqual(TYPED);
       results[name] = await HANDLERS[name]!(step);
     });
@@ -107,12 +105,11 @@ async function read(age: Age, label: string): Promise<unknown> {
   return { state: (await store.job(id))?.state, steps: await new Queue(`${age}-steps`, { store }).steps(id) };
 }
 
-function work(queue: string, steps: boolean, handle: (name: string, step: Step) => Promise<unknown>): void {
+function work(queue: string, handle: (name: string, step: Step) => Promise<unknown>): void {
   const worker = startWorker({
     store,
     clock: copy.clock,
     queue,
-    steps,
     handler: ({ name }, { step }) => handle(name, step),
   });
   onTestFinished(() => worker.close());

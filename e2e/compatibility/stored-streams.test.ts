@@ -67,6 +67,6 @@ describe.each(await sourcesWith('streams'))('streams and retry limits in the $na
 });
 
 function work(queue: string, handler: (job: Job, context: StreamContext) => unknown): void {
-  const worker = startWorker({ store, clock: copy.clock, queue, steps: true, handler, scheduler: false });
+  const worker = startWorker({ store, clock: copy.clock, queue, handler, scheduler: false });
   onTestFinished(() => worker.close());
 }

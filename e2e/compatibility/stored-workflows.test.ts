@@ -9,10 +9,7 @@ import type { RestoredStore } from './restored-store.js';
 import { sourcesWith } from './sources.js';
 
 const WAIT = { timeout: 30_000 };
-const APPLICATIONS = [
-  ['no-edition', {}],
-  ['edition-2027', { edition: 2027 }],
-] as const;
+const APPLICATIONS = ['no-edition', 'edition-2027'] as const;
 
 let copy: RestoredStore;
 let expected: ExpectedStreams;
@@ -42,8 +39,8 @@ describe.each(await sourcesWith('streams'))('work in flight in the $name', ({ un
     expect(calls.sort()).toEqual(['caught ship', 'dead ship', 'retrying ship', 'waiting ship']);
   });
 
-  it.each(APPLICATIONS)('%s: returns the first result of each repeated request', async (name, edition) => {
-    const app = await startProducer(store, name, edition);
+  it.each(APPLICATIONS)('%s: returns the first result of each repeated request', async (name) => {
+    const app = await startProducer(store, name);
     onTestFinished(() => app.close());
     expect(await repeatableRequests(app.get(getQueueToken(name)), store)).toEqual(expected.applications[name].requests);
   });
@@ -81,6 +78,6 @@ describe.each(await sourcesWith('streams'))('work in flight in the $name', ({ un
 });
 
 function work(queue: string, handler: StartWorkerOptions['handler'], options: Partial<StartWorkerOptions> = {}): void {
-  const worker = startWorker({ store, clock: copy.clock, queue, steps: true, handler, scheduler: false, ...options });
+  const worker = startWorker({ store, clock: copy.clock, queue, handler, scheduler: false, ...options });
   onTestFinished(() => worker.close());
 }

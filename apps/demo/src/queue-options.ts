@@ -7,9 +7,8 @@ const SHUTDOWN_GRACE_MS = 3_000;
 /** The same in the shop and in its worker processes, because any of them may come to own the log. */
 export function queueOptions(config: DemoConfig): HoldfastOptions {
   return {
-    edition: 2027,
     store: logStore({ directory: config.queueDirectory, shared: true }),
-    // The edition's 20 attempts last for hours. Keep them in production; here, a failing job should be dead in seconds.
+    // The default 20 attempts last for hours. Keep them in production; here, a failing job should be dead in seconds.
     defaults: { maxAttempts: 5 },
     graceMs: SHUTDOWN_GRACE_MS,
     // Fail immediately if a program that does not share the directory is using it.

@@ -9,7 +9,7 @@ test('a retry leaves out the children of a refunded order unless asked', async (
     await step.run('refund', () => {});
   };
   const pack = () => Promise.reject(new Error('No carrier'));
-  const worker = startWorker({ store, queue: 'orders', steps: true, handlers: { order, pack } });
+  const worker = startWorker({ store, queue: 'orders', handlers: { order, pack } });
   try {
     await queue.enqueue('order', null);
     await queue.enqueue('pack', 3);

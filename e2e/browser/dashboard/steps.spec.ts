@@ -11,7 +11,7 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await step.receive('review', { key: 'o-7', messages: ['yes', 'no'], timeoutMs: 86_400_000 });
     await step.run('ship', () => Promise.reject(new Error('No carrier')));
   };
-  const worker = startWorker({ store, queue: 'orders', steps: true, handlers: { order, pack: () => 'packed' } });
+  const worker = startWorker({ store, queue: 'orders', handlers: { order, pack: () => 'packed' } });
   const panel = page.getByRole('complementary', { name: 'Job' });
   const timeline = panel.getByRole('region', { name: 'Timeline' });
   const send = panel
@@ -119,7 +119,7 @@ test('an operator finds the jobs whose step is being retried, and cancels them',
   const backoff = { kind: 'fixed', baseMs: 3_600_000, jitter: 'none' } as const;
   const handler = (_: unknown, { step }: StepContext) =>
     step.run('ship', () => Promise.reject(new Error('No carrier')), { backoff });
-  const worker = startWorker({ store, queue: 'orders', handler, steps: true });
+  const worker = startWorker({ store, queue: 'orders', handler });
   const queue = new Queue('orders', { store });
   try {
     await queue.enqueueMany(Array.from({ length: 60 }, () => ({ name: 'order', payload: null })));

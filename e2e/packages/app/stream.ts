@@ -50,7 +50,7 @@ class AnswersController {
 @Module({
   imports: [
     GracefulShutdownModule.forRoot({ gracefulShutdownTimeout: LONG_MS }),
-    HoldfastModule.forRoot({ edition: 2027, store: logStore({ directory }), graceMs: LONG_MS }),
+    HoldfastModule.forRoot({ store: logStore({ directory }), graceMs: LONG_MS }),
     HoldfastModule.registerQueue(Answers),
   ],
   controllers: [AnswersController],

@@ -34,7 +34,6 @@ class JobsController {
   imports: [
     HoldfastModule.forRoot({
       store: 'directory' in location ? logStore(location) : postgresStore(location),
-      edition: 2027,
       workers: WORKER_NAME !== undefined,
       defaults: { backoff: { kind: 'fixed', baseMs: 0 } },
       around(job, context, work) {

@@ -69,7 +69,7 @@ const store = process.env.DATABASE_URL ? postgresStore({ connectionString: proce
 @Module({ providers: [Mailer, ReceiptsProcessor] })
 export class ReceiptsModule {
   static forRoot({ workers }: { workers: boolean }): DynamicModule {
-    const root = HoldfastModule.forRoot({ edition: 2027, store, workers });
+    const root = HoldfastModule.forRoot({ store, workers });
     const queue = HoldfastModule.registerQueue({
       name: 'receipts',
       defaults: { backoff: { kind: 'exponential', baseMs: Number(process.env.RETRY_MS ?? 5_000) } },

@@ -20,8 +20,8 @@ const password = process.env.DASHBOARD_PASSWORD;
 
 @Module({
   imports: [
-    HoldfastModule.forRoot({ edition: 2027, store: logStore() }),
-    // Fewer attempts than the edition's 20, so that you can see a job become a dead letter.
+    HoldfastModule.forRoot({ store: logStore() }),
+    // Fewer attempts than the default of 20, so that you can see a job become a dead letter.
     HoldfastModule.registerQueue({ name: 'reports', defaults: { maxAttempts: 3 } }),
     // SQS clients on this machine can use the listed queues, and no others.
     HoldfastGatewayModule.forRoot({

@@ -67,7 +67,7 @@ const password = process.env.DASHBOARD_PASSWORD;
 
 @Module({
   imports: [
-    HoldfastModule.forRoot({ edition: 2027, store: logStore() }),
+    HoldfastModule.forRoot({ store: logStore() }),
     HoldfastModule.registerQueue({
       name: 'webhooks',
       defaults: { backoff: { kind: 'exponential', baseMs: Number(process.env.RETRY_MS ?? 10_000) } },

@@ -6,15 +6,12 @@ interface ReceiptJobs {
 }
 
 const store = await openLogStore({ directory: process.env.QUEUE_DIRECTORY ?? 'data/queue' });
-// With the default backoff, 20 attempts last about four hours.
-const receipts = new Queue<ReceiptJobs>('receipts', { store, defaults: { maxAttempts: 20 } });
+const receipts = new Queue<ReceiptJobs>('receipts', { store });
 
 const worker = startWorker<ReceiptJobs>({
   store,
   queue: 'receipts',
   concurrency: 10,
-  steps: true, // If a handler uses steps, each one is retried as its job would be.
-  discardAbortedResults: true, // A handler that a timeout or a shutdown cuts short does not complete its job.
   handlers: {
     // May run twice for one job if the process dies before the ack. `job.id` is the same each time.
     async send(job) {

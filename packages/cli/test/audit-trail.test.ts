@@ -77,7 +77,7 @@ async function addSamples(store: JobStore): Promise<{ flow: string; job: string 
 async function addDeadStep(store: JobStore): Promise<string> {
   const { id } = await new Queue('orders', { store }).enqueue('order', null, { maxAttempts: 1 });
   const handler = (_, { step }) => step.run('check', () => 1).then(() => Promise.reject(new Error('no')));
-  const worker = startWorker({ store, queue: 'orders', steps: true, handler });
+  const worker = startWorker({ store, queue: 'orders', handler });
   await expect.poll(() => store.job(id)).toMatchObject({ state: 'dead' });
   await worker.close();
   return id;

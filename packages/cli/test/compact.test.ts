@@ -25,7 +25,6 @@ it.each(['running', 'stopped'])(
     const worker = startWorker({
       store,
       queue: 'mail',
-      steps: true,
       async handler({ name }, { step }) {
         // The results are large enough to be moved to a page.
         for (const key of ['a', 'b', 'c']) await step.run(key, () => `<marker ${name} step>`.padEnd(3000));

@@ -16,7 +16,7 @@ async function application() {
   const store = await openLogStore({ directory });
   await new Limits(store).declare({ queues: { mail: { groups: { ordered: true } } } });
   const handler = ({ name }, { step }) => (name === 'steps' ? step.run('send', sendMail, RETRIES) : sendMail());
-  const worker = startWorker({ store, queue: 'mail', steps: true, handler });
+  const worker = startWorker({ store, queue: 'mail', handler });
   onTestFinished(async () => {
     await worker.close();
     await store.close();

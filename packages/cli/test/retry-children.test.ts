@@ -10,7 +10,6 @@ it('counts the spawned jobs whose parent has moved on, and skips them if asked',
   const worker = startWorker({
     store,
     queue: 'orders',
-    steps: true,
     handlers: { order, pack: () => expect.fail('No carrier') },
   });
   try {

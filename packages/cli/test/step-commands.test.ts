@@ -12,7 +12,7 @@ async function startJob(shared: boolean, handler = review, firstState = 'schedul
   const directory = scratchDirectory();
   const store = await openLogStore({ directory, shared });
   onTestFinished(() => store.close());
-  const worker = startWorker({ store, queue: 'orders', steps: true, handler });
+  const worker = startWorker({ store, queue: 'orders', handler });
   onTestFinished(async () => void (await worker.close()));
   const { id } = await new Queue('orders', { store }).enqueue('order', 'o-7');
   const until = (state: string) => expect.poll(() => store.job(id), { timeout: 20_000 }).toMatchObject({ state });

@@ -48,4 +48,4 @@ export { GATEWAY_BACKOFF } from './worker/outcomes/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { type Receipt, RemoteWorkers } from './worker/remote-workers.js';
 export { CLAIM_AFTER, RETIRE } from './worker/worker.js';
-export { ambiguousOptionsOf, ROOT_DEFAULTS } from './worker/worker-options.js';
+export { ambiguousOptionsOf, discardsAbortedResults, ROOT_DEFAULTS } from './worker/worker-options.js';

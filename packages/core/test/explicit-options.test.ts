@@ -39,7 +39,7 @@ describe('the record of explicit options', () => {
   });
 
   it('is written for drafts, schedules, spawned jobs and jobs from outside', async () => {
-    work((_, { step }) => step.spawn('s', [{ queue: 'child', name: 'x', payload: 1, ...OWN }]), { steps: true });
+    work((_, { step }) => step.spawn('s', [{ queue: 'child', name: 'x', payload: 1, ...OWN }]));
     await queue.enqueue('x', 1);
     const children = async () => (await store.browse({ queue: 'child' }, { limit: 1 })).rows;
     await expect.poll(children).toHaveLength(1);
@@ -104,7 +104,7 @@ describe('retryForMs', () => {
   it('is an option of a schedule', async () => {
     await limited(5000).schedule('x', { cron: '0 0 1 1 *' });
     const schedules = new Schedules(store);
-    const job = { name: 'x', payload: 'null', retryForMs: 5000 };
+    const job = { name: 'x', payload: 'null', maxAttempts: 20, retryForMs: 5000 };
     expect([(await schedules.get('child', 'x')).job, (await schedules.list()).schedules[0].job]).toEqual([job, job]);
     await expect(queue.schedule('x', { everyMs: 1000, retryForMs: 5 })).rejects.toMatchObject({
       code: 'INVALID_ARGUMENT',
@@ -166,12 +166,11 @@ describe('a worker without richCodec', () => {
 });
 
 it.each([
-  [true, { backoff: { kind: 'fixed', baseMs: 1 } }, [expect.stringContaining('has a backoff')]],
-  [true, { backoff: { kind: 'fixed', baseMs: 1 }, maxAttempts: 1 }, []],
-  [true, {}, []],
-  [false, {}, [expect.stringContaining('deployment')]],
-])('warns about a step in a job with one attempt: steps %j, options %j', async (steps, options, expected) => {
-  work((_, { step }) => step.run('ship', () => 1, options), { steps });
+  [{ backoff: { kind: 'fixed', baseMs: 1 } }, [expect.stringContaining('has a backoff')]],
+  [{ backoff: { kind: 'fixed', baseMs: 1 }, maxAttempts: 1 }, []],
+  [{}, []],
+])('warns about a step in a job with one attempt: %j', async (options, expected) => {
+  work((_, { step }) => step.run('ship', () => 1, options));
   await queue.waitFor((await queue.enqueue('x', 1, { maxAttempts: 1 })).id);
   expect(warnings).toEqual(expected);
 });

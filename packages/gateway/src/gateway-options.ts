@@ -99,8 +99,7 @@ export interface GatewayQueueOptions {
   /**
    * Default job options for the messages that clients send. They override the queue's own `defaults` one by one.
    *
-   * If the application that runs the gateway has not registered the queue, a message has unlimited attempts, unless
-   * these defaults or those that another process has published set `maxAttempts`.
+   * If no application has registered the queue, a message has unlimited attempts, unless you set `maxAttempts` here.
    */
   readonly defaults?: JobDefaults;
 }

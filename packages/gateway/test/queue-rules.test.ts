@@ -15,7 +15,7 @@ import { openStore, STORE_KINDS, serve } from './harness.js';
 import { credentials, serveSqs } from './sqs/sqs-harness.js';
 
 const ADMIN = { actor: 'ada', role: 'admin' };
-const VALUE = ['DE-4711'];
+const VALUE = { account: 'DE-4711' };
 const TEXT = JSON.stringify(VALUE);
 const sealed = {
   encode: (value) => `sealed:${Buffer.from(JSON.stringify(value)).toString('hex')}`,
@@ -30,7 +30,7 @@ const fileOf =
 const reaches = (store, id, state) => vi.waitFor(async () => expect(await store.job(id)).toMatchObject({ state }));
 
 function work(context, options) {
-  const worker = startWorker({ queue: 'q', concurrency: 5, graceMs: 0, steps: true, ...options });
+  const worker = startWorker({ queue: 'q', concurrency: 5, graceMs: 0, ...options });
   context.onTestFinished(() => worker.close());
   return worker;
 }
@@ -55,8 +55,7 @@ async function beanstalk(context, store) {
 describe.for(
   Object.entries({
     'holdfast enqueue': ({ store }) => writePlain(store),
-    'an edited clone': ({ store, id, codec }) =>
-      actionsOn(store).job.clone({ id, payload: codec === sealed ? TEXT : codec.encode(VALUE) }, ADMIN),
+    'an edited clone': ({ store, id }) => actionsOn(store).job.clone({ id, payload: TEXT }, ADMIN),
     'holdfast send': ({ store, id }) =>
       actionsOn(store).message.send(id, { name: 'm', payload: TEXT, assumeDefaultCodec: true }, ADMIN),
     async 'an import'({ store }) {

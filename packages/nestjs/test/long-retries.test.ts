@@ -14,7 +14,7 @@ const POSTGRES_PACKAGE = new URL('../../store-postgres/dist/index.js', import.me
 
 const script = await compileScript('failing-app.ts');
 
-it('carries an application with the edition through an outage of two hours', async () => {
+it('carries an application with the default options through an outage of two hours', async () => {
   const done = [];
   const minute = () => (jobs.now - START_MS) / MINUTE;
   function call({ name, payload }) {
@@ -42,7 +42,7 @@ it('carries an application with the edition through an outage of two hours', asy
   }
   const errors = [];
   const imports = [
-    HoldfastModule.forRoot({ edition: 2027, store: logStore() }),
+    HoldfastModule.forRoot({ store: logStore() }),
     HoldfastModule.registerQueue({ name: 'shop', groups: { ordered: true, onDead: 'continue' } }),
     HoldfastTestingModule.forRoot({ now: START_MS }),
   ];

@@ -26,10 +26,7 @@ async function start(name: string) {
   const processors = Object.values(await import(join(built, `${name}.processor.js`)));
   const shop = { mail: vi.fn(), charge: vi.fn(() => ({ id: 'c-1' })), refund: vi.fn(), ship: vi.fn() };
   const app = await Test.createTestingModule({
-    imports: [
-      HoldfastTestingModule.forRoot({ edition: 2027, replayAfterEachStep: true }),
-      HoldfastModule.registerQueue({ name }),
-    ],
+    imports: [HoldfastTestingModule.forRoot({ replayAfterEachStep: true }), HoldfastModule.registerQueue({ name })],
     providers: [...processors, { provide: Shop, useValue: shop }],
   }).compile();
   app.useLogger(false);

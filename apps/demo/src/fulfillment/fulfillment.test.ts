@@ -11,7 +11,7 @@ import { APPROVAL_CENTS_MIN, APPROVAL_TIMEOUT_MS } from './approval.js';
 import { FulfillmentModule } from './fulfillment.module.js';
 
 async function placeOrder(unitPriceCents = APPROVAL_CENTS_MIN) {
-  const root = HoldfastModule.forRoot({ edition: 2027, store: logStore() });
+  const root = HoldfastModule.forRoot({ store: logStore() });
   const module = await Test.createTestingModule({
     imports: [root, FulfillmentModule, HoldfastTestingModule],
   }).compile();

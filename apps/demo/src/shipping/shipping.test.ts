@@ -11,7 +11,7 @@ import { ShippingModule } from './shipping.module.js';
 vi.mock('node:timers/promises', () => ({ setTimeout: async () => {} }));
 
 async function start() {
-  const root = HoldfastModule.forRoot({ edition: 2027, store: logStore() });
+  const root = HoldfastModule.forRoot({ store: logStore() });
   const module = await Test.createTestingModule({ imports: [root, ShippingModule, HoldfastTestingModule] }).compile();
   const app = module.createNestApplication({ logger: false }).useGlobalFilters(new ProblemFilter());
   onTestFinished(() => app.close());

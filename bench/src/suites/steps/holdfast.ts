@@ -11,7 +11,6 @@ export function holdfastRates(location: StoreLocation, durationMs: number): Prom
       store,
       queue: queue.name,
       concurrency: CONCURRENCY,
-      steps: true,
       async handler({ id, payload }, { step }) {
         const number = Number(payload);
         const result = await threeSteps(number, (name, callback) => step.run(name, callback));

@@ -13,7 +13,6 @@ export async function putToSleep(directory: string, jobs: number): Promise<numbe
     store,
     queue: queue.name,
     concurrency: CONCURRENCY,
-    steps: true,
     handler: (_job, { step }) => step.sleep('week', WEEK_MS),
   });
   let awake = jobs;

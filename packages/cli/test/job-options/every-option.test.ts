@@ -226,7 +226,7 @@ describe('other sources of jobs', () => {
     const parents = new Queue('parents', { store });
     const { id } = await parents.enqueue('parent', null, { maxAttempts: 1 });
     const handler = (_, { step }) => step.spawn('child', [{ queue, name, payload: null, ...options }]);
-    const worker = startWorker({ store, queue: parents.name, steps: true, handler });
+    const worker = startWorker({ store, queue: parents.name, handler });
     await until(async () => ['scheduled', 'dead'].includes((await parents.job(id)).state));
     await worker.close();
     const { lastError } = await parents.job(id);

@@ -66,7 +66,7 @@ it.for(DATABASES)('steps, waits and unread messages survive a move to $kind and 
   const sendAndWork = (message: string, steps: number, state: string) => async (store: JobStore) => {
     const queue = new Queue('orders', { store });
     await queue.send(id, message);
-    const worker = startWorker({ store, queue: 'orders', steps: true, handler });
+    const worker = startWorker({ store, queue: 'orders', handler });
     const progress = async () => [(await queue.steps(id))?.length, (await queue.job(id))?.state];
     await vi
       .waitFor(async () => expect(await progress()).toEqual([steps, state]), 20_000)
@@ -97,7 +97,7 @@ it.for(DATABASES)('a half-done stream and its cursor survive a move to $kind and
   const sendAndRead = (part: string, state: string) => async (store: JobStore) => {
     const queue = new Queue('answers', { store });
     await queue.send(id, part);
-    const worker = startWorker({ store, queue: queue.name, steps: true, handler });
+    const worker = startWorker({ store, queue: queue.name, handler });
     const read: unknown[] = [];
     for await (const { values, reset, cursor, incomplete } of queue.stream(id, { after })) {
       expect([reset, incomplete]).toEqual([false, undefined]);

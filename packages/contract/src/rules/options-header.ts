@@ -12,7 +12,7 @@ import { STORE_LIMITS } from './bounds.js';
  */
 export const OPTIONS_HEADER = 'holdfast-options';
 
-/** Has a job's `retryForMs`. It is separate because release 0.4.0 rewrites the options header, but keeps this one. */
+/** Has a job's `retryForMs`. */
 export const RETRY_FOR_HEADER = 'holdfast-retry-for';
 
 /** A shorter time would leave none for a retry. */

@@ -110,7 +110,7 @@ describe('a stream', () => {
   it("in a step's result causes a warning, and the other data is kept", async () => {
     expectWarnings('has a stream or an iterator in its result');
     const codec = { ...defaultCodec, encode: (value: unknown, path: string) => defaultCodec.encode(value, path) };
-    startWorker({ send: async (_job, { step }) => (await step.run('read', withStream)).size }, { steps: true, codec });
+    startWorker({ send: async (_job, { step }) => (await step.run('read', withStream)).size }, { codec });
     expect(await queue.waitFor((await queue.enqueue('send', null)).id)).toBe(4);
     await expect(queue.enqueue('send', withStream())).rejects.toThrow(PayloadNotJsonError);
   });

@@ -46,7 +46,7 @@ it.each([
     await step.spawn('child', [queue.draft('save', payload, { maxAttempts: 1 })]);
     await step.run('save', save, { backoff: { kind: 'fixed', baseMs: 1e7, jitter: 'none' } });
   }
-  startWorker({ store, clock, queue: 'q', steps: true, handlers: { save, parent } });
+  startWorker({ store, clock, queue: 'q', handlers: { save, parent } });
   const { id } = await queue.enqueue('parent', payload);
   await clock.advance(60_000);
 

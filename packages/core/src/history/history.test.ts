@@ -133,7 +133,6 @@ it('does not count the sleep of a step as a wait for a worker', async () => {
     store,
     clock,
     queue: 'mail',
-    steps: true,
     handler: (_, { step }) => step.sleep('rest', 2 * MINUTE_MS),
   });
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);

@@ -25,8 +25,7 @@ export function remoteBackend(callWorker: CallWorker, signal: AbortSignal, hasDe
   let starts = 0;
   return {
     open: forward('open'),
-    pin: forward('pin'),
-    unpin: forward('unpin'),
+    restart: forward('restart'),
     warn: notify('warn'),
     noteSuspension: notify('noteSuspension'),
     warnOfUnread: notify('warnOfUnread'),

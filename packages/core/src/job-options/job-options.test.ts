@@ -26,7 +26,7 @@ describe('a priority or backoff of null', () => {
     expect(await queue.enqueue('send', 1, { ...NULLS, requestId: 'r' })).toMatchObject({ id });
   });
 
-  it('is not stored where an earlier release would read and reject it', async () => {
+  it('is not stored in a schedule or an outbox row', async () => {
     const queue = newQueue(undefined);
     await queue.schedule('send', { everyMs: 1000, ...NULLS });
     const [{ value }] = (await queue.store.entries({ namespace: 'holdfast.schedules', prefix: '', limit: 1 })).entries;
@@ -35,7 +35,9 @@ describe('a priority or backoff of null', () => {
     expect(newRow(defaultCodec, 'send', 1, NULLS)).toEqual(['send', '1', null]);
   });
 
-  it.each(Object.keys(NULLS))('is not a valid default (%s)', (option) => {
-    expect(() => newQueue({ [option]: null })).toThrow(`${option} cannot be null`);
+  it("counts as omitted in a queue's defaults too", async () => {
+    const queue = newQueue(NULLS);
+    const { id } = await queue.enqueue('send', 1);
+    expect(await queue.store.job(id)).toMatchObject({ priority: 0 });
   });
 });

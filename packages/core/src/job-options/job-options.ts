@@ -66,16 +66,15 @@ const PRESETS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs', 'retryForMs'
 
 /**
  * Adds the options to a job, falling back to the queue's defaults. An option that is `undefined` counts as absent, so
- * `{ maxAttempts: order.maxAttempts }` keeps the default. So does a `priority` or `backoff` of `null`, which is left
- * out because a process of release 0.2.0 would reject it in a schedule or an outbox row.
+ * `{ maxAttempts: order.maxAttempts }` keeps the default. So does a `priority` or `backoff` of `null`.
  *
  * Properties are copied one by one, because conditional spreads would allocate an object for each option.
  */
 export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: JobDefaults = NOTHING): NewJob {
   const made: Writable<NewJob> = job;
   const { maxAttempts = defaults.maxAttempts, timeoutMs = defaults.timeoutMs } = options;
-  const priority = options.priority ?? defaults.priority;
-  const backoff = options.backoff ?? defaults.backoff;
+  const priority = options.priority ?? defaults.priority ?? undefined;
+  const backoff = options.backoff ?? defaults.backoff ?? undefined;
   if (priority !== undefined) made.priority = priority;
   if (maxAttempts !== undefined) made.maxAttempts = maxAttempts;
   if (backoff !== undefined) made.backoff = backoff;
@@ -190,9 +189,6 @@ export function checkDefaults(queue: string, defaults: JobDefaults): void {
   if (unknown !== undefined) {
     throw new InvalidDefaultsError(queue, unknown, unknownOption(unknown, PRESETS));
   }
-  // Defaults are published as they are, and a process of release 0.2.0 would pass a null on to its jobs.
-  const unset = (['priority', 'backoff'] as const).find((name) => defaults[name] === null);
-  if (unset !== undefined) throw new InvalidDefaultsError(queue, unset, 'cannot be null; omit it instead');
   try {
     checkedNewJob(jobWith({ queue, name: 'any', payload: '' }, defaults));
   } catch (error) {

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, type NewJob, type ScheduleAction } from '@holdfast/contract';
-import { checkInteger, STORE_LIMITS } from '@holdfast/contract/rules';
+import { isExplicit } from '@holdfast/contract/internal';
+import { checkInteger, DEFAULT_MAX_ATTEMPTS, STORE_LIMITS } from '@holdfast/contract/rules';
 import { calendarOf, firstTicks } from './calendar/calendar.js';
 import { type Origin, withAction } from './changes.js';
 import { TIME_MS_MAX } from './schedule-options.js';
@@ -28,8 +29,18 @@ export function backfillJobs(record: ScheduleRecord, fromMs: number, toMs: numbe
   return ticks.map((tickMs) => tickJob(record, tickMs));
 }
 
-/** The job as earlier releases enqueued it, which a request that one of them stored is compared with. */
-export function withoutScheduleId(job: NewJob): NewJob {
+/** The forms in which earlier releases enqueued a job, which a request that one of them stored is compared with. */
+export const EARLIER_FORMS = [
+  withoutDefaultAttempts,
+  (job: NewJob): NewJob => withoutScheduleId(withoutDefaultAttempts(job)),
+];
+
+function withoutDefaultAttempts(job: NewJob): NewJob {
+  const { maxAttempts, ...rest } = job;
+  return maxAttempts === DEFAULT_MAX_ATTEMPTS && !isExplicit(job, 'maxAttempts') ? rest : job;
+}
+
+function withoutScheduleId(job: NewJob): NewJob {
   const { [SCHEDULE_ID_HEADER]: _, ...headers } = job.headers ?? {};
   return { ...job, headers };
 }

@@ -5,6 +5,7 @@ import {
   type EntryStore,
   InvalidArgumentError,
   type JobStore,
+  type NewJob,
   RequestMismatchError,
   type Schedule,
   ScheduleDeclaredError,
@@ -26,7 +27,7 @@ import {
 } from '@holdfast/contract/rules';
 import { storeFor } from '../runtime/checked-store.js';
 import { warn } from '../runtime/emitter.js';
-import { backfillJobs, withBackfill, withoutScheduleId } from './backfill.js';
+import { backfillJobs, EARLIER_FORMS, withBackfill } from './backfill.js';
 import { type Origin, paused, resumed, runNow } from './changes.js';
 import { checkScheduleKey, type ScheduleDraft, withoutUndefined } from './schedule-options.js';
 import { toDetail, toSchedule } from './schedule-view.js';
@@ -152,10 +153,7 @@ export class Schedules {
     const jobs = backfillJobs(record, fromMs, toMs, nowMs);
     if (jobs.length === 0) return [];
     const request = withoutUndefined({ requestId });
-    const enqueued = await this.#store.enqueue(jobs, request).catch((error) => {
-      if (!(error instanceof RequestMismatchError)) throw error;
-      return this.#store.enqueue(jobs.map(withoutScheduleId), request);
-    });
+    const enqueued = await this.#enqueueRequest(jobs, request);
     const backfill = { fromMs, toMs, jobs: jobs.length, firstJobId: enqueued[0]!.id };
     // The jobs are stored, so the call must not fail now.
     await this.#act(queue, key, origin, (stored, at) => ({ record: withBackfill(stored, backfill, at) })).catch(warn);
@@ -177,6 +175,17 @@ export class Schedules {
       await this.#requireUndeclared(stored.record);
       if (await this.#table.remove(stored, { ...origin, atMs: nowMs })) return true;
     }
+  }
+
+  #enqueueRequest(jobs: readonly NewJob[], request: { readonly requestId?: string }): Promise<Enqueued[]> {
+    let enqueuing = this.#store.enqueue(jobs, request);
+    for (const earlier of EARLIER_FORMS) {
+      enqueuing = enqueuing.catch((error) => {
+        if (!(error instanceof RequestMismatchError)) throw error;
+        return this.#store.enqueue(jobs, { ...request, asPassed: jobs.map(earlier) });
+      });
+    }
+    return enqueuing;
   }
 
   #act(

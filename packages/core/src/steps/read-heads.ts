@@ -2,7 +2,7 @@ import type { JobDetail, JobId, JobStore } from '@holdfast/contract';
 import { identityOf, readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { supportsEntries } from '@holdfast/contract/rules';
 import { readOr } from '../errors/error-cause.js';
-import { type Head, hasCallback, isAwaited, type StepRecord } from './storage/step-records.js';
+import { type Head, hasCallback, isAwaited, parseHead, type StepRecord } from './storage/step-records.js';
 
 /** Reads the heads of many jobs, which hold all their unfinished steps. Leaves out the jobs without a readable one. */
 export async function readHeads<Job extends { readonly id: JobId; readonly enqueuedAtMs?: number }>(
@@ -14,7 +14,7 @@ export async function readHeads<Job extends { readonly id: JobId; readonly enque
   const byKey = new Map(jobs.map((job) => [stepKeys.head(job.id), job]));
   for (const { key, value } of (await readKeys(store, STEPS_NAMESPACE, [...byKey.keys()])).entries) {
     const job = byKey.get(key)!;
-    const head = readOr<Head | undefined>(undefined, () => JSON.parse(value));
+    const head = readOr<Head | undefined>(undefined, () => parseHead(value));
     // An older head belongs to a job that this one has replaced.
     if (head?.steps !== undefined && head.atMs >= (job.enqueuedAtMs ?? 0)) heads.set(job, head);
   }

@@ -1,4 +1,4 @@
-import { RateLimited, Snooze, StepFailedError } from '@holdfast/contract';
+import { CancelJob, RateLimited, Snooze, StepFailedError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
@@ -148,6 +148,15 @@ describe('parallel steps', () => {
     const f = stepFixture(({ run }) => void run('mail', fail));
     expect((await finish(f)).warnings).toEqual([expect.stringContaining('"mail" of work/main failed')]);
   });
+});
+
+it('replays a CancelJob that the handler has caught as what it was, and does not run its step again', async () => {
+  const check = failsOnce(new CancelJob('Withdrawn.'));
+  const f = stepFixture(({ run, sleep }) =>
+    run('check', check).catch((error) => sleep('nap', 100).then(() => Promise.reject(error))),
+  );
+  expect(await finish(f)).toMatchObject({ state: 'cancelled' });
+  expect(check).toHaveBeenCalledOnce();
 });
 
 describe('the steps option', () => {

@@ -1,7 +1,6 @@
 import { type Commit, RetryAfter, StepFailedError, StoreFailedError, UnrecoverableError } from '@holdfast/contract';
 import { STEPS_NAMESPACE } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
-import { expectWarnings } from '../../test/expect-warnings.js';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
 import { startWorker } from '../start-worker.js';
 
@@ -99,7 +98,7 @@ describe('step.run', () => {
     await f.store.release((await f.store.leases(1)).map(({ token }) => ({ id, token })));
     const handler = (_, { step }) =>
       step.run('reserve', () => {}).then(() => step.run('charge', f.slowly(2000, 'current')));
-    startWorker({ store: f.store, clock: f.clock, queue: 'work', steps: true, handler, scheduler: false });
+    startWorker({ store: f.store, clock: f.clock, queue: 'work', handler, scheduler: false });
     await f.advance(1000);
     await f.advance(2000);
     expect(await f.queue.job(id)).toMatchObject({ state: 'completed', result: 'current' });
@@ -144,7 +143,6 @@ describe('step.run', () => {
   });
 
   it('releases the job between steps at shutdown, even if the handler ignores errors', async () => {
-    expectWarnings('The step "a" returned after its signal was aborted (shutdown)');
     const next = vi.fn();
     const f = stepFixture(async ({ run }) => {
       await run('a', f.slowly(200, 1));

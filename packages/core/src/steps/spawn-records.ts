@@ -1,7 +1,7 @@
 import { type EntryStore, type JobId, UnrecoverableError } from '@holdfast/contract';
 import { readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { inOrder, readStored } from './storage/read-steps.js';
-import type { Head, StepRecord } from './storage/step-records.js';
+import { type Head, parseHead, type StepRecord } from './storage/step-records.js';
 
 /** A job needs the children of a spawn until it has acted on their outcomes, by starting a later step. */
 export function needsChildren(spawn: StepRecord, steps: readonly StepRecord[]): boolean {
@@ -16,7 +16,7 @@ export async function* stepsOfJobs(
 ): AsyncGenerator<{ head: Head; steps: StepRecord[] }> {
   for (const { value } of (await readKeys(store, STEPS_NAMESPACE, ids.map(stepKeys.head))).entries) {
     try {
-      const listed: Head = JSON.parse(value);
+      const listed = parseHead(value);
       const { head, paged } =
         listed.pages > 0 ? await readStored(store, listed.jobId, listed.identity) : { head: listed, paged: [] };
       if (head !== undefined) yield { head, steps: inOrder(head, paged) };

@@ -37,7 +37,7 @@ describe('a receive that times out', () => {
     const script = vi.fn<Script>(({ receive }) => receive('review', WAIT).then(fail));
     const { f, id, warnings } = await warningsOf(script, ['aproved']);
     await f.worker.close();
-    startWorker({ store: f.store, queue: 'work', clock: f.clock, steps: true, handler: (_, { step }) => script(step) });
+    startWorker({ store: f.store, queue: 'work', clock: f.clock, handler: (_, { step }) => script(step) });
     script.mockClear();
     await f.redrive(id);
     expect(script).toHaveBeenCalledOnce();

@@ -170,7 +170,7 @@ describe('a worker that has lost its lease without knowing it', () => {
   const options = { concurrency: 1, leaseMs: 600_000 };
   async function takeOver(f, id, handler) {
     await f.store.release((await f.store.leases(1)).map(({ token }) => ({ id, token })));
-    const next = startWorker({ store: f.store, clock: f.clock, queue: 'work', steps: true, handler, scheduler: false });
+    const next = startWorker({ store: f.store, clock: f.clock, queue: 'work', handler, scheduler: false });
     onTestFinished(() => void next.close());
     await f.advance();
   }

@@ -30,7 +30,7 @@ async function setUp(handler, options = {}, jobOptions = {}) {
 
 describe.each([
   ['a handler', (work) => (_, context) => work(context), {}],
-  ['a step', (work) => (_, context) => context.step.run('send', work), { steps: true }],
+  ['a step', (work) => (_, context) => context.step.run('send', work)],
   [
     'a step with its own attempts',
     (work) => (_, context) => context.step.run('send', work),
@@ -57,23 +57,13 @@ describe.each([
     expect(await runAndClose()).toMatchObject({ state });
   });
 
-  it('that returns completes the job, with one warning', async () => {
+  it('that returns completes the job only with discardAbortedResults: false, and causes no warning', async () => {
     const returning = handlerOf(({ signal }) => untilAborted(signal).then(() => 'sent'));
-    const { runAndClose, warnings, id } = await setUp(returning, options);
-    const job = await runAndClose();
-    expect(job).toMatchObject({ state: 'completed', result: 'sent' });
-    expect(warnings.filter((line) => line.includes(id))).toEqual([
-      expect.stringMatching(`${id} .mail/send.* returned after .*shutdown.*throwIfAborted`),
-    ]);
-    expect(job.attemptLog[0].lines).toMatchObject([{ text: expect.stringContaining('returned after') }]);
+    expect(await (await setUp(returning, options)).runAndClose()).toMatchObject({ state: 'ready', attempts: 0 });
+    const { runAndClose, warnings, id } = await setUp(returning, { ...options, discardAbortedResults: false });
+    expect(await runAndClose()).toMatchObject({ state: 'completed', result: 'sent' });
+    expect(warnings.filter((line) => line.includes(id))).toEqual([]);
   });
-});
-
-it('warns of a handler that returns after its timeout', async () => {
-  const handler = (_, { signal }) => untilAborted(signal).then(() => {});
-  const { runAndClose, warnings } = await setUp(handler, { timeoutMs: 50 });
-  expect(await runAndClose(100)).toMatchObject({ state: 'completed' });
-  expect(warnings).toEqual([expect.stringContaining('timeout')]);
 });
 
 it('does not compensate a step that the shutdown interrupted', async () => {

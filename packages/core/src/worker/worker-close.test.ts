@@ -22,11 +22,12 @@ beforeEach(() => {
   released = [];
 });
 
-function startWorker(send: Handler): Worker {
+function startWorker(send: Handler, options = {}): Worker {
   const worker = new Worker({
     store,
     queue: 'mail',
     handlers: { send },
+    ...options,
     name: 'tester',
     clock,
     graceMs: 5000,
@@ -152,12 +153,14 @@ it('keeps the first abort reason when the lease is lost afterwards', async () =>
   expect(released).toEqual([]);
 });
 
-it('stores the result of a handler that returns after the abort', async () => {
-  expectWarnings('returned after its signal was aborted (shutdown)');
-  const worker = startWorker(async (_, { signal }) => {
-    await new Promise((resolve) => signal.addEventListener('abort', resolve));
-    return 'half';
-  });
+it('stores the result of a handler that returns after the abort, with discardAbortedResults: false', async () => {
+  const worker = startWorker(
+    async (_, { signal }) => {
+      await new Promise((resolve) => signal.addEventListener('abort', resolve));
+      return 'half';
+    },
+    { discardAbortedResults: false },
+  );
   await queue.enqueue('send', null);
   await settled();
   const end = endOf(worker.close());
@@ -257,10 +260,9 @@ it.each([
   ['ack', { state: 'completed' }],
   ['release', { state: 'ready', attempts: 0 }],
 ] as const)('waits for a slow %s of handlers that have finished', async (slow, job) => {
-  expectWarnings(...Array(slow === 'ack' ? 3 : 0).fill('returned after its signal was aborted (shutdown)'));
-  const worker = startWorker(async ({ payload }, { signal }) => {
+  const worker = startWorker(async ({ payload }, context) => {
     await new Promise<void>((resolve) => clock.setTimer(Number(payload), resolve));
-    if (slow === 'release') signal.throwIfAborted();
+    if (slow === 'release') context.signal.throwIfAborted();
   });
   for (const workMs of [100, 200, 300]) await queue.enqueue('send', workMs);
   await settled();

@@ -12,7 +12,7 @@ const VALIDATED = { to: 'ada', copies: 1 };
 function setUp(handler, retention = { completed: { count: 0 }, dead: { count: 0 } }) {
   const clock = new VirtualClock();
   const store = memoryStore({ clock, random: new SeededRandom(1), retention });
-  const worker = new Worker({ store, clock, queue: 'mail', name: 'tester', steps: true, schemas, handler });
+  const worker = new Worker({ store, clock, queue: 'mail', name: 'tester', schemas, handler });
   const events = [];
   for (const name of EVENTS) worker.on(name, (event) => events.push({ name, ...event }));
   // Listeners log whole events, which must not reveal a payload.

@@ -33,7 +33,7 @@ describe('a job', () => {
       name: 'send',
       priority: 2,
       attempt: 1,
-      maxAttempts: 5,
+      maxAttempts: 20,
       enqueuedAtMs: clock.now(),
     };
     const { token } = harness.callsTo('ack')[0]![0][0]!;

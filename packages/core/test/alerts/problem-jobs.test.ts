@@ -89,7 +89,7 @@ describe('the link of a problem and of its alert', STORY_OPTIONS, () => {
     const { app, problem, linked } = setUp();
     const handler = ({ payload }, { step }) =>
       step.run(payload === 'other' ? 'bill' : 'ship it', app.call, stepOptions);
-    app.work(handler, { steps: true });
+    app.work(handler);
     await app.queue.enqueue('order', 'other', jobOptions);
     const failing = await app.add(12, 'order', jobOptions);
     await app.clock.advance(2 * MINUTE);
@@ -99,7 +99,7 @@ describe('the link of a problem and of its alert', STORY_OPTIONS, () => {
   it('selects the jobs of all numbered steps, and never names an address', async () => {
     const { app, problem, linked } = setUp();
     const handler = ({ payload }, { step }) => step.run(`to ada${payload}@example.com`, app.call, retryEvery(HOUR));
-    app.work(handler, { steps: true });
+    app.work(handler);
     const failing = await app.add(12, 'order');
     await app.clock.advance(2 * MINUTE);
     expect((await problem('failingSteps')).path).not.toContain('ada');
@@ -163,7 +163,7 @@ describe('a few failing jobs', STORY_OPTIONS, () => {
     ['in a step', (app) => (_, context) => context.step.run('book', app.call, retryEvery(MINUTE)), {}],
   ])('that fail %s are listed after ten minutes, and send no alert', async (_, handlerOf, options) => {
     const { app, operator, items, linked } = setUp();
-    app.work(handlerOf(app), { steps: true });
+    app.work(handlerOf(app));
     const failing = await app.add(3, 'order', options);
     await app.clock.advance(9.5 * MINUTE);
     expect(await items()).toEqual([]);
@@ -209,7 +209,7 @@ describe('what waits for a failing job', STORY_OPTIONS, () => {
   it.each(CASES)('pages for an ordered group until it moves, if its first %s retries', async (_, handlerOf) => {
     const { app, items, linked } = setUp();
     await app.limit({ groups: { ordered: true } });
-    app.work(handlerOf(app), { steps: true });
+    app.work(handlerOf(app));
     const { id } = await app.queue.enqueue('apply', 'bad', { group: 'a', ...GROWING_BACKOFF });
     for (const group of ['a', 'b']) app.addEvery(MINUTE, 'apply', { group });
     await app.clock.advance(80 * MINUTE);
@@ -227,7 +227,7 @@ describe('what waits for a failing job', STORY_OPTIONS, () => {
 
   it.each(CASES)('gives the error of the %s that blocks a schedule, and leads to its job', async (_, handlerOf) => {
     const { app, items, problem, linked } = setUp();
-    app.work({ digest: handlerOf(app), other: succeed }, { steps: true });
+    app.work({ digest: handlerOf(app), other: succeed });
     await app.queue.schedule('digest', { everyMs: MINUTE, payload: 'bad', ...GROWING_BACKOFF });
     await app.clock.advance(6 * MINUTE);
     const skipping = await problem('skippingSchedules');

@@ -22,7 +22,7 @@ it.each([
   const queue = new Queue('work', { store });
   const folder = scratchDirectory();
   const { id } = await queue.enqueue(name, folder);
-  const options = { steps: true, discardAbortedResults: true, isolation, file };
+  const options = { isolation, file };
   const worker = startWorker({ store, clock, queue: 'work', ...options });
   await expect.poll(() => existsSync(join(folder, 'started'))).toBe(true);
 

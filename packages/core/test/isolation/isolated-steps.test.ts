@@ -15,7 +15,7 @@ it.each([
   async (isolation, codec, payload) => {
     const store = await openLogStore({ directory: scratchDirectory() });
     const queue = new Queue('work', { store, codec, defaults: { maxAttempts: 1 } });
-    const worker = startWorker({ store, queue: 'work', codec, steps: true, isolation, file, concurrency: 1 });
+    const worker = startWorker({ store, queue: 'work', codec, isolation, file, concurrency: 1 });
     onTestFinished(() => worker.close().then(() => store.close()));
 
     const { id } = await queue.enqueue('order', null);
@@ -37,7 +37,6 @@ it.each([
   const worker = startWorker({
     store,
     queue: 'work',
-    steps: true,
     isolation,
     file: new URL('step-timeouts.mjs', file),
   });
@@ -53,7 +52,7 @@ it.each([
 
 it('runs the cleanups of an isolated handler that is suspended, and reports their errors', async () => {
   const store = await openLogStore({ directory: scratchDirectory() });
-  const worker = startWorker({ store, queue: 'work', steps: true, isolation: 'thread', file });
+  const worker = startWorker({ store, queue: 'work', isolation: 'thread', file });
   onTestFinished(() => worker.close().then(() => store.close()));
   const reported = new Promise((resolve) => worker.on('error', resolve));
 

@@ -10,7 +10,7 @@ it.each([
   const store = await openLogStore({ directory: scratchDirectory() });
   const queue = new Queue('work', { store, codec, defaults: { backoff: { kind: 'fixed', baseMs: 20 } } });
   const file = new URL('handlers/streams.mjs', import.meta.url);
-  const worker = startWorker({ store, queue: 'work', codec, steps: true, isolation, file, concurrency: 1 });
+  const worker = startWorker({ store, queue: 'work', codec, isolation, file, concurrency: 1 });
   onTestFinished(() => worker.close().then(() => store.close()));
   const errors: string[] = [];
   worker.on('error', ({ during }) => errors.push(during));

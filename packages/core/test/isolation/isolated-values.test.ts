@@ -21,7 +21,7 @@ function start(place, names, options = {}) {
   const store = memoryStore({ clock: systemClock, random: new SeededRandom(1) });
   const where = place === 'main thread' ? { handlers } : { isolation: place, file };
   const workers = names.map((queue) =>
-    startWorker({ store, queue, codec: CODECS[queue], steps: true, concurrency: 1, ...where, ...options }),
+    startWorker({ store, queue, codec: CODECS[queue], concurrency: 1, ...where, ...options }),
   );
   onTestFinished(() => Promise.all(workers.map((worker) => worker.close())).then(() => store.close()));
   const queues = names.map((name) => new Queue(name, { store, codec: CODECS[name], defaults: { maxAttempts: 1 } }));

@@ -31,7 +31,6 @@ async function smallStore() {
       clock,
       concurrency: 4,
       leaseMs: 3000,
-      steps: true,
       handlers,
     });
     worker.on('error', () => {});

@@ -10,7 +10,7 @@ import type { Job, StepContext } from '../../src/worker/handlers/handler.js';
 
 export type Script = (step: Step, job: Job, context: StepContext) => unknown;
 
-/** A worker with `steps: true` on a memory store in virtual time. Only the worker's calls pass through `faults`. */
+/** A worker on a memory store in virtual time. Only the worker's calls pass through `faults`. */
 export function stepFixture(
   script: Script,
   { retention = {}, ...options }: Partial<StartWorkerOptions> & { retention?: RetentionOptions } = {},
@@ -30,7 +30,6 @@ export function stepFixture(
     clock,
     handler,
     scheduler: false,
-    steps: true,
     ...options,
   });
   const errors: string[] = [];

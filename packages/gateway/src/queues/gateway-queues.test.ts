@@ -7,7 +7,7 @@ import { GatewayQueues } from './gateway-queues.js';
 const queues = new GatewayQueues(
   { '*': { defaults: { priority: 5, retryForMs: 5000 } }, mail: { envelope: true } },
   (name) => (name === 'registered' ? {} : undefined),
-  async (name) => new QueueRules(name, {}),
+  async (name) => new QueueRules(name, {}, { isRegistered: name === 'elsewhere' }),
 );
 const mail = queues.get('mail')!;
 
@@ -15,9 +15,10 @@ it.each(['', 'holdfast.audit', 'x'.repeat(101)])('does not admit the queue "%s" 
   expect(queues.get(name)).toBeUndefined();
 });
 
-it('limits attempts only in queues that the application has registered', async () => {
+it('limits attempts only in queues that an application has registered', async () => {
   expect(await queues.get('other')?.toJob('a', {})).toMatchObject({ name: 'message', maxAttempts: null });
   expect(await queues.get('registered')?.toJob('a', {})).not.toHaveProperty('maxAttempts');
+  expect(await queues.get('elsewhere')?.toJob('a', {})).not.toHaveProperty('maxAttempts');
 });
 
 it('gives a message the default retryForMs', async () => {

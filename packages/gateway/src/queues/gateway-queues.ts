@@ -16,6 +16,8 @@ import { openEnvelope, toEnvelope } from './envelope.js';
 export const DEFAULT_JOB_NAME = 'message';
 /** SQS and beanstalkd clients count attempts and choose delays themselves. */
 const BROKER_DEFAULTS: JobDefaults = { maxAttempts: null, backoff: GATEWAY_BACKOFF };
+/** For a queue that another process has registered, whose handlers rely on its attempt limit. */
+const REGISTERED_DEFAULTS: JobDefaults = { backoff: GATEWAY_BACKOFF };
 
 /** What the application that hosts the gateway has registered for a queue. */
 export type Registration = DeclaredRules;
@@ -90,8 +92,7 @@ export class GatewayQueue {
       : { name: jobName ?? this.options.name ?? DEFAULT_JOB_NAME, payload: stored };
     const rules = await this.#publishedRulesOf(this.name);
     const given = jobWith({ queue: this.name, name, payload: await rules.storedPayload(name, payload) }, options);
-    // The handlers of a registered queue rely on its attempt limit.
-    const root = this.#registration ? undefined : BROKER_DEFAULTS;
+    const root = this.#registration ? undefined : rules.isRegistered ? REGISTERED_DEFAULTS : BROKER_DEFAULTS;
     const defaults = mergedDefaults(root, rules.defaults, this.options.defaults);
     const job = completeJob(given, given.payload, rules, { defaults });
     checkNewJobs([job]);

@@ -16,7 +16,6 @@ import { checkRootDefaults, checkSettings } from '../queue/queue-settings.js';
 import { startTracing } from '../telemetry/tracing.js';
 import { BootStores } from './boot-stores.js';
 import { Connection, connectionLogger, RUNTIME_OVERRIDES, type RuntimeOverrides } from './connection.js';
-import { checkEdition, withEdition } from './editions.js';
 import { openStore, warnOfInvalidOptions } from './open-store.js';
 import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
@@ -62,10 +61,9 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
       ) => {
         checkOnly(name, discovery);
         checkBeforeOpening(discovery);
-        checkEdition(options?.edition);
         checkLimitDeclaration({ limiters: options?.limiters });
         checkRootDefaults(options?.defaults);
-        checkedRun({ steps: options?.steps ?? false, maxCrashes: options?.maxCrashes ?? null });
+        checkedRun({ steps: options?.steps ?? {}, maxCrashes: options?.maxCrashes ?? null });
         const stores = BootStores.of(modules);
         if (overrides !== undefined) {
           warnOfInvalidOptions(options);
@@ -86,14 +84,7 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
         overrides?: RuntimeOverrides,
       ): Promise<Connection> => {
         const placeOf = (registration: QueueRegistration) => importingModules(modules, registration);
-        const connection = new Connection(
-          name,
-          store,
-          withEdition(options),
-          BootStores.of(modules),
-          placeOf,
-          overrides,
-        );
+        const connection = new Connection(name, store, options, BootStores.of(modules), placeOf, overrides);
         return fill(connection, registrations(discovery, name), discovery);
       },
       inject: [getStoreToken(name), optionsToken(name), DiscoveryService, ModulesContainer, RUNTIME_OVERRIDES],

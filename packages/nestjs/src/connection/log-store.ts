@@ -26,7 +26,7 @@ const TEST_RUNNER_VARIABLES = ['VITEST', 'JEST_WORKER_ID', 'NODE_TEST_CONTEXT'];
  *
  * Any number of processes on one machine can share the directory. See docs/operations/log-store.md.
  * @example
- * HoldfastModule.forRoot({ edition: 2027, store: logStore() });
+ * HoldfastModule.forRoot({ store: logStore() });
  */
 export function logStore(options?: WithoutDirectory): StoreSource;
 /**
@@ -35,7 +35,7 @@ export function logStore(options?: WithoutDirectory): StoreSource;
  *
  * The boot fails if the directory stays locked by a process that does not share it, is corrupt or is not writable.
  * @example
- * HoldfastModule.forRoot({ edition: 2027, store: logStore({ directory: '/var/lib/shop/queue' }) });
+ * HoldfastModule.forRoot({ store: logStore({ directory: '/var/lib/shop/queue' }) });
  */
 export function logStore(options: LogStoreOptions): StoreSource;
 export function logStore(options: LogStoreOptions | WithoutDirectory = {}): StoreSource {

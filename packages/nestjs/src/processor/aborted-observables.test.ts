@@ -72,7 +72,7 @@ describe('the Observable of a cancelled job', () => {
     ['a plain handler', {}],
     ['a request-scoped handler', { processor: { scope: Scope.REQUEST } }],
     ['a chunk', { chunk: { size: 2 } }],
-    ['a step', { processor: { steps: true }, through: (source, { step }) => step.run('poll', () => source) }],
+    ['a step', { through: (source, { step }) => step.run('poll', () => source) }],
     ['an interceptor that recovers', { interceptors: [recovering] }],
     ['an interceptor that retries without limit', { interceptors: [piped(retry())] }],
     ['a chunk under such an interceptor', { chunk: { size: 2 }, interceptors: [piped(retry({ delay: 1 }))] }],
@@ -126,7 +126,7 @@ it('an Observable that a handler returns after its attempt has ended is not subs
 });
 
 describe('with discardAbortedResults', () => {
-  const processor = { discardAbortedResults: true, steps: true };
+  const processor = { discardAbortedResults: true };
   const untilAborted = (source, { signal }) => source.pipe(takeUntil(fromEvent(signal, 'abort')));
   const counted = (source, context) => untilAborted(source, context).pipe(count());
 
@@ -184,7 +184,7 @@ describe('with discardAbortedResults', () => {
   });
 
   it.each([
-    ['the option is off', { processor: {}, through: counted }],
+    ['the option is off', { processor: { discardAbortedResults: false }, through: counted }],
     ['the signal was not read', { through: (source, context) => counted(source, { signal: signalOf(context) }) }],
   ])('an interceptor sees a late result that counts because %s', async (_, options) => {
     const { seen, interceptors } = observed();

@@ -34,7 +34,7 @@ const Mail = defineQueue('mail', { send: { payload: typed<string>() } });
 const KEY = { key: 'c-1' };
 const timeoutMs = 1000;
 
-@Processor(Returns, { steps: true })
+@Processor(Returns)
 class ReturnsProcessor {
   @Process(Returns, 'review')
   async review(_job: JobOf<typeof Returns, 'review'>, { step }: ContextOf<typeof Returns, 'review'>) {

@@ -17,7 +17,7 @@ import { HoldfastTesting, HoldfastTestingModule } from '../testing/index.js';
 const defaults = { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 60_000 } } as const;
 const answers = () => HoldfastModule.registerQueue({ name: 'answers', defaults });
 
-@Processor('answers', { steps: true })
+@Processor('answers')
 class Answers {
   @Process('words')
   words({ payload }, { stream }) {

@@ -6,7 +6,6 @@ import { type StoreSource } from '../connection/store-source.js';
 import { HoldfastModule } from '../holdfast.module.js';
 import { connectionToken, DEFAULT_CONNECTION, optionsToken } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
-import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 import { TestOverrides } from './test-overrides.js';
 
 /** Satisfies the required `store` option. The testing module never opens a configured store. */
@@ -22,7 +21,7 @@ export function fallbackRootProviders(): FactoryProvider[] {
   const options = {
     provide: optionsToken(),
     useFactory: fallbackOptions,
-    inject: [DiscoveryService, HOLDFAST_TESTING_OPTIONS],
+    inject: [DiscoveryService],
   };
   return [options, ...storeProviders(undefined)].map(({ provide, useFactory, inject = [] }: FactoryProvider) => ({
     provide,
@@ -53,10 +52,10 @@ export function spareFallbacksFromOverrides(testingModule: Type): void {
 }
 
 /** Declares the limiters that the queues list, without any limits. */
-function fallbackOptions(discovery: DiscoveryService, { edition }: HoldfastTestingOptions): HoldfastOptions {
+function fallbackOptions(discovery: DiscoveryService): HoldfastOptions {
   const names = registrations(discovery, undefined).flatMap(({ settings }) => settings?.limits?.limiters ?? []);
   const limiters = Object.fromEntries(names.map((name) => [name, {}]));
-  return { store: UNUSED_STORE, limiters, ...(edition !== undefined && { edition }) };
+  return { store: UNUSED_STORE, limiters };
 }
 
 function checkDefaultUnused(discovery: DiscoveryService): void {

@@ -4,11 +4,6 @@ export const HOLDFAST_TESTING_OPTIONS = 'HOLDFAST_TESTING_OPTIONS';
 
 export interface HoldfastTestingOptions {
   /**
-   * For a test without `HoldfastModule.forRoot`: the edition of your application. See docs/guides/nestjs.md#editions.
-   * @defaultValue None
-   */
-  readonly edition?: 2027;
-  /**
    * Runs jobs without a call of `drain`. Outside a handler, `enqueue` then resolves only after its job or flow has run,
    * together with any jobs that those enqueue.
    *

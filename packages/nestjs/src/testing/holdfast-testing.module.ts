@@ -15,7 +15,6 @@ import { TestOverrides } from './test-overrides.js';
 
 const SUBJECT = optionsOf('HoldfastTestingModule.forRoot', 'HoldfastTestingModule.forRoot');
 const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
-  edition: 'number',
   inline: 'flag',
   attemptsMax: 'number',
   timeoutMs: 'number',
@@ -54,7 +53,7 @@ export class HoldfastTestingModule {
     const options = readOptions(SUBJECT, rest, OPTIONS);
     return {
       module: HoldfastTestingModule,
-      imports: connections === undefined ? [] : rootModules(connections, options),
+      imports: connections === undefined ? [] : rootModules(connections),
       providers: [{ provide: HOLDFAST_TESTING_OPTIONS, useValue: options }],
     };
   }
@@ -62,18 +61,10 @@ export class HoldfastTestingModule {
 
 spareFallbacksFromOverrides(HoldfastTestingModule);
 
-function rootModules(
-  connections: NonNullable<HoldfastTestingOptions['connections']>,
-  { edition }: HoldfastTestingOptions,
-): DynamicModule[] {
+function rootModules(connections: NonNullable<HoldfastTestingOptions['connections']>): DynamicModule[] {
   checkKeys(optionOf(SUBJECT, 'connections'), connections);
   return Object.entries({ [DEFAULT_CONNECTION]: {}, ...connections }).map(([connection, options]) => {
     checkOptions(optionOf(SUBJECT, `connections.${connection}`), options, HOLDFAST_OPTION_RULES);
-    return HoldfastModule.forRoot({
-      ...(edition !== undefined && { edition }),
-      ...options,
-      connection,
-      store: UNUSED_STORE,
-    });
+    return HoldfastModule.forRoot({ ...options, connection, store: UNUSED_STORE });
   });
 }

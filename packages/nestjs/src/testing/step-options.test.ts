@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import 'reflect-metadata';
 import { Test } from '@nestjs/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -54,13 +53,6 @@ it.each([
   expect(await timesOfAttempts(nearer)).toEqual(expected);
 });
 
-it('returns to the deprecated form, with a warning, if a processor sets steps: false', async () => {
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
-  expect(await timesOfAttempts({ processor: { steps: false } })).toEqual([0, 50, 100, 150]);
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('"orders" uses steps without the steps option'));
-});
-
 it.each([
   [{}, 100],
   [{ processor: { timeoutMs: 900 } }, 900],
@@ -83,7 +75,13 @@ it("adds the root's step timeout to the options of a processor", async () => {
 });
 
 it('rejects an invalid steps option at boot', async () => {
-  await expect(start(() => {}, { root: { steps: 'yes' } })).rejects.toThrow('steps must be a boolean or an object');
+  await expect(start(() => {}, { root: { steps: 'yes' } })).rejects.toThrow('steps must be an object');
+});
+
+it.each(['root', 'processor'])('rejects steps: false in the %s, and says what to do', async (place) => {
+  await expect(start(() => {}, { [place]: { steps: false } })).rejects.toThrow(
+    /steps cannot be false.*Remove the option/,
+  );
 });
 
 it('replayAfterEachStep reveals side effects and skipped finally blocks, and repeats no step', async () => {
@@ -98,7 +96,7 @@ it('replayAfterEachStep reveals side effects and skipped finally blocks, and rep
       final();
     }
   };
-  const { jobs, job } = await start(handler, { root: { steps: true }, testing: { replayAfterEachStep: true } });
+  const { jobs, job } = await start(handler, { testing: { replayAfterEachStep: true } });
   await jobs.drain();
   expect(await job()).toMatchObject({ state: 'completed', attempts: 1 });
   expect([outside, inside, deferred, final].map(({ mock }) => mock.calls.length)).toEqual([22, 22, 22, 1]);

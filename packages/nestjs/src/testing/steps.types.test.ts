@@ -20,7 +20,7 @@ import { createJob, createJobContext, HoldfastTesting, HoldfastTestingModule } f
 
 const WEEK_MS = 604_800_000;
 
-@Processor('orders', { steps: true })
+@Processor('orders')
 class Orders {
   constructor(@InjectQueue('orders') private readonly orders: Queue) {}
 
@@ -98,7 +98,7 @@ it.each(['sleep', 'nap'])(
     const error = vi.fn();
     @UseInterceptors({ intercept: (_: unknown, next: CallHandler) => next.handle().pipe(tap({ error })) })
     @UseFilters({ catch: () => 'handled' })
-    @Processor('orders', { steps: true, isolation: 'thread', file, names: ['nap'] })
+    @Processor('orders', { isolation: 'thread', file, names: ['nap'] })
     class Sleeper {
       @Process('sleep')
       sleep(@JobContext() { step }: StepContext) {

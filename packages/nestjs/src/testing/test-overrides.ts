@@ -47,7 +47,7 @@ export class TestOverrides implements RuntimeOverrides {
   readonly #inline: boolean;
 
   constructor(@Inject(HOLDFAST_TESTING_OPTIONS) options: HoldfastTestingOptions) {
-    const { inline = false, replayAfterEachStep = false, now, edition: _, ...inlineDrain } = options;
+    const { inline = false, replayAfterEachStep = false, now, ...inlineDrain } = options;
     this.#inline = inline;
     this.replayAfterEachStep = replayAfterEachStep;
     this.inlineDrain = inlineDrain;

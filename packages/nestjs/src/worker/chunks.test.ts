@@ -203,7 +203,7 @@ describe('a handler of chunks', () => {
     ['a chunk has jobs of one name', [Process(undefined, { chunk })]],
     ['both chunks and single jobs', [Process('a', { chunk }), Process('b')]],
     ['parameter decorators', [Process('a', { chunk }), (target, key) => Payload()(target, key, 0)]],
-    ['cannot use steps', [Process('a', { chunk })], { steps: true }],
+    ['cannot use steps', [Process('a', { chunk })], { steps: { maxAttempts: 2 } }],
   ])('fails the boot: %s', async (message, decorators, options) => {
     @Processor('search', options)
     class Wrong {

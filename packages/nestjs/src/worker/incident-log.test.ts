@@ -25,7 +25,7 @@ function send(order: number): never {
   throw new Error(`Mail server unavailable for order ${order}`);
 }
 
-@Processor('mail', { steps: true })
+@Processor('mail')
 class Mail {
   @Process('send')
   send({ payload }) {

@@ -22,7 +22,7 @@ class Mail {
   }
 }
 
-@Processor('orders', { steps: true })
+@Processor('orders')
 class Orders {
   @Process()
   async handle({ name }, { step }) {

@@ -7,7 +7,7 @@ import { HoldfastTesting, HoldfastTestingModule } from '../testing/index.js';
 const WEEK_MS = 604_800_000;
 const file = new URL('../../../core/test/isolation/handlers/steps.mjs', import.meta.url);
 
-@Processor('orders', { steps: true, isolation: 'thread', file, names: ['nap', 'review'] })
+@Processor('orders', { isolation: 'thread', file, names: ['nap', 'review'] })
 class Orders {
   @Process('receive')
   receive(_job, { step }) {
@@ -64,7 +64,7 @@ async function start(name: string) {
 
 it.each([
   ['receive', ['debug: is waiting up to 7 days for the message "yes" or "no" in the step "review".']],
-  ['sleep', ['debug: is sleeping for 1.5 hours in the step "trial".']],
+  ['sleep', ['debug: is sleeping for 1 hour 30 minutes in the step "trial".']],
   ['spawn', ['debug: is waiting for the jobs that it spawned in the step "parcels".']],
   [
     'backoff',

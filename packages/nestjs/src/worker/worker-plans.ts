@@ -1,6 +1,7 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { invalidValue, inWords, optionOf } from '@holdfast/contract/internal';
 import { type ChunkOptions, type Handler, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
+import { discardsAbortedResults } from '@holdfast/core/internal';
 import { type Connection } from '../connection/connection.js';
 import {
   ConnectionNotFoundError,
@@ -156,7 +157,7 @@ function checkFileNames(
 function withOutcomeOptions(processor: FoundProcessor, { options: root }: Connection): FoundProcessor {
   const { handlers, options } = processor;
   if (handlers.length === 0 && options.file === undefined) return processor;
-  const { retryOnError = true, discardAbortedResults = root.discardAbortedResults ?? false } = options;
+  const { retryOnError = true, discardAbortedResults = discardsAbortedResults(root) } = options;
   return { ...processor, options: { ...options, retryOnError, discardAbortedResults } };
 }
 

@@ -49,7 +49,6 @@ class Shop {
 @Module({
   imports: [
     HoldfastModule.forRoot({
-      edition: 2027,
       store,
       defaults: { backoff: { kind: 'fixed', baseMs: 300, jitter: 'none' } },
       workers: !IS_FIRST,

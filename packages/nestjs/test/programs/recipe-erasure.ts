@@ -44,7 +44,6 @@ type Mail = Job<{ address: string }>;
 
 app.get(HoldfastWorkers).create({
   queue: 'mail',
-  steps: true,
   async handler({ payload }: Job, { step }: StepContext) {
     await step.run('look up', () => payload);
     await step.sleep('wait', '1h');

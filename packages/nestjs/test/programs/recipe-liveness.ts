@@ -41,10 +41,10 @@ const HOUR = 3_600_000;
 const WORKERS = {
   busy: { concurrency: 1, timeoutMs: HOUR, handler: hang },
   aborting: { timeoutMs: 50, handler: (_: Job, { signal }: StepContext) => setTimeout(HOUR, null, { signal }) },
-  sleeping: { steps: true, timeoutMs: HOUR, handler: (_: Job, { step }: StepContext) => step.sleep('wait', HOUR) },
+  sleeping: { timeoutMs: HOUR, handler: (_: Job, { step }: StepContext) => step.sleep('wait', HOUR) },
   handler: { timeoutMs: 50, handler: hang },
   chunk: { timeoutMs: 50, chunks: { job: { size: 2, handler: hang } } },
-  step: { steps: true, handler: (_: Job, { step }: StepContext) => step.run('call', hang, { timeoutMs: 50 }) },
+  step: { handler: (_: Job, { step }: StepContext) => step.run('call', hang, { timeoutMs: 50 }) },
 };
 for (const [queue, options] of Object.entries(WORKERS)) {
   const job = { name: 'job', payload: null, maxAttempts: 1 };

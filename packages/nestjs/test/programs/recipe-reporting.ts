@@ -20,7 +20,7 @@ Sentry.init({
 process.chdir(process.env.DIRECTORY!);
 const { ReportingModule } = await import('./reporting/reporting.module.js');
 
-@Processor('orders', { steps: true, retryOnError: false })
+@Processor('orders', { retryOnError: false })
 class Orders {
   @Process('ship')
   ship(_: Job, { step }: StepContext) {

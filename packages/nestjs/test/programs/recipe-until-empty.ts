@@ -28,7 +28,7 @@ const withoutNotifications = {
   open: async (options: unknown) => Object.assign(await store.open(options), { onEntriesChanged: () => () => {} }),
 };
 
-@Processor('reports', { steps: true })
+@Processor('reports')
 class Reports {
   constructor(
     @InjectStore() private readonly store: JobStore,

@@ -50,7 +50,7 @@ export async function startStreamApp(platform: (typeof PLATFORMS)[number], setup
   const spy = vi.spyOn(Logger.prototype, 'error').mockImplementation((line) => void errors.push(String(line)));
   onTestFinished(() => spy.mockRestore());
   const imports = [
-    HoldfastModule.forRoot({ edition: 2027, store: storeIn(), ...options }),
+    HoldfastModule.forRoot({ store: storeIn(), ...options }),
     HoldfastModule.registerQueue({ name: 'answers', ...settings }),
   ];
   const adapter = platform === 'express' ? new ExpressAdapter() : new FastifyAdapter();

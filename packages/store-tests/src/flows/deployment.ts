@@ -98,7 +98,7 @@ export class Deployment {
     stores: readonly JobStore[] = this.#stores,
   ): void {
     for (const store of stores) {
-      const worker = startWorker({ store, clock: this.#workerClock, leaseMs: LEASE_MS, steps: true, ...options });
+      const worker = startWorker({ store, clock: this.#workerClock, leaseMs: LEASE_MS, ...options });
       worker.on('error', (error) => this.#errors.push(error));
       this.#workers.push(worker);
     }

@@ -52,13 +52,13 @@ export class Scenario {
     this.chunk = random.chance(0.5) ? { size: random.pick([2, 5]), waitMs: random.pick([0, 200, 2000]) } : undefined;
     this.worker = {
       ...(this.chunk && { concurrencyByName: random.pick([{}, { y: 2 }, { y: 1, [CHUNKED_NAME]: 1 }]) }),
-      ...(random.chance(0.7) && {
-        steps: random.pick([true, { timeoutMs: 5000 }, { ...STEP_RETRIES, timeoutMs: 5000 }]),
+      ...(random.chance(0.5) && {
+        steps: random.pick([{ timeoutMs: 5000 }, { ...STEP_RETRIES, timeoutMs: 5000 }]),
       }),
       ...(random.chance(0.5) && { codec: BINARY_CODEC }),
       ...(random.chance(0.3) && { timeoutMs: 3000 }),
       ...(random.chance(0.2) && { retryOnError: false }),
-      ...(random.chance(0.5) && { discardAbortedResults: true }),
+      ...(random.chance(0.3) && { discardAbortedResults: false }),
       ...(random.chance(0.5) && { maxCrashes: random.pick([2, 2, 3]) }),
     };
     this.root = random.pick([undefined, { defaults: { maxAttempts: null }, maxAttemptsWhenLate: 1 + random.below(2) }]);

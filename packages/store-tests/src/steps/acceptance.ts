@@ -207,7 +207,6 @@ async function loseLease(deployment: Deployment): Promise<void> {
   const frozen = startWorker({
     store: deployment.store,
     queue: QUEUE,
-    steps: true,
     handler,
     concurrency: 1,
     leaseMs: LEASE_MS,

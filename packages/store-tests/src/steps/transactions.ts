@@ -24,7 +24,7 @@ async function working<Transaction>(
   handler: StepHandler,
   test: () => Promise<void>,
 ): Promise<void> {
-  const worker = startWorker({ store: await harness.open({ pollMs: 20 }), queue: QUEUE, steps: true, handler });
+  const worker = startWorker({ store: await harness.open({ pollMs: 20 }), queue: QUEUE, handler });
   await test().finally(() => worker.close());
 }
 
@@ -123,7 +123,7 @@ async function abortStep<Transaction>(harness: SqlStoreHarness<Transaction>): Pr
       await once(signal, 'abort');
     });
   const ids = [(await queue.enqueue('order', true)).id, (await queue.enqueue('order', false)).id];
-  const worker = startWorker({ store, queue: QUEUE, steps: true, discardAbortedResults: true, handler });
+  const worker = startWorker({ store, queue: QUEUE, handler });
   await vi.waitFor(() => expect(waiting).toBe(2), WITHIN).finally(() => worker.close({ graceMs: 0 }));
   expect(await queue.job(ids[1]!)).toMatchObject({ state: 'ready', attempts: 0 });
 

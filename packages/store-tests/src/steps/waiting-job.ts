@@ -25,7 +25,7 @@ export async function startWaitingJob(first: JobStore) {
   const queueOf = (store: JobStore) => new Queue(QUEUE, { store });
   const { id } = await queueOf(first).enqueue('order', PAYLOAD, { maxAttempts: 1, dedupe: { key: 'k' } });
   const workUntil = async (store: JobStore, queue: string[], steps: number, expected: object) => {
-    const worker = startWorker({ store, queue, steps: true, handler });
+    const worker = startWorker({ store, queue, handler });
     const check = async () => {
       expect(await queueOf(store).steps(id)).toHaveLength(steps);
       expect(await queueOf(store).job(id)).toMatchObject(expected);

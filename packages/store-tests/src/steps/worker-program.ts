@@ -22,7 +22,6 @@ const worker = startWorker<Record<keyof typeof handlers, never>>({
   queue: queues,
   concurrency,
   leaseMs: 1000,
-  steps: true,
   handlers,
 });
 await once(process.stdin.resume(), 'end');

@@ -22,7 +22,7 @@ export async function startStreamingJob(first: JobStore): Promise<(store: JobSto
   };
   const { id } = await new Queue(QUEUE, { store: first }).enqueue('answer', null, { maxAttempts: 1 });
   const workUntil = async (store: JobStore, state: string) => {
-    const worker = startWorker({ store, queue: QUEUE, steps: true, handler });
+    const worker = startWorker({ store, queue: QUEUE, handler });
     await expect
       .poll(() => store.job(id), { interval: 10 })
       .toMatchObject({ state })

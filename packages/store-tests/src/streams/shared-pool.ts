@@ -26,7 +26,7 @@ export async function streamOnExhaustedPool(
     await step.sleep('replay', 1);
     stream('done');
   };
-  const worker = startWorker({ store, queue: queue.name, steps: true, concurrency: ids.length, handler });
+  const worker = startWorker({ store, queue: queue.name, concurrency: ids.length, handler });
   const errors: unknown[] = [];
   worker.on('error', ({ error }) => errors.push(error));
   const views = await Promise.all(ids.map((id) => new StreamView().follow(queue, id))).finally(() => worker.close());

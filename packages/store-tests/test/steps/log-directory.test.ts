@@ -61,7 +61,7 @@ it('a tick and its child have the same keys after a restore, although their ids 
       await step.run('pay', ({ key }) => keys.push(key));
       if (name === 'payroll') await step.spawn('payouts', [{ queue: 'pay', name: 'payout', payload: 'ada' }]);
     };
-    const worker = startWorker({ store, queue: 'pay', steps: true, handler });
+    const worker = startWorker({ store, queue: 'pay', handler });
     onTestFinished(() => worker.close().then(() => store.close()));
     await expect.poll(() => new Set(keys).size).toBe(2);
     return keys;

@@ -32,7 +32,7 @@ it('a reader that got further than the backup does not join two answers', async 
         for (const value of await answer()) stream(value);
       });
     };
-    const worker = startWorker({ store, queue: 'answers', steps: true, handler });
+    const worker = startWorker({ store, queue: 'answers', handler });
     onTestFinished(() => worker.close());
     return new Queue('answers', { store });
   }

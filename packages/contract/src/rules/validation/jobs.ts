@@ -8,7 +8,7 @@ import { bytesBeyond, nameProblem, payloadProblem, textProblem, tooLarge } from 
 
 /** Defaults for the options of `NewJob`. */
 export const DEFAULT_PRIORITY = 0;
-export const DEFAULT_MAX_ATTEMPTS = 5;
+export const DEFAULT_MAX_ATTEMPTS = 20;
 export const DEFAULT_BACKOFF: Backoff = { kind: 'exponential', baseMs: 1000, maxMs: 3_600_000, jitter: 'full' };
 
 /** The options that jobs of one kind typically share, with defaults applied. */

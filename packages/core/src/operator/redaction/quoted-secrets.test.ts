@@ -22,7 +22,7 @@ it('hides a secret of the payload in every view of an error that quotes it', asy
       await step.sleep('rest', 1e7);
     },
   };
-  startWorker({ store, clock, queue: 'q', steps: true, handlers }).on('dead', () => {});
+  startWorker({ store, clock, queue: 'q', handlers }).on('dead', () => {});
   await queue.enqueue('inStep', { password: SECRET });
   const parent = await queue.enqueue('inChild', null);
   await clock.advance(60_000);

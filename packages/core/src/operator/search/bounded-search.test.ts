@@ -81,7 +81,7 @@ async function startWithFailingStep() {
   const backoff = { kind: 'fixed', baseMs: 1e7, jitter: 'none' };
   const handler = ({ payload }, { step }) =>
     step.run('send', () => Promise.reject(new Error(`${payload.to} bounced`)), { maxAttempts: 2, backoff });
-  startWorker({ store, clock, queue: 'mail', steps: true, handler });
+  startWorker({ store, clock, queue: 'mail', handler });
   await new Queue('mail', { store }).enqueue('send', { to: 'fred@example.org' });
   await clock.advance(1000);
   return { jobs, store };

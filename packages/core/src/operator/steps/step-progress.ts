@@ -27,7 +27,7 @@ export async function readProgress(store: JobStore, jobs: readonly ListedJob[]):
   const found = new Map<JobId, StepProgress>();
   const open = jobs.filter(({ state }) => state !== 'completed' && state !== 'cancelled');
   for (const [{ id }, head] of await readHeads(store, open)) {
-    const unfinished = head.steps.filter(({ state, isFinal, pin }) => state !== 'completed' && !isFinal && !pin);
+    const unfinished = head.steps.filter(({ state, isFinal }) => state !== 'completed' && !isFinal);
     const current = unfinished.find(({ name }) => name === head.latest) ?? unfinished.findLast(hasCallback);
     const hasWorked = head.pages > 0 || head.steps.some(hasHadEffect);
     found.set(id, { current, unfinished, hasWorked, attempt: head.run?.[0] ?? 1 });

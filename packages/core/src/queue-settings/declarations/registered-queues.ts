@@ -46,6 +46,7 @@ export function publishRegistrations(
     const change = yields ? {} : defaultsChange(registration, stored);
     if (!('defaults' in change)) warnOfIgnoredRoot(store, queue, stored.defaults);
     return {
+      isRegistered: true,
       ...(isProcessed && withAmbiguousOptions(store, stored)),
       ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }),
       ...change,

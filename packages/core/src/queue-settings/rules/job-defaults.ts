@@ -6,7 +6,7 @@ import {
   isExplicit,
   OPTIONS_HEADER,
   RECORDED_OPTIONS,
-  retryForMsOf,
+  recordedExpiresInMs,
   withoutOptionsHeader,
 } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
@@ -59,7 +59,7 @@ interface Route {
  */
 export function completeJob(job: NewJob, payload: Payload, rules: JobRules, route: Route): NewJob {
   const { defaults = rules.defaults, codec = rules.localCodec } = route;
-  const mayRecord = route.wasStored || codec === richCodec || setsRecordedOption(job, rules, defaults);
+  const mayRecord = route.wasStored || codec === richCodec || setsRecordedOption(job, defaults);
   const recorded = mayRecord
     ? recordedOptions(job, rules, { defaults, codec, wasStored: route.wasStored, keptExpiryMs: route.keptExpiryMs })
     : '';
@@ -71,15 +71,22 @@ export function completeJob(job: NewJob, payload: Payload, rules: JobRules, rout
   return complete;
 }
 
+/** For the job of a schedule, which release 0.5.0 and earlier ones could store without recording its expiry. */
+export function withRecordedExpiry(job: NewJob): NewJob {
+  const { expiresInMs, headers } = job;
+  if (expiresInMs === undefined || recordedExpiresInMs(job) !== undefined || !hasSpace(headers)) return job;
+  const recorded = withExpiryItem(headers?.[OPTIONS_HEADER] ?? '', expiresInMs);
+  return { ...job, headers: { ...headers, [OPTIONS_HEADER]: recorded } };
+}
+
 /** The item of `ambiguousOptions` for a default number of attempts. Jobs with any other number need no header. */
 export function ambiguousAttempts(maxAttempts: number | null): string {
   return `maxAttempts=${maxAttempts}`;
 }
 
 /** Most jobs set none of the options in the header, and must not be slowed down by it. */
-function setsRecordedOption(job: NewJob, rules: JobRules, defaults: JobDefaults | undefined): boolean {
+function setsRecordedOption(job: NewJob, defaults: JobDefaults | undefined): boolean {
   if (job.expiresInMs !== undefined) return true;
-  if (rules.ambiguousOptions.length === 0) return false;
   if (job.maxAttempts !== undefined || job.backoff !== undefined || job.timeoutMs !== undefined) return true;
   const ofQueue = queuePartOf(defaults);
   return ofQueue?.maxAttempts !== undefined || ofQueue?.backoff !== undefined || ofQueue?.timeoutMs !== undefined;
@@ -88,8 +95,13 @@ function setsRecordedOption(job: NewJob, rules: JobRules, defaults: JobDefaults 
 /** Returns the value of the options header, which is empty if the job needs none. */
 function recordedOptions(job: NewJob, rules: JobRules, route: Route): string {
   const explicit = explicitOptions(job, rules, route);
-  const expiryMs = route.keptExpiryMs ?? limitingExpiry(job, rules, route.defaults);
-  return expiryMs === undefined ? explicit : `${explicit}${explicit && ','}${expiryItem(Math.ceil(expiryMs))}`;
+  const expiryMs = route.keptExpiryMs ?? job.expiresInMs;
+  // The store rejects an invalid expiry.
+  return typeof expiryMs === 'number' ? withExpiryItem(explicit, expiryMs) : explicit;
+}
+
+function withExpiryItem(items: string, expiryMs: number): string {
+  return `${items}${items && ','}${expiryItem(Math.ceil(expiryMs))}`;
 }
 
 function explicitOptions(job: NewJob, { ambiguousOptions }: JobRules, { defaults, codec, wasStored }: Route): string {
@@ -102,15 +114,6 @@ function explicitOptions(job: NewJob, { ambiguousOptions }: JobRules, { defaults
     if (ambiguousOptions.includes(option)) return true;
     return option === 'maxAttempts' && ambiguousOptions.includes(ambiguousAttempts(own.maxAttempts!));
   }).join();
-}
-
-/** Returns the job's `expiresInMs` if a worker may limit the job's retries by it. */
-function limitingExpiry(job: NewJob, rules: JobRules, defaults: JobDefaults | undefined): number | undefined {
-  const { expiresInMs } = job;
-  // The store rejects an invalid expiry.
-  if (typeof expiresInMs !== 'number') return undefined;
-  const mayLimit = rules.ambiguousOptions.includes('expiresInMs') || retryForMsOf(job) || defaults?.retryForMs;
-  return mayLimit ? expiresInMs : undefined;
 }
 
 /** Returns false for invalid headers too, so that the store rejects them as they were passed. */

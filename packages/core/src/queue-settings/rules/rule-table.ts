@@ -3,12 +3,13 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Clock, EntryStore } from '@holdfast/contract';
 import { heldCallsOf, perStore, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
-import { describedValue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { DEFAULT_MAX_ATTEMPTS, describedValue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
 import { type CodecProfile, convertsJson, mayBeSame, profileOf } from '../../codecs/codec-profile.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { LruMap } from '../../runtime/lru-map.js';
 import { warnOnce } from '../../runtime/warn-once.js';
+import { ambiguousAttempts } from './job-defaults.js';
 import { type PublishedRules, type RuleChange, type RuleStore, syncPublished } from './published-rules.js';
 import { type DeclaredRules, QueueRules } from './queue-rules.js';
 
@@ -37,7 +38,8 @@ interface KnownRules {
 
 const declaredOn = perStore(() => new LruMap<string, DeclaredRules>(QUEUES_MAX));
 const knownOn = perStore(() => new LruMap<string, KnownRules>(QUEUES_MAX));
-const ambiguousOn = perStore(() => new Set<string>());
+/** By default, every worker limits the retries of the jobs that have not chosen their number of attempts. */
+const ambiguousOn = perStore(() => new Set([ambiguousAttempts(DEFAULT_MAX_ATTEMPTS)]));
 
 /**
  * Declares the options in which this application's workers could mistake a job's own value for a default. Producers
@@ -50,7 +52,7 @@ export function declareAmbiguousOptions(store: object, options: readonly string[
 /** Adds those options to the published ones. None is removed, because another worker may depend on it. */
 export function withAmbiguousOptions(store: object, published: PublishedRules = {}): PublishedRules {
   const ambiguousOptions = [...new Set([...(published.ambiguousOptions ?? []), ...ambiguousOn(store)])];
-  return ambiguousOptions.length === 0 ? published : { ...published, ambiguousOptions };
+  return { ...published, ambiguousOptions };
 }
 
 /** Adds to the rules of a queue in this process. A part that is `undefined` stays as it is. */

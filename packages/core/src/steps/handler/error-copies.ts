@@ -45,7 +45,7 @@ export function errorProperties(error: unknown, lengthMax = LENGTH_MAX): string 
     if (total <= lengthMax) length = total;
     return total <= lengthMax;
   };
-  if (!isObject(thrown)) return JSON.stringify(fits('', thrown) ? thrown : {});
+  if (!isObject(thrown)) return '{}';
   const kept: Properties = {};
   const copy = (from: Properties, to: Properties, namesOf: (from: Properties) => string[], depth = 0): void => {
     for (const name of namesOf(from))
@@ -68,12 +68,13 @@ export function errorProperties(error: unknown, lengthMax = LENGTH_MAX): string 
  * @param properties The parsed result of `errorProperties`.
  * @param stack Stacks are not recorded, so only the run in which the step failed has one.
  */
-export function replayedError(step: StepRecord, properties: unknown, stack?: string): unknown {
-  const { name, state, error, pin } = step;
+export function replayedError(step: StepRecord, properties: unknown, stack?: string): Error {
+  const { name, error, pin } = step;
   const listed = { name: error?.class, message: error?.message };
-  if (state !== 'failed') return isObject(properties) ? toError({ ...listed, ...properties }) : properties;
   const kept = isObject(properties) ? properties : {};
   const cause = toError({ ...kept, ...listed }, stack);
+  // A step throws it as it is, because it is not a failure.
+  if (cause instanceof CancelJob) return cause;
   const failure = withoutFrames(new StepFailedError(name, cause, isOutcomeUnknown(step)));
   // The first run caught the original error, so this one must pass the same tests.
   return pin === undefined ? failure : Object.assign(failure, kept, { cause, step: name });

@@ -9,11 +9,7 @@ export interface CalledStep {
   readonly scope: StepScope;
   /** The failures that the calling code had seen, and that may be the reason for this call. */
   readonly caught: readonly SeenFailure[];
-  /** Whether other steps of the scope were running, or the scope had thrown. */
-  readonly isConcurrent: boolean;
   isAwaited(): boolean;
-  /** Whether this step or one inside it has completed. */
-  hasEffects?: true;
   /** What its callback last threw in this run. */
   thrown?: { readonly error: unknown };
   failure?: SeenFailure;
@@ -23,16 +19,8 @@ export interface CalledStep {
 export interface SeenFailure {
   readonly step: CalledStep;
   readonly error?: unknown;
-  /**
-   * What the next run would do with the step.
-   * - `retry`: call it again.
-   * - `pinned`: replay the error, until the pin is lifted.
-   * - `failed`: replay the failure, unless an operator has retried the job.
-   * - `final`: always replay the failure.
-   */
-  state: 'retry' | 'pinned' | 'failed' | 'final';
-  /** How many steps had been called when another step first completed after this failure. */
-  recoveredAt?: number;
+  /** Whether later runs replay it even after an operator has retried the job. */
+  isFinal: boolean;
 }
 
 /** The steps that a handler, or one call of a callback, has called directly. It decides what their errors lead to. */
@@ -61,8 +49,8 @@ export class StepScope {
       this.#earlierNames = undefined;
       this.failures = [];
     }
-    const isConcurrent = this.running++ > 0 || this.thrown !== undefined;
-    const step = { name, scope: this, caught: this.#caught(), isConcurrent, isAwaited };
+    this.running++;
+    const step = { name, scope: this, caught: this.#caught(), isAwaited };
     this.steps.push(step);
     return step;
   }
@@ -71,7 +59,6 @@ export class StepScope {
     this.running--;
     this.#lastEnded = step;
     if (step.failure !== undefined) this.failures.push(step.failure);
-    else if (step.hasEffects) for (const failure of this.failures) failure.recoveredAt ??= this.steps.length;
   }
 
   /** An error that wraps no step's error is attributed to the step that has just failed, if there is one. */
@@ -87,7 +74,6 @@ export class StepScope {
   /** Continues with the interceptors and filters around a handler that has thrown, which may call steps too. */
   reopen(): void {
     if (this.steps.length > 0) this.#earlierNames = new Set(this.steps.map(({ name }) => name));
-    this.failures = this.failures.filter(({ state }) => state !== 'pinned');
     this.steps = [];
     this.#lastEnded = undefined;
     this.thrown = undefined;

@@ -7,7 +7,6 @@ import { afterMicrotasks } from '../../runtime/delays.js';
 import { hasCallback } from '../storage/step-records.js';
 import { CallbackCall } from './callback-call.js';
 import type { HandlerCall } from './handler-call.js';
-import { liftPins } from './pins.js';
 import type { StepBackend } from './step-backend.js';
 import { type CalledStep, type SeenFailure, StepScope, scopesAround } from './step-scope.js';
 
@@ -120,17 +119,12 @@ export class StepTracker {
   }
 
   /** Prepares the retry of a handler or callback that has thrown, once the steps that it started have ended. */
-  async failScope(scope: StepScope, error: unknown, keepsPins = false): Promise<void> {
+  async failScope(scope: StepScope, error: unknown): Promise<void> {
     scope.fail(error);
     if (scope !== this.#handler && scope.steps.length === 0) return;
     for (const pause of [...this.#pauses]) if (failureAround(pause.step) !== undefined) pause.end();
     await this.#untilIdle(scope);
     const isInterrupted = this.#call.interruption !== undefined || this.#context.signal.aborted;
-    const lifted = keepsPins || isInterrupted ? [] : liftPins(scope);
-    if (lifted.length > 0) {
-      await this.#backend.unpin(lifted).catch(this.interrupt);
-      await this.#untilIdle(scope);
-    }
     if (scope.failures.length > 0 && !isInterrupted)
       await this.#backend.recordRethrown(namesOf(scope.failures), namesOf(scope.sources)).catch(this.interrupt);
     for (const [name, step] of this.#called) if (scopesAround(step).includes(scope)) this.#called.delete(name);

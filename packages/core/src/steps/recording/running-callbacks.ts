@@ -124,15 +124,14 @@ export class RunningCallbacks {
   }
 
   async #stop(call: RunningCallback, { timeoutMs }: CallbackTimeout): Promise<void> {
-    const { name: step, policy, isIsolated } = call.start;
+    const { name: step, isIsolated } = call.start;
     const attempt = this.#attempt;
     const ended = new Promise<void>((resolve) => {
       call.onEnd = resolve;
     });
     await Promise.all([...call.inner].map(({ stopped }) => stopped));
     if (await endsWithin(this.#parts.clock, ABORT_MS, ended)) return;
-    // In the deprecated form, the isolate is not killed, because a replay would hide the timeout from the handler.
-    if (!isIsolated || policy.retries === undefined)
+    if (!isIsolated)
       return this.#parts.runaways.add({ job: attempt.eventJob, step, timeoutMs }, call.startedAtMs, ended);
     if (attempt.aborted === undefined) {
       this.hasAbortedRun = true;

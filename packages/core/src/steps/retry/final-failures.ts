@@ -105,7 +105,7 @@ function lastFailure(all: readonly StepRecord[], parent?: string): StepRecord | 
 }
 
 /** Whether a replay of the step throws, or returns a timeout or unsuccessful jobs. */
-function holdsFailure({ kind, state, isFinal, pin, message, outcomes = [] }: StepRecord): boolean {
-  if (state !== 'completed') return isFinal ?? pin !== undefined;
+function holdsFailure({ kind, state, isFinal, message, outcomes = [] }: StepRecord): boolean {
+  if (state !== 'completed') return isFinal === true;
   return kind === 'receive' ? message === undefined : outcomes.some((outcome) => outcome.state !== 'completed');
 }

@@ -3,7 +3,7 @@ import { expectWarnings } from '../../../test/expect-warnings.js';
 import { type Script, stepFixture } from '../../../test/steps/step-fixture.js';
 import type { ChunkHandler } from '../handlers/handler.js';
 
-const ON = { discardAbortedResults: true };
+const OFF = { discardAbortedResults: false };
 
 /** Like the streams of many SDKs, it ends without an error when it is aborted. */
 function readStream(signal: AbortSignal): Promise<string> {
@@ -26,7 +26,7 @@ const STREAMS: Record<string, Script> = {
 
 describe.each(Object.entries(STREAMS))('a stream that %s reads', (_, script) => {
   it('is read again after a shutdown, which costs no attempt', async () => {
-    const f = stepFixture(script, ON);
+    const f = stepFixture(script);
     const id = await f.start();
     await deploy(f);
     expect(await f.queue.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
@@ -34,7 +34,7 @@ describe.each(Object.entries(STREAMS))('a stream that %s reads', (_, script) => 
   });
 
   it('fails the attempt at a timeout', async () => {
-    const f = stepFixture(script, ON);
+    const f = stepFixture(script);
     const id = await f.start({ timeoutMs: 100 });
     await f.advance(200);
     await expect(f.queue.waitFor(id)).rejects.toThrow('100 ms');
@@ -43,7 +43,7 @@ describe.each(Object.entries(STREAMS))('a stream that %s reads', (_, script) => 
   });
 
   it('leaves no result for the retry of a cancelled job', async () => {
-    const f = stepFixture(script, ON);
+    const f = stepFixture(script);
     const id = await f.start();
     await f.queue.cancel([id]);
     await f.advance(100);
@@ -55,16 +55,15 @@ it('keeps the late results of a handler and a step that have not read a signal',
   const f = stepFixture(async ({ run }) => {
     await run('quote', ({ signal }) => signal.aborted);
     return run('charge', f.slowly(200, 'paid'));
-  }, ON);
+  });
   const id = await f.start();
   await deploy(f);
   expect(await f.queue.job(id)).toMatchObject({ state: 'completed', result: 'paid' });
 });
 
 it('keeps the late result of a step when only a parallel step has read its signal', async () => {
-  const f = stepFixture(
-    ({ run }) => Promise.all([run('answer', ({ signal }) => readStream(signal)), run('charge', f.slowly(200, 'paid'))]),
-    ON,
+  const f = stepFixture(({ run }) =>
+    Promise.all([run('answer', ({ signal }) => readStream(signal)), run('charge', f.slowly(200, 'paid'))]),
   );
   const id = await f.start();
   await deploy(f);
@@ -73,7 +72,7 @@ it('keeps the late result of a step when only a parallel step has read its signa
 });
 
 it('keeps a result that is returned during the grace period', async () => {
-  const f = stepFixture((_step, _job, { signal }) => f.slowly(50, signal.aborted)(), ON);
+  const f = stepFixture((_step, _job, { signal }) => f.slowly(50, signal.aborted)());
   const id = await f.start();
   await deploy(f);
   expect(await f.queue.job(id)).toMatchObject({ state: 'completed', result: false });
@@ -81,14 +80,12 @@ it('keeps a result that is returned during the grace period', async () => {
 
 it('stores no checkpoint behind a batch that the abort has cut short', async () => {
   expectWarnings('repeats the work since the last stored checkpoint');
-  const f = stepFixture(
-    ({ run }) =>
-      run('import', async ({ signal, checkpoint }) => {
-        await checkpoint(1);
-        await readStream(signal);
-        await checkpoint(2);
-      }),
-    ON,
+  const f = stepFixture(({ run }) =>
+    run('import', async ({ signal, checkpoint }) => {
+      await checkpoint(1);
+      await readStream(signal);
+      await checkpoint(2);
+    }),
   );
   const id = await f.start();
   await deploy(f);
@@ -101,7 +98,7 @@ describe('a checkpoint after an abort', () => {
 
   it('causes one warning for all jobs, at a timeout or a shutdown', async () => {
     expectWarnings('The step "send" of work/main called checkpoint() after its signal was aborted');
-    const f = stepFixture(saveAtAbort, { ...ON, concurrency: 3 });
+    const f = stepFixture(saveAtAbort, { concurrency: 3 });
     await f.start({ timeoutMs: 100 });
     await f.advance(200);
     expect(process.emitWarning).toHaveBeenCalledOnce();
@@ -112,14 +109,14 @@ describe('a checkpoint after an abort', () => {
 
   it('causes no warning in a cancelled job, which has no next attempt', async () => {
     expectWarnings();
-    const f = stepFixture(saveAtAbort, ON);
+    const f = stepFixture(saveAtAbort);
     await f.queue.cancel([await f.start()]);
     await f.advance(100);
   });
 
   it.each<[string, Script, object]>([
-    ['without the option', saveAtAbort, {}],
-    ['if no signal was read', ({ run }) => run('send', ({ checkpoint }) => late().then(checkpoint)), ON],
+    ['with discardAbortedResults: false', saveAtAbort, OFF],
+    ['if no signal was read', ({ run }) => run('send', ({ checkpoint }) => late().then(checkpoint)), {}],
   ])('is stored without a warning %s', async (_, script, options) => {
     expectWarnings();
     const f = stepFixture(script, options);
@@ -132,7 +129,7 @@ describe('a checkpoint after an abort', () => {
 
 describe('a chunk', () => {
   async function startChunk(handler: ChunkHandler, firstTimeoutMs?: number) {
-    const f = stepFixture(vi.fn(), { ...ON, chunks: { main: { size: 2, waitMs: 1000, handler } } });
+    const f = stepFixture(vi.fn(), { chunks: { main: { size: 2, waitMs: 1000, handler } } });
     const ids = [await f.start(firstTimeoutMs ? { timeoutMs: firstTimeoutMs } : {}), await f.start()];
     return { f, states: () => Promise.all(ids.map(async (id) => (await f.queue.job(id))?.state)) };
   }
@@ -161,9 +158,9 @@ describe('a chunk', () => {
   });
 });
 
-it('names the option in the warning of a worker without it', async () => {
-  expectWarnings('discardAbortedResults: true');
-  const f = stepFixture(STREAMS['the handler']!);
+it('keeps a result without a warning with discardAbortedResults: false', async () => {
+  expectWarnings();
+  const f = stepFixture(STREAMS['the handler']!, OFF);
   const id = await f.start();
   await deploy(f);
   expect(await f.queue.job(id)).toMatchObject({ state: 'completed', result: 'a fragment' });

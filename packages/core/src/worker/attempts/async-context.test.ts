@@ -58,7 +58,7 @@ it.each(Object.entries(ENDINGS))('the store is not called in the context of a ha
     tenant.enterWith('handler');
     return end(context);
   };
-  const { clock, queue, store } = start(handler, { steps: true, timeoutMs: 1000 });
+  const { clock, queue, store } = start(handler, { timeoutMs: 1000 });
   for (const method of ['ack', 'fail', 'release']) {
     const original = store[method].bind(store);
     vi.spyOn(store, method).mockImplementation((items) => {

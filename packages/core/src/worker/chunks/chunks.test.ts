@@ -349,7 +349,7 @@ it.each<[Partial<WorkerOptions> & { size?: unknown; waitMs?: unknown }, string]>
   [{ size: 0 }, 'chunks.index.size'],
   [{ size: 1001 }, 'chunks.index.size'],
   [{ waitMs: -1 }, 'chunks.index.waitMs'],
-  [{ steps: true }, 'cannot use steps'],
+  [{ steps: { maxAttempts: 2 } }, 'cannot use steps'],
   [{ handlers: { index() {} } }, 'also handles that name'],
   [{ chunks: { index: { size: 1 } as never } }, 'chunks.index.handler'],
 ])('rejects the options %j', (options, message) => {

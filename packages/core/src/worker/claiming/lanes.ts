@@ -1,5 +1,5 @@
 import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
-import { DEFAULT_MAX_ATTEMPTS, STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { runJob } from '../attempts/run-job.js';
 import type { RunningJob } from '../attempts/running-job.js';
 import { type ChunkParts, WaitingChunk } from '../chunks/waiting-chunk.js';
@@ -7,6 +7,9 @@ import type { ChunkPlan } from '../handlers/handler-plan.js';
 import type { WorkerPlan } from '../worker-options.js';
 import { Slot } from './slot.js';
 import type { Slots } from './slots.js';
+
+/** Limits spare a job that has failed in a chunk, so it must run alone by the time that they apply by default. */
+const ALONE_FROM_ATTEMPT = 5;
 
 /** A worker's leases must fit into one renewal call, including those that a pending claim may add. */
 const RUNS_MAX = STORE_LIMITS.settleItemsMax - STORE_LIMITS.claimJobsMax;
@@ -146,14 +149,14 @@ export class Lanes {
 
   /**
    * Another job in the chunk may have caused the earlier failures, so a job makes its last attempt alone. If its last
-   * attempt is not known in advance, it runs alone from the default number of attempts on.
+   * attempt is not known in advance, it runs alone from `ALONE_FROM_ATTEMPT` on.
    */
   #runsAlone(job: LeasedJob): boolean {
     const { attempt, maxAttempts } = job;
     const { suspects, retryLimits } = this.#parts.runParts;
     if (attempt === 1) return false;
     if (attempt >= (maxAttempts ?? Number.POSITIVE_INFINITY) || suspects.isSuspect(job)) return true;
-    if (attempt < DEFAULT_MAX_ATTEMPTS || suspects.hasRecovered(job)) return false;
+    if (attempt < ALONE_FROM_ATTEMPT || suspects.hasRecovered(job)) return false;
     return maxAttempts === null || retryLimits.mayLimit(job, attempt);
   }
 

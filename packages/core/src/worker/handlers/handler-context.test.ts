@@ -46,7 +46,7 @@ it('a copy of the context has the steps, the cleanups and the flow', async () =>
     defer(() => seen.push(flow.key));
     return step.run('read', async () => `after ${(await dependencies()).first?.result}`);
   }
-  const { clock, store, queue } = start({ steps: true, handler: (_, context) => service({ ...context }) });
+  const { clock, store, queue } = start({ handler: (_, context) => service({ ...context }) });
   const drafts = { first: queue.draft('send', 1), second: queue.draft('send', 2, { after: ['first'] }) };
   const { jobs } = await new Flows({ store, clock }).enqueue(drafts);
   await clock.advance(1000);

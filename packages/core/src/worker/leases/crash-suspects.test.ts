@@ -62,8 +62,8 @@ it.each([
   [['crash', 'failure', 'crash'], 5, 3],
   [['crash', 'crash', 'failure'], 4, 3],
   [FOUR_CRASHES, null, 1],
-  [FOUR_CRASHES, 20, 1],
-  [['crash', 'failure', 'crash', 'crash', 'crash'], 20, 3],
+  [FOUR_CRASHES, 10, 1],
+  [['crash', 'failure', 'crash', 'crash', 'crash'], 10, 3],
 ])('after %j with %j attempts, runs %i of 3 jobs at once', async (endings, maxAttempts, count) => {
   await add(3, endings, { maxAttempts });
   await start();
@@ -100,7 +100,7 @@ it('leaves the first turn to the suspect with fewer crashes, even if its worker 
 });
 
 it('starts a suspect with attempts left in a chunk of its own, without waiting for more jobs', async () => {
-  const [first] = await add(3, FOUR_CRASHES, { maxAttempts: 20 });
+  const [first] = await add(3, FOUR_CRASHES, { maxAttempts: 10 });
   await start({ chunks: { render: { size: 3, waitMs: 60_000, handler: (jobs) => jobs.map(handler) } } });
   expect([...running.keys()]).toEqual([first]);
 });
@@ -317,7 +317,7 @@ describe('beside jobs that have crashed twice and have attempts left, a suspect'
 describe('after four crashes, jobs that poll', () => {
   const poll = () => pause(clock, 20).then(() => Promise.reject(new Snooze(1000)));
 
-  it.each([5, 20, null])('run together again once each has had a short run, with %j attempts', async (maxAttempts) => {
+  it.each([5, 10, null])('run together again once each has had a short run, with %j attempts', async (maxAttempts) => {
     const ids = await add(3, FOUR_CRASHES, { maxAttempts });
     const first = await start({ handler: poll });
     await clock.advance(10_000);
@@ -328,7 +328,7 @@ describe('after four crashes, jobs that poll', () => {
   });
 
   it.each([
-    [20, 3],
+    [10, 3],
     [null, 3],
     [5, 1],
   ])('form chunks again, except on their last attempt: with %j attempts, of %i', async (maxAttempts, size) => {
@@ -359,7 +359,7 @@ describe('maxCrashes', () => {
       };
     const methods = ['claim', 'ack', 'fail', 'release', 'extend', 'note', 'job'].map((name) => [name, call(name)]);
     const calls = Object.fromEntries(methods);
-    const own = options.steps ? storeView(store, calls) : { capabilities: store.capabilities, ...calls };
+    const own = storeView(store, calls);
     Object.assign(backgroundTasksOf(own).logger, { warn: (line) => warnings.push(line) });
     const handler = (_, context) => handle(crash, context);
     const worker = new Worker({
@@ -423,7 +423,7 @@ describe('maxCrashes', () => {
     await add(1, [], { maxAttempts: null });
     let crashes = 0;
     const handle = (crash, { step }) => script(step, crashes, () => pause(clock, 2000).then(crash));
-    while (crashes < 8 && (await runProcess(60_000, handle, { steps: true }))) crashes++;
+    while (crashes < 8 && (await runProcess(60_000, handle))) crashes++;
     expect([crashes, deaths.length]).toEqual([expected, Number(expected === 5)]);
   });
 

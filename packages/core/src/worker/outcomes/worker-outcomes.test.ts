@@ -2,7 +2,6 @@ import type { JobStore } from '@holdfast/contract';
 import { CancelJob, InvalidArgumentError, JobTimeoutError, RetryAfter, Snooze } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { expectWarnings } from '../../../test/expect-warnings.js';
 import { StoreHarness } from '../../../test/store-harness.js';
 import { Queue } from '../../producer/queue.js';
 import type { Handler, JobContext } from '../handlers/handler.js';
@@ -148,11 +147,10 @@ describe('a time limit', () => {
     expect(reported).toEqual([['dead', { durationMs: 2000, error, failure: error }]]);
   });
 
-  it('stores the result of a handler that returns after the abort', async () => {
-    expectWarnings('returned after its signal was aborted (timeout)');
+  it('stores the result of a handler that returns after the abort, with discardAbortedResults: false', async () => {
     startWorker(
       listening((reason) => (reason as { reason: string }).reason),
-      LIMIT,
+      { ...LIMIT, discardAbortedResults: false },
     );
     await queue.enqueue('send', null);
     await clock.advance(2000);

@@ -5,35 +5,30 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { retryLimitOf } from '../../errors/retry-notes.js';
 import { Queue } from '../../producer/queue.js';
 import { Limits } from '../../queue-settings/limits/limits.js';
-import { mergedDefaults } from '../../queue-settings/rules/job-defaults.js';
-import { declareAmbiguousOptions } from '../../queue-settings/rules/rule-table.js';
 import { pause } from '../../runtime/delays.js';
 import { startWorker } from '../../start-worker.js';
 import { RemoteWorkers } from '../remote-workers.js';
-import { ambiguousOptionsOf, ROOT_DEFAULTS } from '../worker-options.js';
 
 const MINUTE = 60_000;
 const START_MS = Date.UTC(2027, 2, 1);
 const BY = { actor: 'ada' };
-const ROOT = { defaults: { maxAttempts: 20 }, maxAttemptsWhenLate: 5 };
 const every = (baseMs) => ({ backoff: { kind: 'fixed', baseMs, jitter: 'none' } });
 
 function fail() {
   throw new RangeError('Down.');
 }
 
-/** An application with the limits of the edition, and a handler that fails unless it is given. */
+/** An application with the default limits, and a handler that fails unless it is given. */
 function application(handler = fail, options = {}) {
   const clock = new VirtualClock({ wallMs: START_MS });
   const store = memoryStore({ clock, random: new SeededRandom(1) });
-  declareAmbiguousOptions(store, ambiguousOptionsOf(ROOT));
   Object.assign(backgroundTasksOf(store).logger, { warn() {}, error() {} });
   onTestFinished(() => store.close());
-  const queue = new Queue('q', { store, defaults: mergedDefaults(ROOT.defaults) });
+  const queue = new Queue('q', { store });
   const seconds = () => (clock.now() - START_MS) / 1000;
   const [starts, deaths] = [[], []];
   const work = (view = {}) => {
-    const common = { store: storeView(store, view), queue: 'q', clock, steps: true, graceMs: 0, [ROOT_DEFAULTS]: ROOT };
+    const common = { store: storeView(store, view), queue: 'q', clock, graceMs: 0 };
     const worker = startWorker({ ...common, handler, ...options });
     worker.on('started', () => starts.push(seconds()));
     worker.on('dead', (event) => deaths.push({ ...event, at: seconds() }));

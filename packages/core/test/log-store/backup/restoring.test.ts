@@ -14,7 +14,7 @@ it('continues steps, flows and schedules on another machine after a clean stop',
     ];
   async function start(machine) {
     const store = await open(machine, { intervalMs: 30_000, restoreIfEmpty: true }, { shared: true });
-    const worker = startWorker({ store, queue: 'orders', steps: true, handler });
+    const worker = startWorker({ store, queue: 'orders', handler });
     return { store, queue: new Queue('orders', { store }), stop: () => worker.close().then(() => store.close()) };
   }
   const { store, queue, stop } = await start('old');

@@ -82,7 +82,7 @@ async function plantSteps(store: JobStore, { field, value = SECRET, text }: Poli
   const dead = await orders.enqueue('refund', data);
   const refund = (_: unknown, { step }: StreamContext) =>
     step.run('charge', () => expect.fail(text), { maxAttempts: 1 });
-  const worker = startWorker({ store, queue: 'orders', steps: true, handlers: { order, refund, pack: () => data } });
+  const worker = startWorker({ store, queue: 'orders', handlers: { order, refund, pack: () => data } });
   await expect.poll(() => orders.steps(id), { timeout: 20_000 }).toHaveLength(5);
   await worker.close();
   return [id, dead.id];

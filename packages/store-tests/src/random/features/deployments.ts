@@ -7,11 +7,12 @@ import type { Process } from '../process.js';
 const INTERRUPTED = 'Interrupted by a deployment.';
 
 /**
- * Replaces processes gracefully. The errors that this causes fail nothing, and `retryOnError: false` retries none. With
- * `discardAbortedResults`, handlers may also stop by returning, which completes nothing.
+ * Replaces processes gracefully. The errors that this causes fail nothing, and `retryOnError: false` retries none. By
+ * default, handlers may also stop by returning, which completes nothing.
  */
 export function deployments(cluster: Cluster): Feature {
   const { model, processes, scenario } = cluster;
+  const { discardAbortedResults = true } = scenario.worker;
   const failures: string[] = [];
   /** By lease token. Remote clients have none. */
   const signals = new Map<string, AbortSignal>();
@@ -20,7 +21,7 @@ export function deployments(cluster: Cluster): Feature {
     cluster.log(`${process.name} shuts down and is replaced`);
     process.spawn(() => process.worker.close({ graceMs: 0 }));
     await process.clock.advance(1);
-    const isQuiet = scenario.worker.discardAbortedResults && cluster.random.chance(0.5);
+    const isQuiet = discardAbortedResults && cluster.random.chance(0.5);
     for (const end of process.handlers.splice(0)) end(isQuiet ? undefined : new Error(INTERRUPTED));
     await cluster.executeCalls();
     assert(failures.length === 0, `A deployment failed ${failures.join(', ')}.`);
@@ -45,7 +46,7 @@ export function deployments(cluster: Cluster): Feature {
       }
     },
     onCall({ method, args }) {
-      if (method === 'ack' && scenario.worker.discardAbortedResults) (args[0] as AckItem[]).forEach(checkWhole);
+      if (method === 'ack' && discardAbortedResults) (args[0] as AckItem[]).forEach(checkWhole);
       if (method !== 'fail' || scenario.worker.retryOnError !== false) return;
       for (const { id, token, then } of args[0] as FailItem[])
         assert(!signals.has(token) || then !== 'backoff', `${model.job(id).label} is retried after an error.`);

@@ -11,23 +11,14 @@ const DECLINED = 'DECLINED';
 /** Enough to move a step from its job's head to a page. */
 const LARGE_BYTES = 5000;
 
-/** One call of a handler, or of a callback with nested steps. */
-interface Scope extends Attempt {
-  /** The errors that it is reporting, and will then throw. */
-  readonly reported: unknown[];
-  /** The steps that it has replaced by fallbacks, and what it was reporting at the time. */
-  readonly caught: { readonly name: string; readonly earlier: unknown[]; hasRecovered: boolean }[];
-  hasThrown: boolean;
-}
-
-export type Action = (scope: Scope) => Promise<unknown>;
+export type Action = (scope: Attempt) => Promise<unknown>;
 
 /** Generates the steps with callbacks and the control flow around them. A replay must take the same branches. */
 export class StepBranches {
   readonly #cluster: Cluster;
   readonly #results: StepResults;
   /** The steps that must not run, because their fallbacks have started. */
-  readonly #abandoned = new Map<string, 'final' | 'pinned'>();
+  readonly #abandoned = new Set<string>();
 
   constructor(cluster: Cluster, results: StepResults) {
     this.#cluster = cluster;
@@ -61,24 +52,13 @@ export class StepBranches {
     }
   }
 
-  /**
-   * Throwing asks for a retry of the caught steps, unless their fallbacks have completed and a later step has failed.
-   * @param finish The work after the last step.
-   */
+  /** @param finish The work after the last step. */
   async runScope(attempt: Attempt, actions: readonly Action[], finish?: () => Promise<void>): Promise<void> {
-    const scope: Scope = { ...attempt, reported: [], caught: [], hasThrown: false };
-    let isInStep = true;
     try {
-      for (const action of actions) await action(scope);
-      isInStep = false;
+      for (const action of actions) await action(attempt);
       await finish?.();
     } catch (error) {
-      scope.hasThrown = true;
       this.#results.log(finish ? 'the handler' : 'a callback', `throws ${error}`);
-      for (const { name, earlier, hasRecovered } of attempt.context.signal.aborted ? [] : scope.caught) {
-        const staysPinned = hasRecovered && isInStep && !earlier.includes(error);
-        if (this.#abandoned.get(name) === 'pinned' && !staysPinned) this.#abandoned.delete(name);
-      }
       throw error;
     }
   }
@@ -89,7 +69,7 @@ export class StepBranches {
     const results = this.#results;
     const declined = Object.assign(new Error(DECLINED), { code: DECLINED });
     const errors = random.chance(failureRate) ? [random.pick([declined, declined, new RateLimited(1)])] : [];
-    return async (scope: Scope, onStart?: () => void): Promise<string> => {
+    return async (scope: Attempt, onStart?: () => void): Promise<string> => {
       let produced: string | undefined;
       const callback = async ({ key, cursor, checkpoint }: StepRun) => {
         this.#checkStart(name, key, scope);
@@ -129,34 +109,28 @@ export class StepBranches {
   }
 
   #fallback(name: string): Action {
-    const { random, scenario } = this.#cluster;
+    const { random } = this.#cluster;
     const results = this.#results;
     const [options, catchesAll] = [random.pick(OPTIONS), random.chance(0.5)];
-    const hasOwnAttempts = (options.maxAttempts ?? scenario.worker.steps) !== undefined;
     const [primary, fallback] = [this.#run(name, options, 0.8), this.#run(`${name} instead`)];
     return (scope) =>
       primary(scope).catch(async (error) => {
         const isFinal = error instanceof StepFailedError;
-        const { message, code } = isFinal && hasOwnAttempts ? error.cause : error;
+        const { message, code } = isFinal ? error.cause : error;
         results.check(!message.includes(DECLINED) || code === DECLINED, name, `threw the code ${code}`);
         if (!catchesAll && code !== DECLINED) throw error;
-        const caught = { name, earlier: [...scope.reported], hasRecovered: false };
-        scope.caught.push(caught);
         await fallback(scope, () => {
-          results.check(isFinal || !hasOwnAttempts || error instanceof CancelJob, name, `gave up early, at ${error}`);
-          if (isFinal) this.#abandoned.set(name, 'final');
-          else if (results.holdsLease(scope) && !scope.hasThrown) this.#abandoned.set(name, 'pinned');
+          results.check(isFinal || error instanceof CancelJob, name, `gave up early, at ${error}`);
+          this.#abandoned.add(name);
         });
-        caught.hasRecovered = true;
       });
   }
 
-  /** "Catch, report, throw" must retry the step, or its job would never finish. */
+  /** A final failure is only reported, because a job that threw it again would never finish. */
   #reported(name: string): Action {
     const [action, report] = [this.#run(name, {}, 0.8), this.#run(`${name} report`, {})];
     return (scope) =>
       action(scope).catch(async (error) => {
-        scope.reported.push(error);
         await report(scope);
         if (!(error instanceof StepFailedError)) throw error;
       });

@@ -30,7 +30,7 @@ export const enqueueRules: TestGroup = {
       state: 'ready',
       priority: 0,
       attempts: 0,
-      maxAttempts: 5,
+      maxAttempts: 20,
     });
     expect(job).toMatchObject({ payload: 'hello', payloadBytes: 5, attemptLog: [], acts: [] });
     expect(job.runAtMs).toBe(job.enqueuedAtMs);

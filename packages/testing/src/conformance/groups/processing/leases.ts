@@ -24,7 +24,7 @@ export const leaseRules: TestGroup = {
     const [third] = await fixture.claim({ limit: 1, leaseMs: 30_000, worker: 'usual' });
     const rows = await fixture.store.leases(10);
     expect(rows.map(({ id }) => id)).toEqual([second, third, first].map((job) => present(job).id));
-    expect(rows[0]).toMatchObject({ queue: 'mail', name: 'send', worker: 'quick', attempt: 1, maxAttempts: 5 });
+    expect(rows[0]).toMatchObject({ queue: 'mail', name: 'send', worker: 'quick', attempt: 1, maxAttempts: 20 });
     expect(rows[0]).toMatchObject({ token: second?.token, leaseMs: 10_000, extensions: 0 });
     expect(rows[0]?.leasedAtMs).toBe((await fixture.job(present(second).id)).updatedAtMs);
     expect((await fixture.store.leases(2)).map(({ worker }) => worker)).toEqual(['quick', 'usual']);

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { once } from 'node:events';
-import { type Job, type JobContext, type Queue, type StepContext } from '@holdfast/core';
-import { signalOf } from '@holdfast/core/internal';
+import { type Job, type JobContext, openLogStore, type Queue, type StepContext } from '@holdfast/core';
+import { readRules, signalOf } from '@holdfast/core/internal';
 import { type CallHandler, type DynamicModule, type Type, UseInterceptors } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { from, tap } from 'rxjs';
@@ -16,11 +16,9 @@ import { type HoldfastOptions } from '../holdfast-options.js';
 import { type ProcessorOptions } from '../processor/processor-metadata.js';
 import { HoldfastTesting, HoldfastTestingModule } from '../testing/index.js';
 import { HoldfastWorkers } from '../worker/holdfast-workers.js';
-import { withEdition } from './editions.js';
 import { logStore } from './log-store.js';
 
 const HOUR_MS = 3_600_000;
-const LIMITS = { maxAttemptsWhenLate: 5, maxCrashes: 5 };
 const store = logStore();
 const mail = HoldfastModule.registerQueue({ name: 'mail' });
 
@@ -47,31 +45,7 @@ function rootWith(options: Partial<HoldfastOptions>) {
   return [HoldfastModule.forRoot({ store, ...options }), HoldfastTestingModule];
 }
 
-it('never changes the values of edition 2027', () => {
-  const values = { defaults: { maxAttempts: 20 }, steps: true, discardAbortedResults: true };
-  expect(withEdition({ store, edition: 2027 })).toEqual({ store, edition: 2027, ...values, ...LIMITS });
-});
-
-it("lies beneath the application's options, one by one", () => {
-  const own = { store, edition: 2027, steps: { timeoutMs: 5 }, discardAbortedResults: false } as const;
-  expect(withEdition({ ...own, defaults: { timeoutMs: 9, maxAttempts: undefined as never } })).toEqual({
-    ...own,
-    ...LIMITS,
-    defaults: { timeoutMs: 9, maxAttempts: 20 },
-  });
-  expect(withEdition({ ...own, defaults: { maxAttempts: null } }).defaults).toEqual({ maxAttempts: null });
-});
-
-it('sets no limits on a default number of attempts that the application has chosen', () => {
-  const options = withEdition({ store, edition: 2027, defaults: { maxAttempts: 20 } });
-  expect([options.maxAttemptsWhenLate, options.maxCrashes]).toEqual([undefined, undefined]);
-  expect(withEdition({ store, edition: 2027, maxCrashes: null })).toMatchObject({ ...LIMITS, maxCrashes: null });
-});
-
-it.each([
-  [undefined, 5],
-  [2027, 20],
-])('reads options and defaults from getters, with the edition %j', async (edition, maxAttempts) => {
+it('reads options and defaults from getters', async () => {
   class Defaults {
     readonly #timeoutMs = 5000;
     get timeoutMs() {
@@ -80,7 +54,6 @@ it.each([
   }
   class Options {
     readonly #defaults = new Defaults();
-    readonly edition = edition;
     readonly store = store;
     get defaults() {
       return this.#defaults;
@@ -91,12 +64,11 @@ it.each([
   }
   const useFactory = () => Object.freeze(new Options());
   const { queue } = await testApp([HoldfastModule.forRootAsync({ useFactory }), HoldfastTestingModule]);
-  expect(await queue.job((await queue.enqueue('send', null)).id)).toMatchObject({ maxAttempts, timeoutMs: 5000 });
+  expect(await queue.job((await queue.enqueue('send', null)).id)).toMatchObject({ maxAttempts: 20, timeoutMs: 5000 });
 });
 
 it.each([
-  [{}, { edition: 2027 }],
-  [{ edition: 2027 }, {}],
+  [{ defaults: { maxAttempts: 5 } }, {}],
   [{}, { defaults: { maxAttempts: 3 } }],
 ])("keeps the attempts of a stored job's step when %j becomes %j", async (before, after) => {
   const common = { directory: temporaryDirectory(), steps: { maxAttempts: 1 } };
@@ -115,47 +87,36 @@ it.each([{ maxAttemptsWhenLate: 0 }, { maxAttemptsWhenLate: '5' }, { maxCrashes:
   (options) => expect(startApp({}, options)).rejects.toThrow(Object.keys(options)[0]),
 );
 
-it('keeps the methods of options that are an instance of a class', () => {
-  class Options implements HoldfastOptions {
-    readonly edition = 2027;
-    readonly store = store;
-    onFailure() {}
-  }
-  expect(withEdition(new Options()).onFailure).toBe(Options.prototype.onFailure);
-});
-
-it.each([2026, 2028, '2027', null, true])('rejects the edition %j, also in a test', async (edition) => {
-  const options = { edition: edition as never };
-  await expect(startApp({}, options)).rejects.toThrow('edition must be the number 2027');
-  await expect(testApp(rootWith(options))).rejects.toThrow('edition must be the number 2027');
-});
+it.each([2026, '2027'])('rejects the edition %j', (edition) =>
+  expect(startApp({}, { edition } as never)).rejects.toThrow('edition is not supported'),
+);
 
 it('warns in a test of other options that would fail the boot', async () => {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
-  await testApp(rootWith({ editon: 2027 } as never));
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('editon'), expect.anything());
+  await testApp(rootWith({ wokers: false } as never));
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('wokers'), expect.anything());
 });
 
-it.each<[string, (DynamicModule | Type)[], number]>([
-  ['no edition', rootWith({}), 5],
-  ['forRoot', rootWith({ edition: 2027, defaults: { timeoutMs: 1000 } }), 20],
-  [
-    'forRootAsync',
-    [HoldfastModule.forRootAsync({ useFactory: () => ({ store, edition: 2027 }) }), HoldfastTestingModule],
-    20,
-  ],
-  ['the testing module', [HoldfastTestingModule.forRoot({ edition: 2027 })], 20],
-  ['its connections', [HoldfastTestingModule.forRoot({ edition: 2027, connections: { reports: {} } })], 20],
-])('gives jobs their attempts with %s', async (_, imports, maxAttempts) => {
+const LEFTOVERS = { edition: 2027, steps: true } as never;
+
+it.each<[string, (DynamicModule | Type)[]]>([
+  ['forRoot', rootWith({})],
+  ['other defaults', rootWith({ defaults: { timeoutMs: 1000 } })],
+  ['forRootAsync', [HoldfastModule.forRootAsync({ useFactory: () => ({ store }) }), HoldfastTestingModule]],
+  ['the testing module', [HoldfastTestingModule]],
+  ['its connections', [HoldfastTestingModule.forRoot({ connections: { reports: {} } })]],
+  ['leftover options in forRoot', rootWith(LEFTOVERS)],
+  ['a leftover edition in the testing module', [HoldfastTestingModule.forRoot({ edition: 2027 } as never)]],
+])('gives jobs 20 attempts with %s', async (_, imports) => {
   const { queue } = await testApp(imports);
-  expect(await queue.job((await queue.enqueue('send', null)).id)).toMatchObject({ maxAttempts });
+  expect(await queue.job((await queue.enqueue('send', null)).id)).toMatchObject({ maxAttempts: 20 });
 });
 
 it('outlasts an outage of 30 minutes, and gives up within nine hours', async () => {
   let isDown = true;
   const Mail = processorOf(({ payload }) => (isDown || payload === 0) && Promise.reject(new Error('Down.')));
-  const { queue, jobs } = await testApp(rootWith({ edition: 2027 }), [Mail]);
+  const { queue, jobs } = await testApp(rootWith({}), [Mail]);
   await queue.enqueueMany(Array.from({ length: 20 }, (_, payload) => ({ name: 'send', payload })));
   await jobs.advance(HOUR_MS / 2);
   isDown = false;
@@ -164,12 +125,15 @@ it('outlasts an outage of 30 minutes, and gives up within nine hours', async () 
 });
 
 it.each([
-  ['the edition', {}, 'dead'],
-  ['its queue', { maxAttempts: 20 }, 'scheduled'],
-])('limits the retries of an expired job by where its 20 attempts come from: %s', async (_, defaults, state) => {
+  ['the default', {}, {}, 'dead'],
+  ['the default, without its limit', { maxAttemptsWhenLate: null }, {}, 'scheduled'],
+  ['its queue', {}, { maxAttempts: 20 }, 'scheduled'],
+  ['forRoot', { defaults: { maxAttempts: 20 } }, {}, 'scheduled'],
+  ['forRoot, with a limit', { defaults: { maxAttempts: 20 }, maxAttemptsWhenLate: 5 }, {}, 'dead'],
+])('limits the retries of an expired job by where its 20 attempts come from: %s', async (_, root, defaults, state) => {
   const codes = HoldfastModule.registerQueue({ name: 'mail', defaults });
   const providers = [processorOf(() => Promise.reject(new Error('Down.')))];
-  const app = await Test.createTestingModule({ imports: [...rootWith({ edition: 2027 }), codes], providers }).compile();
+  const app = await Test.createTestingModule({ imports: [...rootWith(root), codes], providers }).compile();
   app.useLogger(false);
   onTestFinished(() => app.close());
   const queue = (await app.init()).get<Queue>(getQueueToken('mail'));
@@ -181,13 +145,13 @@ it.each([
 it('retries a step on its own, so that a catch sees only the final failure', async () => {
   const charge = vi.fn().mockRejectedValueOnce(new Error('Busy.')).mockResolvedValue('paid');
   const Mail = processorOf((_, { step }) => step.run('charge', charge).catch(() => 'refunded'));
-  const { queue, jobs } = await testApp(rootWith({ edition: 2027 }), [Mail]);
+  const { queue, jobs } = await testApp(rootWith({}), [Mail]);
   const { id } = await queue.enqueue('send', null);
   await jobs.advance(1000);
   expect(await queue.job(id)).toMatchObject({ result: 'paid' });
 });
 
-it('follows the edition of the workers in a mixed fleet, and goes back with them', async () => {
+it('follows the defaults of the workers in a mixed fleet, and goes back with them', async () => {
   const directory = temporaryDirectory();
   const boot = (options: Partial<HoldfastOptions>, providers: Type[] = []) =>
     startApp({ imports: [mail], providers }, { directory, ...options });
@@ -198,12 +162,21 @@ it('follows the edition of the workers in a mixed fleet, and goes back with them
     await app.close();
     return job?.maxAttempts;
   };
-  const { app: adopted } = await boot({ edition: 2027 }, [processorOf(vi.fn())]);
-  expect(await attemptsOfProducer({})).toBe(20);
+  const { app: adopted } = await boot({ defaults: { maxAttempts: 7 } }, [processorOf(vi.fn())]);
+  expect(await attemptsOfProducer({})).toBe(7);
   await adopted.close();
   await boot({}, [processorOf(vi.fn())]);
-  expect([await attemptsOfProducer({}), await attemptsOfProducer({ edition: 2027 })]).toEqual([5, 20]);
-  expect(await attemptsOfProducer({})).toBe(5);
+  expect([await attemptsOfProducer({}), await attemptsOfProducer({ defaults: { maxAttempts: 3 } })]).toEqual([20, 3]);
+  expect(await attemptsOfProducer({})).toBe(20);
+});
+
+it('publishes that a queue is registered, so that a gateway in another process limits its attempts', async () => {
+  const directory = temporaryDirectory();
+  await (await startApp({ imports: [mail] }, { directory })).app.close();
+  const reopened = await openLogStore({ directory });
+  onTestFinished(() => reopened.close());
+  expect(await readRules(reopened, 'mail')).toMatchObject({ isRegistered: true });
+  expect(await readRules(reopened, 'other')).toMatchObject({ isRegistered: false });
 });
 
 describe('a result after an abort', () => {
@@ -215,7 +188,7 @@ describe('a result after an abort', () => {
     prepare?: (workers: HoldfastWorkers) => void,
   ) {
     const directory = temporaryDirectory();
-    const { app } = await startApp({ imports: [mail], providers }, { directory, edition: 2027, graceMs: 0 });
+    const { app } = await startApp({ imports: [mail], providers }, { directory, graceMs: 0 });
     prepare?.(app.get(HoldfastWorkers));
     const { id } = await app.get<Queue>(getQueueToken('mail')).enqueue('send', null);
     await expect.poll(started).toBe(true);
@@ -279,7 +252,7 @@ describe('a result after an abort', () => {
       @Process('preview')
       preview() {}
     }
-    await expect(testApp(rootWith({ edition: 2027 }), [Previews, processorOf(vi.fn())])).rejects.toThrow(
+    await expect(testApp(rootWith({}), [Previews, processorOf(vi.fn())])).rejects.toThrow(
       /discardAbortedResults.*false in Previews and true in Mail/,
     );
   });
