@@ -19,7 +19,6 @@ import { JobSplitView } from './routes/job-detail/job-split-view.js';
 import { OverviewPage } from './routes/overview/overview-page.js';
 import { CommandPalette } from './routes/palette/command-palette.js';
 import { togglePalette } from './routes/palette/palette-open.js';
-import { RedriveProvider } from './routes/redrive/redrive-provider.js';
 import { useSetting } from './settings/stored-setting.js';
 import { timeZoneSetting } from './settings/time-zone.js';
 
@@ -47,13 +46,11 @@ export function App() {
       <TooltipProvider>
         <Router base={mountPath()} searchHook={useEscapedSearch}>
           <ActionDialogProvider>
-            <RedriveProvider>
-              <AppLayout notices={<OperationCards />} palette={<CommandPalette />} onCommands={togglePalette}>
-                <CheckedParameters>
-                  <Pages />
-                </CheckedParameters>
-              </AppLayout>
-            </RedriveProvider>
+            <AppLayout notices={<OperationCards />} palette={<CommandPalette />} onCommands={togglePalette}>
+              <CheckedParameters>
+                <Pages />
+              </CheckedParameters>
+            </AppLayout>
           </ActionDialogProvider>
         </Router>
       </TooltipProvider>

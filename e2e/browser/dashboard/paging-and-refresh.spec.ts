@@ -124,7 +124,7 @@ seededTest.describe('in a browser whose clock is two months fast', () => {
     const cells = page.getByRole('row').nth(1).getByRole('cell');
     await expect(cells.filter({ hasText: /^(<?\d+\ss|[12]\smin.*)$/ })).toBeVisible();
 
-    await page.goto(`${dashboard.url}storage?span=5m`);
+    await page.goto(`${dashboard.url}storage?range=10m`);
     await expectLoaded(page);
     await page.getByRole('button', { name: 'Table' }).first().click();
     const first = page.getByRole('table').first().getByRole('row').nth(1).getByRole('cell').first();
@@ -132,7 +132,7 @@ seededTest.describe('in a browser whose clock is two months fast', () => {
     await page.getByRole('button', { name: 'Local time' }).click();
     // Still a table: switching zones does not reset the page.
     await expect(first).toHaveText(nearbyTime('UTC'));
-    for (const path of ['storage?span=5m', 'leases', '']) {
+    for (const path of ['storage?range=10m', 'leases', '']) {
       await page.goto(`${dashboard.url}${path}`);
       await expectLoaded(page);
       const labels = await page.getByText(/\b\d\d:\d\d\b/).allTextContents();

@@ -8,8 +8,6 @@ import type {
   QueuePauseResponse,
   QueueResumeBody,
   QueueResumeResponse,
-  RedrivesBody,
-  RedrivesResponse,
 } from '@holdfast/contract';
 import { notifyManager, type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query';
 import { resetRowOrder } from '../live/row-order-reset.js';
@@ -89,13 +87,4 @@ export function invalidateAfterAction(client: QueryClient): void {
   });
   // Scheduled after observers have received the new data. Any earlier, a list would freeze its old rows again.
   void lists.then(() => notifyManager.schedule(resetRowOrder));
-}
-
-/** Retries dead jobs, then refetches the job lists and counts. */
-export function useRedrive() {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: RedrivesBody) => postJson<RedrivesResponse>(['redrives'], body),
-    onSettled: () => invalidateAfterAction(client),
-  });
 }

@@ -33,14 +33,7 @@ export function roleAllows(role: AdminRole | undefined, needed: AdminRole): bool
   return role !== undefined && ROLES.indexOf(role) >= ROLES.indexOf(needed);
 }
 
-/** Whether the server has the routes for job and queue actions. Every server that reports `features` has them. */
-export function useSupportsActions(): boolean {
-  return useQuery(metaQuery).data?.features !== undefined;
-}
-
-type Feature = keyof NonNullable<MetaResponse['features']>;
-
-/** Whether the server and its store support a feature. False until `meta` has loaded. */
-export function useFeature(feature: Feature): boolean {
-  return useQuery(metaQuery).data?.features?.[feature] ?? false;
+/** Whether the application allows a feature, or the store has it. False until `meta` has loaded. */
+export function useFeature(feature: keyof MetaResponse['features']): boolean {
+  return useQuery(metaQuery).data?.features[feature] ?? false;
 }

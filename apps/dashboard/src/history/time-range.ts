@@ -17,12 +17,7 @@ export const PRESETS = [
 
 export const DEFAULT_RANGE = PRESETS[1];
 
-/** Older links to the Storage page use `span`. */
-const SPANS = new Map<string | undefined, string>([
-  ['5m', '10m'],
-  ['24h', '24h'],
-]);
-const NO_PARAMS = { range: undefined, from: undefined, to: undefined, span: undefined };
+const NO_PARAMS = { range: undefined, from: undefined, to: undefined };
 
 /** A preset, or the fixed period of a zoom. */
 export type TimeRange = (typeof PRESETS)[number] | Period;
@@ -33,7 +28,7 @@ export function isZoomed(range: TimeRange): range is Period {
 
 /** Reads `range`, or `from` and `to`. If they are invalid, returns the default range with the reason. */
 export function parseTimeRange(search: string): { readonly range: TimeRange; readonly problem?: string } {
-  const { from, to, span, range: key = SPANS.get(span) } = Object.fromEntries(new URLSearchParams(search));
+  const { from, to, range: key } = Object.fromEntries(new URLSearchParams(search));
   const invalid = (problem: string) => ({ range: DEFAULT_RANGE, problem });
   if (!from && !to) {
     const range = key ? PRESETS.find((preset) => preset.key === key) : DEFAULT_RANGE;

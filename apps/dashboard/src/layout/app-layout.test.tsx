@@ -7,8 +7,6 @@ import { memoryLocation } from 'wouter/memory-location';
 import { getJson } from '../api/http.js';
 import { TooltipProvider } from '../components/overlays/tooltip.js';
 import { QueryBoundary } from '../errors/query-boundary.js';
-import { mockApi } from '../testing/mock-api.js';
-import { renderInPage } from '../testing/render-in-page.js';
 import { AppLayout } from './app-layout.js';
 
 afterEach(() => {
@@ -74,24 +72,4 @@ it('replaces the page with a single access error that does not flicker during a 
   await release();
   expect(screen.getAllByRole('alert')).toHaveLength(1);
   expect(requests.filter((path) => path === 'leases')).toHaveLength(initialRequests);
-});
-
-it.each([
-  ['flows', 'Flows', 'Schedules'],
-  ['schedules', 'Schedules', 'Flows'],
-])('offers no way to the %s page if the store does not support it', async (feature, hidden, shown) => {
-  mockApi({
-    'GET meta': () => ({ body: { role: 'admin', features: { flows: true, schedules: true, [feature]: false } } }),
-    'GET overview': () => ({ body: { queues: [], health: { status: 'open' } } }),
-  });
-  const { client } = renderInPage(
-    <AppLayout notices={null} palette={null} onCommands={() => {}}>
-      {null}
-    </AppLayout>,
-  );
-  await waitFor(() => expect(client.isFetching()).toBe(0));
-  await userEvent.keyboard('?');
-  // Once in the sidebar and once in the list of shortcuts.
-  expect(screen.getAllByText(shown)).toHaveLength(2);
-  expect(screen.queryByText(hidden)).toBeNull();
 });

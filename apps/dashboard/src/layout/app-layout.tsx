@@ -17,7 +17,7 @@ import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import styles from './app-layout.module.css';
 import { KeyboardHelp } from './keyboard-help.js';
 import { layoutText } from './layout-text.js';
-import { PAGES, sectionOf, usePages } from './pages.js';
+import { PAGES, sectionOf } from './pages.js';
 import { ReadOnlyBanner } from './read-only-banner.js';
 import { Sidebar } from './sidebar.js';
 import { TopBar } from './top-bar.js';
@@ -80,7 +80,7 @@ function useAccessError({ isPending, error }: UseQueryResult<MetaResponse, Error
 function useGlobalShortcuts(showHelp: () => void): void {
   const [, navigate] = useLocation();
   const keepRange = useKeepRange();
-  const goTo = Object.fromEntries(usePages().map((page) => [`g ${page.key}`, () => navigate(keepRange(page.path))]));
+  const goTo = Object.fromEntries(PAGES.map((page) => [`g ${page.key}`, () => navigate(keepRange(page.path))]));
   useShortcuts({ ...goTo, '.': togglePause, '?': showHelp });
 }
 

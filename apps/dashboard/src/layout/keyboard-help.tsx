@@ -3,11 +3,11 @@ import { shortcutsEnabled } from '../keyboard/shortcuts.js';
 import { useSetting } from '../settings/stored-setting.js';
 import styles from './keyboard-help.module.css';
 import { layoutText, shortcutGroups } from './layout-text.js';
-import { usePages } from './pages.js';
+import { PAGES } from './pages.js';
 
 export function KeyboardHelp({ open, onClose }: { readonly open: boolean; readonly onClose: () => void }) {
   const enabled = useSetting(shortcutsEnabled);
-  const goTo = { title: layoutText.goTo, keys: usePages().map(({ key, title }) => [`g ${key}`, title] as const) };
+  const goTo = { title: layoutText.goTo, keys: PAGES.map(({ key, title }) => [`g ${key}`, title] as const) };
   return (
     <Dialog open={open} title={layoutText.help} closeLabel={layoutText.close} onClose={onClose}>
       {[goTo, ...shortcutGroups].map((group) => (

@@ -1,5 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
-import { metaQuery } from '../api/meta.js';
 import type { IconName } from '../components/icon.js';
 import { layoutText } from './layout-text.js';
 
@@ -8,8 +6,6 @@ export interface PageEntry {
   readonly key: string;
   readonly icon: IconName;
   readonly title: string;
-  /** The optional store feature that the page needs. */
-  readonly feature?: 'flows' | 'schedules' | 'alerts';
 }
 
 /** The pages in sidebar order. Pressing `g` and then `key` opens a page. */
@@ -18,19 +14,13 @@ export const PAGES: readonly PageEntry[] = [
   { path: '/queues', key: 'q', icon: 'queues', title: layoutText.pages.queues },
   { path: '/jobs', key: 'j', icon: 'jobs', title: layoutText.pages.jobs },
   { path: '/dead', key: 'd', icon: 'dead', title: layoutText.pages.dead },
-  { path: '/flows', key: 'f', icon: 'flows', title: layoutText.pages.flows, feature: 'flows' },
-  { path: '/schedules', key: 'c', icon: 'schedules', title: layoutText.pages.schedules, feature: 'schedules' },
+  { path: '/flows', key: 'f', icon: 'flows', title: layoutText.pages.flows },
+  { path: '/schedules', key: 'c', icon: 'schedules', title: layoutText.pages.schedules },
   { path: '/leases', key: 'l', icon: 'leases', title: layoutText.pages.leases },
   { path: '/storage', key: 's', icon: 'storage', title: layoutText.pages.storage },
-  { path: '/alerts', key: 'n', icon: 'alerts', title: layoutText.pages.alerts, feature: 'alerts' },
+  { path: '/alerts', key: 'n', icon: 'alerts', title: layoutText.pages.alerts },
   { path: '/activity', key: 'a', icon: 'activity', title: layoutText.pages.activity },
 ];
-
-/** The pages that the store supports. All of them until `meta` has loaded, so that the sidebar rarely shifts. */
-export function usePages(): readonly PageEntry[] {
-  const features = useQuery(metaQuery).data?.features;
-  return PAGES.filter(({ feature }) => feature === undefined || features?.[feature] !== false);
-}
 
 const SECTIONS: Readonly<Record<string, string>> = {
   '/queue': '/queues',

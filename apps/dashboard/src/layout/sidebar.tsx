@@ -11,14 +11,13 @@ import { formatCount } from '../format/number.js';
 import { useKeepRange } from '../history/use-time-range.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { layoutText } from './layout-text.js';
-import { type PageEntry, sectionOf, usePages } from './pages.js';
+import { PAGES, type PageEntry, sectionOf } from './pages.js';
 import styles from './sidebar.module.css';
 
 /** A phone shows this many pages in a bar, and the others under "More". */
 const PHONE_PAGES = 4;
 
 export function Sidebar() {
-  const pages = usePages();
   const version = useQuery(metaQuery).data?.version;
   return (
     <nav className={styles.sidebar} aria-label={layoutText.navigation}>
@@ -28,12 +27,12 @@ export function Sidebar() {
         <span className={classNames(styles.word, styles.version)}>{version}</span>
       </div>
       <ul className={styles.pages}>
-        {pages.map((page, index) => (
+        {PAGES.map((page, index) => (
           <li key={page.path} className={classNames(index >= PHONE_PAGES && styles.secondary)}>
             <PageLink page={page} />
           </li>
         ))}
-        <MorePages pages={pages.slice(PHONE_PAGES)} />
+        <MorePages pages={PAGES.slice(PHONE_PAGES)} />
       </ul>
     </nav>
   );
@@ -87,7 +86,7 @@ function MorePages({ pages }: { readonly pages: readonly PageEntry[] }) {
 }
 
 function DeadCount() {
-  const count = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.totals?.counts.dead;
+  const count = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.totals.counts.dead;
   if (!count) return null;
   return (
     <span className={styles.count} title={layoutText.deadCount(formatCount(count))}>

@@ -1,7 +1,7 @@
 import type { BulkOperationResponse, OverviewResponse, ServerSentEvent } from '@holdfast/contract';
 import { type QueryClient, type QueryFilters, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { useFeature } from '../api/meta.js';
+import { useRole } from '../api/meta.js';
 import { browserStream } from './browser-stream.js';
 import { isPaused } from './pause.js';
 import type { EventRefetchRate } from './refresh.js';
@@ -18,15 +18,18 @@ const SUSTAINED_AFTER = 2;
 
 let started = false;
 
-/** Applies server-sent events to the query cache. Connects once the server reports the `events` feature. */
+/**
+ * Applies server-sent events to the query cache. Connects once `meta` has loaded, because a stream that the server
+ * rejects is not tried again for a minute.
+ */
 export function EventSync(): null {
   const client = useQueryClient();
-  const supportsEvents = useFeature('events');
+  const hasAccess = useRole() !== undefined;
   useEffect(() => {
-    if (!supportsEvents || started) return;
+    if (!hasAccess || started) return;
     started = true;
     setStream(browserStream(createEventHandler(client)));
-  }, [supportsEvents, client]);
+  }, [hasAccess, client]);
   return null;
 }
 

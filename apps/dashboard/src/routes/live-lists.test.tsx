@@ -37,7 +37,7 @@ async function showList(page: ReactElement, address = '/', expired: readonly str
   let ids = ['a', 'b'];
   const total = () => ({ value: ids.length, relation: 'exact' });
   const requests = mockApi({
-    'GET meta': () => ({ body: { role: 'admin', features: { bulk: true } } }),
+    'GET meta': () => ({ body: { role: 'admin', features: {} } }),
     'GET jobs': () => ({ body: { rows: ids.map((id) => deadJob({ id })), total: total() } }),
     'GET dead/groups': () => ({ body: { groups: ids.map(group), total: total() } }),
     'GET leases': () => ({ body: { leases: ids.map(lease), expiries: expired.map(expiry) } }),

@@ -17,8 +17,8 @@ function mockOverview(retrying = 0) {
   const counts = { scheduled: 0, ready: 7, leased: 0, completed: 0, dead: 0, cancelled: 0 };
   const rates = { enqueuedPerSecond: 0, completedPerSecond: 0, failedPerSecond: 0 };
   mockApi({
-    'GET meta': () => ({ body: { role: 'admin', features: { bulk: true } } }),
-    'GET overview': () => ({ body: { queues: [] } }),
+    'GET meta': () => ({ body: { role: 'admin', features: {} } }),
+    'GET overview': () => ({ body: { queues: [], totals: { counts, retrying, rates } } }),
     'GET queues': () => ({ body: { queues: [{ name: 'mail', counts, retrying, rates }], total: { value: 1 } } }),
     'GET queues/names': () => ({ body: { queues: [{ name: 'mail', hasDeadJobs: counts.dead > 0 }] } }),
   });

@@ -22,7 +22,7 @@ const PAGES: Readonly<Record<string, Parameters>> = {
   '/schedules': { ...LIST, queue: ANY, view: ['warnings'] },
   '/schedule': { queue: ANY, key: ANY, job: ANY },
   '/leases': { ...TIME_RANGE, job: ANY },
-  '/storage': { ...TIME_RANGE, span: ['fit', '5m', '1h', '24h'], measure: DURATIONS },
+  '/storage': { ...TIME_RANGE, measure: DURATIONS },
   '/activity': { cursor: ANY },
   '/alerts': {},
 };

@@ -6,7 +6,6 @@ import { memoryLocation } from 'wouter/memory-location';
 import { Toasts } from '../components/feedback/toasts.js';
 import { TooltipProvider } from '../components/overlays/tooltip.js';
 import { ActionDialogProvider } from '../routes/actions/action-dialog-provider.js';
-import { RedriveProvider } from '../routes/redrive/redrive-provider.js';
 
 /** Renders an element inside the app's providers, with an in-memory router whose history the test can inspect. */
 export function renderInPage(
@@ -19,9 +18,7 @@ export function renderInPage(
     <QueryClientProvider client={client}>
       <TooltipProvider>
         <Router hook={location.hook} searchHook={location.searchHook}>
-          <ActionDialogProvider>
-            <RedriveProvider>{element}</RedriveProvider>
-          </ActionDialogProvider>
+          <ActionDialogProvider>{element}</ActionDialogProvider>
           <Toasts label="Results" dismissLabel="Dismiss" />
         </Router>
       </TooltipProvider>

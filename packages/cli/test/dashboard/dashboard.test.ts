@@ -47,6 +47,7 @@ describe('with a directory that no process has open', () => {
     const meta = await served.json<MetaResponse>('meta');
     expect(meta).toMatchObject({ role: 'admin', actor: expect.stringContaining('(holdfast dashboard)') });
     expect(meta.readOnly).toBeUndefined();
+    expect(meta.features).toMatchObject({ workers: true, latency: true });
     expect(readyOf(await served.json('overview'))).toBe(1);
     expect((await served.post(`jobs/${id}/actions/cancel`, { reason: 'not needed' })).status).toBe(200);
     const { job } = await served.json<JobResponse>(`jobs/${id}`);
@@ -115,6 +116,7 @@ describe('with a directory that another process has open', () => {
     await served.enter();
     const meta = await served.json<MetaResponse>('meta');
     expect(meta.readOnly?.because).toContain(`Process ${owner.pid} had the log open`);
+    expect(meta.features).toMatchObject({ workers: false, latency: false });
     const overview = await served.json<OverviewResponse>('overview');
     expect(readyOf(overview)).toBe(2);
     expect(overview.health).toMatchObject({ status: 'open', asOfMs: expect.any(Number) });

@@ -31,38 +31,21 @@ export interface MetaResponse extends ServerTime {
   readonly environment?: { readonly label: string; readonly tone: 'neutral' | 'caution' | 'danger' };
   /** Present if there are several. `href` is relative to the page, and absent if the store is not served. */
   readonly stores?: readonly { readonly name: string; readonly current: boolean; readonly href?: string }[];
-  /** The features that this server and its store support. The dashboard disables the controls for the others. */
-  readonly features?: {
-    readonly search: boolean;
-    /** `text` in filters, which searches payloads. */
-    readonly textSearch?: boolean;
-    readonly deadGroups: boolean;
-    readonly bulk: boolean;
-    readonly activity: boolean;
+  /** What depends on the store, or on the application's options. */
+  readonly features: {
+    /** The routes under `workers`. False on the CLI's read-only view of a log. */
     readonly workers: boolean;
+    /** GET latency. Only a log store has histograms. */
     readonly latency: boolean;
-    readonly events: boolean;
     /** Whether a job can be cloned ("Edit and retry" in the dashboard). Requires `allowClone`. */
     readonly clone: boolean;
-    /** The enqueue form. Off unless the application allows it. */
-    readonly enqueue?: boolean;
-    /** Moving jobs to another queue. */
-    readonly transfer?: boolean;
-    /** Changing the start time of jobs. */
-    readonly reschedule?: boolean;
-    /** The routes under `schedules`. */
-    readonly schedules?: boolean;
-    /** The routes under `limits` and `groups`, and `group` in filters. */
-    readonly limits?: boolean;
-    /** The routes under `flows`. */
-    readonly flows?: boolean;
-    /** The routes under `alerts`. */
-    readonly alerts?: boolean;
+    /** Whether jobs can be enqueued and imported. Requires `allowEnqueue`. */
+    readonly enqueue: boolean;
   };
   /** Present if the store is read-only, in which case all actions are rejected. */
   readonly readOnly?: StoreReadOnly;
   /** The delay before a bulk removal starts. Aborting it within this time removes nothing. */
-  readonly undoWindowMs?: number;
+  readonly undoWindowMs: number;
 }
 
 /** Jobs per second over the last complete minute. */
@@ -75,9 +58,9 @@ export interface QueueRates {
 /** GET overview. `queue` limits `queues` to that one, and `queues=false` leaves it empty. */
 export interface OverviewResponse extends ServerTime {
   readonly health: StoreHealth;
-  readonly queues: readonly (QueueSummary & { readonly rates?: QueueRates })[];
+  readonly queues: readonly (QueueSummary & { readonly rates: QueueRates })[];
   /** Sums over all queues. */
-  readonly totals?: {
+  readonly totals: {
     readonly counts: Readonly<Record<JobState, number>>;
     readonly retrying: number;
     readonly rates: QueueRates;
@@ -160,7 +143,7 @@ export interface JobResponse extends ServerTime {
     readonly schedule?: JobSchedule & { readonly queue: string };
   };
   /** Why the job is in its current state, most important reason first. Empty for a finished job. */
-  readonly why?: readonly WhyReason[];
+  readonly why: readonly WhyReason[];
   /** The step that the reason `waitsInStep` names. */
   readonly waitingStep?: ShownStep;
   /**

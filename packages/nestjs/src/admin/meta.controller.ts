@@ -1,6 +1,4 @@
 import type { MetaResponse } from '@holdfast/contract';
-import { hasLimits } from '@holdfast/contract/internal';
-import { supportsEntries, supportsFlows } from '@holdfast/contract/rules';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { optionalToken } from '../optional-dependency.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
@@ -25,7 +23,6 @@ export class MetaController extends OperatorController {
     const { environment, allowClone = false } = this.options;
     const store = this.operator.store;
     const { readOnly } = store.capabilities;
-    const has = (part: unknown) => part !== undefined;
     const sender = this.sender(request);
     const stores = this.mounted.switcher(sender.role, this.registry?.connections.map(({ name }) => name) ?? []);
     this.reply.json<MetaResponse>(response, {
@@ -34,22 +31,10 @@ export class MetaController extends OperatorController {
       ...(stores.length > 1 && { stores }),
       ...(environment === undefined ? {} : { environment }),
       features: {
-        search: true,
-        textSearch: store.capabilities.searchesText === true,
-        deadGroups: has(store.deadGroups),
-        bulk: has(store.plan),
-        activity: true,
-        workers: has(store.workers),
-        latency: has(store.histograms),
-        events: true,
+        workers: store.workers !== undefined,
+        latency: store.histograms !== undefined,
         clone: allowClone,
         enqueue: this.options.allowEnqueue === true,
-        transfer: has(store.transfer),
-        reschedule: has(store.reschedule),
-        schedules: supportsEntries(store),
-        alerts: supportsEntries(store),
-        limits: hasLimits(store),
-        flows: supportsFlows(store),
       },
       ...(readOnly === undefined ? {} : { readOnly }),
       undoWindowMs: undoWindowMs(this.options),

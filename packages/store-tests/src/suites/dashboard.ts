@@ -92,22 +92,8 @@ interface TestContext {
 const TESTS: Readonly<
   Record<string, (server: Server, store: SqlStore<unknown>, around: TestContext) => Promise<void>>
 > = {
-  async 'the dashboard supports all features except latency, and shows the work of other processes'(
-    server,
-    store,
-    { kind },
-  ) {
-    expect((await server.get<MetaResponse>('meta')).features).toMatchObject({
-      search: true,
-      deadGroups: true,
-      bulk: true,
-      activity: true,
-      workers: true,
-      events: true,
-      transfer: true,
-      reschedule: true,
-      latency: false,
-    });
+  async 'the dashboard has no latency histograms, and shows the work of other processes'(server, store, { kind }) {
+    expect((await server.get<MetaResponse>('meta')).features).toMatchObject({ workers: true, latency: false });
     await die(store, 2, 'mailbox 1 is full');
     await die(store, 1, 'mailbox 2 is full', 'print');
     await die(store, 1, 'other');
@@ -130,8 +116,8 @@ const TESTS: Readonly<
     const [job] = await store.enqueue([{ queue: 'print', name: 'page', payload: '{}' }]);
     await server.post('queues/pause', { queue: 'print', reason: 'paper' });
     const { why } = await server.get<JobResponse>(`jobs/${job?.id}`);
-    expect(why?.[0]).toMatchObject({ kind: 'queuePaused', actor: 'ada', reason: 'paper' });
-    expect((await server.get<OverviewResponse>('overview')).totals?.counts).toMatchObject({ dead: 4, ready: 1 });
+    expect(why[0]).toMatchObject({ kind: 'queuePaused', actor: 'ada', reason: 'paper' });
+    expect((await server.get<OverviewResponse>('overview')).totals.counts).toMatchObject({ dead: 4, ready: 1 });
     const statistics = await server.get<QueueStatisticsResponse>('queues/statistics?queue=mail');
     expect(statistics).toMatchObject({ sample: { newest: 3, dead: 3 }, names: [{ name: 'send', newest: 3 }] });
     expect(statistics.errors.map(({ dead }) => dead).sort()).toEqual([1, 2]);

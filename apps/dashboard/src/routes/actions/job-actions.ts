@@ -1,6 +1,5 @@
 import type { AdminRole, JobRow, JobState } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
-import { useFeature } from '../../api/meta.js';
 
 /** The states in which each action is allowed. The server enforces this. See docs/reference/job-lifecycle.md. */
 const ALLOWED_STATES: Readonly<Record<JobActionKind, readonly JobState[]>> = {
@@ -24,15 +23,9 @@ const JOB_ACTIONS: readonly JobActionKind[] = [
   'remove',
 ];
 
-/** The actions that the server supports and `state` allows. If `state` is undefined, all supported actions. */
-export function useJobActions(state: JobState | undefined): readonly JobActionKind[] {
-  const supported: Partial<Record<JobActionKind, boolean>> = {
-    transfer: useFeature('transfer'),
-    reschedule: useFeature('reschedule'),
-  };
-  return JOB_ACTIONS.filter((action) => state === undefined || ALLOWED_STATES[action].includes(state)).filter(
-    (action) => supported[action] !== false,
-  );
+/** The actions that `state` allows. If `state` is undefined, all actions. */
+export function actionsFor(state: JobState | undefined): readonly JobActionKind[] {
+  return JOB_ACTIONS.filter((action) => state === undefined || ALLOWED_STATES[action].includes(state));
 }
 
 /** Whether the job is dead without having run. It is retried through its cause or its flow, never directly. */

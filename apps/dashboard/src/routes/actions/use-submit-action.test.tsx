@@ -10,7 +10,7 @@ import { OperationCards } from '../bulk/operation-cards.js';
 import { unwatchOperation } from '../bulk/watched-operations.js';
 import { type ActionRequest, useActionDialog } from './action-dialog-provider.js';
 
-const meta = { role: 'admin', actor: 'ada', version: '0', features: { bulk: true }, undoWindowMs: 60_000 };
+const meta = { role: 'admin', actor: 'ada', version: '0', features: {}, undoWindowMs: 60_000 };
 const removal = {
   ...{ id: 'o1', act: { kind: 'remove' }, selection: { ids: ['abcde-1'] }, actor: 'ada', role: 'admin' },
   ...{ status: 'waiting', planned: 1, done: 0, skipped: {}, ratePerSecond: 50 },
@@ -144,7 +144,7 @@ it('sends one request when confirmed twice before a re-render', async () => {
 });
 
 it('reuses the request ID within a clone dialog and generates a new one per dialog', async () => {
-  const cloning = { ...meta, features: { bulk: true, clone: true } };
+  const cloning = { ...meta, features: { clone: true } };
   mockApi({ 'GET meta': () => ({ body: cloning }) });
   const mockedFetch = globalThis.fetch;
   const sent: { requestId?: string; payload?: string }[] = [];

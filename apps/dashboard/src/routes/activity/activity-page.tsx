@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import { operationsQuery } from '../../api/bulk.js';
-import { metaQuery, useFeature } from '../../api/meta.js';
 import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
@@ -14,20 +13,11 @@ import { OperationTable } from './operation-table.js';
 
 /** Bulk operations and the audit trail. */
 export default function ActivityPage() {
-  const metaLoaded = useQuery(metaQuery).data !== undefined;
-  const bulk = useFeature('bulk');
-  const activity = useFeature('activity');
   return (
     <>
       <PageHeader title={activityText.title} />
-      {!metaLoaded && <Skeleton rows={8} label={activityText.loading} />}
-      {metaLoaded && !bulk && !activity && (
-        <div className={table.frame}>
-          <EmptyState title={activityText.unsupported} />
-        </div>
-      )}
-      {bulk && <Operations />}
-      {activity && <Audit />}
+      <Operations />
+      <Audit />
     </>
   );
 }

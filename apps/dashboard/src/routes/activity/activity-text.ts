@@ -62,7 +62,6 @@ export const activityText = {
   noAudit: 'No actions recorded yet',
   noAuditNote:
     'Actions such as pause, retry and cancel appear here with the user and the reason. Changes made by application code are not listed.',
-  unsupported: 'This server does not record actions.',
   action: actionLabel,
   ids: (count: number) => formatNoun(count, 'job'),
   queue: (queue: string) => `queue ${queue}`,

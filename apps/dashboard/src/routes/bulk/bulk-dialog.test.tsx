@@ -39,7 +39,7 @@ async function openDialog(
   // only the fields needed to start it
   const operation = { id: 'o1', status: 'running', act: action } as unknown as BulkOperation;
   const requests = mockApi({
-    'GET meta': () => ({ body: { role, actor: 'ada', version: '0', features: { bulk: true }, undoWindowMs: 8_000 } }),
+    'GET meta': () => ({ body: { role, actor: 'ada', version: '0', features: {}, undoWindowMs: 8_000 } }),
     'POST bulk/plans': () => ({ body: { planId: 'p1', plan: planBody } }),
     'POST bulk/operations': () => (lost() ? { status: 504, body: {} } : { status: 202, body: { operation } }),
   });

@@ -23,7 +23,7 @@ afterEach(() => {
 
 /** A server that becomes unavailable while the user undoes a deletion. */
 const handlers = {
-  'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: { bulk: true } } }),
+  'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: {} } }),
   'GET bulk/operations/o1': () => ({ body: { operation: removal } }),
   'POST bulk/operations/o1/abort': () => ({
     status: 503,

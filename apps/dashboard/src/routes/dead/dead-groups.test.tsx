@@ -77,10 +77,9 @@ it('shows no pattern for a single job', async () => {
   expect(screen.queryByLabelText(/<number>/)).toBeNull();
 });
 
-it('searches full error messages when no group matches and the store cannot search payloads', async () => {
+it('searches the jobs when no group matches', async () => {
   const none = { value: 0, relation: 'exact' };
   mockApi({
-    'GET meta': () => ({ body: { role: 'viewer', features: { search: true, deadGroups: true } } }),
     'GET dead/groups': () => ({ body: { groups: [], total: none } }),
     'GET jobs': () => ({ body: { rows: [], total: none } }),
   });
@@ -88,5 +87,5 @@ it('searches full error messages when no group matches and the store cannot sear
   renderInPage(<DeadPage />, '/dead?queue=mail&q=SMTP+421');
   await screen.findByText('No dead job matches');
   const searches = fetched.mock.calls.map(([url]) => new URL(String(url))).filter((url) => /jobs$/.test(url.pathname));
-  expect(Object.fromEntries(searches[0]!.searchParams)).toMatchObject({ queue: 'mail', errorText: 'SMTP 421' });
+  expect(Object.fromEntries(searches[0]!.searchParams)).toMatchObject({ queue: 'mail', text: 'SMTP 421' });
 });

@@ -1,15 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation, useSearch } from 'wouter';
 import { deadGroupsQuery } from '../../api/dead-groups.js';
-import { useFeature, useIsMetaLoading } from '../../api/meta.js';
 import { useCounts, useQueueNames } from '../../api/overview.js';
-import { Skeleton } from '../../components/feedback/skeleton.js';
 import { PageHeader } from '../../components/page-header.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { ActionButton, useDeniedReason } from '../actions/action-button.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
+import { redriveAllRequest } from '../bulk/redrive-requests.js';
 import { QueueFilter } from '../jobs/filter/queue-filter.js';
-import { RedriveButton, useRedriveIfAllowed } from '../redrive/redrive-button.js';
-import { redriveText } from '../redrive/redrive-text.js';
 import { SearchField } from '../search-field.js';
 import { paramOf, withParams } from '../search-params.js';
 import { ViewTabs } from '../view-tabs.js';
@@ -32,11 +31,11 @@ export default function DeadPage() {
   const typed = paramOf(search, 'q');
   // A pasted address often has a space around it.
   const filter = { queue: paramOf(search, 'queue'), text: typed?.trim() || undefined };
-  const grouped = useFeature('deadGroups') && paramOf(search, 'view') !== 'jobs';
+  const grouped = paramOf(search, 'view') !== 'jobs';
   return (
     <>
       <DeadHeader {...filter} />
-      <DeadTabs grouped={grouped} />
+      <ViewTabs label={deadText.views} views={VIEWS} current={grouped ? undefined : 'jobs'} />
       <div className={styles.search}>
         <SearchField text={typed} label={deadText.searchLabel} placeholder={deadText.searchPlaceholder} />
       </div>
@@ -53,9 +52,10 @@ function DeadHeader({ queue, text }: DeadFilter) {
   const dead = useCounts(queue)?.counts.dead ?? 0;
   // During a search, "Retry all" would include the jobs that it hides.
   const total = text === undefined ? dead : 0;
-  const request = { kind: 'allDead' as const, queue };
-  const { redrive } = useRedriveIfAllowed();
-  useShortcuts(total === 0 ? {} : { [REDRIVE_ALL_KEY]: () => redrive(request) });
+  const openDialog = useActionDialog();
+  const redriveAll = () => openDialog(redriveAllRequest(queue));
+  const canOperate = useDeniedReason('operator') === undefined;
+  useShortcuts(total > 0 && canOperate ? { [REDRIVE_ALL_KEY]: redriveAll } : {});
   return (
     <PageHeader title={deadText.title}>
       <QueueFilter
@@ -63,7 +63,11 @@ function DeadHeader({ queue, text }: DeadFilter) {
         queue={queue}
         onQueue={(next) => navigate(`${path}${withParams(search, { queue: next, cursor: undefined })}`)}
       />
-      {total > 0 && <RedriveButton request={request} label={redriveText.all(total)} />}
+      {total > 0 && (
+        <ActionButton requiredRole="operator" onAction={redriveAll}>
+          {deadText.redriveTotal(total)}
+        </ActionButton>
+      )}
     </PageHeader>
   );
 }
@@ -74,12 +78,11 @@ function DeadHeader({ queue, text }: DeadFilter) {
  */
 function ErrorSearch(filter: DeadFilter) {
   const search = useSearch();
-  const searchesPayloads = useFeature('textSearch');
   const groups = useQuery(deadGroupsQuery(groupsFilter(filter), undefined, useRefresh(SLOW_REFRESH_MS)));
   if (groups.data?.groups.length === 0) return <ByJob {...filter} note={deadText.jobsFound} />;
   return (
     <>
-      {groups.data !== undefined && searchesPayloads && (
+      {groups.data !== undefined && (
         <p className={styles.found}>
           {deadText.errorsFound}{' '}
           <Link href={`/dead${withParams(search, { view: 'jobs', cursor: undefined })}`}>{deadText.searchJobs}</Link>
@@ -91,18 +94,11 @@ function ErrorSearch(filter: DeadFilter) {
 }
 
 function ByJob({ queue, text, note }: DeadFilter & { readonly note?: string }) {
-  const field = useFeature('textSearch') ? 'text' : 'errorText';
-  if (useIsMetaLoading()) return <Skeleton rows={12} label={deadText.loading} />;
   return (
     <DeadJobs
-      scope={{ ...(queue && { queue }), ...(text && { [field]: text }) }}
+      scope={{ ...(queue && { queue }), ...(text && { text }) }}
       note={note && <p className={styles.found}>{note}</p>}
       empty={text === undefined ? <NoDeadJobs queue={queue} /> : <NoMatchingJobs />}
     />
   );
-}
-
-function DeadTabs({ grouped }: { readonly grouped: boolean }) {
-  if (!useFeature('deadGroups')) return null;
-  return <ViewTabs label={deadText.views} views={VIEWS} current={grouped ? undefined : 'jobs'} />;
 }

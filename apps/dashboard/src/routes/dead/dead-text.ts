@@ -1,3 +1,5 @@
+import { formatCount } from '../../format/number.js';
+
 export const deadText = {
   title: 'Dead letters',
   loading: 'Loading dead jobs',
@@ -19,6 +21,7 @@ export const deadText = {
   retention: 'Older dead jobs may have been deleted under the retention settings of their queues.',
   redrive: 'Retry',
   redriveAll: 'Retry all',
+  redriveTotal: (count: number) => (count === 1 ? 'Retry the dead job' : `Retry all ${formatCount(count)}`),
   retryCause: 'These jobs never ran. Retry the dead jobs that they depend on, or their flows.',
   since: 'First failure',
   ago: 'ago',

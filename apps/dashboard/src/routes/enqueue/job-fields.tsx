@@ -1,6 +1,5 @@
 import type { EnqueueTarget } from '@holdfast/contract';
 import { type ChangeEvent, useId } from 'react';
-import { useFeature } from '../../api/meta.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { InputField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
@@ -16,7 +15,6 @@ interface JobFieldsProps {
 
 export function JobFields({ targets, draft, onChange }: JobFieldsProps) {
   const namesId = useId();
-  const hasLimits = useFeature('limits');
   const jobs = targets.find(({ queue }) => queue === draft.queue)?.jobs ?? [];
   const bind = (field: keyof JobDraft) => ({
     value: draft[field],
@@ -52,8 +50,8 @@ export function JobFields({ targets, draft, onChange }: JobFieldsProps) {
         <InputField label={enqueueText.delay} inputMode="decimal" {...bind('delaySeconds')} />
         <InputField label={enqueueText.priority} inputMode="numeric" {...bind('priority')} />
         <InputField label={enqueueText.retryFor} inputMode="decimal" {...bind('retryForSeconds')} />
-        {hasLimits && <InputField label={enqueueText.group} {...bind('group')} />}
-        {hasLimits && <InputField label={enqueueText.cost} inputMode="numeric" {...bind('cost')} />}
+        <InputField label={enqueueText.group} {...bind('group')} />
+        <InputField label={enqueueText.cost} inputMode="numeric" {...bind('cost')} />
       </div>
     </>
   );

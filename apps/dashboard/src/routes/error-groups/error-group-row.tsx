@@ -1,5 +1,4 @@
 import { Link } from 'wouter';
-import { useFeature } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/data/table.module.css';
 import { Icon } from '../../components/icon.js';
@@ -102,11 +101,9 @@ function GroupActions<Group extends ErrorGroup>({ group, kind }: Pick<ErrorGroup
   return (
     <div className={styles.groupActions}>
       <Link href={kind.hrefOf(group)}>{text.open(group.count)}</Link>
-      {useFeature('bulk') && (
-        <ActionButton requiredRole="admin" size="small" variant="quiet" onAction={() => openDialog(group, 'remove')}>
-          {text.removeAll}
-        </ActionButton>
-      )}
+      <ActionButton requiredRole="admin" size="small" variant="quiet" onAction={() => openDialog(group, 'remove')}>
+        {text.removeAll}
+      </ActionButton>
     </div>
   );
 }

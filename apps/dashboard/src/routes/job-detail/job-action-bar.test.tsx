@@ -16,7 +16,7 @@ async function showActions(change: Partial<JobRow>): Promise<void> {
   mockApi({ 'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: {} } }) });
   const payload = { encoding: 'text', text: '{}', bytes: 2, truncated: false } as const;
   const job: JobResponse['job'] = { ...deadJob(change), payload, attemptLog: [], acts: [] };
-  renderInPage(<JobActionBar job={job} />);
+  renderInPage(<JobActionBar job={job} why={[]} />);
   await userEvent.click(await screen.findByRole('button', { name: 'More' }));
 }
 

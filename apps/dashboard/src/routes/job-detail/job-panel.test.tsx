@@ -18,7 +18,7 @@ function jobAfter(...attempts: number[]) {
     error: { class: 'Error', message: 'no', stack: `stack ${attempt}` },
   }));
   const payload = { encoding: 'text', text: '{}', bytes: 2 };
-  return { body: { job: { ...deadJob({ id: 'a' }), payload, acts: [], attemptLog } } };
+  return { body: { job: { ...deadJob({ id: 'a' }), payload, acts: [], attemptLog }, why: [] } };
 }
 
 function Freshness() {
@@ -46,7 +46,10 @@ it('leads with the latest error, and keeps an attempt expanded when the next one
 
 it('offers no actions on an internal job and explains why', async () => {
   const job = { ...jobAfter().body.job, queue: 'holdfast.activity' };
-  mockApi({ 'GET meta': () => ({ body: { role: 'admin', features: {} } }), 'GET jobs/a': () => ({ body: { job } }) });
+  mockApi({
+    'GET meta': () => ({ body: { role: 'admin', features: {} } }),
+    'GET jobs/a': () => ({ body: { job, why: [] } }),
+  });
   renderInPage(<Page />);
   await screen.findByText(/internal Holdfast job/);
   expect(screen.queryByRole('button', { name: /^(Retry|More)/ })).toBeNull();
@@ -62,8 +65,9 @@ it.each([
     'GET meta': () => ({ body: { role: 'admin', features: {}, readOnly } }),
     'GET jobs/a': () => ({ body: { job, why: [{ kind: 'leased', heartbeatAgeMs: 4000 }], serverTimeMs: 0 } }),
   });
-  renderInPage(<Page />);
+  const { client } = renderInPage(<Page />);
   await screen.findByRole('button', { name: 'Cancel job' });
+  await refreshPage(client);
   const { textContent } = await screen.findByRole('region', { name: 'Running' });
   expect(textContent).toContain('shop-a:1');
   expect(textContent.includes('Last heartbeat')).toBe(isShown);
@@ -83,7 +87,7 @@ it('hides the actions of an open job that was deleted, and does not mark the pag
 
 it('links a job to its schedule', async () => {
   const job = { ...jobAfter().body.job, schedule: { queue: 'reports', key: 'nightly sum', tickAtMs: 1000 } };
-  mockApi({ 'GET jobs/a': () => ({ body: { job } }) });
+  mockApi({ 'GET jobs/a': () => ({ body: { job, why: [] } }) });
   renderInPage(<Page />);
   const link = await screen.findByRole('link', { name: 'nightly sum' });
   expect(link.getAttribute('href')).toBe('/schedule?queue=reports&key=nightly+sum');
@@ -91,7 +95,7 @@ it('links a job to its schedule', async () => {
 
 it('says that a result was not saved', async () => {
   const job = { ...jobAfter().body.job, state: 'completed', resultLost: true };
-  mockApi({ 'GET jobs/a': () => ({ body: { job } }) });
+  mockApi({ 'GET jobs/a': () => ({ body: { job, why: [] } }) });
   renderInPage(<Page />);
   expect(await screen.findByText('Not saved: the result could not be stored, or the disk was full')).not.toBeNull();
 });
@@ -103,7 +107,7 @@ it.each(['', '\n    at send (/srv/mail/send.js:1:1)', '\n    at node:internal/ti
     job.attemptLog[0].error.stack = `Error: no${frames}\nfailing since 2027-01-04T12:00:00.000Z`;
     job.attemptLog[1].error.stack = `Error: no${frames}\nnot retried, because it was late (retryForMs)`;
     const retryLimit = { option: 'retryForMs', reason: 'it was late' };
-    mockApi({ 'GET jobs/a': () => ({ body: { job: { ...job, retryLimit } } }) });
+    mockApi({ 'GET jobs/a': () => ({ body: { job: { ...job, retryLimit }, why: [] } }) });
     renderInPage(<Page />);
     await userEvent.click(await screen.findByRole('button', { name: /^Attempt 1/ }));
     expect(screen.getByText(/not retried/i).textContent).toBe('It was not retried, because it was late (retryForMs).');
@@ -116,7 +120,7 @@ it.each([
   [null, '2'],
 ])('promises no number of attempts to a job with retryForMs and maxAttempts %j', async (maxAttempts, attempts) => {
   const job = { ...jobAfter(1, 2).body.job, state: 'scheduled', attempts: 2, maxAttempts, retryForMs: 300_000 };
-  mockApi({ 'GET jobs/a': () => ({ body: { job } }) });
+  mockApi({ 'GET jobs/a': () => ({ body: { job, why: [] } }) });
   renderInPage(<Page />);
   const fact = await screen.findByText(attempts, { selector: 'dd' });
   expect(fact.textContent).toMatch(/for up to 5.min/);

@@ -53,7 +53,7 @@ interface PanelHeaderProps extends JobPanelProps {
 }
 
 function PanelHeader({ id, response, heading, onClose }: PanelHeaderProps) {
-  const { job, steps, why } = response ?? {};
+  const job = response?.job;
   return (
     <header className={styles.header}>
       <div className={styles.identity}>
@@ -69,7 +69,7 @@ function PanelHeader({ id, response, heading, onClose }: PanelHeaderProps) {
         </div>
         {job !== undefined && isInternalQueue(job.queue) && <p className={styles.note}>{jobText.internal}</p>}
       </div>
-      {job !== undefined && !isInternalQueue(job.queue) && <JobActionBar job={job} steps={steps} why={why} />}
+      {response !== undefined && !isInternalQueue(response.job.queue) && <JobActionBar {...response} />}
       <Button variant="quiet" square aria-label={jobText.close} onClick={onClose}>
         <Icon name="close" />
       </Button>

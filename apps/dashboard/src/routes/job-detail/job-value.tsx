@@ -1,12 +1,10 @@
 import type { JobResponse } from '@holdfast/contract';
-import { useSupportsActions } from '../../api/meta.js';
 import { PayloadView } from '../../components/data/payload-view.js';
 import { apiUrl } from '../../mount.js';
 import { jobText } from './job-text.js';
 
 /** The payload or result of a job, with a download if it is too large to show. */
 export function JobValue({ job, part }: Pick<JobResponse, 'job'> & { readonly part: 'payload' | 'result' }) {
-  const supportsActions = useSupportsActions();
   const value = job[part];
   if (value === undefined) return null;
   return (
@@ -14,7 +12,7 @@ export function JobValue({ job, part }: Pick<JobResponse, 'job'> & { readonly pa
       title={jobText[part]}
       size={jobText.bytes(value.bytes)}
       payload={value}
-      downloadUrl={supportsActions && value.truncated ? apiUrl(['jobs', job.id, part]).href : undefined}
+      downloadUrl={value.truncated ? apiUrl(['jobs', job.id, part]).href : undefined}
       text={jobText.payloadView}
     />
   );

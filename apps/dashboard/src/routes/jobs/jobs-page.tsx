@@ -110,7 +110,7 @@ function useJobsFilter(view: JobsView): JobsFilter {
 
 function filterProblemOf(error: Error | null): string | undefined {
   if (!(error instanceof ApiProblem) || error.code === 'CURSOR_INVALID') return undefined;
-  return error.status === 400 || error.code === 'NOT_SUPPORTED' ? error.detail : undefined;
+  return error.status === 400 ? error.detail : undefined;
 }
 
 interface ResultsProps extends JobSearch {

@@ -43,7 +43,6 @@ export const jobsText = {
   selectAll: (total?: number) => `Select all ${matchingJobs(total)}`,
   selectFirst: 'Select jobs first.',
   tooMany: 'Select at most 1,000 individual jobs, or select all matching jobs.',
-  bulkUnsupported: 'This store does not support bulk operations.',
   actionLabel: (action: JobActionKind, count: number) => {
     const jobs = formatNoun(count, 'job');
     if (action === 'runNow') return `Run ${jobs} now`;

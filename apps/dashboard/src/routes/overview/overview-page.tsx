@@ -49,7 +49,7 @@ function Overview({ response }: { readonly response: OverviewResponse }) {
       {(!isFirstVisit || Boolean(attention.data?.total)) && (
         <AttentionList response={attention.data} failed={attention.isError} />
       )}
-      {response.totals && <OverviewStats totals={response.totals} />}
+      <OverviewStats totals={response.totals} />
       {queues.data && isFirstVisit ? (
         <>
           {queues.data.total.value > 0 && <TopQueues response={queues.data} />}

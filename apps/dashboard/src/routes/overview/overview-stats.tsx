@@ -12,7 +12,7 @@ import { useFreshness } from '../../live/freshness.js';
 import { overviewText } from './overview-text.js';
 
 /** The work that is waiting or running. Dead jobs are reported as problems instead. */
-export function OverviewStats({ totals }: Required<Pick<OverviewResponse, 'totals'>>) {
+export function OverviewStats({ totals }: Pick<OverviewResponse, 'totals'>) {
   const counts = { ...totals.counts, retrying: totals.retrying };
   const oldestAtMs = totals.oldestReadyAtMs;
   const history = useHistory().data;

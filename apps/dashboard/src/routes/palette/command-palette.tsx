@@ -4,7 +4,6 @@ import { Dialog as Radix } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { getJson } from '../../api/http.js';
-import { useFeature } from '../../api/meta.js';
 import { queueNamesQuery } from '../../api/overview.js';
 import { classNames } from '../../components/class-names.js';
 import { useListbox } from '../../components/controls/use-listbox.js';
@@ -12,7 +11,6 @@ import { Icon } from '../../components/icon.js';
 import { useRestoreFocus } from '../../components/overlays/dialog.js';
 import dialog from '../../components/overlays/dialog.module.css';
 import { useKeepRange } from '../../history/use-time-range.js';
-import { usePages } from '../../layout/pages.js';
 import { togglePause } from '../../live/pause.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useSetting } from '../../settings/stored-setting.js';
@@ -22,7 +20,6 @@ import { useDeniedReason } from '../actions/action-button.js';
 import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { useResume } from '../actions/use-resume.js';
 import { savedViews } from '../jobs/views/saved-views.js';
-import { useRedriveDialog } from '../redrive/redrive-provider.js';
 import styles from './command-palette.module.css';
 import { type Command, commandsOf, matching, searchesFor } from './commands.js';
 import { closePalette, togglePalette, usePaletteOpen } from './palette-open.js';
@@ -136,23 +133,17 @@ function CommandSearch() {
 function useCommands(): readonly Command[] {
   const [, navigate] = useLocation();
   const openDialog = useActionDialog();
-  const redrive = useRedriveDialog();
   const resume = useResume();
   const canOperate = useDeniedReason('operator') === undefined;
-  const supportsBulk = useFeature('bulk');
   const queues = useInitialQueues();
   const views = useSetting(savedViews);
-  const pages = usePages();
   const keepRange = useKeepRange();
   return commandsOf({
-    pages,
     queues,
     views,
     canOperate,
-    supportsBulk,
     go: (href) => navigate(keepRange(href)),
     openDialog,
-    redrive,
     resume,
     togglePause,
     toggleTimeZone,

@@ -1,17 +1,13 @@
 import { expect, it, vi } from 'vitest';
-import { PAGES } from '../../layout/pages.js';
 import { type CommandContext, commandsOf, matching, searchesFor } from './commands.js';
 
 function context(change: Partial<CommandContext> = {}): CommandContext {
   return {
-    pages: PAGES,
     queues: [{ name: 'receipts' }, { name: 'evil/queue ?#', isPaused: true }],
     views: [{ name: 'VIP that failed', search: '?state=dead&q=payload.vip%3Atrue' }],
     canOperate: true,
-    supportsBulk: true,
     go: vi.fn(),
     openDialog: vi.fn(),
-    redrive: vi.fn(),
     resume: vi.fn(),
     togglePause: vi.fn(),
     toggleTimeZone: vi.fn(),
@@ -69,10 +65,14 @@ it.each([
   expect(go).toHaveBeenCalledWith(path);
 });
 
-it('offers nothing that leads to a page that the store does not support', () => {
-  const pages = PAGES.filter(({ feature }) => feature === undefined);
-  const labels = commandsOf(context({ pages })).map(({ label }) => label);
-  expect(labels.filter((label) => /flow|schedule/i.test(label))).toEqual([]);
+it.each([
+  ['retry all', { state: 'dead' }],
+  ['retry receipts', { state: 'dead', queue: 'receipts' }],
+])('opens the bulk dialog for "%s"', (text, filter) => {
+  const given = context({ queues: text === 'retry all' ? [] : [{ name: 'receipts', hasDeadJobs: true }] });
+  run(given, text);
+  const target = { action: { kind: 'redrive' }, selection: { filter } };
+  expect(given.openDialog).toHaveBeenCalledWith({ kind: 'bulk', target });
 });
 
 it('opens the queue whose whole name was typed', () => {

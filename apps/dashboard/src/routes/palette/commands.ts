@@ -1,12 +1,12 @@
 import type { QueueNamesResponse } from '@holdfast/contract';
 import { visibleText } from '../../format/untrusted-text.js';
-import type { PageEntry } from '../../layout/pages.js';
+import { PAGES } from '../../layout/pages.js';
 import type { Theme } from '../../settings/theme.js';
 import type { ActionRequest } from '../actions/action-dialog-provider.js';
+import { redriveAllRequest } from '../bulk/redrive-requests.js';
 import { token } from '../jobs/filter/filter-tokens.js';
 import type { SavedView } from '../jobs/views/saved-views.js';
 import { queueHref } from '../queue/queue-href.js';
-import type { RedriveRequest } from '../redrive/redrive-dialog.js';
 import { SCHEDULE_WARNINGS_HREF, schedulesHref } from '../schedules/schedule-href.js';
 import { paletteText } from './palette-text.js';
 
@@ -20,15 +20,12 @@ export interface Command {
 
 /** The data and callbacks that commands need, injected so that they can be tested without rendering. */
 export interface CommandContext {
-  readonly pages: readonly PageEntry[];
   readonly queues: QueueNamesResponse['queues'];
   readonly views: readonly SavedView[];
   /** If false, only commands that change nothing on the server are offered. */
   readonly canOperate: boolean;
-  readonly supportsBulk: boolean;
   go(path: string): void;
   openDialog(request: ActionRequest): void;
-  redrive(request: RedriveRequest): void;
   resume(queue: string): void;
   togglePause(): void;
   toggleTimeZone(): void;
@@ -38,7 +35,7 @@ export interface CommandContext {
 const THEMES: readonly Theme[] = ['light', 'dark', 'system'];
 
 export function commandsOf(context: CommandContext): readonly Command[] {
-  const pages = context.pages.map((page) => ({
+  const pages = PAGES.map((page) => ({
     group: 'go' as const,
     label: page.title,
     key: `g ${page.key}`,
@@ -56,11 +53,7 @@ export function commandsOf(context: CommandContext): readonly Command[] {
   }));
   return [
     ...pages,
-    ...ifSchedules(context, {
-      group: 'go',
-      label: paletteText.scheduleWarnings,
-      run: () => context.go(SCHEDULE_WARNINGS_HREF),
-    }),
+    { group: 'go', label: paletteText.scheduleWarnings, run: () => context.go(SCHEDULE_WARNINGS_HREF) },
     ...views,
     ...context.queues.flatMap((queue) => queueCommands(queue, context)),
     ...(context.canOperate
@@ -68,7 +61,7 @@ export function commandsOf(context: CommandContext): readonly Command[] {
           {
             group: 'action' as const,
             label: paletteText.redriveAll,
-            run: () => context.redrive({ kind: 'allDead', queue: undefined }),
+            run: () => context.openDialog(redriveAllRequest()),
           },
         ]
       : []),
@@ -76,10 +69,6 @@ export function commandsOf(context: CommandContext): readonly Command[] {
     { group: 'action', label: paletteText.timeZone, run: context.toggleTimeZone },
     ...themes,
   ];
-}
-
-function ifSchedules({ pages }: CommandContext, command: Command): readonly Command[] {
-  return pages.some(({ feature }) => feature === 'schedules') ? [command] : [];
 }
 
 function queueCommands(
@@ -93,11 +82,7 @@ function queueCommands(
     { group, label: shown, run: () => context.go(queueHref(name)) },
     { group, label: paletteText.jobsOf(shown), run: () => context.go(`/jobs?queue=${path}`) },
     { group, label: paletteText.deadOf(shown), run: () => context.go(`/dead?queue=${path}`) },
-    ...ifSchedules(context, {
-      group,
-      label: paletteText.schedulesOf(shown),
-      run: () => context.go(schedulesHref(name)),
-    }),
+    { group, label: paletteText.schedulesOf(shown), run: () => context.go(schedulesHref(name)) },
   ];
   if (!context.canOperate) return views;
   const pause = !isPaused
@@ -115,9 +100,9 @@ function queueCommands(
   const redrive = {
     group,
     label: paletteText.redriveAllOf(shown),
-    run: () => context.redrive({ kind: 'allDead', queue: name }),
+    run: () => context.openDialog(redriveAllRequest(name)),
   };
-  return [...views, ...(context.supportsBulk ? [pause, drain] : []), ...(hasDeadJobs ? [redrive] : [])];
+  return [...views, pause, drain, ...(hasDeadJobs ? [redrive] : [])];
 }
 
 /**

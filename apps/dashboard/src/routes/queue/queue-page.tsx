@@ -58,7 +58,6 @@ export default function QueuePage() {
 function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs: number }) {
   const { name, paused } = queue;
   const jobs = useJobSearch({ queue: name }, undefined, useRefresh(SLOW_REFRESH_MS)).first;
-  const hasLimits = useFeature('limits');
   return (
     <>
       <PageHeader title={visibleText(name)} note={queueText.title}>
@@ -66,7 +65,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
         <div className={styles.actions}>
           <PauseButton queue={queue} label={paused === undefined ? queueText.pause : queueText.resume} />
           <QueueMenu queue={queue} label={queueText.more}>
-            {(close) => hasLimits && <SectionItems onChoose={close} />}
+            {(close) => <SectionItems onChoose={close} />}
           </QueueMenu>
         </div>
       </PageHeader>
@@ -82,7 +81,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
         <ThroughputChart queue={name} />
         <RecentJobs queue={name} query={jobs} />
       </div>
-      {hasLimits && !jobs.isPending && <LimitSections queue={name} recentJobs={jobs.data?.rows ?? []} />}
+      {!jobs.isPending && <LimitSections queue={name} recentJobs={jobs.data?.rows ?? []} />}
       <QueueSteps queue={name} />
       <QueueCharts queue={name} />
       <Section title={queueText.names.title}>

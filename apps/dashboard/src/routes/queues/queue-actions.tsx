@@ -1,6 +1,5 @@
 import type { QueueSummary } from '@holdfast/contract';
 import type { ReactNode } from 'react';
-import { useFeature } from '../../api/meta.js';
 import { Icon } from '../../components/icon.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { visibleText } from '../../format/untrusted-text.js';
@@ -8,7 +7,6 @@ import { ActionButton } from '../actions/action-button.js';
 import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { actionLabels, actionText } from '../actions/action-text.js';
 import { useResume } from '../actions/use-resume.js';
-import { jobsText } from '../jobs/jobs-text.js';
 import { queuesText } from './queues-text.js';
 
 interface QueueButtonProps {
@@ -26,7 +24,6 @@ interface QueueMenuProps extends QueueButtonProps {
 
 export function QueueMenu({ queue, label, children }: QueueMenuProps) {
   const openDialog = useActionDialog();
-  const canPlan = useFeature('bulk');
   const whenEmpty = queue.counts.ready + queue.counts.scheduled === 0 ? queuesText.noWaitingJobs : undefined;
   const target = { action: { kind: 'drain' }, selection: { filter: { queue: queue.name } } } as const;
   return (
@@ -40,7 +37,7 @@ export function QueueMenu({ queue, label, children }: QueueMenuProps) {
           <ActionButton
             variant="item"
             requiredRole="operator"
-            disabledReason={canPlan ? whenEmpty : jobsText.bulkUnsupported}
+            disabledReason={whenEmpty}
             onAction={() => {
               close();
               openDialog({ kind: 'bulk', target });

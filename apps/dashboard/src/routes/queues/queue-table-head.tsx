@@ -14,10 +14,9 @@ interface QueueTableHeadProps {
   /** Makes the headers links that change the order. */
   readonly order: QueueOrder | undefined;
   readonly showStatus: boolean;
-  readonly supportsActions: boolean;
 }
 
-export function QueueTableHead({ order, showStatus, supportsActions }: QueueTableHeadProps) {
+export function QueueTableHead({ order, showStatus }: QueueTableHeadProps) {
   const search = useSearch();
   const head = (
     sort: Exclude<QueueOrder['sort'], 'scheduled'>,
@@ -57,11 +56,9 @@ export function QueueTableHead({ order, showStatus, supportsActions }: QueueTabl
         <th scope="col" className={styles.spark}>
           {columns.throughput}
         </th>
-        {supportsActions && (
-          <th scope="col" className={styles.actions}>
-            <span className={styles.hidden}>{columns.actions}</span>
-          </th>
-        )}
+        <th scope="col" className={styles.actions}>
+          <span className={styles.hidden}>{columns.actions}</span>
+        </th>
       </tr>
     </thead>
   );

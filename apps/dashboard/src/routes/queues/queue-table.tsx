@@ -1,7 +1,6 @@
 import type { HistoryCounts, JobState, QueueRates, QueueRow, QueuesResponse } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { useSupportsActions } from '../../api/meta.js';
 import { countIn } from '../../api/overview.js';
 import { classNames } from '../../components/class-names.js';
 import { Sparkline } from '../../components/data/sparkline.js';
@@ -35,7 +34,6 @@ interface QueueTableProps {
 
 /** Rows keep their places while the pointer is on a link or button, so that a click cannot reach another queue. */
 export default function QueueTable({ response, order, listKey = '', showStatus = true }: QueueTableProps) {
-  const columns = { showStatus, supportsActions: useSupportsActions() };
   const [isAiming, setIsAiming] = useState(false);
   const { rows } = useStableRows(
     listKey,
@@ -45,13 +43,13 @@ export default function QueueTable({ response, order, listKey = '', showStatus =
   return (
     <div className={table.frame}>
       <table className={classNames(table.table, table.figures, styles.queues)} aria-label={queuesText.title}>
-        <QueueTableHead order={order} {...columns} />
+        <QueueTableHead order={order} showStatus={showStatus} />
         <tbody
           onPointerMove={({ target }) => setIsAiming((target as Element).closest('a, button') !== null)}
           onPointerLeave={() => setIsAiming(false)}
         >
           {rows.map(({ id, queue }) => (
-            <Row key={id} queue={queue} nowMs={response.serverTimeMs} {...columns} />
+            <Row key={id} queue={queue} nowMs={response.serverTimeMs} showStatus={showStatus} />
           ))}
         </tbody>
       </table>
@@ -63,11 +61,9 @@ interface RowProps {
   readonly queue: QueueRow;
   readonly nowMs: number;
   readonly showStatus: boolean;
-  /** Whether the server supports queue actions. */
-  readonly supportsActions: boolean;
 }
 
-function Row({ queue, nowMs, showStatus, supportsActions }: RowProps) {
+function Row({ queue, nowMs, showStatus }: RowProps) {
   const keepRange = useKeepRange();
   const { history } = queue;
   const address = encodeURIComponent(queue.name);
@@ -103,14 +99,12 @@ function Row({ queue, nowMs, showStatus, supportsActions }: RowProps) {
         <RateText rates={queue.rates} />
       </td>
       <td className={styles.spark}>{history?.trend.some(Boolean) && <Trend history={history} />}</td>
-      {supportsActions && (
-        <td className={styles.actions}>
-          <div className={styles.buttons}>
-            <PauseButton queue={queue} />
-            <QueueMenu queue={queue} />
-          </div>
-        </td>
-      )}
+      <td className={styles.actions}>
+        <div className={styles.buttons}>
+          <PauseButton queue={queue} />
+          <QueueMenu queue={queue} />
+        </div>
+      </td>
     </tr>
   );
 }

@@ -8,7 +8,7 @@ import {
 } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 
-export interface VisibleQueues extends Required<Pick<OverviewResponse, 'totals'>> {
+export interface VisibleQueues extends Pick<OverviewResponse, 'totals'> {
   readonly queues: readonly (QueueSummary & { readonly rates: QueueRates })[];
 }
 

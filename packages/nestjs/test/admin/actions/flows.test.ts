@@ -30,7 +30,6 @@ async function startWithFlow() {
 
 it('lists a flow, and says what its suspended job waits for', async () => {
   const { get, post, job, id, jobs } = await startWithFlow();
-  expect((await get('meta')).body.features.flows).toBe(true);
   expect((await get('flows?state=running')).body.flows).toMatchObject([{ id, name: 'thumbnail' }]);
   expect((await get('flows?state=dead')).body.flows).toEqual([]);
   expect(await job(jobs.resize)).toMatchObject({
@@ -108,7 +107,6 @@ it('has no flows on a store without end notices', async () => {
         name === 'capabilities' ? { ...target.capabilities, endNotices: false } : target[name as never],
     });
   const { get } = await start('express', withoutNotices);
-  expect((await get('meta')).body.features.flows).toBe(false);
   expect((await get('flows').expect(501)).body.code).toBe('NOT_SUPPORTED');
 });
 

@@ -229,7 +229,6 @@ it('shows schedules but rejects actions on a read-only store', async () => {
 
 it('reports a store without entries as unsupported, and keeps its attention route working', async () => {
   const { get } = await start({ overrides: { entries: undefined } });
-  expect((await get('meta')).body.features.schedules).toBe(false);
   expect((await get('schedules').expect(501)).body.code).toBe('NOT_SUPPORTED');
   await get('attention').expect(200);
 });

@@ -127,7 +127,6 @@ it('shares a listing between requests for two seconds', async () => {
 
 it('rejects limits and group filters on a store without them', async () => {
   const { add, get, post } = await start('express', withoutLimits);
-  expect((await get('meta')).body.features.limits).toBe(false);
   for (const path of ['limits?queue=sync', 'groups?queue=sync', 'jobs?q=group:a', 'export?group=a']) {
     expect((await get(path).expect(501)).body.code).toBe('NOT_SUPPORTED');
   }

@@ -26,7 +26,7 @@ interface AnswerProps {
 
 /** What a user who opens the job wants to know: why it failed, why it waits, how far it is, or what it returned. */
 export function JobAnswer({ response }: AnswerProps) {
-  const { job, why = [] } = response;
+  const { job, why } = response;
   if (wasStoppedByFlow(job)) return <NeverRan response={response} />;
   const error = currentError(response);
   if (error !== undefined) return <Failure response={response} error={error} />;
@@ -48,14 +48,14 @@ function wasStoppedByFlow(job: JobResponse['job']): boolean {
 }
 
 /** The error of a job that is dead, or that waits for its own retry or that of a step. Only attempts have a stack. */
-export function currentError({ job, why = [], waitingStep }: JobResponse): JobError | undefined {
+export function currentError({ job, why, waitingStep }: JobResponse): JobError | undefined {
   if (wasStoppedByFlow(job)) return undefined;
   const hasFailed = job.state === 'dead' || why.some(({ kind }) => kind === 'retry');
   return hasFailed ? (job.attemptLog.at(-1)?.error ?? job.lastError) : waitingStep?.error;
 }
 
 function Failure({ response, error }: AnswerProps & { readonly error: JobError }) {
-  const { job, why = [], steps, sameError } = response;
+  const { job, why, steps, sameError } = response;
   const { retryLimit } = job;
   const isDead = job.state === 'dead';
   const chunkSize = job.attemptLog.at(-1)?.chunkSize;

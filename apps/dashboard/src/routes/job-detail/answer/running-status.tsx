@@ -15,7 +15,7 @@ import { explainReason, statusText } from './status-explanation-text.js';
 const { properties } = jobText;
 
 export function RunningStatus({ response, lease }: { readonly response: JobResponse; readonly lease: LeaseFacts }) {
-  const { job, why = [], stepTimes = [], serverTimeMs } = response;
+  const { job, why, stepTimes = [], serverTimeMs } = response;
   const nowMs = useServerNow();
   // A read-only store does not see the renewals of a lease.
   const seesRenewals = useReadOnly() === undefined;

@@ -1,6 +1,5 @@
 import type { JobResponse, ShownStep, WhyReason } from '@holdfast/contract';
 import { Link } from 'wouter';
-import { useSupportsActions } from '../../../api/meta.js';
 import { displayState, StateBadge } from '../../../components/data/state-badge.js';
 import { Icon } from '../../../components/icon.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
@@ -22,9 +21,9 @@ import { explainReason, statusText } from './status-explanation-text.js';
 
 /** Explains why a job is not running, with the action that ends each wait. The most important reason comes first. */
 export function StatusExplanation({ response }: { readonly response: JobResponse }) {
-  const { job, why = [], waitingStep } = response;
+  const { job, why, waitingStep } = response;
   const nowMs = useServerNow();
-  const allowsActions = useSupportsActions() && !isInternalQueue(job.queue);
+  const allowsActions = !isInternalQueue(job.queue);
   return (
     <ul className={styles.reasons}>
       {why.map((reason) => (

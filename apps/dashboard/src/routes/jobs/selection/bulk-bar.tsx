@@ -1,17 +1,15 @@
 import type { BulkTarget, JobFilter, JobState, Total } from '@holdfast/contract';
 import type { JobActionKind } from '../../../api/actions.js';
-import { useFeature } from '../../../api/meta.js';
 import { Button } from '../../../components/controls/button.js';
 import { showToast } from '../../../components/feedback/toasts.js';
 import { focusedRow } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
-import { ActionButton } from '../../actions/action-button.js';
+import { ActionButton, useDeniedReason } from '../../actions/action-button.js';
 import { useActionDialog } from '../../actions/action-dialog-provider.js';
 import { actionLabels } from '../../actions/action-text.js';
-import { roleFor, useJobActions } from '../../actions/job-actions.js';
+import { actionsFor, roleFor } from '../../actions/job-actions.js';
 import { actionOf } from '../../bulk/incomplete-action.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
-import { useRedriveIfAllowed } from '../../redrive/redrive-button.js';
 import { jobsText } from '../jobs-text.js';
 import styles from './bulk-bar.module.css';
 import type { JobSelection } from './selection.js';
@@ -46,20 +44,15 @@ export function BulkBar({ selection, state, total, matching, shown }: BulkBarPro
         count={selection.all ? exactTotal : selection.size}
         currentSelection={currentSelection}
       />
-      {!selection.all && matching && exactTotal !== shown && <SelectAll selection={selection} total={exactTotal} />}
+      {!selection.all && matching && exactTotal !== shown && (
+        <Button variant="quiet" size="small" onClick={selection.selectAll}>
+          {jobsText.selectAll(exactTotal)}
+        </Button>
+      )}
       <Button variant="quiet" size="small" onClick={selection.clear}>
         {jobsText.clear}
       </Button>
     </section>
-  );
-}
-
-function SelectAll({ selection, total }: { readonly selection: JobSelection; readonly total: number | undefined }) {
-  if (!useFeature('bulk')) return null;
-  return (
-    <Button variant="quiet" size="small" onClick={selection.selectAll}>
-      {jobsText.selectAll(total)}
-    </Button>
   );
 }
 
@@ -75,26 +68,20 @@ interface BulkActionsProps extends Pick<BulkBarProps, 'selection' | 'state'> {
  */
 function BulkActions({ selection, state, count, currentSelection }: BulkActionsProps) {
   const openDialog = useActionDialog();
-  const supportsBulk = useFeature('bulk');
-  const { redrive } = useRedriveIfAllowed();
-  const actions = useJobActions(state);
-  const run = (action: JobActionKind) => {
-    if (action === 'redrive' && !supportsBulk) redrive({ kind: 'ids', ids: selection.ids, onDone: selection.clear });
-    else
-      openDialog({
-        kind: 'bulk',
-        target: { action: actionOf(action), selection: currentSelection() },
-        onDone: selection.clear,
-      });
-  };
+  const run = (action: JobActionKind) =>
+    openDialog({
+      kind: 'bulk',
+      target: { action: actionOf(action), selection: currentSelection() },
+      onDone: selection.clear,
+    });
   const disabledReason = !selection.all && selection.size > IDS_MAX ? jobsText.tooMany : undefined;
-  return actions.map((action, index) => (
+  return actionsFor(state).map((action, index) => (
     <ActionButton
       key={action}
       requiredRole={roleFor(action)}
       variant={action === 'redrive' && state === 'dead' ? 'primary' : 'plain'}
       size="small"
-      disabledReason={disabledReason ?? (action === 'redrive' || supportsBulk ? undefined : jobsText.bulkUnsupported)}
+      disabledReason={disabledReason}
       onAction={() => run(action)}
     >
       {index === 0 && state !== undefined && count !== undefined
@@ -111,35 +98,28 @@ function useBarKeys(
   currentSelection: BulkActionsProps['currentSelection'],
 ): void {
   const { openId } = useOpenJob();
-  const { redrive, deniedReason } = useRedriveIfAllowed();
+  const deniedReason = useDeniedReason('operator');
   const openDialog = useActionDialog();
-  const supportsBulk = useFeature('bulk');
   const targetIds = () => {
     // Prefer the open job: when its row leaves the list, focus moves to another job automatically.
     const one = openId ?? focusedRow()?.dataset.row;
     return selection.size > 0 ? selection.ids : one === undefined ? [] : [one];
   };
-  const redriveTargets = () => {
+  const run = (kind: 'redrive' | 'remove') => {
     const ids = targetIds();
-    const onDone = selection.clear;
-    if (deniedReason !== undefined) showToast({ tone: 'notice', text: deniedReason });
-    else if (selection.all && supportsBulk)
-      openDialog({ kind: 'bulk', target: { action: { kind: 'redrive' }, selection: currentSelection() }, onDone });
-    else if (ids.length === 0) showToast({ tone: 'notice', text: jobsText.selectFirst });
-    else redrive({ kind: 'ids', ids, onDone });
-  };
-  const removeTargets = () => {
-    const ids = targetIds();
-    if (!supportsBulk || (ids.length === 0 && !selection.all))
-      showToast({ tone: 'notice', text: jobsText.selectFirst });
+    if (ids.length === 0 && !selection.all) showToast({ tone: 'notice', text: jobsText.selectFirst });
     else {
       const jobs = selection.all ? currentSelection() : { ids };
-      openDialog({ kind: 'bulk', target: { action: { kind: 'remove' }, selection: jobs }, onDone: selection.clear });
+      openDialog({ kind: 'bulk', target: { action: { kind }, selection: jobs }, onDone: selection.clear });
     }
+  };
+  const redriveTargets = () => {
+    if (deniedReason === undefined) run('redrive');
+    else showToast({ tone: 'notice', text: deniedReason });
   };
   useShortcuts({
     ...(state === undefined || state === 'dead' ? { r: redriveTargets } : {}),
-    '#': removeTargets,
+    '#': () => run('remove'),
     ...((selection.size > 0 || selection.all) && openId === undefined ? { Escape: selection.clear } : {}),
   });
 }
