@@ -6,6 +6,8 @@ import { move, POSTGRES } from './move/move-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const AT = ['--at', '2200-01-01 09:00', '--tz', 'Asia/Tokyo'];
+/** The feature bits. The audit trail sets the first. */
+const [ENTRIES, RESCHEDULE] = [1, 32];
 const RESCHEDULED = { state: 'scheduled', runAtMs: Date.UTC(2200, 0), acts: [{ act: 'reschedule' }] };
 
 async function sampleLog() {
@@ -30,14 +32,14 @@ it('reschedules the matching jobs once each, and says why it skips one', async (
   for (const id of ids.slice(0, 2)) expect(await jobIn(directory, id)).toMatchObject(RESCHEDULED);
 });
 
-it('leaves the format of the log alone until a job is rescheduled', async () => {
+it('does not set its feature bit until a job is rescheduled', async () => {
   const { directory, ids } = await sampleLog();
   for (const time of [[], ['--at', 'soon'], ['--at', '2020-01-01'], ['--delay', '9999d'], [...AT, '--delay', '1h']])
     expect((await holdfast(['reschedule', directory, ids[0], ...time])).code).toBe(2);
   expect((await holdfast(['reschedule', directory, '--all', '--dry-run', ...AT])).out).toContain('up to 3 jobs');
   const { code, out } = await holdfast(['reschedule', directory, ids[2], '--delay', '1h', '--json']);
   expect([code > 0, JSON.parse(out).reasons]).toEqual([true, { [ids[2]]: 'expiry' }]);
-  expect(await featuresOf(directory)).toBe(0);
+  expect(await featuresOf(directory)).toBe(ENTRIES);
 });
 
 it('keeps the time and its feature bit through repairs and moves', async (context) => {
@@ -50,7 +52,7 @@ it('keeps the time and its feature bit through repairs and moves', async (contex
   await move([url, moved, '--schema', name]);
   await holdfast(['repair', moved, '--to', both]);
   for (const log of [repaired, moved, both]) {
-    expect(await featuresOf(log)).toBe(32);
+    expect(await featuresOf(log)).toBe(ENTRIES | RESCHEDULE);
     expect(await jobIn(log, ids[0])).toMatchObject(RESCHEDULED);
   }
 });
