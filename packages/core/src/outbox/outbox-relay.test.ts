@@ -106,7 +106,6 @@ describe('OutboxRelay', () => {
 
   it("applies a row's retryForMs, or else the queue's default", async () => {
     const written = [9000, null].map((retryForMs) => newRow(jsonCodec, 'send', {}, { retryForMs })[2]);
-    // A relay of release 0.4.0 would reject the option, but accepts the header.
     expect(written[0]).toBe('{"headers":{"holdfast-retry-for":"9000"}}');
     for (const options of [...written, '{"retryForMs":7000}', undefined, '{"retryForMs":7}']) outbox.add({ options });
     const queue = new Queue('receipts', { store, defaults: { retryForMs: 5000 } });

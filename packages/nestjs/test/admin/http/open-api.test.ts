@@ -79,7 +79,6 @@ async function addJobsWithSteps(store: JobStore) {
   const worker = startWorker({
     store,
     queue: 'orders',
-    steps: true,
     handlers: { order, refund, pack: () => 'packed' },
   });
   await expect.poll(() => orders.steps(id), { timeout: 20_000 }).toHaveLength(2);
