@@ -1,4 +1,4 @@
-import type { Alert, EntryStore, EntryWrite, Incident, JobStore } from '@holdfast/contract';
+import type { Alert, EntryWrite, Incident } from '@holdfast/contract';
 import { SeededRandom } from '@holdfast/testing';
 import { addValue, newDistribution } from '../../packages/core/src/history/distribution.js';
 import { slotWrites } from '../../packages/core/src/history/history-table.js';
@@ -18,7 +18,7 @@ const EXPIRIES = 6;
  * storage code, because running that many jobs takes minutes. Returns a lookup of each queue's completions.
  */
 export async function seedHistory(app: DashboardApp): Promise<(queue: string) => number> {
-  const store = app.store as JobStore & EntryStore;
+  const store = app.store;
   const shop = new SimulatedShop();
   for (let hourAgo = AGO.start; hourAgo > 0; hourAgo -= 60) {
     const changes = new Changes();

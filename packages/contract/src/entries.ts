@@ -2,33 +2,8 @@
  * Entries are versioned key-value pairs that a store keeps beside its jobs. Features such as schedules and the audit
  * trail are built on them once, for all stores. The store interprets only those that hold limits or retention.
  */
-import type { JobError, JobId, JobState, LeaseToken, NewJob } from './job.js';
+import type { JobError, JobId, LeaseToken, NewJob } from './job.js';
 import type { ActionOrigin } from './job-selection.js';
-
-/** The methods of a store that keeps entries. A store implements all of them or none. */
-export interface EntryStore<Transaction = never> {
-  /** Reads entries of one namespace, as of one moment. The result includes every commit that has resolved. */
-  entries(query: EntryQuery, options?: EntryReadOptions): Promise<EntryPage>;
-
-  /**
-   * Applies all of the change or none of it, and resolves once it is durable. A `conflict` changed nothing, and a read
-   * that follows it sees the write that caused it.
-   * @throws InvalidArgumentError, InvalidJobError (rejected)
-   * @throws StoreFullError, StoreReadOnlyError, StoreClosedError (rejected)
-   * @throws StoreFailedError, which is safe to retry if a write has `ifVersion`
-   */
-  commit(change: Commit, options?: CommitOptions<Transaction>): Promise<CommitResult>;
-
-  /** Returns the states of up to 1,000 jobs in input order, without reading their payloads or histories. */
-  jobStates(ids: readonly JobId[]): Promise<(JobState | 'missing')[]>;
-
-  /**
-   * Calls the listener soon after a commit by any process has written to the namespace. Best effort: calls may be
-   * combined, repeated or, when a connection breaks, lost. Does not keep the process alive.
-   * @returns a function that removes the listener
-   */
-  onEntriesChanged(namespace: string, listener: () => void): () => void;
-}
 
 export interface Entry {
   readonly key: string;
@@ -107,7 +82,7 @@ export interface EntryWrite {
   readonly jobs?: readonly CommitJob[];
 }
 
-/** A job that a commit enqueues. The additional fields need `capabilities.endNotices`. */
+/** A job that a commit enqueues. */
 export interface CommitJob extends NewJob {
   /** Stores the job suspended, until a `Decision` resumes it. */
   readonly suspended?: true;
@@ -148,7 +123,7 @@ export interface JobMark {
 export interface CommitOptions<Transaction = never> {
   /**
    * Commits within the application's transaction, as `enqueue` can. All writes must create entries, and only the first
-   * may conflict. Needs `capabilities.endNotices`.
+   * may conflict.
    */
   readonly transaction?: Transaction;
 }
@@ -159,14 +134,13 @@ export interface Commit {
   readonly writes: readonly EntryWrite[];
   /** Up to 1,000 jobs to cancel, as `JobStore.cancel` does. Jobs that have ended or do not exist are skipped. */
   readonly cancel?: { readonly ids: readonly JobId[]; readonly by: ActionOrigin };
-  /** Up to 1,000 decisions on different jobs, applied in order after `cancel`. Needs `capabilities.endNotices`. */
+  /** Up to 1,000 decisions on different jobs, applied in order after `cancel`. */
   readonly decide?: readonly Decision[];
   /**
    * Up to 1,000 jobs to move to the back of their groups, in order, after the commit's own jobs were enqueued. Jobs
-   * that have no group, or are completed, cancelled or unknown, are skipped. Needs `capabilities.endNotices`.
+   * that have no group, or are completed, cancelled or unknown, are skipped.
    */
   readonly moveToBack?: readonly JobId[];
-  /** Needs `capabilities.jobMarks`. */
   readonly mark?: JobMark;
   /**
    * Lets the commit use part of the space that a full log store reserves. Set it for the actions of operators and for

@@ -11,7 +11,7 @@ export { HEARTBEAT_NAMESPACES, HEARTBEATS, isAlive, isRenewed } from './rules/ba
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export { backoffDetail } from './rules/backoff.js';
 export { promiseApi, usesCallbacks } from './rules/callback-api.js';
-export { COMMON_CAPABILITIES, hasLimits, hasWritableEntries, logReport } from './rules/capabilities.js';
+export { COMMON_CAPABILITIES, knownWorkers, knowsWorkers, logReport } from './rules/capabilities.js';
 export { groupMatcher, groupPosition, groupText, largestCounts, pageOfGroups } from './rules/dead-groups.js';
 export {
   AFTER_DEATH_COPIES,
@@ -121,6 +121,7 @@ export {
   WARN_OF_OTHERS,
 } from './rules/validation/options.js';
 export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
+export { checkedStore } from './rules/validation/store.js';
 export {
   invalidArgument,
   invalidValue,

@@ -1,20 +1,5 @@
 import type { JobId, JobState, Total } from './job.js';
 
-/**
- * The methods of a store that supports groups, limits and debouncing. A store implements all of them or none, and also
- * needs `EntryStore`: its claims enforce the settings in the namespace `LIMITS_NAMESPACE`.
- */
-export interface LimitStore {
-  /** Reads the usage of up to 1,000 scopes, in input order. An unknown scope has none. */
-  limitUsage(scopes: readonly LimitScope[]): Promise<UsageReport>;
-
-  /** Lists the groups of a queue that have a `head`, by descending `waiting` and then by the UTF-8 bytes of the key. */
-  groups(request: GroupsRequest): Promise<GroupPage>;
-
-  /** Ends the hold that `ReleaseItem.hold` put on a scope. Durable. Returns whether the scope was held. */
-  clearHold(scope: LimitScope): Promise<boolean>;
-}
-
 /** A set of jobs that is counted against one limit. A limiter's scope has a `group` if the limiter is `perGroup`. */
 export type LimitScope =
   | { readonly kind: 'queue'; readonly queue: string }

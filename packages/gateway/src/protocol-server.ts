@@ -1,11 +1,11 @@
 import type { Server } from 'node:net';
-import type { Clock, EntryStore, JobStore } from '@holdfast/contract';
+import type { Clock, JobStore } from '@holdfast/contract';
 import type { RemoteWorkers } from '@holdfast/core/internal';
 import type { GatewayQueues } from './queues/gateway-queues.js';
 
 /** What both protocols are built on. */
 export interface GatewayParts {
-  readonly store: JobStore & EntryStore;
+  readonly store: JobStore;
   readonly queues: GatewayQueues;
   /** Claims and settles jobs. Calling the store for that would bypass flows, schedules and the history. */
   readonly workers: RemoteWorkers;

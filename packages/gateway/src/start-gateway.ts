@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
-import { type Clock, type EntryStore, InvalidArgumentError, type JobStore } from '@holdfast/contract';
+import { type Clock, InvalidArgumentError, type JobStore } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { toJobError } from '@holdfast/core';
 import { cachedRules, RemoteWorkers, systemClock } from '@holdfast/core/internal';
 import { createBeanstalkServer } from './beanstalk/beanstalk-server.js';
@@ -82,14 +81,9 @@ function createParts({ queues }: GatewayOptions, host: GatewayHost, closing: Abo
   };
 }
 
-function checkStore(store: JobStore): asserts store is JobStore & EntryStore {
+function checkStore(store: JobStore): void {
   const { readOnly } = store.capabilities;
   if (readOnly) throw new InvalidArgumentError('store', `A gateway cannot use a read-only store. ${readOnly.because}`);
-  if (supportsEntries(store)) return;
-  throw new InvalidArgumentError(
-    'store',
-    'A gateway needs a store with entries. Use the log, PostgreSQL or MySQL store.',
-  );
 }
 
 async function listen(

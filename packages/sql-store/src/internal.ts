@@ -32,7 +32,7 @@ export type { DeathsPage, WholeGroupRow } from './queries/query-statements.js';
 export { OLDEST_SEARCH, RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export type { Sieve, TextSieve } from './queries/sieve.js';
 export { LOST_QUEUE } from './queue-registry.js';
-export { type ReadOnlyView, readOnlyView } from './read-only-view.js';
+export { readOnlyView } from './read-only-view.js';
 export { byNumber } from './rows/by-number.js';
 export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';

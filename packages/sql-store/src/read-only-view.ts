@@ -1,16 +1,8 @@
-import {
-  type EntryStore,
-  type JobStore,
-  type LimitStore,
-  type StoreReadOnly,
-  StoreReadOnlyError,
-} from '@holdfast/contract';
+import { type JobStore, type StoreReadOnly, StoreReadOnlyError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import type { SqlStore } from './sql-store.js';
 
-export type ReadOnlyView = JobStore & EntryStore & LimitStore;
-
-/** The calls that run only SELECT statements. `events`, `waitForEnd` and `maxPlanAgeMs` write, so a view lacks them. */
+/** The calls that run only SELECT statements. `events`, `waitForEnd` and `maxPlanAgeMs` write. */
 const READS = [
   'browse',
   'close',
@@ -43,9 +35,11 @@ const WRITES = [
   'clearHold',
   'clone',
   'commit',
+  'endJobs',
   'enqueue',
   'extend',
   'fail',
+  'note',
   'pause',
   'redrive',
   'release',
@@ -54,10 +48,12 @@ const WRITES = [
   'reschedule',
   'resume',
   'runNow',
+  'transfer',
+  'waitForEnd',
 ] as const;
 
 /** Exposes the queries of a store that was opened with `isView`, and rejects all changes. */
-export function readOnlyView<Transaction>(store: SqlStore<Transaction>, readOnly: StoreReadOnly): ReadOnlyView {
+export function readOnlyView<Transaction>(store: SqlStore<Transaction>, readOnly: StoreReadOnly): JobStore {
   const reject = (): Promise<never> => Promise.reject(new StoreReadOnlyError(readOnly.because));
   const reads = Object.fromEntries(READS.map((name) => [name, store[name].bind(store)]));
   const writes = Object.fromEntries(WRITES.map((name) => [name, reject]));
@@ -65,6 +61,11 @@ export function readOnlyView<Transaction>(store: SqlStore<Transaction>, readOnly
     ...(reads as Pick<SqlStore<Transaction>, (typeof READS)[number]>),
     ...(writes as Record<(typeof WRITES)[number], typeof reject>),
     capabilities: { ...store.capabilities, readOnly },
+    events() {
+      throw new StoreReadOnlyError(readOnly.because);
+    },
+    // A view holds no leases.
+    onLeasesCancelled: () => () => {},
     health: () => ({ ...store.health(), asOfMs: realTime.now() }),
   };
 }

@@ -14,7 +14,6 @@ import {
   type Enqueued,
   type EntryPage,
   type EntryQuery,
-  type EntryStore,
   type EventsRequest,
   type ExtendItem,
   type FailItem,
@@ -35,7 +34,6 @@ import {
   type LeaseRef,
   type LeaseRow,
   type LimitScope,
-  type LimitStore,
   type NamedJobs,
   type NewJob,
   type NoteItem,
@@ -114,7 +112,7 @@ const CUSTOM_CONNECTION =
   'A thread would renew the leases if the store had a connectionString, or a pool without a wrapper, custom client or stream.';
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
-export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<Transaction>, LimitStore {
+export class SqlStore<Transaction> implements JobStore<Transaction> {
   readonly capabilities: StoreCapabilities;
   /** @internal */
   readonly backgroundTasks: BackgroundTasks;
@@ -269,12 +267,12 @@ export class SqlStore<Transaction> implements JobStore<Transaction>, EntryStore<
     return this.#read(() => this.#runtime.reader.jobDetails(checked));
   }
 
-  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[] | undefined> {
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[]> {
     const checked = checkedJobIds('ids', ids);
     return this.#read(() => this.#runtime.reader.lastAttempts(checked));
   }
 
-  async jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[] | undefined> {
+  async jobNames(filter: Pick<JobFilter, 'queue'>): Promise<string[]> {
     const checked = checkedFilter(filter);
     return this.#read(() => this.#runtime.reader.jobNames(checked));
   }

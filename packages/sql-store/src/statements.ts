@@ -245,8 +245,7 @@ export interface Queries {
 }
 
 export interface SqlDatabase extends Queries {
-  /** Without it, jobs are read one by one, and a search is slower and not bounded in bytes. */
-  readonly batchReads?: BatchReads;
+  readonly batchReads: BatchReads;
   /** Sends the statements of `work`, which must start all of them synchronously, in one round trip. */
   batch?<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result>;
   /** Runs `work` in a transaction, which is rolled back if it throws. After a rollback by the server, it runs again. */

@@ -1,4 +1,4 @@
-import type { CommitJob, EntryStore } from '@holdfast/contract';
+import type { CommitJob, JobStore } from '@holdfast/contract';
 import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import type { MysqlTransaction } from '../src/index.js';
@@ -16,7 +16,7 @@ function create(key: string, ...jobs: CommitJob[]) {
   return { writes: [{ namespace, key, value: key, ifVersion: null, jobs }] };
 }
 
-async function noticesOf(store: EntryStore) {
+async function noticesOf(store: JobStore) {
   const { entries } = await store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 100 });
   return entries.map(({ value }) => parseNotice(value));
 }

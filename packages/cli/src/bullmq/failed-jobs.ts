@@ -22,7 +22,7 @@ export async function failJobs(
 ): Promise<void> {
   const ids = Object.keys(errors);
   if (ids.length === 0) return;
-  const { skipped } = await store.endJobs!({ ids }, { state: 'dead', errors }, { ...by, actor: WORKER });
+  const { skipped } = await store.endJobs({ ids }, { state: 'dead', errors }, { ...by, actor: WORKER });
   if (skipped.scheduled)
     throw new CommandError(EXIT.rejected, 'The disk is full.', 'Free some space, and import again.');
 }

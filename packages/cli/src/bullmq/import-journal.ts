@@ -49,7 +49,7 @@ export class ImportJournal {
   async load(recover: boolean): Promise<void> {
     for (let more = true; more;) {
       const query = { namespace: NAMESPACE, prefix: this.#prefix, after: this.#key(this.#length), limit: 100 };
-      const page = await this.#store.entries!(query);
+      const page = await this.#store.entries(query);
       for (const entry of page.entries) {
         const record: JournalRecord = JSON.parse(entry.value);
         const digests = recover ? await this.#recover(entry, record) : await this.#stored(record);
@@ -94,7 +94,7 @@ export class ImportJournal {
   }
 
   async #stored({ digests, pending }: JournalRecord): Promise<readonly string[]> {
-    return pending === undefined || (await this.#store.keyHolder!(RECEIPT.queue, pending.requestId)) ? digests : [];
+    return pending === undefined || (await this.#store.keyHolder(RECEIPT.queue, pending.requestId)) ? digests : [];
   }
 
   async #recover(entry: Entry, record: JournalRecord): Promise<readonly string[]> {
@@ -124,7 +124,7 @@ export class ImportJournal {
 
   async #write(key: string, ifVersion: string | null, record: JournalRecord): Promise<string> {
     const writes = [{ namespace: NAMESPACE, key, ifVersion, value: JSON.stringify(record) }];
-    const result = await this.#store.commit!({ writes });
+    const result = await this.#store.commit({ writes });
     if (result.outcome === 'conflict') throw this.#conflict();
     return result.written[0]!.version!;
   }

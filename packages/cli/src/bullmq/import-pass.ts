@@ -101,7 +101,7 @@ export class ImportPass {
   }
 
   async #keyProblem({ job }: ConvertedJob): Promise<string | undefined> {
-    const holder = job.dedupe && (await this.#store.keyHolder!(job.queue, job.dedupe.key));
+    const holder = job.dedupe && (await this.#store.keyHolder(job.queue, job.dedupe.key));
     return holder && keyHeldText(holder);
   }
 

@@ -32,7 +32,7 @@ interface Subscription {
   readonly namespace: string;
   readonly listener: () => void;
   /** Removes the listener from the store that it is attached to. */
-  detach: (() => void) | undefined;
+  detach: () => void;
 }
 
 const CHECK_MS = 500;
@@ -106,10 +106,10 @@ class Follower {
 
   /** The listener moves along when the store is replaced. */
   onEntriesChanged(namespace: string, listener: () => void): () => void {
-    const subscription = { namespace, listener, detach: this.current.onEntriesChanged?.(namespace, listener) };
+    const subscription = { namespace, listener, detach: this.current.onEntriesChanged(namespace, listener) };
     this.#subscriptions.add(subscription);
     return () => {
-      if (this.#subscriptions.delete(subscription)) subscription.detach?.();
+      if (this.#subscriptions.delete(subscription)) subscription.detach();
     };
   }
 
@@ -158,8 +158,8 @@ class Follower {
   #moveSubscriptions(): void {
     for (const subscription of [...this.#subscriptions]) {
       const { namespace, listener, detach } = subscription;
-      detach?.();
-      subscription.detach = this.current.onEntriesChanged?.(namespace, listener);
+      detach();
+      subscription.detach = this.current.onEntriesChanged(namespace, listener);
       listener();
     }
   }

@@ -1,7 +1,7 @@
 import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore, type RedriveOptions } from '@holdfast/contract';
 import { jobIdOf } from '@holdfast/contract/filter';
 import { storeTime } from '@holdfast/contract/internal';
-import { checkedMs, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+import { checkedMs, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { RescheduleOutcome } from '@holdfast/core';
 import { jobDetails, SKIP_REASONS, withFullSearch } from '@holdfast/core/internal/operator';
 import { matchingJobs } from '@holdfast/core/job-files';
@@ -85,7 +85,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
 async function changeOf(command: ChangeCommand, store: JobStore): Promise<'redrive' | 'cancel' | { runAtMs: number }> {
   if (command.name !== 'reschedule') return command.name === 'retry' ? 'redrive' : 'cancel';
   // A database's clock can differ from this machine's.
-  return { runAtMs: startTimeOf(command, supportsEntries(store) ? await storeTime(store) : Date.now()) };
+  return { runAtMs: startTimeOf(command, await storeTime(store)) };
 }
 
 function startTimeOf({ delay, at, timeZone }: ChangeCommand, nowMs: number): number {

@@ -1,6 +1,6 @@
 import type { AttentionItem, GroupsResponse, HistoryDurations, JobStore, LeasesResponse } from '@holdfast/contract';
 import { formatDuration } from '@holdfast/contract/internal';
-import { histogramPercentile, mergedHistogram, supportsLimits } from '@holdfast/contract/rules';
+import { histogramPercentile, mergedHistogram } from '@holdfast/contract/rules';
 import type { Operator } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -96,9 +96,9 @@ async function retryingQueues({ views }: Operator): Promise<RetryingQueue[]> {
 }
 
 /** The problem about a failing name does not say which groups wait for its jobs. */
-async function blockedGroupsIn({ store, views }: Operator, queues: readonly RetryingQueue[]): Promise<BlockedGroup[]> {
+async function blockedGroupsIn({ views }: Operator, queues: readonly RetryingQueue[]): Promise<BlockedGroup[]> {
   const blocked: BlockedGroup[] = [];
-  for (const { queue } of supportsLimits(store) ? queues : []) {
+  for (const { queue } of queues) {
     const { groups } = await views.limits.list({ queue, limit: GROUPS_PER_QUEUE_MAX }, { heldByFailingJob: true });
     for (const { group, waiting, failing } of groups) if (failing) blocked.push({ queue, group, waiting, failing });
   }

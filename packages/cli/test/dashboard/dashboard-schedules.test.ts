@@ -1,4 +1,4 @@
-import type { EntryStore, JobStore } from '@holdfast/contract';
+import type { JobStore } from '@holdfast/contract';
 import { connectToLogStore, openLogStore, Queue } from '@holdfast/core';
 import { openLogView } from '@holdfast/core/view';
 import { expect, it, onTestFinished } from 'vitest';
@@ -33,7 +33,7 @@ it('reads, writes and watches entries after it has switched to the application',
       isConnected = true;
     },
     onError: () => {},
-  }) as JobStore & EntryStore;
+  }) as JobStore;
   let calls = 0;
   following.onEntriesChanged('app', () => calls++);
   const application = await openLogStore({ directory, shared: true });

@@ -1,10 +1,10 @@
-import type { EntryStore, EntryWrite } from '@holdfast/contract';
+import type { EntryWrite, JobStore } from '@holdfast/contract';
 
 const NASTY = `\u0000\u001b[2J\u202e'"\\ % _ \u{1f600}`;
 const NAMESPACES = ['app', 'App', `app ${NASTY}`];
 
 /** Creates eight entries with unusual keys, values and due times. One is rewritten, and a ninth is deleted. */
-export async function createSampleEntries(store: EntryStore): Promise<void> {
+export async function createSampleEntries(store: JobStore): Promise<void> {
   const job = { queue: 'entries', name: 'n', payload: '1' };
   const writes: EntryWrite[] = [
     { namespace: 'app', key: 'rewritten', value: 'first', dueAtMs: 5, jobs: [job] },
@@ -28,7 +28,7 @@ export async function createSampleEntries(store: EntryStore): Promise<void> {
 }
 
 /** The entries of the sample namespaces, without the versions, which tools need not keep. */
-export async function entriesOf(store: EntryStore): Promise<object[]> {
+export async function entriesOf(store: JobStore): Promise<object[]> {
   const pages = await Promise.all(NAMESPACES.map((namespace) => store.entries({ namespace, prefix: '', limit: 1000 })));
   return pages.flatMap(({ entries }, index) => entries.map(({ version: _, ...entry }) => ({ index, ...entry })));
 }

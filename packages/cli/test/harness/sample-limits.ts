@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JobStore, LeasedJob, LimitScope, LimitStore, NewJob } from '@holdfast/contract';
+import type { JobStore, LeasedJob, LimitScope, NewJob } from '@holdfast/contract';
 import { Limits } from '@holdfast/core';
 import { expect } from 'vitest';
 
@@ -50,7 +50,7 @@ export async function createSampleLimits(store: JobStore): Promise<void> {
 
 /** The usage of the sample's scopes. */
 export async function usageOf(store: JobStore): Promise<unknown> {
-  const { usage } = await (store as JobStore & LimitStore).limitUsage(SCOPES);
+  const { usage } = await store.limitUsage(SCOPES);
   expect(usage.filter(({ starts, heldUntilMs }) => starts.length > 0 || heldUntilMs !== undefined)).toHaveLength(5);
   return usage;
 }

@@ -1,4 +1,4 @@
-import type { EntryStore, JobStore } from '@holdfast/contract';
+import type { JobStore } from '@holdfast/contract';
 import type { MovedEntry, StoreContents } from '@holdfast/contract/moving';
 import { type Job, openLogStore, Queue, type StepContext, type StreamContext, startWorker } from '@holdfast/core';
 import { describe, expect, it, vi } from 'vitest';
@@ -7,9 +7,9 @@ import { holdfast, scratchDirectory } from '../harness/cli.js';
 import { createSampleEntries, entriesOf } from '../harness/sample-entries.js';
 import { DATABASES, move } from './move-harness.js';
 
-async function using<Result>(opening: Promise<JobStore>, work: (store: JobStore & EntryStore) => Promise<Result>) {
+async function using<Result>(opening: Promise<JobStore>, work: (store: JobStore) => Promise<Result>) {
   const store = await opening;
-  return work(store as JobStore & EntryStore).finally(() => store.close());
+  return work(store).finally(() => store.close());
 }
 
 describe.each(DATABASES)('$kind', (database) => {

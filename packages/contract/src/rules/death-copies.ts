@@ -3,8 +3,9 @@
  * copy has entries of its own, which keeps notices cheap to list and to claim, even on a full disk. They share the
  * namespace of the notices, where every release skips a value that is not a notice, and deletes it when it is due.
  */
-import type { EntryStore } from '../entries.js';
+
 import type { Payload } from '../job.js';
+import type { JobStore } from '../job-store.js';
 import type { Retention } from '../retention.js';
 import { DEATHS_NAMESPACE, type DeathEntry } from './death-notices.js';
 import { DEFAULT_RETENTION, retentionOf } from './retention.js';
@@ -47,7 +48,7 @@ export function deathCopyEntries(noticeKey: string, copy: DeathCopy, atMs: numbe
 }
 
 /** Returns `undefined` if the notice has no copy, or only a part of one. */
-export async function readDeathCopy(store: EntryStore, noticeKey: string): Promise<DeathCopy | undefined> {
+export async function readDeathCopy(store: JobStore, noticeKey: string): Promise<DeathCopy | undefined> {
   const { entries } = await store.entries({ namespace: DEATHS_NAMESPACE, keys: deathCopyKeys(noticeKey) });
   try {
     const { isText, base64, ...options } = JSON.parse(entries.map(({ value }) => value).join(''));

@@ -1,11 +1,5 @@
-import type { Entry, EntryStore, EntryWrite } from '../entries.js';
+import type { Entry, EntryWrite } from '../entries.js';
 import { STORE_LIMITS as LIMITS } from './bounds.js';
-
-export function supportsEntries<Store extends Partial<EntryStore>>(store: Store): store is Store & EntryStore {
-  return [store.entries, store.commit, store.jobStates, store.onEntriesChanged].every(
-    (method) => typeof method === 'function',
-  );
-}
 
 /** Orders keys by their UTF-8 bytes. `<` does not: it sorts surrogate pairs before U+E000 to U+FFFF. */
 export function compareKeys(one: string, other: string): number {

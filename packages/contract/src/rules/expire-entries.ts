@@ -1,4 +1,5 @@
-import type { Entry, EntryStore, EntryWrite } from '../entries.js';
+import type { Entry, EntryWrite } from '../entries.js';
+import type { JobStore } from '../job-store.js';
 import { STORE_LIMITS } from './bounds.js';
 
 interface ExpiryOptions {
@@ -14,7 +15,7 @@ interface ExpiryOptions {
  * Deletes the due entries of a namespace. It stops at a conflict, which means that another process has renewed one of
  * them or is deleting them too.
  */
-export async function expireEntries(store: EntryStore, namespace: string, options: ExpiryOptions = {}): Promise<void> {
+export async function expireEntries(store: JobStore, namespace: string, options: ExpiryOptions = {}): Promise<void> {
   const { limit = STORE_LIMITS.entriesMax, companionsOf = () => [], ...commitOptions } = options;
   for (;;) {
     const { entries, more } = await store.entries({ namespace, due: true, limit });

@@ -8,7 +8,7 @@ export { STORE_LIMITS } from './bounds.js';
 export * from './deprecated.js';
 export { droppedIdsWarner, emitDroppedIdsWarning } from './dropped-request-ids.js';
 export { checkEndWait, completedEnd, EndWaiters, endOfJob, type JobOutcome, MISSING } from './end-waiters.js';
-export { compareKeys, matchesVersion, supportsEntries, takeEntryPage } from './entries.js';
+export { compareKeys, matchesVersion, takeEntryPage } from './entries.js';
 export { codesLine, codesOfStack, codesSuffix, type ErrorCode, isErrorCode } from './error-codes.js';
 export { type ErrorKind, errorKind, OTHER_ERRORS, refinesFingerprint } from './error-fingerprint.js';
 export { type CheckedEvents, checkedEvents, EventBuffer, type EventsPage } from './event-buffer.js';
@@ -49,7 +49,6 @@ export {
   limitsInForce,
   limitsOfGroup,
   pauseEndMs,
-  supportsLimits,
 } from './limiting/limits-in-force.js';
 export { addStart, nextStartMs, pruneStarts, startedCost, startsEndMs } from './limiting/rate-window.js';
 export { Listeners } from './listeners.js';
@@ -60,7 +59,6 @@ export {
   noticeKey,
   noticeValue,
   parseNotice,
-  supportsFlows,
 } from './notices.js';
 export {
   boundsOf,
@@ -128,7 +126,6 @@ export {
   checkedOverride,
   parseLimitEntry,
 } from './validation/limit-settings.js';
-export { checkLimitSupport } from './validation/limit-support.js';
 export { checkNewJobs, shapeOfJob } from './validation/new-jobs.js';
 export { type CheckedNote, checkedNote, LineAllowance } from './validation/notes.js';
 export { checkedRequestId, rejectTransaction, requestFingerprint } from './validation/requests.js';

@@ -12,7 +12,7 @@ interface JobRelations {
   readonly dedupeKey?: string | null | undefined;
 }
 
-/** The first field of the filter that requires `capabilities.filtersRelations`. */
+/** The first field of the filter that selects jobs by their relations. */
 export function relationIn(filter: JobFilter): (typeof RELATIONS)[number] | undefined {
   return RELATIONS.find((field) => filter[field] !== undefined);
 }

@@ -1,8 +1,4 @@
-/** End notices: the entries that a store writes when a job with a `noticeTag` ends, or stops being dead. */
-import type { EntryStore } from '../entries.js';
 import type { JobError, Payload } from '../job.js';
-import type { StoreCapabilities } from '../store-capabilities.js';
-import { supportsEntries } from './entries.js';
 
 export const NOTICES_NAMESPACE = 'holdfast.notices';
 /** The tag of a notice which reports that others were lost. Its event means nothing. */
@@ -18,12 +14,6 @@ export type Notice = { readonly tag: string; readonly atMs: number } & (
 export const FLOW_ID_LENGTH = 24;
 const KEY_DIGITS = 16;
 const PLAIN_EVENTS = ['cancelled', 'removed', 'revived'] as const;
-
-export function supportsFlows<Store extends Partial<EntryStore> & { readonly capabilities?: StoreCapabilities }>(
-  store: Store,
-): store is Store & EntryStore {
-  return store.capabilities?.endNotices === true && supportsEntries(store);
-}
 
 /**
  * Whether the tag is `<flow id>.<index>…`, that of a flow's member or a batch's callback. Retention neither counts nor

@@ -1,9 +1,10 @@
-import type { Entry, EntryPage, EntryStore } from '../entries.js';
+import type { Entry, EntryPage } from '../entries.js';
+import type { JobStore } from '../job-store.js';
 import { STORE_LIMITS } from './bounds.js';
 
 /** Reads any number of keys. Unknown ones are left out. `nowMs` is from the last read. */
 export async function readKeys(
-  store: EntryStore,
+  store: JobStore,
   namespace: string,
   keys: readonly string[],
 ): Promise<Pick<EntryPage, 'entries' | 'nowMs'>> {
@@ -19,7 +20,7 @@ export async function readKeys(
 
 /** Yields all pages of the entries with a prefix. There is always at least one. */
 export async function* readPrefix(
-  store: EntryStore,
+  store: JobStore,
   namespace: string,
   prefix: string,
   limit: number = STORE_LIMITS.entriesMax,
@@ -32,6 +33,6 @@ export async function* readPrefix(
   }
 }
 
-export async function storeTime(store: Pick<EntryStore, 'entries'>): Promise<number> {
+export async function storeTime(store: Pick<JobStore, 'entries'>): Promise<number> {
   return (await store.entries({ namespace: 'holdfast', keys: [] })).nowMs;
 }

@@ -1,4 +1,3 @@
-import type { EntryStore } from '../entries.js';
 import { StoreFullError } from '../errors.js';
 import type { JobStore } from '../job-store.js';
 import type {
@@ -87,7 +86,7 @@ export class RetentionSettings {
  * Saves the `retention` option of a store that has just opened, and reports a different one that it replaces. An error
  * closes the store, except for a full disk, because a shorter retention is a way to free space.
  */
-export async function withSavedRetention<Store extends EntryStore & Pick<JobStore, 'close'>>(
+export async function withSavedRetention<Store extends JobStore>(
   store: Store,
   { retention, saveRetention = true }: StoreRetentionOptions,
   warn: (message: string) => void,

@@ -4,7 +4,6 @@ import { Coordinator as BaseCoordinator, type CoordinatorOptions } from './coord
 
 /** Advances the flows and batches of a store. Each listener starts in a fresh async context. */
 export class Coordinator extends BaseCoordinator {
-  /** @throws InvalidArgumentError if the store does not support flows */
   constructor(options: CoordinatorOptions) {
     super(options, runUserCode);
   }
@@ -19,7 +18,7 @@ export type StartCoordinatorOptions = Omit<CoordinatorOptions, 'clock'> & Partia
 /**
  * Creates a coordinator without starting it. You need one only to advance flows in a process that has no worker, or
  * step by step in a test.
- * @throws InvalidArgumentError if the store does not support flows
+ * @throws InvalidArgumentError if an option is invalid
  */
 export function createCoordinator(options: StartCoordinatorOptions): Coordinator {
   return new Coordinator({ ...options, clock: options.clock ?? systemClock });
@@ -27,7 +26,7 @@ export function createCoordinator(options: StartCoordinatorOptions): Coordinator
 
 /**
  * Creates a coordinator and starts it. Listeners that you add synchronously afterwards miss no events.
- * @throws InvalidArgumentError if the store does not support flows
+ * @throws InvalidArgumentError if an option is invalid
  * @example
  * const coordinator = startCoordinator({ store });
  */

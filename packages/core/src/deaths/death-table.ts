@@ -1,5 +1,5 @@
 /** Reads and changes the death notices of a store. */
-import type { Entry, EntryStore, EntryWrite, JobDetail, JobError } from '@holdfast/contract';
+import type { Entry, EntryWrite, JobDetail, JobError, JobStore } from '@holdfast/contract';
 import {
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
@@ -26,14 +26,14 @@ export function claimedForMs({ claim }: DeathNotice, nowMs: number): number {
 }
 
 /** Writes the notice that a store omits after `fail`, for a caller that has no `dead` listeners of its own. */
-export async function addDeath(store: EntryStore, job: JobDetail, error: JobError): Promise<void> {
+export async function addDeath(store: JobStore, job: JobDetail, error: JobError): Promise<void> {
   const nowMs = await storeTime(store);
   const notice = deathEntry({ job: { ...job, attempt: job.attempts }, error }, nowMs, `failed-${Math.floor(nowMs)}`);
   await store.commit({ writes: [notice, ...deathCopyEntries(notice.key, job, nowMs)], essential: true });
 }
 
 /** Claims all of the notices, or none if one has changed since it was read. */
-export async function claimDeaths(store: EntryStore, deaths: readonly StoredDeath[], nowMs: number): Promise<boolean> {
+export async function claimDeaths(store: JobStore, deaths: readonly StoredDeath[], nowMs: number): Promise<boolean> {
   const writes = deaths.map((death) => {
     const claim = { count: (death.claim?.count ?? 0) + 1, atMs: nowMs };
     return renewal(death, deathValue({ ...death, claim }), nowMs);
@@ -41,7 +41,7 @@ export async function claimDeaths(store: EntryStore, deaths: readonly StoredDeat
   return (await store.commit({ writes, essential: true })).outcome === 'committed';
 }
 
-export async function deleteDeaths(store: EntryStore, deaths: readonly StoredDeath[]): Promise<void> {
+export async function deleteDeaths(store: JobStore, deaths: readonly StoredDeath[]): Promise<void> {
   await store.commit({
     writes: deaths.flatMap((death) => [deletion(death), ...copyDeletions(death)]),
     essential: true,
@@ -54,7 +54,7 @@ export async function deleteDeaths(store: EntryStore, deaths: readonly StoredDea
  * @param isHandled whether a worker is going to report the notice, which is then kept
  */
 export async function expireDeaths(
-  store: EntryStore,
+  store: JobStore,
   isHandled: (notice: DeathNotice) => boolean,
 ): Promise<{ expired: DeathNotice[]; more: boolean }> {
   const query = { namespace: DEATHS_NAMESPACE, due: true, limit: EXPIRY_BATCH } as const;

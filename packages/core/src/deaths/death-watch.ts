@@ -1,4 +1,4 @@
-import type { Clock, EntryPage, EntryStore } from '@holdfast/contract';
+import type { Clock, EntryPage, JobStore } from '@holdfast/contract';
 import {
   AFTER_DEATH_COPIES,
   backgroundTasksOf,
@@ -27,13 +27,13 @@ const MAINTENANCE_MS = 3_600_000;
 
 /** Finds the death notices of a store and hands them to this process's workers, which share one watch. */
 export class DeathWatch {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #clock: Clock;
   readonly #loop: PassLoop;
   readonly #recipients = new Set<DeathRecipient>();
   #nextExpiryMs = Number.NEGATIVE_INFINITY;
 
-  constructor(store: EntryStore, clock: Clock) {
+  constructor(store: JobStore, clock: Clock) {
     this.#store = store;
     this.#clock = clock;
     this.#loop = new PassLoop(

@@ -4,6 +4,7 @@ import type {
   FlowId,
   JobId,
   JobState,
+  JobStore,
   NamedJobs,
   RedriveOutcome,
 } from '@holdfast/contract';
@@ -13,7 +14,6 @@ import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';
-import type { CheckedFlowStore } from './flow-support.js';
 import { isHeldBack } from './flow-view.js';
 import type { BatchWriter } from './producer/batch-writer.js';
 import { resolveDeadlock } from './resolve-deadlock.js';
@@ -68,11 +68,7 @@ export async function cancelFlow(batches: BatchWriter, id: FlowId, by: ActionOri
     await action.applyToAdded(id);
   }
   // Otherwise a retry of all dead jobs would continue the flow. The coordinator then cancels their dependants.
-  const ofDead = new Action(
-    store,
-    ['dead'],
-    async (ids) => (await store.endJobs?.({ ids }, { state: 'cancelled' }, by)) ?? NO_OUTCOME,
-  );
+  const ofDead = new Action(store, ['dead'], (ids) => store.endJobs({ ids }, { state: 'cancelled' }, by));
   await ofDead.apply(order.map((index) => members[index]!.jobId));
   if (flow.head.kind === 'batch') await ofDead.applyToAdded(id);
   const { done } = ofDead.outcome;
@@ -82,11 +78,11 @@ export async function cancelFlow(batches: BatchWriter, id: FlowId, by: ActionOri
 /** Applies an operator action to those of any number of jobs that are in certain states, and sums the outcomes. */
 class Action {
   outcome: ActionOutcome = NO_OUTCOME;
-  readonly #store: CheckedFlowStore;
+  readonly #store: JobStore;
   readonly #states: readonly (JobState | 'missing')[];
   readonly #act: (ids: JobId[]) => Promise<ActionOutcome>;
 
-  constructor(store: CheckedFlowStore, states: readonly JobState[], act: (ids: JobId[]) => Promise<ActionOutcome>) {
+  constructor(store: JobStore, states: readonly JobState[], act: (ids: JobId[]) => Promise<ActionOutcome>) {
     this.#store = store;
     this.#states = states;
     this.#act = act;

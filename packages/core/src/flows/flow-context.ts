@@ -1,11 +1,11 @@
-import type { DependencyOutcome, FlowCounts, FlowId } from '@holdfast/contract';
+import type { DependencyOutcome, FlowCounts, FlowId, JobStore } from '@holdfast/contract';
 import type { Notice } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { countsOf } from './flow-view.js';
 import { checkAncestors, mayBeSpawned } from './spawned-members.js';
-import { checkStart, postponeOnStoreFailure, type StartCheckStore } from './start-check.js';
+import { checkStart, postponeOnStoreFailure } from './start-check.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import type { FlowTag } from './storage/flow-keys.js';
 import { CALLBACK_KEY } from './storage/flow-records.js';
@@ -84,11 +84,11 @@ export function flowMethods(reads: FlowReads): FlowMethods {
 
 /** Reads the flow of one job from the store. The reads throw FlowNotFoundError if the flow is no longer kept. */
 export class MemberReads implements FlowReads {
-  readonly #store: StartCheckStore;
+  readonly #store: JobStore;
   readonly #codec: PayloadCodec;
   #tag: FlowTag;
 
-  constructor(store: StartCheckStore, codec: PayloadCodec, tag: FlowTag) {
+  constructor(store: JobStore, codec: PayloadCodec, tag: FlowTag) {
     this.#store = store;
     this.#codec = codec;
     this.#tag = tag;

@@ -1,11 +1,11 @@
 import {
   CursorInvalidError,
-  type EntryStore,
   FLOW_STATES,
   type FlowId,
   type FlowPage,
   type FlowsRequest,
   InvalidArgumentError,
+  type JobStore,
 } from '@holdfast/contract';
 import { oneOf, optionsOf } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys, containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
@@ -22,7 +22,7 @@ interface Found {
   readonly next?: FlowId;
 }
 
-export async function listFlows(store: EntryStore, request: FlowsRequest): Promise<FlowPage> {
+export async function listFlows(store: JobStore, request: FlowsRequest): Promise<FlowPage> {
   const { heads, next } = await findHeads(store, checkedRequest(request));
   const loader = new EntryLoader(store);
   await loader.load(heads.filter(({ head }) => head.kind === 'batch').map(({ id }) => flowKeys.intake(id)));
@@ -34,7 +34,7 @@ export async function listFlows(store: EntryStore, request: FlowsRequest): Promi
 }
 
 /** Ids sort by time, so only the requested period is read. */
-async function findHeads(store: EntryStore, request: FlowsRequest): Promise<Found> {
+async function findHeads(store: JobStore, request: FlowsRequest): Promise<Found> {
   const { limit = DEFAULT_LIMIT, cursor, createdFromMs = 0, createdBeforeMs = Number.MAX_SAFE_INTEGER } = request;
   const heads: Found['heads'] = [];
   const oldest = idPrefixAt(createdFromMs);

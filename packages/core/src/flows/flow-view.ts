@@ -1,6 +1,5 @@
 /** Turns stored flows into what `Flows` returns. */
 import type {
-  EntryStore,
   FlowCounts,
   FlowDetail,
   FlowId,
@@ -8,6 +7,7 @@ import type {
   FlowRow,
   JobFlow,
   JobState,
+  JobStore,
 } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../runtime/chunks.js';
@@ -45,7 +45,7 @@ export function isHeldBack(flow: StoredFlow, member: Member): boolean {
   return hasDependencies(flow, member) && flow.progress(member.index).decision !== 'resume';
 }
 
-export async function toDetail(flow: StoredFlow, store: EntryStore): Promise<FlowDetail> {
+export async function toDetail(flow: StoredFlow, store: JobStore): Promise<FlowDetail> {
   const all = await flow.loadAll();
   const states = await statesOf(flow, all, store);
   const dead = all.filter(({ index }) => states[index] === 'dead').map(({ index }) => index);
@@ -75,7 +75,7 @@ export async function toJobFlow(
   flow: StoredFlow,
   index: number | undefined,
   isSuspended: boolean,
-  store: EntryStore,
+  store: JobStore,
 ): Promise<JobFlow> {
   const row = toRow(flow.id, flow.head, intakeOf(flow));
   if (index === undefined) return { flow: row };
@@ -95,7 +95,7 @@ async function awaitedBy(
   flow: StoredFlow,
   { after }: Member,
   counts: FlowCounts,
-  store: EntryStore,
+  store: JobStore,
 ): Promise<NonNullable<JobFlow['waitsFor']>> {
   if (flow.head.kind === 'batch')
     return { total: { value: counts.total - totalOf(counts), relation: 'exact' }, jobs: [] };
@@ -116,7 +116,7 @@ function stateOf(flow: StoredFlow, member: Member, state: JobState): Pick<FlowMe
 }
 
 /** Asks the store only about the jobs whose state can still change. */
-async function statesOf(flow: StoredFlow, members: readonly Member[], store: EntryStore): Promise<JobState[]> {
+async function statesOf(flow: StoredFlow, members: readonly Member[], store: JobStore): Promise<JobState[]> {
   const changeable = members.filter(({ index }) => (flow.progress(index).outcome ?? 'dead') === 'dead');
   const current = new Map<Member, JobState>();
   for (const chunk of chunksOf(changeable, LIMITS.entriesMax)) {

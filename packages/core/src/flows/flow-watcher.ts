@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { EntryStore, FlowCounts, FlowId, FlowState } from '@holdfast/contract';
+import type { FlowCounts, FlowId, FlowState, JobStore } from '@holdfast/contract';
 import { readKeys } from '@holdfast/contract/internal';
 import { orAborted } from '../runtime/abort-listener.js';
 import { beginWait } from '../runtime/current-caller.js';
@@ -19,10 +19,10 @@ const UNKNOWN: FlowUpdate = { state: 'missing', counts: { total: 0, completed: 0
 
 /** Follows flows and batches by polling their heads, whose size does not depend on the number of jobs. */
 export class FlowWatcher {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #poll = startPoll((ids) => this.#read(ids));
 
-  constructor(store: EntryStore) {
+  constructor(store: JobStore) {
     this.#store = store;
   }
 

@@ -2,7 +2,6 @@ import type {
   ActionOrigin,
   ActionOutcome,
   Entry,
-  EntryStore,
   FlowId,
   JobDetail,
   JobFilter,
@@ -14,7 +13,7 @@ import type {
 } from '@holdfast/contract';
 import { StoreFullError } from '@holdfast/contract';
 import { DEAD_SPAWNS_NAMESPACE, readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
-import { STORE_LIMITS as LIMITS, supportsFlows } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';
@@ -30,7 +29,6 @@ import { StoredFlow } from './storage/stored-flow.js';
 export const FEW_JOBS = 100;
 const FLOWS_PER_READ = 100;
 
-type Store = Pick<JobStore, 'job' | 'remove'> & Partial<Pick<JobStore, 'capabilities' | 'browse'> & EntryStore>;
 type Jobs = NamedJobs | { readonly all: JobsInState };
 export type Remover = (jobs: Jobs, by: ActionOrigin) => Promise<ActionOutcome>;
 
@@ -41,13 +39,10 @@ export interface Spawn {
 
 /** Lets tools that select jobs, rather than flows, respect dependencies. */
 export class JobDependencies {
-  readonly #store: Store;
-  /** Absent if the store does not support flows. */
-  readonly #entries: EntryStore | undefined;
+  readonly #store: JobStore;
 
-  constructor(store: Store) {
+  constructor(store: JobStore) {
     this.#store = store;
-    this.#entries = supportsFlows(store) ? store : undefined;
   }
 
   /**
@@ -56,8 +51,8 @@ export class JobDependencies {
    */
   async isDependant(job: Pick<JobDetail, 'noticeTag' | 'state' | 'attempts'>): Promise<boolean> {
     const { id, index } = parseTag(job.noticeTag) ?? {};
-    if (id === undefined || index === undefined || this.#entries === undefined) return false;
-    const loader = new EntryLoader(this.#entries);
+    if (id === undefined || index === undefined) return false;
+    const loader = new EntryLoader(this.#store);
     const read = StoredFlow.require(loader, id).then(async (flow) => {
       await flow.load([index]);
       const member = flow.member(index);
@@ -115,8 +110,7 @@ export class JobDependencies {
    * waiters again, so that a coordinator ends the dead children. Without a waiter, the parent would seem completed.
    */
   remover(): Remover {
-    const store = this.#entries;
-    if (store === undefined) return (jobs, by) => this.#store.remove(jobs, by);
+    const store = this.#store;
     let spawns: Map<JobId, Entry[]> | undefined;
     const deadParents = async (jobs: Jobs): Promise<JobId[]> => {
       const named = 'ids' in jobs ? await inState(store, [...new Set(jobs.ids)], 'dead') : [];
@@ -144,7 +138,7 @@ export class JobDependencies {
   /** Has the dependants of deleted dead jobs cancelled, in these flows or in all. */
   async afterRemoval(ids?: readonly FlowId[]): Promise<void> {
     for await (const flows of this.#read(ids ?? (await this.#flowsWithDeadJobs()))) {
-      await Promise.all(flows.map((flow) => reconcileDeletions(this.#entries!, flow)));
+      await Promise.all(flows.map((flow) => reconcileDeletions(this.#store, flow)));
     }
   }
 
@@ -154,7 +148,7 @@ export class JobDependencies {
       let cursor: string | undefined;
       do {
         signal?.throwIfAborted();
-        const page = await this.#store.browse!(filter, { limit: LIMITS.pageRowsMax, ...(cursor && { cursor }) });
+        const page = await this.#store.browse(filter, { limit: LIMITS.pageRowsMax, ...(cursor && { cursor }) });
         for (const { id, enqueuedAtMs } of page.rows) jobs.push({ id, enqueuedAtMs });
         cursor = page.next;
       } while (cursor !== undefined);
@@ -181,7 +175,7 @@ export class JobDependencies {
   async #flowsOfDead(ids: readonly JobId[]): Promise<FlowId[] | undefined> {
     const flows = new Set<FlowId>();
     try {
-      for (const [position, state] of (await this.#entries?.jobStates(ids))?.entries() ?? []) {
+      for (const [position, state] of (await this.#store.jobStates(ids)).entries()) {
         const tag = state === 'dead' ? parseTag((await this.#store.job(ids[position]!))?.noticeTag) : undefined;
         if (tag !== undefined) flows.add(tag.id);
       }
@@ -193,7 +187,7 @@ export class JobDependencies {
 
   async #flowsWithDeadJobs(): Promise<FlowId[]> {
     const ids: FlowId[] = [];
-    for await (const { entries } of this.#entries ? readPrefix(this.#entries, FLOWS_NAMESPACE, HEAD_PREFIX) : []) {
+    for await (const { entries } of readPrefix(this.#store, FLOWS_NAMESPACE, HEAD_PREFIX)) {
       for (const { key, value } of entries) if (readableHead(value)?.ended.dead) ids.push(flowIdOfKey(key));
     }
     return ids;
@@ -202,7 +196,7 @@ export class JobDependencies {
   /** Leaves out the flows that are deleted meanwhile or cannot be decoded. The coordinator reports the latter. */
   async *#read(ids: readonly FlowId[]): AsyncGenerator<StoredFlow[]> {
     for (const chunk of chunksOf(ids, FLOWS_PER_READ)) {
-      const loader = new EntryLoader(this.#entries!);
+      const loader = new EntryLoader(this.#store);
       const reads = await Promise.allSettled(
         chunk.map(async (id) => {
           const flow = await StoredFlow.require(loader, id);
@@ -216,7 +210,7 @@ export class JobDependencies {
   }
 }
 
-async function deadSpawnsByParent(store: EntryStore): Promise<Map<JobId, Entry[]>> {
+async function deadSpawnsByParent(store: JobStore): Promise<Map<JobId, Entry[]>> {
   const spawns = new Map<JobId, Entry[]>();
   for await (const { entries } of readPrefix(store, DEAD_SPAWNS_NAMESPACE, '')) {
     for (const entry of entries) {
@@ -227,7 +221,7 @@ async function deadSpawnsByParent(store: EntryStore): Promise<Map<JobId, Entry[]
   return spawns;
 }
 
-async function inState(store: EntryStore, ids: readonly JobId[], state: FoundState): Promise<JobId[]> {
+async function inState(store: JobStore, ids: readonly JobId[], state: FoundState): Promise<JobId[]> {
   const states = await statesOf(store, ids);
   return ids.filter((_, index) => states[index] === state);
 }

@@ -2,14 +2,12 @@ import {
   type ActionOrigin,
   type ActionOutcome,
   type Entry,
-  type EntryStore,
   type FlowId,
   FlowNotFoundError,
   FlowRunningError,
-  InvalidArgumentError,
+  type JobStore,
 } from '@holdfast/contract';
 import { readKeys, readPrefix } from '@holdfast/contract/internal';
-import type { CheckedFlowStore } from './flow-support.js';
 import { isAwaitedByStep, isUnfinished, storedJobs } from './storage/flow-jobs.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from './storage/flow-keys.js';
 import { deletion, type FlowHead, readableHead } from './storage/flow-records.js';
@@ -20,8 +18,7 @@ const PARTS_PER_COMMIT = 100;
  * Deletes a flow's jobs, and then its entries. It writes only deletions, which a full disk accepts, and works on a flow
  * that cannot be decoded. The head goes last, so an interrupted call can be repeated.
  */
-export async function removeFlow(store: CheckedFlowStore, id: FlowId, by: ActionOrigin): Promise<ActionOutcome> {
-  if (store.remove === undefined) throw new InvalidArgumentError('store', 'The store must have a remove method.');
+export async function removeFlow(store: JobStore, id: FlowId, by: ActionOrigin): Promise<ActionOutcome> {
   const { spawnedBy } = await requireHead(store, id);
   if (spawnedBy !== undefined && (await isAwaitedByStep(store, id))) {
     throw new FlowRunningError(id, `is needed by job ${spawnedBy}. Let that job continue, or remove it first.`);
@@ -44,7 +41,7 @@ export async function removeFlow(store: CheckedFlowStore, id: FlowId, by: Action
 }
 
 /** @throws FlowRunningError if a producer has added to the batch since `intake` was read */
-async function deleteEntries(store: EntryStore, id: FlowId, intake?: Entry, requestId?: string): Promise<void> {
+async function deleteEntries(store: JobStore, id: FlowId, intake?: Entry, requestId?: string): Promise<void> {
   const checkedIntakeVersion = async (): Promise<string | null> => {
     const current = await readIntake(store, id);
     if (current !== undefined && current.value !== intake?.value) throw new FlowRunningError(id);
@@ -78,17 +75,17 @@ async function deleteEntries(store: EntryStore, id: FlowId, intake?: Entry, requ
 }
 
 /** The result is empty if the head cannot be decoded. */
-async function requireHead(store: EntryStore, id: FlowId): Promise<Partial<FlowHead>> {
+async function requireHead(store: JobStore, id: FlowId): Promise<Partial<FlowHead>> {
   const [entry] = isFlowId(id) ? (await readKeys(store, FLOWS_NAMESPACE, [flowKeys.head(id)])).entries : [];
   const head = entry && readableHead(entry.value);
   if (entry === undefined || head?.deleting) throw new FlowNotFoundError(id);
   return head ?? {};
 }
 
-async function readIntake(store: EntryStore, id: FlowId): Promise<Entry | undefined> {
+async function readIntake(store: JobStore, id: FlowId): Promise<Entry | undefined> {
   return (await readKeys(store, FLOWS_NAMESPACE, [flowKeys.intake(id)])).entries[0];
 }
 
-async function deleteKeys(store: EntryStore, keys: readonly string[]): Promise<void> {
+async function deleteKeys(store: JobStore, keys: readonly string[]): Promise<void> {
   if (keys.length > 0) await store.commit({ writes: keys.map(deletion), essential: true });
 }

@@ -1,4 +1,4 @@
-import type { EntryStore, JobDetail, JobId, JobStore, LimitStore } from '@holdfast/contract';
+import type { JobDetail, JobId, JobStore } from '@holdfast/contract';
 import { sortByDependencies } from './dependency-order.js';
 import { orderedQueues } from './producer/ordered-queues.js';
 import { isPostponed } from './start-check.js';
@@ -7,18 +7,16 @@ import { isUnfinished, storedJobs } from './storage/flow-jobs.js';
 import { parseTag } from './storage/flow-keys.js';
 import { StoredFlow } from './storage/stored-flow.js';
 
-type Store = EntryStore & LimitStore & Pick<JobStore, 'job'>;
-
 /**
  * Which jobs wait for which, through ordered groups and dependencies. It reads each job once, so use it only briefly.
  */
 export class WaitGraph {
-  readonly #store: Store;
+  readonly #store: JobStore;
   readonly #loader: EntryLoader;
   readonly #otherWaitsOf: ((job: JobDetail) => Promise<JobId[]>) | undefined;
   readonly #waits = new Map<JobId, JobId[]>();
 
-  constructor(store: Store, otherWaitsOf?: (job: JobDetail) => Promise<JobId[]>) {
+  constructor(store: JobStore, otherWaitsOf?: (job: JobDetail) => Promise<JobId[]>) {
     this.#store = store;
     this.#loader = new EntryLoader(store);
     this.#otherWaitsOf = otherWaitsOf;
@@ -54,14 +52,14 @@ export class WaitGraph {
 }
 
 /** Returns `undefined` unless the job is unfinished and in an ordered group. */
-export async function headOfGroup(store: Store, job: JobDetail | undefined): Promise<JobId | undefined> {
+export async function headOfGroup(store: JobStore, job: JobDetail | undefined): Promise<JobId | undefined> {
   if (job?.group === undefined || !isUnfinished(job)) return undefined;
   const { queue, group } = job;
   if (!(await orderedQueues(store, [queue])).has(queue)) return undefined;
   return (await store.limitUsage([{ kind: 'group', queue, group }])).usage[0]?.head?.id;
 }
 
-async function dependenciesOf(store: Store, loader: EntryLoader, { noticeTag, queue }: JobDetail): Promise<JobId[]> {
+async function dependenciesOf(store: JobStore, loader: EntryLoader, { noticeTag, queue }: JobDetail): Promise<JobId[]> {
   const { id = '', index = 0 } = parseTag(noticeTag) ?? {};
   const flow = await StoredFlow.find(loader, id);
   if (flow === undefined) return [];

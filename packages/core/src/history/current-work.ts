@@ -1,7 +1,6 @@
 /** What only a worker knows. Workers of this process are asked, and others report it with their history. */
 import type { JobRow, JobStore, WorkerName } from '@holdfast/contract';
 import { HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import type { RunningStep } from '../steps/step-runs.js';
 import { localWorkersOf } from '../worker/attempts/ended-attempts.js';
 import { handlesName } from '../worker/present-workers.js';
@@ -31,7 +30,7 @@ export async function readUnavailableWorkers(
   nowMs: number,
 ): Promise<UnavailableWorkers> {
   const keys = [RECENT_WORK_PREFIX + queue, PAUSED_WORKERS_KEY];
-  const entries = supportsEntries(store) ? (await readKeys(store, HISTORY_NAMESPACE, keys)).entries : [];
+  const entries = (await readKeys(store, HISTORY_NAMESPACE, keys)).entries;
   const [work, paused] = keys.map((key) => entries.find((entry) => entry.key === key));
   const local = [...localWorkersOf(store)].filter(({ queues }) => queues.includes(queue));
   const { fullNames = [] }: RecentWork = work ? JSON.parse(work.value) : NO_WORK;

@@ -2,9 +2,8 @@
  * The entry that lists the workers with a concurrency of 0. They make no claims, so the store soon forgets them. It is
  * separate from the recent work, whose presence affects alerts.
  */
-import type { Entry, EntryStore, JobStore, WorkerName, WorkerSummary } from '@holdfast/contract';
+import type { Entry, JobStore, WorkerName, WorkerSummary } from '@holdfast/contract';
 import { HEARTBEATS, isAlive, HISTORY_NAMESPACE as namespace, perStore } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { localWorkersOf } from '../worker/attempts/ended-attempts.js';
 
 export const PAUSED_WORKERS_KEY = 'paused-workers';
@@ -17,7 +16,7 @@ export type PausedWorker = Pick<WorkerSummary, 'name' | 'queues' | 'names' | 'la
 const reportedOf = perStore(() => ({ names: new Set<WorkerName>() }));
 
 /** Replaces this process's reports. Makes no call unless one of its workers is paused, or was at the last call. */
-export async function reportPausedWorkers(store: EntryStore, nowMs: number): Promise<void> {
+export async function reportPausedWorkers(store: JobStore, nowMs: number): Promise<void> {
   const reported = reportedOf(store);
   const own = pausedLocally(store, nowMs);
   for (const { name } of own) reported.names.add(name);
@@ -39,8 +38,8 @@ export async function reportPausedWorkers(store: EntryStore, nowMs: number): Pro
 }
 
 export async function readPausedWorkers(store: JobStore, nowMs: number): Promise<PausedWorker[]> {
-  const page = supportsEntries(store) ? await store.entries({ namespace, keys: [PAUSED_WORKERS_KEY] }) : undefined;
-  return pausedWorkersOf(store, page?.entries[0], nowMs);
+  const page = await store.entries({ namespace, keys: [PAUSED_WORKERS_KEY] });
+  return pausedWorkersOf(store, page.entries[0], nowMs);
 }
 
 /** Like `readPausedWorkers`, for a caller that has read the entry together with others. */

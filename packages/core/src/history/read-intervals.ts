@@ -1,6 +1,5 @@
 import type { HistoryQuery, JobStore, QueueSummary } from '@holdfast/contract';
-import { supportsEntries } from '@holdfast/contract/rules';
-import { MINUTES_KEPT_MS, readCursor, readSlots, START } from './history-table.js';
+import { MINUTES_KEPT_MS, readCursor, readSlots } from './history-table.js';
 import type { SeriesRecorder } from './series-recorder.js';
 import { ALL, addSlot, floorTo, HOUR_MS, MAX_AGE_MS, MINUTE_MS, type Minute, newSlot, type Slot } from './slots.js';
 import { addBacklog, readStoreChanges } from './store-changes.js';
@@ -78,17 +77,16 @@ async function readSources(
   range: Range,
   nowMs: number,
 ): Promise<Sources> {
-  const entries = supportsEntries(store) ? store : undefined;
   const { recorder } = local;
   for (let attempt = 1; ; attempt++) {
-    const before = entries ? await readCursor(entries) : { cursor: START, version: null, nowMs };
+    const before = await readCursor(store);
     const own = recorder?.unstored(before) ?? { minutes: [], cursor: before.cursor };
     const { changes, queues } = await readStoreChanges(store, own.cursor, before.nowMs);
     addBacklog(changes, queues, nowMs);
-    const totals = entries ? await readSlots(entries, ALL, range) : new Map<number, Slot>();
-    const stored = entries && series !== ALL ? await readSlots(entries, series, range) : totals;
+    const totals = await readSlots(store, ALL, range);
+    const stored = series === ALL ? totals : await readSlots(store, series, range);
     // A commit in the meantime has added some of the changes to the slots.
-    const isConsistent = !entries || (await readCursor(entries)).version === before.version;
+    const isConsistent = (await readCursor(store)).version === before.version;
     if (!isConsistent && attempt < ATTEMPTS_MAX) continue;
     const isRecording = recorder !== undefined || before.version !== null;
     return {

@@ -1,4 +1,4 @@
-import type { Clock, EntryStore, JobStore, LeasedJob } from '@holdfast/contract';
+import type { Clock, JobStore, LeasedJob } from '@holdfast/contract';
 import { expireEntries, HISTORY_NAMESPACE } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { stepRuns } from '../steps/step-runs.js';
@@ -34,7 +34,7 @@ const RECORDERS_MAX = 200;
 const ATTEMPTS_MAX = 50;
 
 interface RecorderOptions {
-  readonly store: JobStore & EntryStore;
+  readonly store: JobStore;
   readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
   readonly id: string;
   readonly maxAgeMs: number;

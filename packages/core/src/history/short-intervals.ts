@@ -1,7 +1,6 @@
 /** Joins recorded minutes with the store's ten-second counts, which lack the records that a reopened log has freed. */
 import type { HistoryCounts, QueueSummary } from '@holdfast/contract';
 import { logReport } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { readSlots } from './history-table.js';
 import type { HistorySource } from './read-intervals.js';
 import { ALL, type Figures, floorTo, MINUTE_MS, THROUGHPUT } from './slots.js';
@@ -39,7 +38,7 @@ export async function withRecordedThroughput(
   { store, local }: HistorySource,
   queues: QueueSummary[],
 ): Promise<QueueSummary[]> {
-  if (local.recorder === undefined || !supportsEntries(store) || queues[0] === undefined) return queues;
+  if (local.recorder === undefined || queues[0] === undefined) return queues;
   const recovery = (await logReport(store))?.recovery;
   if (recovery === undefined || recovery.kind === 'new') return queues;
   const fromMs = floorTo(MINUTE_MS, queues[0].throughput.fromMs);

@@ -1,14 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { type Clock, type JobStore, StoreFullError } from '@holdfast/contract';
-import {
-  expireEntries,
-  HEARTBEATS,
-  HISTORY_NAMESPACE,
-  hasWritableEntries,
-  optionsOf,
-  perStore,
-} from '@holdfast/contract/internal';
+import { expireEntries, HEARTBEATS, HISTORY_NAMESPACE, optionsOf, perStore } from '@holdfast/contract/internal';
 import { checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { endsWithin } from '../runtime/delays.js';
 import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
@@ -62,7 +55,7 @@ export function startHistory(options: HistoryOptions): HistoryRecording {
   const { store, maxAgeMs, clock = systemClock } = options;
   if (maxAgeMs !== undefined) checkHistoryAge('maxAgeMs', maxAgeMs);
   const local = localHistoryOf(store);
-  if (!hasWritableEntries(store) || local.recorder !== undefined) return { close: async () => {} };
+  if (store.capabilities.readOnly || local.recorder !== undefined) return { close: async () => {} };
 
   const parts = {
     store,
@@ -98,7 +91,7 @@ export function startHistory(options: HistoryOptions): HistoryRecording {
 
 /** Records only the part of the history that alerts need. */
 export function startRecentWork(store: JobStore): HistoryRecording {
-  if (!hasWritableEntries(store)) return { close: async () => {} };
+  if (store.capabilities.readOnly) return { close: async () => {} };
   const work = new WorkRecorder({ store, clock: systemClock, maxAgeMs: MAX_AGE_MS });
   const record = async (): Promise<void> => {
     await work.flush().catch(ignoreFullStore);

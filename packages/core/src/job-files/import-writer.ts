@@ -63,7 +63,7 @@ export class ImportWriter {
   async #wasImported({ job, key, businessKey }: ValidLine): Promise<boolean> {
     if (this.#releasedKeys.has(key)) return true;
     if (businessKey === undefined) return false;
-    const holders = await Promise.all([job.queue, RECEIPT.queue].map((queue) => this.#store.keyHolder?.(queue, key)));
+    const holders = await Promise.all([job.queue, RECEIPT.queue].map((queue) => this.#store.keyHolder(queue, key)));
     return holders.some((id) => id !== undefined);
   }
 

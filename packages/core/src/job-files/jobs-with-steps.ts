@@ -1,6 +1,5 @@
-import type { EntryStore, JobDetail, JobId, JobStore } from '@holdfast/contract';
+import type { JobDetail, JobId, JobStore } from '@holdfast/contract';
 import { identityOf, readKeys, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { jobDetails } from './matching-jobs.js';
 
 const BATCH_JOBS_MAX = 200;
@@ -16,10 +15,6 @@ export interface JobToExport {
 /** Like `jobDetails`. Steps are read last, so a message that is consumed meanwhile is found as a step. */
 export async function* jobsWithSteps(store: JobStore, ids: readonly JobId[]): AsyncGenerator<JobToExport> {
   const jobs = jobDetails(store, ids);
-  if (!supportsEntries(store)) {
-    for await (const job of jobs) yield { job, hasSteps: false };
-    return;
-  }
   const hasMessages = await unreadMessageCheck(store);
   for await (const batch of batchesOf(jobs)) {
     const keys = batch.map(({ id }) => stepKeys.head(id));
@@ -32,7 +27,7 @@ export async function* jobsWithSteps(store: JobStore, ids: readonly JobId[]): As
 }
 
 /** Lists the mailboxes once, because asking for those of the exported jobs would take one read for each. */
-async function unreadMessageCheck(store: EntryStore): Promise<(id: JobId) => boolean> {
+async function unreadMessageCheck(store: JobStore): Promise<(id: JobId) => boolean> {
   const unread = new Set<string>();
   for await (const { entries } of readPrefix(store, STEPS_NAMESPACE, MAILBOXES_PREFIX)) {
     for (const { key } of entries) {

@@ -18,7 +18,7 @@ export function warnOfBullProperty(store: object, queue: string): void {
 /** Call with an id that matched no job. The warning omits the key, which may be personal data. Never rejects. */
 export async function warnIfKey(store: Pick<JobStore, 'keyHolder'>, queue: string, id: JobId): Promise<void> {
   // The lookup rejects any text that is not a valid key.
-  const holder = await store.keyHolder?.(queue, id).catch(() => undefined);
+  const holder = await store.keyHolder(queue, id).catch(() => undefined);
   // All ids of a store start with the same tag. An application can use the id of a deleted job as a key.
   if (holder === undefined || holder.split('-')[0] === id.split('-')[0]) return;
   warnOnce(

@@ -1,6 +1,6 @@
 // Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
 
-import type { EntryStore, JobStore, RetentionOptions } from '@holdfast/contract';
+import type { JobStore, RetentionOptions } from '@holdfast/contract';
 import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { checkedRetention, checkInteger } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
@@ -43,11 +43,7 @@ const READ_TIMEOUT_MS = 24 * 3_600_000;
  * A large log is refreshed less often, so that at most a tenth of the time goes to replays.
  * @throws LogCorruptError, LogVersionError, StoreOpenError, or the system error if the directory does not exist
  */
-export async function openLogView({
-  because,
-  everyMs = EVERY_MS,
-  ...given
-}: LogViewOptions): Promise<JobStore & EntryStore> {
+export async function openLogView({ because, everyMs = EVERY_MS, ...given }: LogViewOptions): Promise<JobStore> {
   checkOptions(optionsOf('openLogView'), given, ['directory', 'because', 'everyMs', 'retention'], WARN_OF_OTHERS);
   const fileSystem = new NodeFileSystem();
   const directory = logDirectoryPath(fileSystem, given.directory);

@@ -1,5 +1,5 @@
-import { InvalidArgumentError, type JobDetail, type JobFilter, type JobId, type JobStore } from '@holdfast/contract';
-import { checkOptions, optionsOf, relationIn, WARN_OF_OTHERS } from '@holdfast/contract/internal';
+import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
+import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
 import { isJson } from '../codecs/payload-checks.js';
 import { contentHash } from '../job-files/content-hash.js';
@@ -10,7 +10,6 @@ import { matchingJobs } from '../job-files/matching-jobs.js';
 import { printable } from '../job-files/printable.js';
 import type { QueueRules } from '../queue-settings/rules/queue-rules.js';
 import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
-import { withDurationSearch } from './search/duration-search.js';
 
 export type ExportFormat = 'jsonl' | 'csv';
 
@@ -37,14 +36,7 @@ export async function exportJobs(
   options: ExportOptions,
 ): Promise<AsyncIterable<string>> {
   checkOptions(optionsOf('exportJobs'), options, ['format', 'redact', 'dependencies', 'signal'], WARN_OF_OTHERS);
-  const relation = relationIn(filter);
-  if (relation && !store.capabilities.filtersRelations) {
-    throw new InvalidArgumentError(
-      `filter.${relation}`,
-      `This store cannot filter by ${relation}. Use another filter.`,
-    );
-  }
-  const jobs = jobsWithSteps(store, await oldestFirst(withDurationSearch(store), filter, options.signal));
+  const jobs = jobsWithSteps(store, await oldestFirst(store, filter, options.signal));
   return records(jobs, ruleReader(store), filter, options);
 }
 

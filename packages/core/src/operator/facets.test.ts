@@ -39,8 +39,8 @@ it('lists a name that nobody declares, behind many newer jobs', async () => {
   expect(await names({ queue: 'mail' })).toEqual(['rare', 'send']);
 });
 
-it('lists the names that are declared, recent or dead on a store without jobNames', async () => {
-  const { store, add, fail, names } = setUp({ jobNames: undefined });
+it('lists the names that are declared, recent or dead if the store omits them', async () => {
+  const { store, add, fail, names } = setUp({ jobNames: async () => [] });
   await fail('mail', 'rare', 1, 'dead');
   await fail('mail', 'send', 200, 'dead');
   await Promise.all([add('images', 'resize'), add('holdfast.activity', 'note')]);

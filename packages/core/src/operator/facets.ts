@@ -58,13 +58,13 @@ export class Facets {
     const { store } = this.#sources;
     const scope = queue === undefined ? {} : { queue };
     const names = await this.#declaredNames(queue);
-    names.push(...((await store.jobNames?.(scope)) ?? []));
+    names.push(...(await store.jobNames(scope)));
     // One at a time, to leave a database's connections to the workers.
     for (const state of states) {
       const { rows } = await store.browse({ ...scope, state }, PAGE);
       names.push(...rows.map(({ name }) => name));
     }
-    const dead = states.includes('dead') ? await store.deadGroups?.(scope, PAGE) : undefined;
+    const dead = states.includes('dead') ? await store.deadGroups(scope, PAGE) : undefined;
     names.push(...(dead?.groups ?? []).flatMap((group) => group.names.map(({ name }) => name)));
     if (queue !== undefined) names.push(...(await this.#recordedNames(queue)));
     return [...new Set(names)].slice(0, NAMES_MAX).sort(byName);
@@ -74,7 +74,7 @@ export class Facets {
     const { store, enqueueTargets } = this.#sources;
     const isWanted = (name: string): boolean => name === (queue ?? name);
     const registered = enqueueTargets.list().filter((target) => isWanted(target.queue));
-    const workers = visibleWorkers((await store.workers?.()) ?? []).filter(({ queues }) => queues.some(isWanted));
+    const workers = visibleWorkers(await store.workers()).filter(({ queues }) => queues.some(isWanted));
     return [
       ...registered.flatMap(({ jobs }) => jobs.map(({ name }) => name)),
       ...workers.flatMap(({ names = [] }) => names),

@@ -123,7 +123,7 @@ export class QueueList {
 
   async #readWorkerQueues(): Promise<Set<string>> {
     const { store } = this.#sources;
-    const [active = [], paused] = await Promise.all([store.workers?.(), readPausedWorkers(store, this.#clock.now())]);
+    const [active, paused] = await Promise.all([store.workers(), readPausedWorkers(store, this.#clock.now())]);
     return new Set([...active, ...paused].flatMap(({ queues }) => queues));
   }
 

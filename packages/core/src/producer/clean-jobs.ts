@@ -1,10 +1,10 @@
-import { type ActionOrigin, type ActionOutcome, JOB_STATES, type JobState } from '@holdfast/contract';
+import { type ActionOrigin, type ActionOutcome, JOB_STATES, type JobState, type JobStore } from '@holdfast/contract';
 import { optionOf, optionsOf, storeTime } from '@holdfast/contract/internal';
 import { checkedMs, checkKeys, STORE_LIMITS } from '@holdfast/contract/rules';
 import { NO_OUTCOME, sumOfOutcomes } from '../flows/flow-actions.js';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { matchingPages } from '../job-files/matching-jobs.js';
-import { checkState, type QueueStore, storeWith } from './queue-options.js';
+import { checkState } from './queue-options.js';
 
 /** The options of `Queue.clean`. */
 export interface CleanOptions {
@@ -28,7 +28,7 @@ const OPTIONS = optionsOf('clean');
 const REMOVABLE_STATES = JOB_STATES.filter((state) => state !== 'leased');
 
 export async function cleanJobs(
-  given: QueueStore<unknown>,
+  store: JobStore<unknown>,
   queue: string,
   options: CleanOptions,
   by: ActionOrigin,
@@ -39,7 +39,6 @@ export async function cleanJobs(
   // An age that is given but undefined is probably a missing setting, which must not delete everything.
   const ageMs =
     'olderThanMs' in options ? checkedMs('olderThanMs', options.olderThanMs, 0, STORE_LIMITS.runAtMsMax) : 0;
-  const store = storeWith(given, ['browse', 'plan', 'entries'], 'clean the queue');
 
   // With `asOf`, the store spares a job that is retried or replaced after it was listed.
   const { asOf } = await store.plan({ all: { queue, state } });

@@ -1,11 +1,11 @@
 import {
   type Enqueued,
   type EnqueueOptions,
+  type JobStore,
   type NewJob,
   type Payload,
   RequestMismatchError,
 } from '@holdfast/contract';
-import { checkLimitSupport } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type JobDefaults, type JobOptions, jobWith } from '../job-options/job-options.js';
@@ -14,14 +14,14 @@ import { comparablePayload, draftedForms } from '../queue-settings/rules/passed-
 import type { RuleFollower } from '../queue-settings/rules/rule-table.js';
 import { followRules } from '../queue-settings/rules/start-rule-follower.js';
 import { encodePayload } from './payload-encoder.js';
-import type { QueueOptions, QueueStore } from './queue-options.js';
+import type { QueueOptions } from './queue-options.js';
 
 /** Completes and stores the jobs of a `Queue`. The queue's rules supply a missing codec and missing defaults. */
 export class JobWriter<Transaction> {
   readonly rules: RuleFollower;
   readonly ownCodec: PayloadCodec | undefined;
   readonly #queue: string;
-  readonly #store: QueueStore<Transaction>;
+  readonly #store: JobStore<Transaction>;
   readonly #ownDefaults: JobDefaults | undefined;
 
   constructor(queue: string, { store, codec, defaults }: Omit<QueueOptions<object, Transaction>, 'schemas'>) {
@@ -33,10 +33,8 @@ export class JobWriter<Transaction> {
   }
 
   /** A job as the other methods take it: without defaults, and encoded with `ownCodec` or else the default codec. */
-  job(name: string, payload: Payload, options: JobOptions | undefined, index = 0): NewJob {
-    const job = jobWith({ queue: this.#queue, name, payload }, options);
-    checkLimitSupport(this.#store, job, index);
-    return job;
+  job(name: string, payload: Payload, options: JobOptions | undefined): NewJob {
+    return jobWith({ queue: this.#queue, name, payload }, options);
   }
 
   /**

@@ -1,10 +1,10 @@
-import { JOB_STATES, type JobDetail, type JobId, type JobRow, type JobState } from '@holdfast/contract';
+import { JOB_STATES, type JobDetail, type JobId, type JobRow, type JobState, type JobStore } from '@holdfast/contract';
 import { invalidValue, optionOf, optionsOf, realTime } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
 import { warnOnce } from '../runtime/warn-once.js';
-import { checkState, type QueueStore, storeWith } from './queue-options.js';
+import { checkState } from './queue-options.js';
 import { type StoredJob, toStoredJob } from './stored-job.js';
 
 /** The options of `Queue.jobs`. */
@@ -41,13 +41,12 @@ const OPTIONS = optionsOf('jobs');
 const FEW_JOBS = 8;
 
 export async function* listJobs(
-  given: QueueStore<unknown>,
+  store: JobStore<unknown>,
   queue: string,
   readCodec: () => Promise<PayloadCodec>,
   options: ListJobsOptions,
 ): AsyncGenerator<StoredJob> {
   checkKeys(OPTIONS, options, ['states', 'name', 'group', 'onUndecodable']);
-  const store = storeWith(given, ['browse'], 'list jobs');
   const { states = JOB_STATES, name, group, onUndecodable = (job) => warnUndecodable(store, job) } = options;
   if (!Array.isArray(states)) throw invalidValue(optionOf(OPTIONS, 'states'), states, 'an array of states');
   for (const [index, state] of states.entries()) checkState(optionOf(OPTIONS, `states[${index}]`), state, JOB_STATES);
@@ -91,7 +90,7 @@ export async function* listJobs(
  * Returns a form of `jobDetails` that reads a page in each call, until the application's loop waits for something. Jobs
  * may change during a wait, so such a loop gets only a few from each call.
  */
-function freshDetails(store: QueueStore<unknown>): (ids: JobId[]) => AsyncGenerator<JobDetail> {
+function freshDetails(store: JobStore<unknown>): (ids: JobId[]) => AsyncGenerator<JobDetail> {
   let ahead = FEW_JOBS;
   let growth = Number.POSITIVE_INFINITY;
   return async function* (ids) {

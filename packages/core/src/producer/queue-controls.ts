@@ -1,20 +1,20 @@
-import {
-  type ActionOrigin,
-  type ActionOutcome,
-  type GroupLimits,
-  type GroupPage,
-  type GroupStatus,
-  type GroupsRequest,
-  InvalidArgumentError,
-  type JobId,
-  type JobState,
-  type LimitBounds,
-  type PauseOptions,
-  type QueueLimitStatus,
-  type QueuePause,
-  type RedriveOptions,
-  type RedriveOutcome,
-  type Selection,
+import type {
+  ActionOrigin,
+  ActionOutcome,
+  GroupLimits,
+  GroupPage,
+  GroupStatus,
+  GroupsRequest,
+  JobId,
+  JobState,
+  JobStore,
+  LimitBounds,
+  PauseOptions,
+  QueueLimitStatus,
+  QueuePause,
+  RedriveOptions,
+  RedriveOutcome,
+  Selection,
 } from '@holdfast/contract';
 import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { checkKeys } from '@holdfast/contract/rules';
@@ -26,7 +26,6 @@ import { REDRIVE_OPTIONS, withDefaultActor } from '../runtime/default-actor.js';
 import { JobRetry } from '../steps/retry/job-retry.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';
-import type { QueueStore } from './queue-options.js';
 import { type RescheduleOptions, type RescheduleOutcome, rescheduleJobs, startTimeOf } from './reschedule-jobs.js';
 import { type RunNowOutcome, runJobsNow } from './run-jobs-now.js';
 
@@ -43,9 +42,9 @@ export type GroupsOptions = Partial<Omit<GroupsRequest, 'queue'>>;
  */
 export abstract class QueueControls<Transaction> {
   readonly name: string;
-  readonly store: QueueStore<Transaction>;
+  readonly store: JobStore<Transaction>;
 
-  constructor(name: string, store: QueueStore<Transaction>) {
+  constructor(name: string, store: JobStore<Transaction>) {
     this.name = name;
     this.store = store;
   }
@@ -158,8 +157,6 @@ export abstract class QueueControls<Transaction> {
     by?: Partial<ActionOrigin>,
   ): Promise<ActionOutcome> {
     const { store } = this;
-    if (store.transfer === undefined)
-      throw new InvalidArgumentError('store', 'Cannot transfer jobs: the store does not implement transfer.');
     await checkTransfer(store, this.#waiting(jobs), queue);
     return this.#explainMissing(jobs, transferJobs(store, this.#waiting(jobs), queue, withDefaultActor(by)));
   }

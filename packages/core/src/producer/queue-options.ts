@@ -1,55 +1,10 @@
-import {
-  type EntryStore,
-  InvalidArgumentError,
-  type JobState,
-  type JobStore,
-  type LimitStore,
-} from '@holdfast/contract';
+import { InvalidArgumentError, type JobState, type JobStore } from '@holdfast/contract';
 import { stateOf } from '@holdfast/contract/filter';
 import { invalidValue, type NamedValue, oneOf } from '@holdfast/contract/internal';
 import { checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type InputSchemas } from '../codecs/schemas.js';
 import { checkDefaults, type JobDefaults, type JobMap } from '../job-options/job-options.js';
-
-/** The store methods that a queue uses. */
-export type QueueStore<Transaction = never> = Pick<
-  JobStore<Transaction>,
-  | 'enqueue'
-  | 'queues'
-  | 'job'
-  | 'jobDetails'
-  | 'keyHolder'
-  | 'redrive'
-  | 'cancel'
-  | 'remove'
-  | 'runNow'
-  | 'reschedule'
-  | 'reprioritise'
-  | 'transfer'
-  | 'pause'
-  | 'resume'
-  | 'events'
-  | 'waitForEnd'
-  | keyof EntryStore
-  | keyof LimitStore
-> &
-  Partial<Pick<JobStore, 'leases' | 'browse' | 'plan'>>;
-
-/**
- * Requires methods that a store may lack.
- * @param purpose Completes "Cannot …".
- * @throws InvalidArgumentError
- */
-export function storeWith<Store, Method extends keyof Store & string>(
-  store: Store,
-  methods: readonly Method[],
-  purpose: string,
-): Store & Required<Pick<Store, Method>> {
-  const missing = methods.find((method) => store[method] === undefined);
-  if (missing === undefined) return store as Store & Required<Pick<Store, Method>>;
-  throw new InvalidArgumentError('store', `Cannot ${purpose}. Use a store that implements ${missing}.`);
-}
 
 /** @throws InvalidArgumentError, which translates BullMQ's name of a state */
 export function checkState(option: NamedValue, state: JobState, allowed: readonly JobState[]): void {
@@ -60,7 +15,7 @@ export function checkState(option: NamedValue, state: JobState, allowed: readonl
 
 export interface QueueOptions<Jobs extends object = JobMap, Transaction = never> {
   /** An open store, such as the result of `await openLogStore(...)`. */
-  readonly store: QueueStore<Transaction>;
+  readonly store: JobStore<Transaction>;
   /**
    * Default job options, which the options of an `enqueue` call override. See docs/guides/retries.md#precedence.
    *

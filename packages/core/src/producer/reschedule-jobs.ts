@@ -5,6 +5,7 @@ import {
   InvalidArgumentError,
   type JobDetail,
   type JobId,
+  type JobStore,
   LIFECYCLE,
   type NamedJobs,
 } from '@holdfast/contract';
@@ -16,7 +17,6 @@ import { jobDetails } from '../job-files/matching-jobs.js';
 import { notNegative } from '../job-options/job-options.js';
 import { chunksOf } from '../runtime/chunks.js';
 import { awaitedSteps, readHeads, releaseOf } from '../steps/read-heads.js';
-import { type QueueStore, storeWith } from './queue-options.js';
 
 /** A delay from now, or a time as a `Date` or epoch milliseconds. A negative delay or a past time means now. */
 export type RescheduleOptions =
@@ -60,17 +60,16 @@ export interface RescheduleOutcome extends ActionOutcome {
 }
 
 const OPTIONS = optionsOf('reschedule');
-const PURPOSE = 'reschedule jobs';
 
 /** A delay counts from the store's time, as it does in an enqueue. @throws InvalidArgumentError */
-export async function startTimeOf(store: QueueStore<unknown>, options: RescheduleOptions): Promise<number> {
+export async function startTimeOf(store: JobStore<unknown>, options: RescheduleOptions): Promise<number> {
   checkKeys(OPTIONS, options, ['delayMs', 'runAt']);
   const { delayMs, runAt } = options;
   if ((delayMs === undefined) === (runAt === undefined))
     throw new InvalidArgumentError('options', 'reschedule() needs a time. Pass either delayMs or runAt, but not both.');
   if (delayMs !== undefined) {
     const waitMs = checkedMs('delayMs', notNegative(delayMs), 0, STORE_LIMITS.delayMsMax);
-    return Math.floor(await storeTime(storeWith(store, ['entries'], PURPOSE))) + waitMs;
+    return Math.floor(await storeTime(store)) + waitMs;
   }
   const runAtMs = types.isDate(runAt) ? runAt.getTime() : runAt;
   if (Number.isFinite(runAtMs)) return checkedRunAt(notNegative(runAtMs));
@@ -82,13 +81,12 @@ export async function startTimeOf(store: QueueStore<unknown>, options: Reschedul
  * step during this call can still get the new time. It then replays its steps at that time, which repeats no work.
  */
 export async function rescheduleJobs(
-  given: QueueStore<unknown>,
+  store: JobStore<unknown>,
   selection: NamedJobs,
   runAtMs: number,
   by: ActionOrigin,
 ): Promise<RescheduleOutcome> {
   checkedSelection(selection);
-  const store = storeWith(given, ['reschedule'], PURPOSE);
   const reasons = new Map<JobId, SkipReason>();
   let outcome = NO_OUTCOME;
   for (const batch of chunksOf([...new Set(selection.ids)], STORE_LIMITS.pageRowsMax)) {
@@ -106,7 +104,7 @@ interface SkippedJob extends Pick<JobDetail, 'id' | 'state'> {
   readonly reason: SkipReason;
 }
 
-async function jobsToSkip(store: QueueStore<unknown>, ids: readonly JobId[], runAtMs: number): Promise<SkippedJob[]> {
+async function jobsToSkip(store: JobStore<unknown>, ids: readonly JobId[], runAtMs: number): Promise<SkippedJob[]> {
   const waiting = [];
   for await (const job of jobDetails(store, ids)) {
     const { id, state } = job;

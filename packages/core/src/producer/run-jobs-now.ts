@@ -1,4 +1,12 @@
-import type { ActionOrigin, ActionOutcome, JobFilter, JobId, JobsInState, NamedJobs } from '@holdfast/contract';
+import type {
+  ActionOrigin,
+  ActionOutcome,
+  JobFilter,
+  JobId,
+  JobStore,
+  JobsInState,
+  NamedJobs,
+} from '@holdfast/contract';
 import { stepKeys } from '@holdfast/contract/internal';
 import { checkedActor, checkedSelection, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
 import { sumOfOutcomes } from '../flows/flow-actions.js';
@@ -6,7 +14,6 @@ import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
 import { chunksOf } from '../runtime/chunks.js';
 import { awaitedSteps, hasAnySteps, readHeads, releaseOf } from '../steps/read-heads.js';
 import { hasCallback } from '../steps/storage/step-records.js';
-import type { QueueStore } from './queue-options.js';
 
 export interface RunNowOutcome extends ActionOutcome {
   /**
@@ -18,7 +25,7 @@ export interface RunNowOutcome extends ActionOutcome {
 
 /** Like `JobStore.runNow`, but skips the jobs that would only replay their steps and wait again. */
 export async function runJobsNow(
-  store: QueueStore<unknown>,
+  store: JobStore<unknown>,
   selection: NamedJobs | { readonly all: JobsInState },
   by: ActionOrigin,
 ): Promise<RunNowOutcome> {
@@ -39,16 +46,15 @@ export async function runJobsNow(
 }
 
 /** Oldest first, so that batches keep the jobs' order. Lists nothing if no job of the store has steps. */
-async function jobsToCheck(store: QueueStore<unknown>, filter: JobFilter): Promise<JobId[]> {
-  const browse = store.browse?.bind(store);
+async function jobsToCheck(store: JobStore<unknown>, filter: JobFilter): Promise<JobId[]> {
   const ids: JobId[] = [];
-  if (browse === undefined || !(await hasAnySteps(store))) return ids;
-  for await (const rows of matchingPages({ browse }, filter)) ids.push(...rows.map(({ id }) => id));
+  if (!(await hasAnySteps(store))) return ids;
+  for await (const rows of matchingPages(store, filter)) ids.push(...rows.map(({ id }) => id));
   return ids.reverse();
 }
 
 /** Reads only the jobs that have steps. The backoff of a step does not count, because `runNow` ends it. */
-export async function* waitingInStep(store: QueueStore<unknown>, ids: readonly JobId[]): AsyncGenerator<JobId> {
+export async function* waitingInStep(store: JobStore<unknown>, ids: readonly JobId[]): AsyncGenerator<JobId> {
   // Any text can be passed as an id, but not as the key of a head.
   const jobs = ids.filter((id) => !textProblem(stepKeys.head(id), STORE_LIMITS.entryKeyBytesMax)).map((id) => ({ id }));
   const heads = new Map([...(await readHeads(store, jobs))].map(([{ id }, head]) => [id, head]));

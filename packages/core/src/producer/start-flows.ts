@@ -14,7 +14,6 @@ import { JobRetry } from '../steps/retry/job-retry.js';
  * });
  */
 export class Flows<Transaction = never> extends FlowClient<Transaction> {
-  /** @throws InvalidArgumentError if the store does not support flows */
   constructor(options: FlowsOptions<Transaction>) {
     checkOptions(optionsOf('new Flows'), options, ['store', 'clock'], WARN_OF_OTHERS);
     const { store, clock = systemClock } = options;

@@ -1,4 +1,4 @@
-import { JobNotCompletedError, StoreClosedError, type StoreEvent, StoreFailedError } from '@holdfast/contract';
+import { JobNotCompletedError, StoreClosedError, StoreFailedError } from '@holdfast/contract';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { Worker } from '../worker/worker.js';
@@ -39,11 +39,7 @@ function watch(promise: Promise<unknown>): { value?: unknown; error?: unknown } 
   return end;
 }
 
-describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) => {
-  beforeEach(() => {
-    if (method === 'events') Object.assign(store, { waitForEnd: undefined });
-  });
-
+describe('waitFor', () => {
   it('rejects an unknown option instead of waiting without the intended limit', async () => {
     const { id } = await queue.enqueue('send', {});
     // @ts-expect-error: as JavaScript may call it
@@ -139,21 +135,6 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(clock.timers).toBe(0);
   });
 
-  it('rejects when the signal is aborted, even while the store hangs', async () => {
-    const { id } = await queue.enqueue('send', 1);
-    const silent = Object.assign(Object.create(store), {
-      waitForEnd: undefined,
-      job: () => new Promise(() => {}),
-      events: store.events.bind(store),
-    });
-    const given = new AbortController();
-    const wait = watch(new Queue('mail', { store: silent }).waitFor(id, { signal: given.signal }));
-    await settled();
-    given.abort(new Error('enough'));
-    await settled();
-    expect(wait.error).toMatchObject({ message: 'enough' });
-  });
-
   it('does not decode the payload, which may be why the job is dead', async () => {
     work();
     const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: 'no JSON' }]);
@@ -169,41 +150,6 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     await store.close();
     await settled();
     expect(wait.error).toBeInstanceOf(StoreClosedError);
-  });
-
-  it('misses no end between the first read and the wait, or in an event gap', async () => {
-    let emit: (event: Partial<StoreEvent> | undefined) => void = () => {};
-    const events = async function* () {
-      for (;;) {
-        const event = await new Promise<Partial<StoreEvent> | undefined>((resolve) => (emit = resolve));
-        if (event === undefined) return;
-        yield event as StoreEvent;
-      }
-    };
-    let jobs = 0;
-    const slow = new Queue('mail', {
-      store: Object.assign(Object.create(store), {
-        events,
-        waitForEnd: undefined,
-        job: async (id: string) => {
-          const job = await store.job(id);
-          // The job ends after the read but before its result arrives.
-          if (jobs++ === 0) emit({ kind: 'completed', id });
-          await settled();
-          return job;
-        },
-      }),
-    });
-    const { id } = await queue.enqueue('send', 1);
-    const wait = watch(slow.waitFor(id));
-    await settled();
-    await settled();
-    expect(jobs).toBe(2);
-    await queue.cancel([id], BY);
-    emit({ kind: 'gap' });
-    await settled();
-    await settled();
-    expect(wait.error).toMatchObject({ state: 'cancelled' });
   });
 });
 

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { type Clock, type EntryStore, HoldfastError } from '@holdfast/contract';
+import { type Clock, HoldfastError, type JobStore } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf, SerialQueue } from '@holdfast/contract/internal';
 import { Alarm } from './alarm.js';
 import { retryPauseMs } from './delays.js';
@@ -27,7 +27,8 @@ export interface Pass {
 
 interface LoopParts {
   /** Failures are reported as background tasks of this store. */
-  readonly store: object & Partial<Pick<EntryStore, 'onEntriesChanged'>>;
+  /** A pass that watches no namespace may have a placeholder. */
+  readonly store: object & Partial<Pick<JobStore, 'onEntriesChanged'>>;
   readonly clock: Clock;
   /** Lets the process exit between passes. Default: true. */
   readonly unref?: boolean;

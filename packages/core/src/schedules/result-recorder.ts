@@ -1,4 +1,4 @@
-import { type Clock, type EntryStore, type LeasedJob, StoreClosedError } from '@holdfast/contract';
+import { type Clock, type JobStore, type LeasedJob, StoreClosedError } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { scheduleOfHeaders } from '@holdfast/contract/rules';
 import { pause, retryPauseMs } from '../runtime/delays.js';
@@ -15,7 +15,7 @@ type PendingRun = EndedRun & { readonly schedule: string };
 
 /** Stores how a worker's scheduled jobs ended, so that their schedules still know after the jobs are deleted. */
 export class ResultRecorder {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #clock: Clock;
   readonly #table: ScheduleTable;
   readonly #task: BackgroundTask;
@@ -23,7 +23,7 @@ export class ResultRecorder {
   readonly #closing = new AbortController();
   #draining: Promise<void> | undefined;
 
-  constructor(store: EntryStore, clock: Clock) {
+  constructor(store: JobStore, clock: Clock) {
     this.#store = store;
     this.#clock = clock;
     this.#table = new ScheduleTable(store);

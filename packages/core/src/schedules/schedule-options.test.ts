@@ -3,7 +3,6 @@ import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { Queue } from '../producer/queue.js';
-import { Schedules } from './schedules.js';
 
 function setUp(options = {}) {
   const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
@@ -76,12 +75,4 @@ it('treats differently written but equal options as unchanged', async () => {
   const defaults = { zone: 'UTC', missed: 'latest', overlap: 'skip', jitterMs: 0, runsMax: undefined };
   const again = await queue.schedule('sum', { headers: { b: '2', a: '1' }, ...defaults, cron });
   expect(again.outcome).toBe('unchanged');
-});
-
-it('explains a store that has no entries, or was not awaited', async () => {
-  const { store } = setUp();
-  const queue = new Queue('reports', { store: { enqueue: (jobs) => store.enqueue(jobs) } });
-  await expect(queue.schedule('sum', { cron })).rejects.toThrow('This store cannot keep schedules');
-  expect(() => new Schedules(Promise.resolve(store))).toThrow('Did you forget to await it?');
-  expect(() => new Schedules(null)).toThrow(InvalidArgumentError);
 });

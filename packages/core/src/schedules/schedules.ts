@@ -2,7 +2,6 @@ import {
   type ActionOrigin,
   CursorInvalidError,
   type Enqueued,
-  type EntryStore,
   InvalidArgumentError,
   type JobStore,
   type NewJob,
@@ -23,9 +22,7 @@ import {
   checkKeys,
   checkText,
   STORE_LIMITS as LIMITS,
-  supportsEntries,
 } from '@holdfast/contract/rules';
-import { storeFor } from '../runtime/checked-store.js';
 import { warn } from '../runtime/emitter.js';
 import { backfillJobs, EARLIER_FORMS, withBackfill } from './backfill.js';
 import { type Origin, paused, resumed, runNow } from './changes.js';
@@ -34,9 +31,6 @@ import { toDetail, toSchedule } from './schedule-view.js';
 import { type ScheduleRecord, scheduleId } from './storage/schedule-record.js';
 import { ScheduleTable, type StoredPage, type Updated } from './storage/schedule-table.js';
 import type { ScheduleChange } from './ticks.js';
-
-/** The store methods that schedules use. */
-export type ScheduleStore = Partial<EntryStore> & Pick<JobStore, 'enqueue'>;
 
 export interface BackfillOptions extends ActionOrigin {
   /**
@@ -52,13 +46,12 @@ export interface BackfillOptions extends ActionOrigin {
  * use the methods of `Queue`, which describe each call. It holds no resources and handles no ticks.
  */
 export class Schedules {
-  readonly #store: ScheduleStore;
+  readonly #store: JobStore;
   readonly #table: ScheduleTable;
 
-  /** @throws InvalidArgumentError if the store does not support schedules */
-  constructor(store: ScheduleStore) {
+  constructor(store: JobStore) {
     this.#store = store;
-    this.#table = new ScheduleTable(storeFor('schedules', store, supportsEntries));
+    this.#table = new ScheduleTable(store);
   }
 
   /**

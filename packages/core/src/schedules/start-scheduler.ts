@@ -5,7 +5,6 @@ import { Scheduler as BaseScheduler, type SchedulerOptions } from './scheduler/s
 
 /** Turns the due ticks of a store's schedules into jobs. Each listener starts in a fresh async context. */
 export class Scheduler extends BaseScheduler {
-  /** @throws InvalidArgumentError if the store does not support schedules */
   constructor(options: SchedulerOptions) {
     super(options, runUserCode);
   }
@@ -21,7 +20,7 @@ export type StartSchedulerOptions = Omit<SchedulerOptions, 'clock' | 'id'> &
 /**
  * Creates a scheduler without starting it. You need one only to declare schedules without Nest, to observe ticks, or
  * to handle them in a process that has no worker.
- * @throws InvalidArgumentError if the store does not support schedules
+ * @throws InvalidArgumentError if an option is invalid
  */
 export function createScheduler(options: StartSchedulerOptions): Scheduler {
   const { clock = systemClock, id = randomUUID() } = options;
@@ -30,7 +29,7 @@ export function createScheduler(options: StartSchedulerOptions): Scheduler {
 
 /**
  * Creates a scheduler and starts it. Listeners that you add synchronously afterwards miss no events.
- * @throws InvalidArgumentError if the store does not support schedules
+ * @throws InvalidArgumentError if an option is invalid
  * @example
  * const scheduler = startScheduler({ store });
  */

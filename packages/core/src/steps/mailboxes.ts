@@ -3,10 +3,10 @@ import {
   type Clock,
   type EnqueueOptions,
   type Entry,
-  type EntryStore,
   type EntryWrite,
   InvalidArgumentError,
   type JobId,
+  type JobStore,
   MailboxFullError,
   type SendResult,
   StoreFullError,
@@ -25,7 +25,6 @@ import {
 import { checkedRequestId, checkKeys, checkText, describedValue } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { DAY_MS, encodeValue, type Message, recordWrite, STEP_LIMITS } from './storage/step-records.js';
-import type { StepStore } from './storage/step-store.js';
 
 const UNREAD_KEPT_MS = 7 * DAY_MS;
 const REQUEST_KEPT_MS = DAY_MS;
@@ -54,7 +53,7 @@ interface Outgoing extends Pick<Message, 'jobId' | 'name' | 'payload'> {
 
 /** Sends the messages of one queue. */
 export class Mailboxes {
-  readonly #store: StepStore;
+  readonly #store: JobStore<unknown>;
   readonly #queue: string;
   readonly #codec: PayloadCodec;
   readonly #clock: Clock;
@@ -62,7 +61,7 @@ export class Mailboxes {
   readonly #sends = new SerialQueue();
   #position = 0;
 
-  constructor(store: StepStore, queue: string, codec: PayloadCodec, clock: Clock) {
+  constructor(store: JobStore, queue: string, codec: PayloadCodec, clock: Clock) {
     this.#clock = clock;
     this.#store = store;
     this.#queue = queue;
@@ -144,7 +143,7 @@ export class Mailboxes {
 }
 
 /** Yields the unread messages of a mailbox, oldest first. */
-export async function* unreadMessages(store: EntryStore, mailbox: string): AsyncGenerator<Message & { entry: Entry }> {
+export async function* unreadMessages(store: JobStore, mailbox: string): AsyncGenerator<Message & { entry: Entry }> {
   for await (const { entries } of readPrefix(store, namespace, stepKeys.messages(mailbox), MESSAGES_PER_READ)) {
     for (const entry of entries) yield { ...JSON.parse(entry.value), entry };
   }
@@ -156,7 +155,7 @@ export function isOldMessage({ jobId, atMs }: Message, nowMs: number): boolean {
 }
 
 /** Lists the unread messages that are not old, without their payloads. */
-export async function currentMessages(store: EntryStore, mailbox: string, nowMs: number): Promise<Message[]> {
+export async function currentMessages(store: JobStore, mailbox: string, nowMs: number): Promise<Message[]> {
   const messages: Message[] = [];
   for await (const message of unreadMessages(store, mailbox)) {
     if (!isOldMessage(message, nowMs)) messages.push({ name: message.name, atMs: message.atMs });

@@ -1,16 +1,15 @@
 import type { JobDetail, JobId, JobStore } from '@holdfast/contract';
 import { identityOf, readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { readOr } from '../errors/error-cause.js';
 import { type Head, hasCallback, isAwaited, parseHead, type StepRecord } from './storage/step-records.js';
 
 /** Reads the heads of many jobs, which hold all their unfinished steps. Leaves out the jobs without a readable one. */
 export async function readHeads<Job extends { readonly id: JobId; readonly enqueuedAtMs?: number }>(
-  store: Partial<JobStore>,
+  store: JobStore,
   jobs: readonly Job[],
 ): Promise<Map<Job, Head>> {
   const heads = new Map<Job, Head>();
-  if (jobs.length === 0 || !supportsEntries(store)) return heads;
+  if (jobs.length === 0) return heads;
   const byKey = new Map(jobs.map((job) => [stepKeys.head(job.id), job]));
   for (const { key, value } of (await readKeys(store, STEPS_NAMESPACE, [...byKey.keys()])).entries) {
     const job = byKey.get(key)!;
@@ -43,7 +42,7 @@ export function awaitedSteps(release: Release | undefined, head: Head): StepReco
   return head.steps.filter((step) => isAwaited(step, head) && (wasWritten || hasCallback(step)));
 }
 
-export async function hasAnySteps(store: Partial<JobStore>): Promise<boolean> {
-  const page = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix: stepKeys.head(''), limit: 1 });
-  return page?.entries.length === 1;
+export async function hasAnySteps(store: JobStore): Promise<boolean> {
+  const page = await store.entries({ namespace: STEPS_NAMESPACE, prefix: stepKeys.head(''), limit: 1 });
+  return page.entries.length === 1;
 }

@@ -1,27 +1,25 @@
-import type { FlowId, JobDetail, JobId } from '@holdfast/contract';
-import { supportsLimits } from '@holdfast/contract/rules';
+import type { FlowId, JobDetail, JobId, JobStore } from '@holdfast/contract';
 import { hasOrderedQueue, orderedQueues } from '../flows/producer/ordered-queues.js';
 import { isUnfinished, storedJobs } from '../flows/storage/flow-jobs.js';
 import { WaitGraph } from '../flows/wait-graph.js';
 import { readSteps } from './storage/read-steps.js';
 import type { Waiter } from './storage/step-records.js';
-import type { StepStore } from './storage/step-store.js';
 
 /** After this time, every waiting parent is checked, because a child may have been moved into an ordered queue. */
 const LONG_WAIT_MS = 60_000;
 
 /** Finds the parents that wait for themselves, because a job that they spawned is behind them in an ordered group. */
 export class SpawnCycles {
-  readonly #store: StepStore;
-  readonly #graph: WaitGraph | undefined;
+  readonly #store: JobStore;
+  readonly #graph: WaitGraph;
   readonly #starting: ReadonlyMap<JobId, FlowId>;
   #anyOrdered: Promise<boolean> | undefined;
 
   /** @param starting The waits that are about to begin, which the recorded steps may not show yet. */
-  constructor(store: StepStore, starting: ReadonlyMap<JobId, FlowId> = new Map()) {
+  constructor(store: JobStore, starting: ReadonlyMap<JobId, FlowId> = new Map()) {
     this.#starting = starting;
     this.#store = store;
-    this.#graph = supportsLimits(store) ? new WaitGraph(store, (job) => this.#childrenOf(job)) : undefined;
+    this.#graph = new WaitGraph(store, (job) => this.#childrenOf(job));
   }
 
   async through({ jobId, queues = [] }: Waiter, waitedMs: number): Promise<JobId[] | undefined> {
@@ -29,7 +27,7 @@ export class SpawnCycles {
     const mayDeadlock =
       waitedMs < LONG_WAIT_MS ? (await orderedQueues(this.#store, queues)).size > 0 : await this.#hasOrderedQueue();
     if (!mayDeadlock) return undefined;
-    const cycle = await this.#graph?.findCycle([jobId]);
+    const cycle = await this.#graph.findCycle([jobId]);
     return cycle?.includes(jobId) ? cycle : undefined;
   }
 

@@ -1,4 +1,4 @@
-import { type EntryStore, type JobId, UnrecoverableError } from '@holdfast/contract';
+import { type JobId, type JobStore, UnrecoverableError } from '@holdfast/contract';
 import { readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { inOrder, readStored } from './storage/read-steps.js';
 import { type Head, parseHead, type StepRecord } from './storage/step-records.js';
@@ -11,7 +11,7 @@ export function needsChildren(spawn: StepRecord, steps: readonly StepRecord[]): 
 
 /** Reads the steps of jobs that may have been deleted. Damaged ones are left out, so that they stop no other job. */
 export async function* stepsOfJobs(
-  store: EntryStore,
+  store: JobStore,
   ids: readonly JobId[],
 ): AsyncGenerator<{ head: Head; steps: StepRecord[] }> {
   for (const { value } of (await readKeys(store, STEPS_NAMESPACE, ids.map(stepKeys.head))).entries) {

@@ -3,32 +3,29 @@ import { identityOf, readKeys, STEPS_ACTOR, STEPS_NAMESPACE, stepKeys } from '@h
 import { statesOf } from '../flows/storage/current-states.js';
 import { matchingPages } from '../job-files/matching-jobs.js';
 import type { Head } from './storage/step-records.js';
-import { type StepStore, supportsSteps } from './storage/step-store.js';
 
 /**
  * Like `JobStore.transfer`, which the store must implement. It also wakes the jobs that are waiting for a message to a
  * key, so that they start to wait in their new queue too.
  */
 export async function transferJobs(
-  store: Partial<JobStore>,
+  store: JobStore,
   selection: Selection,
   queue: string,
   by: ActionOrigin,
 ): Promise<ActionOutcome> {
-  const outcome = await store.transfer!(selection, queue, by);
-  if (outcome.done === 0 || !supportsSteps(store)) return outcome;
+  const outcome = await store.transfer(selection, queue, by);
+  if (outcome.done === 0) return outcome;
   for await (const ids of 'ids' in selection ? [selection.ids] : scheduledIn(store, queue))
     await wakeReceivers(store, ids);
   return outcome;
 }
 
-async function* scheduledIn(store: StepStore, queue: string): AsyncGenerator<JobId[]> {
-  const browse = store.browse?.bind(store);
-  if (browse === undefined) return;
-  for await (const rows of matchingPages({ browse }, { queue, state: 'scheduled' })) yield rows.map(({ id }) => id);
+async function* scheduledIn(store: JobStore, queue: string): AsyncGenerator<JobId[]> {
+  for await (const rows of matchingPages(store, { queue, state: 'scheduled' })) yield rows.map(({ id }) => id);
 }
 
-async function wakeReceivers(store: StepStore, candidates: readonly JobId[]): Promise<void> {
+async function wakeReceivers(store: JobStore, candidates: readonly JobId[]): Promise<void> {
   // A selection may contain any text, which need not be valid in a key.
   const states = await statesOf(store, candidates);
   const scheduled = new Set(candidates.filter((_, index) => states[index] === 'scheduled'));

@@ -3,7 +3,7 @@
  * derive from a *work id* instead of the job's id. Other services remember the keys, so these hashes must never change.
  */
 import { types } from 'node:util';
-import type { JobHeaders, LeasedJob, NewJob } from '@holdfast/contract';
+import type { JobHeaders, JobStore, LeasedJob, NewJob } from '@holdfast/contract';
 import { hashOf } from '@holdfast/contract/internal';
 import { scheduleOfHeaders } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
@@ -14,7 +14,6 @@ import { SCHEDULE_ID_HEADER } from '../schedules/ticks.js';
 import type { StepBackend } from './handler/step-backend.js';
 import type { PlainDraft } from './step.js';
 import { toStored } from './storage/step-records.js';
-import type { StepStore } from './storage/step-store.js';
 
 /** Work ids ignore these headers, which differ in every run. Others, such as a tenant id, can identify the work. */
 const TRACE_HEADERS = ['traceparent', 'tracestate', 'baggage'];
@@ -42,7 +41,7 @@ export async function withWorkIds(
 }
 
 /** Returns `undefined` for a job that is neither spawned nor a tick, or that an earlier release enqueued. */
-export async function workIdOf(store: StepStore, job: LeasedJob, codec: PayloadCodec): Promise<string | undefined> {
+export async function workIdOf(store: JobStore, job: LeasedJob, codec: PayloadCodec): Promise<string | undefined> {
   if (job.noticeTag !== undefined) return (await spawnedMember(store, parseTag(job.noticeTag)))?.workId;
   const [scheduleId, tick] = [job.headers?.[SCHEDULE_ID_HEADER], scheduleOfHeaders(job.headers)];
   // A clone has the headers of its original, but is meant to do the work again.

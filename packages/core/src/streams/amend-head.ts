@@ -1,5 +1,5 @@
 /** Changes to a stream by code that has no lease on its job. They leave its values as they are. */
-import type { EntryStore, JobDetail, LeasedJob } from '@holdfast/contract';
+import type { JobDetail, JobStore, LeasedJob } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
 import { readHead } from './read-stream.js';
 import { headWrite, noValues, type StreamHead } from './stream-records.js';
@@ -8,17 +8,17 @@ import { headWrite, noValues, type StreamHead } from './stream-records.js';
 const LAST_TOKEN = '~';
 
 /** Keeps the worker of a cancelled job, which may learn of that late, from adding values after a reader's end. */
-export function seal(store: EntryStore, job: JobDetail): Promise<void> {
+export function seal(store: JobStore, job: JobDetail): Promise<void> {
   return amend(store, job, (head) => (head.token === LAST_TOKEN ? undefined : { ...head, token: LAST_TOKEN }));
 }
 
-export function markIncomplete(store: EntryStore, job: LeasedJob): Promise<void> {
+export function markIncomplete(store: JobStore, job: LeasedJob): Promise<void> {
   const identity = identityOf(job);
   return amend(store, job, (head) => (head.isCut || head.identity !== identity ? undefined : { ...head, isCut: true }));
 }
 
 async function amend(
-  store: EntryStore,
+  store: JobStore,
   job: JobDetail | LeasedJob,
   change: (head: StreamHead) => StreamHead | undefined,
 ): Promise<void> {

@@ -1,4 +1,4 @@
-import type { Clock, Entry, EntryStore, JobId } from '@holdfast/contract';
+import type { Clock, Entry, JobId, JobStore } from '@holdfast/contract';
 import { readKeys } from '@holdfast/contract/internal';
 import { SharedPoll } from '../runtime/shared-poll.js';
 import { STREAMS_NAMESPACE, streamKeys } from './stream-records.js';
@@ -8,12 +8,12 @@ const PACE = { busyPauseMs: 50, pauseFactor: 1 };
 /** Finds the changed heads for all readers of a store with one read. A notification only brings that read forward. */
 export class HeadPoll {
   readonly clock: Clock;
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #poll: SharedPoll<Entry>;
   #readers = 0;
   #stopListening: (() => void) | undefined;
 
-  constructor(store: EntryStore, clock: Clock) {
+  constructor(store: JobStore, clock: Clock) {
     this.clock = clock;
     this.#store = store;
     this.#poll = new SharedPoll(clock, (keys) => this.#read(keys), PACE);

@@ -1,8 +1,7 @@
-import type { Entry, EntryStore, JobDetail, JobId, JobStore, Payload } from '@holdfast/contract';
+import type { Entry, JobDetail, JobId, JobStore, Payload } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
 import { inOrder, readStored } from '../steps/storage/read-steps.js';
 import { fromStored } from '../steps/storage/step-records.js';
-import { supportsSteps } from '../steps/storage/step-store.js';
 import { RecordedSteps } from './recorded-steps.js';
 import {
   fromGroups,
@@ -18,13 +17,13 @@ import {
 
 const PAGES_PER_READ = 32;
 
-export async function readHead(store: EntryStore, id: JobId): Promise<{ entry: Entry | undefined; nowMs: number }> {
+export async function readHead(store: JobStore, id: JobId): Promise<{ entry: Entry | undefined; nowMs: number }> {
   const { entries, nowMs } = await store.entries({ namespace: STREAMS_NAMESPACE, keys: [streamKeys.head(id)] });
   return { entry: entries[0], nowMs };
 }
 
 /** Returns some of the values from a position on. Returns none if their page was deleted since the head was read. */
-export async function readValues(store: EntryStore, head: StreamHead, from: number): Promise<StreamValue[]> {
+export async function readValues(store: JobStore, head: StreamHead, from: number): Promise<StreamValue[]> {
   if (from >= head.paged) return fromGroups(head.tail).slice(from - head.paged);
   const { entries } = await store.entries({
     namespace: STREAMS_NAMESPACE,
@@ -43,7 +42,7 @@ export async function readValues(store: EntryStore, head: StreamHead, from: numb
 }
 
 /** Returns the values before `end`, or those before the first page that was deleted. */
-export async function readUpTo(store: EntryStore, head: StreamHead, end: number): Promise<StreamValue[]> {
+export async function readUpTo(store: JobStore, head: StreamHead, end: number): Promise<StreamValue[]> {
   const values: StreamValue[] = [];
   while (values.length < end) {
     const more = await readValues(store, head, values.length);
@@ -53,7 +52,7 @@ export async function readUpTo(store: EntryStore, head: StreamHead, end: number)
   return values.slice(0, end);
 }
 
-export async function readRecordedSteps(store: EntryStore, { jobId, identity }: StreamHead): Promise<RecordedSteps> {
+export async function readRecordedSteps(store: JobStore, { jobId, identity }: StreamHead): Promise<RecordedSteps> {
   const { head, paged } = await readStored(store, jobId, identity);
   return new RecordedSteps(head?.identity === identity ? inOrder(head, paged) : []);
 }
@@ -63,7 +62,7 @@ export async function readRecordedSteps(store: EntryStore, { jobId, identity }: 
  * stream, so if such a run has completed the job, the stale values of earlier runs are still stored.
  * @param job Absent if retention has deleted it.
  */
-export async function completedHead(store: EntryStore, head: StreamHead, job?: JobDetail): Promise<StreamHead> {
+export async function completedHead(store: JobStore, head: StreamHead, job?: JobDetail): Promise<StreamHead> {
   if (head.isFinal) return head;
   // The only run is the writer, which was unable to store the end of its stream.
   if (job?.attemptLog.length === 1) return { ...head, isCut: true };
@@ -90,11 +89,10 @@ export interface LatestValues {
  * if the job has no stream.
  */
 export async function readLatestValues(
-  store: Partial<JobStore>,
+  store: JobStore,
   job: JobDetail,
   bytesMax: number,
 ): Promise<LatestValues | undefined> {
-  if (!supportsSteps(store)) return undefined;
   const { entry } = await readHead(store, job.id);
   const stored: StreamHead | undefined = entry && JSON.parse(entry.value);
   // A reader can have stored an empty head.
@@ -110,7 +108,7 @@ export async function readLatestValues(
   return { count: head.count - head.gaps, values: values.reverse(), incomplete: isIncomplete(head) };
 }
 
-async function* newestFirst(store: EntryStore, head: StreamHead): AsyncGenerator<StreamValue> {
+async function* newestFirst(store: JobStore, head: StreamHead): AsyncGenerator<StreamValue> {
   yield* fromGroups(head.tail).reverse();
   const prefix = streamKeys.pages(head.jobId, head.identity, head.generation);
   for (let end = head.paged; end > 0;) {

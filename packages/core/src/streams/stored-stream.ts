@@ -1,4 +1,4 @@
-import type { Clock, EntryStore, EntryWrite, LeasedJob } from '@holdfast/contract';
+import type { Clock, EntryWrite, JobStore, LeasedJob } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
 import { readHead } from './read-stream.js';
 import { deletePages } from './stream-cleanup.js';
@@ -28,7 +28,7 @@ export class StoredStream {
   head: StreamHead | undefined;
   /** Whether `load` must be called, because a commit has conflicted or has an unknown outcome. */
   isOutdated = true;
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #clock: Clock;
   readonly #job: LeasedJob;
   readonly #identity: string;
@@ -39,7 +39,7 @@ export class StoredStream {
   /** The store's time minus the monotonic time. */
   #offsetMs = 0;
 
-  constructor(store: EntryStore, clock: Clock, job: LeasedJob) {
+  constructor(store: JobStore, clock: Clock, job: LeasedJob) {
     this.#store = store;
     this.#clock = clock;
     this.#job = job;

@@ -12,7 +12,7 @@ import type {
   SettleResult,
 } from '@holdfast/contract';
 import { isGatewayClient, retryForMsOf } from '@holdfast/contract/internal';
-import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { addDeath } from '../deaths/death-table.js';
 import { toJobError } from '../errors/job-error.js';
@@ -63,7 +63,7 @@ export class RemoteWorkers {
   readonly #options: RemoteWorkersOptions;
   readonly #flows: WorkerFlows;
   readonly #retryLimits: RetryLimits;
-  readonly #scheduleResults: ResultRecorder | undefined;
+  readonly #scheduleResults: ResultRecorder;
   readonly #leaveScheduler: (() => void) | undefined;
   /** The queues that clients have processed most recently. */
   readonly #queues = new LruMap<string, { readonly names: readonly string[] | undefined }>(QUEUES_MAX);
@@ -77,7 +77,7 @@ export class RemoteWorkers {
   constructor(options: RemoteWorkersOptions) {
     const { store, clock, scheduler, onError } = options;
     this.#options = options;
-    this.#scheduleResults = supportsEntries(store) ? new ResultRecorder(store, clock) : undefined;
+    this.#scheduleResults = new ResultRecorder(store, clock);
     this.#leaveScheduler = scheduler ? joinSharedScheduler(store, clock, onError) : undefined;
     this.#flows = new WorkerFlows({ store, clock, codec: defaultCodec }, onError);
     this.#flows.start();
@@ -129,7 +129,7 @@ export class RemoteWorkers {
       const limit = retryLimitOf(error);
       const why = limit === undefined ? '' : ` It was not retried, because ${limit.reason} (${limit.option}).`;
       onError(new Error(`Job ${id} (${job.queue}/${job.name}) died of ${error.class}: ${error.message}${why}`));
-      if (supportsEntries(store)) await addDeath(store, job, error).catch(onError);
+      await addDeath(store, job, error).catch(onError);
     }
     return this.#settled(token, result, { kind: 'failed', thrown: error, next: then });
   }
@@ -141,8 +141,8 @@ export class RemoteWorkers {
   async expectLateAck({ id, token }: LeaseRef): Promise<void> {
     const { store, onError } = this.#options;
     try {
-      if (!store.capabilities.jobMarks || (await store.job(id))?.dedupeKey === undefined) return;
-      await store.commit?.({ writes: [EMPTY_WRITE], mark: { id, token, state: 'waiting' }, essential: true });
+      if ((await store.job(id))?.dedupeKey === undefined) return;
+      await store.commit({ writes: [EMPTY_WRITE], mark: { id, token, state: 'waiting' }, essential: true });
     } catch (error) {
       onError(error);
     }
@@ -166,13 +166,13 @@ export class RemoteWorkers {
     const { store } = this.#options;
     for (let tries = 0; tries < LATE_ACK_TRIES; tries++) {
       // The plan makes the store skip a job that changes after it was read.
-      const plan = await store.plan?.({ ids: [id] });
+      const plan = await store.plan({ ids: [id] });
       const job = await store.job(id);
       if (job === undefined || job.state === 'completed' || job.state === 'cancelled') break;
       const { worker = '' } = job.lease ?? job.attemptLog.at(-1) ?? {};
       // A job that a handler has taken over may be between its steps, so it is left to that handler.
       if (!isGatewayClient(worker) || !accepts(job)) break;
-      if (await this.#complete(job, worker, plan?.asOf)) return job;
+      if (await this.#complete(job, worker, plan.asOf)) return job;
     }
     return undefined;
   }
@@ -191,22 +191,18 @@ export class RemoteWorkers {
     this.#isClosed = true;
     this.#leaveScheduler?.();
 
-    const closing = [this.#flows.finish(), this.#scheduleResults?.close(), this.#deaths?.close()];
+    const closing = [this.#flows.finish(), this.#scheduleResults.close(), this.#deaths?.close()];
     await endsWithin(this.#options.clock, CLOSE_MS, Promise.allSettled(closing));
     for (const service of [this.#flows, this.#deaths]) service?.stop();
   }
 
-  async #complete(job: JobDetail, actor: string, asOf: string | undefined): Promise<boolean> {
+  async #complete(job: JobDetail, actor: string, asOf: string): Promise<boolean> {
     const { id, lease } = job;
     if (lease !== undefined) return (await this.ack({ id, token: lease.token })) === 'ok';
     const by = { actor, reason: 'The client finished after its lease had ended' };
-    const outcome = await this.#options.store.endJobs?.(
-      { ids: [id], ...(asOf && { asOf }) },
-      { state: 'completed' },
-      by,
-    );
-    if (!outcome?.done) return false;
-    this.#scheduleResults?.add(job, 'completed');
+    const outcome = await this.#options.store.endJobs({ ids: [id], asOf }, { state: 'completed' }, by);
+    if (!outcome.done) return false;
+    this.#scheduleResults.add(job, 'completed');
     return true;
   }
 
@@ -237,7 +233,7 @@ export class RemoteWorkers {
       if (reads?.needsPreparation) await reads.prepare((text) => lines.push({ atMs: clock.now(), text }));
       return true;
     } catch (thrown) {
-      if (lines.length > 0) await store.note?.([{ id, token, lines }]).catch(this.#options.onError);
+      if (lines.length > 0) await store.note([{ id, token, lines }]).catch(this.#options.onError);
       const outcome = outcomeOfThrow(thrown, undefined, { job, timeoutMs: Number.POSITIVE_INFINITY });
       const then = outcome.kind === 'cancelled' ? 'cancel' : 'backoff';
       if (outcome.kind === 'released') await store.release([{ id, token, delayMs: outcome.delayMs ?? 0 }]);
@@ -253,8 +249,8 @@ export class RemoteWorkers {
     const { store, clock } = this.#options;
     const { job, startedAtMs } = lease;
     endedAttemptsOf(store).emit({ job, outcome, runMs: clock.monotonicMs() - startedAtMs });
-    if (outcome.kind !== 'failed') this.#scheduleResults?.add(job, 'completed');
-    else if (outcome.next === 'dead' || job.attempt === job.maxAttempts) this.#scheduleResults?.add(job, 'dead');
+    if (outcome.kind !== 'failed') this.#scheduleResults.add(job, 'completed');
+    else if (outcome.next === 'dead' || job.attempt === job.maxAttempts) this.#scheduleResults.add(job, 'dead');
     return result;
   }
 

@@ -1,14 +1,12 @@
-import type { Clock } from '@holdfast/contract';
-import { supportsFlows } from '@holdfast/contract/rules';
+import type { Clock, JobStore } from '@holdfast/contract';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { Coordinator } from '../coordinator/coordinator.js';
 import { MemberReads } from '../flows/flow-context.js';
-import type { CoordinatorStore } from '../flows/flow-support.js';
 import { parseTag } from '../flows/storage/flow-keys.js';
 import { type Membership, SharedServices } from '../runtime/shared-services.js';
 
 interface WorkerParts {
-  readonly store: CoordinatorStore;
+  readonly store: JobStore;
   readonly clock: Clock;
   readonly codec: PayloadCodec;
 }
@@ -27,10 +25,8 @@ export class WorkerFlows {
     this.#onError = onError;
   }
 
-  /** Does nothing if the store does not support flows. */
   start(): void {
     const { store, clock } = this.#parts;
-    if (!supportsFlows(store)) return;
     this.#membership ??= coordinators.join(store, () => new Coordinator({ store, clock, unref: true }), this.#onError);
   }
 
@@ -38,7 +34,7 @@ export class WorkerFlows {
   begin(noticeTag: string): MemberReads | undefined {
     const { store, codec } = this.#parts;
     const tag = parseTag(noticeTag);
-    if (tag === undefined || !supportsFlows(store)) return undefined;
+    if (tag === undefined) return undefined;
     this.#hasRunMembers = true;
     return new MemberReads(store, codec, tag);
   }

@@ -14,9 +14,3 @@ export function setUp() {
     store.claim({ queues: ['sync'], limit, leaseMs: 3_600_000, worker: 'tester' });
   return { clock, faults, store, claim, limits: new Limits(store), queue: new Queue('sync', { store }) };
 }
-
-/** Turns a memory store into one that does not implement `LimitStore`. */
-export function withoutLimits(store: JobStore): JobStore {
-  const hidden: readonly PropertyKey[] = ['limitUsage', 'groups', 'clearHold'];
-  return new Proxy(store, { get: (target, name) => (hidden.includes(name) ? undefined : Reflect.get(target, name)) });
-}

@@ -1,4 +1,5 @@
 import type { MetaResponse } from '@holdfast/contract';
+import { knowsWorkers } from '@holdfast/contract/internal';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { optionalToken } from '../optional-dependency.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
@@ -31,7 +32,7 @@ export class MetaController extends OperatorController {
       ...(stores.length > 1 && { stores }),
       ...(environment === undefined ? {} : { environment }),
       features: {
-        workers: store.workers !== undefined,
+        workers: knowsWorkers(store),
         latency: store.histograms !== undefined,
         clone: allowClone,
         enqueue: this.options.allowEnqueue === true,

@@ -1,7 +1,6 @@
 import type { JobDetail } from '@holdfast/contract';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { PassLoop } from '@holdfast/core/internal';
-import { type AlertMonitor, Operator, redactPathWarnings, unsupported } from '@holdfast/core/internal/operator';
+import { type AlertMonitor, Operator, redactPathWarnings } from '@holdfast/core/internal/operator';
 import type { DiscoveryService } from '@nestjs/core';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin/admin-options.js';
 import type { Connection } from '../connection/connection.js';
@@ -20,7 +19,6 @@ export class ConnectionAlerts {
 
   constructor(connection: Connection, alerts: AlertOptions, discovery: DiscoveryService) {
     const { store, logger } = connection;
-    if (!supportsEntries(store)) throw unsupported('alerts');
     for (const warning of redactPathWarnings('alerts.redactPaths', alerts.redactPaths)) logger.warn(warning);
     this.start = () => {
       if (alerts.webhook ?? alerts.notify) this.#monitor ??= startMonitor(connection, alerts, discovery);

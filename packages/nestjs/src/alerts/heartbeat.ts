@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Clock, EntryStore, EntryWrite, JobStore } from '@holdfast/contract';
+import type { Clock, EntryWrite, JobStore } from '@holdfast/contract';
 import { HISTORY_NAMESPACE as namespace } from '@holdfast/contract/internal';
 import { idleFor, PassLoop, type PassResult, systemClock } from '@holdfast/core/internal';
 import { callSecretUrl } from './webhook.js';
@@ -20,14 +20,14 @@ interface LastRequest {
 }
 
 /** Calls an outside monitor while the store is open and responds. Only one process does so in each interval. */
-export function startHeartbeat(store: JobStore & EntryStore, url: string, clock: Clock = systemClock): PassLoop {
+export function startHeartbeat(store: JobStore, url: string, clock: Clock = systemClock): PassLoop {
   const pass = { task: 'alert heartbeat', retryMs: RETRY_MS, run: () => requestIfDue(store, url) };
   const loop = new PassLoop(pass, { store, clock });
   void loop.start();
   return loop;
 }
 
-async function requestIfDue(store: JobStore & EntryStore, url: string): Promise<PassResult> {
+async function requestIfDue(store: JobStore, url: string): Promise<PassResult> {
   // The URL is a secret.
   const key = `heartbeat/${createHash('sha256').update(url).digest('hex')}`;
   const {

@@ -1,7 +1,6 @@
 import type { JobStore } from '@holdfast/contract';
 import { checkOptions, optionsOf } from '@holdfast/contract/internal';
-import { supportsFlows } from '@holdfast/contract/rules';
-import { checkedRun, checkLimitDeclaration, Flows, type FlowsOptions } from '@holdfast/core';
+import { checkedRun, checkLimitDeclaration, Flows } from '@holdfast/core';
 import type { FactoryProvider, InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
@@ -122,7 +121,6 @@ async function fill(
   discovery: DiscoveryService,
 ): Promise<Connection> {
   try {
-    connection.settings.checkLimiters();
     for (const registration of registered) connection.queues.expect(registration);
     connection.overrides?.configure(connection);
     if (connection.options.tracing) await trace(connection);
@@ -164,19 +162,7 @@ function flowsProvider(connection: string | undefined): FactoryProvider {
 }
 
 function flowsOf({ applicationStore: store, overrides, queues }: Connection): Flows {
-  if (!supportsFlows(store)) return throwingOnUse({ store });
   return reportingWaits(overrides?.createFlows(store) ?? new Flows({ store }), queues.waits);
-}
-
-/**
- * Nest creates every provider at boot, but a store without flows must fail only an application that uses them. Each
- * method therefore throws the constructor's error.
- */
-function throwingOnUse(options: FlowsOptions): Flows {
-  const isMethod = (key: PropertyKey) => key in Flows.prototype && !(key in Object.prototype);
-  return new Proxy({} as Flows, {
-    get: (target, key) => (isMethod(key) ? () => new Flows(options) : Reflect.get(target, key)),
-  });
 }
 
 /** Names the modules that import the module of a provider, for messages: `OrdersModule and MailModule`. */

@@ -188,14 +188,6 @@ it('logs once that flows cannot advance, and recovers', async () => {
   expect(logged.mock.calls.map(([line]) => line)).toEqual([expect.stringMatching(/flow.*Disk on fire/)]);
 });
 
-it('boots on a store without flows, and rejects their use', async () => {
-  const store = inMemory();
-  const { endNotices: _, ...capabilities } = store.capabilities;
-  Object.defineProperty(store, 'capabilities', { value: capabilities });
-  const calculator = (await startApp(APP, sourceOf(store))).app.get(Calculator);
-  await expect(calculator.add(2, 3)).rejects.toThrow('This store cannot run flows');
-});
-
 it('accepts the drafts of injected queues in Flows that were created with the injected store', async () => {
   const { app } = await startApp(APP, sourceOf(inMemory()));
   const { numbers } = app.get(Calculator);

@@ -77,18 +77,9 @@ it('an invalid limiter fails the boot before the store is opened', async () => {
   expect(open).not.toHaveBeenCalled();
 });
 
-it('a store without limits fails the boot only if some are declared', async () => {
+it('an incomplete store fails the boot', async () => {
   const { store } = lastingStore({ limitUsage: undefined });
-  await expect(start(store, [sync({ groups: { weight: 2 } })])).rejects.toThrow('the groups of the queue "sync"');
-  await expect(start(store, [sync()], { limiters: { crm: {} } })).rejects.toThrow('cannot enforce the limiters');
-  await start(store, [sync({ limits: {} })]);
-});
-
-it('a store that would ignore the retention of a queue fails the boot', async () => {
-  const { store } = lastingStore({ capabilities: { ...lastingStore().store.capabilities, storedRetention: false } });
-  await expect(start(store, [sync({ retention: { dead: { count: 1 } } })])).rejects.toThrow(
-    'cannot apply the retention',
-  );
+  await expect(start(store, [sync()])).rejects.toThrow('The store lacks limitUsage.');
 });
 
 it('warns once about jobs in a queue that no process handles', async () => {

@@ -1,12 +1,5 @@
 import { InvalidArgumentError, type JobStore, type RetentionOptions } from '@holdfast/contract';
-import {
-  checkQueueRetention,
-  hasLimits,
-  hasWritableEntries,
-  invalidValue,
-  oneOf,
-  optionOf,
-} from '@holdfast/contract/internal';
+import { checkQueueRetention, invalidValue, oneOf, optionOf } from '@holdfast/contract/internal';
 import { checkedLimits } from '@holdfast/contract/rules';
 import { createDeclaredSettings, type DeclaredQueue, type DeclaredSettings, defaultCodec } from '@holdfast/core';
 import { declaredRules, declareRules, REGISTER, SettingTable, settingsOfQueue } from '@holdfast/core/internal';
@@ -14,8 +7,6 @@ import { type Logger } from '@nestjs/common';
 import { type HoldfastOptions, type QueueSettings } from '../holdfast-options.js';
 import { queueOptions } from '../option-rules.js';
 import { type RegisteredQueue } from './registered-queue.js';
-
-const PARTS = ['limits', 'groups'] as const;
 
 /** Validates what needs no connection. @throws InvalidArgumentError naming the queue and the field */
 export function checkStoredSettings(name: string, { limits, groups, retention }: QueueSettings): void {
@@ -53,15 +44,10 @@ export class ConnectionSettings {
     this.#limiters = limiters;
     this.#retention = retention;
     this.#logger = logger;
-    this.#declared = hasWritableEntries(store) ? createDeclaredSettings({ store, logger }) : undefined;
+    this.#declared = store.capabilities.readOnly ? undefined : createDeclaredSettings({ store, logger });
   }
 
-  /** @throws InvalidArgumentError if the store cannot enforce the limiters */
-  checkLimiters(): void {
-    if (!isEmpty(this.#limiters)) this.#requireSupport('limiters', 'HoldfastModule.forRoot');
-  }
-
-  /** @throws InvalidArgumentError if the queue lists an unknown limiter, or the store cannot enforce its settings */
+  /** @throws InvalidArgumentError if the queue lists an unknown limiter */
   checkQueue(name: string, settings: QueueSettings): void {
     const known = Object.keys(this.#limiters);
     for (const [index, limiter] of (settings.limits?.limiters ?? []).entries()) {
@@ -72,12 +58,6 @@ export class ConnectionSettings {
         `a limiter declared in HoldfastModule.forRoot() (${oneOf(known) || 'it declares none'})`,
       );
     }
-    for (const part of PARTS) if (!isEmpty(settings[part] ?? {})) this.#requireSupport(part, `the queue "${name}"`);
-    if (isEmpty(settings.retention ?? {}) || this.#store.capabilities.storedRetention) return;
-    throw new InvalidArgumentError(
-      'retention',
-      `The store cannot apply the retention of the queue "${name}". Set it in the store's own options instead.`,
-    );
   }
 
   /**
@@ -130,7 +110,6 @@ export class ConnectionSettings {
    */
   async warnOfUndeclared(queueNames: readonly string[]): Promise<void> {
     const store = this.#store;
-    if (!hasLimits(store)) return;
     const undeclared = queueNames.flatMap((queue) =>
       Object.entries(settingsOfQueue(queue))
         .filter(([part]) => this.#storedQueues.get(queue)?.[part as keyof QueueDeclaration] === undefined)
@@ -150,21 +129,8 @@ export class ConnectionSettings {
   get #own() {
     return { limiters: this.#limiters, retention: this.#retention };
   }
-
-  #requireSupport(option: string, place: string): void {
-    if (hasLimits(this.#store)) return;
-    throw new InvalidArgumentError(
-      option,
-      `The store cannot enforce the ${option} of ${place}, because it does not implement LimitStore and EntryStore. ` +
-        'Use the log, PostgreSQL or MySQL store.',
-    );
-  }
 }
 
 function declarationOf({ limits, groups, retention }: QueueSettings): QueueDeclaration {
   return { limits, groups, retention };
-}
-
-function isEmpty(settings: object): boolean {
-  return Object.keys(settings).length === 0;
 }

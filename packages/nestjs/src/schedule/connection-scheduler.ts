@@ -1,4 +1,4 @@
-import { hasWritableEntries, realTime } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import { createScheduler, type Scheduler, type SchedulerEvents } from '@holdfast/core';
 import { type Connection } from '../connection/connection.js';
 import { type SchedulePlan } from './schedule-plans.js';
@@ -22,7 +22,7 @@ export class ConnectionScheduler {
   /** Returns `undefined` if the connection runs no scheduler. */
   static of(connection: Connection): ConnectionScheduler | undefined {
     const { options, store } = connection;
-    const runs = options.scheduler !== false && hasWritableEntries(store);
+    const runs = options.scheduler !== false && !store.capabilities.readOnly;
     return runs ? new ConnectionScheduler(connection) : undefined;
   }
 

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { checkKeys, supportsEntries } from '@holdfast/contract/rules';
+import { checkKeys } from '@holdfast/contract/rules';
 import { type Handler, type Queue, type ScheduleOptions } from '@holdfast/core';
 import { ScheduledOptionError } from '../holdfast.errors.js';
 import {
@@ -40,15 +40,9 @@ export function planSchedules(
 }
 
 /** Validates the options, the payload and the store. Writes nothing. @throws ScheduledOptionError */
-export async function checkSchedule({ worker, method, queue, key, options }: SchedulePlan): Promise<void> {
+export async function checkSchedule({ method, queue, key, options }: SchedulePlan): Promise<void> {
   try {
     await queue.draftSchedule(key, options);
-    if (supportsEntries(worker.connection.store)) return;
-    throw new InvalidArgumentError(
-      'store',
-      `The store of the connection "${worker.connection.name}" cannot keep schedules, because it does not implement ` +
-        'entries and commit. Use the log, PostgreSQL or MySQL store.',
-    );
   } catch (error) {
     throw new ScheduledOptionError(placeOf(method), error);
   }

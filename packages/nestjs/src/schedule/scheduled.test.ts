@@ -200,12 +200,6 @@ describe('the boot fails', () => {
     await expect(start([Host])).rejects.toThrow(/Host\.process: name must be/);
     await expect(start([Service])).rejects.toThrow(NoProcessorError);
   });
-
-  it('for a store without entries, but only if there is a schedule', async () => {
-    const store = Object.assign(lastingStore(), { commit: undefined });
-    await expect(start([processorWith(DAILY)], { store })).rejects.toThrow(/Reports\.sum: The store .* cannot keep/);
-    await start([processorWith()], { store });
-  });
 });
 
 describe('the scheduler', () => {

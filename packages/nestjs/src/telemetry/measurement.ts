@@ -7,7 +7,6 @@ import {
   type StoreMetrics,
 } from '@holdfast/contract';
 import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { Schedules } from '@holdfast/core';
 import { monitoringView, queuesInUse } from '@holdfast/core/internal';
 import type { Connection } from '../connection/connection.js';
@@ -32,7 +31,7 @@ interface StoreMeasurement {
   readonly queues: readonly QueueSummary[];
   readonly metrics: StoreMetrics | undefined;
   readonly syncs: SyncDurations;
-  /** The schedules that have a warning. Absent if the store is unavailable or cannot keep schedules. */
+  /** The schedules that have a warning. Absent if the store is unavailable. */
   readonly warned: readonly Schedule[] | undefined;
 }
 
@@ -134,7 +133,7 @@ export class Instruments {
     const [queues, metrics, warned] = await Promise.allSettled([
       unlessFailed(store, () => this.#readQueues(connection)),
       unlessFailed(store, () => store.metrics()),
-      supportsEntries(store) ? unlessFailed(store, () => new Schedules(store).warnings()) : undefined,
+      unlessFailed(store, () => new Schedules(store).warnings()),
       unlessFailed(store, () => syncs.update(store)),
       connection.updateSharing(),
     ]);

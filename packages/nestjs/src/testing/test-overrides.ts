@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobId, type JobStore, type NewJob } from '@holdfast/contract';
 import { withVisibleHeaders } from '@holdfast/contract/internal';
-import { isInternalQueue, supportsFlows } from '@holdfast/contract/rules';
+import { isInternalQueue } from '@holdfast/contract/rules';
 import { type Coordinator, defaultCodec, Flows, type Queue, startCoordinator, toJobError } from '@holdfast/core';
 import {
   type AdvanceOptions,
@@ -131,7 +131,6 @@ export class TestOverrides implements RuntimeOverrides {
   }
 
   #coordinate({ store, logger }: Connection): void {
-    if (!supportsFlows(store)) return;
     const coordinator = startCoordinator({ store, clock: this.clock, maintenanceMs: MAINTENANCE_MS });
     coordinator.on('error', ({ error }) => logger.error(`Cannot advance flows: ${toJobError(error).message}`));
     this.#coordinators.push(coordinator);

@@ -1,5 +1,5 @@
 import type { JobStore, QueueSummary } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
+import { knowsWorkers, realTime } from '@holdfast/contract/internal';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { isIdle, PassLoop, periodicPass, presentWorkers, systemClock } from '@holdfast/core/internal';
 import type { Logger } from '@nestjs/common';
@@ -69,7 +69,7 @@ export class QueueChecks {
 
   async #findUnhandled(queues: readonly QueueSummary[], nowMs: number): Promise<QueueSummary[]> {
     const { store } = this.#connection;
-    if (store.workers === undefined) return [];
+    if (!knowsWorkers(store)) return [];
     const idle = queues.filter(
       (queue) => isIdle(queue, nowMs) && !isInternalQueue(queue.name) && !this.#processed.has(queue.name),
     );

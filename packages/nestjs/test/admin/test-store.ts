@@ -6,22 +6,34 @@ export function faultyStore(): FaultInjector {
   return new FaultInjector<JobStore>(memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) }));
 }
 
-/** The store as the first release sees it, and as a third-party store without entries would be. */
-export function withoutEntries(store: JobStore): JobStore {
-  return without(withoutLimits(store), ['entries', 'commit', 'jobStates', 'onEntriesChanged']);
-}
-
-export function withoutLimits(store: JobStore): JobStore {
-  return without(store, ['limitUsage', 'groups', 'clearHold']);
-}
-
-function without(store: JobStore, hidden: readonly PropertyKey[]): JobStore {
-  return new Proxy(store, {
-    get(_, name) {
-      const member: unknown = hidden.includes(name) ? undefined : Reflect.get(store, name);
-      return typeof member === 'function' ? member.bind(store) : member;
-    },
-  });
+/**
+ * Turns the audit entries and bulk operations of a store into delayed jobs, which is how the first release kept them.
+ * @param changes For each operation.
+ * @returns the new ids of the operations
+ */
+export async function moveRecordsToJobs(store: JobStore, changes = {}): Promise<JobId[]> {
+  const add = async (queue: string, name: string, key: string, value: object): Promise<JobId> => {
+    const [{ id }] = await store.enqueue([
+      { queue, name, payload: JSON.stringify(value), delayMs: 1e9, dedupe: { key } },
+    ]);
+    return id;
+  };
+  const take = async (namespace: string) => {
+    const { entries } = await store.entries({ namespace, prefix: '', limit: 100 });
+    const writes = entries.map(({ key }) => ({ namespace, key, value: null }));
+    if (writes.length > 0) await store.commit({ writes });
+    return entries.filter(({ key }) => key.startsWith('record/')).map(({ value }) => JSON.parse(value));
+  };
+  for (const { key, value } of await take('holdfast.activity')) await add('holdfast.activity', value.act, key, value);
+  const ids: JobId[] = [];
+  for (const { key, value } of await take('holdfast.operations')) {
+    const wishId = await add('holdfast.operation-wishes', 'note', key, { wish: value.requested ?? 'run' });
+    const activity = { key, entry: value.activity.entry };
+    ids.push(
+      await add('holdfast.operations', 'unfinished', key, { ...value, activity, wishKey: key, wishId, ...changes }),
+    );
+  }
+  return ids;
 }
 
 /** Enqueues a job and claims it. */

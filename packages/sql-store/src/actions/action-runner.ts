@@ -111,7 +111,8 @@ export class ActionRunner {
       },
       keysReleased: async () => {},
     };
-    const database: SqlDatabase = { run: queries.run.bind(queries), transaction: (work) => work(queries) };
+    const { batchReads } = this.#parts.database;
+    const database: SqlDatabase = { batchReads, run: queries.run.bind(queries), transaction: (work) => work(queries) };
     await new ActionRunner({ ...this.#parts, database }, listeners).apply({ kind: 'cancel' }, { ids }, by);
     return cancellation;
   }

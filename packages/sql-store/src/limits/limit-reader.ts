@@ -20,7 +20,7 @@ export function headRequest(rules: LimitRules, queue: string, group: string): Gr
   return { queue, group_key: group, members: deadJobsHold(rules.groups(queue)) ? 'liveAndDead' : 'live' };
 }
 
-/** The queries of `LimitStore`. They take no locks. */
+/** The queries about limits and groups. They take no locks. */
 export class LimitReader {
   readonly #parts: LimitReaderParts;
 

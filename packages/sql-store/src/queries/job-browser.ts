@@ -1,12 +1,4 @@
-import {
-  InvalidArgumentError,
-  type JobFilter,
-  type JobRow,
-  type JobState,
-  type Page,
-  type PageRequest,
-  type Payload,
-} from '@holdfast/contract';
+import type { JobFilter, JobRow, JobState, Page, PageRequest, Payload } from '@holdfast/contract';
 import { filtersByDuration, listsPayload } from '@holdfast/contract/internal';
 import { type IdMatch, isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
@@ -59,12 +51,12 @@ export class JobBrowser {
       const total = { value: 0, relation: 'exact' } as const;
       return { rows: [], total, ...(isSearch(filter) ? { scan: { scanned: 0, exhausted: true } } : {}) };
     }
-    const examples = this.#parts.database.batchReads && examplesOf(filter, page);
+    const examples = examplesOf(filter, page);
     if (examples !== undefined) {
       const listed = await this.#list(filter, { ...scope, examples }, below, page);
       return { ...listed, total: { value: listed.rows.length, relation: 'atLeast' } };
     }
-    const scheduled = this.#parts.database.batchReads && scheduledSearchOf(filter, page);
+    const scheduled = scheduledSearchOf(filter, page);
     if (scheduled !== undefined) return this.#searchScheduled(scheduled, scope, below, page);
     if (isSearch(filter)) return this.#search(filter, scope, below, page);
     const [listed, [counted]] = await Promise.all([
@@ -146,7 +138,7 @@ export class JobBrowser {
     below: number | null,
     page: PageRequest,
   ): Promise<Page<JobRow>> {
-    const read: Slice<DueRow> = (rows, from) => this.#parts.database.batchReads!.dueTimes(scope, from, rows);
+    const read: Slice<DueRow> = (rows, from) => this.#parts.database.batchReads.dueTimes(scope, from, rows);
     const { numbers: among, ...searched } = await searchScheduled(read, search, below, boundsOf(page));
     const rowsOf = this.#rowsOf({}, page, page.payloadBytesMax)({ ...scope, among });
     const found = among.length === 0 ? [] : await rowsOf(among.length, null);
@@ -193,19 +185,16 @@ export class JobBrowser {
   #source(filter: JobFilter, scope: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): SearchSource {
     const { database, jobIds } = this.#parts;
     const [reads, sieve] = [database.batchReads, sieveOf(filter)];
-    if (reads === undefined && filtersByDuration(filter)) {
-      throw new InvalidArgumentError('filter', 'This store cannot filter by duration. Use another filter.');
-    }
     const withId = <Row extends { readonly number: number }>(sliceOf: SliceOf<Row>): Slice<Row> =>
       filter.id === undefined
         ? sliceOf(scope)
         : sliceOfRanges(jobIds.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...scope, numbers }));
-    const smallMax = reads && SMALL_PAYLOAD_BYTES_MAX;
     return {
-      rows: withId(this.#rowsOf(filter, page, smallMax)),
+      rows: withId(this.#rowsOf(filter, page, SMALL_PAYLOAD_BYTES_MAX)),
       lacksPayload: ({ payload_size: size }) =>
-        size > (smallMax ?? size) && (searchesPayloads(filter) || (page !== undefined && listsPayload(page, size))),
-      scan: reads && sieve && withId((where) => (rows, below) => reads.scan(where, below, rows, sieve)),
+        size > SMALL_PAYLOAD_BYTES_MAX &&
+        (searchesPayloads(filter) || (page !== undefined && listsPayload(page, size))),
+      scan: sieve && withId((where) => (rows, below) => reads.scan(where, below, rows, sieve)),
       read: (among) => this.#rowsOf(filter, page, undefined)({ ...scope, among })(among.length, null),
     };
   }

@@ -63,7 +63,7 @@ export class StoreReader {
 
   async jobDetails(ids: readonly JobId[]): Promise<(JobDetail | undefined)[]> {
     const reads = this.#database.batchReads;
-    if (reads === undefined || ids.length === 0) return Promise.all(ids.slice(0, 1).map((id) => this.job(id)));
+    if (ids.length === 0) return [];
     const numbers = ids.map((id) => this.#jobIds.number(id));
     const sizes = new Map((await reads.sizes(numbers)).map(({ number, bytes }) => [number, bytes]));
     const [batch = []] = inBatches(numbers.map((number) => ({ number, bytes: sizes.get(number) ?? null })));
@@ -99,9 +99,8 @@ export class StoreReader {
     return jobs.map(({ number }) => located.get(number)?.state ?? 'missing');
   }
 
-  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[] | undefined> {
+  async lastAttempts(ids: readonly JobId[]): Promise<LastAttempt[]> {
     const reads = this.#database.batchReads;
-    if (reads === undefined) return undefined;
     const numbers = ids.map((id) => this.#jobIds.number(id));
     const rows = numbers.length === 0 ? [] : await reads.lastAttempts(numbers);
     const found = new Map(rows.map((row) => [row.number, row]));
@@ -111,10 +110,10 @@ export class StoreReader {
     });
   }
 
-  async jobNames(filter: JobFilter): Promise<string[] | undefined> {
+  async jobNames(filter: JobFilter): Promise<string[]> {
     const scope = await this.#queues.scopeOf(filter);
     if (scope === undefined) return [];
-    return (await this.#database.batchReads?.names(scope.queueId ?? null))?.map(({ name }) => name);
+    return ((await this.#database.batchReads.names(scope.queueId ?? null)) ?? []).map(({ name }) => name);
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { EntryStore, JobStore } from '@holdfast/contract';
+import type { JobStore } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { skipMysqlIds } from '../../src/moving.js';
@@ -10,7 +10,7 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'test' };
 
 /** Leaves an end notice, whose key is an end number. */
-async function complete(store: JobStore & EntryStore): Promise<string> {
+async function complete(store: JobStore): Promise<string> {
   await store.commit({
     writes: [
       { namespace: 'test', key: randomUUID(), value: '', ifVersion: null, jobs: [{ ...JOB, noticeTag: 'tag' }] },

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { EntryStore, JobStore } from '@holdfast/contract';
+import type { JobStore } from '@holdfast/contract';
 import { expect, onTestFinished, vi } from 'vitest';
 import { openPostgresView } from '../../src/internal.js';
 import { movablePostgresStore, skipPostgresIds } from '../../src/moving.js';
@@ -34,7 +34,7 @@ async function resetSequences(harness: PostgresHarness, names?: readonly string[
 }
 
 /** Leaves an end notice, whose key is an end number. */
-async function complete(store: JobStore & EntryStore) {
+async function complete(store: JobStore) {
   await store.commit({
     writes: [
       { namespace: 'test', key: randomUUID(), value: '', ifVersion: null, jobs: [{ ...JOB, noticeTag: 'tag' }] },
@@ -53,7 +53,7 @@ async function completeAndClose(harness: PostgresHarness, { deletes = false } = 
   return leases.at(-1)!;
 }
 
-async function expectAfter(store: JobStore & EntryStore, last: { id: string; token: string }): Promise<void> {
+async function expectAfter(store: JobStore, last: { id: string; token: string }): Promise<void> {
   const next = await complete(store);
   expect(numberOf(next.id)).toBeGreaterThan(numberOf(last.id));
   expect(next.token > last.token).toBe(true);

@@ -124,12 +124,10 @@ class StorePair {
   readonly #actual: StoreDriver;
   readonly #expected: StoreDriver;
   readonly #test: DifferentialTest;
-  readonly #comparesFlows: boolean;
   #wasClockSetBack = false;
 
   constructor(subject: Subject, clock: VirtualClock, test: DifferentialTest) {
     this.#test = test;
-    this.#comparesFlows = subject.store.capabilities.endNotices === true;
     this.#subject = subject;
     this.#clock = clock;
     this.#memory = memoryStore({ clock, random: new MidpointRandom(2), retention: RETENTION });
@@ -138,14 +136,12 @@ class StorePair {
   }
 
   async step(operation: Operation): Promise<void> {
-    if (operation.type === 'flowCommit' && !this.#comparesFlows) return;
-    if (operation.type === 'mark' && !this.#actual.store.capabilities.jobMarks) return;
     await this.#apply(operation);
     await (this.#subject.advance?.(0) ?? settled());
     await this.#compare('waitingClaims', (driver) => driver.takeClaimResults());
     await this.#compare('state', (driver) => driver.readState());
     if (this.#test.limits) await this.#compare('limits', (driver) => driver.readLimits());
-    if (this.#comparesFlows) await this.#compare('notices', (driver) => driver.readNotices());
+    await this.#compare('notices', (driver) => driver.readNotices());
   }
 
   async close(): Promise<void> {

@@ -1,5 +1,5 @@
 /** Random commits with suspended jobs, notice tags and decisions, and the comparable form of notices. */
-import type { CommitJob, Decision, Entry, EntryStore, JobId, NewJob } from '@holdfast/contract';
+import type { CommitJob, Decision, Entry, JobId, JobStore, NewJob } from '@holdfast/contract';
 import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
 import type { SeededRandom } from '@holdfast/testing';
 import { between, picks } from './random-values.js';
@@ -44,7 +44,7 @@ export class FlowDriver {
     this.#ids = ids;
   }
 
-  async commit(store: EntryStore, call: FlowCommit): Promise<unknown> {
+  async commit(store: JobStore, call: FlowCommit): Promise<unknown> {
     const jobs = call.jobs.map(({ dedupe: _, ...job }, index) =>
       job.noticeTag === undefined ? job : { ...job, noticeTag: `flow-${index % 2}.${this.#ids.length + index}` },
     );
@@ -72,12 +72,12 @@ export class FlowDriver {
 }
 
 /** Returns the notices of each job in key order. The order between jobs is up to the store. */
-export async function readNotices(store: EntryStore): Promise<string[]> {
+export async function readNotices(store: JobStore): Promise<string[]> {
   const tagOf = (value: string) => value.slice(0, value.indexOf(' '));
   const values = (await noticeEntries(store)).map(({ value }) => value);
   return values.sort((one, other) => tagOf(one).localeCompare(tagOf(other)));
 }
 
-async function noticeEntries(store: EntryStore): Promise<readonly Entry[]> {
+async function noticeEntries(store: JobStore): Promise<readonly Entry[]> {
   return (await store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 999 })).entries;
 }

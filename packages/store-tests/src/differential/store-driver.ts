@@ -1,6 +1,5 @@
 import {
   type ClaimRequest,
-  type EntryStore,
   type JobFilter,
   type JobStore,
   type LeasedJob,
@@ -85,7 +84,7 @@ export class StoreDriver {
       case 'extend':
         return store.extend(this.#items(call.picks, { leaseMs: call.leaseMs }));
       case 'note':
-        return store.note?.(this.#items(call.picks, call.note));
+        return store.note(this.#items(call.picks, call.note));
       case 'mark':
         return this.#mark(call);
       case 'action':
@@ -103,7 +102,7 @@ export class StoreDriver {
       case 'browse':
         return this.#allPages(call.filter, call.limit);
       case 'flowCommit':
-        return this.#flows.commit(store as EntryStore, call);
+        return this.#flows.commit(store, call);
       default:
         return this.#limitCall(call);
     }
@@ -133,14 +132,14 @@ export class StoreDriver {
     const [jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, { totals }, details, keys] = await Promise.all(
       [
         store.browse({}, { limit: 200 }),
-        store.deadGroups?.({}, { limit: 200 }),
+        store.deadGroups({}, { limit: 200 }),
         store.queues().then(comparable),
         store.queues(['b', 'none', 'b']).then(comparable),
         store.leases(100).then(sortedByJob),
         store.leaseExpiries().then(sortedByJob),
         store.metrics(),
         Promise.all(this.#ids.slice(-DETAILED_JOBS).map((id) => store.job(id))),
-        Promise.all(['a', 'b'].map(async (queue) => ({ id: await store.keyHolder?.(queue, 'k') }))),
+        Promise.all(['a', 'b'].map(async (queue) => ({ id: await store.keyHolder(queue, 'k') }))),
       ],
     );
     return { jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, totals, details, keys };
@@ -154,13 +153,13 @@ export class StoreDriver {
       scope.group === undefined ||
       this.#limitKeys.has(limitKey({ kind: 'limiter', limiter: scope.limiter }));
     return Promise.all([
-      store.limitUsage?.(SCOPES.filter(isDefined)),
-      ...QUEUES.map((queue) => store.groups?.({ queue, limit: 10 })),
+      store.limitUsage(SCOPES.filter(isDefined)),
+      ...QUEUES.map((queue) => store.groups({ queue, limit: 10 })),
     ]);
   }
 
   readNotices(): Promise<unknown> {
-    return readNotices(this.store as EntryStore);
+    return readNotices(this.store);
   }
 
   /** Makes a result comparable with that of the other store. */
@@ -216,7 +215,7 @@ export class StoreDriver {
 
   async #mark({ pick, state, releaseMs }: CallOf<'mark'>): Promise<unknown> {
     const lease = picked(this.#leases.toReversed(), pick) ?? UNKNOWN_LEASE;
-    await this.store.commit?.({ writes: [{ namespace: 'steps', key: 'job', value: '' }], mark: { ...lease, state } });
+    await this.store.commit({ writes: [{ namespace: 'steps', key: 'job', value: '' }], mark: { ...lease, state } });
     return releaseMs === undefined ? undefined : this.store.release([{ ...lease, delayMs: releaseMs }]);
   }
 
@@ -224,19 +223,15 @@ export class StoreDriver {
     const selection =
       typeof target === 'string' ? { all: { state: target } } : { ids: target.map((pick) => this.#id(pick)) };
     if (action === 'reschedule')
-      return this.store.reschedule?.(
-        selection,
-        (await storeTime(this.store as EntryStore)) + [-1, 50, 5000][priority]!,
-        BY,
-      );
+      return this.store.reschedule(selection, (await storeTime(this.store)) + [-1, 50, 5000][priority]!, BY);
     if (action === 'reprioritise') return this.store.reprioritise(selection, priority, BY);
-    if (action === 'transfer') return this.store.transfer?.(selection, queue, BY);
+    if (action === 'transfer') return this.store.transfer(selection, queue, BY);
     return this.store[action](selection, BY);
   }
 
   async #limitCall(call: LimitCall): Promise<unknown> {
     const { store } = this;
-    if (call.type === 'clearHold') return store.clearHold?.(call.scope);
+    if (call.type === 'clearHold') return store.clearHold(call.scope);
     if (call.type === 'setLevel') {
       const id = this.#id(call.pick);
       return store.reprioritise({ ids: [id] }, priorityOf(call.level, (await store.job(id))?.group), BY);
@@ -245,11 +240,10 @@ export class StoreDriver {
     const key = limitKey(call.target);
     if (value === null) this.#limitKeys.delete(key);
     else this.#limitKeys.add(key);
-    return (await store.commit?.({ writes: [{ namespace: LIMITS_NAMESPACE, key, value }] }))?.outcome;
+    return (await store.commit({ writes: [{ namespace: LIMITS_NAMESPACE, key, value }] })).outcome;
   }
 
   async #plan(all: PlannedFilter): Promise<unknown> {
-    if (this.store.plan === undefined) return undefined;
     const { asOf, ...plan } = await this.store.plan({ all });
     this.#planned = { all, asOf };
     return plan;

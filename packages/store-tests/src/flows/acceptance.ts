@@ -57,7 +57,7 @@ async function retryUnderRetention(deployment: Deployment): Promise<void> {
   await deployment.restart();
   await deployment.advance(20 * DAY_MS);
   await createCoordinator({ store: deployment.store }).runUntilIdle();
-  expect(await deployment.store.jobStates?.([displaced.jobs.dependant, jobs.dependant])).toEqual(['missing', 'dead']);
+  expect(await deployment.store.jobStates([displaced.jobs.dependant, jobs.dependant])).toEqual(['missing', 'dead']);
 
   const sums: number[] = [];
   await deployment.flows.retry(id);
@@ -66,7 +66,7 @@ async function retryUnderRetention(deployment: Deployment): Promise<void> {
     return sums.at(-1);
   });
   await deployment.eventually(async () => {
-    expect(await deployment.store.entries?.({ namespace: 'holdfast.flows', prefix: '', limit: 1 })).toMatchObject({
+    expect(await deployment.store.entries({ namespace: 'holdfast.flows', prefix: '', limit: 1 })).toMatchObject({
       entries: [],
     });
   });
@@ -172,7 +172,7 @@ async function removeDependency(deployment: Deployment): Promise<void> {
     const [first] = await store.claim({ queues: [QUEUE], limit: 1, leaseMs: LEASE_MS, worker: 'test' });
     await store.ack([{ ...first!, result: '1' }]);
     await deployment.coordinated();
-    expect(await store.jobStates?.([jobs.B, jobs.C])).toEqual(['ready', 'ready']);
+    expect(await store.jobStates([jobs.B, jobs.C])).toEqual(['ready', 'ready']);
     await store.remove({ ids: [jobs.B] }, BY);
     await deployment.coordinated();
     const waiting = ifFailed === 'run' ? { suspended: true } : { state: 'cancelled', cancelCause: 'dependency' };

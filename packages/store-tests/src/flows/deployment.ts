@@ -157,8 +157,8 @@ export class Deployment {
 }
 
 export async function expectNoNotices(store: JobStore): Promise<void> {
-  const page = await store.entries?.({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 5 });
-  expect(page?.entries, 'unprocessed notices').toEqual([]);
+  const page = await store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 5 });
+  expect(page.entries, 'unprocessed notices').toEqual([]);
 }
 
 /** The number of jobs in each state over all queues, with suspended jobs counted apart from other scheduled ones. */

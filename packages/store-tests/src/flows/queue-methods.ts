@@ -122,7 +122,7 @@ async function cleanFeatures(deployment: Deployment): Promise<void> {
   expect(await queue.clean({ state: 'dead' })).toMatchObject({ done: 2 });
   expect(await queue.jobByKey('k')).toBeUndefined();
   await deployment.eventually(async () =>
-    expect(await deployment.store.jobStates?.([held.id, jobs.B])).toEqual(['completed', 'cancelled']),
+    expect(await deployment.store.jobStates([held.id, jobs.B])).toEqual(['completed', 'cancelled']),
   );
 }
 

@@ -92,7 +92,7 @@ export async function readState(store: JobStore) {
     // Timed pauses are excluded, because they can end during any request.
     paused: queues.filter(({ paused }) => paused !== undefined && paused.untilMs === undefined).map(({ name }) => name),
     schedules: (await new Schedules(store).list()).schedules,
-    operations: (await store.entries!(OPERATIONS)).total,
+    operations: (await store.entries(OPERATIONS)).total,
   };
 }
 

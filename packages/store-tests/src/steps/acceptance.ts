@@ -318,7 +318,7 @@ async function deleteEntries(deployment: Deployment): Promise<void> {
   await queue.send((await Promise.all(jobs))[0]!, 'unread', null, { requestId: 'r' });
   deployment.work<number>(QUEUE, ({ payload }, { step }) => step.run('only', () => payload % 50 || LARGE), 50);
   const entries = async () =>
-    (await deployment.store.entries!({ namespace: 'holdfast.steps', prefix: '', limit: 1, count: true })).total;
+    (await deployment.store.entries({ namespace: 'holdfast.steps', prefix: '', limit: 1, count: true })).total;
   await deployment.eventually(async () => expect(await queue.counts()).toMatchObject({ ready: 0, leased: 0 }), 60_000);
   await deployment.stopWorkers();
   expect(await entries()).toBeGreaterThan(FINISHED_JOBS);

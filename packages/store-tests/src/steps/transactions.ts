@@ -151,7 +151,7 @@ async function eraseStep<Transaction>(harness: SqlStoreHarness<Transaction>): Pr
   });
   await queue.enqueue('order', 'anonymous', { dedupe });
   await eraseDeletedData(store);
-  const { entries } = await store.entries!({ namespace: STEPS_NAMESPACE, prefix: '', limit: 100 });
+  const { entries } = await store.entries({ namespace: STEPS_NAMESPACE, prefix: '', limit: 100 });
   expect(entries.map(({ key, value }) => `${key[0]} ${value.match(/the card of \w+/)}`)).toEqual([
     'j the card of bob',
     't the card of bob',

@@ -42,7 +42,7 @@ export function exerciseStreams(test: FlowTest): void {
 
 /** The text of all stored streams. */
 async function storedStreams(store: JobStore): Promise<string> {
-  const { entries } = await store.entries!({ namespace: STREAMS_NAMESPACE, prefix: '', limit: 1000 });
+  const { entries } = await store.entries({ namespace: STREAMS_NAMESPACE, prefix: '', limit: 1000 });
   return entries.map(({ key, value }) => `${key} ${value}`).join('\n');
 }
 

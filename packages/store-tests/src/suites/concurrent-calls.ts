@@ -190,7 +190,7 @@ class ConcurrentCallers {
     if (how === 3) await store.release(leases.map((lease) => ({ ...lease, delayMs: random.pick([0, 50]) })));
     else if (how === 4) {
       await store.extend(leases.map((lease) => ({ ...lease, leaseMs: 60_000 })));
-      await store.note?.(leases.map((lease) => ({ ...lease, progress: '1', lines: [{ atMs: 1, text: 'one' }] })));
+      await store.note(leases.map((lease) => ({ ...lease, progress: '1', lines: [{ atMs: 1, text: 'one' }] })));
       this.#held.push(...(leases as LeasedJob[]));
     } else {
       const ends = leases.map((lease) => {
@@ -222,7 +222,7 @@ class ConcurrentCallers {
   async #actOnAll(store: JobStore<unknown>, random: SeededRandom): Promise<void> {
     const state = random.pick(['ready', 'scheduled', 'leased', 'completed', 'dead', 'cancelled'] as const);
     const all = { state, queue: random.pick(QUEUES) };
-    if (random.chance(0.5) || store.plan === undefined) return actOn(store, random, { all });
+    if (random.chance(0.5)) return actOn(store, random, { all });
     const { asOf } = await store.plan({ all });
     await actOn(store, random, { all, asOf, limit: 20 });
   }
@@ -241,12 +241,12 @@ async function actOn(
   which: Parameters<JobStore['cancel']>[0],
 ): Promise<void> {
   const how = random.below(14);
-  if (how < 5) await store.transfer?.(which, random.pick(QUEUES), BY);
+  if (how < 5) await store.transfer(which, random.pick(QUEUES), BY);
   else if (how < 7) await store.remove(which, BY);
   else if (how < 8) await store.cancel(which, BY);
   else if (how < 9) await store.runNow(which, BY);
   else if (how < 10) await store.reprioritise(which, random.below(3), BY);
-  else if (how < 12) await store.reschedule?.(which, Date.now() + random.pick([-100, 100]), BY);
+  else if (how < 12) await store.reschedule(which, Date.now() + random.pick([-100, 100]), BY);
   else await store.redrive(which, BY);
 }
 

@@ -1,4 +1,4 @@
-import type { Commit, CommitJob, CommitResult, Decision, EntryStore, JobId } from '@holdfast/contract';
+import type { Commit, CommitJob, CommitResult, Decision, JobId, JobStore } from '@holdfast/contract';
 import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
 import { expect, vi } from 'vitest';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
@@ -27,11 +27,11 @@ function idsOf(result: CommitResult): readonly JobId[] {
   return result.written.flatMap(({ jobIds }) => jobIds);
 }
 
-async function keysOf(store: EntryStore): Promise<string[]> {
+async function keysOf(store: JobStore): Promise<string[]> {
   return (await store.entries({ namespace, prefix: '', limit: 100 })).entries.map(({ key }) => key);
 }
 
-async function noticesOf(store: EntryStore) {
+async function noticesOf(store: JobStore) {
   const { entries } = await store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 1000 });
   return entries.map(({ value }) => parseNotice(value));
 }

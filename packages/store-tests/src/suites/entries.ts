@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Commit, EntriesByPrefix, Entry, EntryStore, EntryWrite, LeaseRef } from '@holdfast/contract';
+import type { Commit, EntriesByPrefix, Entry, EntryWrite, JobStore, LeaseRef } from '@holdfast/contract';
 import { compareKeys, matchesVersion, STORE_LIMITS } from '@holdfast/contract/rules';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
@@ -35,12 +35,12 @@ function openAll(harness: SqlStoreHarness<unknown>) {
   return Promise.all(Array.from({ length: PROCESSES }, () => harness.open()));
 }
 
-async function keysOf(store: EntryStore, query: Omit<EntriesByPrefix, 'namespace' | 'limit'>): Promise<string[]> {
+async function keysOf(store: JobStore, query: Omit<EntriesByPrefix, 'namespace' | 'limit'>): Promise<string[]> {
   return (await store.entries({ namespace, limit: 1000, ...query })).entries.map(({ key }) => key);
 }
 
 /** Returns a function that waits until the listener has been called again. */
-function listenTo(store: EntryStore): () => Promise<void> {
+function listenTo(store: JobStore): () => Promise<void> {
   const listener = vi.fn();
   store.onEntriesChanged(namespace, listener);
   return async () => {

@@ -53,7 +53,7 @@ export function exerciseReads<Transaction>(databaseTest: DatabaseTest<Transactio
     const { id } = await queue.enqueue('send', null);
     await queue.reprioritise([id], 1, { reason: 'first' });
     const reasons = Array.from({ length: 102 }, (_, index) => `${index}`);
-    for (const reason of reasons) await queue.store.reschedule?.({ ids: [id] }, 0, { actor: 'ada', reason });
+    for (const reason of reasons) await queue.store.reschedule({ ids: [id] }, 0, { actor: 'ada', reason });
     expect((await queue.job(id))?.acts.map(({ reason }) => reason)).toEqual(['first', ...reasons.slice(2)]);
   });
 

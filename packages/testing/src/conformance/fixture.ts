@@ -70,47 +70,16 @@ export class Fixture {
   listen(request: EventsRequest = {}) {
     const stop = new AbortController();
     const seen: StoreEvent[] = [];
-    const iterable = this.events({ ...request, signal: stop.signal });
+    const iterable = this.store.events({ ...request, signal: stop.signal });
     const ended = (async () => {
       for await (const event of iterable) seen.push(event);
     })();
     return { seen, stop, ended };
   }
 
-  /** Subscribes to events, for tests that iterate manually. */
-  events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
-    const events = this.store.events?.bind(this.store) ?? this.#skip('does not support events');
-    return events(request);
-  }
-
-  /** Skips the test, for example because the store lacks an optional method. */
+  /** Skips the test, for example because the store lacks `jobDetails`. */
   skip(reason: string): never {
     return this.#skip(reason);
-  }
-
-  /** The store's `note` method. Skips the test if there is none. */
-  get note() {
-    return this.store.note?.bind(this.store) ?? this.#skip('does not support notes');
-  }
-
-  onLeasesCancelled(listener: (leases: readonly LeaseRef[]) => void): () => void {
-    const listen = this.store.onLeasesCancelled?.bind(this.store) ?? this.#skip('does not support onLeasesCancelled');
-    return listen(listener);
-  }
-
-  needs(
-    capability:
-      | 'fillsPages'
-      | 'searchesText'
-      | 'filtersRelations'
-      | 'listsPayloads'
-      | 'endNotices'
-      | 'deathNotices'
-      | 'excludesNames'
-      | 'jobMarks'
-      | 'storedRetention',
-  ): void {
-    if (!this.store.capabilities[capability]) this.#skip(`does not declare capabilities.${capability}`);
   }
 
   needsRetention(): void {

@@ -3,7 +3,6 @@
  * them. The entry expires at its due time, in case the process ends first.
  */
 
-import type { EntryStore } from '../../entries.js';
 import type { JobStore } from '../../job-store.js';
 import type { FailingTask } from '../../store-report.js';
 import { expireEntries } from '../expire-entries.js';
@@ -21,7 +20,7 @@ const ENTRIES_MAX = 500;
 type PublishedFailure = FailingTask & { readonly process: string };
 
 /** Publishes the store's failing tasks until it is closed. Uses no timer or store call while there are none. */
-export function publishFailures(store: EntryStore & Pick<JobStore, 'health'>, process: string): void {
+export function publishFailures(store: JobStore, process: string): void {
   const tasks = backgroundTasksOf(store);
   const key = crypto.randomUUID();
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -38,7 +37,7 @@ export function publishFailures(store: EntryStore & Pick<JobStore, 'health'>, pr
   tasks.changes.add(request);
 }
 
-async function write(store: EntryStore, key: string, failures: readonly PublishedFailure[]): Promise<void> {
+async function write(store: JobStore, key: string, failures: readonly PublishedFailure[]): Promise<void> {
   const dueAtMs = Math.ceil(await storeTime(store)) + HEARTBEAT.timeoutMs;
   const contents = failures.length === 0 ? { value: null } : { value: JSON.stringify(failures), dueAtMs };
   await store.commit({ writes: [{ namespace: NAMESPACE, key, ...contents }] });
@@ -46,8 +45,7 @@ async function write(store: EntryStore, key: string, failures: readonly Publishe
 }
 
 /** Reads the failing tasks that any process has published. */
-export async function publishedFailures(store: Partial<EntryStore>): Promise<PublishedFailure[]> {
-  if (store.entries === undefined) return [];
+export async function publishedFailures(store: JobStore): Promise<PublishedFailure[]> {
   const { entries, nowMs } = await store.entries({ namespace: NAMESPACE, prefix: '', limit: ENTRIES_MAX });
   return entries.flatMap((entry) =>
     isRenewed(HEARTBEAT, entry, nowMs) ? (JSON.parse(entry.value) as PublishedFailure[]) : [],

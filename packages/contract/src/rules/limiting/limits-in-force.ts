@@ -1,13 +1,8 @@
-/** How stored settings combine into the limits that a claim enforces. */
-import type { LimitScope, LimitStore } from '../../limit-store.js';
+import type { LimitScope } from '../../limit-store.js';
 import type { GroupDefaults, GroupLimits, LimiterLimits, LimitSettings } from '../../limits.js';
 
 export const DEFAULT_COST = 1;
 export const DEFAULT_WEIGHT = 1;
-
-export function supportsLimits<Store extends Partial<LimitStore>>(store: Store): store is Store & LimitStore {
-  return [store.limitUsage, store.groups, store.clearHold].every((method) => typeof method === 'function');
-}
 
 /** The declared limits with the override applied. A `null` is kept, so that it can also override a default. */
 export function limitsInForce<Limits>(settings: LimitSettings<Limits> | undefined): Limits {

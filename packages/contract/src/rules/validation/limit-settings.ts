@@ -1,4 +1,4 @@
-/** Validation of limits and of the calls of `LimitStore`. Each function throws an InvalidArgumentError. */
+/** Validation of limits and of the store's calls for them. Each function throws an InvalidArgumentError. */
 import { InvalidArgumentError } from '../../errors.js';
 import type { Hold } from '../../job-store.js';
 import type { GroupsRequest, LimitScope } from '../../limit-store.js';

@@ -1,4 +1,4 @@
-import type { Decision, EntryStore } from '@holdfast/contract';
+import type { Decision, JobStore } from '@holdfast/contract';
 import { sortByDependencies } from '../dependency-order.js';
 import { isHeldBack } from '../flow-view.js';
 import { type FoundState, pendingRevivals, statesOf } from '../storage/current-states.js';
@@ -75,7 +75,7 @@ function decisionFor(member: Member, effects: readonly Effect[]): MemberDecision
 
 /** Death is the only outcome that can change: the job may have been retried or deleted. Returns states by index. */
 async function recheckDead(
-  store: EntryStore,
+  store: JobStore,
   { id }: StoredFlow,
   dead: readonly Member[],
 ): Promise<Map<number, FoundState>> {

@@ -1,4 +1,4 @@
-import type { Commit, Decision, EntryStore, EntryWrite } from '@holdfast/contract';
+import type { Commit, Decision, EntryWrite, JobStore } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS, type Notice } from '@holdfast/contract/rules';
 import type { Outcome, Tally } from '../storage/flow-records.js';
 import type { StoredFlow } from '../storage/stored-flow.js';
@@ -47,7 +47,7 @@ export function recordEnd(
 }
 
 /** Returns whether nothing conflicted. Waits for all commits even if one fails, so that none outlives its pass. */
-export async function commitAll(store: EntryStore, changes: readonly FlowChange[]): Promise<boolean> {
+export async function commitAll(store: JobStore, changes: readonly FlowChange[]): Promise<boolean> {
   // A full disk still accepts a commit that only deletes.
   const onlyDeletes = ({ writes }: FlowChange): boolean => writes.every(({ value }) => value === null);
   const groups = [changes.filter(onlyDeletes), changes.filter((change) => !onlyDeletes(change))];

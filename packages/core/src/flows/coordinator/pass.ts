@@ -1,4 +1,4 @@
-import type { Entry, EntryStore, EntryWrite, FlowId } from '@holdfast/contract';
+import type { Entry, EntryWrite, FlowId, JobStore } from '@holdfast/contract';
 import { wakeWrite } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS, LOST_NOTICE_TAG, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
 import type { PassResult } from '../../runtime/pass-loop.js';
@@ -40,7 +40,7 @@ interface Work {
  * Handles one page of notices and of flows that are due. A notice is deleted, with its version compared, in the commit
  * that records it, so it counts exactly once however many coordinators run.
  */
-export async function runPass(store: EntryStore, sweeper: Sweeper, onUnreadable: OnUnreadable): Promise<PassResult> {
+export async function runPass(store: JobStore, sweeper: Sweeper, onUnreadable: OnUnreadable): Promise<PassResult> {
   const [notices, due] = await Promise.all([
     store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: LIMITS.entriesMax }),
     store.entries({ namespace: FLOWS_NAMESPACE, due: true, limit: DUE_PER_PASS }),

@@ -6,6 +6,7 @@ import {
   type FlowId,
   FlowNotFoundError,
   type JobId,
+  type JobStore,
   type LeaseToken,
   type NewJob,
   RequestMismatchError,
@@ -14,7 +15,6 @@ import { readPrefix, SerialQueue } from '@holdfast/contract/internal';
 import { checkNewJobs, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { draftsFingerprint } from '../../queue-settings/rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
-import type { CheckedFlowStore } from '../flow-support.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';
 import { AT_ONCE, guardedWrite, type Intake } from '../storage/flow-records.js';
 
@@ -50,11 +50,11 @@ interface StoredIntake {
 
 /** Adds jobs to batches and seals them. Both compare the version of the intake, as does the release of the callback. */
 export class BatchWriter {
-  readonly store: CheckedFlowStore;
+  readonly store: JobStore;
   /** The latest call for each batch. Calls take turns, because concurrent ones would only conflict. */
   readonly #calls = new SerialQueue();
 
-  constructor(store: CheckedFlowStore) {
+  constructor(store: JobStore) {
     this.store = store;
   }
 

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import {
   type CommitJob,
-  type EntryStore,
   type EntryWrite,
   type FlowId,
   InvalidArgumentError,
   type JobId,
+  type JobStore,
   type NewJob,
   RequestMismatchError,
 } from '@holdfast/contract';
@@ -52,7 +52,7 @@ export interface CreatedFlow {
  * @throws RequestMismatchError
  */
 export async function createFlow<Transaction>(
-  store: EntryStore<Transaction>,
+  store: JobStore<Transaction>,
   flow: NewFlow<Transaction>,
 ): Promise<CreatedFlow> {
   const { requestId, transaction } = flow;
@@ -96,7 +96,7 @@ export function spawnedFlowWrites(
 
 /** Returns `undefined` if that flow has just been deleted, or is not committed yet. */
 async function earlierFlow(
-  store: EntryStore,
+  store: JobStore,
   requestId: string,
   fingerprints: readonly string[],
 ): Promise<CreatedFlow | undefined> {
@@ -190,7 +190,7 @@ function inverseOf(order: readonly number[]): number[] {
  * Returns the indexes of a flow's jobs in the order in which to enqueue them. If any job has a group, each follows its
  * dependencies. The jobs of a group keep the order of their keys, unless that contradicts the dependencies.
  */
-async function enqueueOrder(graph: FlowGraph, store: EntryStore): Promise<number[]> {
+async function enqueueOrder(graph: FlowGraph, store: JobStore): Promise<number[]> {
   const grouped = new Set(graph.drafts.filter(({ options }) => options.group !== undefined).map(({ queue }) => queue));
   if (grouped.size === 0) return [...graph.keys.keys()];
   // The limits are read only if they matter, because a transaction would need a second connection for that.

@@ -1,16 +1,16 @@
-import type { EntryStore } from '@holdfast/contract';
+import type { JobStore } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
 import { LIMITS_NAMESPACE, limitKey, limitsInForce } from '@holdfast/contract/rules';
 import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 
 /** Returns those of the queues whose groups are ordered. */
-export async function orderedQueues(store: EntryStore, queues: readonly string[]): Promise<Set<string>> {
+export async function orderedQueues(store: JobStore, queues: readonly string[]): Promise<Set<string>> {
   const targets = queues.map((queue) => ({ kind: 'groups', queue }) as const);
   const stored = await new LimitTable(store).read(targets);
   return new Set(targets.filter((target) => limitsInForce(stored.of(target)).ordered).map(({ queue }) => queue));
 }
 
-export async function hasOrderedQueue(store: EntryStore): Promise<boolean> {
+export async function hasOrderedQueue(store: JobStore): Promise<boolean> {
   const prefix = limitKey({ kind: 'groups', queue: '' });
   for await (const { entries } of readPrefix(store, LIMITS_NAMESPACE, prefix)) {
     const queues = entries.map(({ key }) => key.slice(prefix.length));

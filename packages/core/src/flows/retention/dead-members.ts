@@ -1,5 +1,5 @@
 /** Stores leave the dead members of a flow to the coordinator, which deletes all of them or none. */
-import type { EntryStore, JobId, JobStore, Retention } from '@holdfast/contract';
+import type { JobId, JobStore, Retention } from '@holdfast/contract';
 import { isFlowMemberTag, readPages } from '@holdfast/contract/internal';
 import { deadJobsHold, limitsInForce, retentionOf } from '@holdfast/contract/rules';
 import { LimitTable } from '../../queue-settings/limits/limit-table.js';
@@ -12,23 +12,16 @@ import { flowKeys, parseTag } from '../storage/flow-keys.js';
 import { afterAge, type FlowEnd } from '../storage/flow-records.js';
 import type { Member, StoredFlow } from '../storage/stored-flow.js';
 
-const METHODS = ['job', 'plan', 'remove', 'browse', 'queues', 'retentionInForce'] as const;
 const BY_RETENTION = { actor: 'retention' };
 /** The most queues that `JobStore.plan` reports, and that a head lists. */
 const QUEUES_MAX = 100;
-
-export type SparingStore = EntryStore & Required<Pick<JobStore, (typeof METHODS)[number]>>;
-
-export function sparesMembers(store: EntryStore & Partial<SparingStore>): store is SparingStore {
-  return METHODS.every((name) => typeof store[name] === 'function');
-}
 
 /** The members that are recorded as dead. Some of their jobs may have been deleted since. */
 export async function deadMembers(flow: StoredFlow): Promise<Member[]> {
   return (await flow.loadAll()).filter(({ index }) => flow.progress(index).outcome === 'dead');
 }
 
-export async function stillStored(store: EntryStore, members: readonly Member[]): Promise<Member[]> {
+export async function stillStored(store: JobStore, members: readonly Member[]): Promise<Member[]> {
   const ids = members.map(({ jobId }) => jobId);
   const states = await statesOf(store, ids);
   return members.filter((_, index) => states[index] !== 'missing');
@@ -53,7 +46,7 @@ export function membersKeptUntilMs({ atMs, deadMembers = [] }: FlowEnd, retentio
  * @param retains whether a queue still retains them, which matters if one was transferred to it
  */
 export async function deleteMembers(
-  store: SparingStore,
+  store: JobStore,
   { flow, loader }: { readonly flow: StoredFlow; readonly loader: EntryLoader },
   members: readonly Member[],
   retains: (queue: string) => boolean,
@@ -78,7 +71,7 @@ export async function deleteMembers(
 }
 
 /** Applies each queue's age limit to the dead members whose flow was lost, or deleted by an earlier release. */
-export async function deleteOrphans(store: SparingStore, retention: Retention, nowMs: number): Promise<void> {
+export async function deleteOrphans(store: JobStore, retention: Retention, nowMs: number): Promise<void> {
   for (const { name: queue, counts } of await store.queues()) {
     const { ageMs } = retentionOf(retention, queue).dead;
     if (counts.dead === 0 || ageMs === null || ageMs > nowMs) continue;
@@ -96,7 +89,7 @@ export async function deleteOrphans(store: SparingStore, retention: Retention, n
   }
 }
 
-async function isOrphan(store: SparingStore, loader: EntryLoader, id: JobId): Promise<boolean> {
+async function isOrphan(store: JobStore, loader: EntryLoader, id: JobId): Promise<boolean> {
   const tag = (await store.job(id))?.noticeTag;
   if (!isFlowMemberTag(tag)) return false;
   const key = flowKeys.head(parseTag(tag)?.id ?? '');
@@ -104,7 +97,7 @@ async function isOrphan(store: SparingStore, loader: EntryLoader, id: JobId): Pr
   return loader.get(key) === undefined;
 }
 
-async function anyHoldsGroup(store: SparingStore, ids: readonly JobId[], queues: readonly string[]): Promise<boolean> {
+async function anyHoldsGroup(store: JobStore, ids: readonly JobId[], queues: readonly string[]): Promise<boolean> {
   const holding = await holdingQueues(store, queues);
   if (holding.size === 0) return false;
   for (const id of ids) {
@@ -115,7 +108,7 @@ async function anyHoldsGroup(store: SparingStore, ids: readonly JobId[], queues:
 }
 
 /** Returns those of the queues in which dead jobs hold their groups. */
-export async function holdingQueues(store: EntryStore, queues: readonly string[]): Promise<Set<string>> {
+export async function holdingQueues(store: JobStore, queues: readonly string[]): Promise<Set<string>> {
   const targets = queues.map((queue) => ({ kind: 'groups', queue }) as const);
   const stored = await new LimitTable(store).read(targets);
   return new Set(targets.filter((target) => deadJobsHold(limitsInForce(stored.of(target)))).map(({ queue }) => queue));

@@ -1,4 +1,4 @@
-import type { EntryStore, FlowId, Retention } from '@holdfast/contract';
+import type { FlowId, JobStore, Retention } from '@holdfast/contract';
 import { flowBoundsOf } from '@holdfast/contract/internal';
 import { requestIdBoundsOf, retentionOf } from '@holdfast/contract/rules';
 import type { FlowChange } from '../coordinator/flow-change.js';
@@ -7,14 +7,7 @@ import type { EntryLoader } from '../storage/entry-loader.js';
 import { deadSpawnEntry, isAwaitedByStep, isUnfinished, storedJobs } from '../storage/flow-jobs.js';
 import { afterAge, type FlowEnd } from '../storage/flow-records.js';
 import type { StoredFlow } from '../storage/stored-flow.js';
-import {
-  countByQueue,
-  deadMembers,
-  deleteMembers,
-  membersKeptUntilMs,
-  type SparingStore,
-  stillStored,
-} from './dead-members.js';
+import { countByQueue, deadMembers, deleteMembers, membersKeptUntilMs, stillStored } from './dead-members.js';
 import { deleteFlow } from './delete-flow.js';
 
 const RECHECK_MS_MIN = 1000;
@@ -22,8 +15,7 @@ const RECHECK_MS_MAX = 86_400_000;
 
 export interface Policy {
   readonly retention: Retention;
-  /** Absent if the store deletes dead members like any other job. */
-  readonly sparing?: SparingStore;
+  readonly store: JobStore;
   readonly onError: (error: unknown, flow: FlowId) => void;
 }
 
@@ -76,17 +68,17 @@ async function retainMembers(
   flow: StoredFlow,
   end: FlowEnd,
   loader: EntryLoader,
-  { retention, sparing, onError }: Policy,
+  { retention, store, onError }: Policy,
   nowMs: number,
 ): Promise<void> {
   const recorded = await deadMembers(flow);
   const members = await loader.read((store) => stillStored(store, recorded));
   end.deadMembers = countByQueue(flow, members);
-  if (sparing === undefined || members.length === 0 || deadlinesOf(end, retention).membersMs > nowMs) return;
+  if (members.length === 0 || deadlinesOf(end, retention).membersMs > nowMs) return;
   const retains = (queue: string): boolean =>
     !end.hasSurplusMembers && afterAge(end.atMs, retentionOf(retention, queue).dead) > nowMs;
   try {
-    if (await deleteMembers(sparing, { flow, loader }, members, retains)) end.deadMembers = [];
+    if (await deleteMembers(store, { flow, loader }, members, retains)) end.deadMembers = [];
   } catch (error) {
     // A corrupt job must not stop the other flows. The next check tries again.
     onError(error, flow.id);
@@ -94,7 +86,7 @@ async function retainMembers(
 }
 
 /** Whether a step needs its outcomes, or one of its jobs can be retried or just has been. */
-async function isNeeded(store: EntryStore, flow: StoredFlow, loader: EntryLoader): Promise<boolean> {
+async function isNeeded(store: JobStore, flow: StoredFlow, loader: EntryLoader): Promise<boolean> {
   if (flow.head.spawnedBy !== undefined && (await belongsToParent(store, flow.id))) return true;
   if (flow.head.end?.state !== 'dead') return false;
   for await (const jobs of storedJobs(store, flow.id)) {
@@ -104,7 +96,7 @@ async function isNeeded(store: EntryStore, flow: StoredFlow, loader: EntryLoader
 }
 
 /** The waiter moves between two namespaces in both directions, so one of them is read twice. */
-async function belongsToParent(store: EntryStore, id: FlowId): Promise<boolean> {
+async function belongsToParent(store: JobStore, id: FlowId): Promise<boolean> {
   for (const read of [isAwaitedByStep, deadSpawnEntry, isAwaitedByStep]) if (await read(store, id)) return true;
   return false;
 }

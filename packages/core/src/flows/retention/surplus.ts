@@ -1,5 +1,5 @@
 /** Applies the `count` and `bytes` limits, which depend on the flows that ended later. */
-import type { EntryStore, FlowId, RetentionBounds } from '@holdfast/contract';
+import type { FlowId, JobStore, RetentionBounds } from '@holdfast/contract';
 import { flowBoundsOf, readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS, retentionOf } from '@holdfast/contract/rules';
 import { chunksOf } from '../../runtime/chunks.js';
@@ -30,7 +30,7 @@ interface Usage {
 
 /** Pairs each of the flows, which must be sorted newest first, with the limits that it exceeds. */
 export async function findSurplus(
-  store: EntryStore,
+  store: JobStore,
   policy: Policy,
   flows: readonly EndedFlow[],
   stopped: AbortSignal,
@@ -56,7 +56,7 @@ export async function findSurplus(
 }
 
 /** Removes deleted jobs from the counts and sizes of the flows, in memory. A damaged flow keeps its counts. */
-async function recountMembers(store: EntryStore, flows: readonly EndedFlow[]): Promise<void> {
+async function recountMembers(store: JobStore, flows: readonly EndedFlow[]): Promise<void> {
   const loader = new EntryLoader(store);
   const load = async ({ id, end, sizes }: EndedFlow) => {
     const flow = await StoredFlow.require(loader, id);
@@ -75,12 +75,12 @@ async function recountMembers(store: EntryStore, flows: readonly EndedFlow[]): P
 
 /** Adds up the usage of flows, which must be passed newest first. */
 class SurplusCounter {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #policy: Policy;
   readonly #flows = { completed: { count: 0, bytes: 0 }, dead: { count: 0, bytes: 0 } };
   readonly #queues = new Map<string, Usage>();
 
-  constructor(store: EntryStore, policy: Policy) {
+  constructor(store: JobStore, policy: Policy) {
     this.#store = store;
     this.#policy = policy;
   }
@@ -130,7 +130,7 @@ class SurplusCounter {
     const members = await loader.unlessDamaged(StoredFlow.require(loader, id).then(deadMembers));
     const bytes = new Map<string, number>();
     for (const { jobId, queue } of members ?? []) {
-      const job = await this.#policy.sparing?.job(jobId);
+      const job = await this.#policy.store.job(jobId);
       bytes.set(queue, (bytes.get(queue) ?? 0) + (job?.payloadBytes ?? 0));
     }
     return bytes;

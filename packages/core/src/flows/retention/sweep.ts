@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { EntryStore, FlowId } from '@holdfast/contract';
+import type { FlowId, JobStore } from '@holdfast/contract';
 import { flowBoundsOf, readPrefix } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION, parseNotice } from '@holdfast/contract/rules';
 import { chunksOf } from '../../runtime/chunks.js';
@@ -24,7 +24,7 @@ export interface SweepResult {
 
 /** Reads all heads, and handles the flows whose deadlines have changed because of newer flows or other settings. */
 export async function sweepFlows(
-  store: EntryStore,
+  store: JobStore,
   policy: Policy,
   before: SweepResult,
   stopped: AbortSignal,
@@ -69,7 +69,7 @@ function isUncounted({ end }: EndedFlow): boolean {
 
 /** Lists the finished flows, starting with the one that ended last. */
 async function readEnded(
-  store: EntryStore,
+  store: JobStore,
   { measured }: SweepResult,
   stopped: AbortSignal,
 ): Promise<{ ended: EndedFlow[]; total: number; nowMs: number }> {
@@ -96,7 +96,7 @@ async function readEnded(
 }
 
 /** Applies the limits of dead flows to the notices that were set aside. Their due time is when that happened. */
-export async function sweepUnreadable(store: EntryStore, { retention }: Policy, nowMs: number): Promise<void> {
+export async function sweepUnreadable(store: JobStore, { retention }: Policy, nowMs: number): Promise<void> {
   const namespace = UNREADABLE_NAMESPACE;
   const bounds = flowBoundsOf(retention, 'dead');
   const notices = [];

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Clock, EntryStore } from '@holdfast/contract';
+import type { Clock, JobStore } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { retryPauseMs } from '../../runtime/delays.js';
 import { FLOWS_NAMESPACE } from '../storage/flow-keys.js';
-import { deleteOrphans, sparesMembers } from './dead-members.js';
+import { deleteOrphans } from './dead-members.js';
 import type { Policy } from './retain-flow.js';
 import { type SweepResult, sweepFlows, sweepUnreadable } from './sweep.js';
 
@@ -16,7 +16,7 @@ const GROWTH = 0.1;
 
 /** Decides when to sweep. Age limits need no sweep, because each finished flow is due at its own deadline. */
 export class Sweeper {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #clock: Clock;
   readonly #task: BackgroundTask;
   readonly #onError: Policy['onError'];
@@ -31,7 +31,7 @@ export class Sweeper {
   #cleanupAtMs: number;
   #running: Promise<void> | undefined;
 
-  constructor(store: EntryStore, clock: Clock, onError: Policy['onError']) {
+  constructor(store: JobStore, clock: Clock, onError: Policy['onError']) {
     this.#onError = onError;
     this.#store = store;
     this.#clock = clock;
@@ -53,12 +53,7 @@ export class Sweeper {
   }
 
   async readPolicy(): Promise<Policy> {
-    const [store, onError] = [this.#store, this.#onError];
-    if (sparesMembers(store)) {
-      const retention = await store.retentionInForce();
-      if (retention !== undefined) return { retention, sparing: store, onError };
-    }
-    return { retention: DEFAULT_RETENTION, onError };
+    return { retention: await this.#store.retentionInForce(), store: this.#store, onError: this.#onError };
   }
 
   flowsEnded(count: number): void {
@@ -109,7 +104,7 @@ export class Sweeper {
     if (!cleansUp) return;
     const { nowMs } = await store.entries({ namespace: FLOWS_NAMESPACE, keys: [] });
     await sweepUnreadable(store, policy, nowMs);
-    if (policy.sparing !== undefined) await deleteOrphans(policy.sparing, policy.retention, nowMs);
+    await deleteOrphans(store, policy.retention, nowMs);
     this.#sweptUnder = policy.retention;
     this.#cleanupAtMs = this.#clock.monotonicMs() + CLEANUP_MS;
   }

@@ -1,4 +1,4 @@
-import type { Entry, EntryPage, EntryStore } from '@holdfast/contract';
+import type { Entry, EntryPage, JobStore } from '@holdfast/contract';
 import { readKeys } from '@holdfast/contract/internal';
 import { afterMicrotasks } from '../../runtime/delays.js';
 import { FLOWS_NAMESPACE } from './flow-keys.js';
@@ -10,11 +10,11 @@ import { FLOWS_NAMESPACE } from './flow-keys.js';
 export class EntryLoader {
   /** Set if a read failed, which distinguishes a failure of the store from an entry that cannot be decoded. */
   failure: { readonly error: unknown } | undefined;
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #loaded = new Map<string, Entry | undefined>();
   #next: { readonly keys: Set<string>; readonly read: Promise<void> } | undefined;
 
-  constructor(store: EntryStore) {
+  constructor(store: JobStore) {
     this.#store = store;
   }
 
@@ -36,7 +36,7 @@ export class EntryLoader {
   }
 
   /** Runs other reads, and notes any error as a failure of the store. */
-  async read<Result>(read: (store: EntryStore) => Promise<Result>): Promise<Result> {
+  async read<Result>(read: (store: JobStore) => Promise<Result>): Promise<Result> {
     try {
       return await read(this.#store);
     } catch (error) {

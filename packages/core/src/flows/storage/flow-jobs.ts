@@ -1,4 +1,4 @@
-import type { Entry, EntryStore, FlowId, JobId, JobState } from '@holdfast/contract';
+import type { Entry, FlowId, JobId, JobState, JobStore } from '@holdfast/contract';
 import { DEAD_SPAWNS_NAMESPACE, readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../../runtime/chunks.js';
@@ -13,7 +13,7 @@ export interface StoredJob {
 }
 
 /** Yields the jobs of a flow that still exist, 1 to 1,000 at a time. */
-export async function* storedJobs(store: EntryStore, id: FlowId): AsyncGenerator<StoredJob[]> {
+export async function* storedJobs(store: JobStore, id: FlowId): AsyncGenerator<StoredJob[]> {
   for (const prefix of [flowKeys.plans(id), flowKeys.additions(id)]) {
     for await (const { entries } of readPrefix(store, FLOWS_NAMESPACE, prefix, ENTRIES_PER_READ)) {
       const listed = entries.flatMap(({ jobIds }) => jobIds);
@@ -31,11 +31,11 @@ export function isUnfinished({ state }: { readonly state: JobState | 'missing' }
 }
 
 /** Whether the job that spawned a flow has yet to copy its outcomes. */
-export async function isAwaitedByStep(store: EntryStore, id: FlowId): Promise<boolean> {
+export async function isAwaitedByStep(store: JobStore, id: FlowId): Promise<boolean> {
   return (await store.entries({ namespace: SPAWNS_NAMESPACE, keys: [id] })).entries.length > 0;
 }
 
 /** Exists while a job that has copied the outcomes of dead members can still be retried or cancelled. */
-export async function deadSpawnEntry(store: EntryStore, id: FlowId): Promise<Entry | undefined> {
+export async function deadSpawnEntry(store: JobStore, id: FlowId): Promise<Entry | undefined> {
   return (await store.entries({ namespace: DEAD_SPAWNS_NAMESPACE, keys: [id] })).entries[0];
 }

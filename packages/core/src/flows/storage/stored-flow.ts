@@ -1,11 +1,11 @@
 import {
   type Entry,
-  type EntryStore,
   type EntryWrite,
   type FlowId,
   FlowNotFoundError,
   type IfFailed,
   type JobId,
+  type JobStore,
 } from '@holdfast/contract';
 import { type Notice, noticeValue, parseNotice } from '@holdfast/contract/rules';
 import type { EntryLoader } from './entry-loader.js';
@@ -118,7 +118,7 @@ export class StoredFlow {
   }
 
   /** See `EntryLoader.read`. */
-  readStore<Result>(read: (store: EntryStore) => Promise<Result>): Promise<Result> {
+  readStore<Result>(read: (store: JobStore) => Promise<Result>): Promise<Result> {
     return this.#loader.read(read);
   }
 

@@ -1,7 +1,6 @@
 import {
   type Clock,
   type Entry,
-  type EntryStore,
   type EntryWrite,
   type Incident,
   type JobStore,
@@ -22,7 +21,7 @@ import {
 import { endOnLog, LOG_RENEWAL_MS, type Presence, presenceOf } from './presence.js';
 
 export interface IncidentRecorderOptions {
-  readonly store: JobStore & EntryStore;
+  readonly store: JobStore;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   /** Unique to this recorder. */
   readonly id: string;
@@ -47,7 +46,7 @@ const TRIM_EVERY_MS = 3_600_000;
  * observe the same incident store it once, and a failed pass can be repeated.
  */
 export class IncidentRecorder {
-  readonly #store: JobStore & EntryStore;
+  readonly #store: JobStore;
   readonly #options: IncidentRecorderOptions;
   /** Of the incidents that the store still reports, those that are known to be stored. */
   #storedKeys = new Set<string>();

@@ -1,7 +1,7 @@
 /** Each incident is an entry with the key `kind/time/subject`, so storing it again changes nothing. */
-import type { EntryStore, EntryWrite, Incident, JobStore, LeaseExpiry } from '@holdfast/contract';
+import type { EntryWrite, Incident, JobStore, LeaseExpiry } from '@holdfast/contract';
 import { HEARTBEAT_NAMESPACES, logReport } from '@holdfast/contract/internal';
-import { isInternalQueue, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 
 export const INCIDENTS_NAMESPACE = HEARTBEAT_NAMESPACES.incidents;
 export const INCIDENT_KINDS = [
@@ -25,13 +25,12 @@ export interface IncidentQuery {
   readonly limit?: number;
 }
 
-/** Lists the stored incidents of one kind, newest first. A store without entries has none. */
+/** Lists the stored incidents of one kind, newest first. */
 export async function readIncidents<Kind extends Incident['kind']>(
   store: JobStore,
   kind: Kind,
   { fromMs = 0, toMs = Infinity, limit = INCIDENTS_KEPT }: IncidentQuery = {},
 ): Promise<(Incident & { readonly kind: Kind })[]> {
-  if (!supportsEntries(store)) return [];
   const query = { namespace: INCIDENTS_NAMESPACE, prefix: `${kind}/`, limit };
   // An ascending read returns nothing older than the range, which makes polling for recent incidents cheap.
   const since = await store.entries({ ...query, after: keyAt(kind, fromMs) });
@@ -65,14 +64,14 @@ export function incidentWrite(incident: Incident, subject = ''): EntryWrite {
 }
 
 /** Returns the deletions of the crashes that were recorded for a subject. */
-export async function crashRetractions(store: EntryStore, subject: string): Promise<EntryWrite[]> {
+export async function crashRetractions(store: JobStore, subject: string): Promise<EntryWrite[]> {
   const namespace = INCIDENTS_NAMESPACE;
   const { entries } = await store.entries({ namespace, prefix: 'crashed/', descending: true, limit: INCIDENTS_KEPT });
   return entries.filter(({ key }) => key.endsWith(`/${subject}`)).map(({ key }) => ({ namespace, key, value: null }));
 }
 
 /** Deletes the incidents of a kind that are older than `beforeMs` or exceed `INCIDENTS_KEPT`. */
-export async function trimIncidents(store: EntryStore, kind: Incident['kind'], beforeMs: number): Promise<void> {
+export async function trimIncidents(store: JobStore, kind: Incident['kind'], beforeMs: number): Promise<void> {
   const namespace = INCIDENTS_NAMESPACE;
   for (;;) {
     const { entries, total = 0 } = await store.entries({ namespace, prefix: `${kind}/`, limit: 250, count: true });

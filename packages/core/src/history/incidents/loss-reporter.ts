@@ -6,13 +6,7 @@ import {
   StoreFullError,
   type Takeover,
 } from '@holdfast/contract';
-import {
-  backgroundTasksOf,
-  hasWritableEntries,
-  isGatewayClient,
-  logReport,
-  readKeys,
-} from '@holdfast/contract/internal';
+import { backgroundTasksOf, isGatewayClient, logReport, readKeys } from '@holdfast/contract/internal';
 import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { endsWithin } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
@@ -79,7 +73,7 @@ export class LossReporter {
     const seen = await this.#read();
     if (describeLosses(this.#unlogged(seen, {})).length === 0) return;
     // In this order, the facts are at least as new as the marks, and include every lease that is no longer held.
-    const [stored] = hasWritableEntries(store) ? (await readKeys(store, namespace, [key])).entries : [];
+    const [stored] = !store.capabilities.readOnly ? (await readKeys(store, namespace, [key])).entries : [];
     const held = await store.leases(LEASES_READ);
     const facts = await this.#read();
     const marks = stored === undefined ? {} : (JSON.parse(stored.value) as Marks);
@@ -127,7 +121,7 @@ export class LossReporter {
   /** Returns `false` if another process was first. If nothing can be stored, each process logs the warning. */
   async #storeMarks(marks: Marks, ifVersion: string | null): Promise<boolean> {
     const { store } = this.#options;
-    if (!hasWritableEntries(store)) return true;
+    if (store.capabilities.readOnly) return true;
     try {
       const result = await store.commit({ writes: [{ namespace, key, value: JSON.stringify(marks), ifVersion }] });
       return result.outcome === 'committed';

@@ -1,11 +1,11 @@
-import type { EntryStore, JobStore, LimitStore, SnapshotReport } from '@holdfast/contract';
+import type { HistogramSeries, HistogramsRequest, JobStore, SnapshotReport } from '@holdfast/contract';
 import type { CompactionResult } from '../engine/engine-calls.js';
 import type { HealthListener } from './supervisor/health-report.js';
 
-type OptionalCall = 'events' | 'note' | 'onLeasesCancelled' | 'histograms' | keyof EntryStore | keyof LimitStore;
-
 /** The job store returned by `openLogStore`. If its engine fails, it reopens automatically. */
-export interface LogStore extends Omit<JobStore, OptionalCall>, Required<Pick<JobStore, OptionalCall>> {
+export interface LogStore extends JobStore {
+  histograms(request: HistogramsRequest): Promise<HistogramSeries>;
+
   /**
    * Calls the listener whenever the store's health changes.
    * @returns A function that removes the listener.

@@ -5,7 +5,6 @@ import {
   type DeadGroupQuery,
   type EntryPage,
   type EntryQuery,
-  type EntryStore,
   type GroupPage,
   type GroupsRequest,
   type JobDetail,
@@ -17,11 +16,11 @@ import {
   type LeaseExpiry,
   type LeaseRow,
   type LimitScope,
-  type LimitStore,
   type Page,
   type PageRequest,
   type PlanRequest,
   type QueueSummary,
+  type Retention,
   type SelectionPlan,
   type StorageReport,
   type StoreCapabilities,
@@ -30,6 +29,7 @@ import {
   StoreReadOnlyError,
   type TimerHandle,
   type UsageReport,
+  type WorkerSummary,
 } from '@holdfast/contract';
 import { EntryListeners } from './entry-listeners.js';
 import type { LogStoreClient } from './log-store-client.js';
@@ -64,7 +64,7 @@ const PAUSE_FACTOR = 9;
  * A read-only store over a log that another process owns. It replays the log whenever that has changed. Each call sees
  * one consistent replay, and finishes on it even if a newer one arrives meanwhile.
  */
-export class LogViewStore implements JobStore, EntryStore, LimitStore {
+export class LogViewStore implements JobStore {
   readonly capabilities: StoreCapabilities;
   readonly #options: LogViewStoreOptions;
   readonly #changedEntries = new EntryListeners();
@@ -161,6 +161,24 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
     return this.#request((store) => store.leaseExpiries());
   }
 
+  retentionInForce(): Promise<Retention> {
+    return this.#request((store) => store.retentionInForce());
+  }
+
+  /** The files do not record workers. See `knowsWorkers`. */
+  async workers(): Promise<WorkerSummary[]> {
+    return [];
+  }
+
+  /** A view holds no leases. */
+  onLeasesCancelled(): () => void {
+    return () => {};
+  }
+
+  events(): never {
+    throw new StoreReadOnlyError(this.#options.because);
+  }
+
   metrics(): Promise<StoreMetrics> {
     return this.#request((store) => store.metrics());
   }
@@ -192,6 +210,10 @@ export class LogViewStore implements JobStore, EntryStore, LimitStore {
   readonly clone = () => this.#reject();
   readonly pause = () => this.#reject();
   readonly resume = () => this.#reject();
+  readonly note = () => this.#reject();
+  readonly transfer = () => this.#reject();
+  readonly endJobs = () => this.#reject();
+  readonly waitForEnd = () => this.#reject();
   readonly clearHold = () => this.#reject();
 
   async close(): Promise<void> {

@@ -8,8 +8,6 @@ import {
   type JobStore,
   StoreFullError,
 } from '@holdfast/contract';
-import { filtersByDuration } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { checkTransfer } from '../../queue-settings/rules/check-transfer.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import { affectedJobs } from '../bulk/affected-jobs.js';
@@ -20,7 +18,7 @@ import { countNeverFailed } from '../bulk/never-failed.js';
 import type { RequestedState } from '../bulk/operation-record.js';
 import type { JobFilters } from '../checks/job-filters.js';
 import { checkQueueName, rejectInternalTarget } from '../checks/queue-names.js';
-import { EmptyPlanError, OperatorError, unsupported } from '../operator-error.js';
+import { EmptyPlanError, OperatorError } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withFullSearch } from '../search/full-search.js';
 
@@ -113,8 +111,6 @@ export class BulkActions {
   async #rejectForbidden(target: BulkTarget): Promise<void> {
     const filter = filterOf(target) ?? {};
     this.#filters.check(filter, 'selection.filter.payload.path');
-    // Without entries, nothing keeps an operation from an earlier release, which would apply it to all durations.
-    if (filtersByDuration(filter) && !supportsEntries(this.#store)) throw unsupported('bulk actions by duration');
     await rejectInternalTarget(this.#store, target);
   }
 }

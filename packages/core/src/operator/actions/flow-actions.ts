@@ -1,9 +1,9 @@
 import type { FlowId, JobStore, RedriveOptions, RedriveOutcome } from '@holdfast/contract';
+import { Flows } from '../../producer/start-flows.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { countsOf } from '../audit/entry-parts.js';
 import { actionTarget } from '../bulk/bulk-plan.js';
-import { flowsOf } from '../checks/store-support.js';
 
 /** Actions on flows and batches. Each is also recorded in the history of the jobs that it changes. */
 export class FlowActions {
@@ -22,7 +22,7 @@ export class FlowActions {
     by: ActingPerson,
     options?: RedriveOptions,
   ): Promise<RedriveOutcome> {
-    const flows = flowsOf(this.#store);
+    const flows = new Flows({ store: this.#store });
     const run = () => flows[action](id, { ...actionOrigin(by), ...options });
     const target = { flow: id, ...actionTarget({ kind: 'redrive', ...options }) };
     return this.#activity.record(by, `${action}Flow`, target, run, countsOf);

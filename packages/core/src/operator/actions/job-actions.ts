@@ -21,7 +21,7 @@ import { transferJobs } from '../../steps/transfer-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { countsOf } from '../audit/entry-parts.js';
-import { actionTarget, checkSupported } from '../bulk/bulk-plan.js';
+import { actionTarget } from '../bulk/bulk-plan.js';
 import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
 import { noSuchJob, OperatorError } from '../operator-error.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
@@ -56,7 +56,6 @@ export class JobActions {
    */
   async change(id: JobId, change: JobChange, by: ActingPerson): Promise<Omit<JobActionResponse, 'serverTimeMs'>> {
     const { kind } = change;
-    checkSupported(this.#store, change);
     if (change.kind === 'transfer') {
       await checkQueueName(this.#store, change);
       await checkTransfer(this.#store, { ids: [id] }, change.queue);

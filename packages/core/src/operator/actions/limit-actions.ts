@@ -1,10 +1,10 @@
 import type { JobStore, LimitScope, SetLimitsBody } from '@holdfast/contract';
 import { checkedLimitScope, checkedLimitTarget, checkedOverride } from '@holdfast/contract/rules';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { checkQueueName, rejectInternalQueue } from '../checks/queue-names.js';
 import type { SimilarNames } from '../checks/similar-names.js';
-import { limitsOf } from '../checks/store-support.js';
 
 /** Overrides limits and ends holds. Each action returns whether it changed anything. */
 export class LimitActions {
@@ -23,7 +23,7 @@ export class LimitActions {
     by: ActingPerson,
   ): Promise<{ changed: boolean; warnings?: string[] }> {
     const { target, limits: override, allowNewQueue } = request;
-    const limits = limitsOf(this.#store);
+    const limits = new Limits(this.#store);
     const { kind, ...names } = checkedLimitTarget('target', target);
     if (override !== null) checkedOverride('limits', kind, override);
     if ('queue' in names) await checkQueueName(this.#store, { queue: names.queue, allowNewQueue }, 'target.queue');
@@ -36,7 +36,7 @@ export class LimitActions {
   }
 
   async clearHold(scope: LimitScope, by: ActingPerson): Promise<boolean> {
-    const limits = limitsOf(this.#store);
+    const limits = new Limits(this.#store);
     const { kind: _kind, ...names } = checkedLimitScope('scope', scope);
     if ('queue' in names) rejectInternalQueue(names.queue, 'scope.queue');
     return this.#activity.record(by, 'clearHold', names, () => limits.clearHold(scope));

@@ -7,14 +7,13 @@ import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { readRules } from '../../queue-settings/rules/rule-table.js';
 import { createMailboxes } from '../../steps/start-mailboxes.js';
 import { encodeValue, hasEnded, STEP_LIMITS } from '../../steps/storage/step-records.js';
-import { supportsSteps } from '../../steps/storage/step-store.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { requestKey } from '../audit/request-key.js';
 import type { Application } from '../checks/application.js';
 import { rejectInternalQueue } from '../checks/queue-names.js';
 import { parseTypedPayload } from '../checks/typed-payload.js';
-import { noSuchJob, OperatorError, unsupported } from '../operator-error.js';
+import { noSuchJob, OperatorError } from '../operator-error.js';
 import { storedSteps } from '../views/job-steps.js';
 
 interface MessageRequest extends Omit<SendMessageBody, 'reason'> {
@@ -37,7 +36,6 @@ export class MessageActions {
   /** An invalid message is rejected before anything is written. @throws OperatorError, MailboxFullError */
   async send(id: JobId, request: MessageRequest, by: ActingPerson): Promise<Omit<SendMessageResponse, 'serverTimeMs'>> {
     const { name, payload, step, requestId = randomUUID() } = request;
-    if (!supportsSteps(this.#store)) throw unsupported('steps');
     checkText('name', name, STEP_LIMITS.nameBytesMax);
     const job = await this.#store.job(id);
     if (job === undefined) throw noSuchJob();

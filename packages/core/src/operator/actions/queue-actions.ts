@@ -1,11 +1,10 @@
 import type { JobStore, QueuePause } from '@holdfast/contract';
 import { checkedPause, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
-import type { Limits } from '../../queue-settings/limits/limits.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { checkQueueName, type NamedQueue } from '../checks/queue-names.js';
 import type { SimilarNames } from '../checks/similar-names.js';
-import { limitsOf } from '../checks/store-support.js';
 
 /** A queue, or one of its groups. */
 interface PauseTarget extends NamedQueue {
@@ -58,7 +57,7 @@ export class QueueActions {
 
   /** Rejects an invalid group before it gets an audit entry. */
   #limitsFor(group: string): Limits {
-    const limits = limitsOf(this.#store);
+    const limits = new Limits(this.#store);
     checkText('group', group, STORE_LIMITS.groupBytesMax);
     return limits;
   }

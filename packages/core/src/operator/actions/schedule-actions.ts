@@ -5,7 +5,6 @@ import type { ActivityLog, EntryDetails } from '../audit/activity-log.js';
 import { createdOutcome } from '../audit/entry-parts.js';
 import { requestKey } from '../audit/request-key.js';
 import { rejectInternalQueue } from '../checks/queue-names.js';
-import { scheduleStore } from '../checks/store-support.js';
 
 type ScheduleCall<Result> = (schedules: Schedules, queue: string, key: string, by: ActionOrigin) => Promise<Result>;
 
@@ -82,7 +81,7 @@ export class ScheduleActions {
 
   #schedulesOf(queue: string): Schedules {
     rejectInternalQueue(queue, 'queue');
-    return new Schedules(scheduleStore(this.#store));
+    return new Schedules(this.#store);
   }
 }
 

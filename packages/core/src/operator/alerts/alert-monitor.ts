@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { AttentionItem, Clock, EntryStore, JobStore } from '@holdfast/contract';
+import type { AttentionItem, Clock, JobStore } from '@holdfast/contract';
 import { backgroundTasksOf, HEARTBEATS } from '@holdfast/contract/internal';
 import { cutText } from '@holdfast/contract/rules';
 import { toJobError } from '../../errors/job-error.js';
@@ -28,7 +28,7 @@ const DELIVERY_TASK = 'alert delivery';
 const CHECK_TASK = 'alert checks';
 
 export interface MonitorOptions {
-  readonly store: JobStore & EntryStore;
+  readonly store: JobStore;
   readonly warnings: Pick<Warnings, 'check'>;
   readonly redaction: Redaction;
   readonly processName: string;

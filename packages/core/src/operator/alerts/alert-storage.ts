@@ -1,4 +1,4 @@
-import type { Clock, EntryStore, EntryWrite } from '@holdfast/contract';
+import type { Clock, EntryWrite, JobStore } from '@holdfast/contract';
 import { HEARTBEAT_NAMESPACES, readPrefix } from '@holdfast/contract/internal';
 import { RULES } from '../warnings/rules.js';
 import { type AlertState, emptyState, type StoredAlert } from './alert-state.js';
@@ -25,11 +25,11 @@ export interface AlertStorage {
 
 /** Keeps alerts in a store's entries. An update that changes nothing writes nothing. */
 export class StoredAlerts implements AlertStorage {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #essential: boolean;
 
   /** @param options See `Commit`. */
-  constructor(store: EntryStore, { essential = false } = {}) {
+  constructor(store: JobStore, { essential = false } = {}) {
     this.#store = store;
     this.#essential = essential;
   }

@@ -1,12 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import type { Alert, AlertsResponse, Clock, JobStore } from '@holdfast/contract';
 import { HEARTBEATS, isAlive } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { Alarm } from '../../runtime/alarm.js';
 import { monitoringView } from '../../runtime/monitoring-view.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
-import { OperatorError, unsupported } from '../operator-error.js';
+import { OperatorError } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { FiringAlert } from '../warnings/problem-list.js';
 import type { Warnings } from '../warnings/warnings.js';
@@ -58,12 +57,10 @@ export class Alerts {
     options: Pick<MonitorOptions, 'deliver' | 'label' | 'dashboardUrl'> & { readonly clock?: Clock },
   ): AlertMonitor {
     const store = this.#store;
-    if (!supportsEntries(store)) throw unsupported('alerts');
     return new AlertMonitor({ ...this.#parts, ...options, store });
   }
 
   async list(query: AlertsQuery): Promise<Omit<AlertsResponse, 'serverTimeMs'>> {
-    if (!supportsEntries(this.#store)) return { configured: false, alerts: [], more: false, silences: [] };
     const storage = new StoredAlerts(monitoringView(this.#store));
     const { state, nowMs } = await storage.read();
     const matching = allAlerts(state, query.firing ? [] : await storage.history()).filter((alert) =>
@@ -82,7 +79,6 @@ export class Alerts {
 
   /** The alerts that a running monitor keeps open, with their evidence. */
   async open(): Promise<FiringAlert[]> {
-    if (!supportsEntries(this.#store)) return [];
     const { state, nowMs } = await new StoredAlerts(monitoringView(this.#store)).read();
     if (!hasSender(state, nowMs)) return [];
     const all: Partial<Firing>[] = [...state.firing, ...(state.monitors ?? [])];
@@ -148,7 +144,6 @@ export class Alerts {
   }
 
   get #storage(): StoredAlerts {
-    if (!supportsEntries(this.#store)) throw unsupported('alerts');
     return new StoredAlerts(this.#store, { essential: true });
   }
 }

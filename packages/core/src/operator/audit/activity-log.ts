@@ -10,7 +10,6 @@ import {
   type JobStore,
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { EntryRecords } from '../records/entry-records.js';
 import { JobRecords } from '../records/job-records.js';
 import { newestOf, type Positions, type Records } from '../records/records.js';
@@ -55,7 +54,7 @@ const CURSOR_PREFIX = 'a.';
  * entries if it has them. Those stored as jobs stay where they are, and are listed together with the others.
  */
 export class ActivityLog {
-  readonly #entries: EntryRecords<StoredEntry> | undefined;
+  readonly #entries: EntryRecords<StoredEntry>;
   readonly #jobs: JobRecords<StoredEntry>;
   readonly #collections: readonly Records<StoredEntry>[];
   readonly #options: ActivityLogOptions;
@@ -64,9 +63,9 @@ export class ActivityLog {
 
   constructor(store: JobStore, options: ActivityLogOptions) {
     const retentionMs = ACTIVITY_RETENTION.ageMs;
-    this.#entries = supportsEntries(store) ? new EntryRecords(store, { namespace: ACTIVITY, retentionMs }) : undefined;
+    this.#entries = new EntryRecords(store, { namespace: ACTIVITY, retentionMs });
     this.#jobs = new JobRecords<StoredEntry>(store, { queue: ACTIVITY, retentionMs, nameOf: ({ act }) => act });
-    this.#collections = this.#entries === undefined ? [this.#jobs] : [this.#entries, this.#jobs];
+    this.#collections = [this.#entries, this.#jobs];
     this.#options = options;
     this.#trimming = backgroundTasksOf(store).create('activity log retention');
   }
@@ -139,7 +138,7 @@ export class ActivityLog {
   ): Promise<{ begun: PendingEntry; before?: StoredEntry }> {
     const begun = this.#pending(by, act, target, key);
     // The first attempt of the request may have been stored as a job.
-    const asJob = begun.inEntries ? await this.#jobs.findRecent(key, act) : undefined;
+    const asJob = await this.#jobs.findRecent(key, act);
     if (asJob !== undefined) return { begun: { key, entry: begun.entry }, before: asJob.value };
     const before = await this.#create(begun);
     return before === undefined ? { begun } : { begun, before };
@@ -161,7 +160,7 @@ export class ActivityLog {
 
   #pending(by: ActingPerson, act: string, target: ActivityEntry['target'], key: string): PendingEntry {
     const entry = { atMs: this.#options.clock.now(), ...by, act, target, status: 'begun' as const };
-    return this.#entries === undefined ? { key, entry } : { key, entry, inEntries: true };
+    return { key, entry, inEntries: true };
   }
 
   /** @returns the entry that already has the key, if any */
@@ -186,7 +185,7 @@ export class ActivityLog {
     write: (records: Records<StoredEntry>) => Promise<Result>,
   ): Promise<Result | undefined> {
     try {
-      return await write((inEntries && this.#entries) ?? this.#jobs);
+      return await write(inEntries ? this.#entries : this.#jobs);
     } catch (error) {
       if (!(error instanceof HoldfastError) || error.code !== 'STORE_FULL') throw error;
       this.#options.warn(

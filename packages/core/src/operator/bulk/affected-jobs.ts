@@ -36,9 +36,9 @@ async function inEligibleStates(
   if (!Object.values(ineligible).some(Boolean)) return [selection];
   const states = eligibleStates(target).filter((state) => selection.states[state]);
   const jobs = planRequest(target);
-  if ('all' in jobs) return mapInBatches(states, (state) => store.plan!({ all: { ...jobs.all, state } }, limit));
+  if ('all' in jobs) return mapInBatches(states, (state) => store.plan({ all: { ...jobs.all, state } }, limit));
   const ids = (await readJobs(store, jobs.ids)).filter(({ state }) => states.includes(state)).map(({ id }) => id);
-  return ids.length === 0 ? [] : [await store.plan!({ ids })];
+  return ids.length === 0 ? [] : [await store.plan({ ids })];
 }
 
 /** A change of time skips the jobs that wait for another job or in a step, although they are scheduled. */

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ActivityEntry, BulkOperation, Clock, JobId, JobStore } from '@holdfast/contract';
+import type { ActivityEntry, BulkOperation, BulkTarget, Clock, JobId, JobStore } from '@holdfast/contract';
 import { isRetryFingerprint, SerialQueue } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
@@ -64,7 +63,7 @@ export class BulkOperations {
   readonly #groups: GroupViews;
   readonly #redaction: Redaction;
   readonly #jobs: JobOperationStorage;
-  /** Where new operations are stored. Empty if the store has no entries. */
+  /** Where new operations are stored. */
   readonly #entries: readonly EntryOperationStorage[];
   readonly #storages: readonly OperationStorage[];
   readonly #requests = new SerialQueue();
@@ -82,9 +81,7 @@ export class BulkOperations {
     this.#groups = groups;
     this.#redaction = redaction;
     this.#jobs = new JobOperationStorage(store);
-    this.#entries = supportsEntries(store)
-      ? Object.values(NAMESPACES).map((name) => new EntryOperationStorage(store, name))
-      : [];
+    this.#entries = Object.values(NAMESPACES).map((name) => new EntryOperationStorage(store, name));
     this.#storages = [...this.#entries, this.#jobs];
   }
 
@@ -103,9 +100,9 @@ export class BulkOperations {
     const key = requestKey(by.actor, requestId);
     const start = { ...target, ...by, asOf: plan.asOf, planned: plan.planned, ratePerSecond };
     // The first attempt of the request may have been stored as a job.
-    const asJob = this.#entries.length === 0 ? undefined : await this.#jobs.records.findRecent(key);
+    const asJob = await this.#jobs.records.findRecent(key);
     if (asJob !== undefined) return this.#repeated(asJob, start);
-    const storage = this.#storageOf(target);
+    const storage = this.#entriesFor(target);
     for (const other of this.#entries) if (other !== storage && (await other.has(key))) throw requestMismatch();
     // If an earlier attempt's record has survived, so has everything that its plan saw.
     if ((await predatesFailover(this.#store, plan, nowMs)) && !(await storage.has(key))) {
@@ -191,9 +188,12 @@ export class BulkOperations {
     return { id, record, requested: await this.#storageOf(record).requestedState(record) };
   }
 
-  #storageOf(record: Pick<OperationRecord, 'wishId' | 'act' | 'selection'>): OperationStorage {
-    if (record.wishId !== undefined) return this.#jobs;
-    return this.#entries.find(({ namespace }) => namespace === namespaceOf(record)) ?? this.#jobs;
+  #storageOf(record: OperationRecord): OperationStorage {
+    return record.wishId === undefined ? this.#entriesFor(record) : this.#jobs;
+  }
+
+  #entriesFor(target: BulkTarget): EntryOperationStorage {
+    return this.#entries.find(({ namespace }) => namespace === namespaceOf(target))!;
   }
 
   /**

@@ -16,7 +16,6 @@ import {
 import type { RetryFindings } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { JobRetry } from '../../steps/retry/job-retry.js';
-import { unsupported } from '../operator-error.js';
 import { countHalfDone } from '../steps/step-counts.js';
 
 export const PLAN_VALID_MS = 15 * 60_000;
@@ -46,8 +45,6 @@ export async function countTarget(
   target: BulkTarget,
   limit?: { readonly scanMax: number },
 ): Promise<TargetCounts> {
-  if (store.plan === undefined) throw unsupported('plans');
-  checkSupported(store, target.act);
   const selection = await store.plan(planRequest(target), limit);
   const states = eligibleStates(target);
   let eligible = 0;
@@ -65,12 +62,6 @@ export async function countTarget(
   const endsJobs = eventOf(target) === 'cancel' || eventOf(target) === 'remove';
   const halfDone = endsJobs ? await countHalfDone(store, planRequest(target), states) : {};
   return { selection, eligible, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
-}
-
-/** @throws OperatorError if the action needs an optional method that the store lacks */
-export function checkSupported(store: JobStore, { kind }: BulkAction): void {
-  if (kind === 'transfer' && store.transfer === undefined) throw unsupported('moving jobs between queues');
-  if (kind === 'reschedule' && store.reschedule === undefined) throw unsupported('rescheduling jobs');
 }
 
 /** The parameters of an action that the audit trail records. */
@@ -92,8 +83,8 @@ async function suspendedIn(store: JobStore, { queues }: SelectionPlan): Promise<
  */
 export async function missingIds(store: JobStore, { selection }: BulkTarget): Promise<JobId[]> {
   if (!('ids' in selection)) return [];
-  const plan = await store.plan?.({ ids: selection.ids });
-  if (plan !== undefined && (plan.states.missing ?? 0) === 0) return [];
+  const plan = await store.plan({ ids: selection.ids });
+  if ((plan.states.missing ?? 0) === 0) return [];
   const missing: JobId[] = [];
   // One at a time, because each comes with its payload.
   for (const id of selection.ids) if ((await store.job(id)) === undefined) missing.push(id);

@@ -11,7 +11,7 @@ import {
   Snooze,
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
+import { sumOfOutcomes } from '../../flows/flow-actions.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { rescheduleJobs } from '../../producer/reschedule-jobs.js';
 import { runJobsNow } from '../../producer/run-jobs-now.js';
@@ -194,7 +194,7 @@ function changeOf(store: JobStore, action: BulkAction): Change {
       return (jobs, by) => retry.runBatch(jobs, by);
     }
     case 'transfer':
-      return async (jobs, by) => (store.transfer ? transferJobs(store, jobs, action.queue, by) : NO_OUTCOME);
+      return (jobs, by) => transferJobs(store, jobs, action.queue, by);
     case 'reschedule':
       return (jobs, by) => rescheduleJobs(store, jobs, action.runAtMs, by);
     case 'reprioritise':

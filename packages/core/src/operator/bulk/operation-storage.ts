@@ -1,4 +1,4 @@
-import type { BulkTarget, EntryStore, JobStore } from '@holdfast/contract';
+import type { BulkTarget, JobStore } from '@holdfast/contract';
 import { filtersByDuration } from '@holdfast/contract/internal';
 import { EntryRecords } from '../records/entry-records.js';
 import { JobRecords } from '../records/job-records.js';
@@ -37,8 +37,6 @@ export function namespaceOf(target: BulkTarget): string {
 export interface OperationStorage {
   readonly records: Records<OperationRecord>;
   unfinishedIds(): Promise<string[]>;
-  has(key: string): Promise<boolean>;
-  create(record: OperationRecord): Promise<CreatedRecord<OperationRecord>>;
   save(record: OperationRecord): Promise<void>;
   requestedState(record: OperationRecord): Promise<RequestedState>;
   request(record: OperationRecord, requested: RequestedState): Promise<void>;
@@ -49,7 +47,7 @@ export class EntryOperationStorage implements OperationStorage {
   readonly namespace: string;
   readonly records: EntryRecords<OperationRecord>;
 
-  constructor(store: EntryStore, namespace: string) {
+  constructor(store: JobStore, namespace: string) {
     this.namespace = namespace;
     const isUnfinished = (record: OperationRecord) => !isOver(record);
     this.records = new EntryRecords(store, { namespace, retentionMs: RETENTION_MS, isUnfinished });
@@ -97,15 +95,6 @@ export class JobOperationStorage implements OperationStorage {
 
   unfinishedIds(): Promise<string[]> {
     return this.records.ids(UNFINISHED);
-  }
-
-  async has(key: string): Promise<boolean> {
-    return (await this.records.findRecent(key)) !== undefined;
-  }
-
-  async create(record: OperationRecord): Promise<CreatedRecord<OperationRecord>> {
-    const { id: wishId } = await this.#requests.create(record.key, { wish: 'run' });
-    return this.records.create(record.key, { ...record, wishKey: record.key, wishId });
   }
 
   save(record: OperationRecord): Promise<void> {

@@ -1,8 +1,7 @@
 import type { Clock, JobFilter, JobStore, JobsQuery } from '@holdfast/contract';
 import { filterContextOf, jobIdOf, knownName, parseFilter } from '@holdfast/contract/filter';
-import { relationIn } from '@holdfast/contract/internal';
-import { checkedFilter, supportsLimits } from '@holdfast/contract/rules';
-import { OperatorError, unsupported } from '../operator-error.js';
+import { checkedFilter } from '@holdfast/contract/rules';
+import { OperatorError } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { EnqueueTargets } from './enqueue-targets.js';
 
@@ -46,15 +45,11 @@ export class JobFilters {
    * @throws OperatorError if the filter reads a redacted field, or has a condition that the store would ignore.
    */
   check(filter: JobFilter, pathField: string): void {
-    const { payload, text, group } = filter;
+    const { payload } = filter;
     if (payload !== undefined && this.#redaction.hides(payload.path)) {
       const detail = `${pathField} refers to a field that may be redacted, so it cannot be searched.`;
       throw new OperatorError('FIELD_REDACTED', detail, pathField);
     }
-    if (text !== undefined && this.#store.capabilities.searchesText !== true) throw unsupported('text search');
-    if (group !== undefined && !supportsLimits(this.#store)) throw unsupported('filtering by group');
-    const relation = relationIn(filter);
-    if (relation && !this.#store.capabilities.filtersRelations) throw unsupported(`filtering by ${relation}`);
   }
 
   /** A registered queue is known before its first job reaches the store. */

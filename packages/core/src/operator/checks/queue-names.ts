@@ -28,7 +28,7 @@ export async function checkQueueName(
   if (allowNewQueue === true || isDeclared(store, queue)) return { isNew: true };
   const names = (await store.queues()).map(({ name }) => name).filter((name) => !isInternalQueue(name));
   const similar = nearMiss(queue, names);
-  if (similar === undefined || (await store.workers?.())?.some(({ queues }) => queues.includes(queue)))
+  if (similar === undefined || (await store.workers()).some(({ queues }) => queues.includes(queue)))
     return { isNew: true };
   throw new MisspelledQueueError(queue, similar, field);
 }
@@ -45,9 +45,9 @@ export async function rejectInternalTarget(store: JobStore, { act, selection }: 
 }
 
 export async function rejectInternalJobs(store: JobStore, ids: readonly JobId[]): Promise<void> {
-  const plan = await store.plan?.({ ids });
-  const names = plan?.queues.map(({ queue }) => queue);
-  const isComplete = names !== undefined && names.length < STORE_LIMITS.planQueuesMax;
+  const plan = await store.plan({ ids });
+  const names = plan.queues.map(({ queue }) => queue);
+  const isComplete = names.length < STORE_LIMITS.planQueuesMax;
   const queues = isComplete ? names : await queuesOf(store, ids);
   for (const queue of queues) rejectInternalQueue(queue, 'ids');
 }

@@ -1,6 +1,6 @@
 import type { JobFilter, JobStore } from '@holdfast/contract';
 import { knownName, nearMiss } from '@holdfast/contract/filter';
-import { didYouMean, hasLimits } from '@holdfast/contract/internal';
+import { didYouMean } from '@holdfast/contract/internal';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { MisspelledGroupError } from '../operator-error.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
@@ -59,7 +59,6 @@ export class SimilarNames {
 
   /** Compares with the largest groups, those that begin alike and those of the newest jobs, except redacted keys. */
   async #similarGroup(queue: string, group: string): Promise<string | undefined> {
-    if (!hasLimits(this.#store)) return undefined;
     const known: string[] = [];
     const lowerCase = cutText(group.trim().toLowerCase(), STORE_LIMITS.groupBytesMax);
     for (const prefix of new Set([group, group.trim(), lowerCase, ''])) {

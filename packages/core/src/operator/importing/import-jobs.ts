@@ -8,7 +8,7 @@ import {
 } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
 import { didYouMean, optionsOf, readOptions } from '@holdfast/contract/internal';
-import { checkLimitSupport, checkNewJobs, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkNewJobs, STORE_LIMITS } from '@holdfast/contract/rules';
 import { contentHash } from '../../job-files/content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
 import { ImportWriter } from '../../job-files/import-writer.js';
@@ -107,7 +107,6 @@ async function checkFile(
       'problem' in line
         ? line.problem
         : await storedJobOrProblem(
-            store,
             line,
             await rulesOf(line.job.queue),
             queues.has(line.job.queue) ? [] : known,
@@ -136,7 +135,6 @@ async function checkFile(
 }
 
 async function storedJobOrProblem(
-  store: JobStore,
   line: ValidLine,
   rules: QueueRules,
   queues: readonly string[],
@@ -146,7 +144,6 @@ async function storedJobOrProblem(
   const similar = options.allowSimilarQueues ? undefined : nearMiss(job.queue, queues);
   if (similar !== undefined) return `Unknown queue ${JSON.stringify(job.queue)}. ${didYouMean(job.queue, similar)}`;
   try {
-    checkLimitSupport(store, job, 0);
     const stored = await storedJob(line, rules, options.nowMs);
     checkNewJobs([stored]);
     rules.checkReadable(stored.payload);

@@ -3,8 +3,8 @@ import {
   CursorInvalidError,
   type EntriesByPrefix,
   type Entry,
-  type EntryStore,
   type EntryWrite,
+  type JobStore,
 } from '@holdfast/contract';
 import { expireEntries } from '@holdfast/contract/internal';
 import type { CreatedRecord, ListedRecord, Records } from './records.js';
@@ -39,11 +39,11 @@ interface Contents<Value> {
  * `create` deletes it.
  */
 export class EntryRecords<Value> implements Records<Value> {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #namespace: string;
   readonly #options: EntryRecordsOptions<Value>;
 
-  constructor(store: EntryStore, options: EntryRecordsOptions<Value>) {
+  constructor(store: JobStore, options: EntryRecordsOptions<Value>) {
     this.#store = store;
     this.#namespace = options.namespace;
     this.#options = options;

@@ -21,7 +21,7 @@ interface JobPage {
 
 /**
  * Keeps each record as a delayed job of an internal queue, with its key as the dedupe key. This is the format of the
- * first release, and of stores without entries.
+ * first release.
  */
 export class JobRecords<Value> implements Records<Value> {
   readonly #store: JobStore;
@@ -88,7 +88,6 @@ export class JobRecords<Value> implements Records<Value> {
     return count;
   }
 
-  /** Omits the empty pages that a store without `capabilities.fillsPages` may return. */
   async *#pages(limit: number, start: string, name?: string): AsyncGenerator<JobPage, undefined> {
     const filter = { queue: this.#options.queue, state: 'scheduled', ...(name === undefined ? {} : { name }) } as const;
     for (let cursor: string | undefined = start; cursor !== undefined;) {

@@ -13,7 +13,6 @@ import type {
 import {
   errorKindAs,
   errorSummary,
-  groupMatcher,
   groupText,
   pageOfGroups,
   readPages,
@@ -31,7 +30,7 @@ import {
   refinesFingerprint,
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
-import { flowsOf } from '../checks/store-support.js';
+import { Flows } from '../../producer/start-flows.js';
 import { mapInBatches } from './map-in-batches.js';
 import type { Redaction } from './redaction.js';
 import { searchableText } from './searchable-text.js';
@@ -67,9 +66,8 @@ export class ErrorGroups {
     this.#redaction = redaction;
   }
 
-  /** `undefined` if the store does not group dead jobs. @throws CursorInvalidError */
-  async list(filter: DeadGroupFilter, request: PageRequest): Promise<ShownPage | undefined> {
-    if (this.#store.deadGroups === undefined) return undefined;
+  /** @throws CursorInvalidError */
+  async list(filter: DeadGroupFilter, request: PageRequest): Promise<ShownPage> {
     if (this.#searchesShownText(filter)) return pageOfGroups(await this.#search(filter), request, SEARCH_CURSOR);
     const page = await this.#store.deadGroups(filter, request);
     return { ...page, groups: await mapInBatches(page.groups, (group) => this.#shown(group, filter)) };
@@ -78,11 +76,10 @@ export class ErrorGroups {
   /** The largest groups in which a job has died since `fromMs`, and the number of all such groups. */
   async recent(fromMs: number, limit: number): Promise<{ groups: ShownDeadGroup[]; total: number }> {
     const conditions = { lastDeadFromMs: Math.max(0, Math.ceil(fromMs)) };
-    const page = await this.#store.findDeadGroups?.({ ...conditions, limit });
-    const recent = page?.groups ?? (await filteredGroups(this.#store, conditions));
+    const page = await this.#store.findDeadGroups({ ...conditions, limit });
     return {
-      groups: await mapInBatches(recent.slice(0, limit), (group) => this.#shown(group, {})),
-      total: page?.total.value ?? recent.length,
+      groups: await mapInBatches(page.groups, (group) => this.#shown(group, {})),
+      total: page.total.value,
     };
   }
 
@@ -106,8 +103,8 @@ export class ErrorGroups {
   /** Checks all hits, because the store's total and cursor would reveal those in hidden text. */
   async #search(filter: DeadGroupFilter): Promise<ShownDeadGroup[]> {
     const { text = '', ...others } = filter;
-    const largest = await this.#store.deadGroups?.(others, { limit: STORE_LIMITS.pageRowsMax });
-    const summarized = largest?.groups.filter(({ message }) => INTRODUCTION.test(message)) ?? [];
+    const largest = await this.#store.deadGroups(others, { limit: STORE_LIMITS.pageRowsMax });
+    const summarized = largest.groups.filter(({ message }) => INTRODUCTION.test(message));
     const candidates = [...(await allGroups(this.#store, filter)), ...summarized];
     const distinct = new Map(candidates.map((group) => [group.fingerprint, group]));
     const hits = await mapInBatches([...distinct.values()], async (stored) => {
@@ -165,9 +162,7 @@ export class ErrorGroups {
   async #causeOf(job: JobDetail): Promise<string | undefined> {
     if (job.attempts > 0 || job.noticeTag === undefined) return undefined;
     // A damaged flow must not fail the list. Its own page reports the error.
-    const place = await flowsOf(this.#store)
-      .ofJob(job)
-      .catch(() => undefined);
+    const place = await new Flows({ store: this.#store }).ofJob(job).catch(() => undefined);
     const cause = place?.cause && (await this.#store.job(place.cause.jobId));
     if (cause?.state !== 'dead') return undefined;
     return (await storedFingerprint(this.#store, cause)) ?? errorKind(lastErrorOf(cause)).fingerprint;
@@ -216,20 +211,9 @@ export function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
 }
 
 export async function allGroups(store: JobStore, conditions: Conditions = {}): Promise<DeadGroup[]> {
-  const read = async (request: PageRequest): Promise<Omit<DeadGroupPage, 'total'>> =>
-    (await store.findDeadGroups?.({ ...conditions, ...request, limit: STORE_LIMITS.deadGroupsMax })) ?? {
-      groups: await filteredGroups(store, conditions),
-    };
+  const read = (request: PageRequest): Promise<DeadGroupPage> =>
+    store.findDeadGroups({ ...conditions, ...request, limit: STORE_LIMITS.deadGroupsMax });
   let groups: DeadGroup[] = [];
   for await (const page of readPages(read)) groups = groups.concat(page.groups);
   return groups;
-}
-
-/** Reads every page, for a store without `findDeadGroups`. */
-async function filteredGroups(store: JobStore, conditions: Conditions): Promise<DeadGroup[]> {
-  if (store.deadGroups === undefined) return [];
-  const { fingerprints: _fingerprints, lastDeadFromMs: _lastDeadFromMs, ...filter } = conditions;
-  const groups: DeadGroup[] = [];
-  for await (const page of readPages((request) => store.deadGroups!(filter, request))) groups.push(...page.groups);
-  return groups.filter(groupMatcher(conditions));
 }

@@ -59,7 +59,7 @@ export class RedactedJobs {
   /** A row as it is sent: without its payload, and with a preview of it if requested. */
   async row(row: JobRow, withPreview = false, filter: JobFilter = {}, rulesOf?: RuleReader): Promise<ShownRow> {
     const { payload, lastError, group, ...rest } = row;
-    const isUnreadable = payload === undefined && this.#store.capabilities.listsPayloads === true;
+    const isUnreadable = payload === undefined;
     const hasPreview = withPreview && !isUnreadable && row.payloadBytes <= PREVIEWED_BYTES_MAX;
     if (!hasPreview && lastError === undefined && group === undefined) return rest;
     const job =

@@ -25,8 +25,8 @@ export function withRedactedSearch(store: JobStore, redaction: Redaction): JobSt
   return storeView(store, {
     browse: (filter, page) => search.browse(filter, page),
     async plan(jobs, options) {
-      if ('ids' in jobs || !mayMatchHidden(redaction, jobs.all)) return store.plan!(jobs, options);
-      const { asOf } = await store.plan!(jobs, { scanMax: 1 });
+      if ('ids' in jobs || !mayMatchHidden(redaction, jobs.all)) return store.plan(jobs, options);
+      const { asOf } = await store.plan(jobs, { scanMax: 1 });
       return { asOf, ...(await countListed(search.browse.bind(search), jobs.all, options?.scanMax)) };
     },
   });
@@ -60,7 +60,7 @@ class RedactedSearch {
     if (!mayMatchHidden(this.#redaction, filter)) return this.#store.browse(filter, page);
     const { scanMax = pageScanDefault, withPayload = false } = page;
     const searchesText = (filter.text ?? filter.errorText) !== undefined;
-    const needsPayload = withPayload || (searchesText && this.#store.capabilities.listsPayloads === true);
+    const needsPayload = withPayload || searchesText;
     // A larger payload is read with its job, a few at a time.
     const payloadBytesMax = withPayload ? page.payloadBytesMax : PREVIEWED_BYTES_MAX;
     const payloads = needsPayload && { withPayload: true, payloadBytesMax };

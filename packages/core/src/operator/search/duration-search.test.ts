@@ -1,4 +1,3 @@
-import { storeView } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { exportJobs } from '../export-jobs.js';
@@ -7,31 +6,20 @@ import { Operator } from '../start-operator.js';
 const ADA = { actor: 'ada', role: 'admin' } as const;
 const ERROR = { class: 'Error', message: 'Full' };
 
-/** Like a third-party store that predates durations: it ignores the bounds. */
-function withoutDurations(store) {
-  const known = ({ durationMinMs: _min, durationMaxMs: _max, ...filter }) => filter;
-  return storeView(store, {
-    lastAttempts: undefined,
-    browse: (filter, page) => store.browse(known(filter), page),
-    plan: (jobs, options) => store.plan(jobs.all ? { all: known(jobs.all) } : jobs, options),
-  });
-}
-
 /** @param durationsMs One dead job for each, oldest first. Its payload is its duration. */
-async function setUp(durationsMs: number[], wrap = (store) => store, redaction = {}) {
+async function setUp(durationsMs: number[], redaction = {}) {
   const clock = new VirtualClock();
-  const own = memoryStore({ clock, random: new SeededRandom(1) });
-  const store = wrap(own);
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
   const lease = async (payload = '{}') => {
-    await own.enqueue([{ queue: 'mail', name: 'send', payload }]);
-    const [{ id, token }] = await own.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'web' });
+    await store.enqueue([{ queue: 'mail', name: 'send', payload }]);
+    const [{ id, token }] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'web' });
     return { id, token };
   };
   for (const durationMs of durationsMs) {
     const job = await lease(String(durationMs));
     await clock.advance(durationMs);
     // biome-ignore lint/suspicious/noThenProperty: `then` is a field of FailItem.
-    await own.fail([{ ...job, then: 'dead', error: ERROR }]);
+    await store.fail([{ ...job, then: 'dead', error: ERROR }]);
   }
   const operator = new Operator({ store, clock, redaction, warn: expect.fail });
   onTestFinished(() => operator.bulkRunner.stop());
@@ -40,12 +28,9 @@ async function setUp(durationsMs: number[], wrap = (store) => store, redaction =
 
 const durationsOf = ({ rows }) => rows.map(({ durationMs }) => durationMs);
 
-describe.each([
-  ['with', (store) => store],
-  ['without', withoutDurations],
-])('on a store %s lastAttempts', (_, wrap) => {
+describe('a search by duration', () => {
   it('shows durations, and the redacted progress of a running job, which no bound matches', async () => {
-    const { clock, store, lease, list } = await setUp([30], wrap);
+    const { clock, store, lease, list } = await setUp([30]);
     await store.note([{ ...(await lease()), progress: '{"done":3,"token":"hunter2"}' }]);
     await clock.advance(5000);
     const shown = await list({ preview: true });
@@ -55,7 +40,7 @@ describe.each([
   });
 
   it('sorts running jobs among the slowest, by the time for which they have run', async () => {
-    const { clock, lease, list } = await setUp([30, 9000], wrap);
+    const { clock, lease, list } = await setUp([30, 9000]);
     await lease();
     await clock.advance(5000);
     await lease();
@@ -67,7 +52,7 @@ describe.each([
   });
 
   it('pages through a range, and exports it', async () => {
-    const { store, list } = await setUp([2000, 2001, 10, 2500, 3000, 2999], wrap);
+    const { store, list } = await setUp([2000, 2001, 10, 2500, 3000, 2999]);
     const query = { q: 'took:>2s took:<3s', limit: 2 };
     const first = await list(query);
     const second = await list({ ...query, cursor: first.next });
@@ -79,7 +64,7 @@ describe.each([
 
   it('finds the slowest jobs in several requests, while the minimum rises', async () => {
     const durationsMs = Array.from({ length: 450 }, (_, index) => (index * 37) % 451);
-    const { store, list } = await setUp(durationsMs, wrap);
+    const { store, list } = await setUp(durationsMs);
     await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
     const query = { sort: 'slowest', q: 'took:<449ms', limit: 3, scanMax: 300 };
     const first = await list(query);
@@ -93,7 +78,7 @@ describe.each([
   });
 
   it('applies a bulk action to exactly the listed jobs', async () => {
-    const { store, operator, list } = await setUp([10, 3000, 20, 4000], wrap);
+    const { store, operator, list } = await setUp([10, 3000, 20, 4000]);
     const { filter } = await list({ q: 'took:>2s' });
     const { plan } = await operator.actions.bulk.plan({ act: { kind: 'redrive' }, selection: { filter } });
     expect(plan.planned).toBe(2);
@@ -121,13 +106,7 @@ it('leaves out a job that has run again since the store found it', async () => {
 });
 
 it('hides the progress that a redact function removes', async () => {
-  const { store, lease, list } = await setUp([], undefined, { redact: ({ progress: _, ...job }) => job });
+  const { store, lease, list } = await setUp([], { redact: ({ progress: _, ...job }) => job });
   await store.note([{ ...(await lease()), progress: '"secret"' }]);
   expect((await list({ preview: true })).rows[0]).not.toHaveProperty('progress');
-});
-
-it('rejects a bulk action by duration on a store without entries', async () => {
-  const { operator } = await setUp([10], (store) => storeView(store, { entries: undefined, commit: undefined }));
-  const target = { act: { kind: 'remove' }, selection: { filter: { durationMinMs: 5 } } };
-  await expect(operator.actions.bulk.plan(target)).rejects.toThrow('bulk actions by duration');
 });

@@ -3,7 +3,6 @@ import { storeView } from '@holdfast/contract/internal';
 import { withRedactedSearch } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withStepSearch } from '../steps/step-search.js';
-import { withDurationSearch } from './duration-search.js';
 import { withRetrySearch } from './retry-search.js';
 
 /**
@@ -12,7 +11,7 @@ import { withRetrySearch } from './retry-search.js';
  * @param signal ends a search at its next read, with the signal's reason
  */
 export function withFullSearch(store: JobStore, redaction?: Redaction, signal?: AbortSignal): JobStore {
-  const timed = withDurationSearch(signal ? untilAborted(store, signal) : store);
+  const timed = signal ? untilAborted(store, signal) : store;
   return withRetrySearch(withStepSearch(redaction ? withRedactedSearch(timed, redaction) : timed, redaction));
 }
 

@@ -34,12 +34,12 @@ export function withRetrySearch(store: JobStore): JobStore {
   const view: JobStore = storeView(store, {
     browse,
     async plan(jobs, options) {
-      if ('ids' in jobs || !needsRetrySearch(jobs.all)) return store.plan!(jobs, options);
+      if ('ids' in jobs || !needsRetrySearch(jobs.all)) return store.plan(jobs, options);
       const { upcoming, state = 'scheduled', ...others } = jobs.all;
       // Stores count a whole state much faster than they list it.
       if (upcoming && state === 'scheduled' && !(await mayHaveRetries(store, others.queue)))
-        return store.plan!({ all: { ...others, state } }, options);
-      const { asOf } = await store.plan!({ all: { state } }, { scanMax: 1 });
+        return store.plan({ all: { ...others, state } }, options);
+      const { asOf } = await store.plan({ all: { state } }, { scanMax: 1 });
       return { asOf, ...(await countListed(browse, jobs.all, options?.scanMax)) };
     },
   });

@@ -7,10 +7,9 @@ import { JobRetry } from '../../steps/retry/job-retry.js';
 import { resetSteps, stepsAfter, withRestarted } from '../../steps/retry/reset-steps.js';
 import { inOrder, readStored } from '../../steps/storage/read-steps.js';
 import { isOutcomeUnknown, restarted, type StepRecord } from '../../steps/storage/step-records.js';
-import { supportsSteps } from '../../steps/storage/step-store.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
-import { OperatorError, unsupported } from '../operator-error.js';
+import { OperatorError } from '../operator-error.js';
 import { storedSteps } from '../views/job-steps.js';
 
 type Preview = Omit<RetryFromResponse, 'serverTimeMs'>;
@@ -29,7 +28,6 @@ export async function retryFromStep(
   { step, only, preview }: RetryFromBody,
   by: ActingPerson,
 ): Promise<Preview> {
-  if (!supportsSteps(store)) throw unsupported('steps');
   if (job.state !== 'dead') throw rejection(`The job is ${job.state}, but only a dead job can be retried from a step.`);
   const names = (await storedSteps(store, job)).map(({ name }) => name);
   if (!names.includes(step))

@@ -103,9 +103,9 @@ export function withStepRetries(queues: readonly QueueSummary[], counts?: Readon
 }
 
 async function firstRecords<Value>(store: JobStore, prefix: string, count = false) {
-  const page = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix, limit: STORE_LIMITS.entriesMax, count });
-  const records = (page?.entries ?? []).flatMap(({ value }) => readOr<Value[]>([], () => [JSON.parse(value)]));
-  return { records, total: page?.total };
+  const page = await store.entries({ namespace: STEPS_NAMESPACE, prefix, limit: STORE_LIMITS.entriesMax, count });
+  const records = page.entries.flatMap(({ value }) => readOr<Value[]>([], () => [JSON.parse(value)]));
+  return { records, total: page.total };
 }
 
 /** Counts the selected jobs in these states that have done part of their work. */

@@ -1,6 +1,5 @@
 import type { CurrentStep, JobId, JobRow, JobStep, JobStore, JobsResponse } from '@holdfast/contract';
 import { errorSummary, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { readHeads } from '../../steps/read-heads.js';
 import { type FailingStep, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
@@ -89,8 +88,8 @@ function shownStep({ name, kind, state, startedAtMs, messages, failures }: StepR
 
 /** Cheap. If it is false, the jobs that are retrying are exactly those that have used an attempt. */
 export async function mayHaveFailingSteps(store: JobStore): Promise<boolean> {
-  const page = await store.entries?.({ namespace: STEPS_NAMESPACE, prefix: stepKeys.failure(''), limit: 1 });
-  return (page?.entries.length ?? 0) > 0;
+  const page = await store.entries({ namespace: STEPS_NAMESPACE, prefix: stepKeys.failure(''), limit: 1 });
+  return page.entries.length > 0;
 }
 
 /** The steps of unfinished jobs that are being retried, up to `max`. */
@@ -113,7 +112,6 @@ export async function readFailingSteps(store: JobStore, max = FAILING_STEPS_MAX)
 
 /** The list of failing steps, a page at a time. It can include steps that are no longer being retried. */
 export async function* listedFailures(store: JobStore): AsyncGenerator<FailingStep[]> {
-  if (!supportsEntries(store)) return;
   for await (const { entries } of readPrefix(store, STEPS_NAMESPACE, stepKeys.failure(''))) {
     yield entries.map(({ value }): FailingStep => JSON.parse(value));
   }
@@ -125,7 +123,7 @@ export function isFailing(progress: StepProgress | undefined, step: string): boo
 
 /** Leaves out the jobs that do not exist. */
 export async function withStates(store: JobStore, ids: readonly JobId[]): Promise<ListedJob[]> {
-  const states = supportsEntries(store) ? await statesOf(store, ids) : [];
+  const states = await statesOf(store, ids);
   return states.flatMap((state, index) => (state === 'missing' ? [] : { id: ids[index]!, state }));
 }
 

@@ -43,12 +43,12 @@ export function withStepSearch(store: JobStore, redaction?: Redaction): JobStore
   return storeView(store, {
     browse,
     async plan(jobs, options) {
-      if ('ids' in jobs) return store.plan!(jobs, options);
+      if ('ids' in jobs) return store.plan(jobs, options);
       const { step, retrying, ...all } = await simplified(store, jobs.all);
       const needsSteps =
         step !== undefined || retrying || (mayMatchStepErrors(all) && (await readFailingSteps(store, 1)).length > 0);
-      if (!needsSteps) return store.plan!({ all }, options);
-      const { asOf } = await store.plan!({ all }, { scanMax: 1 });
+      if (!needsSteps) return store.plan({ all }, options);
+      const { asOf } = await store.plan({ all }, { scanMax: 1 });
       return { asOf, ...(await countListed(browse, jobs.all, options?.scanMax)) };
     },
   });

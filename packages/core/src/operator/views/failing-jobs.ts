@@ -95,9 +95,9 @@ export class FailingJobs {
     const unfinished = jobs.filter(({ state }) => state === undefined || isUnfinished({ state }));
     const started: JobId[] = [];
     for (const chunk of chunksOf(unfinished, STORE_LIMITS.entriesMax)) {
-      const attempts = await this.#store.lastAttempts?.(chunk.map(({ id }) => id));
+      const attempts = await this.#store.lastAttempts(chunk.map(({ id }) => id));
       const mayHaveRun = ({ state = 'leased' }: Candidate, index: number) =>
-        state === 'leased' || attempts === undefined || attempts[index]!.durationMs !== undefined;
+        state === 'leased' || attempts[index]!.durationMs !== undefined;
       started.push(...chunk.filter(mayHaveRun).map(({ id }) => id));
     }
     return started;

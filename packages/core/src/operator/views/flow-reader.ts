@@ -11,11 +11,9 @@ import {
   type JobStore,
   type Total,
 } from '@holdfast/contract';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { isUnfinished, type StoredJob, storedJobs } from '../../flows/storage/flow-jobs.js';
-import type { Flows } from '../../producer/start-flows.js';
+import { Flows } from '../../producer/start-flows.js';
 import { monitoringView } from '../../runtime/monitoring-view.js';
-import { flowsOf } from '../checks/store-support.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { FailingJobs, retryingFlag } from './failing-jobs.js';
@@ -43,7 +41,7 @@ export class FlowReader {
   }
 
   async list(query: Parameters<Flows['list']>[0]): Promise<Omit<FlowsResponse, 'serverTimeMs'>> {
-    const page = await flowsOf(this.#store).list(query);
+    const page = await new Flows({ store: this.#store }).list(query);
     return { ...page, flows: await this.rowsWithFailingJobs(page.flows) };
   }
 
@@ -54,7 +52,7 @@ export class FlowReader {
 
   /** The flow as it is stored, without redaction. @throws FlowNotFoundError */
   async get(id: FlowId): Promise<FlowDetail> {
-    const flow = await flowsOf(this.#store).get(id);
+    const flow = await new Flows({ store: this.#store }).get(id);
     if (flow === undefined) throw new FlowNotFoundError(id);
     return flow;
   }
@@ -87,7 +85,7 @@ export class FlowReader {
 
   /** A failing job that the member with this key depends on, directly or through others. Without a key, any. */
   async awaitedFailure(id: FlowId, key?: string): Promise<{ failing?: FailingJob }> {
-    const flow = await flowsOf(this.#monitored).get(id);
+    const flow = await new Flows({ store: this.#monitored }).get(id);
     if (flow === undefined) return {};
     if (flow.kind === 'batch') return this.#firstFailure(flow, READ_JOBS_MAX);
     return this.#failing.first((key === undefined ? flow.members : ancestorsOf(flow.members, key)).map(candidateOf));
@@ -110,7 +108,7 @@ export class FlowReader {
       for (const [jobId, job] of await this.#failing.among(jobs, limit - found.size)) found.set(jobId, job);
     };
     const result = (relation: Total['relation']) => ({ found, relation: found.size < limit ? relation : 'atLeast' });
-    if (state !== 'running' || !supportsEntries(store)) return result('exact');
+    if (state !== 'running') return result('exact');
     if (counts.total <= READ_JOBS_MAX) {
       let read = 0;
       for await (const jobs of storedJobs(store, id)) {
@@ -120,7 +118,6 @@ export class FlowReader {
       }
       if (found.size === limit || read <= readMax) return result('exact');
     }
-    if (!store.capabilities.filtersRelations) return result('atLeast');
     const { rows, relation } = await this.#failing.search({ flow: id });
     await add(rows);
     return result(relation);

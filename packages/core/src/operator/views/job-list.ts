@@ -47,9 +47,7 @@ export async function listJobs(
     ...(cursor === undefined ? {} : { cursor }),
     ...(sort !== 'newest' && { scanMax: STORE_LIMITS.pageScanMax }),
     ...(scanMax === undefined ? {} : { scanMax }),
-    ...(preview && store.capabilities.listsPayloads === true
-      ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX }
-      : {}),
+    ...(preview ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX } : {}),
   };
   const found = await findJobs(parts, boundedSearch(parts, filter, signal), filter, sort, page, preview);
   const warnings = found.rows.length === 0 && found.next === undefined ? await names.warnings(filter) : [];

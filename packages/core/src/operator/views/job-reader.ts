@@ -22,11 +22,10 @@ import { retryLimitOf } from '../../errors/retry-notes.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { readRunningSteps } from '../../history/current-work.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
+import { Flows } from '../../producer/start-flows.js';
 import { findBlockedJobs } from '../../steps/retry/final-failures.js';
-import { supportsSteps } from '../../steps/storage/step-store.js';
 import { cancelledRunsOf } from '../../worker/attempts/cancelled-runs.js';
 import type { FilterQuery } from '../checks/job-filters.js';
-import { flowsOf } from '../checks/store-support.js';
 import { exportJobs } from '../export-jobs.js';
 import { noSuchJob } from '../operator-error.js';
 import { allGroups, lastErrorOf, storedFingerprint } from '../redaction/error-groups.js';
@@ -83,7 +82,7 @@ export class JobReader {
     const safe = redaction.job(job);
     const [facts, flow, steps, running, stream] = await Promise.all([
       whyFacts(store, limits, job, clock.now()),
-      job.noticeTag === undefined ? undefined : flowsOf(store).ofJob(job),
+      job.noticeTag === undefined ? undefined : new Flows({ store }).ofJob(job),
       // The job is still shown, and `steps` reports the error.
       storedSteps(store, job).catch(() => undefined),
       readRunningSteps(store, job),
@@ -92,8 +91,7 @@ export class JobReader {
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
     const unreadMessages = await unreadMessagesOf(store, job, steps ?? []);
-    const [blocked] =
-      job.state === 'dead' && steps?.length && supportsSteps(store) ? await findBlockedJobs(store, [job.id]) : [];
+    const [blocked] = job.state === 'dead' && steps?.length ? await findBlockedJobs(store, [job.id]) : [];
     const cancelledRun = cancelledRunOf(store, job, redaction);
     const [sameError, waitingStep] = await Promise.all([
       // The count can take a scan of many dead jobs, and the job is worth showing without it.
@@ -162,7 +160,7 @@ export class JobReader {
 
   async #sameError(job: JobDetail, why: readonly WhyReason[]): Promise<JobResponse['sameError']> {
     const { store } = this.#parts;
-    if (job.lastError === undefined || store.deadGroups === undefined || isInternalQueue(job.queue)) return undefined;
+    if (job.lastError === undefined || isInternalQueue(job.queue)) return undefined;
     const isDead = job.state === 'dead';
     if (!isDead && !why.some(({ kind }) => kind === 'retry')) return undefined;
     const fingerprint = isDead ? await storedFingerprint(store, job) : errorKind(lastErrorOf(job)).fingerprint;

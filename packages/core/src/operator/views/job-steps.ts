@@ -7,7 +7,6 @@ import {
   UnrecoverableError,
 } from '@holdfast/contract';
 import { identityOf, stepKeys } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { unreadMessages } from '../../steps/mailboxes.js';
 import type { RunningStep } from '../../steps/step-runs.js';
 import { readSteps } from '../../steps/storage/read-steps.js';
@@ -86,7 +85,6 @@ export async function unreadMessagesOf(
   steps: readonly JobStep[],
 ): Promise<NonNullable<JobResponse['unreadMessages']>> {
   const found: { name: string; atMs: number }[] = [];
-  if (!supportsEntries(store)) return found;
   const keyed = steps.flatMap((step) => (hasEnded(step) ? [] : (step.mailbox ?? [])));
   for (const mailbox of new Set([job.id, ...keyed].map(stepKeys.mailbox))) {
     for await (const { name, atMs, identity } of unreadMessages(store, mailbox)) {

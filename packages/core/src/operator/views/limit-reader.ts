@@ -7,7 +7,7 @@ import type {
   JobStore,
   QueueLimitStatus,
 } from '@holdfast/contract';
-import { limitsOf } from '../checks/store-support.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { FailingJobs } from './failing-jobs.js';
@@ -39,12 +39,12 @@ export class LimitReader {
   }
 
   async ofQueue(queue: string): Promise<QueueLimitStatus> {
-    return limitsOf(this.#store).ofQueue(queue);
+    return new Limits(this.#store).ofQueue(queue);
   }
 
   /** `undefined` if redaction hides the key. If it does so only in the group's jobs, the group seems to have none. */
   async ofGroup(queue: string, group: string): Promise<ShownGroup | undefined> {
-    const status = await limitsOf(this.#store).ofGroup(queue, group);
+    const status = await new Limits(this.#store).ofGroup(queue, group);
     const { head: _head, ...withoutHead } = status;
     const idle = { ...withoutHead, waiting: 0, leased: 0, use: { leased: 0, started: 0 } };
     if ((await this.#redacted.groupKey(queue, status)) !== group)
@@ -64,16 +64,15 @@ export class LimitReader {
     });
   }
 
-  /** @throws OperatorError if the store does not support limits */
   unredactedGroups(request: GroupsRequest, { stoppedFirst = false } = {}): Promise<GroupPage<GroupStatus>> {
     const { queue, limit, prefix = '', heldByDeadJob = false } = request;
     const key = JSON.stringify([this.#snapshots.generation, queue, limit, prefix, heldByDeadJob, stoppedFirst]);
-    return this.#listings.get(key, () => limitsOf(this.#store).groups(request, { stoppedFirst }));
+    return this.#listings.get(key, () => new Limits(this.#store).groups(request, { stoppedFirst }));
   }
 
   async #list(request: GroupsRequest, onlyFailing: boolean): Promise<GroupPage<ShownGroup>> {
     const { queue, limit, heldByDeadJob } = request;
-    const page = await limitsOf(this.#store).groups(request, { stoppedFirst: true });
+    const page = await new Limits(this.#store).groups(request, { stoppedFirst: true });
     if (heldByDeadJob || !(await this.#isOrdered(queue)))
       return onlyFailing ? { groups: [], total: { value: 0, relation: 'exact' } } : page;
     const listed = await this.#withFailingJobs(page.groups);
@@ -94,7 +93,7 @@ export class LimitReader {
     const unlisted = rows.filter(({ group }) => group?.startsWith(prefix) && !known.has(group));
     const found = await this.#failing.among(unlisted, wanted);
     const keys = new Set(unlisted.flatMap(({ id, group = '' }) => (found.has(id) ? group : [])));
-    const statuses = await mapInBatches([...keys], (group) => limitsOf(this.#store).ofGroup(queue, group));
+    const statuses = await mapInBatches([...keys], (group) => new Limits(this.#store).ofGroup(queue, group));
     const groups = await this.#withFailingJobs(statuses.sort((one, other) => other.waiting - one.waiting));
     return { groups, relation: found.size < wanted ? relation : 'atLeast' } as const;
   }
@@ -108,7 +107,7 @@ export class LimitReader {
   }
 
   async #isOrdered(queue: string): Promise<boolean> {
-    return (await limitsOf(this.#store).declared(queue)).groups?.ordered === true;
+    return (await new Limits(this.#store).declared(queue)).groups?.ordered === true;
   }
 }
 

@@ -1,5 +1,5 @@
 import type { JobId, JobRow, JobStore } from '@holdfast/contract';
-import { retentionOf, supportsFlows } from '@holdfast/contract/rules';
+import { retentionOf } from '@holdfast/contract/rules';
 import { holdingQueues, membersKeptUntilMs } from '../../flows/retention/dead-members.js';
 import { EntryLoader } from '../../flows/storage/entry-loader.js';
 import { parseTag } from '../../flows/storage/flow-keys.js';
@@ -17,9 +17,8 @@ export async function withMemberRetention<Row extends JobRow>(
   nowMs: number,
 ): Promise<readonly Row[]> {
   const spared = rows.filter((row) => row.state === 'dead' && row.keptUntilMs === undefined);
-  if (spared.length === 0 || !supportsFlows(store)) return rows;
-  const retention = await store.retentionInForce?.();
-  if (retention === undefined) return rows;
+  if (spared.length === 0) return rows;
+  const retention = await store.retentionInForce();
   const holding = await holdingQueues(store, [...new Set(spared.map(({ queue }) => queue))]);
   const loader = new EntryLoader(store);
   return mapInBatches(rows, async (row) => {

@@ -7,7 +7,7 @@ import type {
   WorkerProcess,
   WorkerSummary,
 } from '@holdfast/contract';
-import { logReport } from '@holdfast/contract/internal';
+import { knowsWorkers, logReport } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { processOf } from '../../history/incidents/losses.js';
@@ -50,7 +50,7 @@ export class ProcessReader {
   /** @param queue Omits the workers of other queues. */
   async list(queue?: string): Promise<WorkerProcess[]> {
     const store = this.#store;
-    if (store.workers === undefined) throw unsupported('listing workers');
+    if (!knowsWorkers(store)) throw unsupported('listing workers');
     const nowMs = this.#clock.now();
     const recent = { fromMs: nowMs - RECENT_MS };
     const [active, paused, frozen, ends, expired, interrupted] = await Promise.all([

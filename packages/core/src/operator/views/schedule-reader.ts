@@ -10,10 +10,9 @@ import {
   type ShownSchedule,
   type Total,
 } from '@holdfast/contract';
-import { compareKeys, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+import { compareKeys, STORE_LIMITS } from '@holdfast/contract/rules';
 import { Schedules } from '../../schedules/schedules.js';
 import { ScheduleTable } from '../../schedules/storage/schedule-table.js';
-import { scheduleStore } from '../checks/store-support.js';
 import { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { FailingJobs } from './failing-jobs.js';
@@ -57,14 +56,14 @@ export class ScheduleReader {
 
   /** @throws CursorInvalidError */
   async list({ warnings, ...query }: SchedulesQuery): Promise<Omit<SchedulesResponse, 'serverTimeMs'>> {
-    const store = scheduleStore(this.#store);
+    const store = this.#store;
     const page = warnings === true ? pageOf(await this.warnings(), query) : await storedPage(store, query);
     return { ...page, schedules: await scheduleRows(store, this.#failingJobs, page.schedules) };
   }
 
   /** @throws ScheduleNotFoundError */
   async show({ queue, key }: ScheduleQuery): Promise<ShownSchedule> {
-    const store = scheduleStore(this.#store);
+    const store = this.#store;
     return shownSchedule(store, this.#redaction, this.#failingJobs, await new Schedules(store).getOrThrow(queue, key));
   }
 
@@ -75,7 +74,6 @@ export class ScheduleReader {
 
   /** Lists up to 1,000 failing schedules, except those that are paused or finished. */
   async failing(): Promise<FailingSchedule[]> {
-    if (!supportsEntries(this.#store)) return [];
     const table = new ScheduleTable(this.#store);
     const ids = await table.notes.failingIds();
     if (ids.length === 0) return [];
@@ -88,9 +86,8 @@ export class ScheduleReader {
     });
   }
 
-  /** A store that cannot keep schedules has no warnings. */
   async warnings(): Promise<ScheduleWarnings> {
-    const found = supportsEntries(this.#store) ? await new Schedules(this.#store).warnings() : [];
+    const found = await new Schedules(this.#store).warnings();
     return {
       schedules: found.toSorted(compareNames),
       relation: found.length < STORE_LIMITS.entriesMax ? 'exact' : 'atLeast',

@@ -1,5 +1,4 @@
 import type {
-  EntryStore,
   FailingJob,
   JobId,
   JobStore,
@@ -37,7 +36,7 @@ export async function withFailingJobs<Row extends Schedule>(
 
 /** Rows have no payload and no headers, so they need no redaction. */
 export async function scheduleRows(
-  store: JobStore & EntryStore,
+  store: JobStore,
   failing: FailingJobs,
   schedules: readonly Schedule[],
 ): Promise<ScheduleRow[]> {
@@ -57,7 +56,7 @@ export async function scheduleRows(
 }
 
 export async function shownSchedule(
-  store: JobStore & EntryStore,
+  store: JobStore,
   redaction: Redaction,
   failing: FailingJobs,
   schedule: ScheduleDetail,
@@ -77,7 +76,7 @@ export async function shownSchedule(
 
 /** Returns a function that adds to an outcome the state of its job, or the result if the job has been deleted. */
 async function stateAdder(
-  store: EntryStore,
+  store: JobStore,
   failing: FailingJobs,
   schedules: readonly Schedule[],
   outcomes: readonly TickOutcome[],

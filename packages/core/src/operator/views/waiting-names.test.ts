@@ -36,7 +36,7 @@ it('counts exactly where a list stops counting', async () => {
 
 it('says how many jobs it leaves out if the store does not list their name', async () => {
   const { count } = await setUp();
-  expect(await count({ jobNames: undefined })).toEqual({ names: [ALL[1]], uncounted: 503 });
+  expect(await count({ jobNames: async () => [] })).toEqual({ names: [ALL[1]], uncounted: 503 });
 });
 
 it('stops counting on a slow store', async () => {

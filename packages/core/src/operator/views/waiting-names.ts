@@ -59,5 +59,5 @@ async function countOf(store: JobStore, queue: QueueSummary, state: WaitingState
   const filter = { queue: queue.name, state, name };
   const { total } = await store.browse(filter, { limit: 1 });
   if (total.relation === 'exact' || queue.counts[state] > EXACT_JOBS_MAX) return total;
-  return (await store.plan?.({ all: filter }))?.matched ?? total;
+  return (await store.plan({ all: filter })).matched;
 }

@@ -9,7 +9,7 @@ import type {
   WhyReason,
   WorkerSummary,
 } from '@holdfast/contract';
-import { hasLimits } from '@holdfast/contract/internal';
+import { knownWorkers } from '@holdfast/contract/internal';
 import { readUnavailableWorkers, type UnavailableWorkers } from '../../history/current-work.js';
 import { stillPaused } from '../../history/paused-workers.js';
 import { Limits } from '../../queue-settings/limits/limits.js';
@@ -37,9 +37,9 @@ export async function whyFacts(store: JobStore, reader: LimitReader, job: JobDet
   const [[queue], workers, limits = [], hasGroups = false, unavailable] = isWaiting
     ? await Promise.all([
         store.queues([job.queue]),
-        store.workers?.(),
-        hasLimits(store) ? new Limits(store).explain(job) : [],
-        hasLimits(store) && job.state === 'ready' && isAmongGroups(reader, job),
+        knownWorkers(store),
+        new Limits(store).explain(job),
+        job.state === 'ready' && isAmongGroups(reader, job),
         job.state === 'ready' ? readUnavailableWorkers(store, job, nowMs) : undefined,
       ])
     : [[]];

@@ -13,7 +13,7 @@ import type {
   StoreMetrics,
   WorkerSummary,
 } from '@holdfast/contract';
-import { hasLimits, logReport, storeView } from '@holdfast/contract/internal';
+import { knownWorkers, logReport, storeView } from '@holdfast/contract/internal';
 import { retentionOf, STORE_LIMITS } from '@holdfast/contract/rules';
 import { holdingQueues } from '../../flows/retention/dead-members.js';
 import { readLeaseExpiries } from '../../history/incidents/incident-table.js';
@@ -84,7 +84,7 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
   const { queues } = (await views.queues.shared(SNAPSHOT_MAX_AGE_MS)).shown;
   const names = queues.map(({ name }) => name);
   const lastHour = { fromMs: nowMs - HOUR_MS };
-  const workers = await store.workers?.().then(visibleWorkers);
+  const workers = await knownWorkers(store).then((all) => all && visibleWorkers(all));
   const withDeadJobs = queues.filter(({ counts }) => counts.dead > 0).map(({ name }) => name);
   const isAbandoned = workers?.every((worker) => !isPresent(worker, nowMs));
   return {
@@ -96,7 +96,7 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
     }),
     workers,
     abandonedQueues: isAbandoned ? queues.filter(({ counts, paused }) => counts.ready > 0 && !paused).length : 0,
-    holdingQueues: withDeadJobs.length > 0 && hasLimits(store) ? await holdingQueues(store, withDeadJobs) : new Set(),
+    holdingQueues: withDeadJobs.length > 0 ? await holdingQueues(store, withDeadJobs) : new Set(),
     nowMs,
     openAlerts,
     queues,
@@ -108,7 +108,7 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
     errors: await views.errors.recent(nowMs - RECENT_MS, ITEMS_PER_KIND_MAX),
     metrics: await store.metrics(),
     log: await logReport(store),
-    retention: await store.retentionInForce?.(),
+    retention: await store.retentionInForce(),
     scheduleWarnings: await views.schedules.warnings(),
     failingSchedules: await views.schedules.failing(),
   };

@@ -169,8 +169,10 @@ it.each([
   [
     'the dependants of a dead job',
     {
-      findDeadGroups: undefined,
-      deadGroups: { groups: [{ errorClass: 'DependencyDead', message: '', samples: ['a-1'], lastDeadAtMs: NOW }] },
+      findDeadGroups: {
+        total: { value: 1 },
+        groups: [{ errorClass: 'DependencyDead', message: '', samples: ['a-1'], lastDeadAtMs: NOW }],
+      },
     },
   ],
 ])('raises no alert for %s', async (_, facts) => {

@@ -9,7 +9,7 @@ import type {
   PageRequest,
   QueueSummary,
 } from '@holdfast/contract';
-import { hasLimits, readPages } from '@holdfast/contract/internal';
+import { readPages } from '@holdfast/contract/internal';
 import { limitsInForce, STORE_LIMITS } from '@holdfast/contract/rules';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { LimitTable } from '../../queue-settings/limits/limit-table.js';
@@ -62,7 +62,7 @@ async function* waitingAsIntended(
   oldAtMs: number,
   skipHeldGroups: boolean,
 ): AsyncGenerator<string> {
-  if (groups.length === 0 || !hasLimits(store)) return;
+  if (groups.length === 0) return;
   const scopes = groups.map((group) => ({ kind: 'group', queue, group }) as const);
   const defaults = { kind: 'groups', queue } as const;
   const settings = await new LimitTable(store).read([defaults, ...scopes]);

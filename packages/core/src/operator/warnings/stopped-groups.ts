@@ -1,6 +1,6 @@
 /** The groups that a pause or a dead job stops. No alert names a group, because its key may identify a customer. */
-import type { EntryStore, QueuePause, QueueSummary } from '@holdfast/contract';
-import { hasLimits, readPrefix } from '@holdfast/contract/internal';
+import type { JobStore, QueuePause, QueueSummary } from '@holdfast/contract';
+import { readPrefix } from '@holdfast/contract/internal';
 import { LIMITS_NAMESPACE, parseLimitEntry } from '@holdfast/contract/rules';
 import type { Facts } from './facts.js';
 import type { Finding } from './finding.js';
@@ -44,7 +44,7 @@ export async function heldGroups(facts: Facts, { name: queue }: QueueSummary): P
 }
 
 export async function pausedGroups(facts: Facts): Promise<Finding[]> {
-  return [...(hasLimits(facts.store) ? await readGroupPauses(facts.store) : [])].map(([queue, pauses]) => {
+  return [...(await readGroupPauses(facts.store))].map(([queue, pauses]) => {
     const forgotten = pauses.find((pause) => isForgotten(facts, queue, pause));
     const text = `${queue} has ${counted(pauses.length, 'paused group')}.`;
     const finding = { kind: 'pausedGroups', queue, text, path: `${queuePath(queue)}&section=groups` } as const;
@@ -54,7 +54,7 @@ export async function pausedGroups(facts: Facts): Promise<Finding[]> {
   });
 }
 
-async function readGroupPauses(store: EntryStore): Promise<GroupPauses> {
+async function readGroupPauses(store: JobStore): Promise<GroupPauses> {
   const byQueue: GroupPauses = new Map();
   for await (const { entries, nowMs } of readPrefix(store, LIMITS_NAMESPACE, 'group/')) {
     for (const { target, settings } of entries.map(({ key, value }) => parseLimitEntry(key, value))) {

@@ -1,4 +1,4 @@
-import { type Entry, type EntryStore, type EntryWrite, StoreFullError } from '@holdfast/contract';
+import { type Entry, type EntryWrite, type JobStore, StoreFullError } from '@holdfast/contract';
 import { guardedDeletion, HEARTBEAT_NAMESPACES, HEARTBEATS, isRenewed, readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { Announcement, Announcements } from './announcements.js';
@@ -15,12 +15,12 @@ export interface OtherAnnouncements extends Announcements {
 
 /** Stores one process's announcement as an entry, whose due time is its expiry. */
 export class AnnouncementTable {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #id: string;
   #readAtMs: number | undefined;
   #wasFull = false;
 
-  constructor(store: EntryStore, id: string) {
+  constructor(store: JobStore, id: string) {
     this.#store = store;
     this.#id = id;
   }

@@ -1,4 +1,4 @@
-import { type Clock, type EntryStore, type JobStore, StoreFullError } from '@holdfast/contract';
+import { type Clock, type JobStore, StoreFullError } from '@holdfast/contract';
 import { HEARTBEATS } from '@holdfast/contract/internal';
 import { endsWithin } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
@@ -16,7 +16,7 @@ const { renewalMs } = HEARTBEATS.process;
 export const REGISTER = Symbol('register');
 
 export interface DeclaredSettingsOptions extends Pick<Announcement, 'id' | 'process'> {
-  readonly store: EntryStore & Pick<JobStore, 'workers' | 'health'>;
+  readonly store: JobStore;
   readonly clock: Clock;
   /** Receives every change that this process makes to a stored setting, and every disagreement with one. */
   readonly logger: { warn(message: string): void };
@@ -130,7 +130,7 @@ export class DeclaredSettings {
     const { declared, replaced } = this.#own;
     const changed = [...this.#unwritten].filter((one) => !(one in replaced) && declared[one] !== (stored[one] ?? null));
     if (changed.length === 0) return {};
-    const workers = (await this.#options.store.workers?.()) ?? [];
+    const workers = await this.#options.store.workers();
     const isAlone = running.length === 0 && !workers.some(({ waiting, busy }) => waiting || busy > 0);
     const harmless = changed.filter((setting) => isAlone || !(setting in stored || isRetention(setting)));
     const values = this.#winningValues(harmless, running);

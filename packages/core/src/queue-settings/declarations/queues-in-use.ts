@@ -1,6 +1,6 @@
 import { JOB_STATES, type JobStore, type QueueSummary } from '@holdfast/contract';
 import { readPrefix } from '@holdfast/contract/internal';
-import { isInternalQueue, LIMITS_NAMESPACE, limitKey, supportsEntries } from '@holdfast/contract/rules';
+import { isInternalQueue, LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
 
 interface QueueUses {
   /** The queues that this process has registered. */
@@ -28,9 +28,8 @@ export async function queuesInUse<Summary extends QueueSummary>(
 
 /** The queues that have a recent worker, limits or a retention of their own. */
 export async function readConfiguredQueues(store: JobStore): Promise<Set<string>> {
-  const [workers = [], retention] = await Promise.all([store.workers?.(), store.retentionInForce?.()]);
-  const names = new Set([...workers.flatMap(({ queues }) => queues), ...Object.keys(retention?.queues ?? {})]);
-  if (!supportsEntries(store)) return names;
+  const [workers, retention] = await Promise.all([store.workers(), store.retentionInForce()]);
+  const names = new Set([...workers.flatMap(({ queues }) => queues), ...Object.keys(retention.queues ?? {})]);
   for (const kind of ['queue', 'groups'] as const) {
     const prefix = limitKey({ kind, queue: '' });
     for await (const { entries } of readPrefix(store, LIMITS_NAMESPACE, prefix)) {

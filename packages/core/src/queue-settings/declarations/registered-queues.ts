@@ -1,12 +1,13 @@
 /** Decides which of the applications that register a queue publishes its codec and defaults. */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { JobStore } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/rules';
 import { profileOf } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { queuePartOf } from '../rules/job-defaults.js';
-import type { PublishedRules, RuleStore } from '../rules/published-rules.js';
+import type { PublishedRules } from '../rules/published-rules.js';
 import { declaredRules, syncRules, withAmbiguousOptions } from '../rules/rule-table.js';
 import { type Announcement, latestFirst } from './announcements.js';
 
@@ -26,7 +27,7 @@ export function defaultsClaims(registrations: Registrations): [queue: string, pr
 }
 
 export function publishRegistrations(
-  store: RuleStore,
+  store: JobStore,
   registrations: Registrations,
   own: Announcement,
   others: readonly Announcement[],
@@ -55,7 +56,7 @@ export function publishRegistrations(
 }
 
 /** The published `forRoot` of another application takes precedence over that of one that only names the queue. */
-function warnOfIgnoredRoot(store: RuleStore, queue: string, published: JobDefaults = {}): void {
+function warnOfIgnoredRoot(store: JobStore, queue: string, published: JobDefaults = {}): void {
   const { defaults, rootDefaults = {} } = declaredRules(store, queue);
   if (defaults !== undefined) return;
   for (const option of Object.keys(published) as (keyof JobDefaults)[]) {

@@ -1,4 +1,4 @@
-import type { EntryStore, LimitTarget } from '@holdfast/contract';
+import type { JobStore, LimitTarget } from '@holdfast/contract';
 import { RETENTION_NAMESPACE, readKeys, retentionKey } from '@holdfast/contract/internal';
 import { limitKey, parseLimitKey, STORE_LIMITS } from '@holdfast/contract/rules';
 import { LimitTable } from '../limits/limit-table.js';
@@ -36,10 +36,10 @@ export function describeSetting(setting: string): string {
 
 /** Reads and writes declared limits and retention alike. It leaves overrides as they are. */
 export class SettingTable {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #limits: LimitTable;
 
-  constructor(store: EntryStore) {
+  constructor(store: JobStore) {
     this.#store = store;
     this.#limits = new LimitTable(store);
   }

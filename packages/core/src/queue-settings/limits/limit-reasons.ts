@@ -1,4 +1,4 @@
-import type { JobDetail, LimitBounds, LimitReason, LimitScope, LimitStore, ScopeUsage } from '@holdfast/contract';
+import type { JobDetail, JobStore, LimitBounds, LimitReason, LimitScope, ScopeUsage } from '@holdfast/contract';
 import { DEFAULT_COST, limiterScope, limitsInForce, limitsOfGroup } from '@holdfast/contract/rules';
 import { rateUse, readLimiters } from './limit-status.js';
 import type { LimitTable } from './limit-table.js';
@@ -14,7 +14,7 @@ interface JobScope {
  * The limits that keep a waiting job from starting: those of its group, its queue and its limiters, in that order. A
  * scheduled job gets only the ones that will still apply when it is due.
  */
-export async function readReasons(store: LimitStore, table: LimitTable, job: JobDetail): Promise<LimitReason[]> {
+export async function readReasons(store: JobStore, table: LimitTable, job: JobDetail): Promise<LimitReason[]> {
   const queue = { kind: 'queue', queue: job.queue } as const;
   const groups = { kind: 'groups', queue: job.queue } as const;
   const group = job.group === undefined ? undefined : ({ kind: 'group', queue: job.queue, group: job.group } as const);

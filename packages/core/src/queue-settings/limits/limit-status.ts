@@ -4,11 +4,11 @@ import type {
   GroupRow,
   GroupStatus,
   GroupsRequest,
+  JobStore,
   LimitBounds,
   LimiterStatus,
   LimitScope,
   LimitSettings,
-  LimitStore,
   LimitsInForce,
   LimitUse,
   QueueLimitStatus,
@@ -35,7 +35,7 @@ export async function readLimiters(table: LimitTable, names: readonly string[] =
   return targets.map((target) => ({ name: target.limiter, ...inForce(stored.of(target)) }));
 }
 
-export async function readQueueStatus(store: LimitStore, table: LimitTable, name: string): Promise<QueueLimitStatus> {
+export async function readQueueStatus(store: JobStore, table: LimitTable, name: string): Promise<QueueLimitStatus> {
   const scope = { kind: 'queue', queue: name } as const;
   const defaults = { kind: 'groups', queue: name } as const;
   const stored = await table.read([scope, defaults]);
@@ -56,7 +56,7 @@ export async function readQueueStatus(store: LimitStore, table: LimitTable, name
 
 /** The store's groups, followed by those without jobs that have a pause or limits of their own. */
 export async function readGroups(
-  store: LimitStore,
+  store: JobStore,
   table: LimitTable,
   request: Required<GroupsRequest>,
   stoppedFirst: boolean,
@@ -84,7 +84,7 @@ export async function readGroups(
 
 /** Any key has a status, even one that no job has had. */
 export async function readGroup(
-  store: LimitStore,
+  store: JobStore,
   table: LimitTable,
   queue: string,
   group: string,
@@ -94,7 +94,7 @@ export async function readGroup(
 }
 
 async function readGroupStates(
-  store: LimitStore,
+  store: JobStore,
   table: LimitTable,
   queue: string,
   keys: readonly string[],

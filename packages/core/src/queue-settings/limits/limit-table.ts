@@ -1,7 +1,7 @@
 import type {
   Entry,
-  EntryStore,
   EntryWrite,
+  JobStore,
   LimitSettings,
   LimitsByKind,
   LimitTarget,
@@ -47,9 +47,9 @@ type NewSettings = { readonly [Part in keyof LimitSettings]?: LimitSettings[Part
 
 /** Stores the settings of each target as one entry. Every write compares the version, so no update is lost. */
 export class LimitTable {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
 
-  constructor(store: EntryStore) {
+  constructor(store: JobStore) {
     this.#store = store;
   }
 

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
-import { BY, setUp, withoutLimits } from '../../../test/limits/limit-fixture.js';
+import { BY, setUp } from '../../../test/limits/limit-fixture.js';
 import { Queue } from '../../producer/queue.js';
 import { Limits } from './limits.js';
 
@@ -216,26 +216,6 @@ describe('explain', () => {
     expect(reasons).toEqual([held, held, []]);
     expect(await limits.clearHold(scope)).toBe(true);
     expect(await claim()).toHaveLength(1);
-  });
-});
-
-describe('a store without limits', () => {
-  it('is rejected by every method that needs them', async () => {
-    const store = withoutLimits(setUp().store);
-    expect(() => new Limits(store)).toThrow('This store cannot enforce limits');
-    await expect(new Queue('sync', { store }).pauseGroup('a')).rejects.toThrow('This store cannot enforce limits');
-  });
-
-  it.each([
-    ['group', { group: 'a' }],
-    ['cost', { cost: 2 }],
-    ['dedupe.onConflict "debounce"', { dedupe: { key: 'k', onConflict: 'debounce' } }],
-  ])('does not ignore %s', async (field, options) => {
-    const queue = new Queue('sync', { store: withoutLimits(setUp().store) });
-    const job = { name: 'push', payload: null };
-    await expect(queue.enqueue('push', null, options)).rejects.toThrow(`${field} needs a store that implements`);
-    await expect(queue.enqueueMany([job, { ...job, ...options }])).rejects.toMatchObject({ index: 1, field });
-    expect(await queue.counts()).toMatchObject({ ready: 0 });
   });
 });
 

@@ -1,22 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   type ActionOrigin,
-  type EntryStore,
   type GroupLimits,
   type GroupPage,
   type GroupStatus,
   type GroupsRequest,
   InvalidArgumentError,
   type JobDetail,
+  type JobStore,
   type LimitReason,
   type LimitScope,
-  type LimitStore,
   type LimitTarget,
   type PauseOptions,
   type QueueLimitStatus,
   type QueuePause,
 } from '@holdfast/contract';
-import { hasLimits, optionsOf } from '@holdfast/contract/internal';
+import { checkedStore, optionsOf } from '@holdfast/contract/internal';
 import {
   checkedActor,
   checkedGroupsRequest,
@@ -28,14 +27,10 @@ import {
   checkText,
   STORE_LIMITS as LIMITS,
 } from '@holdfast/contract/rules';
-import { storeFor } from '../../runtime/checked-store.js';
 import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from './limit-declaration.js';
 import { readReasons } from './limit-reasons.js';
 import { readGroup, readGroups, readQueueStatus } from './limit-status.js';
 import { type LimitChange, LimitTable } from './limit-table.js';
-
-/** The store methods that limits use. */
-type LimitedStore = EntryStore & LimitStore;
 
 /**
  * Declares, changes and reads the limits of all queues of a store. A change is durable once it resolves, holds from the
@@ -47,12 +42,11 @@ type LimitedStore = EntryStore & LimitStore;
  * });
  */
 export class Limits {
-  readonly #store: LimitedStore;
+  readonly #store: JobStore;
   readonly #table: LimitTable;
 
-  /** @throws InvalidArgumentError if the store does not support limits */
-  constructor(store: Partial<LimitedStore>) {
-    this.#store = storeFor('limits', store, hasLimits);
+  constructor(store: JobStore) {
+    this.#store = checkedStore(store);
     this.#table = new LimitTable(this.#store);
   }
 

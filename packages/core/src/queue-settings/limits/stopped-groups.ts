@@ -1,4 +1,4 @@
-import type { GroupPage, GroupRow, GroupsRequest, LimitStore, ScopeUsage } from '@holdfast/contract';
+import type { GroupPage, GroupRow, GroupsRequest, JobStore, ScopeUsage } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { LimitTable } from './limit-table.js';
 
@@ -7,7 +7,7 @@ import type { LimitTable } from './limit-table.js';
  * @param largest the store's page for the request, whose rows need not be read again
  */
 export async function readStoppedGroups(
-  store: LimitStore,
+  store: JobStore,
   table: LimitTable,
   request: Required<GroupsRequest>,
   largest: GroupPage,
@@ -31,7 +31,7 @@ export async function readStoppedGroups(
 }
 
 export async function readGroupRow(
-  store: LimitStore,
+  store: JobStore,
   queue: string,
   group: string,
   { head, leased }: ScopeUsage,

@@ -5,21 +5,18 @@ import { defaultCodec } from '../../codecs/default-codec.js';
 import { decodes, isJson, mayHaveEncoded } from '../../codecs/payload-checks.js';
 import { isSameData } from '../../codecs/same-data.js';
 import { warnOnce } from '../../runtime/warn-once.js';
-import type { RuleStore } from './published-rules.js';
 import type { QueueRules } from './queue-rules.js';
 import { readRules } from './rule-table.js';
-
-type Store = RuleStore & Partial<Pick<JobStore, 'plan' | 'browse' | 'job'>>;
 
 /**
  * A transfer does not convert payloads. Unless the queues have the same codec, this tries the target's on each job that
  * is given by id, or on the first page of a selection.
  * @throws InvalidArgumentError if the target queue could not read one
  */
-export async function checkTransfer(store: Store, jobs: PlanRequest, queue: string): Promise<void> {
+export async function checkTransfer(store: JobStore, jobs: PlanRequest, queue: string): Promise<void> {
   const target = await readRules(store, queue);
   if (target.profile === undefined || target.profile.format === 'raw') return;
-  for (const { queue: from } of (await store.plan?.(jobs))?.queues ?? []) {
+  for (const { queue: from } of (await store.plan(jobs)).queues) {
     const source = await readRules(store, from);
     if (haveSameCodec(source, target)) continue;
     const queues = `The queues ${describedValue(from)} and ${describedValue(queue)}`;
@@ -42,12 +39,12 @@ function haveSameCodec(source: QueueRules, target: QueueRules): boolean {
   return target.localCodec !== undefined && target.localCodec === (source.profile ? source.localCodec : defaultCodec);
 }
 
-async function* payloadsOf(store: Store, jobs: PlanRequest, queue: string): AsyncIterable<Payload> {
+async function* payloadsOf(store: JobStore, jobs: PlanRequest, queue: string): AsyncIterable<Payload> {
   const limit = STORE_LIMITS.pageRowsMax;
   const ids =
-    'ids' in jobs ? jobs.ids : (await store.browse?.({ ...jobs.all, queue }, { limit }))?.rows.map(({ id }) => id);
-  for (const id of ids ?? []) {
-    const job = await store.job?.(id);
+    'ids' in jobs ? jobs.ids : (await store.browse({ ...jobs.all, queue }, { limit })).rows.map(({ id }) => id);
+  for (const id of ids) {
+    const job = await store.job(id);
     if (job?.queue === queue) yield job.payload;
   }
 }

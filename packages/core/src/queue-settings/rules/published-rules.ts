@@ -2,14 +2,12 @@
 
 import type { JobStore } from '@holdfast/contract';
 import { QUEUE_RULES_NAMESPACE as namespace, perStore } from '@holdfast/contract/internal';
-import { STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { CodecProfile } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { mergedDefaults, queuePartOf } from './job-defaults.js';
 import { type CodecFields, codecFields, profileIn } from './published-codec.js';
-
-export type RuleStore = Partial<Pick<JobStore, 'capabilities' | 'entries' | 'commit'>>;
 
 export interface PublishedRules {
   readonly codec?: CodecProfile | undefined;
@@ -33,15 +31,15 @@ export type RuleChange = (stored: PublishedRules, queue: string) => PublishedRul
 
 /** Returns the rules of the queues after the change. Writes only those that it changes. */
 export async function syncPublished(
-  store: RuleStore,
+  store: JobStore,
   queues: readonly string[],
   change?: RuleChange,
 ): Promise<Map<string, PublishedRules>> {
   const published = new Map<string, PublishedRules>();
-  const isWritable = supportsEntries(store) && !store.capabilities?.readOnly;
+  const isWritable = !store.capabilities.readOnly;
   const chunks = chunksOf([...new Set(queues)], STORE_LIMITS.entriesMax);
   for (const keys of chunks) {
-    const entries = new Map((await store.entries?.({ namespace, keys }))?.entries.map((entry) => [entry.key, entry]));
+    const entries = new Map((await store.entries({ namespace, keys })).entries.map((entry) => [entry.key, entry]));
     const replaced: string[] = [];
     const writes = keys.flatMap((key) => {
       const fields: EntryFields = JSON.parse(entries.get(key)?.value ?? '{}');
@@ -53,15 +51,15 @@ export async function syncPublished(
       if (stored.codec?.format === 'json' && changed.codec?.format === 'custom') replaced.push(key);
       return { namespace, key, value, ifVersion: entries.get(key)?.version ?? null };
     });
-    if (writes.length > 0 && (await store.commit!({ writes })).outcome === 'conflict') chunks.push(keys);
+    if (writes.length > 0 && (await store.commit({ writes })).outcome === 'conflict') chunks.push(keys);
     else for (const key of replaced) replacedOn(store).add(key);
   }
   return published;
 }
 
 /** A worker publishes rules for its queue, as does an application that registers it. */
-export async function hasPublishedRules(store: RuleStore, queue: string): Promise<boolean> {
-  return Boolean((await store.entries?.({ namespace, keys: [queue] }))?.entries.length);
+export async function hasPublishedRules(store: JobStore, queue: string): Promise<boolean> {
+  return Boolean((await store.entries({ namespace, keys: [queue] })).entries.length);
 }
 
 function rulesIn({ format, id, readsJson, custom, defaults, queueDefaults, ...rest }: EntryFields): PublishedRules {

@@ -1,7 +1,7 @@
 /** Keeps the rules that this process declares, and the published ones that it has read last. */
 
 import { AsyncResource } from 'node:async_hooks';
-import type { Clock, EntryStore } from '@holdfast/contract';
+import type { Clock, JobStore } from '@holdfast/contract';
 import { heldCallsOf, perStore, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
 import { DEFAULT_MAX_ATTEMPTS, describedValue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
 import { type CodecProfile, convertsJson, mayBeSame, profileOf } from '../../codecs/codec-profile.js';
@@ -10,7 +10,7 @@ import { endsWithin } from '../../runtime/delays.js';
 import { LruMap } from '../../runtime/lru-map.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { ambiguousAttempts } from './job-defaults.js';
-import { type PublishedRules, type RuleChange, type RuleStore, syncPublished } from './published-rules.js';
+import { type PublishedRules, type RuleChange, syncPublished } from './published-rules.js';
 import { type DeclaredRules, QueueRules } from './queue-rules.js';
 
 export type RuleReader = (queue: string) => Promise<QueueRules>;
@@ -72,14 +72,14 @@ export function declaredRules(store: object, queue: string): DeclaredRules {
 }
 
 /** Reads the published rules, changes them if asked to, and passes them on to this process's `Queue` objects. */
-export async function syncRules(store: RuleStore, queues: readonly string[], change?: RuleChange): Promise<void> {
+export async function syncRules(store: JobStore, queues: readonly string[], change?: RuleChange): Promise<void> {
   for (const [queue, published] of await syncPublished(store, queues, change)) {
     Object.assign(knownRules(store, queue), { published, rules: undefined });
   }
 }
 
 /** Publishes the rules of a worker, which replace any others. */
-export function publishRules(store: RuleStore, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
+export function publishRules(store: JobStore, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
   return syncRules(store, [queue], (stored) => ({
     ...withAmbiguousOptions(store, stored),
     ...(codec && { codec: profileOf(codec), isProducerCodec: false }),
@@ -87,7 +87,7 @@ export function publishRules(store: RuleStore, queue: string, { codec, defaults 
   }));
 }
 
-export async function readRules(store: RuleStore, queue: string): Promise<QueueRules> {
+export async function readRules(store: JobStore, queue: string): Promise<QueueRules> {
   // An invalid name is reported when its job is validated.
   const isValid = typeof queue === 'string' && queue !== '' && !textProblem(queue, STORE_LIMITS.queueNameBytesMax);
   const { codec, defaults } = declaredRules(store, queue);
@@ -96,7 +96,7 @@ export async function readRules(store: RuleStore, queue: string): Promise<QueueR
 }
 
 /** For an operation on many jobs. Reads the rules of each queue once, and again if this process declares new ones. */
-export function ruleReader(store: RuleStore): RuleReader {
+export function ruleReader(store: JobStore): RuleReader {
   const known = new Map<string, { readonly declared: DeclaredRules; readonly rules: Promise<QueueRules> }>();
   return (queue) => {
     const declared = declaredRules(store, queue);
@@ -106,7 +106,7 @@ export function ruleReader(store: RuleStore): RuleReader {
 }
 
 /** For a server, until the signal aborts. The cache also expires, because a notification of a change can be lost. */
-export function cachedRules(store: EntryStore, clock: Clock, signal: AbortSignal): RuleReader {
+export function cachedRules(store: JobStore, clock: Clock, signal: AbortSignal): RuleReader {
   let cache: { readonly read: RuleReader; readonly atMs: number } | undefined;
   const unsubscribe = store.onEntriesChanged(QUEUE_RULES_NAMESPACE, () => {
     cache = undefined;
@@ -124,13 +124,13 @@ export function cachedRules(store: EntryStore, clock: Clock, signal: AbortSignal
  * and its codec is published. Later writes refresh them in the background.
  */
 export class RuleFollower {
-  readonly #store: RuleStore;
+  readonly #store: JobStore;
   readonly #queue: string;
   readonly #codec: PayloadCodec | undefined;
   readonly #clock: Clock;
   readonly #known: KnownRules;
 
-  constructor(store: RuleStore, queue: string, codec: PayloadCodec | undefined, clock: Clock) {
+  constructor(store: JobStore, queue: string, codec: PayloadCodec | undefined, clock: Clock) {
     this.#store = store;
     this.#queue = queue;
     this.#codec = codec;
@@ -148,7 +148,7 @@ export class RuleFollower {
   /** Whether a call can go ahead with `current`. If not, pass it to `hold`. Starts a read when one is due. */
   prepare(): boolean {
     const known = this.#known;
-    if (known.isSyncing || this.#store.entries === undefined) return known.held === undefined;
+    if (known.isSyncing) return known.held === undefined;
     const { published, hasOffered } = known;
     const isReady = published !== undefined && (!this.#codec || hasOffered || published.codec !== undefined);
     const nowMs = this.#clock.monotonicMs();

@@ -1,13 +1,12 @@
-import type { Clock } from '@holdfast/contract';
+import type { Clock, JobStore } from '@holdfast/contract';
 import { perStore } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { systemClock } from '../../runtime/system-clock.js';
-import type { RuleStore } from './published-rules.js';
 import { RuleFollower } from './rule-table.js';
 
 /** A `Queue` takes no clock, so a simulation replaces the one for its store here. */
 export const followerTimeOf = perStore((): { clock: Clock } => ({ clock: systemClock }));
 
-export function followRules(store: RuleStore, queue: string, codec: PayloadCodec | undefined): RuleFollower {
+export function followRules(store: JobStore, queue: string, codec: PayloadCodec | undefined): RuleFollower {
   return new RuleFollower(store, queue, codec, followerTimeOf(store).clock);
 }

@@ -19,7 +19,7 @@ export class AwaitedJobs {
   }
 
   watch(scheduleId: string, queue: string, jobId: JobId): void {
-    if (this.#waits.has(jobId) || this.#waits.size >= WAITS_MAX || this.#store.waitForEnd === undefined) return;
+    if (this.#waits.has(jobId) || this.#waits.size >= WAITS_MAX) return;
     const wait = new AbortController();
     this.#waits.set(jobId, wait);
     const wake = () => {

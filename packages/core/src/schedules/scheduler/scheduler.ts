@@ -1,13 +1,13 @@
-import type { Clock, EntryStore, JobStore, TickOutcome } from '@holdfast/contract';
+import type { Clock, JobStore, TickOutcome } from '@holdfast/contract';
 import {
   type BackgroundTask,
   backgroundTasksOf,
+  checkedStore,
   type OptionKinds,
   optionsFor,
   readOptions,
 } from '@holdfast/contract/internal';
-import { checkInteger, checkText, STORE_LIMITS, supportsEntries } from '@holdfast/contract/rules';
-import { storeFor } from '../../runtime/checked-store.js';
+import { checkInteger, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { runInCurrentContext } from '../../runtime/context-runner.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { Emitter, warn } from '../../runtime/emitter.js';
@@ -21,9 +21,6 @@ import { replanAfterClockReset } from './clock-check.js';
 import { Declarations } from './declarations.js';
 import { BATCH_SCHEDULES, type DueSchedule, planBatch } from './tick-batch.js';
 
-/** The store methods that a scheduler uses. */
-export type SchedulerStore = Partial<EntryStore> & Pick<JobStore, 'waitForEnd'>;
-
 /** The part of `Queue` that a scheduler uses. */
 interface ScheduledQueue<Jobs extends object> {
   draftSchedule<Key extends string>(key: Key, options: ScheduleOptions<Jobs, Key>): Promise<ScheduleDraft>;
@@ -31,7 +28,7 @@ interface ScheduledQueue<Jobs extends object> {
 
 export interface SchedulerOptions {
   /** An open store. Closing the scheduler does not close it. */
-  readonly store: SchedulerStore;
+  readonly store: JobStore;
   /**
    * The source of timers, which a test can replace. The store's own clock decides when a tick is due.
    * @defaultValue The system clock
@@ -105,7 +102,6 @@ export class Scheduler {
   #maintainedAtMs = Number.NEGATIVE_INFINITY;
   #closed: Promise<void> | undefined;
 
-  /** @throws InvalidArgumentError if the store does not support schedules */
   constructor(options: SchedulerOptions, runInContext = runInCurrentContext) {
     const {
       store,
@@ -119,7 +115,7 @@ export class Scheduler {
     this.#events = new Emitter(runInContext);
     this.#clock = clock;
     this.#maintenanceMs = maintenanceMs;
-    this.#table = new ScheduleTable(storeFor('schedules', store, supportsEntries));
+    this.#table = new ScheduleTable(checkedStore(store));
     this.#declarations = new Declarations(this.#table, id, maintenanceMs);
     this.#upkeep = backgroundTasksOf(store).create('schedule maintenance');
     this.#loop = new PassLoop(

@@ -1,4 +1,4 @@
-import type { EntryStore, EntryWrite } from '@holdfast/contract';
+import type { EntryWrite, JobStore } from '@holdfast/contract';
 import { expireEntries, HEARTBEAT_NAMESPACES, isRenewed, readKeys, readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { DAY_MS } from '../calendar/zone.js';
@@ -38,9 +38,9 @@ const RESULTS_KEPT_MS = 400 * DAY_MS;
 
 /** The small entries that accompany the schedules. The due time of a note is its expiry. */
 export class ScheduleNotes {
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
 
-  constructor(store: EntryStore) {
+  constructor(store: JobStore) {
     this.#store = store;
   }
 

@@ -1,4 +1,4 @@
-import type { Entry, EntryPage, EntryStore, EntryWrite, JobId, JobState } from '@holdfast/contract';
+import type { Entry, EntryPage, EntryWrite, JobId, JobState, JobStore } from '@holdfast/contract';
 import { hasRecordedSteps, readKeys, readPrefix } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { chunksOf } from '../../runtime/chunks.js';
@@ -45,10 +45,10 @@ type Decide = (stored: ScheduleRecord | undefined, nowMs: number) => Promise<Sch
  */
 export class ScheduleTable {
   readonly notes: ScheduleNotes;
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   #notedHourMs: number | undefined;
 
-  constructor(store: EntryStore) {
+  constructor(store: JobStore) {
     this.#store = store;
     this.notes = new ScheduleNotes(store);
   }

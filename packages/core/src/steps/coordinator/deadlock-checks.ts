@@ -1,6 +1,5 @@
-import type { JobId } from '@holdfast/contract';
+import type { JobId, JobStore } from '@holdfast/contract';
 import { SpawnCycles } from '../spawn-cycles.js';
-import type { StepStore } from '../storage/step-store.js';
 import type { WaitingJob, WakeUps } from './waiting-jobs.js';
 
 /** Most waits end before their first check. */
@@ -9,11 +8,11 @@ const PAUSE_MS_MAX = 600_000;
 
 /** Wakes one parent of each cycle, which confirms it and dies. A search is costly, so its pauses grow with the wait. */
 export class DeadlockChecks {
-  readonly #store: StepStore;
+  readonly #store: JobStore;
   /** By flow. */
   #dueAtMs = new Map<string, number>();
 
-  constructor(store: StepStore) {
+  constructor(store: JobStore) {
     this.#store = store;
   }
 

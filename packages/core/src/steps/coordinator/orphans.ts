@@ -1,11 +1,10 @@
 /** Finds the entries of deleted jobs. No notice reports a deletion, so each entry is checked at its due time. */
-import { type EntryPage, type EntryWrite, StoreFullError } from '@holdfast/contract';
+import { type EntryPage, type EntryWrite, type JobStore, StoreFullError } from '@holdfast/contract';
 import { identityOf, readPrefix } from '@holdfast/contract/internal';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { idleFor, type PassResult } from '../../runtime/pass-loop.js';
 import type { Lifetime } from '../storage/step-records.js';
-import type { StepStore } from '../storage/step-store.js';
 
 /** Few enough that a job which resumes meanwhile seldom makes the commit conflict. */
 export const ENTRIES_PER_PASS = 250;
@@ -22,7 +21,7 @@ export interface Checked {
  * @param prefix That of all entries with a due time.
  */
 export async function checkDueEntries(
-  store: StepStore,
+  store: JobStore,
   namespace: string,
   prefix: string,
   check: (page: EntryPage) => Promise<Checked>,
@@ -32,7 +31,7 @@ export async function checkDueEntries(
     for await (const page of readPrefix(store, namespace, prefix)) await check(page);
     return idleFor(Number.POSITIVE_INFINITY);
   };
-  if (store.health?.().status === 'full') return sweep();
+  if (store.health().status === 'full') return sweep();
   const page = await store.entries({ namespace, due: true, limit: ENTRIES_PER_PASS });
   const { isComplete, postponements: writes } = await check(page);
   try {
@@ -47,7 +46,7 @@ export async function checkDueEntries(
 
 /** The records whose jobs have been deleted. */
 export async function missing<Stored extends Lifetime>(
-  store: StepStore,
+  store: JobStore,
   records: readonly Stored[],
 ): Promise<Set<Stored>> {
   const ofJobs = records.filter(({ jobId }) => jobId !== undefined);
@@ -59,7 +58,7 @@ export async function missing<Stored extends Lifetime>(
 }
 
 export async function missingOrReplaced<Stored extends Lifetime>(
-  store: StepStore,
+  store: JobStore,
   records: readonly Stored[],
 ): Promise<Set<Stored>> {
   const orphans = await missing(store, records);

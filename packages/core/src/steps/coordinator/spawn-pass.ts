@@ -1,4 +1,4 @@
-import type { Entry, FlowId, JobId } from '@holdfast/contract';
+import type { Entry, FlowId, JobId, JobStore } from '@holdfast/contract';
 import {
   DEAD_SPAWNS_NAMESPACE,
   readKeys,
@@ -11,7 +11,6 @@ import { FLOWS_NAMESPACE, flowIdOfKey, flowKeys } from '../../flows/storage/flow
 import { readableHead } from '../../flows/storage/flow-records.js';
 import { idleFor, type Pass } from '../../runtime/pass-loop.js';
 import { stepsOfJobs } from '../spawn-records.js';
-import type { StepStore } from '../storage/step-store.js';
 import { DeadlockChecks } from './deadlock-checks.js';
 import { readWaitingJobs, type WaitingJob, WakeUps } from './waiting-jobs.js';
 
@@ -22,7 +21,7 @@ const IDLE_CHECKS_PER_PASS = 100;
  * Checks the parents of spawned jobs, because no notice reports that one was cancelled or replaced. Many jobs
  * are checked less often, unless the counts of the queues suggest that one of them has changed.
  */
-export function spawnPass(store: StepStore, pauseMs: number): Pass {
+export function spawnPass(store: JobStore, pauseMs: number): Pass {
   const deadlocks = new DeadlockChecks(store);
   let counts: string | undefined;
   let passesToSkip = 0;
@@ -35,7 +34,7 @@ export function spawnPass(store: StepStore, pauseMs: number): Pass {
       counts = undefined;
     },
     async run(inBackground) {
-      const queues = inBackground && checked > IDLE_CHECKS_PER_PASS ? await store.queues?.() : undefined;
+      const queues = inBackground && checked > IDLE_CHECKS_PER_PASS ? await store.queues() : undefined;
       const before = counts;
       counts = queues?.map(({ counts: { scheduled, cancelled } }) => [scheduled, cancelled]).join();
       const isQuiet = counts !== undefined && counts === before;
@@ -51,7 +50,7 @@ export function spawnPass(store: StepStore, pauseMs: number): Pass {
 }
 
 /** @returns the number of spawns */
-async function checkAllSpawns(store: StepStore, deadlocks: DeadlockChecks, wakeUps: WakeUps): Promise<number> {
+async function checkAllSpawns(store: JobStore, deadlocks: DeadlockChecks, wakeUps: WakeUps): Promise<number> {
   const parents: WaitingJob[] = [];
   let count = 0;
   for await (const { entries } of readPrefix(store, SPAWNS_NAMESPACE, '')) {
@@ -70,7 +69,7 @@ async function checkAllSpawns(store: StepStore, deadlocks: DeadlockChecks, wakeU
  * @returns the flows whose jobs cannot be woken yet, and the jobs whose flows are running
  */
 export async function checkSpawns(
-  store: StepStore,
+  store: JobStore,
   spawns: readonly Entry[],
   wakeUps: WakeUps,
 ): Promise<{ postponed: FlowId[]; waiting: WaitingJob[] }> {
@@ -97,7 +96,7 @@ export async function checkSpawns(
 }
 
 /** Ends the dead children of earlier steps with their parent, unless that completed. @returns the number of spawns */
-async function checkDeadSpawns(store: StepStore, wakeUps: WakeUps): Promise<number> {
+async function checkDeadSpawns(store: JobStore, wakeUps: WakeUps): Promise<number> {
   let count = 0;
   for await (const page of readPrefix(store, DEAD_SPAWNS_NAMESPACE, '')) {
     count += page.entries.length;
@@ -112,7 +111,7 @@ async function checkDeadSpawns(store: StepStore, wakeUps: WakeUps): Promise<numb
 }
 
 /** A missing job may have completed and not been retained, unless its steps show that it was waiting or replaced. */
-async function wasStopped(store: StepStore, { state, waiter }: WaitingJob): Promise<boolean> {
+async function wasStopped(store: JobStore, { state, waiter }: WaitingJob): Promise<boolean> {
   if (state !== 'missing') return state === 'cancelled';
   for await (const { head, steps } of stepsOfJobs(store, [waiter.jobId])) {
     const isReplaced = waiter.identity !== undefined && waiter.identity !== head.identity;
@@ -125,7 +124,7 @@ async function wasStopped(store: StepStore, { state, waiter }: WaitingJob): Prom
  * Ends the jobs of a spawn and their descendants. Dead jobs are removed, because retrying all dead jobs would run them.
  * There are two rounds, because a job can die or be retried meanwhile.
  */
-export async function endSpawned(store: StepStore, flowId: FlowId, parentId: JobId): Promise<void> {
+export async function endSpawned(store: JobStore, flowId: FlowId, parentId: JobId): Promise<void> {
   const by = { actor: STEPS_ACTOR, reason: `Job ${parentId} spawned this job, and no longer waits for it.` };
   for (let round = 0; round < 2; round++) {
     for await (const jobs of storedJobs(store, flowId)) {
@@ -134,12 +133,12 @@ export async function endSpawned(store: StepStore, flowId: FlowId, parentId: Job
       if (ids.length > 0) await store.cancel({ ids: ids.reverse() }, by);
       if (round === 0) await endChildrenOf(store, jobs);
       const dead = jobs.filter(({ state }) => state === 'dead').map(({ id }) => id);
-      if (dead.length > 0) await store.remove?.({ ids: dead }, by);
+      if (dead.length > 0) await store.remove({ ids: dead }, by);
     }
   }
 }
 
-async function endChildrenOf(store: StepStore, parents: readonly StoredJob[]): Promise<void> {
+async function endChildrenOf(store: JobStore, parents: readonly StoredJob[]): Promise<void> {
   const ids = parents.map(({ id }) => id);
   for await (const { head, steps } of stepsOfJobs(store, ids)) {
     for (const { flowId } of steps) if (flowId !== undefined) await endSpawned(store, flowId, head.jobId);

@@ -1,6 +1,6 @@
+import type { JobStore } from '@holdfast/contract';
 import { STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
 import type { Pass } from '../../runtime/pass-loop.js';
-import type { StepStore } from '../storage/step-store.js';
 import { runCleanupPass } from './cleanup-pass.js';
 import { spawnPass } from './spawn-pass.js';
 import { runWakePass } from './wake-pass.js';
@@ -13,7 +13,7 @@ export function pollPauseMs(maintenanceMs: number): number {
 }
 
 /** What a coordinator does for steps. */
-export function stepPasses(store: StepStore, maintenanceMs: number): Pass[] {
+export function stepPasses(store: JobStore, maintenanceMs: number): Pass[] {
   const pauseMs = pollPauseMs(maintenanceMs);
 
   return [

@@ -1,10 +1,9 @@
-import type { Entry, EntryPage, EntryWrite, JobId } from '@holdfast/contract';
+import type { Entry, EntryPage, EntryWrite, JobId, JobStore } from '@holdfast/contract';
 import { guardedDeletion, identityOf, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { type FoundState, statesOf } from '../../flows/storage/current-states.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import type { Waiter } from '../storage/step-records.js';
-import type { StepStore } from '../storage/step-store.js';
 
 const JOBS_PER_READ = 10;
 
@@ -18,7 +17,7 @@ export interface WaitingJob {
 }
 
 export async function readWaitingJobs(
-  store: StepStore,
+  store: JobStore,
   namespace: string,
   { entries, nowMs }: Pick<EntryPage, 'entries' | 'nowMs'>,
 ): Promise<WaitingJob[]> {
@@ -37,7 +36,7 @@ export async function readWaitingJobs(
   return entries.map((entry, index) => ({ namespace, entry, waiter: waiters[index]!, state: states[index]!, nowMs }));
 }
 
-async function isReplaced(store: StepStore, { jobId, identity }: Waiter): Promise<boolean> {
+async function isReplaced(store: JobStore, { jobId, identity }: Waiter): Promise<boolean> {
   const job = await store.job(jobId);
   return job === undefined || identityOf(job) !== identity;
 }
@@ -46,9 +45,9 @@ async function isReplaced(store: StepStore, { jobId, identity }: Waiter): Promis
  * The plan excludes any replacement that follows the check, which must keep its own delay. A database with very many
  * open transactions also omits other jobs from a plan, so those that it skips are checked again and woken without one.
  */
-async function runUnlessReplaced(store: StepStore, waiters: readonly Waiter[], usesPlan = true): Promise<void> {
+async function runUnlessReplaced(store: JobStore, waiters: readonly Waiter[], usesPlan = true): Promise<void> {
   const all = waiters.map(({ jobId }) => jobId);
-  const plan = usesPlan ? await store.plan?.({ ids: all }) : undefined;
+  const plan = usesPlan ? await store.plan({ ids: all }) : undefined;
   const replaced = await Promise.all(waiters.map((waiter) => isReplaced(store, waiter)));
   const ids = all.filter((_, index) => !replaced[index]);
   if (ids.length === 0) return;
@@ -59,11 +58,11 @@ async function runUnlessReplaced(store: StepStore, waiters: readonly Waiter[], u
 /** Collects the wake-ups of a pass, and the writes that must follow them. */
 export class WakeUps {
   hadWork = false;
-  readonly #store: StepStore;
+  readonly #store: JobStore;
   readonly #scheduled = new Map<JobId, Waiter>();
   readonly #writes: EntryWrite[] = [];
 
-  constructor(store: StepStore) {
+  constructor(store: JobStore) {
     this.#store = store;
   }
 

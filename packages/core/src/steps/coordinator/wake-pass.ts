@@ -1,4 +1,4 @@
-import type { Entry } from '@holdfast/contract';
+import type { Entry, JobStore } from '@holdfast/contract';
 import {
   readKeys,
   readPrefix,
@@ -12,7 +12,6 @@ import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import type { PassResult } from '../../runtime/pass-loop.js';
 import { currentMessages } from '../mailboxes.js';
-import type { StepStore } from '../storage/step-store.js';
 import { checkSpawns } from './spawn-pass.js';
 import { readWaitingJobs, type WaitingJob, WakeUps } from './waiting-jobs.js';
 
@@ -22,7 +21,7 @@ const RECHECK_MS_MIN = 10;
 const RESERVED_MS = 10_000;
 
 /** Handles all wake requests. One that cannot be finished yet is kept, and is checked again at growing intervals. */
-export async function runWakePass(store: StepStore, recheckMsMax: number): Promise<PassResult> {
+export async function runWakePass(store: JobStore, recheckMsMax: number): Promise<PassResult> {
   const wakeUps = new WakeUps(store);
   let nextDueInMs = Number.POSITIVE_INFINITY;
   for await (const { entries, nowMs } of readPrefix(store, WAKES_NAMESPACE, '', ENTRIES_PER_READ)) {
@@ -39,7 +38,7 @@ export async function runWakePass(store: StepStore, recheckMsMax: number): Promi
 
 /** Returns the keys of the requests to keep, at most one for each mailbox. */
 async function handleRequests(
-  store: StepStore,
+  store: JobStore,
   requests: readonly Entry[],
   nowMs: number,
   wakeUps: WakeUps,
@@ -65,7 +64,7 @@ async function handleRequests(
  * Wakes one job for each unread message, starting with the job that has waited longest.
  * @returns false while a job that could receive one of them has not been woken
  */
-async function wakeReceivers(store: StepStore, mailbox: string, nowMs: number, wakeUps: WakeUps): Promise<boolean> {
+async function wakeReceivers(store: JobStore, mailbox: string, nowMs: number, wakeUps: WakeUps): Promise<boolean> {
   const unassigned = await currentMessages(store, mailbox, nowMs);
   const names = new Set(unassigned.map(({ name }) => name));
   if (names.size === 0) return true;

@@ -32,7 +32,6 @@ import {
   toStored,
   type Waiter,
 } from '../storage/step-records.js';
-import { type StepStore, supportsSteps } from '../storage/step-store.js';
 import { recordedError } from './failures.js';
 import type { WaitContext } from './waits.js';
 
@@ -58,7 +57,7 @@ export async function planSpawn(
     throw new StepUsageError(step.name, `${problem} Use another group or queue.`);
   }
   // A queue may have its own view of the worker's store, such as one that adds trace headers.
-  const [store] = await Promise.all(stores.map((view) => checkedView(view, step, context)));
+  const [store] = await Promise.all(stores.map((view) => checkedView(view as JobStore, step, context)));
   const flowId = newFlowId(nowMs);
   const waiter = await waiterOf(
     jobs.filter(({ group }) => group !== undefined),
@@ -74,12 +73,12 @@ async function retryChildren(step: StepRecord, { store, job, lastRetry }: WaitCo
   const retry = await lastRetry();
   const ids = await childrenToRetry(step, retry, store);
   const by = { actor: STEPS_ACTOR, reason: `Job ${job.id} spawned this job, and was retried.` };
-  if (ids.length > 0 && store.redrive) await new JobRetry(store as JobStore).runBatch({ ids }, by);
+  if (ids.length > 0) await new JobRetry(store).runBatch({ ids }, by);
   return { ...step, ...retry };
 }
 
 /** Those that died after the parent's redrive are left out, because they have had their attempts since. */
-async function childrenToRetry(step: StepRecord, retry: LastRetry, store: StepStore): Promise<JobId[]> {
+async function childrenToRetry(step: StepRecord, retry: LastRetry, store: JobStore): Promise<JobId[]> {
   const ids: JobId[] = [];
   if (!isRetriedSince(step, retry)) return ids;
   const redrivenAtMs = retry.redrive ? Number.parseInt(retry.redrive, 10) : Number.POSITIVE_INFINITY;
@@ -91,8 +90,8 @@ async function childrenToRetry(step: StepRecord, retry: LastRetry, store: StepSt
   return ids;
 }
 
-async function checkedView(view: object, { name }: StepRecord, { store, job }: WaitContext): Promise<StepStore> {
-  if (supportsSteps(view) && (view === store || (await view.jobStates([job.id]))[0] !== 'missing')) return view;
+async function checkedView(view: JobStore, { name }: StepRecord, { store, job }: WaitContext): Promise<JobStore> {
+  if (view === store || (await view.jobStates([job.id]))[0] !== 'missing') return view;
   throw new StepUsageError(name, "has a draft from another store. Spawn only into queues of the job's own store.");
 }
 
@@ -145,7 +144,7 @@ export async function planRetry(
 }
 
 /** Returns none if the flow is lost. */
-async function membersOf(id: FlowId, store: StepStore): Promise<readonly Member[]> {
+async function membersOf(id: FlowId, store: JobStore): Promise<readonly Member[]> {
   const loader = new EntryLoader(store);
   return (await loader.unlessDamaged(StoredFlow.require(loader, id).then((flow) => flow.loadAll()))) ?? [];
 }
@@ -164,7 +163,7 @@ function isDead({ state }: { readonly state: string }): boolean {
 async function currentOutcomes(
   { outcomes: recorded }: StepRecord,
   id: FlowId,
-  store: StepStore,
+  store: JobStore,
 ): Promise<Outcome[] | 'unfinished' | undefined> {
   const loader = new EntryLoader(store);
   const flow = await loader.unlessDamaged(StoredFlow.require(loader, id));
@@ -186,7 +185,7 @@ async function currentOutcomes(
 }
 
 /** Whether a dead job was retried, but the flow did not show that yet when it was read. */
-async function missesRetry({ id, head }: StoredFlow, store: StepStore): Promise<boolean> {
+async function missesRetry({ id, head }: StoredFlow, store: JobStore): Promise<boolean> {
   if ((await pendingRevivals(store, id)).length > 0) return true;
   const latest = (await StoredFlow.find(new EntryLoader(store), id))?.head ?? head;
   return latest.end?.atMs !== head.end?.atMs || latest.ended.dead !== head.ended.dead;
@@ -201,7 +200,7 @@ function waiterWrite(id: FlowId, waiter: Waiter, namespace: string = SPAWNS_NAME
   return { namespace, key: id, value: JSON.stringify(waiter) };
 }
 
-async function readOutcomes(flow: StoredFlow, store: StepStore, loader: EntryLoader): Promise<Outcome[]> {
+async function readOutcomes(flow: StoredFlow, store: JobStore, loader: EntryLoader): Promise<Outcome[]> {
   const outcomes: Outcome[] = [];
   for (const members of chunksOf(await flow.loadAll(), RESULTS_PER_READ)) {
     const endings = await flow.endings(members.map(({ index }) => index));
@@ -217,7 +216,7 @@ async function outcomeOf(
   flow: StoredFlow,
   { index, jobId }: Member,
   ending: Notice | undefined,
-  store: StepStore,
+  store: JobStore,
 ): Promise<Outcome> {
   const { outcome: state = 'cancelled' } = flow.progress(index);
   if (state === 'dead' && ending?.event === 'dead') return { jobId, state, error: recordedError(ending.error) };

@@ -1,11 +1,10 @@
-import type { Clock, LeaseToken } from '@holdfast/contract';
+import type { Clock, JobStore, LeaseToken } from '@holdfast/contract';
 import { STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
 import { endsWithin } from '../../runtime/delays.js';
 import type { StepStatus, StepTransactions } from '../handler/step-backend.js';
 import type { Journal } from '../storage/journal.js';
 import { type Lifetime, recordWrite, type StoredValue } from '../storage/step-records.js';
-import type { StepStore } from '../storage/step-store.js';
 import { type StepAttempt, UNCOUNTED } from './step-parts.js';
 import { asMisuse, type StoreCalls } from './store-calls.js';
 
@@ -34,14 +33,14 @@ interface Steps {
 
 /** Records the results of `transaction` steps within the application's transactions. */
 export class TransactionRecords implements StepTransactions {
-  readonly #store: StepStore;
+  readonly #store: JobStore<unknown>;
   readonly #clock: Clock;
   readonly #attempt: StepAttempt;
   readonly #journal: Journal;
   readonly #calls: StoreCalls;
   readonly #steps: Steps;
 
-  constructor(store: StepStore, clock: Clock, attempt: StepAttempt, journal: Journal, calls: StoreCalls, steps: Steps) {
+  constructor(store: JobStore, clock: Clock, attempt: StepAttempt, journal: Journal, calls: StoreCalls, steps: Steps) {
     this.#store = store;
     this.#clock = clock;
     this.#attempt = attempt;

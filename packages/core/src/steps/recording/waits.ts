@@ -1,14 +1,13 @@
 /** Plans the changes of `sleep` and `receive`. A wait is written again on every run, which fences earlier leases. */
-import type { Entry, LeasedJob } from '@holdfast/contract';
+import type { Entry, JobStore, LeasedJob } from '@holdfast/contract';
 import { guardedDeletion, STEPS_NAMESPACE, sortable, stepKeys } from '@holdfast/contract/internal';
 import { isOldMessage, unreadMessages } from '../mailboxes.js';
 import type { ReceiveOptions } from '../step.js';
 import type { StepChange } from '../storage/journal.js';
 import { type LastRetry, type Message, recordWrite, type StepRecord, type Waiter } from '../storage/step-records.js';
-import type { StepStore } from '../storage/step-store.js';
 
 export interface WaitContext {
-  readonly store: StepStore;
+  readonly store: JobStore;
   readonly job: LeasedJob;
   readonly identity: string;
   /** The job's queue at its first step. */

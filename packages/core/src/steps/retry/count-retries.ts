@@ -1,19 +1,18 @@
-import type { JobId } from '@holdfast/contract';
+import type { JobId, JobStore } from '@holdfast/contract';
 import { readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { commitAll } from '../../flows/coordinator/flow-change.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { type Head, recordWrite } from '../storage/step-records.js';
-import type { StepStore } from '../storage/step-store.js';
 
 /**
  * Records a retry in the heads of those jobs that are dead. It precedes the redrive and is never undone, because a
  * dead job can only run again through some retry. After a conflict, the job's history still shows the redrive.
  */
-export async function countRetries(store: StepStore, all: readonly JobId[]): Promise<void> {
+export async function countRetries(store: JobStore, all: readonly JobId[]): Promise<void> {
   // The reserve of a full disk is kept for the steps of running jobs.
-  if (store.health?.().status === 'full') return;
+  if (store.health().status === 'full') return;
   for (const ids of chunksOf([...new Set(all)], STORE_LIMITS.pageRowsMax)) {
     const { entries, nowMs } = await readKeys(store, STEPS_NAMESPACE, ids.map(stepKeys.head));
     const heads = entries.map(({ value }): Head => JSON.parse(value));

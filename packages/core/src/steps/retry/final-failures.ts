@@ -3,14 +3,13 @@
  * whether the deployed handler catches the failure.
  */
 
-import type { JobError, JobId } from '@holdfast/contract';
+import type { JobError, JobId, JobStore } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
 import { describedValue } from '@holdfast/contract/rules';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { needsChildren, stepsOfJobs } from '../spawn-records.js';
 import type { Head, StepRecord } from '../storage/step-records.js';
-import type { StepStore } from '../storage/step-store.js';
 
 /** A job whose handler has rethrown a final failure. */
 interface RethrownFailure {
@@ -30,7 +29,7 @@ export interface BlockedJob {
   readonly remainingStep: string | undefined;
 }
 
-export async function findBlockedJobs(store: StepStore, ids: readonly JobId[]): Promise<BlockedJob[]> {
+export async function findBlockedJobs(store: JobStore, ids: readonly JobId[]): Promise<BlockedJob[]> {
   const candidates = new Map<JobId, Omit<RethrownFailure, 'thrown'>>();
   for await (const stored of stepsOfJobs(store, [...new Set(ids)]))
     if (stored.steps.some(holdsFailure)) candidates.set(stored.head.jobId, stored);
@@ -55,7 +54,7 @@ export function thrownSteps(steps: readonly StepRecord[], error: JobError | unde
     .flatMap((step) => [step, ...thrownSteps(steps, step.error, step.name)]);
 }
 
-async function findCause(store: StepStore, job: RethrownFailure): Promise<Omit<BlockedJob, 'jobId'> | undefined> {
+async function findCause(store: JobStore, job: RethrownFailure): Promise<Omit<BlockedJob, 'jobId'> | undefined> {
   const { steps, thrown } = job;
   const final = thrown.findLast(({ isFinal }) => isFinal);
   if (final !== undefined) {

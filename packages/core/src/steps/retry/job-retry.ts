@@ -18,7 +18,6 @@ import { stateOf } from '../../flows/storage/current-states.js';
 import { matchingPages } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { hasAnySteps } from '../read-heads.js';
-import { type StepStore, supportsSteps } from '../storage/step-store.js';
 import { countRetries } from './count-retries.js';
 import { type BlockedJob, findBlockedJobs } from './final-failures.js';
 import { resetSteps, stepsAfter, type UndoReset, withRestarted } from './reset-steps.js';
@@ -27,8 +26,6 @@ import { type Spawns, unneededAmong } from './unneeded-children.js';
 const SAMPLE_MAX = 10;
 const LATER_STEPS_MAX = 100;
 const CONCURRENT_RESETS = 20;
-
-type RetryStore = Pick<JobStore, 'job' | 'redrive'> & Partial<JobStore>;
 
 interface InspectedJobs {
   readonly ids: readonly JobId[];
@@ -41,21 +38,17 @@ export class JobRetry {
   readonly findings: { -readonly [Key in keyof RetryFindings]: RetryFindings[Key] } = {};
   /** The unneeded children that `preview` has left out. */
   readonly skipped = new Set<JobId>();
-  readonly #store: RetryStore;
-  /** Absent if the store does not support steps. */
-  readonly #steps: StepStore | undefined;
+  readonly #store: JobStore;
   readonly #dependencies: JobDependencies;
   readonly #options: RedriveOptions;
   #spawns: Spawns | undefined;
 
   /** @throws InvalidArgumentError */
-  constructor(store: RetryStore, options: RedriveOptions = {}) {
+  constructor(store: JobStore, options: RedriveOptions = {}) {
     checkBoolean('skipUnneededChildren', options.skipUnneededChildren);
     checkBoolean('resetFailedStep', options.resetFailedStep);
     this.#store = store;
-    this.#steps = supportsSteps(store) ? store : undefined;
-    // A store for flows may lack `remove`, which a retry never calls.
-    this.#dependencies = new JobDependencies(store as JobStore);
+    this.#dependencies = new JobDependencies(store);
     this.#options = options;
   }
 
@@ -102,42 +95,40 @@ export class JobRetry {
   async runBatch(jobs: NamedJobs, by: ActionOrigin, isAlone = jobs.ids.length === 1): Promise<ActionOutcome> {
     const { ids, blocked } = await this.#prepare(jobs.ids);
     // A store recognizes a job that is not alone by its `asOf`.
-    const asOf = jobs.asOf ?? (ids.length === 1 && !isAlone ? (await this.#store.plan?.({ ids }))?.asOf : undefined);
+    const asOf = jobs.asOf ?? (ids.length === 1 && !isAlone ? (await this.#store.plan({ ids })).asOf : undefined);
     const redrive = () => this.#store.redrive({ ids, ...(asOf && { asOf }) }, by);
-    return this.#steps && this.#options.resetFailedStep ? withResets(this.#steps, blocked, redrive) : redrive();
+    return this.#options.resetFailedStep ? withResets(this.#store, blocked, redrive) : redrive();
   }
 
   /** A store can retry any number of jobs in one call, but knows nothing of the options or of dependencies. */
   async #needsBatches(jobs: PlanRequest): Promise<boolean> {
-    if ('ids' in jobs ? jobs.ids.length <= FEW_JOBS : this.#store.browse === undefined) return false;
+    if ('ids' in jobs && jobs.ids.length <= FEW_JOBS) return false;
     const { skipUnneededChildren, resetFailedStep } = this.#options;
     return skipUnneededChildren || resetFailedStep || this.#dependencies.needsRetryOrder();
   }
 
   /** Yields nothing if no job of the store has steps or was spawned. */
   async *#pagesToInspect(filter: JobFilter): AsyncGenerator<JobId[]> {
-    const browse = this.#store.browse?.bind(this.#store);
-    if (browse === undefined || !(this.#spawns?.size || (await hasAnySteps(this.#store)))) return;
-    for await (const rows of matchingPages({ browse }, { ...filter, state: 'dead' })) yield rows.map(({ id }) => id);
+    if (!(this.#spawns?.size || (await hasAnySteps(this.#store)))) return;
+    for await (const rows of matchingPages(this.#store, { ...filter, state: 'dead' })) yield rows.map(({ id }) => id);
   }
 
   async #prepare(selected: readonly JobId[]): Promise<InspectedJobs> {
     const jobs = await this.#inspect(selected);
     // A failed write or a damaged head must not prevent the retry, which the job's history records too.
-    if (this.#steps) await countRetries(this.#steps, jobs.ids).catch(() => {});
+    await countRetries(this.#store, jobs.ids).catch(() => {});
     return jobs;
   }
 
   /** Adds to the findings, and returns the jobs to retry. A parent can move on between two batches. */
   async #inspect(selected: readonly JobId[]): Promise<InspectedJobs> {
-    if (this.#steps === undefined) return { ids: selected, blocked: [] };
     const { skipUnneededChildren, resetFailedStep } = this.#options;
     if (skipUnneededChildren || resetFailedStep) this.#spawns ??= await this.#dependencies.deadChildren();
-    const unneeded = this.#spawns ? await unneededAmong(this.#steps, this.#spawns, selected) : new Set();
+    const unneeded = this.#spawns ? await unneededAmong(this.#store, this.#spawns, selected) : new Set();
     if (unneeded.size > 0) this.findings.unneededChildren = (this.findings.unneededChildren ?? 0) + unneeded.size;
     const ids = skipUnneededChildren ? selected.filter((id) => !unneeded.has(id)) : selected;
     // A read that serves only a warning must not prevent the retry.
-    const blocked = await findBlockedJobs(this.#steps, ids).catch((error) =>
+    const blocked = await findBlockedJobs(this.#store, ids).catch((error) =>
       resetFailedStep ? Promise.reject(error) : [],
     );
     for (const job of blocked) this.#report(job);
@@ -161,7 +152,7 @@ export class JobRetry {
 
 /** Resets the rethrown failures before `redrive`, and restores those of the jobs that it does not retry. */
 async function withResets(
-  store: StepStore,
+  store: JobStore,
   jobs: readonly BlockedJob[],
   redrive: () => Promise<ActionOutcome>,
 ): Promise<ActionOutcome> {

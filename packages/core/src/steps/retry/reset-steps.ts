@@ -1,7 +1,7 @@
+import type { JobStore } from '@holdfast/contract';
 import { stateOf } from '../../flows/storage/current-states.js';
 import { replaceSteps } from '../storage/journal.js';
 import { type Head, restarted, type StepRecord } from '../storage/step-records.js';
-import type { StepStore } from '../storage/step-store.js';
 
 /** Restores the steps and returns true, unless the job has been retried or deleted. */
 export type UndoReset = () => Promise<boolean>;
@@ -12,7 +12,7 @@ export type UndoReset = () => Promise<boolean>;
  * @returns the function to call if the job is not retried after all, or `undefined` if it has been retried meanwhile
  */
 export async function resetSteps(
-  store: StepStore,
+  store: JobStore,
   { head, steps }: { readonly head: Head; readonly steps: readonly StepRecord[] },
   records: readonly StepRecord[],
 ): Promise<UndoReset | undefined> {

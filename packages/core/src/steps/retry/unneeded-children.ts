@@ -1,11 +1,10 @@
-import type { JobId } from '@holdfast/contract';
+import type { JobId, JobStore } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { Spawn } from '../../flows/job-dependencies.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { needsChildren, stepsOfJobs } from '../spawn-records.js';
-import type { StepStore } from '../storage/step-store.js';
 
 /** Each parent is read with its payload. */
 const CONCURRENT_READS = 8;
@@ -13,7 +12,7 @@ const CONCURRENT_READS = 8;
 export type Spawns = ReadonlyMap<JobId, Spawn>;
 
 /** The dead jobs among `ids` whose parent will not use their result. */
-export async function unneededAmong(store: StepStore, spawns: Spawns, ids: readonly JobId[]): Promise<Set<JobId>> {
+export async function unneededAmong(store: JobStore, spawns: Spawns, ids: readonly JobId[]): Promise<Set<JobId>> {
   const children = ids.filter((id) => spawns.has(id));
   const states = await statesOf(store, children);
   const dead = children.filter((_, index) => states[index] === 'dead');
@@ -34,18 +33,18 @@ export async function unneededAmong(store: StepStore, spawns: Spawns, ids: reado
 }
 
 /** A bulk retry skips these jobs, and their children would overwrite the work of a newer one. */
-async function supersededAncestors(store: StepStore, spawns: Spawns, ids: readonly JobId[]): Promise<Set<JobId>> {
+async function supersededAncestors(store: JobStore, spawns: Spawns, ids: readonly JobId[]): Promise<Set<JobId>> {
   const ancestors = new Set(ids.map((id) => spawns.get(id)!.parentId));
   // The loop also visits the ids that it adds.
   for (const id of ancestors) ancestors.add(spawns.get(id)?.parentId ?? id);
   const superseded = new Set<JobId>();
   for (const chunk of chunksOf([...ancestors], STORE_LIMITS.pieceJobsMax)) {
-    for (const id of (await store.plan?.({ ids: chunk }))?.superseded ?? []) superseded.add(id);
+    for (const id of (await store.plan({ ids: chunk })).superseded ?? []) superseded.add(id);
   }
   return superseded;
 }
 
-async function hasMovedOn(store: StepStore, { flowId, parentId }: Spawn): Promise<boolean> {
+async function hasMovedOn(store: JobStore, { flowId, parentId }: Spawn): Promise<boolean> {
   const parent = await store.job(parentId);
   if (parent === undefined || parent.state === 'completed' || parent.state === 'cancelled') return true;
   for await (const { head, steps } of stepsOfJobs(store, [parentId])) {

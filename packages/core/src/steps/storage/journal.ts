@@ -1,9 +1,9 @@
 import {
   type Clock,
-  type EntryStore,
   type EntryWrite,
   JobAbortedError,
   type JobMark,
+  type JobStore,
   type LeasedJob,
   StepUsageError,
 } from '@holdfast/contract';
@@ -22,7 +22,6 @@ import {
   STEP_LIMITS,
   type StepRecord,
 } from './step-records.js';
-import type { StepStore } from './step-store.js';
 
 /**
  * Completed steps move from the head to a page at this size, so that a write does not grow with the job. All pages of
@@ -39,7 +38,7 @@ export interface StepChange {
   /** Committed atomically with the step. */
   readonly writes?: readonly EntryWrite[];
   /** The view of the store to commit through. */
-  readonly store?: EntryStore | undefined;
+  readonly store?: JobStore | undefined;
 }
 
 /** Derives a change from a step's current record. It is called again after a conflict. */
@@ -64,7 +63,7 @@ export class Journal {
   retries: number | undefined;
   /** How long this attempt ran under earlier leases. */
   earlierRunMs = 0;
-  readonly #store: StepStore;
+  readonly #store: JobStore;
   readonly #clock: Clock;
   readonly #job: LeasedJob;
   readonly #startedAtMs: number;
@@ -87,7 +86,7 @@ export class Journal {
   /** Set from the start of a commit until its effect is known. */
   #isStale = false;
 
-  constructor(store: StepStore, clock: Clock, job: LeasedJob, startedAtMs: number) {
+  constructor(store: JobStore, clock: Clock, job: LeasedJob, startedAtMs: number) {
     this.#startedAtMs = startedAtMs;
     this.identity = identityOf(job);
     this.firstQueue = job.queue;
@@ -240,7 +239,7 @@ export class Journal {
   #markAfter(changes: readonly StepChange[]): JobMark | undefined {
     const changed = changes.map(({ step }) => step);
     const isWaiting = changed.some((step) => step.state === 'waiting' && !hasCallback(step) && !hasSpawned(step));
-    if ((this.#mark === 'working' && !isWaiting) || !this.#store.capabilities.jobMarks) return undefined;
+    if (this.#mark === 'working' && !isWaiting) return undefined;
     const isWork = (step: StepRecord): boolean => hasCallback(step) || hasSpawned(step) || step.message !== undefined;
     const work = [...changed, ...this.steps].filter(isWork);
     const state = !isWaiting && work.some((step) => isCompleted(step) || hasSpawned(step)) ? 'working' : 'waiting';
@@ -301,7 +300,7 @@ export class Journal {
  * @returns the new head, or `undefined` if the stored one is not `head`
  */
 export async function replaceSteps(
-  store: EntryStore,
+  store: JobStore,
   head: Head,
   records: readonly StepRecord[],
 ): Promise<Head | undefined> {

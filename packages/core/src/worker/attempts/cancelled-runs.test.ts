@@ -95,7 +95,7 @@ describe('the handler of a cancelled job', () => {
   });
 
   it('has no abort time if it finished before the worker learned of the cancellation', async () => {
-    Object.assign(store, { onLeasesCancelled: undefined });
+    Object.assign(store, { onLeasesCancelled: () => () => {} });
     const { run, worker, known } = await cancelledJob();
     expect(known()).toBeUndefined();
     run.resolve();

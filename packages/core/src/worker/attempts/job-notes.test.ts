@@ -216,17 +216,6 @@ describe('progress and log lines', () => {
     expect((await queue.job(id))?.state).toBe('completed');
     await end(worker);
   });
-
-  it('only cause events when the store does not support notes', async () => {
-    const { context, id, worker } = await begun();
-    Object.assign(store, { note: undefined });
-    context.progress(0.5);
-    context.log('nowhere');
-    await clock.advance(NOTE_EVERY_MS);
-    expect(reported).toEqual([0.5]);
-    expect(await attemptOf(id)).toEqual({});
-    await end(worker);
-  });
 });
 
 /** Destructures the methods, as handlers may. */

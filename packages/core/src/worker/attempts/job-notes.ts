@@ -132,9 +132,9 @@ export class JobNotes {
   async #write(batch: readonly { readonly run: RunningJob; readonly pending: Pending }[]): Promise<void> {
     const { store, events, onLost, onError } = this.#options;
     try {
-      const results = await store.note?.(batch.map(({ run, pending }) => toItem(run, pending)));
+      const results = await store.note(batch.map(({ run, pending }) => toItem(run, pending)));
       for (const [index, { run, pending }] of batch.entries()) {
-        const result = results?.[index] ?? 'ok';
+        const result = results[index]!;
         if (result !== 'ok') onLost(run, result);
         else if (pending.progress !== undefined) {
           events.emit('progress', { job: run.eventJob, progress: pending.progress.value });

@@ -79,8 +79,8 @@ describe('cancellation', () => {
     expect(listening).toEqual([0]);
   });
 
-  it('is noticed at the next lease renewal if the store sends no notifications', async () => {
-    Object.assign(store, { onLeasesCancelled: undefined });
+  it('is noticed at the next lease renewal if the notification is lost', async () => {
+    Object.assign(store, { onLeasesCancelled: () => () => {} });
     const { id } = await queue.enqueue('send', 1);
     const worker = startWorker();
     await settled();

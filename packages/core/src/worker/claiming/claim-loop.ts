@@ -9,8 +9,6 @@ import type { Slots } from './slots.js';
 
 /** The long-poll timeout of a claim. An idle worker makes one call every five minutes. */
 const CLAIM_WAIT_MS = 300_000;
-/** Delays a job that was not asked for. A store that ignores `exceptNames` would otherwise return it again at once. */
-const UNWANTED_DELAY_MS = 1000;
 /** How often a worker claims while it must not leave a claim waiting. */
 const POLL_MS = 50;
 const CLOSED_CHECK_MS = 1000;
@@ -132,7 +130,7 @@ export class ClaimLoop {
     // No later claim would clear the failure of the last one.
     task.reset();
     const timer = realTime.setTimeout(() => {
-      if (plan.store.health?.().status !== 'closed') timer.refresh();
+      if (plan.store.health().status !== 'closed') timer.refresh();
     }, CLOSED_CHECK_MS);
     await slots.changed();
     realTime.clearTimeout(timer);
@@ -240,9 +238,8 @@ export class ClaimLoop {
     if (stopped.aborted) await release(startable);
     else {
       const excess = lanes.admit(startable);
-      const delayOf = (job: LeasedJob) => (demand.lanes.includes(lanes.of(job)) ? undefined : UNWANTED_DELAY_MS);
       // Chunks start afterwards, so that a job that crashes the process cannot use up the attempts of these jobs.
-      if (excess.length > 0) await Promise.all(excess.map((job) => handBack(job, delayOf(job))));
+      if (excess.length > 0) await Promise.all(excess.map((job) => handBack(job)));
     }
     return jobs;
   }

@@ -128,16 +128,6 @@ it('does not make other names wait for a backlog whose handler never yields', as
   expect(started.indexOf('m')).toBeLessThan(3);
 });
 
-it('postpones the jobs of a full name if the store ignores exceptNames', async () => {
-  const claim = ({ exceptNames: _, ...request }: ClaimRequest) => store.claim(request);
-  await add('tttm');
-  await start({ handler, store: storeView(store, { claim }), concurrencyByName: { t: 1 } });
-  expect(await runningNames()).toBe('mt');
-  await finish('t');
-  await clock.advance(1000);
-  expect(await runningNames()).toBe('mt');
-});
-
 it.each([
   [{ t: 0 }, 'concurrencyByName.t must be'],
   [{ x: 1 }, 'that job name has no handler'],

@@ -1,8 +1,7 @@
-import { type ClaimRequest, type LeasedJob, StoreFailedError } from '@holdfast/contract';
+import { type ClaimRequest, type JobStore, type LeasedJob, StoreFailedError } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { Worker } from '../worker.js';
-import type { WorkerStore } from '../worker-options.js';
 
 const CONCURRENCY = 100;
 
@@ -23,7 +22,7 @@ function start({ hasOwnThread = true, concurrency = CONCURRENCY, acksWait = fals
   const endings: (() => void)[] = [];
   const released: string[] = [];
   let lastId = 0;
-  const store: WorkerStore = {
+  const store: JobStore = {
     capabilities: { kind: 'stub', hasOwnThread, payloadBytesMax: 1000, enqueueJobsMax: 1000, claimJobsMax: 1000 },
     claim: (request) =>
       new Promise((resolve, fail) => {

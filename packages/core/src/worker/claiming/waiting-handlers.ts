@@ -130,8 +130,8 @@ export class WaitingHandlers implements SlotWaits {
       const blocked = (await this.#follow(slots, full)) ?? [];
       const job = blocked.find(({ behind }) => behind === slots)?.job;
       if (job === undefined) continue;
-      const queues = await plan.store.queues?.([...new Set(blocked.map((each) => each.job.queue))]);
-      if (queues?.some(({ paused }) => paused !== undefined)) continue;
+      const queues = await plan.store.queues([...new Set(blocked.map((each) => each.job.queue))]);
+      if (queues.some(({ paused }) => paused !== undefined)) continue;
       return { plan, name, slots, job, hasOtherWorker: await this.#hasOtherWorker(job) };
     }
     return undefined;
@@ -139,7 +139,7 @@ export class WaitingHandlers implements SlotWaits {
 
   async #hasOtherWorker(job: JobDetail): Promise<boolean> {
     const { store, clock, name } = this.#plan;
-    const workers = presentWorkers((await store.workers?.()) ?? [], job.queue, clock.now());
+    const workers = presentWorkers(await store.workers(), job.queue, clock.now());
     return workers.some((worker) => worker.name !== name && handlesName(worker, job.name));
   }
 

@@ -13,7 +13,7 @@ import type { RunList } from '../claiming/run-list.js';
 import type { LeaseGuard } from './lease-guard.js';
 
 export interface LeaseRenewerOptions {
-  readonly store: Pick<JobStore, 'extend'> & Partial<Pick<JobStore, 'health'>>;
+  readonly store: Pick<JobStore, 'extend' | 'health'>;
   readonly clock: Clock;
   readonly leaseMs: number;
   /** The renewer extends those runs that still hold a lease. */
@@ -165,7 +165,7 @@ export class LeaseRenewer {
    */
   #isUnreachable(error: unknown): boolean {
     const isRejected = error instanceof StoreFailedError && error.outcome === 'rejected';
-    return isRejected && this.#options.store.health?.().status !== 'open';
+    return isRejected && this.#options.store.health().status !== 'open';
   }
 
   /** Gives up expired leases: other workers may still reach the store and claim those jobs. */

@@ -1,4 +1,4 @@
-import { type EntryStore, StoreFailedError } from '@holdfast/contract';
+import { type JobStore, StoreFailedError } from '@holdfast/contract';
 import {
   type BackgroundTask,
   backgroundTasksOf,
@@ -6,7 +6,6 @@ import {
   type DeathNotice,
   readDeathCopy,
 } from '@holdfast/contract/internal';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from '../../deaths/death-table.js';
 import { type DeathRecipient, DeathWatch } from '../../deaths/death-watch.js';
 import { fromJobError } from '../../errors/job-error.js';
@@ -39,7 +38,7 @@ const watches = new SharedServices<DeathWatch>();
  */
 export class DeathReporter implements DeathRecipient {
   readonly #plan: Plan;
-  readonly #store: EntryStore;
+  readonly #store: JobStore;
   readonly #recipients: Recipients;
   readonly #task: BackgroundTask;
   readonly #membership: Membership<DeathWatch>;
@@ -50,14 +49,13 @@ export class DeathReporter implements DeathRecipient {
   #deathsWithoutListener = 0;
   #isStopped = false;
 
-  /** Returns `undefined` if the worker reports no deaths, or the store has no notices. */
+  /** Returns `undefined` if the worker reports no deaths. */
   static start(plan: Plan, recipients: Recipients): DeathReporter | undefined {
-    const { store } = plan;
-    if (!plan.reportsDeaths || !store.capabilities.deathNotices || !supportsEntries(store)) return undefined;
-    return new DeathReporter(plan, store, recipients);
+    return plan.reportsDeaths ? new DeathReporter(plan, recipients) : undefined;
   }
 
-  private constructor(plan: Plan, store: EntryStore, recipients: Recipients) {
+  private constructor(plan: Plan, recipients: Recipients) {
+    const { store } = plan;
     this.#plan = plan;
     this.#store = store;
     this.#recipients = recipients;
@@ -127,7 +125,7 @@ export class DeathReporter implements DeathRecipient {
   /** A job that is corrupt, or still unreadable on the second claim, is reported from its notice alone. */
   async #readJob({ key, job, claim }: StoredDeath): Promise<DeathCopy | undefined> {
     try {
-      return (await this.#plan.store.job?.(job.id)) ?? (await readDeathCopy(this.#store, key));
+      return (await this.#plan.store.job(job.id)) ?? (await readDeathCopy(this.#store, key));
     } catch (error) {
       if (error instanceof StoreFailedError && claim === undefined) throw error;
       return undefined;
@@ -140,7 +138,7 @@ export class DeathReporter implements DeathRecipient {
     });
     const listeners: Promise<unknown>[] = [];
     for (const event of events) {
-      this.#recipients.scheduleResults?.add(event.job, 'dead');
+      this.#recipients.scheduleResults.add(event.job, 'dead');
       if (!this.#recipients.events.emit('dead', event, listeners)) this.#log(event);
     }
     await endsWithin(this.#plan.clock, LISTENERS_MS, Promise.race([Promise.all(listeners), stopped]));

@@ -1,18 +1,18 @@
-import { type JobStore, RateLimited } from '@holdfast/contract';
+import { RateLimited } from '@holdfast/contract';
 import { expect, it, onTestFinished } from 'vitest';
-import { setUp, withoutLimits } from '../../../test/limits/limit-fixture.js';
+import { setUp } from '../../../test/limits/limit-fixture.js';
 import { startWorker } from '../../start-worker.js';
 import type { WorkerEvents } from '../worker-events.js';
 
 /** Runs the jobs of groups a, a and b one at a time. The first attempt throws `error`. */
-async function run(error: RateLimited, storeOf = (store: JobStore) => store) {
+async function run(error: RateLimited) {
   const { clock, faults, store, limits, queue } = setUp();
   await limits.declare({ limiters: { crm: {} }, queues: { sync: { limits: { limiters: ['crm'] } } } });
   await queue.enqueueMany(['a1', 'a2', 'b1'].map((name) => ({ name, payload: null, group: name[0]!, maxAttempts: 1 })));
   const starts: string[] = [];
   const released: WorkerEvents['released'][] = [];
   const worker = startWorker({
-    ...{ store: storeOf(store), clock, queue: 'sync', concurrency: 1 },
+    ...{ store, clock, queue: 'sync', concurrency: 1 },
     handler: ({ name, group, attempt }) => {
       if (starts.push(`${name} of ${group}, attempt ${attempt} at ${clock.now()}`) === 1) throw error;
     },
@@ -34,10 +34,4 @@ it('holds the group with one release, and uses no attempt', async () => {
 it('holds the limiter that it names', async () => {
   const { starts } = await run(new RateLimited(30_000, { limiter: 'crm' }));
   expect(starts).toEqual(Array(3).fill(expect.stringContaining('attempt 1 at 30000')));
-});
-
-it('delays only the job on a store without limits', async () => {
-  const { starts, items } = await run(new RateLimited(30_000), withoutLimits);
-  expect(starts.at(-1)).toBe('a1 of a, attempt 1 at 30000');
-  expect(items).toEqual([{ id: expect.any(String), token: expect.any(String), delayMs: 30_000 }]);
 });

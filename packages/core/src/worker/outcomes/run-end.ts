@@ -14,7 +14,7 @@ export interface EndParts {
   readonly events: WorkerEmitter;
   /** The `dead` listeners that are still running. A closing worker waits for them. */
   readonly deadListeners: Set<Promise<unknown>>;
-  readonly scheduleResults: ResultRecorder | undefined;
+  readonly scheduleResults: ResultRecorder;
   readonly reportError: (error: unknown, during: WorkerActivity, job: EventJob) => void;
   /** Called if the store accepted the outcome. `runMs` excludes the wait for that. */
   readonly onAccepted: (job: EventJob, outcome: Outcome, runMs: number) => void;
@@ -80,7 +80,7 @@ function report(
   }
   switch (outcome.kind) {
     case 'completed':
-      scheduleResults?.add(leased, 'completed');
+      scheduleResults.add(leased, 'completed');
       if (events.hasListeners('completed')) {
         const event = { job, durationMs: clock.monotonicMs() - startedAtMs };
         // The result is not enumerable, which keeps it out of logs.
@@ -89,7 +89,7 @@ function report(
       }
       break;
     case 'cancelled':
-      scheduleResults?.add(leased, 'cancelled');
+      scheduleResults.add(leased, 'cancelled');
       events.emit('cancelled', { job, by: 'handler' });
       break;
     case 'released': {
@@ -99,7 +99,7 @@ function report(
     }
     case 'failed': {
       const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
-      if (last) scheduleResults?.add(leased, 'dead');
+      if (last) scheduleResults.add(leased, 'dead');
       const listeners: Promise<unknown>[] = [];
       const durationMs = clock.monotonicMs() - startedAtMs;
       const limit = outcome.note !== undefined && 'limit' in outcome.note && { retryLimit: outcome.note.limit };

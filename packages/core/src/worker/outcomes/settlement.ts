@@ -1,6 +1,5 @@
-import type { AckItem, Clock, FailItem, JobStore, LimitStore, ReleaseItem, SettleResult } from '@holdfast/contract';
+import type { AckItem, Clock, FailItem, JobStore, ReleaseItem, SettleResult } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { supportsLimits } from '@holdfast/contract/rules';
 import { toJobError } from '../../errors/job-error.js';
 import { withRetryNote } from '../../errors/retry-notes.js';
 import type { JobFacts } from '../worker-events.js';
@@ -8,7 +7,7 @@ import type { Outcome } from './outcome.js';
 import { SettleBatch, type SettleListener } from './settle-batch.js';
 
 export interface SettlementOptions {
-  readonly store: Pick<JobStore, 'ack' | 'fail' | 'release' | keyof LimitStore> & Partial<Pick<JobStore, 'job'>>;
+  readonly store: JobStore;
   readonly clock: Clock;
   readonly workerName: string;
   /** Maximum number of concurrent calls of each kind. */
@@ -24,14 +23,12 @@ export class Settlement {
   readonly #acks: SettleBatch<AckItem>;
   readonly #fails: SettleBatch<FailItem>;
   readonly #releases: SettleBatch<ReleaseItem>;
-  readonly #canHold: boolean;
 
   constructor({ store, ...options }: SettlementOptions) {
     const shared = { ...options, tasks: backgroundTasksOf(store) };
     this.#acks = new SettleBatch({ ...shared, settle: (items) => store.ack(items), bytesOf: resultBytesMax });
     this.#fails = new SettleBatch({ ...shared, settle: repeatableFail(store, options.workerName) });
     this.#releases = new SettleBatch({ ...shared, settle: (items) => store.release(items) });
-    this.#canHold = supportsLimits(store);
   }
 
   settle({ id, token }: JobFacts, outcome: Outcome, listener: SettleListener): void {
@@ -40,9 +37,8 @@ export class Settlement {
       if (resultLost) this.#acks.settle({ id, token, resultLost }, listener);
       else this.#acks.settle(result === undefined ? { id, token } : { id, token, result }, listener);
     } else if (outcome.kind === 'released') {
-      // A store without limits cannot hold other jobs back, so only this one is delayed.
-      const { hold, delayMs = hold?.forMs } = outcome;
-      if (hold !== undefined && this.#canHold) this.#releases.settle({ id, token, hold }, listener);
+      const { hold, delayMs } = outcome;
+      if (hold !== undefined) this.#releases.settle({ id, token, hold }, listener);
       else this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);
     } else {
       const { next: then, note } = outcome.kind === 'failed' ? outcome : ({ next: 'cancel', note: undefined } as const);
@@ -64,7 +60,7 @@ function repeatableFail(store: SettlementOptions['store'], workerName: string) {
     const results = await store.fail(items);
     if (!isRepeated) return results;
     for (const [index, { id }] of items.entries()) {
-      const job = results[index] === 'stale' ? await store.job?.(id).catch(() => undefined) : undefined;
+      const job = results[index] === 'stale' ? await store.job(id).catch(() => undefined) : undefined;
       const last = job?.attemptLog.at(-1);
       if (job?.state === 'dead' && last?.outcome === 'failed' && last.worker === workerName) results[index] = 'ok';
     }

@@ -1,6 +1,6 @@
 import type { JobDetail, JobError, LeasedJob, RetryLimit } from '@holdfast/contract';
 import { recordedExpiresInMs, retryForMsOf } from '@holdfast/contract/internal';
-import { DEFAULT_BACKOFF, scheduleOfHeaders, supportsEntries } from '@holdfast/contract/rules';
+import { DEFAULT_BACKOFF, scheduleOfHeaders } from '@holdfast/contract/rules';
 import { requestedDelayMs } from '../../errors/handler-errors.js';
 import { holdingQueues } from '../../flows/retention/dead-members.js';
 import { endsWithin } from '../../runtime/delays.js';
@@ -164,7 +164,7 @@ export class RetryLimits implements StepLimits {
   async #tick(job: LeasedJob, stored: JobDetail, row: FailureRow, runMs: number): Promise<Deadline | undefined> {
     const { store } = this.#plan;
     const key = scheduleOfHeaders(job.headers)?.key;
-    if (key === undefined || !this.#mayBeLate(job, row.failures) || !supportsEntries(store)) return undefined;
+    if (key === undefined || !this.#mayBeLate(job, row.failures)) return undefined;
     const { record } = (await new ScheduleTable(store).get([scheduleId(job.queue, key)])).schedules[0] ?? {};
     const lostAtMs = record && tickLostAtMs(record, job.id);
     if (record === undefined || lostAtMs === undefined || (await this.#wouldHoldGroup(job))) return undefined;
@@ -181,7 +181,7 @@ export class RetryLimits implements StepLimits {
   /** The death of such a job frees nothing, but stops its group until an operator acts. */
   async #wouldHoldGroup({ queue, group }: LeasedJob): Promise<boolean> {
     const { store } = this.#plan;
-    return group !== undefined && supportsEntries(store) && (await holdingQueues(store, [queue])).has(queue);
+    return group !== undefined && (await holdingQueues(store, [queue])).has(queue);
   }
 
   async #hasCompletedStep(stored: JobDetail): Promise<boolean> {
@@ -193,7 +193,7 @@ export class RetryLimits implements StepLimits {
   async #withStored<Result>(job: LeasedJob, use: (stored: JobDetail) => Promise<Result>): Promise<Result | undefined> {
     let result: Result | undefined;
     const read = async (): Promise<void> => {
-      const stored = await this.#plan.store.job?.(job.id);
+      const stored = await this.#plan.store.job(job.id);
       result = stored && (await use(stored));
     };
     await endsWithin(this.#plan.clock, job.leaseMs / 6, read());

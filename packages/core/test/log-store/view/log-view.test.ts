@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type EntryStore, type JobStore, StoreOpenError, StoreReadOnlyError } from '@holdfast/contract';
+import { type JobStore, StoreOpenError, StoreReadOnlyError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { openLogView } from '@holdfast/core/view';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -14,13 +14,13 @@ const BY = { actor: 'grace' };
 /** Small, so that tests see segments created and deleted. */
 const SEGMENT_BYTES = 64 * 1024;
 
-async function own(directory: string): Promise<JobStore & EntryStore> {
+async function own(directory: string): Promise<JobStore> {
   const store = await openLogStore({ directory, segmentBytes: SEGMENT_BYTES });
   onTestFinished(() => store.close());
   return store;
 }
 
-async function view(directory: string, everyMs = 20): Promise<JobStore & EntryStore> {
+async function view(directory: string, everyMs = 20): Promise<JobStore> {
   const store = await openLogView({ directory, because: BECAUSE, everyMs });
   onTestFinished(() => store.close());
   return store;

@@ -1,5 +1,4 @@
 import type { DeadGroupsResponse } from '@holdfast/contract';
-import { unsupported } from '@holdfast/core/internal/operator';
 import { Get, Req, Res } from '@nestjs/common';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
@@ -15,7 +14,6 @@ export class DeadGroupsController extends OperatorController {
     const query = validate(DEAD_GROUPS_QUERY, request.query, 'query');
     const { limit = GROUPS_DEFAULT, cursor, ...filter } = query;
     const page = await this.operator.views.errors.list(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
-    if (page === undefined) throw unsupported('grouping dead jobs');
     this.reply.json<DeadGroupsResponse>(response, page);
   }
 }

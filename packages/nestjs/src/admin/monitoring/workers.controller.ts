@@ -1,4 +1,5 @@
 import type { ProcessesResponse, WorkersResponse } from '@holdfast/contract';
+import { knowsWorkers } from '@holdfast/contract/internal';
 import { unsupported, visibleWorkers } from '@holdfast/core/internal/operator';
 import { Get, Req, Res } from '@nestjs/common';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -11,7 +12,7 @@ import { PROCESSES_QUERY } from '../queues/queue-schemas.js';
 export class WorkersController extends OperatorController {
   @Get()
   async list(@Res() response: unknown): Promise<void> {
-    if (this.operator.store.workers === undefined) throw unsupported('listing workers');
+    if (!knowsWorkers(this.operator.store)) throw unsupported('listing workers');
     this.reply.json<WorkersResponse>(response, { workers: visibleWorkers(await this.operator.store.workers()) });
   }
 

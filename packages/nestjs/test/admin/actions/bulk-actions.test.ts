@@ -12,7 +12,7 @@ import { StoreFailedError } from '@holdfast/contract';
 import { FaultInjector } from '@holdfast/testing';
 import { describe, expect, it, vi } from 'vitest';
 import { operator, PLATFORMS } from '../admin-app.js';
-import { withoutEntries } from '../test-store.js';
+import { moveRecordsToJobs } from '../test-store.js';
 import {
   API,
   admin,
@@ -80,8 +80,9 @@ describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['express'])('bulk op
   }, 60_000);
 
   it("rejects actions on Holdfast's internal queues", async () => {
-    await start(admin, withoutEntries(store));
+    await start(admin);
     await posted('queues/pause', { queue: 'mail' });
+    await moveRecordsToJobs(store);
     const [entry] = (await get<ActivityResponse>('activity')).entries;
     const own = [{ ids: [entry?.id ?? ''] }, { filter: { queue: 'holdfast.activity' } }];
     for (const selection of own) await posted('bulk/plans', { act: { kind: 'remove' }, selection }, 403);
@@ -146,15 +147,16 @@ describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['express'])('bulk op
     expect((await get<BulkOperationsResponse>('bulk/operations')).operations).toHaveLength(1);
   });
 
-  it('ignores jobs created after the plan, such as its own audit entry', async () => {
-    await start(operator, withoutEntries(store));
+  it('ignores jobs created after the plan', async () => {
+    await start(operator);
     const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
     // Ids are sequential, so future ones can be guessed.
     const ids = [1, 2, 3].map((number) => job?.id.replace(/-1$/, `-${number}`));
     const { planId } = await posted<BulkPlanResponse>('bulk/plans', { act: { kind: 'cancel' }, selection: { ids } });
+    await store.enqueue([{ queue: 'mail', name: 'later', payload: '{}' }]);
     const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
     const { done, skipped } = await ended(operation.id);
-    expect(await store.job(ids[1] ?? '')).toMatchObject({ queue: 'holdfast.activity', state: 'scheduled' });
+    expect(await store.job(ids[1] ?? '')).toMatchObject({ name: 'later', state: 'ready' });
     expect({ done, skipped }).toEqual({ done: 1, skipped: { missing: 2 } });
   });
 

@@ -1,4 +1,4 @@
-import { type FlowDetail, type JobResponse, type JobStore, UnrecoverableError } from '@holdfast/contract';
+import { type FlowDetail, type JobResponse, UnrecoverableError } from '@holdfast/contract';
 import { retentionOf } from '@holdfast/contract/rules';
 import { Flows, Queue, startCoordinator, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
@@ -98,16 +98,6 @@ it('rejects unknown flows and invalid queries, and records nothing', async () =>
   }
   for (const query of ['state=leased', 'limit=0', 'cursor=%00', 'queue=a']) await get(`flows?${query}`).expect(400);
   expect((await get('activity')).body.entries).toEqual([]);
-});
-
-it('has no flows on a store without end notices', async () => {
-  const withoutNotices = (store: JobStore) =>
-    new Proxy(store, {
-      get: (target, name) =>
-        name === 'capabilities' ? { ...target.capabilities, endNotices: false } : target[name as never],
-    });
-  const { get } = await start('express', withoutNotices);
-  expect((await get('flows').expect(501)).body.code).toBe('NOT_SUPPORTED');
 });
 
 it('reports when the dead members of a flow are deleted, counting from its end', async () => {

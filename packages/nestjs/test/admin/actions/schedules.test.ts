@@ -226,9 +226,3 @@ it('shows schedules but rejects actions on a read-only store', async () => {
   await get(DETAIL).expect(200);
   expect((await post('pause').expect(403)).body.code).toBe('STORE_READ_ONLY');
 });
-
-it('reports a store without entries as unsupported, and keeps its attention route working', async () => {
-  const { get } = await start({ overrides: { entries: undefined } });
-  expect((await get('schedules').expect(501)).body.code).toBe('NOT_SUPPORTED');
-  await get('attention').expect(200);
-});

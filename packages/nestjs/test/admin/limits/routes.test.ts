@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { PLATFORMS } from '../admin-app.js';
-import { withoutLimits } from '../test-store.js';
 import { start } from './limits-fixture.js';
 
 /** Decoding it twice, or treating it as a path, gives another key. */
@@ -123,15 +122,4 @@ it('shares a listing between requests for two seconds', async () => {
   await clock.advance(2000);
   await get('groups?queue=sync');
   expect(faults.callsTo('groups')).toHaveLength(2);
-});
-
-it('rejects limits and group filters on a store without them', async () => {
-  const { add, get, post } = await start('express', withoutLimits);
-  for (const path of ['limits?queue=sync', 'groups?queue=sync', 'jobs?q=group:a', 'export?group=a']) {
-    expect((await get(path).expect(501)).body.code).toBe('NOT_SUPPORTED');
-  }
-  await post('bulk/plans', { act: { kind: 'cancel' }, selection: { filter: { group: 'a' } } }).expect(501);
-  await post('groups/pause', GROUP).expect(501);
-  await get(`jobs/${await add()}`).expect(200);
-  await get('attention').expect(200);
 });

@@ -5,7 +5,6 @@ import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryDirectory } from '../../temporary-directory.js';
 import { startAdminApp } from '../admin-app.js';
-import { withoutEntries } from '../test-store.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -113,10 +112,7 @@ it.each(['redrive', 'remove'] as const)('counts the jobs of a %s batch whose res
 });
 
 it('finishes an operation that was stored with a fingerprint that ignores codes', async () => {
-  const { store, operate } = await startWithDead(
-    [NOT_FOUND, UNAVAILABLE, { class: 'Error', message: 'other' }],
-    withoutEntries,
-  );
+  const { store, operate } = await startWithDead([NOT_FOUND, UNAVAILABLE, { class: 'Error', message: 'other' }]);
   const { fingerprint } = errorKind(UNAVAILABLE);
   storeNotesInOlderFormat(store, fingerprint);
   expect(await operate('redrive', { state: 'dead', errorFingerprint: fingerprint })).toMatchObject({ done: 2 });
@@ -137,7 +133,7 @@ it('retries the deaths of one step only', async () => {
 
 it('finishes an operation whose fingerprint ignores steps, without adding other codes', async () => {
   const errors = [inStep('charge', '17'), inStep('notify', '18'), inStep('charge', '503')];
-  const { store, operate } = await startWithDead(errors, withoutEntries);
+  const { store, operate } = await startWithDead(errors);
   const { fingerprint } = errorKind(errors[0]!);
   storeNotesInOlderFormat(store, fingerprint, 2);
   expect(await operate('redrive', { state: 'dead', errorFingerprint: fingerprint })).toMatchObject({ done: 2 });
@@ -155,7 +151,7 @@ const NO_ADA = { class: 'Error', message: 'No cus_NffrFeUfNV2Hib' };
 const NO_BOB = { class: 'Error', message: 'No cus_QXgLpwZrKdTbvm' };
 
 it.each(['redrive', 'remove'])('limits a stored %s to its own jobs after their group was merged', async (kind) => {
-  const { store, ids, operate } = await startWithDead([NO_ADA, NO_BOB, NO_ADA], withoutEntries);
+  const { store, ids, operate } = await startWithDead([NO_ADA, NO_BOB, NO_ADA]);
   const { fingerprint } = errorKind(NO_ADA);
   storeNotesInOlderFormat(store, fingerprint, 3, errorKindAs('1-', NO_ADA).fingerprint);
   expect(await operate(kind, { state: 'dead', errorFingerprint: fingerprint })).toMatchObject({ done: 2 });
@@ -167,7 +163,7 @@ it.each([
   ['merged', ...['a1', 'a2', '1a'].map((end) => `No cus_NffrFeUfNV2Hib in req_${'f'.repeat(30)}${end}`)],
 ])('finishes a retry that 0.3.0 stored, after its group was %s', async (_, ...messages) => {
   const errors = messages.map((message) => ({ class: 'Error', message }));
-  const { store, ids, operate } = await startWithDead(errors, withoutEntries);
+  const { store, ids, operate } = await startWithDead(errors);
   const { fingerprint } = errorKind(errors[0]!);
   storeNotesInOlderFormat(store, fingerprint, 4, errorKindAs('2-', errors[0]!).fingerprint);
   expect(await operate('redrive', { state: 'dead', errorFingerprint: fingerprint })).toMatchObject({ done: 2 });
@@ -191,12 +187,13 @@ function storeNotesInOlderFormat(
   format?: number,
   base = fingerprint.slice(0, fingerprint.lastIndexOf('-')),
 ): void {
-  const enqueue = store.enqueue.bind(store);
-  vi.spyOn(store, 'enqueue').mockImplementation((jobs, options) => {
-    const older = jobs.map((job) => {
-      const note = { ...JSON.parse(String(job.payload).replaceAll(fingerprint, base)), format };
-      return note.status === 'waiting' ? { ...job, payload: JSON.stringify(note) } : job;
+  const commit = store.commit.bind(store);
+  vi.spyOn(store, 'commit').mockImplementation((change, options) => {
+    const writes = change.writes.map((write) => {
+      if (!write.value?.includes('"status":"waiting"')) return write;
+      const { key, value } = JSON.parse(write.value.replaceAll(fingerprint, base));
+      return { ...write, value: JSON.stringify({ key, value: { ...value, format } }) };
     });
-    return enqueue(older, options);
+    return commit({ ...change, writes }, options);
   });
 }

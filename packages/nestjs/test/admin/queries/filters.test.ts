@@ -89,15 +89,6 @@ describe('GET jobs', () => {
     expect(idsOf(await list({ schedule: 'nightly' }))).toEqual([]);
   });
 
-  it.each(['flow', 'schedule', 'worker'])('rejects %s if the store would ignore it', async (field) => {
-    const { store, get, post } = await start([{}]);
-    Object.assign(store.capabilities, { filtersRelations: false });
-    const filter = { [field]: 'x' };
-    expect((await get(filter)).body.detail).toContain(`filtering by ${field}`);
-    const { body } = await post('bulk/plans', { act: { kind: 'cancel' }, selection: { filter } });
-    expect(body.detail).toContain(`filtering by ${field}`);
-  });
-
   it('previews payloads, redacted and truncated', async () => {
     const { list } = await start([{ password: 'hunter2', note: 'x'.repeat(500) }]);
     const response = await list({ preview: 'true' });

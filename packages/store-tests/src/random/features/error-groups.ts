@@ -13,7 +13,7 @@ export function errorGroups(cluster: Cluster): Feature {
   async function check(): Promise<void> {
     const { store, model } = cluster;
     const selected: string[] = [];
-    for (const { fingerprint, count, errorClass } of (await store.deadGroups!({}, PAGE)).groups) {
+    for (const { fingerprint, count, errorClass } of (await store.deadGroups({}, PAGE)).groups) {
       const { rows } = await store.browse({ errorFingerprint: fingerprint }, PAGE);
       const classes = rows.map(({ lastError }) => lastError?.class);
       assert.deepEqual(classes, Array(count).fill(errorClass), `The filter of ${errorClass} selects other jobs.`);

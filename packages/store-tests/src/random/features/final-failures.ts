@@ -66,9 +66,8 @@ class FinalFailures implements Feature {
   async checkDrained(): Promise<void> {
     const { store } = this.#cluster;
     const namespace = 'holdfast.activity';
-    const { entries } = await store.entries!({ namespace, prefix: '', limit: 1000 });
-    if (entries.length > 0)
-      await store.commit!({ writes: entries.map(({ key }) => ({ namespace, key, value: null })) });
+    const { entries } = await store.entries({ namespace, prefix: '', limit: 1000 });
+    if (entries.length > 0) await store.commit({ writes: entries.map(({ key }) => ({ namespace, key, value: null })) });
   }
 
   async #run(order: Order, { step, token }: StepContext, process: Process): Promise<void> {

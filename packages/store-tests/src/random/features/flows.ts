@@ -75,7 +75,7 @@ async function checkIdle(
   stored: readonly ModelFlow[],
   spawned: number,
 ): Promise<void> {
-  const { entries } = await store.entries!({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 5 });
+  const { entries } = await store.entries({ namespace: NOTICES_NAMESPACE, prefix: '', limit: 5 });
   assert(entries.length === 0, `These notices are not processed: ${JSON.stringify(entries)}.`);
   const rows = new Map((await new Flows({ store }).list({ limit: 200 })).flows.map((row) => [row.id, row]));
   for (const flow of stored) {

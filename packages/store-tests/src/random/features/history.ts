@@ -36,7 +36,7 @@ export function history(cluster: Cluster): Feature {
     async checkEmpty() {
       const { store, clock } = cluster;
       await startHistory({ store, clock, maxAgeMs }).close();
-      const { entries } = await store.entries!({ namespace, due: true, limit: 10 });
+      const { entries } = await store.entries({ namespace, due: true, limit: 10 });
       assert.deepEqual(entries, [], 'Expired slots are left.');
     },
   };

@@ -41,7 +41,7 @@ export function lastingKeys(cluster: Cluster): Feature {
   async function checkHolders(): Promise<void> {
     for (const queue of QUEUES) {
       for (const { key } of DEDUPES) {
-        const [expected, id] = [holderOf(queue, key), await cluster.store.keyHolder!(queue, key)];
+        const [expected, id] = [holderOf(queue, key), await cluster.store.keyHolder(queue, key)];
         assert(id === expected?.id, `The key ${key} of ${queue} is held by ${id} instead of ${expected?.label}.`);
       }
     }

@@ -34,7 +34,7 @@ export function operatorActions(cluster: Cluster): Feature {
       onJob(2, 'cancels', isUnfinished, (store, job) => store.cancel(job, BY)),
       onJob(2, 'removes', Boolean, (store, job) => store.remove(job, BY)),
       onJob(1, 'removes', isDead, (store, job) => store.remove(job, BY)),
-      onJob(3, 'transfers', Boolean, (store, job) => store.transfer!(job, scenario.queue(), BY)),
+      onJob(3, 'transfers', Boolean, (store, job) => store.transfer(job, scenario.queue(), BY)),
       { weight: 2, run: pauseOrResume },
     ],
     onCall({ method, args }) {

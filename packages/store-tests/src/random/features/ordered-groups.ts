@@ -51,7 +51,7 @@ export function orderedGroups(cluster: Cluster): Feature {
     },
     async checkDrained() {
       for (const queue of QUEUES) {
-        const { groups } = await cluster.store.groups!({ queue, limit: 10 });
+        const { groups } = await cluster.store.groups({ queue, limit: 10 });
         assert(groups.length === 0, `All jobs have ended, but ${queue} has the groups ${JSON.stringify(groups)}.`);
       }
     },

@@ -26,7 +26,7 @@ export function retention(cluster: Cluster): Feature {
       if (namespace.startsWith(HISTORY_NAMESPACE)) continue;
       // The audit trail is kept for longer than a run lasts.
       if (namespace.startsWith('holdfast.activity')) continue;
-      const { entries } = await cluster.store.entries!({ namespace, prefix: '', limit: 1000 });
+      const { entries } = await cluster.store.entries({ namespace, prefix: '', limit: 1000 });
       keys.push(...entries.map(({ key }) => `${namespace} ${key.replace(/\d{13}/, '<time>')}`));
     }
     return keys;

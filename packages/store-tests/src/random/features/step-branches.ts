@@ -84,8 +84,7 @@ export class StepBranches {
       const { owner, value } = await scope.context.step.run(name, callback, options);
       results.check(owner === results.label, name, `got a result of ${owner}`);
       results.returned(name, value.trimEnd());
-      if (value === produced && results.holdsLease(scope))
-        results.job.isHalfFinished = this.#cluster.store.capabilities.jobMarks === true;
+      if (value === produced && results.holdsLease(scope)) results.job.isHalfFinished = true;
       return name;
     };
   }

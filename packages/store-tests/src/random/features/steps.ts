@@ -127,7 +127,7 @@ class Steps implements Feature {
       await process.store.cancel({ ids: [...script.children.values()].flatMap((child) => child?.id ?? []) }, BY);
     }
     const jobs = this.#unfinished.map(({ job }) => job).filter(({ status }) => status === 'waiting');
-    const states = jobs.length === 0 ? [] : await process.store.jobStates!(jobs.map(({ id }) => id));
+    const states = jobs.length === 0 ? [] : await process.store.jobStates(jobs.map(({ id }) => id));
     for (const job of jobs.filter((_, index) => states[index] === 'scheduled')) {
       const step = await waitingReceive(process.queue(job.queue), job);
       if (step !== undefined) this.#messages.send([process], step.mailbox ?? job, step.messages![0]!);

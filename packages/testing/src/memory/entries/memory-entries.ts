@@ -19,7 +19,7 @@ import type { OperatorActions } from '../operator-actions.js';
 import type { StoreRun } from '../store-run.js';
 import { EntryTable } from './entry-table.js';
 
-/** The `EntryStore` part of the memory store. A commit is atomic because it is validated first and never yields. */
+/** The entries of the memory store. A commit is atomic because it is validated first and never yields. */
 export class MemoryEntries {
   readonly #entries = new EntryTable();
   /** Receives the namespace of each change. */

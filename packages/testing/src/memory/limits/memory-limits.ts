@@ -13,7 +13,7 @@ import type { MemoryJob } from '../jobs/memory-job.js';
 import type { StoreRun } from '../store-run.js';
 import { groupMembers } from './group-members.js';
 
-/** The `LimitStore` part of the memory store. */
+/** The limits and groups of the memory store. */
 export class MemoryLimits {
   readonly #table: JobTable;
   readonly #openRun: () => StoreRun;

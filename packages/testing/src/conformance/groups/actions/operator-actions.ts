@@ -163,7 +163,7 @@ export const operatorActionRules: TestGroup = {
 
   async 'cancel notifies listeners once of each lease that it ends'(fixture) {
     const reported: LeaseRef[] = [];
-    const stop = fixture.onLeasesCancelled((leases) => reported.push(...leases));
+    const stop = fixture.store.onLeasesCancelled((leases) => reported.push(...leases));
     await fixture.enqueue({}, {}, {});
     const [one, two] = await fixture.claim({ limit: 2 });
     await fixture.store.cancel({ all: { state: 'ready' } }, BY);
@@ -181,7 +181,7 @@ export const operatorActionRules: TestGroup = {
   async 'a cancel listener that is added twice is called and removed independently'(fixture) {
     const reported: LeaseRef[] = [];
     const listener = (leases: readonly LeaseRef[]) => void reported.push(...leases);
-    const stops = [fixture.onLeasesCancelled(listener), fixture.onLeasesCancelled(listener)];
+    const stops = [fixture.store.onLeasesCancelled(listener), fixture.store.onLeasesCancelled(listener)];
     for (const [index, stop] of stops.entries()) {
       reported.length = 0;
       const job = await fixture.leased();

@@ -6,8 +6,7 @@ import type { Fixture, TestGroup } from '../../fixture.js';
 const BY = { actor: 'olga', reason: 'the printer is back' };
 
 async function planned(fixture: Fixture, jobs: PlanRequest, scanMax?: number): Promise<SelectionPlan> {
-  const plan = fixture.store.plan?.bind(fixture.store) ?? fixture.skip('does not support plan');
-  return plan(jobs, scanMax === undefined ? {} : { scanMax });
+  return fixture.store.plan(jobs, scanMax === undefined ? {} : { scanMax });
 }
 
 /** Runs a planned redrive in batches. Calls `between` after each batch. */
@@ -147,7 +146,7 @@ export const planningRules: TestGroup = {
     const due = await fixture.add({ delayMs: 20 });
     await fixture.eventually(async () => expect(await fixture.state(due)).toBe('ready'));
     const { asOf } = await planned(fixture, { all: { state: 'leased' } });
-    await fixture.note([{ id, token, progress: '0.5' }]);
+    await fixture.store.note([{ id, token, progress: '0.5' }]);
     expect(await fixture.store.cancel({ all: { state: 'leased' }, asOf, limit: 1 }, BY)).toMatchObject({ done: 1 });
   },
 

@@ -7,7 +7,7 @@ import { BY, HOUR_MS, limitTests } from '../limits/limit-fixture.js';
 const LATER_MS = Date.UTC(2200, 0);
 
 function reschedule(fixture: Fixture, selection: Selection, runAtMs: number): Promise<ActionOutcome> {
-  return fixture.store.reschedule?.(selection, runAtMs, BY) ?? fixture.skip('does not support reschedule');
+  return fixture.store.reschedule(selection, runAtMs, BY);
 }
 
 export const reschedulingRules: TestGroup = {
@@ -60,7 +60,7 @@ export const reschedulingRules: TestGroup = {
 
   async 'takes a job out of earlier plans'(fixture) {
     const ids = [await fixture.add({ delayMs: HOUR_MS })];
-    const { asOf } = (await fixture.store.plan?.({ ids })) ?? fixture.skip('does not support plans');
+    const { asOf } = await fixture.store.plan({ ids });
     expect((await reschedule(fixture, { ids, asOf }, LATER_MS)).done).toBe(1);
     expect((await reschedule(fixture, { ids, asOf }, 0)).done).toBe(0);
   },

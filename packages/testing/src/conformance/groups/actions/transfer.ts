@@ -6,8 +6,7 @@ import { type Fixture, JOB, refOf } from '../../fixture.js';
 const BY = { actor: 'olga', reason: 'mail is slow today' };
 
 function transfer(fixture: Fixture, selection: Selection, queue: string, by: ActionOrigin = BY) {
-  const call = fixture.store.transfer?.bind(fixture.store) ?? fixture.skip('does not support transfer');
-  return call(selection, queue, by);
+  return fixture.store.transfer(selection, queue, by);
 }
 
 async function countsOf(fixture: Fixture, name: string) {

@@ -7,7 +7,7 @@ const UNTIL_DELETED = { dedupe: { key: KEY, until: 'deleted' } } as const;
 const FOR_AN_HOUR = { dedupe: { key: KEY, windowMs: 3_600_000 } };
 
 function holder(fixture: Fixture, queue = 'mail'): Promise<string | undefined> {
-  return fixture.store.keyHolder?.(queue, KEY) ?? fixture.skip('does not support keyHolder');
+  return fixture.store.keyHolder(queue, KEY);
 }
 
 async function expectFree(fixture: Fixture, queue = 'mail'): Promise<void> {
@@ -71,7 +71,7 @@ export const lastingKeyRules: TestGroup = {
     await expectFree(fixture);
     const ids = [await fixture.add(UNTIL_DELETED)];
     for (const queue of ['print', 'mail']) {
-      await (fixture.store.transfer?.({ ids }, queue, BY) ?? fixture.skip('does not support transfer'));
+      await fixture.store.transfer({ ids }, queue, BY);
       await expectFree(fixture, queue);
     }
   },
@@ -126,12 +126,11 @@ export const lastingKeyRules: TestGroup = {
   },
 
   async 'a filter finds every job that was enqueued with a key'(fixture) {
-    fixture.needs('filtersRelations');
     const ids = [await fixture.dead({ dedupe: { key: KEY } }), await fixture.add({ dedupe: { key: KEY } })];
     await fixture.enqueue({}, { dedupe: { key: 'Order 7' } }, { dedupe: { key: 'order 70' } });
     const { rows } = await fixture.store.browse({ key: KEY }, { limit: 10 });
     expect(rows.map(({ id }) => id)).toEqual(ids.toReversed());
-    const { asOf } = await (fixture.store.plan?.({ all: { key: KEY } }) ?? fixture.skip('does not support plans'));
+    const { asOf } = await fixture.store.plan({ all: { key: KEY } });
     const outcome = await fixture.store.cancel({ all: { state: 'ready', key: KEY }, asOf, limit: 10 }, BY);
     expect(outcome).toMatchObject({ matched: 1, done: 1 });
   },

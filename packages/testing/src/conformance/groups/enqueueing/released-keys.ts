@@ -11,13 +11,12 @@ const BRIEF_MS = 20;
 const untilDeleted = (key: string) => ({ dedupe: { key, until: 'deleted' } }) as const;
 
 function holder(fixture: Fixture, key: string, queue = JOB.queue): Promise<string | undefined> {
-  return fixture.store.keyHolder?.(queue, key) ?? fixture.skip('does not support keyHolder');
+  return fixture.store.keyHolder(queue, key);
 }
 
 async function retain(fixture: Fixture, bounds: Partial<RetentionBounds>): Promise<void> {
-  fixture.needs('storedRetention');
   const value = JSON.stringify({ completed: bounds, dead: bounds });
-  await fixture.store.commit!({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey(JOB.queue), value }] });
+  await fixture.store.commit({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey(JOB.queue), value }] });
 }
 
 /** Enqueues a job that must take the key. It is delayed, so that no later claim returns it. */

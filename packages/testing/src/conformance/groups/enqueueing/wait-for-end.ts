@@ -7,7 +7,7 @@ const BY = { actor: 'olga' };
 const MISSING = { state: 'missing' };
 
 function waitForEnd(fixture: Fixture, id: string, queue = JOB.queue, signal?: AbortSignal): Promise<JobEnd> {
-  return fixture.store.waitForEnd?.(queue, id, signal) ?? fixture.skip('does not support waitForEnd');
+  return fixture.store.waitForEnd(queue, id, signal);
 }
 
 export const waitForEndRules: TestGroup = {

@@ -116,7 +116,7 @@ export const commitJobRules = entryTests({
 
   async 'report a cancelled lease to its worker'(entries, fixture) {
     const reported: LeaseRef[] = [];
-    const stop = fixture.onLeasesCancelled((leases) => reported.push(...leases));
+    const stop = fixture.store.onLeasesCancelled((leases) => reported.push(...leases));
     const leased = await fixture.leased();
     await entries.write([{ key: 'a' }], { cancel: { ids: [leased.id], by: BY } });
     await fixture.eventually(async () => expect(reported).toEqual([refOf(leased)]));
@@ -124,11 +124,10 @@ export const commitJobRules = entryTests({
   },
 
   async 'release their dedupe key and end a wait when they are cancelled'(entries, fixture) {
-    const waitForEnd = fixture.store.waitForEnd?.bind(fixture.store) ?? fixture.skip('does not support waitForEnd');
     await entries.put({ key: 'a' });
     const id = await fixture.add({ dedupe: { key: 'k' } });
     const ended: unknown[] = [];
-    const waiting = waitForEnd(JOB.queue, id).then((end) => ended.push(end));
+    const waiting = fixture.store.waitForEnd(JOB.queue, id).then((end) => ended.push(end));
     await fixture.time.settle();
     await entries.write([{ key: 'a' }], { cancel: { ids: [id], by: BY } });
     await fixture.eventually(async () => expect(ended).toMatchObject([{ state: 'cancelled' }]));

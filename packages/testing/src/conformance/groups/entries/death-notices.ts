@@ -26,7 +26,6 @@ async function copies(fixture: Fixture): Promise<(DeathCopy | undefined)[]> {
 
 export const deathNoticeRules: TestGroup = {
   async 'is written and announced when the last lease expires, but not for a retry or a call of fail'(fixture) {
-    fixture.needs('deathNotices');
     let calls = 0;
     new EntryFixture(fixture).store.onEntriesChanged(DEATHS_NAMESPACE, () => calls++);
     await fixture.dead();
@@ -40,7 +39,6 @@ export const deathNoticeRules: TestGroup = {
   },
 
   async 'is written once if a crash ends the last attempt'(fixture) {
-    fixture.needs('deathNotices');
     const { id } = await fixture.leased({ maxAttempts: 1 }, { leaseMs: 2 * fixture.time.graceMs + 100 });
     await fixture.reopen('killed');
     await fixture.eventually(async () => expect(await deaths(fixture)).toHaveLength(1));
@@ -49,8 +47,6 @@ export const deathNoticeRules: TestGroup = {
   },
 
   async 'is written each time that a decision fails a job, and outlasts the job'(fixture) {
-    fixture.needs('deathNotices');
-    fixture.needs('endNotices');
     const flows = new FlowFixture(fixture);
     await flows.decide('cancel', await flows.suspended());
     const id = await flows.failed();
@@ -61,8 +57,6 @@ export const deathNoticeRules: TestGroup = {
   },
 
   async 'has a copy of the payload, headers and timeout of a job that retention then deletes'(fixture) {
-    fixture.needs('deathNotices');
-    fixture.needs('endNotices');
     fixture.needsRetention();
     const queue = 'keeps a second';
     const text = { payload: '"é😀"', headers: { tenant: 'ü' }, timeoutMs: 5000 };
@@ -76,7 +70,6 @@ export const deathNoticeRules: TestGroup = {
   },
 
   async 'has a copy if a crash ends the last attempt of a job that retention then deletes'(fixture) {
-    fixture.needs('deathNotices');
     fixture.needsRetention();
     const leaseMs = 2 * fixture.time.graceMs + 100;
     const { id, payload } = await fixture.leased({ queue: 'keeps a second', maxAttempts: 1 }, { leaseMs });

@@ -4,11 +4,10 @@ import type {
   EntriesByPrefix,
   Entry,
   EntryPage,
-  EntryStore,
   EntryWrite,
+  JobStore,
   WrittenEntry,
 } from '@holdfast/contract';
-import { supportsEntries } from '@holdfast/contract/rules';
 import { type Fixture, present, type TestGroup } from '../../fixture.js';
 
 export const NAMESPACE = 'notes';
@@ -26,10 +25,9 @@ export class EntryFixture {
     this.#fixture = fixture;
   }
 
-  /** The current store, which changes when it is reopened. Skips the test if it has no entries. */
-  get store(): EntryStore {
-    const { store } = this.#fixture;
-    return supportsEntries(store) ? store : this.#fixture.skip('does not support entries');
+  /** The current store, which changes when it is reopened. */
+  get store(): JobStore {
+    return this.#fixture.store;
   }
 
   commit(writes: readonly TestWrite[], rest: Omit<Commit, 'writes'> = {}): Promise<CommitResult> {

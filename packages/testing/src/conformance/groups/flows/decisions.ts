@@ -1,4 +1,3 @@
-import { supportsLimits } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { CONFLICT } from '../entries/entry-fixture.js';
 import { BY, DEPENDENCY_DEAD, flowTests, HOUR_MS } from './flow-fixture.js';
@@ -62,7 +61,6 @@ export const decisionRules = flowTests({
   },
 
   async 'is skipped for a follower'(flows, fixture) {
-    if (!supportsLimits(fixture.store)) fixture.skip('does not support limits');
     const dedupe = { key: 'k', onConflict: 'debounce' } as const;
     await fixture.leased({ dedupe }, { leaseMs: HOUR_MS });
     const follower = await fixture.add({ dedupe });
@@ -134,24 +132,26 @@ export const failedJobRules = flowTests({
   },
 
   async 'ends waitForEnd with its error'(flows, fixture) {
-    const waitForEnd = fixture.store.waitForEnd?.bind(fixture.store) ?? fixture.skip('does not support waitForEnd');
     const [failed, cancelled] = [await flows.suspended(), await flows.suspended()];
-    const ends = Promise.all([waitForEnd('mail', failed), waitForEnd('mail', cancelled)]);
+    const ends = Promise.all([fixture.store.waitForEnd('mail', failed), fixture.store.waitForEnd('mail', cancelled)]);
     await fixture.time.settle();
     await flows.decide('fail', failed);
     await flows.decide('cancel', cancelled);
     const dead = { state: 'dead', lastError: DEPENDENCY_DEAD };
-    expect([...(await ends), await waitForEnd('mail', failed)]).toEqual([dead, { state: 'cancelled' }, dead]);
+    expect([...(await ends), await fixture.store.waitForEnd('mail', failed)]).toEqual([
+      dead,
+      { state: 'cancelled' },
+      dead,
+    ]);
   },
 
   async 'is in a dead group until it is revived'(flows, fixture) {
-    const deadGroups = fixture.store.deadGroups?.bind(fixture.store) ?? fixture.skip('does not support deadGroups');
     const ids = [await flows.failed(), await flows.failed()];
-    expect((await deadGroups({}, { limit: 10 })).groups.map(({ samples }) => samples.toSorted())).toEqual([
-      ids.toSorted(),
-    ]);
+    expect((await fixture.store.deadGroups({}, { limit: 10 })).groups.map(({ samples }) => samples.toSorted())).toEqual(
+      [ids.toSorted()],
+    );
     await flows.decide('suspend', ...ids);
-    expect((await deadGroups({}, { limit: 10 })).groups).toEqual([]);
+    expect((await fixture.store.deadGroups({}, { limit: 10 })).groups).toEqual([]);
   },
 
   async 'is skipped by redrive, and by decisions to end it'(flows, fixture) {
@@ -206,10 +206,9 @@ export const failedJobRules = flowTests({
 
   async 'is neither counted nor deleted by retention if it is a member of a flow'(flows, fixture) {
     fixture.needsRetention();
-    const retention = await fixture.store.retentionInForce?.();
-    if (retention === undefined) fixture.skip('does not report its retention');
+    const retention = await fixture.store.retentionInForce();
     const [queue, flow] = ['keeps two', 'f'.repeat(24)];
-    expect(retention?.queues[queue]?.dead.count).toBe(2);
+    expect(retention.queues[queue]?.dead.count).toBe(2);
     const ids: string[] = [];
     for (const noticeTag of [`${flow}.0`, flow, flow, flow, `${flow}.1.key`]) {
       ids.push(await flows.failed({ queue, noticeTag }));

@@ -1,5 +1,5 @@
 import type { CommitJob, Decision, Entry, GroupDefaults, JobId, LeasedJob } from '@holdfast/contract';
-import { NOTICES_NAMESPACE, type Notice, parseNotice, supportsLimits } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, type Notice, parseNotice } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { type Fixture, JOB, present, type TestGroup } from '../../fixture.js';
 import { EntryFixture } from '../entries/entry-fixture.js';
@@ -62,7 +62,6 @@ export class FlowFixture {
 
   /** Makes the groups of the default queue ordered. Skips the test if the store has no limits. */
   orderGroups(defaults: GroupDefaults = {}): Promise<void> {
-    if (!supportsLimits(this.#fixture.store)) this.#fixture.skip('does not support limits');
     return new LimitFixture(this.#fixture).limitGroups({ ordered: true, ...defaults });
   }
 
@@ -101,7 +100,6 @@ export function flowTests(
     Object.entries(tests).map(([title, test]) => [
       title,
       (fixture) => {
-        fixture.needs('endNotices');
         return test(new FlowFixture(fixture), fixture);
       },
     ]),

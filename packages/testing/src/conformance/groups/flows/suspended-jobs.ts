@@ -29,10 +29,9 @@ export const suspendedJobRules = flowTests({
   },
 
   async 'stays suspended when it is reprioritised or transferred'(flows, fixture) {
-    const transfer = fixture.store.transfer?.bind(fixture.store) ?? fixture.skip('does not support transfer');
     const id = await flows.suspended({ noticeTag: 'a' });
     expect((await fixture.store.reprioritise({ ids: [id] }, 7, BY)).done).toBe(1);
-    expect((await transfer({ ids: [id] }, 'print', BY)).done).toBe(1);
+    expect((await fixture.store.transfer({ ids: [id] }, 'print', BY)).done).toBe(1);
     expect(await fixture.claim({ queues: ['mail', 'print'] })).toEqual([]);
     expect(await fixture.job(id)).toMatchObject({ queue: 'print', priority: 7, suspended: true });
     const queues = await fixture.store.queues(['mail', 'print']);

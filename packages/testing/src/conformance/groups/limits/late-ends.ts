@@ -8,7 +8,7 @@ const SQS_CLIENT = { worker: 'sqs@127.0.0.1', leaseMs: 1000 };
 
 /** Skips the test for a store without `endJobs`, which need not follow the other rules in this file either. */
 function endJobsOf(fixture: Fixture): NonNullable<JobStore['endJobs']> {
-  return fixture.store.endJobs?.bind(fixture.store) ?? fixture.skip('does not support endJobs');
+  return fixture.store.endJobs.bind(fixture.store);
 }
 
 async function endsEveryState(fixture: Fixture, state: JobEnding['state']): Promise<void> {
@@ -38,7 +38,7 @@ export const endJobsRules: TestGroup = {
   async 'skips a job that has changed since the plan'(fixture) {
     const endJobs = endJobsOf(fixture);
     const ids = [await fixture.add()];
-    const { asOf } = present(await fixture.store.plan?.({ ids }));
+    const { asOf } = present(await fixture.store.plan({ ids }));
     await fixture.fail(await fixture.claimOne(), 0);
     expect(await endJobs({ ids, asOf }, { state: 'completed' }, BY)).toMatchObject({ done: 0 });
   },

@@ -1,6 +1,5 @@
 import type {
   ClaimRequest,
-  EntryStore,
   GroupDefaults,
   GroupLimits,
   Hold,
@@ -10,14 +9,13 @@ import type {
   LimiterLimits,
   LimitScope,
   LimitSettings,
-  LimitStore,
   LimitTarget,
   NewJob,
   QueueLimits,
   ScopeUsage,
   Selection,
 } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, limitKey, supportsEntries, supportsLimits } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { type Fixture, JOB, present, refOf, SWEEP_MS, type TestGroup } from '../../fixture.js';
 import { realTime } from '../../test-time.js';
@@ -47,8 +45,8 @@ export class LimitFixture {
   }
 
   /** The current store, which changes when it is reopened. */
-  get store(): JobStore & LimitStore & EntryStore {
-    return this.#fixture.store as JobStore & LimitStore & EntryStore;
+  get store(): JobStore {
+    return this.#fixture.store;
   }
 
   /** Writes the settings of a target, or deletes them. */
@@ -169,8 +167,7 @@ export class LimitFixture {
 
   /** Skips the test if the store cannot transfer jobs. */
   async transferToPrint(selection: Selection): Promise<void> {
-    if (this.store.transfer === undefined) this.#fixture.skip('does not support transfer');
-    else await this.store.transfer(selection, 'print', BY);
+    await this.store.transfer(selection, 'print', BY);
   }
 
   async usage(scope: LimitScope): Promise<ScopeUsage> {
@@ -203,12 +200,8 @@ export class LimitFixture {
 export function limitTests(
   tests: Readonly<Record<string, (limits: LimitFixture, fixture: Fixture) => Promise<void>>>,
 ): TestGroup {
-  const supported = (fixture: Fixture) =>
-    supportsLimits(fixture.store) && supportsEntries(fixture.store)
-      ? new LimitFixture(fixture)
-      : fixture.skip('does not support limits');
   return Object.fromEntries(
-    Object.entries(tests).map(([title, test]) => [title, (fixture) => test(supported(fixture), fixture)]),
+    Object.entries(tests).map(([title, test]) => [title, (fixture) => test(new LimitFixture(fixture), fixture)]),
   );
 }
 

@@ -16,7 +16,6 @@ function markTests(tests: Parameters<typeof limitTests>[0]): TestGroup {
     Object.entries(limitTests(tests)).map(([title, test]) => [
       title,
       (fixture) => {
-        fixture.needs('jobMarks');
         return test(fixture);
       },
     ]),
@@ -194,8 +193,7 @@ export const markedGroupRules = markTests({
     expect(await limits.drain()).toBe('A2 A4 A1 A3');
   },
 
-  async 'keeps a marked job first when it is moved to the back'(limits, fixture) {
-    fixture.needs('endNotices');
+  async 'keeps a marked job first when it is moved to the back'(limits) {
     const { id } = await overtake(limits);
     await limits.store.commit({ writes: [WRITE], moveToBack: [id] });
     await limits.store.runNow({ ids: [id] }, BY);
@@ -263,7 +261,7 @@ export const markedKeyRules = markTests({
   },
 
   async 'finds a marked job before its follower, whether it waits or runs'(limits, fixture) {
-    const holder = () => fixture.store.keyHolder?.('mail', 'k') ?? fixture.skip('does not support keyHolder');
+    const holder = () => fixture.store.keyHolder('mail', 'k');
     const lease = await fixture.leased(KEYED);
     const follower = await fixture.add(DEBOUNCED);
     expect(await holder()).toBe(follower);
@@ -354,8 +352,8 @@ export const markedRetryRules = markTests({
     const first = await dieMarked(limits, fixture);
     const newer = await fixture.leased(DEBOUNCED);
     await fixture.ack(newer);
-    const plan = await fixture.store.plan?.(first);
-    const planned = plan === undefined ? [] : [{ ...first, asOf: plan.asOf }];
+    const plan = await fixture.store.plan(first);
+    const planned = [{ ...first, asOf: plan.asOf }];
     for (const bulk of [{ all: { state: 'dead' } } as const, { ids: [...first.ids, newer.id] }, ...planned]) {
       expect(await limits.store.redrive(bulk, BY)).toMatchObject({ done: 0, skipped: { dead: 1 } });
     }
@@ -365,7 +363,6 @@ export const markedRetryRules = markTests({
 
   async 'is listed as superseded in a plan, until the newer job is cancelled'(limits, fixture) {
     const { store } = fixture;
-    if (store.plan === undefined) return fixture.skip('does not support plan');
     const first = await dieMarked(limits, fixture);
     const ids = [...first.ids, await fixture.dead({ dedupe: { key: 'other' } })];
     expect(await store.plan({ ids })).not.toHaveProperty('superseded');

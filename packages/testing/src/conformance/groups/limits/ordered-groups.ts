@@ -58,8 +58,7 @@ export const orderedGroupRules = limitTests({
     expect(await limits.claim({ names: ['send'] })).toBe('A2');
   },
 
-  async 'waits if a claim excludes the name of its head'(limits, fixture) {
-    fixture.needs('excludesNames');
+  async 'waits if a claim excludes the name of its head'(limits) {
     await limits.limitGroups(ORDERED);
     await limits.add('A1', { name: 'bounce' });
     await limits.add('A2 B1');

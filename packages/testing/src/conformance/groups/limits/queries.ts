@@ -47,7 +47,7 @@ export const groupFieldRules = limitTests({
     const all = { queue: 'mail', group: 'A', state: 'ready' } as const;
     const { rows, scan } = await limits.store.browse(all, { limit: 10 });
     expect([rows.map(({ id }) => id), scan?.exhausted]).toEqual([limits.select('A2 A1').ids, true]);
-    const { asOf, matched } = (await limits.store.plan?.({ all })) ?? fixture.skip('does not support plan');
+    const { asOf, matched } = await limits.store.plan({ all });
     expect(matched).toEqual({ value: 2, relation: 'exact' });
     expect(await limits.store.cancel({ all, asOf, limit: 10 }, BY)).toMatchObject({ done: 2 });
     expect(await fixture.claimedIds()).toHaveLength(3);

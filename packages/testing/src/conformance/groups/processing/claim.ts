@@ -90,7 +90,6 @@ export const claimRules: TestGroup = {
   },
 
   async 'leaves out the excluded names, however many of their jobs are ahead'(fixture) {
-    fixture.needs('excludesNames');
     await fixture.enqueue(...Array.from({ length: 50 }, () => ({ name: 'bounce' })));
     const others = await fixture.enqueue({ name: 'send' }, { name: 'Bounce' }, { name: 'prune' });
     const exceptNames = ['bounce', 'nothing'];

@@ -16,7 +16,7 @@ function numbered(from: number, to: number) {
 }
 
 async function note(fixture: Fixture, ref: LeaseRef, reported: Omit<NoteItem, keyof LeaseRef>) {
-  return (await fixture.note([{ ...refOf(ref), ...reported }]))[0];
+  return (await fixture.store.note([{ ...refOf(ref), ...reported }]))[0];
 }
 
 async function attempts(fixture: Fixture, id: string) {
@@ -105,10 +105,10 @@ export const noteRules: TestGroup = {
       ...ref,
       progress: `${index}`,
     }));
-    expect(await fixture.note(items)).toEqual(['ok', 'stale', 'stale', 'ok']);
+    expect(await fixture.store.note(items)).toEqual(['ok', 'stale', 'stale', 'ok']);
     expect((await fixture.job(one.id)).progress).toBe('0');
     expect((await fixture.job(three.id)).progress).toBe('3');
-    expect(await fixture.note([])).toEqual([]);
+    expect(await fixture.store.note([])).toEqual([]);
   },
 
   async 'retain the newest lines of a job and count the dropped ones'(fixture) {
@@ -164,7 +164,7 @@ export const noteRules: TestGroup = {
       { id: job.id, token: untyped<string>(7) },
     ];
     for (const item of bad) {
-      await expect(fixture.note([{ ...ref, progress: '1' }, item])).rejects.toThrow(InvalidArgumentError);
+      await expect(fixture.store.note([{ ...ref, progress: '1' }, item])).rejects.toThrow(InvalidArgumentError);
     }
     expect((await fixture.job(job.id)).progress).toBeUndefined();
   },

@@ -84,7 +84,6 @@ export const waitingRules: TestGroup = {
   },
 
   async 'ignores the excluded names, and receives a name that is new'(fixture) {
-    fixture.needs('excludesNames');
     const waiting = await waitingClaim(fixture, { exceptNames: ['bounce'] });
     await fixture.add({ name: 'bounce' });
     await fixture.time.settle();

@@ -25,8 +25,7 @@ async function allIds(
 export const browsingRules: TestGroup = {
   async 'lists the names of the jobs in a queue, or in all but the internal ones'(fixture) {
     const { store } = fixture;
-    if ((await store.jobNames?.({})) === undefined) fixture.skip('does not support jobNames');
-    const namesIn = async (filter: { queue?: string }) => (await store.jobNames?.(filter))?.toSorted();
+    const namesIn = async (filter: { queue?: string }) => (await store.jobNames(filter)).toSorted();
     await fixture.ack(await fixture.leased({ name: 'close' }));
     await fixture.enqueue({ name: 'send' }, { name: 'Send' }, { name: 'send' }, { queue: 'images', name: 'größe' });
     await fixture.enqueue({ queue: 'images', name: 'send' }, { queue: 'holdfast.notes', name: 'note' });

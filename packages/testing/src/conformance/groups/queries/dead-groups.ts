@@ -20,8 +20,7 @@ async function dead(fixture: Fixture, error: JobError, queue = 'mail', name = 's
 }
 
 async function groups(fixture: Fixture, filter: DeadGroupFilter = {}, limit = 50, cursor?: string) {
-  const list = fixture.store.deadGroups?.bind(fixture.store) ?? fixture.skip('does not support deadGroups');
-  return list(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
+  return fixture.store.deadGroups(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
 }
 
 export const deadGroupRules: TestGroup = {
@@ -121,19 +120,23 @@ export const deadGroupRules: TestGroup = {
 
   async 'finds groups by fingerprint and by their last death'(fixture) {
     const { store } = fixture;
-    const find = store.findDeadGroups?.bind(store) ?? fixture.skip('does not support findDeadGroups');
     await dead(fixture, FULL);
     await dead(fixture, FULL, 'print');
     await fixture.time.advance(1000);
     const lastDeadFromMs = (await fixture.job(await dead(fixture, GONE))).updatedAtMs;
     const latest = await dead(fixture, FULL_TOO);
-    expect(await find({ lastDeadFromMs, limit: 1 })).toEqual(await groups(fixture, {}, 1));
+    expect(await store.findDeadGroups({ lastDeadFromMs, limit: 1 })).toEqual(await groups(fixture, {}, 1));
     await store.remove({ ids: [latest] }, BY);
     const gone = await groups(fixture, { errorClass: GONE.class });
-    expect(await find({ lastDeadFromMs, limit: 1 })).toEqual(gone);
-    expect(await find({ fingerprints: ['1-0', errorKind(GONE).fingerprint], limit: 10_000 })).toEqual(gone);
-    expect(await find({ fingerprints: [], limit: 1 })).toMatchObject({ groups: [] });
-    expect(await find({ cursor: '0.1-0', limit: 1 })).toMatchObject({ groups: [], total: { value: 2 } });
+    expect(await store.findDeadGroups({ lastDeadFromMs, limit: 1 })).toEqual(gone);
+    expect(await store.findDeadGroups({ fingerprints: ['1-0', errorKind(GONE).fingerprint], limit: 10_000 })).toEqual(
+      gone,
+    );
+    expect(await store.findDeadGroups({ fingerprints: [], limit: 1 })).toMatchObject({ groups: [] });
+    expect(await store.findDeadGroups({ cursor: '0.1-0', limit: 1 })).toMatchObject({
+      groups: [],
+      total: { value: 2 },
+    });
   },
 
   async 'lists and counts the jobs of a group'(fixture) {

@@ -11,8 +11,7 @@ const TICK_MS = 20;
 /** The store's `lastAttempts`. Skips the test if the store does not support it. */
 async function readerOf(fixture: Fixture): Promise<(...ids: JobId[]) => Promise<LastAttempt[]>> {
   const { store } = fixture;
-  if ((await store.lastAttempts?.([])) === undefined) fixture.skip('does not support lastAttempts');
-  return async (...ids) => present(await store.lastAttempts?.(ids));
+  return async (...ids) => present(await store.lastAttempts(ids));
 }
 
 /** The duration that the job's timeline shows. */
@@ -72,13 +71,13 @@ export const durationRules: TestGroup = {
   async 'has no duration for a job that is running or has never started'(fixture) {
     const read = await readerOf(fixture);
     const first = await fixture.leased();
-    await fixture.note([{ ...refOf(first), progress: '10' }]);
+    await fixture.store.note([{ ...refOf(first), progress: '10' }]);
     await fixture.fail(first, 0);
     const running = await fixture.claimOne();
     const [waiting, cancelled] = [await fixture.add(), await fixture.add()];
     await fixture.store.cancel({ ids: [cancelled] }, BY);
     expect(await read(running.id, waiting, cancelled, 'unknown')).toEqual([{}, {}, {}, {}]);
-    await fixture.note([{ ...refOf(running), progress: '20' }]);
+    await fixture.store.note([{ ...refOf(running), progress: '20' }]);
     expect(await read('unknown', running.id)).toEqual([{}, { progress: '20' }]);
     expect(await found(fixture, { durationMinMs: 0 })).toEqual([]);
     expect(await found(fixture, { durationMaxMs: HOUR_MS })).toEqual([]);
@@ -115,16 +114,14 @@ export const durationRules: TestGroup = {
     expect(page).toMatchObject({ rows: [{ id: slowest }, { id: slow }], scan: { scanned: 4, exhausted: true } });
     expect(await found(fixture, { durationMinMs, durationMaxMs: durationMinMs - 2 })).toEqual([]);
     expect(await found(fixture, { durationMinMs, queue: 'mail', errorText: 'no such text' })).toEqual([]);
-    fixture.needs('searchesText');
     expect(await found(fixture, { durationMinMs, text: 'red', queue: 'mail', state: 'dead' })).toEqual([slow]);
   },
 
   async 'plans and acts on exactly the jobs of a duration'(fixture) {
     await readerOf(fixture);
-    const plan = fixture.store.plan?.bind(fixture.store) ?? fixture.skip('does not support plan');
     const ids = await deadAtIntervals(fixture, ['1', '2']);
     const all = { state: 'dead', durationMinMs: await loggedMs(fixture, present(ids[1])) } as const;
-    const { asOf, samples } = await plan({ all });
+    const { asOf, samples } = await fixture.store.plan({ all });
     expect(samples).toEqual([ids[1]]);
     await fixture.store.redrive({ all, asOf, limit: 10 }, BY);
     expect(await Promise.all(ids.map((id) => fixture.state(id)))).toEqual(['dead', 'ready']);

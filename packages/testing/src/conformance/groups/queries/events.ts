@@ -116,7 +116,7 @@ export const eventRules: TestGroup = {
   },
 
   async 'let a subscriber stop while it is waiting'(fixture) {
-    const events = fixture.events()[Symbol.asyncIterator]();
+    const events = fixture.store.events()[Symbol.asyncIterator]();
     const next = events.next();
     await fixture.time.settle();
     await events.return?.();
@@ -126,10 +126,10 @@ export const eventRules: TestGroup = {
 
   async 'reject an invalid cursor or kind'(fixture) {
     const events = fixture.listen();
-    expect(() => fixture.store.events?.({ after: 'yesterday' })).toThrow(
+    expect(() => fixture.store.events({ after: 'yesterday' })).toThrow(
       expect.objectContaining({ code: 'CURSOR_INVALID' }),
     );
-    expect(() => fixture.store.events?.({ kinds: ['done'] as never })).toThrow(
+    expect(() => fixture.store.events({ kinds: ['done'] as never })).toThrow(
       expect.objectContaining({ code: 'INVALID_ARGUMENT' }),
     );
     events.stop.abort();
@@ -141,6 +141,6 @@ export const eventRules: TestGroup = {
     await fixture.time.settle();
     await fixture.store.close();
     await ended;
-    expect(() => fixture.store.events?.()).toThrow(expect.objectContaining({ code: 'STORE_CLOSED' }));
+    expect(() => fixture.store.events()).toThrow(expect.objectContaining({ code: 'STORE_CLOSED' }));
   },
 };

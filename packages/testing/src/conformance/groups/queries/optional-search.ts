@@ -23,7 +23,6 @@ async function nestedIds(fixture: Fixture): Promise<{ complete: string; short: s
 /** Tests of the optional browsing capabilities. Each is skipped unless the store declares its capability. */
 export const optionalSearchRules: TestGroup = {
   async 'returns a full first page of old jobs, whatever scanMax is'(fixture) {
-    fixture.needs('fillsPages');
     const old = await addMany(fixture, 3, { queue: 'print', name: 'label' });
     await addMany(fixture, 100);
     const firstPage = async (filter: JobFilter) =>
@@ -35,7 +34,6 @@ export const optionalSearchRules: TestGroup = {
   },
 
   async 'matches the id of an existing job exactly, and any other id as a prefix'(fixture) {
-    fixture.needs('fillsPages');
     const { complete, short, longer } = await nestedIds(fixture);
     expect(await found(fixture, { id: complete })).toEqual([complete]);
     expect(await found(fixture, { id: complete, state: 'ready', queue: 'mail', name: 'send' })).toEqual([complete]);
@@ -45,17 +43,14 @@ export const optionalSearchRules: TestGroup = {
   },
 
   async 'does not widen a selection by id when its job is deleted'(fixture) {
-    fixture.needs('fillsPages');
-    const plan = fixture.store.plan?.bind(fixture.store) ?? fixture.skip('does not support plan');
     const all = { state: 'ready', id: (await nestedIds(fixture)).complete } as const;
-    const { asOf, matched } = await plan({ all });
+    const { asOf, matched } = await fixture.store.plan({ all });
     expect(matched).toEqual({ value: 1, relation: 'exact' });
     expect(await fixture.store.remove({ all, asOf, limit: 100 }, BY)).toMatchObject({ done: 1 });
     expect(await fixture.store.remove({ all, asOf, limit: 100 }, BY)).toMatchObject({ done: 0 });
   },
 
   async 'finds text in the name, the payload and the last error'(fixture) {
-    fixture.needs('searchesText');
     const failed = await fixture.leased();
     await fixture.fail(failed, 'dead', { class: 'HookError', message: 'rejected\nno Receipt' });
     const named = await fixture.add({ name: 'send-receipt' });
@@ -69,7 +64,6 @@ export const optionalSearchRules: TestGroup = {
   },
 
   async 'finds text despite JSON escapes and decomposed accents'(fixture) {
-    fixture.needs('searchesText');
     const escaped = await fixture.add({ payload: String.raw`{"order":"471\u0031"}` });
     const composed = await fixture.add({ payload: '{"to":"Ren\u00e9e"}' });
     const decomposed = await fixture.add({ payload: '{"to":"Rene\u0301e"}' });
@@ -81,12 +75,10 @@ export const optionalSearchRules: TestGroup = {
   },
 
   async 'plans and acts on exactly the jobs that a text search finds'(fixture) {
-    fixture.needs('searchesText');
-    const plan = fixture.store.plan?.bind(fixture.store) ?? fixture.skip('does not support plan');
     const wanted = await fixture.add({ payload: '"order-7"' });
     const other = await fixture.add();
     const all = { state: 'ready', text: 'order-7' } as const;
-    const { asOf, samples } = await plan({ all });
+    const { asOf, samples } = await fixture.store.plan({ all });
     expect(samples).toEqual([wanted]);
     await fixture.store.cancel({ all, asOf, limit: 10 }, BY);
     expect([await fixture.state(wanted), await fixture.state(other)]).toEqual(['cancelled', 'ready']);
@@ -103,7 +95,6 @@ export const optionalSearchRules: TestGroup = {
   },
 
   async 'lists payloads on request only'(fixture) {
-    fixture.needs('listsPayloads');
     const payloads = ['{"to":"née"}', '', Uint8Array.of(0, 255)];
     await fixture.enqueue(...payloads.map((payload) => ({ payload })));
     for (const filter of [{}, { attemptsMin: 0 }]) {
@@ -115,11 +106,9 @@ export const optionalSearchRules: TestGroup = {
   },
 
   async 'leaves out the payloads above payloadBytesMax'(fixture) {
-    fixture.needs('listsPayloads');
     await fixture.enqueue({ payload: '"é"' }, { payload: '"né"' }, { payload: new Uint8Array(5) });
     for (const filter of [{}, { attemptsMin: 0 }]) {
       const { rows } = await fixture.store.browse(filter, { limit: 5, withPayload: true, payloadBytesMax: 4 });
-      if (rows.every(({ payload }) => payload !== undefined)) return fixture.skip('ignores payloadBytesMax');
       expect(rows.map(({ payload }) => payload)).toEqual([undefined, undefined, '"é"']);
     }
   },
@@ -170,7 +159,7 @@ export const optionalSearchRules: TestGroup = {
   async 'reads several jobs as it reads each one'(fixture) {
     const { store } = fixture;
     if (store.jobDetails === undefined) return fixture.skip('does not support jobDetails');
-    const keyed = { dedupe: { key: 'k', ...(store.keyHolder && { until: 'deleted' as const }) } };
+    const keyed = { dedupe: { key: 'k', until: 'deleted' as const } };
     const jobs = await fixture.enqueue(
       {},
       {},
@@ -180,7 +169,7 @@ export const optionalSearchRules: TestGroup = {
     );
     const ids = jobs.map(({ id }) => id);
     const [first, second] = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' });
-    await store.note?.([{ ...present(first), progress: '1' }]);
+    await store.note([{ ...present(first), progress: '1' }]);
     await store.ack([{ ...present(first), result: '"sent"' }]);
     // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     await store.fail([{ ...present(second), error: { class: 'Error', message: 'no' }, then: 'dead' }]);

@@ -10,8 +10,6 @@ function tickOf(key: string) {
 
 export const relationRules: TestGroup = {
   async 'finds the members of a flow and the jobs added to it'(fixture) {
-    fixture.needs('filtersRelations');
-    fixture.needs('endNotices');
     const flows = new FlowFixture(fixture);
     const added = await flows.leased('f1');
     await fixture.fail(added, 'dead');
@@ -26,7 +24,6 @@ export const relationRules: TestGroup = {
   },
 
   async 'finds the jobs of a schedule by its whole key'(fixture) {
-    fixture.needs('filtersRelations');
     const report = await fixture.add(tickOf('report'));
     const quoted = await fixture.add(tickOf('"née" report'));
     await fixture.enqueue(tickOf('Report'), { headers: { other: '1000 report' } }, {});
@@ -35,7 +32,6 @@ export const relationRules: TestGroup = {
   },
 
   async 'finds jobs by the worker of their latest attempt'(fixture) {
-    fixture.needs('filtersRelations');
     const worker = 'web:1';
     const running = await fixture.leased({}, { worker });
     const completed = await fixture.leased({}, { worker });
@@ -52,12 +48,10 @@ export const relationRules: TestGroup = {
   },
 
   async 'plans and acts on exactly the jobs of a schedule'(fixture) {
-    fixture.needs('filtersRelations');
-    const plan = fixture.store.plan?.bind(fixture.store) ?? fixture.skip('does not support plan');
     const wanted = await fixture.add(tickOf('report'));
     const other = await fixture.add();
     const all = { state: 'ready', schedule: 'report' } as const;
-    const { asOf, samples } = await plan({ all });
+    const { asOf, samples } = await fixture.store.plan({ all });
     expect(samples).toEqual([wanted]);
     await fixture.store.cancel({ all, asOf, limit: 10 }, BY);
     expect([await fixture.state(wanted), await fixture.state(other)]).toEqual(['cancelled', 'ready']);

@@ -144,11 +144,9 @@ export const searchingRules: TestGroup = {
   },
 
   async 'lists the workers that have claimed'(fixture) {
-    const workers = fixture.store.workers?.bind(fixture.store);
-    if (workers === undefined) return fixture.skip('does not support workers');
     await fixture.leased({}, { worker: 'w2', limit: 1 });
     await fixture.claim({ queues: ['print'], worker: 'w1', limit: 7, names: ['a', 'b'] });
-    const seen = await workers();
+    const seen = await fixture.store.workers();
     expect(seen).toMatchObject([
       { name: 'w1', queues: ['print'], names: ['a', 'b'], busy: 0, free: 7, waiting: false },
       { name: 'w2', queues: ['mail'], busy: 1 },
@@ -157,26 +155,22 @@ export const searchingRules: TestGroup = {
   },
 
   async 'counts a worker as seen when its waiting claim receives a job'(fixture) {
-    const workers = fixture.store.workers?.bind(fixture.store);
-    if (workers === undefined) return fixture.skip('does not support workers');
     const claim = fixture.claim({ limit: 1, waitMs: 60_000 });
     await fixture.time.advance(1000);
     await fixture.add();
     const { enqueuedAtMs } = present((await claim)[0]);
     // A SQL store converts between two clocks, which is off by the duration of a query.
-    expect((await workers())[0]?.lastSeenAtMs).toBeGreaterThan(enqueuedAtMs - 700);
+    expect((await fixture.store.workers())[0]?.lastSeenAtMs).toBeGreaterThan(enqueuedAtMs - 700);
   },
 
   async 'reports the free slots of a worker as its concurrency minus its running jobs'(fixture) {
-    const workers = fixture.store.workers?.bind(fixture.store);
-    if (workers === undefined) return fixture.skip('does not support workers');
     await fixture.enqueue({}, {}, {});
     const worker = { worker: 'w1', concurrency: 3 };
     const first = await fixture.claim({ ...worker, limit: 2 });
-    expect(await workers()).toMatchObject([{ busy: 2, free: 1 }]);
+    expect(await fixture.store.workers()).toMatchObject([{ busy: 2, free: 1 }]);
     await fixture.claim({ ...worker, limit: 1 });
-    expect(await workers()).toMatchObject([{ busy: 3, free: 0 }]);
+    expect(await fixture.store.workers()).toMatchObject([{ busy: 3, free: 0 }]);
     await fixture.store.ack(first.map(({ id, token }) => ({ id, token })));
-    expect(await workers()).toMatchObject([{ busy: 1, free: 2 }]);
+    expect(await fixture.store.workers()).toMatchObject([{ busy: 1, free: 2 }]);
   },
 };

@@ -36,7 +36,7 @@ async function expectKeptUntil(fixture: Fixture, deadlineMs: number, id: string,
 
 async function storeRetention(fixture: Fixture, queue: string | undefined, options: RetentionOptions | null) {
   const value = options && JSON.stringify(options);
-  await fixture.store.commit!({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey(queue), value }] });
+  await fixture.store.commit({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey(queue), value }] });
 }
 
 export const retentionRules: TestGroup = {
@@ -69,7 +69,6 @@ export const retentionRules: TestGroup = {
 
   async 'applies the stored retention of a queue, across restarts and until it is deleted'(fixture) {
     fixture.needsRetention();
-    fixture.needs('storedRetention');
     const [queue, three] = ['keeps two', { count: 3 }];
     await storeRetention(fixture, queue, { completed: three, cancelled: three, dead: three });
     const ids: string[] = [];
@@ -84,7 +83,6 @@ export const retentionRules: TestGroup = {
   },
 
   async 'applies a newly stored retention of the store to jobs that have finished'(fixture) {
-    fixture.needs('storedRetention');
     const ids: string[] = [];
     for (const [, end] of ALL) for (const payload of ['older', 'newer']) ids.push(await end(fixture, { payload }));
     await storeRetention(fixture, undefined, { completed: { count: 0 }, cancelled: { bytes: 5 }, dead: { count: 1 } });

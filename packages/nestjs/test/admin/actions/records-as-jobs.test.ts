@@ -3,7 +3,7 @@ import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryDirectory } from '../../temporary-directory.js';
 import { startAdminApp } from '../admin-app.js';
-import { withoutEntries } from '../test-store.js';
+import { moveRecordsToJobs } from '../test-store.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -26,14 +26,13 @@ async function serve(store: JobStore, now: () => number) {
   };
 }
 
-/** Two servers on one store, as during a rolling deployment. `old` keeps everything as jobs. */
-async function startServers() {
+async function startServer() {
   const store = await openLogStore({ directory: temporaryDirectory() });
   onTestFinished(() => store.close());
   const ids = (await store.enqueue(Array.from({ length: 20 }, () => JOB))).map(({ id }) => id);
   let nowMs = Date.now();
   const now = () => nowMs++;
-  return { store, ids, old: await serve(withoutEntries(store), now), current: await serve(store, now) };
+  return { store, ids, server: await serve(store, now) };
 }
 
 async function startBody(server: Server, kind: string, ids: readonly string[]) {
@@ -56,57 +55,56 @@ async function pausedQueues(server: Server, cursor?: string): Promise<unknown[]>
   return next === undefined ? queues : [...queues, ...(await pausedQueues(server, next))];
 }
 
-it('pauses, resumes and finishes an operation on a store without entries, and records each action', async () => {
-  const { old, ids } = await startServers();
-  const { id } = (await old.post('bulk/operations', await startBody(old, 'cancel', ids))).operation;
-  await old.post(`bulk/operations/${id}/pause`);
-  await reached(old, id, 'paused');
-  await old.post(`bulk/operations/${id}/resume`);
-  expect(await reached(old, id, 'done')).toMatchObject({ done: ids.length });
+it('resumes and finishes an operation that was stored as jobs, and records its outcome', async () => {
+  const { store, server, ids } = await startServer();
+  await server.post('bulk/operations', await startBody(server, 'remove', ids));
+  const [id] = await moveRecordsToJobs(store, { startsAtMs: 0, status: 'paused', requested: undefined });
+  await server.post(`bulk/operations/${id}/resume`);
+  expect(await reached(server, id, 'done')).toMatchObject({ done: ids.length });
   await vi.waitFor(async () =>
-    expect((await old.get('activity')).entries).toMatchObject([
+    expect((await server.get('activity')).entries).toMatchObject([
       { act: 'bulk resume' },
-      { act: 'bulk pause' },
-      { act: 'bulk cancel', status: 'done' },
+      { act: 'bulk remove', status: 'done' },
     ]),
   );
 }, 30_000);
 
 it('lists the audit entries of both formats in one order', async () => {
-  const { old, current } = await startServers();
-  for (const [index, server] of [old, old, current, old, current, current, old].entries()) {
+  const { store, server } = await startServer();
+  for (let index = 0; index < 7; index++) {
     await server.post('queues/pause', { queue: `q${index}` });
+    if (index === 3) await moveRecordsToJobs(store);
   }
-  expect(await pausedQueues(current)).toEqual(['q6', 'q5', 'q4', 'q3', 'q2', 'q1', 'q0']);
-  expect(await pausedQueues(old)).toEqual(['q6', 'q3', 'q1', 'q0']);
+  expect(await pausedQueues(server)).toEqual(['q6', 'q5', 'q4', 'q3', 'q2', 'q1', 'q0']);
   for (const cursor of ['nonsense', 'a.eA.', 'a..eA', 'a.']) {
-    const { body } = await current.http.get(`${API}/activity?cursor=${cursor}`);
+    const { body } = await server.http.get(`${API}/activity?cursor=${cursor}`);
     expect([cursor, body.code]).toEqual([cursor, 'CURSOR_INVALID']);
   }
 });
 
 it('lists the operations of both formats in one order, and aborts either', async () => {
-  const { old, current, ids } = await startServers();
-  const body = await startBody(old, 'remove', ids);
-  const started: string[] = [];
-  for (const server of [old, current, old]) started.unshift((await server.post('bulk/operations', body)).operation.id);
-  for (const id of started) await current.post(`bulk/operations/${id}/abort`);
-  expect((await current.get('bulk/operations')).operations).toMatchObject(
+  const { store, server, ids } = await startServer();
+  const body = await startBody(server, 'remove', ids);
+  await server.post('bulk/operations', body);
+  const started = await moveRecordsToJobs(store);
+  started.unshift((await server.post('bulk/operations', body)).operation.id);
+  for (const id of started) await server.post(`bulk/operations/${id}/abort`);
+  expect((await server.get('bulk/operations')).operations).toMatchObject(
     started.map((id) => ({ id, status: 'aborted' })),
   );
-  expect((await old.get('bulk/operations')).operations).toMatchObject([{ status: 'aborted' }, { status: 'aborted' }]);
 });
 
 it('recognizes a repeated request whose first attempt was stored as jobs', async () => {
-  const { old, current, ids } = await startServers();
-  const start = { ...(await startBody(old, 'remove', ids)), requestId: 'r-1' };
-  const { operation } = await old.post('bulk/operations', start);
-  expect((await current.post('bulk/operations', start)).operation).toEqual(operation);
-  expect(await current.post('bulk/operations', { ...start, reason: 'other' })).toMatchObject({
+  const { store, server, ids } = await startServer();
+  const start = { ...(await startBody(server, 'remove', ids)), requestId: 'r-1' };
+  const { operation } = await server.post('bulk/operations', start);
+  const clone = () => server.post(`jobs/${ids[0]}/actions/clone`, { requestId: 'r-2' });
+  const copy = await clone();
+  const [id] = await moveRecordsToJobs(store);
+  expect((await server.post('bulk/operations', start)).operation).toEqual({ ...operation, id });
+  expect(await server.post('bulk/operations', { ...start, reason: 'other' })).toMatchObject({
     code: 'REQUEST_MISMATCH',
   });
-  const clone = (server: Server) => server.post(`jobs/${ids[0]}/actions/clone`, { requestId: 'r-2' });
-  const copy = await clone(old);
-  expect(await clone(current)).toMatchObject({ id: copy.id });
-  expect((await current.get('activity')).entries).toMatchObject([{ act: 'clone' }, { act: 'bulk remove' }]);
+  expect(await clone()).toMatchObject({ id: copy.id });
+  expect((await server.get('activity')).entries).toMatchObject([{ act: 'clone' }, { act: 'bulk remove' }]);
 });
