@@ -567,9 +567,6 @@ importers:
       '@holdfast/nestjs':
         specifier: workspace:^
         version: link:../packages/nestjs
-      '@holdfast/sql-store':
-        specifier: workspace:^
-        version: link:../packages/sql-store
       '@holdfast/store-mysql':
         specifier: workspace:^
         version: link:../packages/store-mysql

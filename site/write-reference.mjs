@@ -73,7 +73,7 @@ const TABLES = {
     }));
   },
   routes: async () => {
-    /** @type {{ API_ROUTES: { method: string, path: string, role: string, summary: string, deprecated?: true }[] }} */
+    /** @type {{ API_ROUTES: { method: string, path: string, role: string, summary: string }[] }} */
     const { API_ROUTES } = await built('nestjs/dist/admin/open-api/api-routes.js');
     return API_ROUTES.map(({ method, path, role, summary }) => ({
       Route: code(`${method.toUpperCase()} ${path.replace(/:(\w+)/g, '{$1}')}`),
@@ -178,7 +178,7 @@ function symbolOf(file, name) {
  * @typedef {{ symbol: ts.Symbol, type: ts.Type, isRequired: boolean, inVariants: (ts.Symbol | undefined)[] }} Property
  *
  * @param {readonly string[]} words Files, each followed by names of its types.
- * @returns {Property[]} the properties that are not deprecated, including those of only some members of a union
+ * @returns {Property[]} the properties, including those of only some members of a union
  */
 function propertiesOf(words) {
   /** @type {Map<string, Property>} */
@@ -196,7 +196,7 @@ function propertiesOf(words) {
       const inVariants = variants.map((variant) => variant.getProperty(symbol.name));
       const property = { symbol, type, isRequired: inVariants.every(isPresent), inVariants };
       if (name.startsWith('-')) properties.delete(symbol.name);
-      else if (type.flags & ts.TypeFlags.Never || tagOf(symbol, 'deprecated') !== undefined) continue;
+      else if (type.flags & ts.TypeFlags.Never) continue;
       else if (!properties.has(symbol.name)) properties.set(symbol.name, property);
     }
   }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { JobStore } from '@holdfast/contract';
-import { NodeFileSystem } from '@holdfast/core/log';
+import { NodeFileSystem } from '@holdfast/core/internal/log';
 import { createTar } from 'nanotar';
 import { backupSettings } from '../../packages/core/src/log-store/backup/backup-options.js';
 import { Copier } from '../../packages/core/src/log-store/backup/copier.js';

@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openInThreadStore } from '@holdfast/core/in-thread';
-import { NodeFileSystem } from '@holdfast/core/log';
+import { NodeFileSystem, openInThreadStore } from '@holdfast/core/internal/log';
 import { SeededRandom } from '@holdfast/testing';
 import { parseTar } from 'nanotar';
 import { temporaryDirectory } from '../demo/temporary-directory.js';

@@ -1,4 +1,5 @@
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AdminClient } from '../demo/admin-client.js';
 import { DemoProcess } from '../demo/demo-process.js';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { JobStore } from '@holdfast/contract';
-import { skipMysqlIds } from '@holdfast/store-mysql/moving';
-import { skipPostgresIds } from '@holdfast/store-postgres/moving';
+import { skipMysqlIds } from '@holdfast/store-mysql/internal/moving';
+import { skipPostgresIds } from '@holdfast/store-postgres/internal/moving';
 import { describe, expect, it, onTestFinished, type TestContext, vi } from 'vitest';
 import { type Database, MARIADB, POSTGRES, skipReason } from '../compatibility/restore-database.js';
 import { loadRelease, PREVIOUS_RELEASE as release, whyNotBuildable } from './build-release.js';

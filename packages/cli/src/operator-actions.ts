@@ -1,5 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { checkedActor } from '@holdfast/contract/rules';
+import { checkedActor } from '@holdfast/contract/internal';
 import { type ActingPerson, actingPerson, Operator } from '@holdfast/core/internal/operator';
 import type { CommandContext } from './command-context.js';
 

@@ -2,8 +2,7 @@
 // version, with that version built, and never regenerate the result. The clock and random source are fixed.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { openInThreadStore } from '@holdfast/core/in-thread';
-import { NodeFileSystem } from '@holdfast/core/log';
+import { NodeFileSystem, openInThreadStore } from '@holdfast/core/internal/log';
 
 const directory = join(import.meta.dirname, 'golden', process.argv[2] ?? '');
 if (process.argv[2] === undefined || existsSync(directory))

@@ -1,5 +1,5 @@
 import { type JobStore, StoreFailedError } from '@holdfast/contract';
-import { scheduleOfHeaders } from '@holdfast/contract/rules';
+import { scheduleOfHeaders } from '@holdfast/contract/internal';
 import { createScheduler, openLogStore, Queue } from '@holdfast/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { backfill } from '../src/schedules/backfill.js';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { JobStore } from '@holdfast/contract';
-import { scheduleOfHeaders } from '@holdfast/contract/rules';
+import { scheduleOfHeaders } from '@holdfast/contract/internal';
 import { openLogStore, Queue, Schedules, startScheduler } from '@holdfast/core';
 import { expect, it } from 'vitest';
 import { holdfast, scratchDirectory, until } from './harness/cli.js';

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type LogStore, openLogStore } from '@holdfast/core';
-import { createSegment, decodeSegmentHeader, NodeFileSystem } from '@holdfast/core/log';
+import { createSegment, decodeSegmentHeader, NodeFileSystem } from '@holdfast/core/internal/log';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { holdfast, scratchDirectory, segmentsOf } from './harness/cli.js';
 import { jobsOf } from './harness/job-log.js';

@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } fro
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { openLogStore } from '@holdfast/core';
-import { crc32c } from '@holdfast/core/log';
+import { crc32c } from '@holdfast/core/internal/log';
 import { describe, expect, it } from 'vitest';
 import { linesOf, start } from './harness/child.js';
 import { cutEnd, flipByte, holdfast, scratchDirectory, segmentsOf, stateOf } from './harness/cli.js';

@@ -1,6 +1,5 @@
 export type { Clock, Random, TimerHandle } from './clock.js';
 export type { DeadGroup, DeadGroupFilter, DeadGroupPage, DeadGroupQuery, ShownDeadGroup } from './dead-group.js';
-export * from './deprecated.js';
 export type {
   Commit,
   CommitJob,

@@ -1,6 +1,6 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
-export { escapedText, inWords, receivedValue, typeOnly } from './described-value.js';
+export { describedValue, escapedText, inWords, receivedValue, typeOnly } from './described-value.js';
 export { errorSummary } from './error-summary.js';
 export { didYouMean, hiddenDifference } from './filter/near-miss.js';
 export { formatDuration } from './format-duration.js';
@@ -17,33 +17,42 @@ export {
   AFTER_DEATH_COPIES,
   DEATH_COPIES_BYTES_MAX,
   type DeathCopy,
-  deathCopyEntries,
   deathCopyKeys,
-  needsDeathCopies,
   readDeathCopy,
 } from './rules/death-copies.js';
 export {
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
   type DeathNotice,
-  deathEntry,
   deathValue,
   lastDeathKey,
   parseDeath,
 } from './rules/death-notices.js';
-export { errorKindAs, fingerprintVersion, maskAddresses } from './rules/error-fingerprint.js';
+export { completedEnd } from './rules/end-waiters.js';
+export { codesLine, codesOfStack, codesSuffix, type ErrorCode, isErrorCode } from './rules/error-codes.js';
+export {
+  errorKindAs,
+  fingerprintVersion,
+  maskAddresses,
+  OTHER_ERRORS,
+  refinesFingerprint,
+} from './rules/error-fingerprint.js';
 export { generalStep, stepLines, stepsOfError, stepsSuffix } from './rules/error-steps.js';
 export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { isRetryFingerprint, RETRY_FINGERPRINT_PREFIX } from './rules/filter-matching.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
+export { type IdMatch, type IdRange, idRanges } from './rules/id-ranges.js';
 export { JOB_NAMES } from './rules/job-names.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
 export { filtersByDuration, matchesDuration, summarizeAttempt } from './rules/last-attempts.js';
+export { parseLimitKey } from './rules/limiting/limit-keys.js';
+export { LINE_PATIENCE_MS, LINE_RENEWAL_MS } from './rules/limiting/limiter-line.js';
+export { startedCost, startsEndMs } from './rules/limiting/rate-window.js';
 export { memoizeRecent } from './rules/memoize.js';
 export { checkNodeVersion } from './rules/node-version.js';
-export { FLOW_ID_LENGTH, isFlowMemberTag } from './rules/notices.js';
+export { FLOW_ID_LENGTH, LOST_NOTICE_TAG, parseNotice } from './rules/notices.js';
 export {
   expiryItem,
   isExplicit,
@@ -65,6 +74,7 @@ export { readPages } from './rules/read-pages.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';
 export { RecentEnds } from './rules/recent-ends.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
+export { SCHEDULE_HEADER, scheduleHeaderValue, scheduleOfHeaders } from './rules/schedule-header.js';
 export { SerialQueue } from './rules/serial-queue.js';
 export { bytesAsText, readSqlRows } from './rules/sql-rows.js';
 export {
@@ -91,13 +101,7 @@ export {
   underlyingStore,
   waitingChunksOf,
 } from './rules/store-views.js';
-export {
-  RETENTION_NAMESPACE,
-  RetentionSettings,
-  retentionKey,
-  retentionText,
-  withSavedRetention,
-} from './rules/stored-retention.js';
+export { retentionKey, retentionText, withSavedRetention } from './rules/stored-retention.js';
 export {
   type HeldLeases,
   type RenewalModule,
@@ -105,9 +109,8 @@ export {
   type ThreadRenewal,
   threadRenewalOf,
 } from './rules/thread-renewal.js';
-export { checkedRunAt } from './rules/validation/actions.js';
-export { CLAIM_REPLACED, checkBoolean, checkOneOf, isClaimAbandoned } from './rules/validation/calls.js';
-export { checkedEnding } from './rules/validation/endings.js';
+export { cutBytes, cutText } from './rules/truncate.js';
+export { CLAIM_REPLACED, checkBoolean, checkOneOf, checkText, isClaimAbandoned } from './rules/validation/calls.js';
 export { callTooLarge, UNTIL_DELETED_MS, withJobLabel } from './rules/validation/jobs.js';
 export { checkedNewJob, wholeMs } from './rules/validation/new-jobs.js';
 export {
@@ -120,7 +123,7 @@ export {
   readOptions,
   WARN_OF_OTHERS,
 } from './rules/validation/options.js';
-export { checkedDeadGroupQuery, checkedKeyLookup, listsPayload } from './rules/validation/selections.js';
+export { listsPayload } from './rules/validation/selections.js';
 export { checkedStore } from './rules/validation/store.js';
 export {
   invalidArgument,
@@ -131,5 +134,6 @@ export {
   optionsOf,
   type Subject,
 } from './rules/validation/subject.js';
-export { payloadProblem, tooLarge } from './rules/validation/text.js';
+export { payloadProblem, textProblem, tooLarge } from './rules/validation/text.js';
 export { builtInTypeOf, haveSameOpaqueParts, isOpaque, objectsIn } from './rules/value-parts.js';
+export * from './rules.js';

@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import { receivedValue } from './described-value.js';
 import { checkedEvents } from './rules/event-buffer.js';
 import { checkedClone } from './rules/validation/actions.js';
-import { checkBoolean, checkKeys } from './rules/validation/calls.js';
+import { checkBoolean } from './rules/validation/calls.js';
 import { checkedExtras } from './rules/validation/jobs.js';
 import { checkedNote } from './rules/validation/notes.js';
+import { checkOptions } from './rules/validation/options.js';
 import { checkResult } from './rules/validation/settling.js';
 import { optionOf, optionsOf } from './rules/validation/subject.js';
 
@@ -33,7 +34,7 @@ it.each([
   [
     'add(): option requestID is unknown (did you mean requestId?). The valid options are: requestId, from.',
     'An option name in the options of add',
-    () => checkKeys(optionsOf('add'), { requestID: 'r' }, ['requestId', 'from']),
+    () => checkOptions(optionsOf('add'), { requestID: 'r' }, ['requestId', 'from']),
   ],
   ['events.kinds[1] must be ', 'events.kinds', () => checkedEvents({ kinds: ['completed', 'done' as never] })],
 ])('reports "%s" with the stable argument "%s"', (message, argument, check) => {

@@ -1,5 +1,3 @@
-// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
-
 /**
  * The interface for moving all data from one store to another (docs/operations/moving-stores.md). Not for applications:
  * it exposes the stores' internal representation and changes with it.
@@ -201,8 +199,6 @@ export class MoveRejectedError extends HoldfastError {
 
   constructor(location: string, problem: string, nextStep: string) {
     super('MOVE_REFUSED', 'rejected', `${location} ${problem}. ${nextStep}`);
-    // Callers may match on the released name.
-    this.name = 'MoveRefusedError';
     this.location = location;
     this.problem = problem;
     this.nextStep = nextStep;
@@ -231,19 +227,3 @@ export class MoveInterruptedError extends HoldfastError {
     this.detail = detail;
   }
 }
-
-export type {
-  /** @deprecated Use `ExportedAttempt`. */
-  ExportedAttempt as WholeAttempt,
-  /** @deprecated Use `ExportedEnd`. */
-  ExportedEnd as WholeEnd,
-  /** @deprecated Use `ExportedJob`. */
-  ExportedJob as WholeJob,
-  /** @deprecated Use `ExportedKey`. */
-  ExportedKey as WholeKey,
-};
-
-export {
-  /** @deprecated Use `MoveRejectedError`. */
-  MoveRejectedError as MoveRefusedError,
-};

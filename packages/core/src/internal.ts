@@ -1,15 +1,20 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
+export { isCausedByAbort } from './errors/handler-errors.js';
+export { toJobError } from './errors/job-error.js';
 export { withRetryNote } from './errors/retry-notes.js';
 export { flowMethods } from './flows/flow-context.js';
 export { JobDependencies } from './flows/job-dependencies.js';
 export { LossReporter } from './history/incidents/loss-reporter.js';
 export { checkHistoryAge, startRecentWork } from './history/start-history.js';
-export { jobWith, plainDefaults } from './job-options/job-options.js';
+export { jobWith } from './job-options/job-options.js';
+export { openLogView } from './log-store/open-log-view.js';
+export { checkQueue } from './producer/queue-options.js';
 export { runJobsNow } from './producer/run-jobs-now.js';
 export { REGISTER } from './queue-settings/declarations/declared-settings.js';
 export { queuesInUse } from './queue-settings/declarations/queues-in-use.js';
 export { SettingTable, settingsOfQueue } from './queue-settings/declarations/setting-table.js';
+export { checkLimitDeclaration } from './queue-settings/limits/limit-declaration.js';
 export { LimitTable } from './queue-settings/limits/limit-table.js';
 export { completeJob, mergedDefaults } from './queue-settings/rules/job-defaults.js';
 export { hasPublishedRules } from './queue-settings/rules/published-rules.js';
@@ -48,4 +53,4 @@ export { GATEWAY_BACKOFF } from './worker/outcomes/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { type Receipt, RemoteWorkers } from './worker/remote-workers.js';
 export { CLAIM_AFTER, RETIRE } from './worker/worker.js';
-export { ambiguousOptionsOf, discardsAbortedResults, ROOT_DEFAULTS } from './worker/worker-options.js';
+export { ambiguousOptionsOf, checkedRun, discardsAbortedResults, ROOT_DEFAULTS } from './worker/worker-options.js';

@@ -1,7 +1,8 @@
 /** What a plain `Queue` and worker do without options. The Nest module has the same defaults. */
 import { once } from 'node:events';
 import { backgroundTasksOf, OPTIONS_HEADER } from '@holdfast/contract/internal';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Flows } from '../src/index.js';
 import type { JobDefaults, JobOptions } from '../src/job-options/job-options.js';

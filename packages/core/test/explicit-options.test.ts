@@ -1,8 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { backgroundTasksOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import { defaultCodec, Flows, openLogStore, Queue, rawCodec, richCodec, Schedules, startWorker } from '@holdfast/core';
 import { declareAmbiguousOptions, readRules, systemClock } from '@holdfast/core/internal';
 import { memoryStore, SeededRandom } from '@holdfast/testing';

@@ -1,5 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { LruMap } from '@holdfast/core/internal';
 
 const SOURCES_MAX = 1000;

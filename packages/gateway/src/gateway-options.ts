@@ -1,15 +1,16 @@
 import { BlockList, isIP } from 'node:net';
 import { InvalidArgumentError } from '@holdfast/contract';
-import { checkBoolean } from '@holdfast/contract/internal';
 import {
+  checkBoolean,
   checkInteger,
-  checkKeys,
+  checkOptions,
   checkText,
   describedValue,
   isInternalQueue,
   STORE_LIMITS,
-} from '@holdfast/contract/rules';
-import { checkQueue, type JobDefaults } from '@holdfast/core';
+} from '@holdfast/contract/internal';
+import type { JobDefaults } from '@holdfast/core';
+import { checkQueue } from '@holdfast/core/internal';
 
 /** The options of a gateway. Set `sqs`, `beanstalk` or both. See docs/guides/gateways.md. */
 export interface GatewayOptions {
@@ -118,7 +119,7 @@ export function isLoopback(host: string): boolean {
 
 /** @throws InvalidArgumentError, InvalidDefaultsError */
 export function checkGatewayOptions(options: GatewayOptions): void {
-  checkKeys('gateway', options, ['queues', 'sqs', 'beanstalk', 'host']);
+  checkOptions('gateway', options, ['queues', 'sqs', 'beanstalk', 'host']);
   const { queues, sqs, beanstalk, host = DEFAULT_HOST } = options;
   checkText('host', host, HOST_BYTES_MAX);
   if (sqs === undefined && beanstalk === undefined) {
@@ -134,7 +135,7 @@ export function checkGatewayOptions(options: GatewayOptions): void {
 }
 
 function checkSqs(sqs: SqsOptions, host: string): void {
-  checkKeys('sqs', sqs, ['port', 'credentials']);
+  checkOptions('sqs', sqs, ['port', 'credentials']);
   checkInteger('sqs.port', sqs.port, 0, 65_535);
   if (sqs.credentials === undefined) {
     requireLoopback(host, 'sqs.credentials');
@@ -149,7 +150,7 @@ function checkSqs(sqs: SqsOptions, host: string): void {
 }
 
 function checkBeanstalk(beanstalk: BeanstalkOptions, host: string): void {
-  checkKeys('beanstalk', beanstalk, ['port', 'allowUnauthenticated']);
+  checkOptions('beanstalk', beanstalk, ['port', 'allowUnauthenticated']);
   checkInteger('beanstalk.port', beanstalk.port, 0, 65_535);
   checkBoolean('beanstalk.allowUnauthenticated', beanstalk.allowUnauthenticated);
   if (!beanstalk.allowUnauthenticated) requireLoopback(host, 'beanstalk.allowUnauthenticated');
@@ -163,7 +164,7 @@ function requireLoopback(host: string, option: string): void {
 
 function checkQueueOptions(queue: string, options: GatewayQueueOptions): void {
   const path = `queues.${queue}`;
-  checkKeys(path, options, ['name', 'envelope', 'names', 'visibilityTimeoutMs', 'defaults']);
+  checkOptions(path, options, ['name', 'envelope', 'names', 'visibilityTimeoutMs', 'defaults']);
   checkQueue(queue, options);
   if (isInternalQueue(queue)) throw new InvalidArgumentError(path, `${path} is reserved for Holdfast. Remove it.`);
   const { name, envelope, names, visibilityTimeoutMs } = options;

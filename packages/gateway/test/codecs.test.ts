@@ -11,8 +11,7 @@ import {
   readRules,
   systemClock,
 } from '@holdfast/core/internal';
-import { Operator } from '@holdfast/core/internal/operator';
-import { exportJobs } from '@holdfast/core/job-files';
+import { exportJobs, Operator } from '@holdfast/core/internal/operator';
 import { describe, expect, test, vi } from 'vitest';
 import { openStore, STORE_KINDS } from './harness.js';
 

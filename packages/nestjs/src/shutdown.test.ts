@@ -1,7 +1,8 @@
 import { type JobStore, StoreClosedError } from '@holdfast/contract';
 import { followFakeTimers } from '@holdfast/contract/internal';
 import { type Job, type JobContext, openLogStore, Queue } from '@holdfast/core';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { Injectable, type OnApplicationShutdown, Scope } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';

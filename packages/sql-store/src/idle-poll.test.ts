@@ -1,5 +1,4 @@
-import { followFakeTimers } from '@holdfast/contract/internal';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION, followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ConnectionHealth } from './connection/connection-health.js';
 import { SqlStore } from './sql-store.js';

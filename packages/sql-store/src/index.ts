@@ -1,25 +1,24 @@
-// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
-
-export { SerialQueue } from '@holdfast/contract/internal';
 export {
   callFailure,
   connectionFailure,
   type DriverErrors,
   type Phase,
-  reasonOf,
   withRetries,
 } from './connection/call-failure.js';
 export { ConnectionHealth } from './connection/connection-health.js';
 export { IdleConnections } from './connection/idle-connections.js';
 export { PoolSockets } from './connection/pool-sockets.js';
-export type { SessionConnection, SessionLink, SessionListener } from './connection/session-link.js';
-export { sessionTimeoutMs } from './connection/session-link.js';
-export { acquireWithTimeout, withTimeout } from './connection/timeouts.js';
+export {
+  type SessionConnection,
+  type SessionLink,
+  type SessionListener,
+  sessionTimeoutMs,
+} from './connection/session-link.js';
+export { withTimeout } from './connection/timeouts.js';
 export type { TlsParameters } from './connection/tls/tls-parameters.js';
 export { TlsRequest } from './connection/tls/tls-request.js';
 export { serializeInTransaction } from './connection/transaction-calls.js';
 export type { DecidedRow, DecisionRow } from './decisions/decision-statements.js';
-export * from './deprecated.js';
 export type { CallerTransactions } from './enqueue/caller-transactions.js';
 export type { CommitCheck } from './enqueue/commit-watch.js';
 export { withFakeTicksRunning } from './jest/with-fake-ticks.js';
@@ -47,17 +46,17 @@ export type {
 } from './moving/moving-database.js';
 export type { DeadGroupRow, JobScope, SearchRow } from './queries/query-statements.js';
 export { resultIn } from './rows/columns.js';
-export {
-  BATCH_ROWS,
-  COUNTS,
-  type Count,
-  DELETE_BATCH_ROWS,
-  THROUGHPUT_STEP_MS,
-  THROUGHPUT_STEPS,
-} from './rows/counts.js';
+export { BATCH_ROWS, COUNTS, type Count, DELETE_BATCH_ROWS, THROUGHPUT_STEP_MS } from './rows/counts.js';
 export type { EnqueuedRow, KeyHolderRow, KeyRow, NewJobRow } from './rows/enqueue-rows.js';
-export type { EntryKeyRow, EntryPageRow, EntryRow, KeyRange, NewEntryRow, StripeRow } from './rows/entry-rows.js';
-export { newVersion } from './rows/entry-rows.js';
+export {
+  type EntryKeyRow,
+  type EntryPageRow,
+  type EntryRow,
+  type KeyRange,
+  type NewEntryRow,
+  newVersion,
+  type StripeRow,
+} from './rows/entry-rows.js';
 export { MISSING_STORE_ID } from './rows/job-ids.js';
 export type {
   ActionRow,

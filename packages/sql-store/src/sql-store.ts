@@ -62,16 +62,6 @@ import {
 import {
   type BackgroundTasks,
   COMMON_CAPABILITIES,
-  checkedDeadGroupQuery,
-  checkedEnding,
-  checkedKeyLookup,
-  checkedRunAt,
-  isClaimAbandoned,
-  publishFailures,
-  releaseHeldCalls,
-  type ThreadRenewal,
-} from '@holdfast/contract/internal';
-import {
   checkCommitInTransaction,
   checkEndWait,
   checkedActor,
@@ -79,11 +69,14 @@ import {
   checkedClone,
   checkedCommit,
   checkedDeadGroupFilter,
+  checkedDeadGroupQuery,
+  checkedEnding,
   checkedEntryQuery,
   checkedEvents,
   checkedFilter,
   checkedGroupsRequest,
   checkedJobIds,
+  checkedKeyLookup,
   checkedLimitScope,
   checkedLimitScopes,
   checkedPage,
@@ -92,14 +85,19 @@ import {
   checkedPriority,
   checkedQueueNames,
   checkedRequestId,
+  checkedRunAt,
   checkedSelection,
   checkedTarget,
   checkInteger,
   checkNamespace,
+  isClaimAbandoned,
   jobsOfCommit,
+  publishFailures,
+  releaseHeldCalls,
   requestFingerprint,
   STORE_LIMITS,
-} from '@holdfast/contract/rules';
+  type ThreadRenewal,
+} from '@holdfast/contract/internal';
 import type { Action } from './actions/action-runner.js';
 import type { JobIdentity } from './caller-calls.js';
 import { reasonOf } from './connection/call-failure.js';

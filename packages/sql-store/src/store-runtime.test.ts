@@ -1,6 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { followFakeTimers } from '@holdfast/contract/internal';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION, followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ConnectionHealth } from './connection/connection-health.js';
 import type { SessionConnection } from './connection/session-link.js';

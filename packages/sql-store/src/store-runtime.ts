@@ -11,7 +11,6 @@ import {
   type SettleResult,
   StoreOpenError,
 } from '@holdfast/contract';
-import { RETENTION_NAMESPACE, realTime } from '@holdfast/contract/internal';
 import {
   type CheckedClaim,
   type CheckedClone,
@@ -20,7 +19,9 @@ import {
   Listeners,
   NOTICES_NAMESPACE,
   payloadBytes,
-} from '@holdfast/contract/rules';
+  RETENTION_NAMESPACE,
+  realTime,
+} from '@holdfast/contract/internal';
 import { ActionRunner } from './actions/action-runner.js';
 import { asOfPrefix } from './actions/as-of.js';
 import { SelectionPlanner } from './actions/selection-planner.js';

@@ -1,4 +1,4 @@
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { findTestDatabase, MysqlHarness, NO_DATABASE } from './harness/test-database.js';
 

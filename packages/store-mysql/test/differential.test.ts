@@ -1,6 +1,6 @@
 import process from 'node:process';
 import { compareWithMemoryStore, type Subject, type SubjectEnvironment, sqlSubject } from '@holdfast/store-tests';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { it } from 'vitest';
 import { findTestDatabase, MysqlHarness, NO_DATABASE } from './harness/test-database.js';
 import { useVirtualTime, VIRTUAL_NOW } from './harness/virtual-time.js';

@@ -1,4 +1,4 @@
-import { formatToken } from '@holdfast/contract/rules';
+import { formatToken } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { insertNumbered } from '../src/sql/inserts.js';
 import { Schema } from '../src/sql/schema.js';

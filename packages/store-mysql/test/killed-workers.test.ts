@@ -1,5 +1,5 @@
 import { KILLED_WORKERS_TIMEOUT_MS, killLimitedWorkers } from '@holdfast/store-tests/limits';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { databaseTests } from './harness/test-database.js';
 import { proofHarness } from './proof/proof-harness.js';
 

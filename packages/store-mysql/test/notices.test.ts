@@ -1,5 +1,5 @@
 import type { CommitJob, JobStore } from '@holdfast/contract';
-import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import type { MysqlTransaction } from '../src/index.js';
 import { interceptedPool } from './harness/intercepted-pool.js';

@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { storeView } from '@holdfast/contract/internal';
 import { compareWithMemoryStore, type Subject, type SubjectEnvironment, sqlSubject } from '@holdfast/store-tests';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { it } from 'vitest';
 import { ENQUEUE_ROUTES } from './harness/enqueue-routes.js';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from './harness/test-database.js';

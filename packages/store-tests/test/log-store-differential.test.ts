@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { describe, expect, it } from 'vitest';
 import { compareWithMemoryStore } from '../src/differential/compare-stores.js';
 import { openCompactingSubject, openLogSubject } from './log-subject.js';

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { ClaimRequest, JobStore, LeasedJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { EndlessWorkError } from './endless-work-error.js';
 
 /** Passes claims to their stores only while `during` is running, and holds them back otherwise. */

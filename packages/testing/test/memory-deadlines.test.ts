@@ -1,4 +1,4 @@
-import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { JobTable } from '../src/memory/jobs/job-table.js';
 import { MemoryStore } from '../src/memory/memory-store.js';

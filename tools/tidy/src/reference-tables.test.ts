@@ -41,8 +41,6 @@ it('reports a stale table and incomplete comments, and rewrites only the table',
       /** The store. */
       store: object;
       size?: number;
-      /** @deprecated Use \`waitMs\`. */
-      wait?: number;
       /** The label. */
       label?: string;
       /** The hook. @defaultValue Nothing is called */

@@ -4,7 +4,7 @@ import {
   histogramBucketRange,
   histogramPercentile,
   mergedHistogram,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { bucketRange, mergeHistograms, percentile } from './histogram.js';
 

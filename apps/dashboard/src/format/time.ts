@@ -1,6 +1,6 @@
 /** Formats durations and timestamps for display. All inputs are in milliseconds. */
 
-import { formatDuration } from '@holdfast/contract/filter';
+import { formatDuration } from '@holdfast/contract/internal/filter';
 
 export { formatDuration };
 

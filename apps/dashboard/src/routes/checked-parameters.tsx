@@ -1,4 +1,4 @@
-import { nearMiss } from '@holdfast/contract/filter';
+import { nearMiss } from '@holdfast/contract/internal/filter';
 import type { ReactNode } from 'react';
 import { Link, Redirect, useLocation, useSearch } from 'wouter';
 import { useQueueNames } from '../api/overview.js';

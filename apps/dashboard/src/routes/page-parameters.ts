@@ -1,4 +1,4 @@
-import { filterToken, knownName, nearMiss, stateOf } from '@holdfast/contract/filter';
+import { filterToken, knownName, nearMiss, stateOf } from '@holdfast/contract/internal/filter';
 import { MEMBER_STATES } from './flows/detail/member-states.js';
 import { QUEUE_SORTS } from './queues/queue-order.js';
 import { DURATIONS } from './storage/heatmap/durations.js';

@@ -1,4 +1,4 @@
-import { type EnqueueFields, JobTable } from '@holdfast/core/records';
+import { type EnqueueFields, JobTable } from '@holdfast/core/internal/log';
 
 /** Measures the in-memory job table without a log, and prints one line of JSON. */
 export interface TableFigures {

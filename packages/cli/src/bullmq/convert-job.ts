@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type BackoffOptions, InvalidJobError, type JobError, type JobHeaders, type NewJob } from '@holdfast/contract';
-import { checkNewJobs, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkNewJobs, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/internal';
 import { counted } from '../terminal/format.js';
 import type { SourceJob } from './source-queue.js';
 

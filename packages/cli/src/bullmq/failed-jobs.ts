@@ -3,8 +3,7 @@
  */
 
 import type { ActionOrigin, JobDetail, JobError, JobId, JobStore } from '@holdfast/contract';
-import { readPages } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readPages, STORE_LIMITS } from '@holdfast/contract/internal';
 import { jobDetails } from '@holdfast/core/internal/operator';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';

@@ -1,6 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import type { ActionOrigin, Entry, JobStore, NewJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import { type ConvertedJob, errorOf } from './convert-job.js';

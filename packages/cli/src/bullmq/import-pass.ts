@@ -1,5 +1,5 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
-import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/internal';
 import { hasPublishedRules, type QueueRules, readRules } from '@holdfast/core/internal';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser } from '../operator-actions.js';

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import type { RedisConnection } from './redis-connection.js';

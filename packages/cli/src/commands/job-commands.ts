@@ -1,5 +1,5 @@
 import { type Command, Option } from '@commander-js/extra-typings';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { ImportCommand } from '../jobs/import-file.js';
 import { expandHome } from '../source/store-place.js';
 import type { Runner } from './runner.js';

@@ -1,5 +1,5 @@
 import type { Command } from '@commander-js/extra-typings';
-import { isTimeZone } from '@holdfast/contract/filter';
+import { isTimeZone } from '@holdfast/contract/internal/filter';
 import type { Runner } from './runner.js';
 import { LIMIT, READS, REASON, storeCommand, WRITES } from './shared.js';
 import { invalidValue, parseLimit, UsageError } from './values.js';

@@ -1,6 +1,5 @@
-import { durationMs, isTimeZone, periodOf } from '@holdfast/contract/filter';
-import { mustBe, oneOf, RETRY_FOR_MS_MIN } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { mustBe, oneOf, RETRY_FOR_MS_MIN, STORE_LIMITS } from '@holdfast/contract/internal';
+import { durationMs, isTimeZone, periodOf } from '@holdfast/contract/internal/filter';
 import { storePlace, withoutPasswords } from '../source/store-place.js';
 
 /*

@@ -1,10 +1,8 @@
 import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore, type RedriveOptions } from '@holdfast/contract';
-import { jobIdOf } from '@holdfast/contract/filter';
-import { storeTime } from '@holdfast/contract/internal';
-import { checkedMs, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkedMs, STORE_LIMITS, storeTime } from '@holdfast/contract/internal';
+import { jobIdOf } from '@holdfast/contract/internal/filter';
 import type { RescheduleOutcome } from '@holdfast/core';
-import { jobDetails, SKIP_REASONS, withFullSearch } from '@holdfast/core/internal/operator';
-import { matchingJobs } from '@holdfast/core/job-files';
+import { jobDetails, matchingJobs, SKIP_REASONS, withFullSearch } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { invalidValue, parseDuration, parseTime, UsageError } from '../commands/values.js';

@@ -1,6 +1,6 @@
 import { createReadStream, statSync } from 'node:fs';
 import type { ImportReport, JobStore } from '@holdfast/contract';
-import type { ImportSource } from '@holdfast/core/job-files';
+import type { ImportSource } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';

@@ -1,5 +1,5 @@
 import type { JobFilter, JobStore } from '@holdfast/contract';
-import { filterContextOf, parseFilter } from '@holdfast/contract/filter';
+import { filterContextOf, parseFilter } from '@holdfast/contract/internal/filter';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 

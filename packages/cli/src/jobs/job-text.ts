@@ -1,5 +1,5 @@
 import type { JobRow, JobState, QueuePause } from '@holdfast/contract';
-import { cutText } from '@holdfast/contract/rules';
+import { cutText } from '@holdfast/contract/internal';
 
 const ERROR_LENGTH_MAX = 100;
 

@@ -1,4 +1,4 @@
-import { filterToken } from '@holdfast/contract/filter';
+import { filterToken } from '@holdfast/contract/internal/filter';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { withoutPasswords } from '../source/store-place.js';
 

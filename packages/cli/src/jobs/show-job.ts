@@ -1,5 +1,5 @@
 import type { Attempt, JobError, JobId, JobResponse, JobStore, RetryLimit, WhyReason } from '@holdfast/contract';
-import { jobIdOf } from '@holdfast/contract/filter';
+import { jobIdOf } from '@holdfast/contract/internal/filter';
 import type { CommandContext } from '../command-context.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
@@ -62,7 +62,7 @@ function stackLines({ stack }: JobError, isOfStep: boolean): string[] {
 
 function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverTimeMs'>, stepError?: JobError) {
   const lastError = stepError ?? job.lastError;
-  const [failing] = why?.flatMap((reason) => ('failing' in reason && reason.failing) || []) ?? [];
+  const [failing] = why.flatMap((reason) => ('failing' in reason && reason.failing) || []);
   return {
     Job: job.id,
     Queue: job.queue,
@@ -70,7 +70,7 @@ function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverT
     Group: job.group,
     Flow: flow?.flow.id,
     State: jobStateText(job),
-    Why: job.retryLimit ? retryLimitText(job.retryLimit) : why?.map(reasonText).join(' '),
+    Why: job.retryLimit ? retryLimitText(job.retryLimit) : why.map(reasonText).join(' '),
     'Waits for': failing && failingJobText(failing),
     Cause: job.cancelCause,
     Attempts: `${job.attempts}/${job.maxAttempts ?? '∞'}`,

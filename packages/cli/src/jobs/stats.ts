@@ -1,5 +1,5 @@
 import { JOB_STATES, type JobState, type JobStore, type QueuePause } from '@holdfast/contract';
-import { isInternalQueue } from '@holdfast/contract/rules';
+import { isInternalQueue } from '@holdfast/contract/internal';
 import { queuesInUse } from '@holdfast/core/internal';
 import { countStepRetries, withStepRetries } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';

@@ -1,6 +1,5 @@
 import type { AttentionItem, GroupsResponse, HistoryDurations, JobStore, LeasesResponse } from '@holdfast/contract';
-import { formatDuration } from '@holdfast/contract/internal';
-import { histogramPercentile, mergedHistogram } from '@holdfast/contract/rules';
+import { formatDuration, histogramPercentile, mergedHistogram } from '@holdfast/contract/internal';
 import type { Operator } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';

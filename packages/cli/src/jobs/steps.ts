@@ -7,8 +7,7 @@ import type {
   SendMessageBody,
   ShownStep,
 } from '@holdfast/contract';
-import { formatDuration } from '@holdfast/contract/internal';
-import { cutText } from '@holdfast/contract/rules';
+import { cutText, formatDuration } from '@holdfast/contract/internal';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser, operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { JobState } from '@holdfast/contract';
+import { formatId, STORE_LIMITS, storeTag } from '@holdfast/contract/internal';
 import type { ExportedJob, JobCounts, MovedEntry, MovedKey, StoreContents } from '@holdfast/contract/moving';
-import { formatId, STORE_LIMITS, storeTag } from '@holdfast/contract/rules';
 import { entryName } from '../terminal/format.js';
 import { UsageInEffect } from './usage-in-effect.js';
 

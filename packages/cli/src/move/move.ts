@@ -132,9 +132,9 @@ async function openMovable(
   if (kind !== 'postgres' && kind !== 'mysql') return new LogDirectory({ directory: place, keep, progress, now });
   const options = { connectionString: place, ...(schema === undefined ? {} : { schema }) };
   if (kind === 'mysql') {
-    const { movableMysqlStore } = await import('@holdfast/store-mysql/moving');
+    const { movableMysqlStore } = await import('@holdfast/store-mysql/internal/moving');
     return movableMysqlStore(options);
   }
-  const { movablePostgresStore } = await import('@holdfast/store-postgres/moving');
+  const { movablePostgresStore } = await import('@holdfast/store-postgres/internal/moving');
   return movablePostgresStore(options);
 }

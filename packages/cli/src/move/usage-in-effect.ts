@@ -1,6 +1,6 @@
 import type { GroupDefaults, LimiterLimits, LimitScope, LimitTarget, Rate } from '@holdfast/contract';
+import { LIMITS_NAMESPACE, limitKey, limitsInForce, limitsOfGroup, parseLimitEntry } from '@holdfast/contract/internal';
 import type { MovedEntry, MovedUsage } from '@holdfast/contract/moving';
-import { LIMITS_NAMESPACE, limitKey, limitsInForce, limitsOfGroup, parseLimitEntry } from '@holdfast/contract/rules';
 
 /** Reduces exported starts and holds to those that still limit something. Stores drop the others at different times. */
 export class UsageInEffect {

@@ -1,4 +1,4 @@
-import { periodOf } from '@holdfast/contract/filter';
+import { periodOf } from '@holdfast/contract/internal/filter';
 import { backupAddress, restoreLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { invalidValue } from '../commands/values.js';

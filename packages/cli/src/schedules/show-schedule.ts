@@ -1,5 +1,5 @@
 import type { FailingJob, JobStore, Payload, ScheduleAction, ScheduleDetail, TickOutcome } from '@holdfast/contract';
-import { cutText } from '@holdfast/contract/rules';
+import { cutText } from '@holdfast/contract/internal';
 import { Schedules } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { timeText } from '../jobs/job-text.js';

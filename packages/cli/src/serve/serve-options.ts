@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { InvalidArgumentError, InvalidDefaultsError } from '@holdfast/contract';
-import { checkBoolean } from '@holdfast/contract/internal';
-import { checkedRetention, checkKeys } from '@holdfast/contract/rules';
-import { type BackupOptions, toJobError } from '@holdfast/core';
-import { checkHistoryAge } from '@holdfast/core/internal';
-import { decoderFor } from '@holdfast/core/job-files';
+import { checkBoolean, checkedRetention, checkObject, checkOptions } from '@holdfast/contract/internal';
+import type { BackupOptions } from '@holdfast/core';
+import { checkHistoryAge, toJobError } from '@holdfast/core/internal';
+import { decoderFor } from '@holdfast/core/internal/operator';
 import { checkGatewayOptions, type GatewayOptions } from '@holdfast/gateway/internal';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -57,7 +56,7 @@ const SOURCES = new Map([
 export function serveOptions(flags: ServeFlags, env: Environment): ServeOptions {
   const config = (flags.config === undefined ? {} : readConfigFile(flags.config)) as Config;
   try {
-    checkKeys({ argument: '--config', owner: '--config' }, config, CONFIG_KEYS);
+    checkOptions({ argument: '--config', owner: '--config' }, config, CONFIG_KEYS);
     const { queues, sqs, beanstalk, host, historyMaxAgeMs, ...store } = config;
     checkedRetention(store.retention);
     for (const option of ['migrate', 'acceptDataLoss'] as const) checkBoolean(option, store[option]);
@@ -105,7 +104,7 @@ function withPort<Options extends { readonly port: number }>(
   options: Options | undefined,
   port: number | undefined,
 ): Options | { readonly port: number } | undefined {
-  if (options !== undefined) checkKeys(protocol, options);
+  if (options !== undefined) checkObject(protocol, options);
   return port === undefined ? options : { ...options, port };
 }
 

@@ -29,6 +29,7 @@ async function skipInDatabase(url: string, schema: string | undefined): Promise<
     connectionString: url.replace(/^mariadb:/i, 'mysql:'),
     ...(schema === undefined ? {} : { schema }),
   };
-  if (storePlace(url) === 'postgres') await (await import('@holdfast/store-postgres/moving')).skipPostgresIds(options);
-  else await (await import('@holdfast/store-mysql/moving')).skipMysqlIds(options);
+  if (storePlace(url) === 'postgres')
+    await (await import('@holdfast/store-postgres/internal/moving')).skipPostgresIds(options);
+  else await (await import('@holdfast/store-mysql/internal/moving')).skipMysqlIds(options);
 }

@@ -5,7 +5,7 @@ import {
   StoreOpenError,
   type StoreRetentionOptions,
 } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { storePlace } from './store-place.js';
 
 const KEEP: RetentionBounds = { count: STORE_LIMITS.retentionCountMax, ageMs: null, bytes: null };

@@ -1,7 +1,7 @@
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
+import { openLogView } from '@holdfast/core/internal';
 import { requireLog } from '@holdfast/core/internal/log-tools';
-import { openLogView } from '@holdfast/core/view';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';

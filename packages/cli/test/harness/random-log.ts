@@ -2,8 +2,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Clock, JobState, Random } from '@holdfast/contract';
 import type { LogStore } from '@holdfast/core';
-import { openInThreadStore } from '@holdfast/core/in-thread';
-import { NodeFileSystem } from '@holdfast/core/log';
+import { NodeFileSystem, openInThreadStore } from '@holdfast/core/internal/log';
 import { SeededRandom } from '@holdfast/testing';
 
 const QUEUES = ['mail', 'files'];

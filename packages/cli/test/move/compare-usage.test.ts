@@ -1,6 +1,6 @@
 import type { LimitScope } from '@holdfast/contract';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import type { MovedUsage, StoreContents } from '@holdfast/contract/moving';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
 import { expect, it } from 'vitest';
 import { compareStores } from '../../src/move/compare.js';
 

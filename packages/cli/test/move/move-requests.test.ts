@@ -1,5 +1,5 @@
+import { formatId, storeTag } from '@holdfast/contract/internal';
 import type { MovedRequest, StoreContents } from '@holdfast/contract/moving';
-import { formatId, storeTag } from '@holdfast/contract/rules';
 import { LogDirectory } from '@holdfast/core/internal/log-tools';
 import { expect, it } from 'vitest';
 import { compareStores } from '../../src/move/compare.js';

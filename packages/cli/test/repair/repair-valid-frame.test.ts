@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
-import { crc32c } from '@holdfast/core/log';
+import { crc32c } from '@holdfast/core/internal/log';
 import { expect, it } from 'vitest';
 import { holdfast, jsonLines, scratchDirectory, segmentsOf } from '../harness/cli.js';
 

@@ -1,4 +1,4 @@
-// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
+// Internal: only for Holdfast's own packages. Any release can change these names.
 
 /** The filter language of the dashboard, the admin API and the CLI. It runs in browsers too. */
 export { formatDuration } from '../format-duration.js';
@@ -10,4 +10,3 @@ export { filterContextOf } from './store-context.js';
 export { filterToken, type Term, termsOf } from './terms.js';
 export { isTimeZone, periodOf } from './times.js';
 export { durationMs, jobIdOf, knownName, stateOf } from './values.js';
-export { warningPath } from './warning-path.js';

@@ -28,10 +28,6 @@ export const STORE_LIMITS = {
   requestKeptMs: 24 * 3_600_000,
   /** The upper limit of `retention.requestIds.count`. */
   requestIdCountMax: 50_000_000,
-  /** @deprecated Has no effect. Set `retention.requestIds.count`. */
-  requestsKept: 100_000,
-  /** @deprecated Has no effect: the jobs of a request do not count toward any limit. */
-  requestJobsKept: 1_000_000,
   claimJobsMax: 1000,
   settleItemsMax: 10_000,
   /** Total size of the results in one ack call. */

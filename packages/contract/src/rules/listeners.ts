@@ -30,9 +30,4 @@ export class Listeners<Event> {
       }
     }
   }
-
-  /** @deprecated Use `emit`. */
-  tell(event: Event): void {
-    this.emit(event);
-  }
 }

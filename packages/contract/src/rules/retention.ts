@@ -10,7 +10,8 @@ import type {
   RetentionOptions,
 } from '../retention.js';
 import { STORE_LIMITS as LIMITS } from './bounds.js';
-import { checkInteger, checkKeys, checkText } from './validation/calls.js';
+import { checkInteger, checkText } from './validation/calls.js';
+import { checkObject, checkOptions } from './validation/options.js';
 
 const HOUR_MS = 3_600_000;
 const STATES = ['completed', 'cancelled', 'dead'] as const;
@@ -36,14 +37,14 @@ const GRAIN_MS_MAX = 60_000;
 /** @throws InvalidArgumentError for an invalid value or an unknown key, such as a misspelt state */
 export function checkedRetention(options: RetentionOptions | undefined, argument = 'retention'): Retention {
   if (options === undefined) return DEFAULT_RETENTION;
-  checkKeys(argument, options, [...STATES, 'queues', 'requestIds', 'flows']);
+  checkOptions(argument, options, [...STATES, 'queues', 'requestIds', 'flows']);
   const others = checkedQueue(argument, options, DEFAULT_RETENTION);
   const queues: Record<string, QueueRetention> = {};
-  checkKeys(`${argument}.queues`, options.queues ?? {});
+  checkObject(`${argument}.queues`, options.queues ?? {});
   for (const [name, given] of Object.entries(options.queues ?? {})) {
     checkText(`${argument}.queues`, name, LIMITS.queueNameBytesMax);
     const place = `${argument}.queues[${JSON.stringify(name)}]`;
-    checkKeys(place, given, STATES);
+    checkOptions(place, given, STATES);
     // Plain assignment would fail for a queue named __proto__.
     const value = checkedQueue(place, given, others);
     Object.defineProperty(queues, name, { value, enumerable: true });
@@ -59,7 +60,7 @@ export function checkedRetention(options: RetentionOptions | undefined, argument
 
 /** Validates the retention of one queue. @throws InvalidArgumentError */
 export function checkQueueRetention(argument: string, options: QueueRetentionOptions): void {
-  checkKeys(argument, options, STATES);
+  checkOptions(argument, options, STATES);
   checkedQueue(argument, options, DEFAULT_RETENTION);
 }
 
@@ -102,7 +103,7 @@ function checkedQueue(argument: string, options: QueueRetentionOptions, defaults
 }
 
 function checkedFlows(argument: string, given: FlowRetentionOptions): FlowRetentionOptions {
-  checkKeys(argument, given, ['completed', 'dead']);
+  checkOptions(argument, given, ['completed', 'dead']);
   return {
     completed: checkedBounds(`${argument}.completed`, given.completed, DEFAULT_FLOWS.completed),
     dead: checkedBounds(`${argument}.dead`, given.dead, DEFAULT_FLOWS.dead),
@@ -110,7 +111,7 @@ function checkedFlows(argument: string, given: FlowRetentionOptions): FlowRetent
 }
 
 function checkedRequestIds(argument: string, given: Partial<RequestIdBounds>): RequestIdBounds {
-  checkKeys(argument, given, ['ageMs', 'count']);
+  checkOptions(argument, given, ['ageMs', 'count']);
   const { ageMs = DEFAULT_REQUEST_IDS.ageMs, count = DEFAULT_REQUEST_IDS.count } = given;
   checkInteger(`${argument}.ageMs`, ageMs, 1, LIMITS.retentionAgeMsMax);
   checkInteger(`${argument}.count`, count, 1, LIMITS.requestIdCountMax);
@@ -123,7 +124,7 @@ function checkedBounds(
   defaults: RetentionBounds,
 ): RetentionBounds {
   if (given === undefined) return defaults;
-  checkKeys(argument, given, BOUNDS);
+  checkOptions(argument, given, BOUNDS);
   const { count = defaults.count, ageMs = defaults.ageMs, bytes = defaults.bytes } = given;
   checkInteger(`${argument}.count`, count, 0, LIMITS.retentionCountMax);
   if (ageMs !== null) checkInteger(`${argument}.ageMs`, ageMs, 1, LIMITS.retentionAgeMsMax);

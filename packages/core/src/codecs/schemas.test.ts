@@ -1,6 +1,6 @@
-import type { JobStore } from '@holdfast/contract';
-import { InvalidPayloadError } from '@holdfast/contract';
-import { settled, VirtualClock } from '@holdfast/testing';
+import { InvalidPayloadError, type JobStore } from '@holdfast/contract';
+import { VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import * as v from 'valibot';
 import { beforeEach, describe, expect, expectTypeOf, it } from 'vitest';
 import { z } from 'zod';

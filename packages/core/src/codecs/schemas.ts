@@ -1,5 +1,5 @@
 import { InvalidArgumentError, InvalidPayloadError, type PayloadIssue } from '@holdfast/contract';
-import { checkKeys } from '@holdfast/contract/rules';
+import { checkObject } from '@holdfast/contract/internal';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 
 /** Standard Schema validators by job name, typed by the payloads that `enqueue` accepts. */
@@ -33,7 +33,7 @@ export type AnySchemas = Readonly<Record<string, AnySchema | undefined>>;
  */
 export function checkSchemas(schemas: AnySchemas | undefined): void {
   if (schemas === undefined) return;
-  checkKeys('schemas', schemas);
+  checkObject('schemas', schemas);
   for (const [name, schema] of Object.entries(schemas)) {
     if (schema === undefined || typeof schema?.['~standard']?.validate === 'function') continue;
     const allowed = 'a schema that implements Standard Schema (Zod, Valibot, ArkType and others)';

@@ -2,7 +2,7 @@ import { EventEmitter, on } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { Duplex, PassThrough, Readable, Stream, Writable } from 'node:stream';
 import { PayloadNotJsonError } from '@holdfast/contract';
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
 import { queue, reported, resetFixture, startWorker } from '../../test/worker/worker-fixture.js';

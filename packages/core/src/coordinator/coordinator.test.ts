@@ -1,6 +1,7 @@
 import { type Commit, StoreFailedError } from '@holdfast/contract';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
-import { FaultInjector, settled } from '@holdfast/testing';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
+import { FaultInjector } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
 import { DAY_MS, FlowFixture, HOUR_MS, numbered } from '../../test/flows/flow-fixture.js';

@@ -9,9 +9,9 @@ import {
   deathEntry,
   deathValue,
   parseDeath,
+  STORE_LIMITS,
   storeTime,
 } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 
 /** How long other workers leave a claimed notice alone. */
 export const CLAIM_MS = 60_000;

@@ -1,6 +1,5 @@
 import { inspect } from 'node:util';
-import { errorSummary } from '@holdfast/contract/internal';
-import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { cutText, errorSummary, STORE_LIMITS } from '@holdfast/contract/internal';
 
 /** Enough for a system error message. The stack has the rest. */
 const CAUSE_BYTES_MAX = 500;

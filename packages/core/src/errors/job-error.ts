@@ -1,6 +1,5 @@
 import { HoldfastError, type JobError } from '@holdfast/contract';
-import { stepLines } from '@holdfast/contract/internal';
-import { codesLine, cutText, type ErrorCode, isErrorCode, STORE_LIMITS } from '@holdfast/contract/rules';
+import { codesLine, cutText, type ErrorCode, isErrorCode, STORE_LIMITS, stepLines } from '@holdfast/contract/internal';
 import {
   aggregatedErrors,
   causesOf,

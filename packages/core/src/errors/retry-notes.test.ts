@@ -1,4 +1,4 @@
-import { errorKind, STORE_LIMITS } from '@holdfast/contract/rules';
+import { errorKind, STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { attributeToChunk, attributeToSteps, chunkSizeOf, toJobError } from './job-error.js';
 import { failingSinceMsOf, retryLimitOf, withRetryNote } from './retry-notes.js';

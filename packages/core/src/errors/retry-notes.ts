@@ -3,7 +3,7 @@
  * so a note is a line of the stack, like the error's steps and codes.
  */
 import type { JobError, RetryLimit } from '@holdfast/contract';
-import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { cutText, STORE_LIMITS } from '@holdfast/contract/internal';
 
 /** The limit that made the job dead, or when the first of its failures in a row occurred. */
 export type RetryNote = { readonly limit: RetryLimit } | { readonly failingSinceMs: number };

@@ -8,9 +8,7 @@ import type {
   NamedJobs,
   RedriveOutcome,
 } from '@holdfast/contract';
-import type { RetryFindings } from '@holdfast/contract/internal';
-import { readPrefix } from '@holdfast/contract/internal';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS, type RetryFindings, readPrefix } from '@holdfast/contract/internal';
 import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';

@@ -1,5 +1,5 @@
 import type { DependencyOutcome, FlowCounts, FlowId, JobStore } from '@holdfast/contract';
-import type { Notice } from '@holdfast/contract/rules';
+import type { Notice } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
 import { warnOnce } from '../runtime/warn-once.js';

@@ -7,8 +7,14 @@ import {
   InvalidArgumentError,
   type JobStore,
 } from '@holdfast/contract';
-import { oneOf, optionsOf } from '@holdfast/contract/internal';
-import { checkInteger, checkKeys, containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  checkInteger,
+  checkOptions,
+  containsText,
+  STORE_LIMITS as LIMITS,
+  oneOf,
+  optionsOf,
+} from '@holdfast/contract/internal';
 import { toRow } from './flow-view.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowIdOfKey, flowKeys, HEAD_PREFIX, idPrefixAt, isFlowId } from './storage/flow-keys.js';
@@ -68,7 +74,7 @@ function matches(id: FlowId, { name = '', end, deleting }: FlowHead, { state, te
 }
 
 function checkedRequest(request: FlowsRequest): FlowsRequest {
-  checkKeys(optionsOf('list', 'the request of list'), request, [
+  checkOptions(optionsOf('list', 'the request of list'), request, [
     'state',
     'text',
     'createdFromMs',

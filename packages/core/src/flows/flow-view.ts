@@ -9,7 +9,7 @@ import type {
   JobState,
   JobStore,
 } from '@holdfast/contract';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/internal';
 import { chunksOf } from '../runtime/chunks.js';
 import { sortByDependencies } from './dependency-order.js';
 import { type FlowHead, type Intake, keptUntil, totalOf } from './storage/flow-records.js';

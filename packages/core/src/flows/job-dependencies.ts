@@ -1,19 +1,23 @@
-import type {
-  ActionOrigin,
-  ActionOutcome,
-  Entry,
-  FlowId,
-  JobDetail,
-  JobFilter,
-  JobId,
-  JobRow,
-  JobStore,
-  JobsInState,
-  NamedJobs,
+import {
+  type ActionOrigin,
+  type ActionOutcome,
+  type Entry,
+  type FlowId,
+  type JobDetail,
+  type JobFilter,
+  type JobId,
+  type JobRow,
+  type JobStore,
+  type JobsInState,
+  type NamedJobs,
+  StoreFullError,
 } from '@holdfast/contract';
-import { StoreFullError } from '@holdfast/contract';
-import { DEAD_SPAWNS_NAMESPACE, readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  DEAD_SPAWNS_NAMESPACE,
+  STORE_LIMITS as LIMITS,
+  readPrefix,
+  SPAWNS_NAMESPACE,
+} from '@holdfast/contract/internal';
 import { chunksOf } from '../runtime/chunks.js';
 import { reconcileDeletions } from './coordinator/reconcile.js';
 import { sortByDependencies } from './dependency-order.js';

@@ -1,4 +1,5 @@
-import { FaultInjector, settled } from '@holdfast/testing';
+import { FaultInjector } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it } from 'vitest';
 import { BY, DAY_MS, FlowFixture } from '../../test/flows/flow-fixture.js';
 import { Flows } from '../producer/start-flows.js';

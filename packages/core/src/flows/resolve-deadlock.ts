@@ -1,6 +1,6 @@
 /** Frees a flow whose jobs are behind their own dependants, where earlier releases could put them. */
 import type { JobId, JobStore } from '@holdfast/contract';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/internal';
 import { chunksOf } from '../runtime/chunks.js';
 import { sortByDependencies } from './dependency-order.js';
 import { isHeldBack } from './flow-view.js';

@@ -1,5 +1,5 @@
 import type { Histogram } from '@holdfast/contract';
-import { histogramBucket } from '@holdfast/contract/rules';
+import { histogramBucket } from '@holdfast/contract/internal';
 
 /** A histogram that is cheap to update and to store. A bucket joins two of `Histogram`, which halves the size. */
 export interface Distribution {

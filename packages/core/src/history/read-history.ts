@@ -7,7 +7,7 @@ import type {
   HistoryQuery,
   HistoryResponse,
 } from '@holdfast/contract';
-import { compareKeys, histogramPercentile } from '@holdfast/contract/rules';
+import { compareKeys, histogramPercentile } from '@holdfast/contract/internal';
 import { chunksOf } from '../runtime/chunks.js';
 import { toHistogram } from './distribution.js';
 import { readLeaseExpiries } from './incidents/incident-table.js';

@@ -1,6 +1,5 @@
 import type { Clock, JobStore, LeasedJob } from '@holdfast/contract';
-import { expireEntries, HISTORY_NAMESPACE } from '@holdfast/contract/internal';
-import { isInternalQueue } from '@holdfast/contract/rules';
+import { expireEntries, HISTORY_NAMESPACE, isInternalQueue } from '@holdfast/contract/internal';
 import { stepRuns } from '../steps/step-runs.js';
 import type { Outcome } from '../worker/outcomes/outcome.js';
 import { addValue, newDistribution } from './distribution.js';

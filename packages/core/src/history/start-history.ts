@@ -1,8 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { type Clock, type JobStore, StoreFullError } from '@holdfast/contract';
-import { expireEntries, HEARTBEATS, HISTORY_NAMESPACE, optionsOf, perStore } from '@holdfast/contract/internal';
-import { checkInteger, checkKeys } from '@holdfast/contract/rules';
+import {
+  checkInteger,
+  checkOptions,
+  expireEntries,
+  HEARTBEATS,
+  HISTORY_NAMESPACE,
+  optionsOf,
+  perStore,
+} from '@holdfast/contract/internal';
 import { endsWithin } from '../runtime/delays.js';
 import { PassLoop, periodicPass } from '../runtime/pass-loop.js';
 import { systemClock } from '../runtime/system-clock.js';
@@ -51,7 +58,7 @@ export const localHistoryOf: (store: object) => LocalHistory = perStore(() => ({
  * const history = startHistory({ store });
  */
 export function startHistory(options: HistoryOptions): HistoryRecording {
-  checkKeys(optionsOf('startHistory', 'startHistory'), options, ['store', 'maxAgeMs', 'clock']);
+  checkOptions(optionsOf('startHistory', 'startHistory'), options, ['store', 'maxAgeMs', 'clock']);
   const { store, maxAgeMs, clock = systemClock } = options;
   if (maxAgeMs !== undefined) checkHistoryAge('maxAgeMs', maxAgeMs);
   const local = localHistoryOf(store);

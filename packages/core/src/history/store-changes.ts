@@ -1,6 +1,6 @@
 /** Derives history from the store's own counters, which include the work of every process. */
 import type { JobStore, QueueSummary } from '@holdfast/contract';
-import { isInternalQueue } from '@holdfast/contract/rules';
+import { isInternalQueue } from '@holdfast/contract/internal';
 import { gainOf } from './distribution.js';
 import { type Cursor, START } from './history-table.js';
 import { ALL, addFigures, Changes, floorTo, MINUTE_MS, QUEUES_MAX, THROUGHPUT } from './slots.js';

@@ -1,4 +1,5 @@
-import { settled, VirtualClock } from '@holdfast/testing';
+import { VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import type { Job, JobContext } from '../worker/handlers/handler.js';
 import { LostResult } from '../worker/outcomes/outcome.js';

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { settled, VirtualClock } from '@holdfast/testing';
+import { VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Job } from '../worker/handlers/handler.js';
 import { serveHandlers } from './handler-server.js';

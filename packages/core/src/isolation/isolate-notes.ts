@@ -1,5 +1,5 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { logLineText, progressJson } from '../worker/attempts/note-text.js';
 import type { Notes, Thrown } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';

@@ -4,8 +4,7 @@
  */
 import { types } from 'node:util';
 import { Deserializer, Serializer } from 'node:v8';
-import { builtInTypeOf, isOpaque } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { builtInTypeOf, isOpaque, STORE_LIMITS } from '@holdfast/contract/internal';
 import { richCodec } from '../codecs/rich-codec.js';
 
 /** For each kind of object that a clone would change, how to make its stand-in and how to restore it from that. */

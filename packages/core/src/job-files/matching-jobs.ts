@@ -1,6 +1,5 @@
 import type { JobDetail, JobFilter, JobId, JobRow, JobStore } from '@holdfast/contract';
-import { readPages } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readPages, STORE_LIMITS } from '@holdfast/contract/internal';
 
 /** Bounds the payloads in memory, and leaves database connections for the application. */
 const CONCURRENT_READS = 8;

@@ -1,14 +1,16 @@
 import { InvalidJobError, JOB_STATES, type JobState, type NewJob, type Payload } from '@holdfast/contract';
 import {
   checkedNewJob,
+  isInternalQueue,
   mustBe,
   oneOf,
   RETRY_FOR_HEADER,
   recordedExpiresInMs,
   retryForProblem,
+  STORE_LIMITS,
+  textProblem,
   typeOnly,
 } from '@holdfast/contract/internal';
-import { isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
 import type { JobLineFields } from './job-line.js';
 
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { invariant } from '../runtime/invariant.js';
 
 /** The limits of the log store. Options can lower some of them, but never raise them. */

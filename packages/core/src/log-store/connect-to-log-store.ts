@@ -1,6 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { optionsOf } from '@holdfast/contract/internal';
-import { checkKeys } from '@holdfast/contract/rules';
+import { checkOptions, optionsOf } from '@holdfast/contract/internal';
 import { systemClock } from '../runtime/system-clock.js';
 import { logDirectoryPath } from './client/directory-path.js';
 import type { LogStore } from './client/log-store.js';
@@ -29,7 +28,7 @@ import { startSharedEngine } from './start-shared-engine.js';
 export async function connectToLogStore(
   options: Pick<LogStoreOptions, 'directory' | 'openTimeoutMs'>,
 ): Promise<LogStore | undefined> {
-  checkKeys(optionsOf('connectToLogStore', 'connectToLogStore'), options, ['directory', 'openTimeoutMs']);
+  checkOptions(optionsOf('connectToLogStore', 'connectToLogStore'), options, ['directory', 'openTimeoutMs']);
   const fileSystem = new NodeFileSystem();
   const warn = (message: string): void =>
     process.emitWarning(message, { type: 'HoldfastWarning', code: 'DIRECTORY_PATH' });

@@ -1,8 +1,5 @@
-// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
-
 import type { Clock, Random, RetentionOptions } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
-import { checkedRetention } from '@holdfast/contract/rules';
+import { checkedRetention, realTime } from '@holdfast/contract/internal';
 import { LIMITS } from './bounds.js';
 import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';

@@ -3,13 +3,15 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { InvalidArgumentError, StoreOpenError, type StoreRetentionOptions } from '@holdfast/contract';
 import {
+  checkedRetention,
+  checkInteger,
   checkNodeVersion,
+  checkOptions,
   checkStoreOptions,
   optionsOf,
   publishFailures,
   withSavedRetention,
 } from '@holdfast/contract/internal';
-import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { systemClock } from '../runtime/system-clock.js';
 import type { BackupOptions } from './backup/backup-options.js';
 import { LIMITS } from './bounds.js';
@@ -149,7 +151,7 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
 export async function openLogStore(given: LogStoreOptions): Promise<LogStore> {
   checkNodeVersion();
   checkStoreOptions('the log store', given, "{ directory: '/var/lib/shop/queue' }");
-  checkKeys(optionsOf('openLogStore', 'openLogStore'), given, Object.keys(OPTIONS));
+  checkOptions(optionsOf('openLogStore', 'openLogStore'), given, Object.keys(OPTIONS));
   const warn = warningEmitter(given);
   const path = chooseLogDirectory(given.directory, (message) => warn('DIRECTORY_PATH', message));
   return openIn(path, given, warn);

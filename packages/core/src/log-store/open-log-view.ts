@@ -1,8 +1,5 @@
-// Internal and frozen: do not add exports to this entry point. See docs/reference/api.md.
-
 import type { JobStore, RetentionOptions } from '@holdfast/contract';
-import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
-import { checkedRetention, checkInteger } from '@holdfast/contract/rules';
+import { checkedRetention, checkInteger, checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { systemClock } from '../runtime/system-clock.js';
 import { logDirectoryPath } from './client/directory-path.js';
 import { startViewThread } from './client/engine-thread-process.js';

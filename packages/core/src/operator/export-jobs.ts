@@ -1,6 +1,5 @@
 import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
-import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
-import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
+import { checkOptions, DEFAULT_BACKOFF, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { isJson } from '../codecs/payload-checks.js';
 import { contentHash } from '../job-files/content-hash.js';
 import { CSV_HEADER, csvRecord } from '../job-files/csv.js';

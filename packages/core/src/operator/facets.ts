@@ -7,7 +7,7 @@ import {
   type JobStore,
   type QueueSummary,
 } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { HOUR_MS } from '../history/slots.js';
 import type { EnqueueTargets } from './checks/enqueue-targets.js';
 import { byName, type QueueList } from './queue-list.js';

@@ -1,6 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { SCHEDULE_HEADER, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  hashOf,
+  identityOf,
+  SCHEDULE_HEADER,
+  STEPS_NAMESPACE,
+  STORE_LIMITS,
+  stepKeys,
+} from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
 import { richCodec } from '../codecs/rich-codec.js';

@@ -1,6 +1,8 @@
-// The operator layer, for Holdfast's own packages. It may change in any release.
+// Internal: only for Holdfast's own packages. Any release can change these names.
 
-export { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
+export type { ImportSource } from '../job-files/import-lines.js';
+export { jobDetails, matchingJobs, matchingPages } from '../job-files/matching-jobs.js';
+export { decoderFor } from '../job-files/text-decoder.js';
 export { SKIP_REASONS } from '../producer/reschedule-jobs.js';
 export type { JobChange } from './actions/job-actions.js';
 export type { AlertMonitor } from './alerts/alert-monitor.js';
@@ -9,6 +11,8 @@ export { RUNS_QUEUE } from './bulk/bulk-operations.js';
 export type { Plan } from './bulk/bulk-plan.js';
 export { isOver, type RequestedState } from './bulk/operation-record.js';
 export { checkQueueName } from './checks/queue-names.js';
+export { type ExportFormat, exportJobs } from './export-jobs.js';
+export { importJobs } from './importing/import-jobs.js';
 export {
   EmptyPlanError,
   InternalQueueError,

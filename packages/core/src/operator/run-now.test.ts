@@ -1,5 +1,5 @@
 import { Snooze } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
 import { Operator } from './start-operator.js';

@@ -44,8 +44,6 @@ export class OutboxRowRejectedError extends HoldfastError {
         `${row.requestId}: ${because} The row is kept with this reason in its "refused" column. ${nextStepOf(cause)}`,
       { cause },
     );
-    // Applications may match on the released name.
-    this.name = 'OutboxRowRefusedError';
     this.queue = queue;
     this.requestId = row.requestId;
     this.jobName = row.name;

@@ -1,6 +1,12 @@
 import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
-import { type OptionKinds, optionsOf, readOptions, typeOnly } from '@holdfast/contract/internal';
-import { checkedMs, checkInteger } from '@holdfast/contract/rules';
+import {
+  checkedMs,
+  checkInteger,
+  type OptionKinds,
+  optionsOf,
+  readOptions,
+  typeOnly,
+} from '@holdfast/contract/internal';
 import type { JobOptions } from '../job-options/job-options.js';
 import { Queue } from '../producer/queue.js';
 import { warn } from '../runtime/emitter.js';

@@ -1,6 +1,12 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { bytesAsText, checkOptions, optionsFor, readSqlRows, WARN_OF_OTHERS } from '@holdfast/contract/internal';
-import { cutText } from '@holdfast/contract/rules';
+import {
+  bytesAsText,
+  checkOptions,
+  cutText,
+  optionsFor,
+  readSqlRows,
+  WARN_OF_OTHERS,
+} from '@holdfast/contract/internal';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { JobMap, JobName, JobOptions } from '../job-options/job-options.js';

@@ -1,6 +1,5 @@
 import { type ActionOrigin, type ActionOutcome, JOB_STATES, type JobState, type JobStore } from '@holdfast/contract';
-import { optionOf, optionsOf, storeTime } from '@holdfast/contract/internal';
-import { checkedMs, checkKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkedMs, checkOptions, optionOf, optionsOf, STORE_LIMITS, storeTime } from '@holdfast/contract/internal';
 import { NO_OUTCOME, sumOfOutcomes } from '../flows/flow-actions.js';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { matchingPages } from '../job-files/matching-jobs.js';
@@ -33,7 +32,7 @@ export async function cleanJobs(
   options: CleanOptions,
   by: ActionOrigin,
 ): Promise<ActionOutcome> {
-  checkKeys(OPTIONS, options, ['state', 'olderThanMs']);
+  checkOptions(OPTIONS, options, ['state', 'olderThanMs']);
   const { state } = options;
   checkState(optionOf(OPTIONS, 'state'), state, REMOVABLE_STATES);
   // An age that is given but undefined is probably a missing setting, which must not delete everything.

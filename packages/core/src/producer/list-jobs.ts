@@ -1,6 +1,5 @@
 import { JOB_STATES, type JobDetail, type JobId, type JobRow, type JobState, type JobStore } from '@holdfast/contract';
-import { invalidValue, optionOf, optionsOf, realTime } from '@holdfast/contract/internal';
-import { checkKeys } from '@holdfast/contract/rules';
+import { checkOptions, invalidValue, optionOf, optionsOf, realTime } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
 import { warnOnce } from '../runtime/warn-once.js';
@@ -46,7 +45,7 @@ export async function* listJobs(
   readCodec: () => Promise<PayloadCodec>,
   options: ListJobsOptions,
 ): AsyncGenerator<StoredJob> {
-  checkKeys(OPTIONS, options, ['states', 'name', 'group', 'onUndecodable']);
+  checkOptions(OPTIONS, options, ['states', 'name', 'group', 'onUndecodable']);
   const { states = JOB_STATES, name, group, onUndecodable = (job) => warnUndecodable(store, job) } = options;
   if (!Array.isArray(states)) throw invalidValue(optionOf(OPTIONS, 'states'), states, 'an array of states');
   for (const [index, state] of states.entries()) checkState(optionOf(OPTIONS, `states[${index}]`), state, JOB_STATES);

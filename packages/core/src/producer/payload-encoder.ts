@@ -1,6 +1,11 @@
 import { InvalidJobError, type Payload } from '@holdfast/contract';
-import { callTooLarge, inWords, tooLarge } from '@holdfast/contract/internal';
-import { checkPayload as checkStorable, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  callTooLarge,
+  checkPayload as checkStorable,
+  inWords,
+  STORE_LIMITS,
+  tooLarge,
+} from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { encodeWithin, OVERSIZE_FACTOR, OVERSIZED } from '../codecs/size-limit.js';

@@ -17,7 +17,6 @@ import type {
   Selection,
 } from '@holdfast/contract';
 import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
-import { checkKeys } from '@holdfast/contract/rules';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { warnIfKey } from '../job-options/bull-leftovers.js';
 import { Limits } from '../queue-settings/limits/limits.js';
@@ -191,7 +190,7 @@ export abstract class QueueControls<Transaction> {
     by: Partial<ActionOrigin> & PauseOptions = {},
     options?: PauseOptions,
   ): Promise<QueuePause> {
-    checkKeys(optionsOf('pauseGroup'), by, ['actor', 'reason', 'forMs']);
+    checkOptions(optionsOf('pauseGroup'), by, ['actor', 'reason', 'forMs']);
     const { actor: _actor, reason: _reason, ...duration } = by;
     return this.#limits.pauseGroup(this.name, group, withDefaultActor(by, ['forMs']), options ?? duration);
   }
@@ -232,7 +231,7 @@ export abstract class QueueControls<Transaction> {
    * returns up to `limit` groups, 50 by default.
    */
   async groups(options: GroupsOptions = {}): Promise<GroupPage<GroupStatus>> {
-    checkKeys(optionsOf('groups'), options, ['limit', 'prefix', 'heldByDeadJob']);
+    checkOptions(optionsOf('groups'), options, ['limit', 'prefix', 'heldByDeadJob']);
     return this.#limits.groups({ ...options, limit: options.limit ?? 50, queue: this.name });
   }
 

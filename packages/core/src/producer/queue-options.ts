@@ -1,7 +1,6 @@
 import { InvalidArgumentError, type JobState, type JobStore } from '@holdfast/contract';
-import { stateOf } from '@holdfast/contract/filter';
-import { invalidValue, type NamedValue, oneOf } from '@holdfast/contract/internal';
-import { checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkText, invalidValue, type NamedValue, oneOf, STORE_LIMITS } from '@holdfast/contract/internal';
+import { stateOf } from '@holdfast/contract/internal/filter';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkSchemas, type InputSchemas } from '../codecs/schemas.js';
 import { checkDefaults, type JobDefaults, type JobMap } from '../job-options/job-options.js';

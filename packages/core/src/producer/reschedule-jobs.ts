@@ -9,8 +9,17 @@ import {
   LIFECYCLE,
   type NamedJobs,
 } from '@holdfast/contract';
-import { checkedRunAt, invalidValue, optionOf, optionsOf, storeTime } from '@holdfast/contract/internal';
-import { checkedMs, checkedSelection, checkKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  checkedMs,
+  checkedRunAt,
+  checkedSelection,
+  checkOptions,
+  invalidValue,
+  optionOf,
+  optionsOf,
+  STORE_LIMITS,
+  storeTime,
+} from '@holdfast/contract/internal';
 import { NO_OUTCOME, sumOfOutcomes } from '../flows/flow-actions.js';
 import { isPostponed } from '../flows/start-check.js';
 import { jobDetails } from '../job-files/matching-jobs.js';
@@ -63,7 +72,7 @@ const OPTIONS = optionsOf('reschedule');
 
 /** A delay counts from the store's time, as it does in an enqueue. @throws InvalidArgumentError */
 export async function startTimeOf(store: JobStore<unknown>, options: RescheduleOptions): Promise<number> {
-  checkKeys(OPTIONS, options, ['delayMs', 'runAt']);
+  checkOptions(OPTIONS, options, ['delayMs', 'runAt']);
   const { delayMs, runAt } = options;
   if ((delayMs === undefined) === (runAt === undefined))
     throw new InvalidArgumentError('options', 'reschedule() needs a time. Pass either delayMs or runAt, but not both.');

@@ -7,8 +7,7 @@ import type {
   JobsInState,
   NamedJobs,
 } from '@holdfast/contract';
-import { stepKeys } from '@holdfast/contract/internal';
-import { checkedActor, checkedSelection, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { checkedActor, checkedSelection, STORE_LIMITS, stepKeys, textProblem } from '@holdfast/contract/internal';
 import { sumOfOutcomes } from '../flows/flow-actions.js';
 import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
 import { chunksOf } from '../runtime/chunks.js';

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, RetryAfter, Snooze } from '@holdfast/contract';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { newRow } from '../outbox/new-row.js';

@@ -1,5 +1,6 @@
 import { JobNotCompletedError, StoreClosedError, StoreFailedError } from '@holdfast/contract';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { Worker } from '../worker/worker.js';
 import { Queue } from './queue.js';
@@ -54,8 +55,7 @@ describe('waitFor', () => {
   ])('retries a limited number of store failures: $losses', async ({ losses, end }) => {
     work();
     const { id } = await queue.enqueue('send', 1);
-    const name = method === 'events' ? 'job' : 'waitForEnd';
-    const call = vi.spyOn(store, name);
+    const call = vi.spyOn(store, 'waitForEnd');
     for (let loss = 0; loss < losses; loss++) call.mockRejectedValueOnce(new StoreFailedError('rejected', 'Lost.'));
     const waiting = watch(queue.waitFor(id));
     await settled();

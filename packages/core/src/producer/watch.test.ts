@@ -1,6 +1,7 @@
 import { getEventListeners, setMaxListeners } from 'node:events';
 import { StoreClosedError, StoreFailedError } from '@holdfast/contract';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { Queue } from './queue.js';
 import { Flows } from './start-flows.js';

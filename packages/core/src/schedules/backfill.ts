@@ -1,6 +1,5 @@
 import { InvalidArgumentError, type NewJob, type ScheduleAction } from '@holdfast/contract';
-import { isExplicit } from '@holdfast/contract/internal';
-import { checkInteger, DEFAULT_MAX_ATTEMPTS, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkInteger, DEFAULT_MAX_ATTEMPTS, isExplicit, STORE_LIMITS } from '@holdfast/contract/internal';
 import { calendarOf, firstTicks } from './calendar/calendar.js';
 import { type Origin, withAction } from './changes.js';
 import { TIME_MS_MAX } from './schedule-options.js';

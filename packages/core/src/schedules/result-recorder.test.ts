@@ -1,5 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { afterEach, expect, it } from 'vitest';
 import { closeRunning, MINUTE_MS, running, START_MS, withCommit } from '../../test/schedules/schedule-fixture.js';
 import { Operator } from '../operator/start-operator.js';

@@ -1,6 +1,5 @@
 import { type Clock, type JobStore, type LeasedJob, StoreClosedError } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { scheduleOfHeaders } from '@holdfast/contract/rules';
+import { type BackgroundTask, backgroundTasksOf, scheduleOfHeaders } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../runtime/delays.js';
 import { resultNotes } from './storage/schedule-notes.js';
 import { scheduleId } from './storage/schedule-record.js';

@@ -1,6 +1,6 @@
 import { CursorInvalidError, ScheduleDeclaredError, ScheduleNotFoundError } from '@holdfast/contract';
-import { scheduleOfHeaders } from '@holdfast/contract/rules';
-import { settled } from '@holdfast/testing';
+import { scheduleOfHeaders } from '@holdfast/contract/internal';
+import { settled } from '@holdfast/testing/internal';
 import { afterEach, describe, expect, it } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
 import {

@@ -14,15 +14,15 @@ import {
   type SchedulePage,
   type SchedulesRequest,
 } from '@holdfast/contract';
-import { optionsOf } from '@holdfast/contract/internal';
 import {
   checkedActor,
   checkedRequestId,
   checkInteger,
-  checkKeys,
+  checkOptions,
   checkText,
   STORE_LIMITS as LIMITS,
-} from '@holdfast/contract/rules';
+  optionsOf,
+} from '@holdfast/contract/internal';
 import { warn } from '../runtime/emitter.js';
 import { backfillJobs, EARLIER_FORMS, withBackfill } from './backfill.js';
 import { type Origin, paused, resumed, runNow } from './changes.js';
@@ -83,7 +83,7 @@ export class Schedules {
    * @throws CursorInvalidError
    */
   async list(request: SchedulesRequest & { readonly queue?: string } = {}): Promise<SchedulePage> {
-    checkKeys(optionsOf('schedules'), request, ['queue', 'keyPrefix', 'limit', 'cursor']);
+    checkOptions(optionsOf('schedules'), request, ['queue', 'keyPrefix', 'limit', 'cursor']);
     const { queue, keyPrefix = '', limit = 50, cursor } = request;
     checkInteger('limit', limit, 1, LIMITS.pageRowsMax);
     const page = await this.#table.list(checkedPrefix(queue, keyPrefix), limit, idOfCursor(cursor));
@@ -138,7 +138,7 @@ export class Schedules {
    * @throws ScheduleNotFoundError, or InvalidArgumentError if the range has over 10,000 ticks or a future one
    */
   async backfill(queue: string, key: string, fromMs: number, toMs: number, by: BackfillOptions): Promise<Enqueued[]> {
-    checkKeys(optionsOf('backfill'), by, ['actor', 'reason', 'requestId']);
+    checkOptions(optionsOf('backfill'), by, ['actor', 'reason', 'requestId']);
     const origin = checkedActor(by);
     const requestId = checkedRequestId(by);
     const { schedules, nowMs } = await this.#table.get([checkedId(queue, key)]);

@@ -12,6 +12,10 @@ import {
   StoreFullError,
 } from '@holdfast/contract';
 import {
+  checkedRequestId,
+  checkOptions,
+  checkText,
+  describedValue,
   identityOf,
   STEPS_NAMESPACE as namespace,
   optionsOf,
@@ -22,7 +26,6 @@ import {
   storeTime,
   wakeWrite,
 } from '@holdfast/contract/internal';
-import { checkedRequestId, checkKeys, checkText, describedValue } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { DAY_MS, encodeValue, type Message, recordWrite, STEP_LIMITS } from './storage/step-records.js';
 
@@ -71,7 +74,7 @@ export class Mailboxes {
   async send(to: Recipient, name: string, value: unknown, options: SendOptions<unknown>): Promise<SendResult> {
     checkRecipient(to);
     checkText('name', name, STEP_LIMITS.nameBytesMax);
-    checkKeys(optionsOf('send'), options, ['requestId', 'transaction']);
+    checkOptions(optionsOf('send'), options, ['requestId', 'transaction']);
     const requestId = checkedRequestId(options);
     const mailbox = stepKeys.mailbox(typeof to === 'string' ? to : { queue: this.#queue, key: to.key });
     const message: Outgoing = {

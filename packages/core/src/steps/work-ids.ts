@@ -4,8 +4,7 @@
  */
 import { types } from 'node:util';
 import type { JobHeaders, JobStore, LeasedJob, NewJob } from '@holdfast/contract';
-import { hashOf } from '@holdfast/contract/internal';
-import { scheduleOfHeaders } from '@holdfast/contract/rules';
+import { hashOf, scheduleOfHeaders } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { JobDraft } from '../flows/producer/draft.js';
 import { type SpawnedJob, spawnedMember } from '../flows/spawned-members.js';

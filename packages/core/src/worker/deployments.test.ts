@@ -1,6 +1,7 @@
 import { CancelJob, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { IsolateEndedError } from '../isolation/isolate-ended-error.js';
 import { Queue } from '../producer/queue.js';

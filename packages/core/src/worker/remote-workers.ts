@@ -11,8 +11,7 @@ import type {
   LeaseToken,
   SettleResult,
 } from '@holdfast/contract';
-import { isGatewayClient, retryForMsOf } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { isGatewayClient, retryForMsOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { addDeath } from '../deaths/death-table.js';
 import { toJobError } from '../errors/job-error.js';

@@ -1,6 +1,6 @@
-import type { JobStore } from '@holdfast/contract';
-import { JobAbortedError, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
-import { settled, VirtualClock } from '@holdfast/testing';
+import { JobAbortedError, type JobStore, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
+import { VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, expect, it } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
 import { StoreHarness } from '../../test/store-harness.js';

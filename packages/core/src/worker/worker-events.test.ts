@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { Queue } from '../producer/queue.js';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, StoreClosedError, StoreFailedError, UnrecoverableError } from '@holdfast/contract';
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
 import {

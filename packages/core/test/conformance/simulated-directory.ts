@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { checkedRetention } from '@holdfast/contract/rules';
+import { checkedRetention } from '@holdfast/contract/internal';
 import { LIMITS } from '../../src/log-store/bounds.js';
 import type { LogStore } from '../../src/log-store/client/log-store.js';
 import { LogStoreClient } from '../../src/log-store/client/log-store-client.js';

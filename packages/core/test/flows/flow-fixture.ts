@@ -1,5 +1,6 @@
 import type { JobId, LeasedJob } from '@holdfast/contract';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { onTestFinished } from 'vitest';
 import type { Coordinator } from '../../src/coordinator/coordinator.js';
 import { createCoordinator } from '../../src/coordinator/start-coordinator.js';

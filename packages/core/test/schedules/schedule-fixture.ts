@@ -1,5 +1,6 @@
-import { scheduleOfHeaders } from '@holdfast/contract/rules';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { scheduleOfHeaders } from '@holdfast/contract/internal';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { Queue } from '../../src/producer/queue.js';
 import { Schedules } from '../../src/schedules/schedules.js';
 import { createScheduler } from '../../src/schedules/start-scheduler.js';

@@ -1,4 +1,5 @@
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { LogRun } from './log-run.js';
 import { SimDisk } from './sim-disk.js';

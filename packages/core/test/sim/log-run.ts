@@ -1,6 +1,7 @@
 import { LogCorruptError, LogVersionError, StoreFailedError, StoreOpenError } from '@holdfast/contract';
 import type { SeededRandom } from '@holdfast/testing';
-import { type LogRecovery, type LogReplay, SegmentedLog } from '../../src/log-store/log/index.js';
+import type { LogRecovery, LogReplay } from '../../src/log-store/log/log-record.js';
+import { SegmentedLog } from '../../src/log-store/log/segmented-log.js';
 import type { SimDisk } from './sim-disk.js';
 import { type FaultPlan, SimFileSystem } from './sim-file-system.js';
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { writeSync } from 'node:fs';
 import { inspect, parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { DEPTH } from './crash-states.js';
 import { Simulation, type SimulationStats } from './simulation.js';
 

@@ -1,5 +1,5 @@
 import type { ActionOutcome, QueuePause, SettleResult } from '@holdfast/contract';
-import type { CheckedNote } from '@holdfast/contract/rules';
+import type { CheckedNote } from '@holdfast/contract/internal';
 import type { SeededRandom } from '@holdfast/testing';
 import type {
   Cancellable,

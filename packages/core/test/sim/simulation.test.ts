@@ -1,4 +1,4 @@
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { INVARIANTS } from './checks/invariants.js';
 import { DEPTH } from './crash-states.js';

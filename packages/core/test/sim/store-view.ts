@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import type { Entry, JobDetail, JobRow, JobState, QueuePause, RecoveryReport, SegmentReport } from '@holdfast/contract';
-import { processEndedError } from '@holdfast/contract/rules';
+import { processEndedError } from '@holdfast/contract/internal';
 import { readEntries } from '../../src/log-store/engine/entries/entry-page.js';
 import type { LogEngine } from '../../src/log-store/engine/log-engine.js';
 import { formatId, parseId } from '../../src/log-store/identity.js';

@@ -1,6 +1,7 @@
 import type { JobId, RetentionOptions } from '@holdfast/contract';
 import { DEAD_SPAWNS_NAMESPACE, SPAWNS_NAMESPACE, STEPS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
-import { FaultInjector, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { onTestFinished } from 'vitest';
 import type { JobOptions } from '../../src/job-options/job-options.js';
 import { Queue } from '../../src/producer/queue.js';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { sharing } from '../log-store/sharing/chaos/scenario.js';
 import { cleanUp } from './machine/cleanup.js';
 import { describeMachine, probe } from './machine/prerequisites.js';

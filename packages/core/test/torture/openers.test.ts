@@ -1,4 +1,4 @@
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { compete } from './scenarios/open-competition.js';
 import { race } from './scenarios/openers.js';

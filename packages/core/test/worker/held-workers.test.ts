@@ -1,4 +1,5 @@
-import { HeldWorkers, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { HeldWorkers, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished } from 'vitest';
 import { createWorker, Queue } from '../../src/index.js';
 import type { Handlers } from '../../src/worker/handlers/handler.js';

@@ -1,5 +1,5 @@
 import { ResultLostError } from '@holdfast/contract';
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { Queue } from '../../src/producer/queue.js';
 import { Worker } from '../../src/worker/worker.js';

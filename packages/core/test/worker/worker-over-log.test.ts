@@ -1,4 +1,5 @@
-import { SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it } from 'vitest';
 import { openInThreadStore } from '../../src/log-store/open-in-thread-store.js';
 import { Queue } from '../../src/producer/queue.js';

@@ -1,4 +1,5 @@
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { describe, expect, it } from 'vitest';
 import { COMMAND_NAMES, CommandReader, type Request } from './command-reader.js';
 

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 
 /** The arguments of each command: `t` is a tube, `i` a 64-bit job number and `n` a 32-bit number. */
 const SIGNATURES = {

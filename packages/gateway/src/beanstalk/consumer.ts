@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { JobError, LeasedJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { BeanstalkParts } from './beanstalk-parts.js';
 import { DEFAULT_TTR_MS, DISCONNECTED, delayMsOf, ORIGIN, ttrMsOf } from './jobs.js';
 import type { Claimant } from './ready-claims.js';

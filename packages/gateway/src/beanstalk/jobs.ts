@@ -8,8 +8,14 @@ import {
   type JobState,
   type NewJob,
 } from '@holdfast/contract';
-import { isGatewayClient, readPages } from '@holdfast/contract/internal';
-import { describedValue, formatId, parseId, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  describedValue,
+  formatId,
+  isGatewayClient,
+  parseId,
+  readPages,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { JobDependencies, JobRetry, runJobsNow } from '@holdfast/core/internal';
 import { nextTurn } from '../next-turn.js';
 import type { GatewayParts } from '../protocol-server.js';

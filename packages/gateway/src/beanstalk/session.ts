@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { InvalidArgumentError, InvalidJobError, InvalidPayloadError, StoreFullError } from '@holdfast/contract';
-import { toJobError } from '@holdfast/core';
+import { toJobError } from '@holdfast/core/internal';
 import type { BeanstalkParts } from './beanstalk-parts.js';
 import type { Command } from './command-reader.js';
 import { Consumer } from './consumer.js';

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { hostname, machine, type } from 'node:os';
 import type { JobError, QueuePause, QueueSummary } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { LruMap } from '@holdfast/core/internal';
 import type { GatewayParts } from '../protocol-server.js';
 import { COMMAND_NAMES, type CommandName, TUBE_NAME } from './command-reader.js';

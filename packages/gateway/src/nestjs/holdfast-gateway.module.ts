@@ -1,5 +1,4 @@
-import { checkOptions, optionsOf } from '@holdfast/contract/internal';
-import { checkKeys } from '@holdfast/contract/rules';
+import { checkObject, checkOptions, optionsOf } from '@holdfast/contract/internal';
 import type { OnConnection } from '@holdfast/nestjs';
 import {
   ASYNC_OPTION_RULES,
@@ -39,7 +38,7 @@ export class HoldfastGatewayModule {
    */
   static forRoot(given: GatewayOptions & OnConnection): DynamicModule {
     const place = 'HoldfastGatewayModule.forRoot';
-    checkKeys(optionsOf(place, place), given);
+    checkObject(optionsOf(place, place), given);
     const { connection, ...options } = given;
     checkOptions(optionsOf(place, place), { connection }, { connection: TEXT });
     return gatewayModule(connection, [{ provide: OPTIONS, useValue: options }]);

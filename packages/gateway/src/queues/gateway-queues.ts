@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { NewJob, Payload } from '@holdfast/contract';
-import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/internal';
 import type { JobDefaults, JobOptions } from '@holdfast/core';
 import {
   completeJob,

@@ -1,7 +1,7 @@
 /** Reads the parameters of a request. As in SQS, unknown ones are ignored and `null` means absent. */
 import { isUtf8 } from 'node:buffer';
 import { InvalidArgumentError } from '@holdfast/contract';
-import { checkInteger } from '@holdfast/contract/rules';
+import { checkInteger } from '@holdfast/contract/internal';
 import { SqsError } from './sqs-error.js';
 
 export type Input = Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { describedValue, STORE_LIMITS } from '@holdfast/contract/internal';
 import { endsWithin } from '@holdfast/core/internal';
 import { SMALL_BYTES } from '../buffer-budget.js';
 import type { SqsOptions } from '../gateway-options.js';

@@ -1,4 +1,5 @@
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { openStore, STORE_KINDS } from '../harness.js';
 import { credentials, rawRequest, readAll, serveSqs, UNSIGNED } from './sqs-harness.js';

@@ -1,6 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
 import { checkOptions, optionsOf } from '@holdfast/contract/internal';
-import { checkedRun, checkLimitDeclaration, Flows } from '@holdfast/core';
+import { Flows } from '@holdfast/core';
+import { checkedRun, checkLimitDeclaration } from '@holdfast/core/internal';
 import type { FactoryProvider, InjectionToken, Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
 import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';

@@ -1,5 +1,4 @@
-import { perStore } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, perStore } from '@holdfast/contract/internal';
 
 export const DEFAULT_DIRECTORY = 'data/queue';
 

@@ -1,5 +1,4 @@
-import { optionsOf } from '@holdfast/contract/internal';
-import { checkKeys } from '@holdfast/contract/rules';
+import { checkObject, optionsOf } from '@holdfast/contract/internal';
 import { Injectable, type InjectableOptions, SetMetadata } from '@nestjs/common';
 import { type OnConnection } from '../holdfast-options.js';
 import { INJECTABLE_KEYS } from '../nest-metadata.js';
@@ -41,7 +40,7 @@ export function Processor(
   const definition = isQueueDefinition(first) ? first : undefined;
   const given: ProcessorArguments<Partial<ProcessorSettings>> =
     typeof first === 'string' || isQueueDefinition(first) ? second : first;
-  checkKeys(optionsOf('@Processor'), given);
+  checkObject(optionsOf('@Processor'), given);
   const { scope, durable, ...settings } = given;
   return (target) => {
     const metadata: ProcessorMetadata = {

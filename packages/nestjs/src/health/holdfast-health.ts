@@ -1,6 +1,5 @@
 import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
-import { backgroundTasksOf, optionsFor, readOptions, realTime } from '@holdfast/contract/internal';
-import { isInternalQueue } from '@holdfast/contract/rules';
+import { backgroundTasksOf, isInternalQueue, optionsFor, readOptions, realTime } from '@holdfast/contract/internal';
 import { Injectable } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { type Connection } from '../connection/connection.js';

@@ -1,6 +1,5 @@
 import { InvalidArgumentError, type JobStore, type RetentionOptions } from '@holdfast/contract';
-import { checkQueueRetention, invalidValue, oneOf, optionOf } from '@holdfast/contract/internal';
-import { checkedLimits } from '@holdfast/contract/rules';
+import { checkedLimits, checkQueueRetention, invalidValue, oneOf, optionOf } from '@holdfast/contract/internal';
 import { createDeclaredSettings, type DeclaredQueue, type DeclaredSettings, defaultCodec } from '@holdfast/core';
 import { declaredRules, declareRules, REGISTER, SettingTable, settingsOfQueue } from '@holdfast/core/internal';
 import { type Logger } from '@nestjs/common';

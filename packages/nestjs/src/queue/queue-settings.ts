@@ -1,7 +1,14 @@
 import { InvalidDefaultsError } from '@holdfast/contract';
-import { checkOptions, invalidArgument, type OptionRule, optionOf, optionsOf } from '@holdfast/contract/internal';
-import { checkKeys } from '@holdfast/contract/rules';
-import { checkQueue, type JobDefaults } from '@holdfast/core';
+import {
+  checkObject,
+  checkOptions,
+  invalidArgument,
+  type OptionRule,
+  optionOf,
+  optionsOf,
+} from '@holdfast/contract/internal';
+import { type JobDefaults } from '@holdfast/core';
+import { checkQueue } from '@holdfast/core/internal';
 import { ASYNC_OPTION_RULES } from '../async-options.js';
 import {
   type NamedQueue,
@@ -45,7 +52,7 @@ export function checkSettings(name: string, settings: QueueSettings): void {
 
 /** Validates the `defaults` of `forRoot` like those of a queue. @throws InvalidArgumentError */
 export function checkRootDefaults(defaults: JobDefaults = {}): void {
-  checkKeys(optionOf(ROOT_OPTIONS, 'defaults'), defaults);
+  checkObject(optionOf(ROOT_OPTIONS, 'defaults'), defaults);
   try {
     checkQueue('any', { defaults });
   } catch (error) {

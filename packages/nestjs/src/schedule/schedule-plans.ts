@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { checkKeys } from '@holdfast/contract/rules';
+import { checkObject } from '@holdfast/contract/internal';
 import { type Handler, type Queue, type ScheduleOptions } from '@holdfast/core';
 import { ScheduledOptionError } from '../holdfast.errors.js';
 import {
@@ -53,7 +53,7 @@ function planSchedule(
   worker: QueueWorkerPlan,
   earlier: readonly SchedulePlan[],
 ): SchedulePlan {
-  checkKeys('options', method.options);
+  checkObject('options', method.options);
   const name = jobNameOf(method, worker);
   const { key = name, ...options } = method.options;
   const other = earlier.find((plan) => plan.worker === worker && plan.key === key);

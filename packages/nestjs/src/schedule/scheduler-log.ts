@@ -1,6 +1,7 @@
 import { HoldfastError } from '@holdfast/contract';
-import { errorKind } from '@holdfast/contract/rules';
-import { type Scheduler, toJobError } from '@holdfast/core';
+import { errorKind } from '@holdfast/contract/internal';
+import { type Scheduler } from '@holdfast/core';
+import { toJobError } from '@holdfast/core/internal';
 import { type Logger } from '@nestjs/common';
 import { limited } from '../limited-log.js';
 

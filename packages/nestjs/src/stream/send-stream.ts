@@ -1,7 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { InvalidArgumentError, type JobId, StoreClosedError, StoreFailedError } from '@holdfast/contract';
 import { errorSummary, realTime } from '@holdfast/contract/internal';
-import { type Queue, type StreamUpdate, toJobError } from '@holdfast/core';
+import { type Queue, type StreamUpdate } from '@holdfast/core';
+import { toJobError } from '@holdfast/core/internal';
 import { EscapingLogger } from '../escaping-logger.js';
 import { limited } from '../limited-log.js';
 import { EventResponse, type FastifyReply, hasClientLeft } from './event-response.js';

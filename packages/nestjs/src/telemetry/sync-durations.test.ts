@@ -1,5 +1,5 @@
 import { type HistogramsRequest } from '@holdfast/contract';
-import { histogramBucket } from '@holdfast/contract/rules';
+import { histogramBucket } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { SyncDurations } from './sync-durations.js';
 

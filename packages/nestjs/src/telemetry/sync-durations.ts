@@ -1,5 +1,5 @@
 import { type HistogramPoint, type JobStore } from '@holdfast/contract';
-import { histogramBucketRange } from '@holdfast/contract/rules';
+import { histogramBucketRange } from '@holdfast/contract/internal';
 import { Histogram } from './histogram.js';
 import { type Labels, type Sample } from './metric.js';
 

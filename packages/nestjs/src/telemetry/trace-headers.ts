@@ -1,5 +1,5 @@
 import { type JobHeaders, type NewJob } from '@holdfast/contract';
-import { checkEnqueue, checkedExtras } from '@holdfast/contract/rules';
+import { checkEnqueue, checkedExtras } from '@holdfast/contract/internal';
 import type * as OpenTelemetry from '@opentelemetry/api';
 
 /** The span that a job's headers name as its origin, if any. */

@@ -1,7 +1,7 @@
 import { CancelJob, JobAbortedError, JobTimeoutError, type NewJob, RateLimited, Snooze } from '@holdfast/contract';
 import { invalidValue, optionOf } from '@holdfast/contract/internal';
-import { isCausedByAbort, type JobContext, toJobError } from '@holdfast/core';
-import { type AroundStep, handlerCallOf, signalOf } from '@holdfast/core/internal';
+import { type JobContext } from '@holdfast/core';
+import { type AroundStep, handlerCallOf, isCausedByAbort, signalOf, toJobError } from '@holdfast/core/internal';
 import type * as OpenTelemetry from '@opentelemetry/api';
 import { type EnqueueInterceptor } from '../connection/enqueue-interceptor.js';
 import { type HoldfastOptions } from '../holdfast-options.js';

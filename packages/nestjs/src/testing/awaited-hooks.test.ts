@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { type JobStore } from '@holdfast/contract';
 import { type Queue } from '@holdfast/core';
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { Test } from '@nestjs/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { getQueueToken, getStoreToken, HoldfastModule, logStore, OnJobEvent, Process, Processor } from '../index.js';

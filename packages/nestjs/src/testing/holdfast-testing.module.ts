@@ -1,5 +1,11 @@
-import { checkOptions, type OptionKinds, optionOf, optionsOf, readOptions } from '@holdfast/contract/internal';
-import { checkKeys } from '@holdfast/contract/rules';
+import {
+  checkObject,
+  checkOptions,
+  type OptionKinds,
+  optionOf,
+  optionsOf,
+  readOptions,
+} from '@holdfast/contract/internal';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
 import { TESTING_OVERRIDES } from '../connection/connection.js';
@@ -48,7 +54,7 @@ const OPTIONS: OptionKinds<Omit<HoldfastTestingOptions, 'connections'>> = {
 export class HoldfastTestingModule {
   /** Import this instead of the plain `HoldfastTestingModule` to set options. */
   static forRoot(given: HoldfastTestingOptions): DynamicModule {
-    checkKeys(SUBJECT, given, [...Object.keys(OPTIONS), 'connections']);
+    checkOptions(SUBJECT, given, [...Object.keys(OPTIONS), 'connections']);
     const { connections, ...rest } = given;
     const options = readOptions(SUBJECT, rest, OPTIONS);
     return {
@@ -62,7 +68,7 @@ export class HoldfastTestingModule {
 spareFallbacksFromOverrides(HoldfastTestingModule);
 
 function rootModules(connections: NonNullable<HoldfastTestingOptions['connections']>): DynamicModule[] {
-  checkKeys(optionOf(SUBJECT, 'connections'), connections);
+  checkObject(optionOf(SUBJECT, 'connections'), connections);
   return Object.entries({ [DEFAULT_CONNECTION]: {}, ...connections }).map(([connection, options]) => {
     checkOptions(optionOf(SUBJECT, `connections.${connection}`), options, HOLDFAST_OPTION_RULES);
     return HoldfastModule.forRoot({ ...options, connection, store: UNUSED_STORE });

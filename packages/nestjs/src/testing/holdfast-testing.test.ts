@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { type JobStore } from '@holdfast/contract';
 import { type Job, type JobContext, openLogStore, Queue, richCodec } from '@holdfast/core';
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { Injectable, type ModuleMetadata } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';

@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobId, type JobStore, type NewJob } from '@holdfast/contract';
-import { withVisibleHeaders } from '@holdfast/contract/internal';
-import { isInternalQueue } from '@holdfast/contract/rules';
-import { type Coordinator, defaultCodec, Flows, type Queue, startCoordinator, toJobError } from '@holdfast/core';
+import { isInternalQueue, withVisibleHeaders } from '@holdfast/contract/internal';
+import { type Coordinator, defaultCodec, Flows, type Queue, startCoordinator } from '@holdfast/core';
+import { toJobError } from '@holdfast/core/internal';
 import {
   type AdvanceOptions,
   type DrainOptions,

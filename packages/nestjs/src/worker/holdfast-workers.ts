@@ -1,6 +1,6 @@
 import { checkOneOf } from '@holdfast/contract/internal';
-import { checkedRun, type JobMap, type StreamContext } from '@holdfast/core';
-import { checkedNewConcurrency, runInFreshContext } from '@holdfast/core/internal';
+import { type JobMap, type StreamContext } from '@holdfast/core';
+import { checkedNewConcurrency, checkedRun, runInFreshContext } from '@holdfast/core/internal';
 import {
   type BeforeApplicationShutdown,
   Injectable,

@@ -1,8 +1,7 @@
 import { type GroupDefaults, HoldfastError, type JobError } from '@holdfast/contract';
-import { errorSummary, formatDuration, generalStep } from '@holdfast/contract/internal';
-import { errorKind } from '@holdfast/contract/rules';
-import { type JobFacts, toJobError, type WorkerEvents } from '@holdfast/core';
-import { type StepWait, stepRuns } from '@holdfast/core/internal';
+import { errorKind, errorSummary, formatDuration, generalStep } from '@holdfast/contract/internal';
+import { type JobFacts, type WorkerEvents } from '@holdfast/core';
+import { type StepWait, stepRuns, toJobError } from '@holdfast/core/internal';
 import { EscapingLogger } from '../escaping-logger.js';
 import type { OnHookError } from '../processor/processor-calls.js';
 import { type UnhandledName } from '../processor/processor-metadata.js';

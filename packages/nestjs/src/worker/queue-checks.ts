@@ -1,6 +1,5 @@
 import type { JobStore, QueueSummary } from '@holdfast/contract';
-import { knowsWorkers, realTime } from '@holdfast/contract/internal';
-import { isInternalQueue } from '@holdfast/contract/rules';
+import { isInternalQueue, knowsWorkers, realTime } from '@holdfast/contract/internal';
 import { isIdle, PassLoop, periodicPass, presentWorkers, systemClock } from '@holdfast/core/internal';
 import type { Logger } from '@nestjs/common';
 import type { ConnectionSettings } from '../queue/connection-settings.js';

@@ -1,4 +1,3 @@
-import { RETRY_FOR_MS_MIN } from '@holdfast/contract/internal';
 import {
   DEFAULT_BACKOFF,
   DEFAULT_COST,
@@ -7,10 +6,10 @@ import {
   DEFAULT_RETENTION,
   DEFAULT_WEIGHT,
   STORE_LIMITS as LIMITS,
+  RETRY_FOR_MS_MIN,
   requestIdBoundsOf,
-} from '@holdfast/contract/rules';
-import { checkedRun } from '@holdfast/core';
-import { checkedChunk } from '@holdfast/core/internal';
+} from '@holdfast/contract/internal';
+import { checkedChunk, checkedRun } from '@holdfast/core/internal';
 import { describe, expect, it } from 'vitest';
 import { undoWindowMs } from '../../src/admin/admin-options.js';
 import { GRACE_MS } from '../../src/connection/open-store.js';

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { decodeAsOf, encodeAsOf } from './as-of.js';
 

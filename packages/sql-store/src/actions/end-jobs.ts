@@ -1,5 +1,5 @@
 import type { JobEnding } from '@holdfast/contract';
-import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { cutText, STORE_LIMITS } from '@holdfast/contract/internal';
 import { errorColumns } from '../leases/settlement.js';
 import type { JobIds } from '../rows/job-ids.js';
 

@@ -1,4 +1,4 @@
-import { deadJobsHold } from '@holdfast/contract/rules';
+import { deadJobsHold } from '@holdfast/contract/internal';
 import { keyName } from '../enqueue/dedupe-plan.js';
 import type { LimitRules } from '../limits/limit-rules.js';
 import { markOf } from '../rows/marks.js';

@@ -8,8 +8,7 @@ import {
   type PlanRequest,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { largestCounts } from '@holdfast/contract/internal';
-import { isSearch } from '@holdfast/contract/rules';
+import { isSearch, largestCounts } from '@holdfast/contract/internal';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';

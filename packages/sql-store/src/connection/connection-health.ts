@@ -1,6 +1,5 @@
 import type { StoreHealth } from '@holdfast/contract';
-import { BackgroundTasks, realTime } from '@holdfast/contract/internal';
-import { Listeners } from '@holdfast/contract/rules';
+import { BackgroundTasks, Listeners, realTime } from '@holdfast/contract/internal';
 import { PoolExhaustedError } from './pool-exhaustion.js';
 
 const PROBE_MS = 1000;

@@ -1,5 +1,4 @@
-import { type BackgroundTask, realTime } from '@holdfast/contract/internal';
-import { Listeners } from '@holdfast/contract/rules';
+import { type BackgroundTask, Listeners, realTime } from '@holdfast/contract/internal';
 import type { Queries } from '../statements.js';
 
 const CHECK_MS = 2000;

@@ -1,6 +1,5 @@
 import type { Enqueued, JobMark, JobState } from '@holdfast/contract';
-import { resolveKeyConflict } from '@holdfast/contract/internal';
-import type { CheckedDedupe } from '@holdfast/contract/rules';
+import { type CheckedDedupe, resolveKeyConflict } from '@holdfast/contract/internal';
 import type { LimitRules } from '../limits/limit-rules.js';
 import type { KeyHolderRow, KeyWindowRow, NewJobRow } from '../rows/enqueue-rows.js';
 import { markOf } from '../rows/marks.js';

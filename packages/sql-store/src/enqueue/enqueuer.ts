@@ -1,5 +1,5 @@
 import { type Enqueued, RequestMismatchError, type Retention } from '@holdfast/contract';
-import { requestIdBoundsOf } from '@holdfast/contract/rules';
+import { requestIdBoundsOf } from '@holdfast/contract/internal';
 import { type DriverErrors, failBeforeWrite, isStatementError } from '../connection/call-failure.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow, NewGroup } from '../rows/enqueue-rows.js';

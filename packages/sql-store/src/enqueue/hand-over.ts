@@ -1,5 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
-import type { CheckedClaim } from '@holdfast/contract/rules';
+import type { CheckedClaim } from '@holdfast/contract/internal';
 import { type DriverErrors, isStatementError } from '../connection/call-failure.js';
 import { nextTurn } from '../connection/timeouts.js';
 import type { Claimer } from '../leases/claimer.js';

@@ -1,4 +1,4 @@
-import { boundsOf, deadJobsHold, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
+import { boundsOf, deadJobsHold, keptUntilMs, retentionOf } from '@holdfast/contract/internal';
 import { together } from '../connection/pipeline.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { RetentionCache } from '../maintenance/retention-cache.js';

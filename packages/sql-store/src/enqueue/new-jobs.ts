@@ -1,6 +1,12 @@
 import type { CommitJob, NewJob } from '@holdfast/contract';
-import { checkedNewJob } from '@holdfast/contract/internal';
-import { type CheckedDedupe, checkEnqueue, DEFAULT_COST, payloadBytes, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  type CheckedDedupe,
+  checkEnqueue,
+  checkedNewJob,
+  DEFAULT_COST,
+  payloadBytes,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { backoffColumns, payloadColumns } from '../rows/columns.js';
 import type { NewJobRow } from '../rows/enqueue-rows.js';
 

@@ -1,5 +1,5 @@
 import type { Commit, WrittenEntry } from '@holdfast/contract';
-import { matchesVersion } from '@holdfast/contract/rules';
+import { matchesVersion } from '@holdfast/contract/internal';
 import { bytesOf } from '../enqueue/enqueue-call.js';
 import type { CallSize } from '../enqueue/group-commit.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';

@@ -1,5 +1,5 @@
 import type { EntriesByPrefix, Entry, EntryPage, EntryQuery } from '@holdfast/contract';
-import { compareKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import { compareKeys, STORE_LIMITS } from '@holdfast/contract/internal';
 import { type EntryPageRow, entryOf, type KeyRange } from '../rows/entry-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';

@@ -1,5 +1,4 @@
-import type { BackgroundTask } from '@holdfast/contract/internal';
-import { Listeners } from '@holdfast/contract/rules';
+import { type BackgroundTask, Listeners } from '@holdfast/contract/internal';
 import { PollLoop } from '../connection/poll-loop.js';
 import type { IdlePollRow, Queries } from '../statements.js';
 

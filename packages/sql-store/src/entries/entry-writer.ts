@@ -6,8 +6,7 @@ import {
   StoreFailedError,
   type WrittenEntry,
 } from '@holdfast/contract';
-import { DEATHS_NAMESPACE, realTime } from '@holdfast/contract/internal';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { DEATHS_NAMESPACE, NOTICES_NAMESPACE, realTime } from '@holdfast/contract/internal';
 import type { ActionRunner } from '../actions/action-runner.js';
 import { type DriverErrors, failBeforeWrite, isStatementError, LockTimeoutError } from '../connection/call-failure.js';
 import { LockQueue } from '../connection/lock-queue.js';

@@ -1,5 +1,5 @@
 import type { EntriesByKey, EntryPage, EntryQuery } from '@holdfast/contract';
-import { takeEntryPage } from '@holdfast/contract/rules';
+import { takeEntryPage } from '@holdfast/contract/internal';
 import { type DriverErrors, isStatementError } from '../connection/call-failure.js';
 import { GroupCommit } from '../enqueue/group-commit.js';
 import type { JobIds } from '../rows/job-ids.js';

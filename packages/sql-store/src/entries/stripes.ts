@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { compareKeys } from '@holdfast/contract/rules';
+import { compareKeys } from '@holdfast/contract/internal';
 import type { EntryKeyRow, StripeRow } from '../rows/entry-rows.js';
 
 /** Per namespace. All processes must map a key to the same stripe, so neither this nor the hash may ever change. */

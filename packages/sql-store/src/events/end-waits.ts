@@ -1,7 +1,12 @@
 import { type JobEnd, StoreClosedError } from '@holdfast/contract';
-import type { BackgroundTask } from '@holdfast/contract/internal';
-import { realTime } from '@holdfast/contract/internal';
-import { EndWaiters, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
+import {
+  type BackgroundTask,
+  EndWaiters,
+  endOfJob,
+  type JobOutcome,
+  MISSING,
+  realTime,
+} from '@holdfast/contract/internal';
 import { PollLoop } from '../connection/poll-loop.js';
 import { resultIn } from '../rows/columns.js';
 import type { EndRow } from '../rows/job-rows.js';

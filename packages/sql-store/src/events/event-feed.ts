@@ -1,7 +1,12 @@
 import type { StoreEvent, StoreEventData } from '@holdfast/contract';
-import type { BackgroundTask } from '@holdfast/contract/internal';
-import { realTime } from '@holdfast/contract/internal';
-import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  type BackgroundTask,
+  type CheckedEvents,
+  EventBuffer,
+  Listening,
+  realTime,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import type { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
 

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import type { CheckedClaim } from '@holdfast/contract/rules';
+import type { CheckedClaim } from '@holdfast/contract/internal';
 
 type List = readonly string[];
 

@@ -1,5 +1,4 @@
-import { followFakeTimers } from '@holdfast/contract/internal';
-import { checkedClaim } from '@holdfast/contract/rules';
+import { checkedClaim, followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { QueueRegistry } from '../queue-registry.js';
 import type { Queries } from '../statements.js';

@@ -1,5 +1,4 @@
-import { realTime } from '@holdfast/contract/internal';
-import type { CheckedClaim } from '@holdfast/contract/rules';
+import { type CheckedClaim, realTime } from '@holdfast/contract/internal';
 import type { LimitedClaimer } from '../limits/claims/limited-claimer.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { NewGroup } from '../rows/enqueue-rows.js';

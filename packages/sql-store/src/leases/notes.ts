@@ -1,5 +1,5 @@
 import type { NoteItem, SettleResult } from '@holdfast/contract';
-import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
+import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/internal';
 import { type JobIds, tokenNumber } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import { type NotesOfAttempt, notesOf } from '../rows/note-rows.js';

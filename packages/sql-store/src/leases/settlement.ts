@@ -19,7 +19,7 @@ import {
   errorKind,
   STORE_LIMITS as LIMITS,
   shortened,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import { resultColumns } from '../rows/columns.js';
 import { type JobIds, NO_MATCH, tokenNumber } from '../rows/job-ids.js';
 import {

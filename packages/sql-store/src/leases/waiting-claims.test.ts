@@ -1,6 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
-import type { CheckedClaim } from '@holdfast/contract/rules';
+import { BackgroundTasks, type CheckedClaim, followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { WaitingClaims } from './waiting-claims.js';
 

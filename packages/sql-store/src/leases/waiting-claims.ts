@@ -1,7 +1,11 @@
 import type { LeasedJob, WorkerName } from '@holdfast/contract';
-import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
-import { isClaimAbandoned, realTime } from '@holdfast/contract/internal';
-import type { CheckedClaim } from '@holdfast/contract/rules';
+import {
+  type BackgroundTask,
+  type BackgroundTasks,
+  type CheckedClaim,
+  isClaimAbandoned,
+  realTime,
+} from '@holdfast/contract/internal';
 import { PollLoop } from '../connection/poll-loop.js';
 import { within } from '../connection/timeouts.js';
 import { outsideTrace } from '../connection/tracing.js';

@@ -1,6 +1,12 @@
 import type { WorkerName, WorkerSummary } from '@holdfast/contract';
-import { type BackgroundTask, HEARTBEATS, isAlive, realTime } from '@holdfast/contract/internal';
-import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  type BackgroundTask,
+  type CheckedClaim,
+  HEARTBEATS,
+  isAlive,
+  STORE_LIMITS as LIMITS,
+  realTime,
+} from '@holdfast/contract/internal';
 import type { BusyWorkerRow, SqlDatabase, Statements } from '../statements.js';
 
 /** The delay of the extra heartbeat for a new worker. */

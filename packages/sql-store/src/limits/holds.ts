@@ -1,5 +1,5 @@
 import type { Hold, LimitScope } from '@holdfast/contract';
-import { holdScope } from '@holdfast/contract/rules';
+import { holdScope } from '@holdfast/contract/internal';
 import { failBeforeWrite } from '../connection/call-failure.js';
 import { leaseName, type SettleCall, type Settled, settle } from '../leases/settlement.js';
 import type { NamedGroup } from '../rows/limit-rows.js';

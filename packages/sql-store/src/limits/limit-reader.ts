@@ -1,5 +1,5 @@
 import type { GroupHead, GroupPage, GroupsRequest, LimitScope, ScopeUsage, UsageReport } from '@holdfast/contract';
-import { deadJobsHold } from '@holdfast/contract/rules';
+import { deadJobsHold } from '@holdfast/contract/internal';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { GroupFactsRow, GroupRequest } from '../rows/limit-rows.js';

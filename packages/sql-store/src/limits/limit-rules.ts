@@ -7,7 +7,7 @@ import {
   limitsInForce,
   parseLimitEntry,
   parseLimitKey,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 
 export interface Limiter {
   readonly name: string;

@@ -1,5 +1,5 @@
 import type { Entry } from '@holdfast/contract';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import { readPrefix } from '../entries/entry-reader.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { LimitScope } from '@holdfast/contract';
-import { limitKey } from '@holdfast/contract/rules';
+import { limitKey } from '@holdfast/contract/internal';
 import { LockQueue } from '../connection/lock-queue.js';
 import { runDeferred } from '../connection/pipeline.js';
 import type { Queries, SqlDatabase } from '../statements.js';

@@ -1,5 +1,5 @@
 import type { GroupLimits, LimitScope, LimitSettings } from '@holdfast/contract';
-import { limitKey, limitsInForce, limitsOfGroup, parseLimitEntry, pauseEndMs } from '@holdfast/contract/rules';
+import { limitKey, limitsInForce, limitsOfGroup, parseLimitEntry, pauseEndMs } from '@holdfast/contract/internal';
 import type { GroupFactsRow, GroupRequest, LeasesRequest, ScopeRow } from '../rows/limit-rows.js';
 import type { Queries } from '../statements.js';
 import type { LimitRules } from './limit-rules.js';

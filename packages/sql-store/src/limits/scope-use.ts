@@ -12,7 +12,7 @@ import {
   pruneStarts,
   startedCost,
   startsEndMs,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import type { LeaseCountRow, ScopeRow } from '../rows/limit-rows.js';
 
 export interface ScopeFacts {

@@ -1,5 +1,5 @@
 import type { EntryWrite } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, parseLimitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, parseLimitKey } from '@holdfast/contract/internal';
 import { newVersion } from '../rows/entry-rows.js';
 import type { Queries } from '../statements.js';
 import { lockScopes } from './scope-locks.js';

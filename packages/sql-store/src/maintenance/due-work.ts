@@ -1,5 +1,10 @@
-import { DEATHS_NAMESPACE, isGatewayClient, realTime } from '@holdfast/contract/internal';
-import { leaseExpiredError, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import {
+  DEATHS_NAMESPACE,
+  isGatewayClient,
+  leaseExpiredError,
+  NOTICES_NAMESPACE,
+  realTime,
+} from '@holdfast/contract/internal';
 import { type DeathNoticeParts, writeDeathNotices } from '../entries/death-notices.js';
 import { processKeyChecks } from '../followers/followers.js';
 import { errorColumns } from '../leases/settlement.js';

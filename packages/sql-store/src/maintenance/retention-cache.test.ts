@@ -1,5 +1,4 @@
-import { retentionKey } from '@holdfast/contract/internal';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION, retentionKey } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { RetentionCache } from './retention-cache.js';
 

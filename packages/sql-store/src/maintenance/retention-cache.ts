@@ -1,6 +1,5 @@
 import type { Retention } from '@holdfast/contract';
-import { RETENTION_NAMESPACE, RetentionSettings, realTime } from '@holdfast/contract/internal';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION, RETENTION_NAMESPACE, RetentionSettings, realTime } from '@holdfast/contract/internal';
 import { readPrefix } from '../entries/entry-reader.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';

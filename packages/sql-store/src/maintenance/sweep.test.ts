@@ -1,5 +1,4 @@
-import { BackgroundTasks, followFakeTimers } from '@holdfast/contract/internal';
-import { checkedRetention, DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { BackgroundTasks, checkedRetention, DEFAULT_RETENTION, followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { LimitRules } from '../limits/limit-rules.js';
 import { BATCH_ROWS } from '../rows/counts.js';

@@ -1,13 +1,13 @@
 import type { Retention, RetentionBounds } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
 import {
   boundsOf,
   deadJobsHold,
   keptUntilMs,
   STORE_LIMITS as LIMITS,
+  realTime,
   requestIdBoundsOf,
   retentionOf,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import type { RulesCache } from '../limits/rules-cache.js';
 import { sweepWakeups } from '../limits/wakeup-sweep.js';
 import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';

@@ -1,7 +1,6 @@
 import type { OperatorAction } from '@holdfast/contract';
-import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
+import { errorKind, payloadBytes, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
-import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
 import { DEBOUNCED } from '../rows/debounced.js';
 import { withMark } from '../rows/marks.js';

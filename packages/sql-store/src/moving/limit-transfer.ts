@@ -1,5 +1,4 @@
 import type { LimitScope, Starts } from '@holdfast/contract';
-import type { ExportedJob, MovedEntry, MovedUsage } from '@holdfast/contract/moving';
 import {
   LIMITS_NAMESPACE,
   limitKey,
@@ -7,7 +6,8 @@ import {
   parseLimitEntry,
   parseLimitKey,
   startsEndMs,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
+import type { ExportedJob, MovedEntry, MovedUsage } from '@holdfast/contract/moving';
 import { newVersion } from '../rows/entry-rows.js';
 import type { ScopeRow } from '../rows/limit-rows.js';
 import type { TableReader, TableRow, TableWriter } from './movable-rows.js';

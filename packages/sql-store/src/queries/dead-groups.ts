@@ -1,6 +1,13 @@
 import type { DeadGroup, DeadGroupPage, DeadGroupQuery } from '@holdfast/contract';
-import { groupMatcher, groupPosition, groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
-import { containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  containsText,
+  groupMatcher,
+  groupPosition,
+  groupText,
+  STORE_LIMITS as LIMITS,
+  largestCounts,
+  pageOfGroups,
+} from '@holdfast/contract/internal';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { SqlDatabase } from '../statements.js';

@@ -1,6 +1,11 @@
 import type { JobFilter, JobRow, JobState, Page, PageRequest, Payload } from '@holdfast/contract';
-import { filtersByDuration, listsPayload } from '@holdfast/contract/internal';
-import { type IdMatch, isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  filtersByDuration,
+  type IdMatch,
+  isSearch,
+  STORE_LIMITS as LIMITS,
+  listsPayload,
+} from '@holdfast/contract/internal';
 import { locate } from '../leases/settlement.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { payloadOf } from '../rows/columns.js';

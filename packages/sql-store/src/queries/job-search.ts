@@ -1,6 +1,13 @@
 import type { JobFilter, JobRow } from '@holdfast/contract';
-import { matchesDuration, matchesRelations, realTime } from '@holdfast/contract/internal';
-import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
+import {
+  type IdRange,
+  isSearch,
+  matchesDuration,
+  matchesRelations,
+  payloadHas,
+  realTime,
+  TextSearch,
+} from '@holdfast/contract/internal';
 import { headersOf, type RowReader } from '../rows/job-rows.js';
 import { BATCH_ROWS, inBatches, numbersToRead, type SizedRow } from './batch-reads.js';
 import type { SearchRow } from './query-statements.js';

@@ -1,5 +1,5 @@
 import type { DeadGroup, JobState } from '@holdfast/contract';
-import type { IdRange } from '@holdfast/contract/rules';
+import type { IdRange } from '@holdfast/contract/internal';
 import type { Count } from '../rows/counts.js';
 import type { ContentRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from '../rows/job-rows.js';
 import type { QueueRow } from '../rows/queue-rows.js';

@@ -1,4 +1,4 @@
-import { TextSearch } from '@holdfast/contract/rules';
+import { TextSearch } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { textSieveOf } from './sieve.js';
 

@@ -1,6 +1,5 @@
 import type { JobFilter } from '@holdfast/contract';
-import { filtersByDuration } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { filtersByDuration, STORE_LIMITS } from '@holdfast/contract/internal';
 
 /**
  * Cheap tests with which the database rules out most jobs of a search. Every match passes all of them, and the store

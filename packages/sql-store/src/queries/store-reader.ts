@@ -14,7 +14,7 @@ import type {
   StorageReport,
   StoreMetrics,
 } from '@holdfast/contract';
-import { deadJobsHold, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { deadJobsHold, STORE_LIMITS as LIMITS } from '@holdfast/contract/internal';
 import { currentHolder } from '../enqueue/dedupe-plan.js';
 import type { HeldKeys } from '../enqueue/held-keys.js';
 import { locate } from '../leases/settlement.js';

@@ -1,5 +1,5 @@
 import type { AckItem, Backoff, Payload } from '@holdfast/contract';
-import { payloadBytes } from '@holdfast/contract/rules';
+import { payloadBytes } from '@holdfast/contract/internal';
 
 export interface BackoffColumns {
   readonly backoff_base_ms: number;

@@ -1,5 +1,5 @@
 import type { JobState } from '@holdfast/contract';
-import type { CheckedDedupe } from '@holdfast/contract/rules';
+import type { CheckedDedupe } from '@holdfast/contract/internal';
 import type { SuspensionColumns } from './suspension.js';
 
 export interface NewJobRow {

@@ -8,7 +8,7 @@ import {
   parseId,
   parseToken,
   storeTag,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 
 const STORE_ID = /^[0-9a-f]{32}$/;
 

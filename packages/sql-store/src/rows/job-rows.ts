@@ -9,13 +9,18 @@ import type {
   OperatorAction,
   Retention,
 } from '@holdfast/contract';
-import { backoffDetail, errorSummary, isFlowMemberTag } from '@holdfast/contract/internal';
-import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
+import {
+  backoffDetail,
+  boundsOf,
+  errorSummary,
+  isFlowMemberTag,
+  keptUntilMs,
+  retentionOf,
+} from '@holdfast/contract/internal';
 import { type BackoffColumns, backoffOf, payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { clonedFromOf } from './debounced.js';
 import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
-import type { AttemptNoteRow } from './note-rows.js';
-import { noteFields } from './note-rows.js';
+import { type AttemptNoteRow, noteFields } from './note-rows.js';
 import { isSuspended, NO_ATTEMPT, runAtOf, type SuspensionColumns } from './suspension.js';
 
 export interface StoredJobRow extends SuspensionColumns {

@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { StoreLogger } from '@holdfast/sql-store/internal';
 import { sql } from '../sql/sql-text.js';
 import type { Database } from './database.js';

@@ -1,4 +1,4 @@
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
 import { insertNumbered, insertRows } from './inserts.js';
 import { drawEndNumbers, NO_END } from './job-ends.js';
 import { NO_JOB, NO_LEASE } from './job-tables.js';

@@ -1,5 +1,5 @@
 /** Counts the commits that create entries without locking a stripe: end notices, and an application's commits. */
-import { compareKeys } from '@holdfast/contract/rules';
+import { compareKeys } from '@holdfast/contract/internal';
 import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
 import { BY_ID, deleteRows } from './job-tables.js';

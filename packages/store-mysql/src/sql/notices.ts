@@ -1,4 +1,4 @@
-import { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/internal';
 import { newVersion, resultIn } from '@holdfast/sql-store';
 import { countCommits } from './entry-ledger.js';
 import { insertRows } from './inserts.js';

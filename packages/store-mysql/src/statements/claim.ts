@@ -1,4 +1,4 @@
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import { type ClaimRow, type DeferredRow, inClaimOrder, type QueueHeadRow } from '@holdfast/sql-store';
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { givenRows, TEXT } from '../sql/given-rows.js';

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { WholeGroupRow } from '@holdfast/sql-store/internal';
 import { atMost, joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';

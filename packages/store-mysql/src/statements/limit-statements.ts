@@ -1,4 +1,4 @@
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import type {
   GroupCountRow,
   GroupFactsRow,

@@ -1,5 +1,5 @@
 import type { Backoff } from '@holdfast/contract';
-import { backoffMs } from '@holdfast/contract/rules';
+import { backoffMs } from '@holdfast/contract/internal';
 import type { ExtendedLease, FailedLease, LeaseKey, LocatedRow, SettledRow } from '@holdfast/sql-store';
 import { DEBOUNCED, markOf, withoutMark } from '@holdfast/sql-store/internal';
 import { jobEvent, type NewEvent, writeEvents } from '../sql/event-writer.js';

@@ -1,6 +1,5 @@
 import type { JobState } from '@holdfast/contract';
-import { FLOW_ID_LENGTH } from '@holdfast/contract/internal';
-import { keptUntilMs } from '@holdfast/contract/rules';
+import { FLOW_ID_LENGTH, keptUntilMs } from '@holdfast/contract/internal';
 import { NEVER_MS, type OldestEndedRow, type OverdueRow } from '@holdfast/sql-store';
 import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';

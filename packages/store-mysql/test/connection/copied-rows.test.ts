@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { JobStore } from '@holdfast/contract';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { skipMysqlIds } from '../../src/moving.js';
 import { databaseTests, type MysqlHarness } from '../harness/test-database.js';

@@ -1,4 +1,4 @@
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import mysql from 'mysql2/promise';
 import { expect } from 'vitest';
 import { openMysqlStore } from '../../src/index.js';

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/internal';
 import {
   exerciseLibraryCommits,
   exerciseTransactions,

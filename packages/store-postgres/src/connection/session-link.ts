@@ -1,9 +1,8 @@
 import { hostname } from 'node:os';
 import process from 'node:process';
-import { realTime } from '@holdfast/contract/internal';
+import { realTime, SerialQueue } from '@holdfast/contract/internal';
 import {
   callFailure,
-  SerialQueue,
   type SessionConnection,
   type SessionLink,
   type SessionListener,

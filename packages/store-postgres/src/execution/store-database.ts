@@ -1,5 +1,4 @@
-import { realTime } from '@holdfast/contract/internal';
-import { limitKey } from '@holdfast/contract/rules';
+import { limitKey, realTime } from '@holdfast/contract/internal';
 import type {
   ClaimRow,
   EnqueuedRow,

@@ -1,4 +1,4 @@
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import { LANE_DUE, LANE_OPEN } from '@holdfast/sql-store';
 import { isAmong, LIVE_COLUMNS, MOMENT, NOW } from '../sql/fragments.js';
 import { QUEUE_BY_LANE } from '../sql/index-keys.js';

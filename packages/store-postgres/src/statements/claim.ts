@@ -1,4 +1,4 @@
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from '../sql/fragments.js';
 import { QUEUE_BY_LANE } from '../sql/index-keys.js';
 import { firstOfNames } from '../sql/name-indexes.js';

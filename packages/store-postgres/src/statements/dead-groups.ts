@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { deleteBatch } from '../sql/fragments.js';
 
 /** Deletes empty groups. A concurrent fold recreates the row that it needs. */

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { MOMENT, NOW, STILL_OPEN } from '../sql/fragments.js';
 import { NAMESPACE_BY_DUE_TIME } from '../sql/index-keys.js';
 

@@ -1,4 +1,4 @@
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import { deleteBatch } from '../sql/fragments.js';
 import { DEAD_BY_POSITION, QUEUE_BY_POSITION } from '../sql/index-keys.js';
 import { isLaneOf, listOf, readyInLane } from './lanes.js';

@@ -1,4 +1,4 @@
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
 import { SEQUENCES_WERE_RESET } from './id-protection.js';
 import { IS_ELSEWHERE, THIS_SERVER } from './plans.js';
 

@@ -1,6 +1,7 @@
-import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/internal';
 import { findInconsistencies } from '@holdfast/store-tests';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, onTestFinished, vi } from 'vitest';
 import { StoreDatabase } from '../../src/execution/store-database.js';
 import { databaseTests } from '../harness/test-database.js';

@@ -1,7 +1,7 @@
 import process from 'node:process';
 import type { JobStore } from '@holdfast/contract';
 import type { OpenTransaction, SqlStoreHarness } from '@holdfast/store-tests/suites';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import pg from 'pg';
 import { afterAll, it } from 'vitest';
 import {

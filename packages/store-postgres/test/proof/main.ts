@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { NO_CLUSTER } from '../harness/private-cluster.js';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 import { faultsOfOutage, type OutageFigures } from './outage.js';

@@ -1,5 +1,5 @@
 import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 import { proofHarness } from './proof-harness.js';

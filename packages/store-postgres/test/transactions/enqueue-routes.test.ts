@@ -1,4 +1,5 @@
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import pg from 'pg';
 import { expect, onTestFinished } from 'vitest';
 import { pgTransaction } from '../../src/index.js';

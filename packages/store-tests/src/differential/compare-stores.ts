@@ -1,5 +1,6 @@
 import type { JobStore, Random, RetentionOptions } from '@holdfast/contract';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { type Operation, type OperationMix, type RestartKind, randomOperations } from './operations.js';
 import { StoreDriver, type Tolerances } from './store-driver.js';
 

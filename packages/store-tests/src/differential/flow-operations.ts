@@ -1,6 +1,6 @@
 /** Random commits with suspended jobs, notice tags and decisions, and the comparable form of notices. */
 import type { CommitJob, Decision, Entry, JobId, JobStore, NewJob } from '@holdfast/contract';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
 import type { SeededRandom } from '@holdfast/testing';
 import { between, picks } from './random-values.js';
 

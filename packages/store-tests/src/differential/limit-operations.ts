@@ -6,7 +6,7 @@
  * - Which starts a store still keeps: a rate is never removed, and its window never changes.
  */
 import type { GroupLimits, Hold, LimitScope, LimitSettings, LimitTarget, NewJob } from '@holdfast/contract';
-import { limitKey } from '@holdfast/contract/rules';
+import { limitKey } from '@holdfast/contract/internal';
 import type { SeededRandom } from '@holdfast/testing';
 import { between, pick, QUEUES } from './random-values.js';
 

@@ -9,8 +9,7 @@ import {
   type QueueSummary,
   RequestMismatchError,
 } from '@holdfast/contract';
-import { storeTime } from '@holdfast/contract/internal';
-import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, limitKey, storeTime } from '@holdfast/contract/internal';
 import { FlowDriver, readNotices } from './flow-operations.js';
 import { type LimitCall, priorityOf, SCOPES } from './limit-operations.js';
 import type { PlannedFilter, StoreCall } from './operations.js';

@@ -1,5 +1,5 @@
 import type { Clock, FlowDetail, FlowId, FlowState, JobStore, RetentionOptions } from '@holdfast/contract';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
 import {
   Flows,
   type JobMap,

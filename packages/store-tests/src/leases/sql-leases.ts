@@ -1,6 +1,11 @@
 import type { JobStore } from '@holdfast/contract';
-import { type HeldLeases, type RenewalModule, type RenewLeases, threadRenewalOf } from '@holdfast/contract/internal';
-import { parseToken } from '@holdfast/contract/rules';
+import {
+  type HeldLeases,
+  parseToken,
+  type RenewalModule,
+  type RenewLeases,
+  threadRenewalOf,
+} from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import type { WorkerOpening } from '../proof/proof.js';

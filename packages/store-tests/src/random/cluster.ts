@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { JobRow, JobStore } from '@holdfast/contract';
-import { matchingJobs } from '@holdfast/core/job-files';
+import { matchingJobs } from '@holdfast/core/internal/operator';
 import type { SeededRandom, VirtualClock } from '@holdfast/testing';
 import type { Feature } from './feature.js';
 import { describe, Model } from './model.js';

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { env } from 'node:process';
-import { chooseSeed, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { SeededRandom, VirtualClock } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { Cluster } from './cluster.js';
 import type { Feature } from './feature.js';
 import { alerts } from './features/alerts.js';

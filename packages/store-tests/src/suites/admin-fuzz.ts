@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect } from 'vitest';
 import type { Known } from '../fuzz/field-values.js';
 import { type FuzzedServer, type FuzzSubject, startFuzzedServer } from '../fuzz/fuzzed-server.js';

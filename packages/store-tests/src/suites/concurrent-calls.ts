@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastError, type JobStore, type LeasedJob, type NewJob } from '@holdfast/contract';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect } from 'vitest';
 import { findInconsistencies, type ReadableStore } from '../table-checks.js';
 import type { SqlStoreHarness } from './harness.js';

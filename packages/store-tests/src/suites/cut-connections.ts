@@ -1,5 +1,6 @@
 import type { SqlStore } from '@holdfast/sql-store';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, vi } from 'vitest';
 import { CUT_CALLS, type CutCall } from '../network/cut-calls.js';
 import { type Cut, type Direction, TcpProxy } from '../network/tcp-proxy.js';

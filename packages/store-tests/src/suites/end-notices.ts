@@ -1,5 +1,5 @@
 import type { Commit, CommitJob, CommitResult, Decision, JobId, JobStore } from '@holdfast/contract';
-import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/internal';
 import { expect, vi } from 'vitest';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 

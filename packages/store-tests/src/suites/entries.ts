@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Commit, EntriesByPrefix, Entry, EntryWrite, JobStore, LeaseRef } from '@holdfast/contract';
-import { compareKeys, matchesVersion, STORE_LIMITS } from '@holdfast/contract/rules';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { compareKeys, matchesVersion, STORE_LIMITS } from '@holdfast/contract/internal';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobFilter, LeasedJob, NewJob } from '@holdfast/contract';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import type { SqlStore } from '@holdfast/sql-store';
 import type { SqlStoreHarness } from './harness.js';
 

@@ -1,5 +1,6 @@
 import type { Enqueued, EnqueueOptions, JobStore, NewJob } from '@holdfast/contract';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import { findInconsistencies } from '../table-checks.js';

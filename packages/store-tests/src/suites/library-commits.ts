@@ -1,4 +1,4 @@
-import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/internal';
 import type { SqlStore } from '@holdfast/sql-store';
 import { expect } from 'vitest';
 import type { DatabaseTest } from './harness.js';

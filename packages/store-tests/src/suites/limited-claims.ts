@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ClaimRequest, GroupDefaults, LeasedJob, LimitSettings, LimitTarget, NewJob } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, LINE_PATIENCE_MS, limitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, LINE_PATIENCE_MS, limitKey } from '@holdfast/contract/internal';
 import type { SqlStore } from '@holdfast/sql-store';
 import { expect, onTestFinished } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';

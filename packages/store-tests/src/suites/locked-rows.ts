@@ -1,5 +1,5 @@
 import type { NewJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { expect } from 'vitest';
 import type { ReadableHarness } from './concurrent-calls.js';

@@ -1,5 +1,6 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect } from 'vitest';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 import { startWaitingClaim } from './waiting-claim.js';

@@ -1,5 +1,5 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind } from '@holdfast/contract/internal';
 import { Queue } from '@holdfast/core';
 import { findStalledJob, Operator } from '@holdfast/core/internal/operator';
 import { expect } from 'vitest';

@@ -1,5 +1,5 @@
+import { compareKeys, NOTICES_NAMESPACE, parseNotice, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { ExportedJob, MovableStore, MovedEntry, StoreContents } from '@holdfast/contract/moving';
-import { compareKeys, NOTICES_NAMESPACE, parseNotice, STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import type { HarnessOpenOptions, SqlStoreHarness } from './harness.js';

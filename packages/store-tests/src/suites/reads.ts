@@ -1,5 +1,5 @@
 import type { JobFilter, JobRow, JobStore, NewJob, PageRequest } from '@holdfast/contract';
-import { payloadHas, TextSearch } from '@holdfast/contract/rules';
+import { payloadHas, TextSearch } from '@holdfast/contract/internal';
 import { Queue } from '@holdfast/core';
 import { expect, onTestFinished } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';

@@ -1,5 +1,5 @@
 import type { LimitSettings, NewJob } from '@holdfast/contract';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import { expect, onTestFinished } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { it, onTestFinished } from 'vitest';
 import { KILLED_WORKERS_TIMEOUT_MS, killLimitedWorkers } from '../../src/limits/killed-workers.js';
 

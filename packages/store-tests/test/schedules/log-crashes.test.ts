@@ -1,4 +1,5 @@
-import { chooseSeed, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { SeededRandom, VirtualClock } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { LogStoreHarness } from '../../../core/test/conformance/log-store-harness.js';
 import { SimDisk } from '../../../core/test/sim/sim-disk.js';

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { FLOW_TEST_TIMEOUT_MS as timeout } from '../../src/flows/acceptance.js';
 import { killStepWorkers } from '../../src/steps/killed-workers.js';

@@ -61,22 +61,18 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import {
-  COMMON_CAPABILITIES,
-  checkedEnding,
-  checkedKeyLookup,
-  checkedRunAt,
-  isClaimAbandoned,
-  releaseHeldCalls,
-} from '@holdfast/contract/internal';
+import { COMMON_CAPABILITIES, isClaimAbandoned, releaseHeldCalls } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedClaim,
+  checkedEnding,
   checkedEvents,
   checkedJobIds,
+  checkedKeyLookup,
   checkedPriority,
   checkedRequestId,
   checkedRetention,
+  checkedRunAt,
   checkedSelection,
   checkedTarget,
   checkNewJobs,

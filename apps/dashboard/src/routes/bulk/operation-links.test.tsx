@@ -1,4 +1,4 @@
-import { parseFilter } from '@holdfast/contract/filter';
+import { parseFilter } from '@holdfast/contract/internal/filter';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { renderInPage } from '../../testing/render-in-page.js';

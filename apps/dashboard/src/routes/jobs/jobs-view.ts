@@ -1,5 +1,5 @@
 import type { JobFilter, JobState } from '@holdfast/contract';
-import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/contract/filter';
+import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/contract/internal/filter';
 import type { JobSort } from '../../api/jobs.js';
 import { token } from './filter/filter-tokens.js';
 

@@ -5,7 +5,6 @@ import type { ActionOrigin } from '../../job-selection.js';
 import type { ClaimRequest } from '../../job-store.js';
 import { integerRange, mustBe, oneOf } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
-import { checkObject, checkOptions } from './options.js';
 import { invalidArgument, invalidValue, type Subject } from './subject.js';
 import { nameProblem, textProblem } from './text.js';
 
@@ -101,15 +100,6 @@ export function checkedMs(argument: string, ms: number, min: number, max: number
     throw new InvalidArgumentError(argument, ms, `a number of milliseconds from ${min} to ${max}`);
   }
   return Math.ceil(ms);
-}
-
-/**
- * Requires an object and, if `allowed` is given, rejects other keys, so that a misspelt option is not silently ignored.
- * @throws InvalidArgumentError
- */
-export function checkKeys(subject: Subject, given: object, allowed?: readonly string[]): void {
-  if (allowed === undefined) checkObject(subject, given);
-  else checkOptions(subject, given, allowed);
 }
 
 export function checkInteger(subject: Subject, value: number, min: number, max: number): void {

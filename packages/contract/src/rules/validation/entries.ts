@@ -6,17 +6,10 @@ import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { LIMITS_NAMESPACE } from '../limiting/limit-keys.js';
 import { checkedRetention } from '../retention.js';
 import { RETENTION_NAMESPACE } from '../stored-retention.js';
-import {
-  checkBoolean,
-  checkedActor,
-  checkInteger,
-  checkKeys,
-  checkOneOf,
-  checkText,
-  checkTextOrEmpty,
-} from './calls.js';
+import { checkBoolean, checkedActor, checkInteger, checkOneOf, checkText, checkTextOrEmpty } from './calls.js';
 import { parseLimitEntry } from './limit-settings.js';
 import { checkNewJobs } from './new-jobs.js';
+import { checkObject, checkOptions } from './options.js';
 import { shortened } from './settling.js';
 import { bytesBeyond } from './text.js';
 
@@ -33,21 +26,21 @@ export function checkNamespace(argument: string, namespace: string): void {
 }
 
 export function checkedEntryQuery(query: EntryQuery): EntryQuery {
-  checkKeys('query', query);
+  checkObject('query', query);
   checkNamespace('query.namespace', query.namespace);
   if ('keys' in query) {
-    checkKeys('query', query, ['namespace', 'keys']);
+    checkOptions('query', query, ['namespace', 'keys']);
     checkList('query.keys', query.keys, 0);
     for (const [index, key] of query.keys.entries()) checkText(`query.keys[${index}]`, key, LIMITS.entryKeyBytesMax);
     return { namespace: query.namespace, keys: [...new Set(query.keys)] };
   }
   checkInteger('query.limit', query.limit, 1, LIMITS.entriesMax);
   if ('due' in query) {
-    checkKeys('query', query, ['namespace', 'due', 'limit']);
+    checkOptions('query', query, ['namespace', 'due', 'limit']);
     if (query.due !== true) throw new InvalidArgumentError('query.due', query.due, 'true');
     return { ...query };
   }
-  checkKeys('query', query, ['namespace', 'prefix', 'limit', 'after', 'descending', 'count']);
+  checkOptions('query', query, ['namespace', 'prefix', 'limit', 'after', 'descending', 'count']);
   checkTextOrEmpty('query.prefix', query.prefix, LIMITS.entryKeyBytesMax);
   if (query.after !== undefined) checkText('query.after', query.after, LIMITS.entryKeyBytesMax);
   checkBoolean('query.descending', query.descending);
@@ -60,7 +53,7 @@ export function checkedEntryQuery(query: EntryQuery): EntryQuery {
  * @throws InvalidJobError with the job's index among all jobs of the commit
  */
 export function checkedCommit(change: Commit): Commit {
-  checkKeys('commit', change, ['writes', 'cancel', 'decide', 'moveToBack', 'mark', 'essential']);
+  checkOptions('commit', change, ['writes', 'cancel', 'decide', 'moveToBack', 'mark', 'essential']);
   checkList('commit.writes', change.writes, 1);
   const writes = Array.from(change.writes, (write, index) => checkedWrite(`commit.writes[${index}]`, write));
   checkDistinct(writes);
@@ -81,7 +74,7 @@ export function checkedCommit(change: Commit): Commit {
     ...(moveToBack !== undefined && { moveToBack: [...new Set(checkedJobIds('commit.moveToBack', moveToBack))] }),
   };
   if (cancel === undefined) return checked;
-  checkKeys('commit.cancel', cancel, ['ids', 'by']);
+  checkOptions('commit.cancel', cancel, ['ids', 'by']);
   const ids = [...new Set(checkedJobIds('commit.cancel.ids', cancel.ids))];
   return { ...checked, cancel: { ids, by: checkedActor(cancel.by) } };
 }
@@ -126,7 +119,7 @@ function checkedDecisions(decisions: readonly Decision[]): Decision[] {
   const seen = new Set<JobId>();
   return Array.from(decisions, (decision, index): Decision => {
     const argument = `commit.decide[${index}]`;
-    checkKeys(argument, decision, decision?.to === 'fail' ? ['id', 'to', 'error'] : ['id', 'to']);
+    checkOptions(argument, decision, decision?.to === 'fail' ? ['id', 'to', 'error'] : ['id', 'to']);
     const { id, to } = decision;
     if (typeof id !== 'string' || seen.add(id).size === index) {
       throw new InvalidArgumentError(`${argument}.id`, id, 'a job id that no other decision has');
@@ -137,7 +130,7 @@ function checkedDecisions(decisions: readonly Decision[]): Decision[] {
 }
 
 function checkedMark(mark: JobMark): JobMark {
-  checkKeys('commit.mark', mark, ['id', 'token', 'state']);
+  checkOptions('commit.mark', mark, ['id', 'token', 'state']);
   const { id, token, state } = mark;
   if (typeof id !== 'string') throw new InvalidArgumentError('commit.mark.id', id, 'a job id');
   if (typeof token !== 'string') throw new InvalidArgumentError('commit.mark.token', token, 'a lease token');
@@ -155,7 +148,7 @@ function checkRetentionEntry(argument: string, value: string): void {
 }
 
 function checkedWrite(argument: string, write: EntryWrite): EntryWrite {
-  checkKeys(argument, write, WRITE_KEYS);
+  checkOptions(argument, write, WRITE_KEYS);
   const { value, dueAtMs, ifVersion, jobs } = write;
   checkNamespace(`${argument}.namespace`, write.namespace);
   checkText(`${argument}.key`, write.key, LIMITS.entryKeyBytesMax);

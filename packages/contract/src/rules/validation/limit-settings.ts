@@ -5,7 +5,8 @@ import type { GroupsRequest, LimitScope } from '../../limit-store.js';
 import type { GroupDefaults, LimitSettings, LimitsByKind, LimitTarget, Rate } from '../../limits.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { parseLimitKey } from '../limiting/limit-keys.js';
-import { checkBoolean, checkedActor, checkedMs, checkInteger, checkKeys, checkOneOf, checkText } from './calls.js';
+import { checkBoolean, checkedActor, checkedMs, checkInteger, checkOneOf, checkText } from './calls.js';
+import { checkObject, checkOptions } from './options.js';
 
 type Kind = keyof LimitsByKind;
 type AnyLimits = LimitsByKind['queue'] & LimitsByKind['groups'] & LimitsByKind['limiter'];
@@ -68,7 +69,7 @@ export function checkedLimitScopes(scopes: readonly LimitScope[]): LimitScope[] 
 }
 
 export function checkedGroupsRequest(request: GroupsRequest): Required<GroupsRequest> {
-  checkKeys('groups', request, ['queue', 'limit', 'prefix', 'heldByDeadJob']);
+  checkOptions('groups', request, ['queue', 'limit', 'prefix', 'heldByDeadJob']);
   const { queue, limit, prefix = '', heldByDeadJob = false } = request;
   checkText('groups.queue', queue, LIMITS.queueNameBytesMax);
   checkInteger('groups.limit', limit, 1, LIMITS.pageRowsMax);
@@ -79,7 +80,7 @@ export function checkedGroupsRequest(request: GroupsRequest): Required<GroupsReq
 /** Validates the `hold` of an item of `release`. */
 export function checkedHold(index: number, hold: Hold): Hold {
   const argument = `release[${index}].hold`;
-  checkKeys(argument, hold, ['forMs', 'limiter']);
+  checkOptions(argument, hold, ['forMs', 'limiter']);
   const forMs = checkedMs(`${argument}.forMs`, hold.forMs, 0, LIMITS.delayMsMax);
   if (hold.limiter === undefined) return { forMs };
   checkText(`${argument}.limiter`, hold.limiter, LIMITS.limiterNameBytesMax);
@@ -91,7 +92,7 @@ export function parseLimitEntry(key: string, value: string): { target: LimitTarg
   const target = checkedLimitTarget('The key of a limits entry', parseLimitKey(key) as LimitTarget);
   const argument = `limits[${key}]`;
   const settings = parsedJson(argument, value) as LimitSettings;
-  checkKeys(argument, settings, ['declared', 'override', ...(target.kind === 'group' ? ['paused'] : [])]);
+  checkOptions(argument, settings, ['declared', 'override', ...(target.kind === 'group' ? ['paused'] : [])]);
   const { declared, override, paused } = settings;
   if (declared !== undefined) checkedLimits(`${argument}.declared`, target.kind, declared);
   if (override !== undefined) {
@@ -114,7 +115,7 @@ function parsedJson(argument: string, text: string): unknown {
 }
 
 function checkedFields(argument: string, given: AnyLimits, names: readonly (keyof AnyLimits)[]): AnyLimits {
-  checkKeys(argument, given, names);
+  checkOptions(argument, given, names);
   const present = names.filter((name) => given[name] !== undefined);
   return Object.fromEntries(present.map((name) => [name, CHECKS[name](`${argument}.${name}`, given[name] as never)]));
 }
@@ -129,7 +130,7 @@ function checkOrdering(argument: string, { ordered, onDead, concurrency }: Group
 }
 
 function checkedRate(argument: string, rate: Rate): Rate {
-  checkKeys(argument, rate, ['max', 'perMs', 'spread']);
+  checkOptions(argument, rate, ['max', 'perMs', 'spread']);
   const max = checkedCount(`${argument}.max`, rate.max);
   const perMs = checkedMs(`${argument}.perMs`, rate.perMs, 1, LIMITS.delayMsMax);
   const spread = rate.spread !== undefined && checkedBoolean(`${argument}.spread`, rate.spread);
@@ -166,11 +167,11 @@ function checkedNames<Named extends LimitTarget | LimitScope>(
   given: Named,
   namesByKind: Readonly<Record<Named['kind'], readonly (keyof typeof NAME_BYTES_MAX)[]>>,
 ): Named {
-  checkKeys(argument, given);
+  checkObject(argument, given);
   const kind: Named['kind'] = given.kind;
   checkOneOf(`${argument}.kind`, kind, Object.keys(namesByKind));
   const fields = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
-  checkKeys(argument, fields, ['kind', ...namesByKind[kind]]);
+  checkOptions(argument, fields, ['kind', ...namesByKind[kind]]);
   for (const name of namesByKind[kind]) checkText(`${argument}.${name}`, fields[name]!, NAME_BYTES_MAX[name]);
   return fields as Named;
 }

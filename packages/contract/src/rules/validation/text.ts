@@ -34,7 +34,7 @@ export function tooLarge(bytesMax: number, bytes: number | string): string {
 }
 
 /** Whether the buffer was transferred to another thread. It then looks empty. */
-export function isDetached(bytes: Uint8Array): boolean {
+function isDetached(bytes: Uint8Array): boolean {
   // Reading `buffer` would move a small array off the JavaScript heap.
   return bytes.length === 0 && (bytes.buffer as ArrayBuffer).detached === true;
 }

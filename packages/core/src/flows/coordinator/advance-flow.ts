@@ -1,5 +1,5 @@
 import type { Decision, JobError } from '@holdfast/contract';
-import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/internal';
 import { statesOf } from '../storage/current-states.js';
 import { moveInTally, type Outcome, sectionOf, totalOf } from '../storage/flow-records.js';
 import type { Member, StoredFlow } from '../storage/stored-flow.js';

@@ -1,5 +1,5 @@
 import type { Commit, Decision, EntryWrite, JobStore } from '@holdfast/contract';
-import { STORE_LIMITS as LIMITS, type Notice } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS, type Notice } from '@holdfast/contract/internal';
 import type { Outcome, Tally } from '../storage/flow-records.js';
 import type { StoredFlow } from '../storage/stored-flow.js';
 

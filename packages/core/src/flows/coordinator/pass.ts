@@ -1,6 +1,11 @@
 import type { Entry, EntryWrite, FlowId, JobStore } from '@holdfast/contract';
-import { wakeWrite } from '@holdfast/contract/internal';
-import { STORE_LIMITS as LIMITS, LOST_NOTICE_TAG, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import {
+  STORE_LIMITS as LIMITS,
+  LOST_NOTICE_TAG,
+  NOTICES_NAMESPACE,
+  parseNotice,
+  wakeWrite,
+} from '@holdfast/contract/internal';
 import type { PassResult } from '../../runtime/pass-loop.js';
 import { deleteFlow } from '../retention/delete-flow.js';
 import { PassRetention } from '../retention/pass-retention.js';

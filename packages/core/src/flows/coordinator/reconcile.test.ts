@@ -1,5 +1,5 @@
 import type { Commit, JobId } from '@holdfast/contract';
-import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
+import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/internal';
 import { expect, it, vi } from 'vitest';
 import { expectWarnings } from '../../../test/expect-warnings.js';
 import { BY, DAY_MS, FlowFixture, numbered } from '../../../test/flows/flow-fixture.js';

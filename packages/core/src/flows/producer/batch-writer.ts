@@ -11,8 +11,7 @@ import {
   type NewJob,
   RequestMismatchError,
 } from '@holdfast/contract';
-import { readPrefix, SerialQueue } from '@holdfast/contract/internal';
-import { checkNewJobs, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { checkNewJobs, STORE_LIMITS as LIMITS, readPrefix, SerialQueue } from '@holdfast/contract/internal';
 import { draftsFingerprint } from '../../queue-settings/rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from '../storage/flow-keys.js';

@@ -1,6 +1,5 @@
 import { type FlowId, InvalidArgumentError, type JobId } from '@holdfast/contract';
-import { optionsOf } from '@holdfast/contract/internal';
-import { checkedRequestId, checkKeys, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { checkedRequestId, checkOptions, STORE_LIMITS as LIMITS, optionsOf } from '@holdfast/contract/internal';
 import type { AddSequence, BatchAddOptions, BatchWriter } from './batch-writer.js';
 import { checkBatchDraft, encodeDrafts, type JobDraft } from './draft.js';
 
@@ -22,7 +21,7 @@ export class Batch {
    * @throws FlowNotFoundError, or the errors of `Queue.enqueueMany`
    */
   async add(drafts: readonly JobDraft[], options: BatchAddOptions = {}): Promise<JobId[]> {
-    checkKeys(optionsOf('add'), options, ['requestId', 'from']);
+    checkOptions(optionsOf('add'), options, ['requestId', 'from']);
     checkedRequestId(options);
     if (options.from !== undefined && typeof options.from?.id !== 'string') {
       throw new InvalidArgumentError('from', options.from, 'the job that the handler received');

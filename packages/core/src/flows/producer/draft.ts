@@ -1,6 +1,5 @@
 import { type IfFailed, InvalidArgumentError, InvalidJobError, type NewJob } from '@holdfast/contract';
-import { underlyingStore } from '@holdfast/contract/internal';
-import { describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { describedValue, STORE_LIMITS as LIMITS, underlyingStore } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { checkJobOptions, type JobOptions } from '../../job-options/job-options.js';
 

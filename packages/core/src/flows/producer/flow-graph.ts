@@ -1,6 +1,11 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { invalidValue } from '@holdfast/contract/internal';
-import { checkKeys, checkText, describedValue, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  checkObject,
+  checkText,
+  describedValue,
+  invalidValue,
+  STORE_LIMITS as LIMITS,
+} from '@holdfast/contract/internal';
 import { type Dependencies, sortByDependencies } from '../dependency-order.js';
 import { checkDraft, type JobDraft } from './draft.js';
 
@@ -18,7 +23,7 @@ export interface FlowGraph<Draft = Pick<JobDraft, 'queue' | 'name' | 'options'>>
  * @throws InvalidArgumentError, InvalidJobError
  */
 export function checkedGraph(byKey: Readonly<Record<string, JobDraft>>, store: object): FlowGraph<JobDraft> {
-  checkKeys('drafts', byKey);
+  checkObject('drafts', byKey);
   const keys = Object.keys(byKey);
   if (keys.length === 0 || keys.length > LIMITS.flowJobsMax) {
     const hint = keys.length === 0 ? undefined : 'Use a batch for more.';

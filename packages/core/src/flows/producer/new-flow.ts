@@ -9,7 +9,7 @@ import {
   type NewJob,
   RequestMismatchError,
 } from '@holdfast/contract';
-import { checkNewJobs, describedValue } from '@holdfast/contract/rules';
+import { checkNewJobs, describedValue } from '@holdfast/contract/internal';
 import { draftsFingerprint, type JobForms } from '../../queue-settings/rules/passed-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { sortByDependencies } from '../dependency-order.js';

@@ -1,6 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
-import { LIMITS_NAMESPACE, limitKey, limitsInForce } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, limitKey, limitsInForce, readPrefix } from '@holdfast/contract/internal';
 import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 
 /** Returns those of the queues whose groups are ordered. */

@@ -1,7 +1,6 @@
 /** Stores leave the dead members of a flow to the coordinator, which deletes all of them or none. */
 import type { JobId, JobStore, Retention } from '@holdfast/contract';
-import { isFlowMemberTag, readPages } from '@holdfast/contract/internal';
-import { deadJobsHold, limitsInForce, retentionOf } from '@holdfast/contract/rules';
+import { deadJobsHold, isFlowMemberTag, limitsInForce, readPages, retentionOf } from '@holdfast/contract/internal';
 import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { isQuiet } from '../coordinator/reconcile.js';

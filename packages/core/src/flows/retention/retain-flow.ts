@@ -1,6 +1,5 @@
 import type { FlowId, JobStore, Retention } from '@holdfast/contract';
-import { flowBoundsOf } from '@holdfast/contract/internal';
-import { requestIdBoundsOf, retentionOf } from '@holdfast/contract/rules';
+import { flowBoundsOf, requestIdBoundsOf, retentionOf } from '@holdfast/contract/internal';
 import type { FlowChange } from '../coordinator/flow-change.js';
 import { isQuiet } from '../coordinator/reconcile.js';
 import type { EntryLoader } from '../storage/entry-loader.js';

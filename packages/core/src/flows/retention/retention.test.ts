@@ -1,6 +1,5 @@
 import type { RetentionOptions } from '@holdfast/contract';
-import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { BY, DAY_MS, FlowFixture, HOUR_MS, numbered } from '../../../test/flows/flow-fixture.js';
 import { Queue } from '../../producer/queue.js';

@@ -1,7 +1,6 @@
 /** Applies the `count` and `bytes` limits, which depend on the flows that ended later. */
 import type { FlowId, JobStore, RetentionBounds } from '@holdfast/contract';
-import { flowBoundsOf, readPrefix } from '@holdfast/contract/internal';
-import { STORE_LIMITS as LIMITS, retentionOf } from '@holdfast/contract/rules';
+import { flowBoundsOf, STORE_LIMITS as LIMITS, readPrefix, retentionOf } from '@holdfast/contract/internal';
 import { chunksOf } from '../../runtime/chunks.js';
 import { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys } from '../storage/flow-keys.js';

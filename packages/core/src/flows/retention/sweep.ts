@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FlowId, JobStore } from '@holdfast/contract';
-import { flowBoundsOf, readPrefix } from '@holdfast/contract/internal';
-import { DEFAULT_RETENTION, parseNotice } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION, flowBoundsOf, parseNotice, readPrefix } from '@holdfast/contract/internal';
 import { chunksOf } from '../../runtime/chunks.js';
 import { commitAll } from '../coordinator/flow-change.js';
 import { EntryLoader } from '../storage/entry-loader.js';

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock, JobStore } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { type BackgroundTask, backgroundTasksOf, DEFAULT_RETENTION } from '@holdfast/contract/internal';
 import { retryPauseMs } from '../../runtime/delays.js';
 import { FLOWS_NAMESPACE } from '../storage/flow-keys.js';
 import { deleteOrphans } from './dead-members.js';

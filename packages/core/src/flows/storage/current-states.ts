@@ -1,8 +1,7 @@
 /** Reads what has happened to the jobs of a flow, which its stored progress may not show yet. */
 
 import type { FlowId, JobId, JobState, JobStore } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
-import { STORE_LIMITS as LIMITS, NOTICES_NAMESPACE, parseNotice } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS, NOTICES_NAMESPACE, parseNotice, readPrefix } from '@holdfast/contract/internal';
 import { batched } from '../../runtime/batched.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { type FlowTag, parseTag } from './flow-keys.js';

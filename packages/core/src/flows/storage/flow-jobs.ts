@@ -1,6 +1,10 @@
 import type { Entry, FlowId, JobId, JobState, JobStore } from '@holdfast/contract';
-import { DEAD_SPAWNS_NAMESPACE, readPrefix, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  DEAD_SPAWNS_NAMESPACE,
+  STORE_LIMITS as LIMITS,
+  readPrefix,
+  SPAWNS_NAMESPACE,
+} from '@holdfast/contract/internal';
 import { chunksOf } from '../../runtime/chunks.js';
 import { FLOWS_NAMESPACE, flowKeys } from './flow-keys.js';
 

@@ -7,7 +7,7 @@ import {
   type JobId,
   type JobStore,
 } from '@holdfast/contract';
-import { type Notice, noticeValue, parseNotice } from '@holdfast/contract/rules';
+import { type Notice, noticeValue, parseNotice } from '@holdfast/contract/internal';
 import type { EntryLoader } from './entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys, isFlowId } from './flow-keys.js';
 import {

@@ -8,8 +8,7 @@ import {
   type StorageReport,
   StoreFullError,
 } from '@holdfast/contract';
-import { HEARTBEATS, isAlive, logReport, readKeys } from '@holdfast/contract/internal';
-import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { HEARTBEATS, isAlive, isInternalQueue, logReport, readKeys, STORE_LIMITS } from '@holdfast/contract/internal';
 import { chunksOf } from '../../runtime/chunks.js';
 import {
   crashRetractions,

@@ -1,7 +1,6 @@
 /** Each incident is an entry with the key `kind/time/subject`, so storing it again changes nothing. */
 import type { EntryWrite, Incident, JobStore, LeaseExpiry } from '@holdfast/contract';
-import { HEARTBEAT_NAMESPACES, logReport } from '@holdfast/contract/internal';
-import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { HEARTBEAT_NAMESPACES, isInternalQueue, logReport, STORE_LIMITS } from '@holdfast/contract/internal';
 
 export const INCIDENTS_NAMESPACE = HEARTBEAT_NAMESPACES.incidents;
 export const INCIDENT_KINDS = [

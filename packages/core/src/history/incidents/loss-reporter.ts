@@ -6,8 +6,14 @@ import {
   StoreFullError,
   type Takeover,
 } from '@holdfast/contract';
-import { backgroundTasksOf, isGatewayClient, logReport, readKeys } from '@holdfast/contract/internal';
-import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  backgroundTasksOf,
+  isGatewayClient,
+  isInternalQueue,
+  logReport,
+  readKeys,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { endsWithin } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { INCIDENTS_NAMESPACE } from './incident-table.js';

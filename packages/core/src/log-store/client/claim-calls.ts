@@ -8,8 +8,7 @@ import {
   type SettleResult,
   StoreClosedError,
 } from '@holdfast/contract';
-import { isClaimAbandoned } from '@holdfast/contract/internal';
-import { type CheckedClaim, checkedClaim } from '@holdfast/contract/rules';
+import { type CheckedClaim, checkedClaim, isClaimAbandoned } from '@holdfast/contract/internal';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { LruMap } from '../../runtime/lru-map.js';
 import {

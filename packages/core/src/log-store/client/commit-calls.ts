@@ -1,5 +1,5 @@
 import type { Commit, CommitJob, CommitOptions, CommitResult, NewJob, WrittenEntry } from '@holdfast/contract';
-import { checkedCommit, jobsOfCommit, rejectTransaction } from '@holdfast/contract/rules';
+import { checkedCommit, jobsOfCommit, rejectTransaction } from '@holdfast/contract/internal';
 import type { CommitOutcome, EngineCommit, EngineJobs } from '../engine/engine-calls.js';
 import { formatId, formatToken } from '../identity.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';

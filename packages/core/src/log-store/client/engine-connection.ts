@@ -1,6 +1,5 @@
 import type { Clock, HoldfastError, LeaseRef } from '@holdfast/contract';
-import { realTime, type ThreadRenewal } from '@holdfast/contract/internal';
-import { Listeners } from '@holdfast/contract/rules';
+import { Listeners, realTime, type ThreadRenewal } from '@holdfast/contract/internal';
 import type { ManyNames } from '../engine/engine-calls.js';
 import { readLeases } from '../protocol/settle-batch.js';
 import { type CallName, checkedArgs, type MethodKind, STORE_CALLS, type StoreCalls } from '../protocol/store-calls.js';

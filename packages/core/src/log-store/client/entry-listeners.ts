@@ -1,4 +1,4 @@
-import { checkNamespace, Listeners } from '@holdfast/contract/rules';
+import { checkNamespace, Listeners } from '@holdfast/contract/internal';
 
 /** The listeners of `onEntriesChanged`. */
 export class EntryListeners {

@@ -64,12 +64,8 @@ import {
 import {
   BackgroundTasks,
   COMMON_CAPABILITIES,
-  checkedDeadGroupQuery,
-  releaseHeldCalls,
-  type ThreadRenewal,
-} from '@holdfast/contract/internal';
-import {
   checkEndWait,
+  checkedDeadGroupQuery,
   checkedEvents,
   checkedFilter,
   checkedJobIds,
@@ -81,7 +77,9 @@ import {
   emitDroppedIdsWarning,
   Listeners,
   rejectTransaction,
-} from '@holdfast/contract/rules';
+  releaseHeldCalls,
+  type ThreadRenewal,
+} from '@holdfast/contract/internal';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import type { CompactionResult } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';

@@ -1,4 +1,4 @@
-import type { Listeners } from '@holdfast/contract/rules';
+import type { Listeners } from '@holdfast/contract/internal';
 import type { ManyNames } from '../engine/engine-calls.js';
 
 /** Turns the first report into a warning, which is a process warning if `warnings` has no listener. */

@@ -1,5 +1,5 @@
 import { CursorInvalidError, type HoldfastError, StoreClosedError, StoreFailedError } from '@holdfast/contract';
-import type { EventsPage } from '@holdfast/contract/rules';
+import type { EventsPage } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import type { EngineEvents } from '../engine/engine-calls.js';
 import { type PullEvents, StoreEvents } from './store-events.js';

@@ -5,7 +5,7 @@ import {
   type StoreEvent,
   StoreFailedError,
 } from '@holdfast/contract';
-import type { CheckedEvents, EventsPage } from '@holdfast/contract/rules';
+import type { CheckedEvents, EventsPage } from '@holdfast/contract/internal';
 import type { EngineEvents } from '../engine/engine-calls.js';
 
 /** Sends one long poll to the engine. Returns a function that cancels it. */

@@ -15,7 +15,7 @@ import type {
   SettleResult,
   WorkerName,
 } from '@holdfast/contract';
-import type { CheckedDedupe, CheckedEvents, CheckedNote, JobShape } from '@holdfast/contract/rules';
+import type { CheckedDedupe, CheckedEvents, CheckedNote, JobShape } from '@holdfast/contract/internal';
 import type { JobExtras } from '../state/records/enqueue-options.js';
 import type { EnqueueResult as JobResults, PerJobResults } from '../state/records/enqueue-result.js';
 

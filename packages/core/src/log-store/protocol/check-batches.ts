@@ -21,7 +21,7 @@ import {
   checkText,
   type JobExtras,
   shortened,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import { LIMITS } from '../bounds.js';
 import type { EngineCommit, FlowOptions, PayloadColumn, RequestColumn, ShapeColumn } from '../engine/engine-calls.js';
 import { isConsistent, PayloadColumnReader } from './payload-column.js';

@@ -4,7 +4,7 @@
 
 import { createHash } from 'node:crypto';
 import type { ClaimRequest } from '@holdfast/contract';
-import { checkedClaim } from '@holdfast/contract/rules';
+import { checkedClaim } from '@holdfast/contract/internal';
 import type { EngineClaim } from '../engine/engine-calls.js';
 
 export type ListOrDigest = readonly string[] | string;

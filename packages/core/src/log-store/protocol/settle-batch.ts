@@ -1,5 +1,5 @@
 import type { Hold, JobError, LeaseRef, Payload, SettleResult } from '@holdfast/contract';
-import type { CheckedNote } from '@holdfast/contract/rules';
+import type { CheckedNote } from '@holdfast/contract/internal';
 import { invariant } from '../../runtime/invariant.js';
 import type {
   EngineAck,

@@ -40,18 +40,20 @@ import {
   type UsageReport,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { checkedDeadGroupQuery, checkedEnding, checkedKeyLookup, checkedRunAt } from '@holdfast/contract/internal';
 import {
   checkEndWait,
   checkedActor,
   checkedClone,
   checkedDeadGroupFilter,
+  checkedDeadGroupQuery,
+  checkedEnding,
   checkedEntryQuery,
   checkedEvents,
   checkedFilter,
   checkedGroupsRequest,
   checkedHistograms,
   checkedJobIds,
+  checkedKeyLookup,
   checkedLimitScope,
   checkedLimitScopes,
   checkedMs,
@@ -60,11 +62,12 @@ import {
   checkedPlanned,
   checkedPriority,
   checkedQueueNames,
+  checkedRunAt,
   checkedSelection,
   checkedTarget,
   checkInteger,
   type EventsPage,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import { LIMITS } from '../bounds.js';
 import type {
   Cancellable,

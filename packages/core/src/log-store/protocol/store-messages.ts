@@ -1,9 +1,8 @@
-import type { DroppedRequestIds } from '@holdfast/contract';
+import type { DroppedRequestIds, Hold, JobError } from '@holdfast/contract';
 import type { ErrorData } from './error-data.js';
 // The message formats of the hot calls in `STORE_CALLS`, and of the host's notices.
 
-import type { Hold, JobError } from '@holdfast/contract';
-import type { CheckedNote } from '@holdfast/contract/rules';
+import type { CheckedNote } from '@holdfast/contract/internal';
 import type {
   EngineFail,
   EngineJobs,

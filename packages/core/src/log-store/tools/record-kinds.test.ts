@@ -1,5 +1,5 @@
 import { LogVersionError } from '@holdfast/contract';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { RecordCursor } from '../log/format/record-codec.js';
 import { makeLocation } from '../log/format/segment-name.js';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { SnapshotReport } from '@holdfast/contract';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION } from '@holdfast/contract/internal';
 import { systemRandom } from '../../runtime/system-random.js';
 import { prepareCopyDirectory } from '../log/copy-directory.js';
 import { lockDirectory } from '../log/locking/directory-lock.js';

@@ -10,7 +10,7 @@ import {
   type NewJob,
   type RetryForOption,
 } from '@holdfast/contract';
-import { checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { ImportSource } from '../../job-files/import-lines.js';
 import { readRules } from '../../queue-settings/rules/rule-table.js';
 import type { ActingPerson } from '../audit/acting-person.js';

@@ -1,5 +1,5 @@
 import type { JobStore, LimitScope, SetLimitsBody } from '@holdfast/contract';
-import { checkedLimitScope, checkedLimitTarget, checkedOverride } from '@holdfast/contract/rules';
+import { checkedLimitScope, checkedLimitTarget, checkedOverride } from '@holdfast/contract/internal';
 import { Limits } from '../../queue-settings/limits/limits.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';

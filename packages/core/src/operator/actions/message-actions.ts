@@ -1,7 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import type { JobId, JobStep, JobStore, SendMessageBody, SendMessageResponse } from '@holdfast/contract';
-import { MailboxFullError } from '@holdfast/contract';
-import { checkText, describedValue } from '@holdfast/contract/rules';
+import {
+  type JobId,
+  type JobStep,
+  type JobStore,
+  MailboxFullError,
+  type SendMessageBody,
+  type SendMessageResponse,
+} from '@holdfast/contract';
+import { checkText, describedValue } from '@holdfast/contract/internal';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { readRules } from '../../queue-settings/rules/rule-table.js';

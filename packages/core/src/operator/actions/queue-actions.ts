@@ -1,5 +1,5 @@
 import type { JobStore, QueuePause } from '@holdfast/contract';
-import { checkedPause, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkedPause, checkText, STORE_LIMITS } from '@holdfast/contract/internal';
 import { Limits } from '../../queue-settings/limits/limits.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';

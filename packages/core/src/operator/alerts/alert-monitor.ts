@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { AttentionItem, Clock, JobStore } from '@holdfast/contract';
-import { backgroundTasksOf, HEARTBEATS } from '@holdfast/contract/internal';
-import { cutText } from '@holdfast/contract/rules';
+import { backgroundTasksOf, cutText, HEARTBEATS } from '@holdfast/contract/internal';
 import { toJobError } from '../../errors/job-error.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { idleFor, PassLoop, type PassResult, periodicPass } from '../../runtime/pass-loop.js';

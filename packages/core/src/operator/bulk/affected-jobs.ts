@@ -1,6 +1,6 @@
 /** The queues and examples that the preview of a bulk action names. A store's plan has those of all matching jobs. */
 import type { BulkTarget, JobId, JobRow, JobStore, SelectionPlan } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { waitingInStep } from '../../producer/run-jobs-now.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import { eligibleStates, planRequest, type TargetCounts } from './bulk-plan.js';

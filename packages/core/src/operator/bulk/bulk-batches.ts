@@ -1,6 +1,5 @@
 import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
-import { errorKindAs, fingerprintVersion, readPages } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { errorKindAs, fingerprintVersion, readPages, STORE_LIMITS } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { allGroups, lastErrorOf } from '../redaction/error-groups.js';

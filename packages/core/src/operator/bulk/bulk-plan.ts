@@ -13,8 +13,7 @@ import {
   type SelectionPlan,
   type Total,
 } from '@holdfast/contract';
-import type { RetryFindings } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { type RetryFindings, STORE_LIMITS } from '@holdfast/contract/internal';
 import { JobRetry } from '../../steps/retry/job-retry.js';
 import { countHalfDone } from '../steps/step-counts.js';
 

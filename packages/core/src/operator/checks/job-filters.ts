@@ -1,6 +1,6 @@
 import type { Clock, JobFilter, JobStore, JobsQuery } from '@holdfast/contract';
-import { filterContextOf, jobIdOf, knownName, parseFilter } from '@holdfast/contract/filter';
-import { checkedFilter } from '@holdfast/contract/rules';
+import { checkedFilter } from '@holdfast/contract/internal';
+import { filterContextOf, jobIdOf, knownName, parseFilter } from '@holdfast/contract/internal/filter';
 import { OperatorError } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { EnqueueTargets } from './enqueue-targets.js';

@@ -1,6 +1,6 @@
 import type { BulkTarget, JobId, JobStore } from '@holdfast/contract';
-import { nearMiss } from '@holdfast/contract/filter';
-import { checkText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/internal';
+import { nearMiss } from '@holdfast/contract/internal/filter';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { isDeclared } from '../../queue-settings/rules/rule-table.js';
 import { InternalQueueError, MisspelledQueueError } from '../operator-error.js';

@@ -1,7 +1,6 @@
 import type { JobFilter, JobStore } from '@holdfast/contract';
-import { knownName, nearMiss } from '@holdfast/contract/filter';
-import { didYouMean } from '@holdfast/contract/internal';
-import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { cutText, didYouMean, STORE_LIMITS } from '@holdfast/contract/internal';
+import { knownName, nearMiss } from '@holdfast/contract/internal/filter';
 import { MisspelledGroupError } from '../operator-error.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import { REDACTED } from '../redaction/redact-json.js';

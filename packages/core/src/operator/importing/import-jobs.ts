@@ -6,9 +6,8 @@ import {
   type JobStore,
   type NewJob,
 } from '@holdfast/contract';
-import { nearMiss } from '@holdfast/contract/filter';
-import { didYouMean, optionsOf, readOptions } from '@holdfast/contract/internal';
-import { checkNewJobs, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkNewJobs, didYouMean, optionsOf, readOptions, STORE_LIMITS } from '@holdfast/contract/internal';
+import { nearMiss } from '@holdfast/contract/internal/filter';
 import { contentHash } from '../../job-files/content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
 import { ImportWriter } from '../../job-files/import-writer.js';

@@ -1,6 +1,6 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
-import { knownName, nearMiss } from '@holdfast/contract/filter';
 import { hiddenDifference } from '@holdfast/contract/internal';
+import { knownName, nearMiss } from '@holdfast/contract/internal/filter';
 import type { ValidLine } from '../../job-files/import-lines.js';
 import { Limits } from '../../queue-settings/limits/limits.js';
 

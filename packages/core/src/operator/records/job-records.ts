@@ -1,5 +1,5 @@
 import { CursorInvalidError, type Enqueued, type JobDetail, type JobId, type JobStore } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { enqueueInternal } from './enqueue-internal.js';
 import type { CreatedRecord, ListedRecord, Records, StoredRecord } from './records.js';
 

@@ -11,25 +11,23 @@ import type {
   ShownDeadGroup,
 } from '@holdfast/contract';
 import {
-  errorKindAs,
-  errorSummary,
-  groupText,
-  pageOfGroups,
-  readPages,
-  stepsOfError,
-  stepsSuffix,
-} from '@holdfast/contract/internal';
-import {
   codesOfStack,
   codesSuffix,
   containsText,
   cutText,
   type ErrorKind,
   errorKind,
+  errorKindAs,
+  errorSummary,
+  groupText,
   OTHER_ERRORS,
+  pageOfGroups,
+  readPages,
   refinesFingerprint,
   STORE_LIMITS,
-} from '@holdfast/contract/rules';
+  stepsOfError,
+  stepsSuffix,
+} from '@holdfast/contract/internal';
 import { Flows } from '../../producer/start-flows.js';
 import { mapInBatches } from './map-in-batches.js';
 import type { Redaction } from './redaction.js';

@@ -1,5 +1,5 @@
 import type { JobFilter, PayloadValue } from '@holdfast/contract';
-import { cutText, TextSearch } from '@holdfast/contract/rules';
+import { cutText, TextSearch } from '@holdfast/contract/internal';
 import { readOr } from '../../errors/error-cause.js';
 import { flatScalars } from './flat-scalars.js';
 import { REDACTED } from './redact-json.js';

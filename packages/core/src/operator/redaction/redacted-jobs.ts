@@ -14,8 +14,7 @@ import type {
   LimitReason,
   RecentError,
 } from '@holdfast/contract';
-import { errorSummary } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { errorSummary, STORE_LIMITS } from '@holdfast/contract/internal';
 import { type RuleReader, ruleReader } from '../../queue-settings/rules/rule-table.js';
 import { exampleJob } from './example-job.js';
 import { mapInBatches } from './map-in-batches.js';

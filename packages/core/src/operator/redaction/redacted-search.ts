@@ -9,8 +9,15 @@ import type {
   PageRequest,
   SelectionPlan,
 } from '@holdfast/contract';
-import { matchesRelations, relationIn, storeView } from '@holdfast/contract/internal';
-import { payloadHas, SCHEDULE_HEADER, STORE_LIMITS, TextSearch } from '@holdfast/contract/rules';
+import {
+  matchesRelations,
+  payloadHas,
+  relationIn,
+  SCHEDULE_HEADER,
+  STORE_LIMITS,
+  storeView,
+  TextSearch,
+} from '@holdfast/contract/internal';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { PREVIEWED_BYTES_MAX } from './redacted-jobs.js';
 import type { Redaction } from './redaction.js';

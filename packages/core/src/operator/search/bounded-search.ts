@@ -1,6 +1,5 @@
 import type { Clock, JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { storeView } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS, storeView } from '@holdfast/contract/internal';
 import { mayMatchHidden } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withFullSearch } from './full-search.js';

@@ -1,5 +1,5 @@
 import type { JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { isSearch, STORE_LIMITS } from '@holdfast/contract/rules';
+import { isSearch, STORE_LIMITS } from '@holdfast/contract/internal';
 import { searchPage } from './narrowed-page.js';
 
 const { pageRowsMax, pageScanMax } = STORE_LIMITS;

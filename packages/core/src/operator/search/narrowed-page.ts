@@ -1,5 +1,5 @@
 import type { JobRow, Page, PageRequest } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 
 const { pageRowsMax, pageScanDefault } = STORE_LIMITS;
 

@@ -1,5 +1,5 @@
 import type { JobFilter, JobRow, JobStore, PageRequest, RetryGroup, RetryGroupsResponse } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { retryFingerprints } from './retry-search.js';
 import { browseRetries } from './unordered-retries.js';
 

@@ -1,6 +1,5 @@
 import type { JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { isRetryFingerprint, RETRY_FINGERPRINT_PREFIX, storeView } from '@holdfast/contract/internal';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind, isRetryFingerprint, RETRY_FINGERPRINT_PREFIX, storeView } from '@holdfast/contract/internal';
 import { countListed } from '../redaction/redacted-search.js';
 import { isRetrying, mayHaveFailingSteps, readProgress, withStepErrors } from '../steps/step-progress.js';
 import { HEADS_SCAN_MAX } from '../steps/step-search.js';

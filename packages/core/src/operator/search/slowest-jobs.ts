@@ -1,6 +1,5 @@
 import type { JobFilter, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { matchesDuration, readPages } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { matchesDuration, readPages, STORE_LIMITS } from '@holdfast/contract/internal';
 import { type TimedRow, timedRows, withoutDuration } from './duration-search.js';
 import { searchPage } from './narrowed-page.js';
 

@@ -1,6 +1,5 @@
 import type { ActionOutcome, JobDetail, JobStore, RetryFromBody, RetryFromResponse } from '@holdfast/contract';
-import { hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { endSpawned } from '../../steps/coordinator/spawn-pass.js';
 import { thrownSteps } from '../../steps/retry/final-failures.js';
 import { JobRetry } from '../../steps/retry/job-retry.js';

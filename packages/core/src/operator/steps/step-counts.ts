@@ -10,8 +10,7 @@ import type {
   QueueSummary,
   Total,
 } from '@holdfast/contract';
-import { STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STEPS_NAMESPACE, STORE_LIMITS, stepKeys } from '@holdfast/contract/internal';
 import { readOr } from '../../errors/error-cause.js';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import type { Writable } from '../../runtime/writable.js';

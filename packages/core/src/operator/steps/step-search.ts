@@ -1,6 +1,5 @@
 import type { JobFilter, JobId, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { storeView } from '@holdfast/contract/internal';
-import { TextSearch } from '@holdfast/contract/rules';
+import { storeView, TextSearch } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import type { FailingStep } from '../../steps/storage/step-records.js';

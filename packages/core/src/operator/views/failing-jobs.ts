@@ -9,8 +9,7 @@ import {
   LogCorruptError,
   type Total,
 } from '@holdfast/contract';
-import { readPages, storeView } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readPages, STORE_LIMITS, storeView } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';

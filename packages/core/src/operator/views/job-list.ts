@@ -1,6 +1,5 @@
 import type { Clock, JobFilter, JobStore, JobsQuery, JobsResponse, Page, PageRequest } from '@holdfast/contract';
-import { filtersByDuration } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { filtersByDuration, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
 import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';

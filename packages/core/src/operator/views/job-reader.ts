@@ -15,8 +15,13 @@ import type {
   StepsResponse,
   WhyReason,
 } from '@holdfast/contract';
-import { withVisibleHeaders } from '@holdfast/contract/internal';
-import { errorKind, isInternalQueue, STORE_LIMITS, scheduleOfHeaders } from '@holdfast/contract/rules';
+import {
+  errorKind,
+  isInternalQueue,
+  STORE_LIMITS,
+  scheduleOfHeaders,
+  withVisibleHeaders,
+} from '@holdfast/contract/internal';
 import { chunkSizeOf } from '../../errors/job-error.js';
 import { retryLimitOf } from '../../errors/retry-notes.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';

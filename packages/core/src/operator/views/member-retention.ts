@@ -1,5 +1,5 @@
 import type { JobId, JobRow, JobStore } from '@holdfast/contract';
-import { retentionOf } from '@holdfast/contract/rules';
+import { retentionOf } from '@holdfast/contract/internal';
 import { holdingQueues, membersKeptUntilMs } from '../../flows/retention/dead-members.js';
 import { EntryLoader } from '../../flows/storage/entry-loader.js';
 import { parseTag } from '../../flows/storage/flow-keys.js';

@@ -7,8 +7,7 @@ import type {
   WorkerProcess,
   WorkerSummary,
 } from '@holdfast/contract';
-import { knowsWorkers, logReport } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { knowsWorkers, logReport, STORE_LIMITS } from '@holdfast/contract/internal';
 import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { processOf } from '../../history/incidents/losses.js';
 import { type PausedWorker, readPausedWorkers, stillPaused } from '../../history/paused-workers.js';

@@ -1,5 +1,5 @@
 import type { JobDetail, JobFilter, JobRow, JobStore, QueueSummary } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { withSteps } from '../steps/step-progress.js';
 import { withStepSearch } from '../steps/step-search.js';
 

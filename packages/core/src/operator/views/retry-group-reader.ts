@@ -1,6 +1,5 @@
 import type { JobFilter, JobRow, JobsQuery, RetryGroupsResponse } from '@holdfast/contract';
-import { readPages } from '@holdfast/contract/internal';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind, readPages } from '@holdfast/contract/internal';
 import type { FilterQuery } from '../checks/job-filters.js';
 import { labelOf } from '../redaction/error-groups.js';
 import { boundedSearch } from '../search/bounded-search.js';

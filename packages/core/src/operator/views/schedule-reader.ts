@@ -10,7 +10,7 @@ import {
   type ShownSchedule,
   type Total,
 } from '@holdfast/contract';
-import { compareKeys, STORE_LIMITS } from '@holdfast/contract/rules';
+import { compareKeys, STORE_LIMITS } from '@holdfast/contract/internal';
 import { Schedules } from '../../schedules/schedules.js';
 import { ScheduleTable } from '../../schedules/storage/schedule-table.js';
 import { RedactedJobs } from '../redaction/redacted-jobs.js';

@@ -6,7 +6,7 @@ import type {
   QueueTimings,
   RecentError,
 } from '@holdfast/contract';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind } from '@holdfast/contract/internal';
 import type { CompletedRun, QueueSample } from './queue-sample.js';
 
 export type SampleSummary = Pick<QueueStatisticsResponse, 'sample' | 'timings' | 'names' | 'errors'>;

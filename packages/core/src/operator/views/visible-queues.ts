@@ -6,7 +6,7 @@ import {
   type QueueSummary,
   type WorkerSummary,
 } from '@holdfast/contract';
-import { isInternalQueue } from '@holdfast/contract/rules';
+import { isInternalQueue } from '@holdfast/contract/internal';
 
 export interface VisibleQueues extends Pick<OverviewResponse, 'totals'> {
   readonly queues: readonly (QueueSummary & { readonly rates: QueueRates })[];

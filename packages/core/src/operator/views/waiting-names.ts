@@ -1,5 +1,5 @@
 import type { Clock, JobStore, QueueSummary, QueueWaitingResponse, Total } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 
 /** The OpenAPI description of `GET queues/waiting` states these two. */
 const COUNTING_MS = 600;

@@ -13,8 +13,7 @@ import type {
   StoreMetrics,
   WorkerSummary,
 } from '@holdfast/contract';
-import { knownWorkers, logReport, storeView } from '@holdfast/contract/internal';
-import { retentionOf, STORE_LIMITS } from '@holdfast/contract/rules';
+import { knownWorkers, logReport, retentionOf, STORE_LIMITS, storeView } from '@holdfast/contract/internal';
 import { holdingQueues } from '../../flows/retention/dead-members.js';
 import { readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { type RecentWork, readRecentWork, type Tally, tallyKey } from '../../history/recent-work.js';

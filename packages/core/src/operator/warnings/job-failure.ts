@@ -1,7 +1,6 @@
 /** The error of a job, and the cause under which the problems about that error are listed as one. */
 import type { JobDetail, JobError, JobRow } from '@holdfast/contract';
-import { generalStep, maskAddresses } from '@holdfast/contract/internal';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind, generalStep, maskAddresses } from '@holdfast/contract/internal';
 import { FailingJobs } from '../views/failing-jobs.js';
 import type { Facts } from './facts.js';
 import { errorCause } from './finding.js';

@@ -1,7 +1,7 @@
 /** The links to the Jobs page. An operator may select every job on it, so each lists only the jobs of its problem. */
 import type { Alert, JobId, JobState } from '@holdfast/contract';
-import { filterToken } from '@holdfast/contract/filter';
 import { generalStep, maskAddresses } from '@holdfast/contract/internal';
+import { filterToken } from '@holdfast/contract/internal/filter';
 import { pagePath } from './phrases.js';
 
 export const FAILURE_KINDS: readonly Alert['kind'][] = ['failureRate', 'failingSteps', 'failingJobs'];

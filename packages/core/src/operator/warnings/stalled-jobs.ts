@@ -9,8 +9,7 @@ import type {
   PageRequest,
   QueueSummary,
 } from '@holdfast/contract';
-import { readPages } from '@holdfast/contract/internal';
-import { limitsInForce, STORE_LIMITS } from '@holdfast/contract/rules';
+import { limitsInForce, readPages, STORE_LIMITS } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 import { hasCallback } from '../../steps/storage/step-records.js';

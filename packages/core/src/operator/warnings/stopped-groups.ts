@@ -1,7 +1,6 @@
 /** The groups that a pause or a dead job stops. No alert names a group, because its key may identify a customer. */
 import type { JobStore, QueuePause, QueueSummary } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
-import { LIMITS_NAMESPACE, parseLimitEntry } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, parseLimitEntry, readPrefix } from '@holdfast/contract/internal';
 import type { Facts } from './facts.js';
 import type { Finding } from './finding.js';
 import { causeOf, lastErrorOf } from './job-failure.js';

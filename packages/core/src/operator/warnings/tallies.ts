@@ -1,5 +1,5 @@
 import type { JobDetail, QueueSummary } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { addWork, type Interval, NO_WORK, type Tally } from '../../history/recent-work.js';
 import { HOUR_MS } from '../../history/slots.js';
 import { CANCELLED_BY } from '../../schedules/storage/schedule-table.js';

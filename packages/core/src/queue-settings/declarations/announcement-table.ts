@@ -1,6 +1,12 @@
 import { type Entry, type EntryWrite, type JobStore, StoreFullError } from '@holdfast/contract';
-import { guardedDeletion, HEARTBEAT_NAMESPACES, HEARTBEATS, isRenewed, readPrefix } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  guardedDeletion,
+  HEARTBEAT_NAMESPACES,
+  HEARTBEATS,
+  isRenewed,
+  readPrefix,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import type { Announcement, Announcements } from './announcements.js';
 
 const ANNOUNCEMENTS_NAMESPACE = HEARTBEAT_NAMESPACES.announcements;

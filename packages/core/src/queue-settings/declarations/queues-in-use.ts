@@ -1,6 +1,5 @@
 import { JOB_STATES, type JobStore, type QueueSummary } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
-import { isInternalQueue, LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { isInternalQueue, LIMITS_NAMESPACE, limitKey, readPrefix } from '@holdfast/contract/internal';
 
 interface QueueUses {
   /** The queues that this process has registered. */

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { JobStore } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/internal';
 import { profileOf } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
 import { warnOnce } from '../../runtime/warn-once.js';

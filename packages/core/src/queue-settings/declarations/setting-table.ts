@@ -1,6 +1,12 @@
 import type { JobStore, LimitTarget } from '@holdfast/contract';
-import { RETENTION_NAMESPACE, readKeys, retentionKey } from '@holdfast/contract/internal';
-import { limitKey, parseLimitKey, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  limitKey,
+  parseLimitKey,
+  RETENTION_NAMESPACE,
+  readKeys,
+  retentionKey,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { LimitTable } from '../limits/limit-table.js';
 
 /** A setting as JSON, or `null` if none is stored. Equal settings have equal text. */

@@ -1,6 +1,5 @@
 import type { QueueRetentionOptions, RetentionOptions } from '@holdfast/contract';
-import { checkQueueRetention, retentionText } from '@holdfast/contract/internal';
-import { checkedRetention, limitKey } from '@holdfast/contract/rules';
+import { checkedRetention, checkQueueRetention, limitKey, retentionText } from '@holdfast/contract/internal';
 import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from '../limits/limit-declaration.js';
 import { retentionSetting, type SettingValue, type SettingValues } from './setting-table.js';
 

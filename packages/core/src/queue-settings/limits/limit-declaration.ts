@@ -1,6 +1,12 @@
 import type { GroupDefaults, LimiterLimits, LimitsByKind, LimitTarget, QueueLimits } from '@holdfast/contract';
-import { optionsOf } from '@holdfast/contract/internal';
-import { checkedLimits, checkKeys, checkText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import {
+  checkedLimits,
+  checkObject,
+  checkOptions,
+  checkText,
+  STORE_LIMITS as LIMITS,
+  optionsOf,
+} from '@holdfast/contract/internal';
 
 /** The limits that an application declares. A part that is omitted stays as it is stored, and `{}` clears it. */
 export interface LimitDeclaration {
@@ -39,17 +45,17 @@ export interface DeclaredTarget {
  * @throws InvalidArgumentError naming the field
  */
 export function declaredTargets(declaration: LimitDeclaration): DeclaredTarget[] {
-  checkKeys(optionsOf('declare', 'the declaration of limits'), declaration, ['limiters', 'queues']);
+  checkOptions(optionsOf('declare', 'the declaration of limits'), declaration, ['limiters', 'queues']);
   const { limiters = {}, queues = {} } = declaration;
-  checkKeys('limiters', limiters);
-  checkKeys('queues', queues);
+  checkObject('limiters', limiters);
+  checkObject('queues', queues);
   const targets = Object.entries(limiters).map(([limiter, limits]): DeclaredTarget => {
     checkText('A name in limiters', limiter, LIMITS.limiterNameBytesMax);
     return { target: { kind: 'limiter', limiter }, limits: checkedLimits(`limiters.${limiter}`, 'limiter', limits) };
   });
   for (const [queue, declared] of Object.entries(queues)) {
     checkText('A name in queues', queue, LIMITS.queueNameBytesMax);
-    checkKeys(`queues.${queue}`, declared, ['limits', 'groups']);
+    checkOptions(`queues.${queue}`, declared, ['limits', 'groups']);
     for (const [field, kind] of QUEUE_PARTS) {
       const given = declared[field];
       if (given === undefined) continue;

@@ -1,5 +1,5 @@
 import type { JobDetail, JobStore, LimitBounds, LimitReason, LimitScope, ScopeUsage } from '@holdfast/contract';
-import { DEFAULT_COST, limiterScope, limitsInForce, limitsOfGroup } from '@holdfast/contract/rules';
+import { DEFAULT_COST, limiterScope, limitsInForce, limitsOfGroup } from '@holdfast/contract/internal';
 import { rateUse, readLimiters } from './limit-status.js';
 import type { LimitTable } from './limit-table.js';
 

@@ -23,7 +23,7 @@ import {
   nextStartMs,
   pruneStarts,
   startedCost,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import type { LimitTable } from './limit-table.js';
 import { readGroupRow, readStoppedGroups } from './stopped-groups.js';
 

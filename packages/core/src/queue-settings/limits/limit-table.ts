@@ -8,8 +8,15 @@ import type {
   QueueLimits,
   QueuePause,
 } from '@holdfast/contract';
-import { expireEntries, readKeys, readPrefix } from '@holdfast/contract/internal';
-import { LIMITS_NAMESPACE, limitKey, parseLimitEntry, pauseEndMs } from '@holdfast/contract/rules';
+import {
+  expireEntries,
+  LIMITS_NAMESPACE,
+  limitKey,
+  parseLimitEntry,
+  pauseEndMs,
+  readKeys,
+  readPrefix,
+} from '@holdfast/contract/internal';
 
 /** Below the number of writes that a commit allows. */
 const CHANGES_PER_COMMIT = 500;

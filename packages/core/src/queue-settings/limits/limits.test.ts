@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { BY, setUp } from '../../../test/limits/limit-fixture.js';
 import { Queue } from '../../producer/queue.js';

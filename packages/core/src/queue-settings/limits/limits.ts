@@ -15,7 +15,6 @@ import {
   type QueueLimitStatus,
   type QueuePause,
 } from '@holdfast/contract';
-import { checkedStore, optionsOf } from '@holdfast/contract/internal';
 import {
   checkedActor,
   checkedGroupsRequest,
@@ -23,10 +22,12 @@ import {
   checkedLimitTarget,
   checkedOverride,
   checkedPause,
-  checkKeys,
+  checkedStore,
+  checkOptions,
   checkText,
   STORE_LIMITS as LIMITS,
-} from '@holdfast/contract/rules';
+  optionsOf,
+} from '@holdfast/contract/internal';
 import { type DeclaredQueue, declaredTargets, type LimitDeclaration } from './limit-declaration.js';
 import { readReasons } from './limit-reasons.js';
 import { readGroup, readGroups, readQueueStatus } from './limit-status.js';
@@ -102,7 +103,7 @@ export class Limits {
   /** Stops the jobs of one group from starting, as `JobStore.pause` does for a queue. The group need not have jobs. */
   async pauseGroup(queue: string, group: string, by: ActionOrigin, options: PauseOptions = {}): Promise<QueuePause> {
     // A misspelt duration would otherwise pause the group indefinitely.
-    checkKeys(optionsOf('pauseGroup'), options, ['forMs']);
+    checkOptions(optionsOf('pauseGroup'), options, ['forMs']);
     const { forMs, by: origin } = checkedPause(queue, by, options);
     let paused!: QueuePause;
     await this.#change(groupTarget(queue, group), (settings, nowMs) => {

@@ -1,5 +1,5 @@
 import type { GroupPage, GroupRow, GroupsRequest, JobStore, ScopeUsage } from '@holdfast/contract';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/internal';
 import type { LimitTable } from './limit-table.js';
 
 /**

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type JobStore, type Payload, type PlanRequest } from '@holdfast/contract';
-import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { describedValue, STORE_LIMITS } from '@holdfast/contract/internal';
 import { convertsJson, mayBeSame } from '../../codecs/codec-profile.js';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import { decodes, isJson, mayHaveEncoded } from '../../codecs/payload-checks.js';

@@ -7,9 +7,9 @@ import {
   OPTIONS_HEADER,
   RECORDED_OPTIONS,
   recordedExpiresInMs,
+  STORE_LIMITS,
   withoutOptionsHeader,
 } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { richCodec } from '../../codecs/rich-codec.js';
 import { type JobDefaults, jobWith, plainDefaults } from '../../job-options/job-options.js';

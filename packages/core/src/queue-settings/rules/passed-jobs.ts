@@ -1,7 +1,7 @@
 /** A request id compares what the caller passed, because a codec's output and a queue's defaults can change. */
 
 import type { NewJob, PassedJob, Payload } from '@holdfast/contract';
-import { requestFingerprint, STORE_LIMITS } from '@holdfast/contract/rules';
+import { requestFingerprint, STORE_LIMITS } from '@holdfast/contract/internal';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import { jsonCodec } from '../../codecs/json-codec.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';

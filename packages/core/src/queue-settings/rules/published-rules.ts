@@ -1,8 +1,7 @@
 /** Stores the rules of each queue in an entry, as far as they are data. */
 
 import type { JobStore } from '@holdfast/contract';
-import { QUEUE_RULES_NAMESPACE as namespace, perStore } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { QUEUE_RULES_NAMESPACE as namespace, perStore, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { CodecProfile } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
 import { chunksOf } from '../../runtime/chunks.js';

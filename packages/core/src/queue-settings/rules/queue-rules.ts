@@ -1,6 +1,5 @@
 import { InvalidArgumentError, InvalidJobError, type NewJob, type Payload } from '@holdfast/contract';
-import { isExplicit } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, isExplicit } from '@holdfast/contract/internal';
 import { BUILT_IN_CODECS, type CodecProfile, convertsJson, mayBeSame, profileOf } from '../../codecs/codec-profile.js';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import { isJson, mayHaveEncoded, readsDifferently } from '../../codecs/payload-checks.js';

@@ -2,8 +2,15 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import type { Clock, JobStore } from '@holdfast/contract';
-import { heldCallsOf, perStore, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
-import { DEFAULT_MAX_ATTEMPTS, describedValue, STORE_LIMITS, textProblem } from '@holdfast/contract/rules';
+import {
+  DEFAULT_MAX_ATTEMPTS,
+  describedValue,
+  heldCallsOf,
+  perStore,
+  QUEUE_RULES_NAMESPACE,
+  STORE_LIMITS,
+  textProblem,
+} from '@holdfast/contract/internal';
 import { type CodecProfile, convertsJson, mayBeSame, profileOf } from '../../codecs/codec-profile.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { endsWithin } from '../../runtime/delays.js';

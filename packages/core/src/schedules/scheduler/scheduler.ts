@@ -3,11 +3,13 @@ import {
   type BackgroundTask,
   backgroundTasksOf,
   checkedStore,
+  checkInteger,
+  checkText,
   type OptionKinds,
   optionsFor,
   readOptions,
+  STORE_LIMITS,
 } from '@holdfast/contract/internal';
-import { checkInteger, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { runInCurrentContext } from '../../runtime/context-runner.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { Emitter, warn } from '../../runtime/emitter.js';

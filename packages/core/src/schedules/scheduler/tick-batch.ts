@@ -1,5 +1,5 @@
 import type { Clock, NewJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { PendingChange, StoredSchedule } from '../storage/schedule-table.js';
 import { type DueRecord, handleDueTicks, type LiveJob, type ScheduleChange } from '../ticks.js';
 

@@ -1,6 +1,12 @@
 import type { EntryWrite, JobStore } from '@holdfast/contract';
-import { expireEntries, HEARTBEAT_NAMESPACES, isRenewed, readKeys, readPrefix } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  expireEntries,
+  HEARTBEAT_NAMESPACES,
+  isRenewed,
+  readKeys,
+  readPrefix,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { DAY_MS } from '../calendar/zone.js';
 import type { Origin } from '../changes.js';
 import { type ScheduleRecord, scheduleId } from './schedule-record.js';

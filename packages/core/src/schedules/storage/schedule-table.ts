@@ -1,6 +1,5 @@
 import type { Entry, EntryPage, EntryWrite, JobId, JobState, JobStore } from '@holdfast/contract';
-import { hasRecordedSteps, readKeys, readPrefix } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { hasRecordedSteps, readKeys, readPrefix, STORE_LIMITS } from '@holdfast/contract/internal';
 import { chunksOf } from '../../runtime/chunks.js';
 import { created, type Definition, hasDefinition, type Origin, redefined } from '../changes.js';
 import { mayNeedAttention } from '../schedule-view.js';

@@ -1,6 +1,5 @@
 import type { Entry, EntryPage, EntryWrite, JobId, JobStore } from '@holdfast/contract';
-import { guardedDeletion, identityOf, STEPS_ACTOR } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { guardedDeletion, identityOf, STEPS_ACTOR, STORE_LIMITS } from '@holdfast/contract/internal';
 import { type FoundState, statesOf } from '../../flows/storage/current-states.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import type { Waiter } from '../storage/step-records.js';

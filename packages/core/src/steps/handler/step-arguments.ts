@@ -1,8 +1,15 @@
 /** Validates the arguments of steps. The caller turns the errors into a `StepUsageError`. */
 import { types } from 'node:util';
 import { InvalidArgumentError, type NewJob } from '@holdfast/contract';
-import { durationMs } from '@holdfast/contract/filter';
-import { checkInteger, checkKeys, checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  checkInteger,
+  checkNewJobs,
+  checkObject,
+  checkOptions,
+  checkText,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
+import { durationMs } from '@holdfast/contract/internal/filter';
 import { encodeDrafts, type JobDraft } from '../../flows/producer/draft.js';
 import { checkJobOptions, jobWith } from '../../job-options/job-options.js';
 import type { PlainDraft, ReceiveOptions } from '../step.js';
@@ -30,7 +37,7 @@ export function checkedSleep(given: number | string | Date): number | Date {
 }
 
 export function checkReceive(options: ReceiveOptions): void {
-  checkKeys('options', options, ['messages', 'timeoutMs', 'key']);
+  checkOptions('options', options, ['messages', 'timeoutMs', 'key']);
   const { messages, timeoutMs, key } = options;
   if (!Array.isArray(messages)) throw new InvalidArgumentError('messages', messages, 'an array of names');
   checkInteger('messages.length', messages.length, 1, STEP_LIMITS.messageNamesMax);
@@ -53,7 +60,7 @@ export async function encodeSpawned(
   if (!Array.isArray(drafts)) throw new InvalidArgumentError('jobs', drafts, 'an array');
   checkInteger('jobs.length', drafts.length, 0, STEP_LIMITS.spawnedJobsMax);
   const all = Array.from(drafts, (given: JobDraft | PlainDraft, index) => {
-    checkKeys(`jobs[${index}]`, given);
+    checkObject(`jobs[${index}]`, given);
     const draft = 'toJob' in given ? given : toDraft(given, backend);
     checkJobOptions(draft.options, index, NO_KEYS, 'dedupe');
     return draft;

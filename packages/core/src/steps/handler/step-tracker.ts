@@ -1,6 +1,5 @@
 import { type Clock, type JobStep, Snooze, StepUsageError, type TimerHandle } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
-import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { describedValue, realTime, STORE_LIMITS } from '@holdfast/contract/internal';
 import { toJobError } from '../../errors/job-error.js';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { afterMicrotasks } from '../../runtime/delays.js';

@@ -7,8 +7,13 @@ import {
   type JobStore,
   StepUsageError,
 } from '@holdfast/contract';
-import { DEAD_SPAWNS_NAMESPACE, SPAWNS_NAMESPACE, STEPS_ACTOR } from '@holdfast/contract/internal';
-import { describedValue, type Notice } from '@holdfast/contract/rules';
+import {
+  DEAD_SPAWNS_NAMESPACE,
+  describedValue,
+  type Notice,
+  SPAWNS_NAMESPACE,
+  STEPS_ACTOR,
+} from '@holdfast/contract/internal';
 import { spawnedFlowWrites } from '../../flows/producer/new-flow.js';
 import { orderedQueues } from '../../flows/producer/ordered-queues.js';
 import { lineageBelow, type SpawnedJob } from '../../flows/spawned-members.js';

@@ -1,5 +1,5 @@
 import type { RetryLimit } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/internal';
 import type { StepFailure } from '../handler/step-backend.js';
 import type { StepRecord } from '../storage/step-records.js';
 import type { RetryDecision, StepAttempt, StepLimits } from './step-parts.js';

@@ -1,5 +1,5 @@
 import type { NewJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { completeJob } from '../../queue-settings/rules/job-defaults.js';
 import type { RuleReader } from '../../queue-settings/rules/rule-table.js';

@@ -1,6 +1,5 @@
 import type { Clock, JobStore, LeaseToken } from '@holdfast/contract';
-import { STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { endsWithin } from '../../runtime/delays.js';
 import type { StepStatus, StepTransactions } from '../handler/step-backend.js';
 import type { Journal } from '../storage/journal.js';

@@ -1,5 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/internal';
 import { warnOnce } from '../../runtime/warn-once.js';
 import type { StepRecord } from '../storage/step-records.js';
 

@@ -1,6 +1,5 @@
 import type { JobId, JobStore } from '@holdfast/contract';
-import { readKeys, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { readKeys, STEPS_NAMESPACE, STORE_LIMITS, stepKeys } from '@holdfast/contract/internal';
 import { commitAll } from '../../flows/coordinator/flow-change.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { chunksOf } from '../../runtime/chunks.js';

@@ -4,8 +4,7 @@
  */
 
 import type { JobError, JobId, JobStore } from '@holdfast/contract';
-import { identityOf } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, identityOf } from '@holdfast/contract/internal';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { needsChildren, stepsOfJobs } from '../spawn-records.js';

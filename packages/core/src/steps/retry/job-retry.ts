@@ -10,8 +10,14 @@ import type {
   RedriveOptions,
   RedriveOutcome,
 } from '@holdfast/contract';
-import { checkBoolean, generalStep, type RetryFindings } from '@holdfast/contract/internal';
-import { checkedActor, checkedSelection, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  checkBoolean,
+  checkedActor,
+  checkedSelection,
+  generalStep,
+  type RetryFindings,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
 import { FEW_JOBS, JobDependencies } from '../../flows/job-dependencies.js';
 import { stateOf } from '../../flows/storage/current-states.js';

@@ -1,6 +1,5 @@
 import type { JobId, JobStore } from '@holdfast/contract';
-import { identityOf } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { identityOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { Spawn } from '../../flows/job-dependencies.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { chunksOf } from '../../runtime/chunks.js';

@@ -7,8 +7,7 @@ import {
   type LeasedJob,
   StepUsageError,
 } from '@holdfast/contract';
-import { hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
-import { cutText } from '@holdfast/contract/rules';
+import { cutText, hashOf, identityOf, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { stateOf } from '../../flows/storage/current-states.js';
 import { pageDeletions, readStored } from './read-steps.js';
 import {

@@ -1,6 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { perStore } from '@holdfast/contract/internal';
-import { Listeners } from '@holdfast/contract/rules';
+import { Listeners, perStore } from '@holdfast/contract/internal';
 import type { Outcome } from '../outcomes/outcome.js';
 import type { RunningJob } from './running-job.js';
 

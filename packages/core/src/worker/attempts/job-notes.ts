@@ -7,7 +7,7 @@ import {
   StoreFullError,
   type TimerHandle,
 } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { EventJob, WorkerEmitter } from '../worker-events.js';
 import { logLineText, progressJson } from './note-text.js';
 import type { RunningJob } from './running-job.js';

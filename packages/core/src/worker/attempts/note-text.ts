@@ -1,5 +1,4 @@
-import { invalidArgument, tooLarge } from '@holdfast/contract/internal';
-import { cutText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { cutText, invalidArgument, STORE_LIMITS, tooLarge } from '@holdfast/contract/internal';
 import { writeJson } from '../../codecs/json-writer.js';
 import { OVERSIZE_FACTOR, OVERSIZED, withSizeLimit } from '../../codecs/size-limit.js';
 import { describeValue } from '../../errors/error-cause.js';

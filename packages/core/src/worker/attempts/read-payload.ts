@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type LeasedJob, UnrecoverableError } from '@holdfast/contract';
-import { isExplicit } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, isExplicit } from '@holdfast/contract/internal';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import { mayHaveEncoded } from '../../codecs/payload-checks.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';

@@ -1,5 +1,6 @@
 import { promiseHooks } from 'node:v8';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { Queue } from '../../producer/queue.js';
 import { Worker } from '../worker.js';

@@ -1,5 +1,5 @@
 import { UnrecoverableError } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/internal';
 import { isError } from '../../errors/error-cause.js';
 
 /** The result of each job of a chunk, in order. A job that has failed has a rejected promise. Empty without results. */

@@ -1,6 +1,7 @@
 import { CancelJob, type ClaimRequest, RateLimited, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { storeView } from '@holdfast/contract/internal';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { JobOptions } from '../../job-options/job-options.js';
 import { Queue } from '../../producer/queue.js';

@@ -1,6 +1,7 @@
 import type { ClaimRequest } from '@holdfast/contract';
 import { storeView } from '@holdfast/contract/internal';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { Queue } from '../../producer/queue.js';
 import type { Job } from '../handlers/handler.js';

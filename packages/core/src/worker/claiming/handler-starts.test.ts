@@ -1,5 +1,6 @@
 import { storeView } from '@holdfast/contract/internal';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Queue } from '../../producer/queue.js';
 import { pause } from '../../runtime/delays.js';

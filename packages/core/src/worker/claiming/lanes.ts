@@ -1,5 +1,5 @@
 import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { runJob } from '../attempts/run-job.js';
 import type { RunningJob } from '../attempts/running-job.js';
 import { type ChunkParts, WaitingChunk } from '../chunks/waiting-chunk.js';

@@ -1,5 +1,6 @@
-import { type ClaimRequest, type JobStore, type LeasedJob, StoreFailedError } from '@holdfast/contract';
-import { settled, VirtualClock } from '@holdfast/testing';
+import { type ClaimRequest, type LeasedJob, StoreFailedError } from '@holdfast/contract';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { Worker } from '../worker.js';
 
@@ -22,7 +23,7 @@ function start({ hasOwnThread = true, concurrency = CONCURRENCY, acksWait = fals
   const endings: (() => void)[] = [];
   const released: string[] = [];
   let lastId = 0;
-  const store: JobStore = {
+  const store = Object.assign(memoryStore({ clock, random: new SeededRandom(1) }), {
     capabilities: { kind: 'stub', hasOwnThread, payloadBytesMax: 1000, enqueueJobsMax: 1000, claimJobsMax: 1000 },
     claim: (request) =>
       new Promise((resolve, fail) => {
@@ -40,7 +41,7 @@ function start({ hasOwnThread = true, concurrency = CONCURRENCY, acksWait = fals
     },
     extend: async (items) => items.map(() => 'ok'),
     note: async () => [],
-  };
+  });
   const handler = () => new Promise<void>((resolve) => endings.push(resolve));
   const worker = new Worker({ store, queue: 'mail', handler, name: 'tester', clock, concurrency });
   const errors: unknown[] = [];

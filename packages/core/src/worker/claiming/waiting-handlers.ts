@@ -1,6 +1,5 @@
 import type { JobDetail } from '@holdfast/contract';
-import { perStore, underlyingStore } from '@holdfast/contract/internal';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue, perStore, underlyingStore } from '@holdfast/contract/internal';
 import { Alarm } from '../../runtime/alarm.js';
 import type { ContextRunner } from '../../runtime/context-runner.js';
 import type { Awaited } from '../../runtime/current-caller.js';

@@ -1,7 +1,8 @@
 import { deepStrictEqual } from 'node:assert';
 import { inspect } from 'node:util';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import { jsonCodec } from '../../codecs/json-codec.js';

@@ -1,6 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { visibleHeaders } from '@holdfast/contract/internal';
-import { SCHEDULE_HEADER, scheduleOfHeaders } from '@holdfast/contract/rules';
+import { SCHEDULE_HEADER, scheduleOfHeaders, visibleHeaders } from '@holdfast/contract/internal';
 import { BULL_PROPERTIES, warnOfBullProperty } from '../../job-options/bull-leftovers.js';
 import { watchedType } from '../../runtime/watched-objects.js';
 import type { Writable } from '../../runtime/writable.js';

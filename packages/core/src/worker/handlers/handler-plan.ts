@@ -1,6 +1,13 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { checkOptions, type Subject, WARN_OF_OTHERS } from '@holdfast/contract/internal';
-import { checkInteger, checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  checkInteger,
+  checkObject,
+  checkOptions,
+  checkText,
+  STORE_LIMITS,
+  type Subject,
+  WARN_OF_OTHERS,
+} from '@holdfast/contract/internal';
 import type { JobName } from '../../job-options/job-options.js';
 import type {
   ChunkHandler,
@@ -68,7 +75,7 @@ export function planHandlers<Jobs extends object>(
         `${option} is set, but handlers or file also handles that name. Remove one.`,
       );
     }
-    checkKeys(option, chunk);
+    checkObject(option, chunk);
     const { handler, ...settings } = chunk;
     checkHandler(`${option}.handler`, handler);
     return { ...checkedChunk(option, settings), handler };
@@ -136,7 +143,7 @@ export function checkedNewConcurrency(concurrency: number): number {
 
 /** Applies the default. @throws InvalidArgumentError */
 export function checkedChunk(option: string, chunk: ChunkOptions): Required<ChunkOptions> {
-  checkKeys(option, chunk);
+  checkObject(option, chunk);
   checkOptions(option, chunk, ['size', 'waitMs'], WARN_OF_OTHERS);
   const { size, waitMs = 50 } = chunk;
   checkInteger(`${option}.size`, size, 1, STORE_LIMITS.claimJobsMax);
@@ -149,7 +156,7 @@ function mapByName<Given, Checked>(
   given: object = {},
   check: (option: string, value: Given, name: string) => Checked,
 ): Map<string, Checked> {
-  checkKeys(option, given);
+  checkObject(option, given);
   const entries = Object.entries(given).filter(([, value]) => value !== undefined);
   for (const [name] of entries) checkText(`a key of ${option}`, name, STORE_LIMITS.jobNameBytesMax);
   return new Map(entries.map(([name, value]) => [name, check(`${option}.${name}`, value, name)]));

@@ -1,6 +1,7 @@
 import { Snooze } from '@holdfast/contract';
 import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { pause } from '../../runtime/delays.js';
 import { Worker } from '../worker.js';

@@ -1,7 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
-import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
-import { parseToken } from '@holdfast/contract/rules';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { backgroundTasksOf, parseToken, storeView } from '@holdfast/contract/internal';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { expectWarnings } from '../../../test/expect-warnings.js';
 import { Queue } from '../../producer/queue.js';

@@ -1,6 +1,5 @@
 import type { TimerHandle } from '@holdfast/contract';
-import { threadRenewalOf } from '@holdfast/contract/internal';
-import { parseToken } from '@holdfast/contract/rules';
+import { parseToken, threadRenewalOf } from '@holdfast/contract/internal';
 import type { RenewalStatus, RenewalThread } from '../../runtime/renewal-thread.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import type { RunningJob } from '../attempts/running-job.js';

@@ -1,6 +1,6 @@
-import type { JobStore } from '@holdfast/contract';
-import { StoreClosedError } from '@holdfast/contract';
-import { settled, VirtualClock } from '@holdfast/testing';
+import { type JobStore, StoreClosedError } from '@holdfast/contract';
+import { VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { StoreHarness } from '../../../test/store-harness.js';
 import { Queue } from '../../producer/queue.js';

@@ -6,8 +6,7 @@ import {
   StoreClosedError,
   StoreFailedError,
 } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { type BackgroundTask, backgroundTasksOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { RunningJob } from '../attempts/running-job.js';
 import type { RunList } from '../claiming/run-list.js';
 import type { LeaseGuard } from './lease-guard.js';

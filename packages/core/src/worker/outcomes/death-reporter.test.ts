@@ -12,7 +12,8 @@ import {
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
 } from '@holdfast/contract/internal';
-import { FaultInjector, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { FaultInjector, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { CLAIM_MS } from '../../deaths/death-table.js';
 import { startWorker } from '../../start-worker.js';

@@ -1,5 +1,5 @@
 import type { Payload } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { encodeWithin, type OVERSIZED } from '../../codecs/size-limit.js';
 import { toleratingStreams } from '../../codecs/streams.js';

@@ -1,6 +1,5 @@
 import { InvalidArgumentError, type Payload, PayloadUnsupportedError } from '@holdfast/contract';
-import { invalidArgument, payloadProblem, tooLarge } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { invalidArgument, payloadProblem, STORE_LIMITS, tooLarge } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { OVERSIZE_FACTOR, OVERSIZED } from '../../codecs/size-limit.js';
 import type { RunningJob } from '../attempts/running-job.js';

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, type JobError, RetryAfter } from '@holdfast/contract';
-import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Queue } from '../../producer/queue.js';
 import type { Handler } from '../handlers/handler.js';

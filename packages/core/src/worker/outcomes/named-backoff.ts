@@ -1,5 +1,4 @@
-import { invalidValue, oneOf } from '@holdfast/contract/internal';
-import { DEFAULT_BACKOFF, STORE_LIMITS } from '@holdfast/contract/rules';
+import { DEFAULT_BACKOFF, invalidValue, oneOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { JobFacts } from '../worker-events.js';
 
 /**

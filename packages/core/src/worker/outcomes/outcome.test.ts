@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { JobAbortedError, JobTimeoutError, type LeasedJob, RetryAfter, UnrecoverableError } from '@holdfast/contract';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { toJobError } from '../../errors/job-error.js';
 import { fromThrown, toThrown } from '../../isolation/thrown-errors.js';

@@ -1,6 +1,5 @@
 import { type Clock, type SettleResult, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
-import type { BackgroundTask, BackgroundTasks } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { type BackgroundTask, type BackgroundTasks, STORE_LIMITS } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../../runtime/delays.js';
 import { invariant } from '../../runtime/invariant.js';
 

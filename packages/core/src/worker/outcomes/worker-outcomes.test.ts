@@ -1,6 +1,13 @@
-import type { JobStore } from '@holdfast/contract';
-import { CancelJob, InvalidArgumentError, JobTimeoutError, RetryAfter, Snooze } from '@holdfast/contract';
-import { settled, VirtualClock } from '@holdfast/testing';
+import {
+  CancelJob,
+  InvalidArgumentError,
+  type JobStore,
+  JobTimeoutError,
+  RetryAfter,
+  Snooze,
+} from '@holdfast/contract';
+import { VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { StoreHarness } from '../../../test/store-harness.js';
 import { Queue } from '../../producer/queue.js';

@@ -1,6 +1,7 @@
 import { RetryAfter, Snooze, StepFailedError } from '@holdfast/contract';
 import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
-import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { retryLimitOf } from '../../errors/retry-notes.js';
 import { Queue } from '../../producer/queue.js';

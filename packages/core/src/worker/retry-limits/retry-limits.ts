@@ -1,6 +1,5 @@
 import type { JobDetail, JobError, LeasedJob, RetryLimit } from '@holdfast/contract';
-import { recordedExpiresInMs, retryForMsOf } from '@holdfast/contract/internal';
-import { DEFAULT_BACKOFF, scheduleOfHeaders } from '@holdfast/contract/rules';
+import { DEFAULT_BACKOFF, recordedExpiresInMs, retryForMsOf, scheduleOfHeaders } from '@holdfast/contract/internal';
 import { requestedDelayMs } from '../../errors/handler-errors.js';
 import { holdingQueues } from '../../flows/retention/dead-members.js';
 import { endsWithin } from '../../runtime/delays.js';

@@ -1,4 +1,4 @@
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { ClientHarness } from './client-harness.js';
 

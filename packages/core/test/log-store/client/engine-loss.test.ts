@@ -5,7 +5,7 @@ import {
   StoreLockedError,
   StoreOpenError,
 } from '@holdfast/contract';
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it } from 'vitest';
 import { ClientHarness } from './client-harness.js';
 

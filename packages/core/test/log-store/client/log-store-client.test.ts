@@ -1,5 +1,5 @@
 import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
-import { settled } from '@holdfast/testing';
+import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it } from 'vitest';
 import type { ClaimedJob } from '../../../src/log-store/engine/engine-calls.js';
 import { formatToken, makeToken } from '../../../src/log-store/identity.js';

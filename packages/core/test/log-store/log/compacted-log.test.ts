@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { SEGMENT_HEADER_BYTES } from '../../../src/log-store/log/index.js';
+import { SEGMENT_HEADER_BYTES } from '../../../src/log-store/log/format/segment-header.js';
 import { allJobs, compact, stage } from '../model/compaction/staged-store.js';
 import { EngineHarness } from '../model/engine-harness.js';
 import {

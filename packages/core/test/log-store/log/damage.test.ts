@@ -2,7 +2,8 @@ import { LogCorruptError } from '@holdfast/contract';
 import { SeededRandom } from '@holdfast/testing';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { FRAME_HEADER_BYTES } from '../../../src/log-store/log/format/frame-codec.js';
-import { SEGMENT_HEADER_BYTES, SegmentedLog } from '../../../src/log-store/log/index.js';
+import { SEGMENT_HEADER_BYTES } from '../../../src/log-store/log/format/segment-header.js';
+import { SegmentedLog } from '../../../src/log-store/log/segmented-log.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';
 import {

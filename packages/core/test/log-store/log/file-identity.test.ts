@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { StoreFailedError } from '@holdfast/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NodeFileSystem, SegmentedLog } from '../../../src/log-store/log/index.js';
+import { NodeFileSystem } from '../../../src/log-store/log/node-file-system.js';
+import { SegmentedLog } from '../../../src/log-store/log/segmented-log.js';
 import { systemRandom } from '../../../src/runtime/system-random.js';
 
 const KIND = 1;

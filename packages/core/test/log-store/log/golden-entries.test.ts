@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { crc32c } from '../../../src/log-store/log/index.js';
+import { crc32c } from '../../../src/log-store/log/format/crc32c.js';
 import { allEntries } from '../model/entry-harness.js';
 import { openFiles } from './golden-scenario.js';
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { crc32c } from '../../../src/log-store/log/index.js';
+import { crc32c } from '../../../src/log-store/log/format/crc32c.js';
 import { DEPENDENCY_DEAD, decide, FLOW_ENDS, FLOW_TAGS, noticesOf } from '../model/flow-harness.js';
 import { openFiles } from './golden-scenario.js';
 

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { SeededRandom } from '@holdfast/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { crc32c, examineLog, FRAME_TYPE, NodeFileSystem, SegmentedLog } from '../../../src/log-store/log/index.js';
+import { crc32c } from '../../../src/log-store/log/format/crc32c.js';
+import { FRAME_TYPE } from '../../../src/log-store/log/format/frame-codec.js';
+import { NodeFileSystem } from '../../../src/log-store/log/node-file-system.js';
+import { examineLog } from '../../../src/log-store/log/recovery/log-examination.js';
+import { SegmentedLog } from '../../../src/log-store/log/segmented-log.js';
 
 const GOLDEN = fileURLToPath(new URL('../../golden/v1', import.meta.url));
 /** The record count of each frame that make-golden.mjs writes, before and after its clean close. */

@@ -1,6 +1,7 @@
 import { LogCorruptError } from '@holdfast/contract';
 import { SeededRandom } from '@holdfast/testing';
 import { expect, it } from 'vitest';
+import { crc32c } from '../../../src/log-store/log/format/crc32c.js';
 import {
   encodeFrameHeader,
   FRAME_HEADER_BYTES,
@@ -8,7 +9,7 @@ import {
 } from '../../../src/log-store/log/format/frame-codec.js';
 import { finishRecord, RECORD_HEADER_BYTES } from '../../../src/log-store/log/format/record-codec.js';
 import { locationOffset, locationSegment, segmentName } from '../../../src/log-store/log/format/segment-name.js';
-import { crc32c, examineLog } from '../../../src/log-store/log/index.js';
+import { examineLog } from '../../../src/log-store/log/recovery/log-examination.js';
 import type { EngineHarness } from '../model/engine-harness.js';
 import { filesOf, openFiles, runGoldenScenario } from './golden-scenario.js';
 

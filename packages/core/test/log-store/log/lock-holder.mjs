@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 
 const { NodeFileSystem, SegmentedLog } = await import(
-  new URL('../../../dist/log-store/log/index.js', import.meta.url).href
+  new URL('../../../dist/log-store/internal.js', import.meta.url).href
 );
 const [directory, mode] = process.argv.slice(2);
 

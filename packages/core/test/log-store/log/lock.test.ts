@@ -7,7 +7,8 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { StoreLockedError } from '@holdfast/contract';
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
-import { NodeFileSystem, SegmentedLog } from '../../../src/log-store/log/index.js';
+import { NodeFileSystem } from '../../../src/log-store/log/node-file-system.js';
+import { SegmentedLog } from '../../../src/log-store/log/segmented-log.js';
 import { systemClock } from '../../../src/runtime/system-clock.js';
 import { systemRandom } from '../../../src/runtime/system-random.js';
 
@@ -15,7 +16,7 @@ let directory: string;
 const children: ChildProcess[] = [];
 
 beforeAll(() => {
-  const built = fileURLToPath(new URL('../../../dist/log-store/log/index.js', import.meta.url));
+  const built = fileURLToPath(new URL('../../../dist/log-store/internal.js', import.meta.url));
   if (!existsSync(built)) throw new Error('These tests spawn processes that import dist. Build the package first.');
 });
 

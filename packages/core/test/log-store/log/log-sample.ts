@@ -1,5 +1,7 @@
 import { SeededRandom } from '@holdfast/testing';
-import { examineLog, type FrameHeader, frameBytes, SEGMENT_HEADER_BYTES } from '../../../src/log-store/log/index.js';
+import { type FrameHeader, frameBytes } from '../../../src/log-store/log/format/frame-codec.js';
+import { SEGMENT_HEADER_BYTES } from '../../../src/log-store/log/format/segment-header.js';
+import { examineLog } from '../../../src/log-store/log/recovery/log-examination.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';
 

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
-const BUILT = new URL('../../../dist/log-store/log/index.js', import.meta.url);
+const BUILT = new URL('../../../dist/log-store/internal.js', import.meta.url);
 
 /** Runs in a child process, so that an infinite loop can be killed. */
 function createInChildProcess(directory: string): string {

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 const { NodeFileSystem, SegmentedLog } = await import(
-  new URL('../../../dist/log-store/log/index.js', import.meta.url).href
+  new URL('../../../dist/log-store/internal.js', import.meta.url).href
 );
 const directory = join(import.meta.dirname, '..', '..', 'golden', process.argv[2] ?? '');
 if (process.argv[2] === undefined || existsSync(directory)) throw new Error('Pass the name of a new directory.');

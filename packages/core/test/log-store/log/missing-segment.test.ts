@@ -2,7 +2,8 @@ import { SeededRandom } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { makeLocation } from '../../../src/log-store/log/format/segment-name.js';
 import { FrozenLog } from '../../../src/log-store/log/frozen-log.js';
-import { LogSnapshot, SegmentedLog } from '../../../src/log-store/log/index.js';
+import { LogSnapshot } from '../../../src/log-store/log/reading/log-snapshot.js';
+import { SegmentedLog } from '../../../src/log-store/log/segmented-log.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';
 

@@ -8,16 +8,14 @@ import { LogCorruptError } from '@holdfast/contract';
 import { SeededRandom } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { FileSystem } from '../../../src/log-store/log/disk/file-system.js';
-import {
-  crc32c,
-  examineLog,
-  NodeFileSystem,
-  SEGMENT_HEADER_BYTES,
-  SegmentedLog,
-} from '../../../src/log-store/log/index.js';
+import { crc32c } from '../../../src/log-store/log/format/crc32c.js';
+import { SEGMENT_HEADER_BYTES } from '../../../src/log-store/log/format/segment-header.js';
+import { NodeFileSystem } from '../../../src/log-store/log/node-file-system.js';
 import { type PrefetchSource, produceBlocks } from '../../../src/log-store/log/prefetch/block-producer.js';
 import { BlockRing, ringMemory } from '../../../src/log-store/log/prefetch/block-ring.js';
 import { Prefetch, type StartPrefetch } from '../../../src/log-store/log/prefetch/prefetch.js';
+import { examineLog } from '../../../src/log-store/log/recovery/log-examination.js';
+import { SegmentedLog } from '../../../src/log-store/log/segmented-log.js';
 import { startThread } from '../../../src/runtime/threads.js';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { SimFileSystem } from '../../sim/sim-file-system.js';

@@ -9,7 +9,7 @@ import type {
   Selection,
   SettleResult,
 } from '@holdfast/contract';
-import { checkedRetention } from '@holdfast/contract/rules';
+import { checkedRetention } from '@holdfast/contract/internal';
 import { SeededRandom, VirtualClock } from '@holdfast/testing';
 import type {
   Cancellable,

@@ -1,5 +1,5 @@
 import type { Decision } from '@holdfast/contract';
-import { NOTICES_NAMESPACE, type Notice, parseNotice } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, type Notice, parseNotice } from '@holdfast/contract/internal';
 import type { EngineCommit, EngineJob, FlowOptions } from '../../../src/log-store/engine/engine-calls.js';
 import { inColumns } from '../../../src/log-store/engine/enqueue/engine-jobs.js';
 import { type EngineHarness, SHAPE } from './engine-harness.js';

@@ -1,5 +1,5 @@
 import type { LimitSettings, LimitTarget } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/internal';
 import type { EngineHarness } from './engine-harness.js';
 import { commit, put } from './entry-harness.js';
 

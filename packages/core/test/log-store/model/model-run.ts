@@ -1,5 +1,5 @@
 import type { Attempt, RetentionOptions } from '@holdfast/contract';
-import { checkedRetention } from '@holdfast/contract/rules';
+import { checkedRetention } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { LIMITS } from '../../../src/log-store/bounds.js';
 import { formatToken, parseToken } from '../../../src/log-store/identity.js';

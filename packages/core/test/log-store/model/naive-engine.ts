@@ -1,5 +1,5 @@
 import { type ActionOutcome, type JobState, LIFECYCLE, type Retention, type SettleResult } from '@holdfast/contract';
-import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
+import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/internal';
 import { type NaiveJob, type NaiveSpec, newNaiveJob } from './naive-job.js';
 import type { NaiveNote } from './naive-notes.js';
 

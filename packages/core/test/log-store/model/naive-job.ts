@@ -1,5 +1,5 @@
 import type { JobMark, JobState } from '@holdfast/contract';
-import type { CheckedDedupe } from '@holdfast/contract/rules';
+import type { CheckedDedupe } from '@holdfast/contract/internal';
 import { NaiveNotes } from './naive-notes.js';
 
 /** A job in the model. */

@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 
 export interface NaiveNote {
   readonly progress: string | undefined;

@@ -1,4 +1,4 @@
-import { decodeSegmentHeader } from '../../../src/log-store/log/index.js';
+import { decodeSegmentHeader } from '../../../src/log-store/log/format/segment-header.js';
 import { type EngineHarness, SHAPE } from './engine-harness.js';
 
 /** Runs unrelated jobs until all current segments are retired. */

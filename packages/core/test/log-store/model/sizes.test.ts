@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JobError, JobStore, LeaseRef, LogLine, NewJob, Payload } from '@holdfast/contract';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { LIMITS } from '../../../src/log-store/bounds.js';
 import { LogStoreHarness } from '../../conformance/log-store-harness.js';

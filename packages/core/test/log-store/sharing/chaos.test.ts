@@ -1,5 +1,5 @@
 import { openLogStore } from '@holdfast/core';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it, onTestFinished } from 'vitest';
 import { Child } from '../../torture/machine/child-process.js';
 import { cleanUp } from '../../torture/machine/cleanup.js';

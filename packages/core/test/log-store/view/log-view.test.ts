@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type JobStore, StoreOpenError, StoreReadOnlyError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
-import { openLogView } from '@holdfast/core/view';
+import { openLogView } from '@holdfast/core/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { scratchDirectory } from '../thread/scratch-directory.js';
 
@@ -195,7 +195,9 @@ describe('every write', () => {
       expect(rejection).toMatchObject({ code: 'STORE_READ_ONLY', outcome: 'rejected' });
       expect(String(rejection)).toContain(BECAUSE);
     }
-    expect([shown.transfer, shown.note, shown.events]).toEqual([undefined, undefined, undefined]);
+    for (const call of ['transfer', 'note', 'endJobs', 'waitForEnd'])
+      await expect(shown[call]()).rejects.toThrow(BECAUSE);
+    expect(() => shown.events()).toThrow(BECAUSE);
     expect((await shown.job(id))?.state).toBe('ready');
     await shown.close();
     expect(stateOf(directory)).toEqual(before);

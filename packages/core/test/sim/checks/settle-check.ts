@@ -1,8 +1,7 @@
 import type { JobDetail, SettleResult } from '@holdfast/contract';
-import type { CheckedNote } from '@holdfast/contract/rules';
+import type { CheckedNote } from '@holdfast/contract/internal';
 import type { Moment } from './delivery-check.js';
-import type { KnownJob, OpenCall } from './known-job.js';
-import { UNREADABLE } from './known-job.js';
+import { type KnownJob, type OpenCall, UNREADABLE } from './known-job.js';
 import type { Ledger } from './ledger.js';
 
 export const BACKOFF_MS = 700;

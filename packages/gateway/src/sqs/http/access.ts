@@ -1,7 +1,7 @@
 import { createHmac, hash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { Clock } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/internal';
 import { isLoopback, type SqsOptions } from '../../gateway-options.js';
 import { SqsError } from '../sqs-error.js';
 

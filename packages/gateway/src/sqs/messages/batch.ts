@@ -1,4 +1,4 @@
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/internal';
 import { type Input, objectsOf } from '../input.js';
 import { SqsError, toSqsError } from '../sqs-error.js';
 

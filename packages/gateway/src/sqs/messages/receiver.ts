@@ -1,5 +1,5 @@
 import type { JobDetail, LeasedJob, LeaseRef, SettleResult } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/rules';
+import { describedValue } from '@holdfast/contract/internal';
 import type { Receipt } from '@holdfast/core/internal';
 import type { GatewayParts } from '../../protocol-server.js';
 import type { Client } from '../http/connections.js';

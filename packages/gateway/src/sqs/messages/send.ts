@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { InvalidArgumentError, type JobId, type NewJob } from '@holdfast/contract';
-import { payloadBytes, STORE_LIMITS } from '@holdfast/contract/rules';
+import { payloadBytes, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { JobOptions } from '@holdfast/core';
 import type { GatewayParts } from '../../protocol-server.js';
 import { type Input, integerOf, missing, requiredText, textOf } from '../input.js';

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { hash } from 'node:crypto';
 import type { JobId, LeasedJob } from '@holdfast/contract';
-import { parseId } from '@holdfast/contract/rules';
+import { parseId } from '@holdfast/contract/internal';
 import { DEFAULT_JOB_NAME } from '../../queues/gateway-queues.js';
 import { ACCOUNT, type SqsQueue } from '../queues/queue-registry.js';
 import {

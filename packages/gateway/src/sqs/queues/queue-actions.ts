@@ -1,6 +1,6 @@
 import { unescape as percentDecode } from 'node:querystring';
 import { InvalidArgumentError, type JobState, type JobsInState } from '@holdfast/contract';
-import { checkText, describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { checkText, describedValue, STORE_LIMITS } from '@holdfast/contract/internal';
 import { Operator } from '@holdfast/core/internal/operator';
 import type { GatewayParts } from '../../protocol-server.js';
 import type { Client } from '../http/connections.js';

@@ -1,5 +1,4 @@
-import { mustBe, oneOf } from '@holdfast/contract/internal';
-import { describedValue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { describedValue, mustBe, oneOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import { BOUNDS, type Input, objectOf, parseObject } from '../input.js';
 import { SqsError } from '../sqs-error.js';
 

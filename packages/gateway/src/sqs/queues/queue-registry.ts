@@ -1,6 +1,5 @@
 import type { GroupDefaults, LimitSettings, QueueSummary } from '@holdfast/contract';
-import { readPrefix } from '@holdfast/contract/internal';
-import { describedValue, LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { describedValue, LIMITS_NAMESPACE, readPrefix } from '@holdfast/contract/internal';
 import { LimitTable, warnOnce } from '@holdfast/core/internal';
 import type { GatewayParts } from '../../protocol-server.js';
 import type { GatewayQueue } from '../../queues/gateway-queues.js';

@@ -1,14 +1,16 @@
 import { type AdminRole } from '@holdfast/contract';
 import {
   checkOneOf,
+  checkOptions,
+  checkText,
   invalidValue,
   inWords,
   type NamedValue,
   optionOf,
   receivedValue,
+  STORE_LIMITS,
   typeOnly,
 } from '@holdfast/contract/internal';
-import { checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { ADMIN_MODULE } from '../../option-rules.js';
 
 /** Each role includes the ones before it. */
@@ -54,7 +56,7 @@ function checkUser(place: string, user: AdminUser): void {
   if (typeof user !== 'object' || user === null)
     throw invalidValue(option(place, 'The type of'), typeOnly(user), USER_SHAPE);
   if (Array.isArray(user)) throw invalidValue(option(place), typeOnly(user), USER_SHAPE);
-  checkKeys(option(place), user, ['name', 'password', 'role']);
+  checkOptions(option(place), user, ['name', 'password', 'role']);
   const { name, password, role } = user;
   checkText(option(`${place}.name`), name, STORE_LIMITS.actorBytesMax);
   // HTTP Basic authentication separates the name from the password with a colon.

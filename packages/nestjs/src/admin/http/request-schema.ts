@@ -1,7 +1,6 @@
 import { FLOW_STATES, type FlowState, type HistogramName, JOB_STATES } from '@holdfast/contract';
-import { stateOf } from '@holdfast/contract/filter';
-import { mustBe, RETRY_FOR_MS_MIN, typeOnly } from '@holdfast/contract/internal';
-import { HISTOGRAM_NAMES, STORE_LIMITS } from '@holdfast/contract/rules';
+import { HISTOGRAM_NAMES, mustBe, RETRY_FOR_MS_MIN, STORE_LIMITS, typeOnly } from '@holdfast/contract/internal';
+import { stateOf } from '@holdfast/contract/internal/filter';
 import { z } from 'zod';
 import { ApiError } from './api-error.js';
 

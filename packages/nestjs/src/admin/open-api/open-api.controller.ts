@@ -1,4 +1,4 @@
-import { REST_SCHEMAS } from '@holdfast/contract/rest-schemas';
+import { REST_SCHEMAS } from '@holdfast/contract/internal/rest-schemas';
 import { Get, Res } from '@nestjs/common';
 import { z } from 'zod';
 import { AdminReply } from '../http/admin-reply.js';

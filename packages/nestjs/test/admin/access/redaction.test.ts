@@ -1,5 +1,5 @@
 import type { FailItem, JobDetail, JobStore, LeaseRef } from '@holdfast/contract';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind } from '@holdfast/contract/internal';
 import { Flows, Limits, Queue, type StreamContext, startCoordinator, startWorker } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
 import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
@@ -162,7 +162,7 @@ function routeWalk(): ApiRoute[] {
   ];
   const rank = ({ path }: ApiRoute) => last.findIndex((end) => path.endsWith(end));
   const reads = API_ROUTES.filter(({ method }) => method === 'get');
-  const actions = API_ROUTES.filter(({ method, deprecated }) => method === 'post' && !deprecated);
+  const actions = API_ROUTES.filter(({ method }) => method === 'post');
   return [
     ...reads,
     ...actions.sort((a, b) => rank(a) - rank(b)),

@@ -147,16 +147,17 @@ describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['express'])('bulk op
     expect((await get<BulkOperationsResponse>('bulk/operations')).operations).toHaveLength(1);
   });
 
-  it('ignores jobs created after the plan', async () => {
+  it('ignores jobs created after the plan, such as the one that runs it', async () => {
     await start(operator);
     const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
     // Ids are sequential, so future ones can be guessed.
     const ids = [1, 2, 3].map((number) => job?.id.replace(/-1$/, `-${number}`));
     const { planId } = await posted<BulkPlanResponse>('bulk/plans', { act: { kind: 'cancel' }, selection: { ids } });
-    await store.enqueue([{ queue: 'mail', name: 'later', payload: '{}' }]);
     const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
     const { done, skipped } = await ended(operation.id);
-    expect(await store.job(ids[1] ?? '')).toMatchObject({ name: 'later', state: 'ready' });
+    await expect
+      .poll(() => store.job(ids[1] ?? ''))
+      .toMatchObject({ queue: 'holdfast.operation-runs', state: 'completed' });
     expect({ done, skipped }).toEqual({ done: 1, skipped: { missing: 2 } });
   });
 

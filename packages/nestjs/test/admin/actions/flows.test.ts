@@ -1,5 +1,5 @@
 import { type FlowDetail, type JobResponse, UnrecoverableError } from '@holdfast/contract';
-import { retentionOf } from '@holdfast/contract/rules';
+import { retentionOf } from '@holdfast/contract/internal';
 import { Flows, Queue, startCoordinator, startWorker } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { start } from '../limits/limits-fixture.js';

@@ -195,7 +195,7 @@ it('describes every parameter and request field', async () => {
 it('documents the real response of every route', async () => {
   const { app, document } = await start();
   const samples = await samplesFor(app);
-  // The event stream and the deprecated aliases have their own tests.
+  // The event stream has its own tests.
   for (const { method, path } of API_ROUTES.filter((route) => route.path !== 'events')) {
     const route = `${method} ${path}`;
     const { responses } = document.paths[`/${path.replace(':id', '{id}')}`]![method]!;

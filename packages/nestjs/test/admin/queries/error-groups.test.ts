@@ -1,6 +1,5 @@
 import type { BulkOperation, JobError, JobStore } from '@holdfast/contract';
-import { errorKindAs } from '@holdfast/contract/internal';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind, errorKindAs } from '@holdfast/contract/internal';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryDirectory } from '../../temporary-directory.js';

@@ -1,6 +1,5 @@
 import { hash } from 'node:crypto';
-import { realTime } from '@holdfast/contract/internal';
-import { type CheckedClaim, namesKeyOf } from '@holdfast/contract/rules';
+import { type CheckedClaim, namesKeyOf, realTime } from '@holdfast/contract/internal';
 import { runLast } from '../../connection/pipeline.js';
 import { inClaimOrder } from '../../leases/queue-heads.js';
 import type { LaneJobRow, NamedGroup } from '../../rows/limit-rows.js';

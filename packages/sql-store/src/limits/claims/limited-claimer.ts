@@ -1,6 +1,5 @@
 import type { LimitScope } from '@holdfast/contract';
-import { realTime } from '@holdfast/contract/internal';
-import { DEFAULT_WEIGHT } from '@holdfast/contract/rules';
+import { DEFAULT_WEIGHT, realTime } from '@holdfast/contract/internal';
 import type { ClaimRow, SqlDatabase, Statements } from '../../statements.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { RulesCache } from '../rules-cache.js';

@@ -1,4 +1,4 @@
-import { dropLapsedPlaces, LINE_PATIENCE_MS, LINE_RENEWAL_MS } from '@holdfast/contract/rules';
+import { dropLapsedPlaces, LINE_PATIENCE_MS, LINE_RENEWAL_MS } from '@holdfast/contract/internal';
 import type { ScopeUse } from '../scope-use.js';
 
 /** How long other claims can overtake a waiting one. Shorter turns would waste more capacity between turns. */

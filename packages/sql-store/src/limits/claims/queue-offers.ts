@@ -1,4 +1,4 @@
-import { DEFAULT_COST, DEFAULT_WEIGHT, LINE_RENEWAL_MS } from '@holdfast/contract/rules';
+import { DEFAULT_COST, DEFAULT_WEIGHT, LINE_RENEWAL_MS } from '@holdfast/contract/internal';
 import { inClaimOrder } from '../../leases/queue-heads.js';
 import type { GroupFactsRow, LaneJobRow, LaneJobsRequest } from '../../rows/limit-rows.js';
 import type { LimitRules } from '../limit-rules.js';

@@ -1,4 +1,4 @@
-import { askLimiters, takePlaces } from '@holdfast/contract/rules';
+import { askLimiters, takePlaces } from '@holdfast/contract/internal';
 import type { ScopeUse } from '../scope-use.js';
 
 /** The scope of a queue or a group, then those of its limiters. Always the same array for one queue or group. */

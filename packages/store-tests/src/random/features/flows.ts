@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
 import { type FlowContext, Flows } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature, Operation } from '../feature.js';
 import { describe, isDead, isUnfinished, type ModelJob } from '../model.js';
-import type { Process } from '../process.js';
-import { resultOf } from '../process.js';
+import { type Process, resultOf } from '../process.js';
 import { keyOf, type ModelFlow } from './flow-model.js';
 import { FlowOperations, unchanged } from './flow-operations.js';
 

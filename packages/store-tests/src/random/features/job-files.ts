@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import type { JobDetail } from '@holdfast/contract';
-import { retryForMsOf } from '@holdfast/contract/internal';
-import { DEFAULT_BACKOFF } from '@holdfast/contract/rules';
+import { DEFAULT_BACKOFF, retryForMsOf } from '@holdfast/contract/internal';
 import { Queue } from '@holdfast/core';
-import { exportJobs, importJobs, matchingJobs } from '@holdfast/core/job-files';
+import { exportJobs, importJobs, matchingJobs } from '@holdfast/core/internal/operator';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';

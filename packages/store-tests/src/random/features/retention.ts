@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { HISTORY_NAMESPACE, isFlowMemberTag, RETENTION_NAMESPACE } from '@holdfast/contract/internal';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/rules';
+import { HISTORY_NAMESPACE, isFlowMemberTag, LIMITS_NAMESPACE, RETENTION_NAMESPACE } from '@holdfast/contract/internal';
 import { Flows } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import type { FailItem, LeasedJob, LeaseToken, RetryLimit } from '@holdfast/contract';
-import { retryForMsOf } from '@holdfast/contract/internal';
-import { SCHEDULE_HEADER } from '@holdfast/contract/rules';
+import { retryForMsOf, SCHEDULE_HEADER } from '@holdfast/contract/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { describe, type ModelJob } from '../model.js';

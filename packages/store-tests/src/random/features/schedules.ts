@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { SCHEDULE_HEADER } from '@holdfast/contract/rules';
+import { SCHEDULE_HEADER } from '@holdfast/contract/internal';
 import { Queue, Schedules } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';

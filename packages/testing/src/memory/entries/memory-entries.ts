@@ -1,5 +1,5 @@
 import type { Commit, CommitResult, EntryPage, EntryQuery, JobId, JobState, LeaseRef } from '@holdfast/contract';
-import { RETENTION_NAMESPACE, realTime } from '@holdfast/contract/internal';
+import { realTime } from '@holdfast/contract/internal';
 import {
   checkCommitInTransaction,
   checkedCommit,
@@ -8,6 +8,7 @@ import {
   checkNamespace,
   LIMITS_NAMESPACE,
   Listeners,
+  RETENTION_NAMESPACE,
 } from '@holdfast/contract/rules';
 import { decide } from '../jobs/decisions.js';
 import { enqueueCommitted } from '../jobs/enqueueing.js';

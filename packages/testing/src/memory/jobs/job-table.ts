@@ -1,6 +1,5 @@
 import type { AttemptOutcome, CancelCause, JobError, Random, Retention, StoreEventData } from '@holdfast/contract';
-import { isFlowMemberTag, RetentionSettings } from '@holdfast/contract/internal';
-import { boundsOf, retentionOf } from '@holdfast/contract/rules';
+import { boundsOf, isFlowMemberTag, RetentionSettings, retentionOf } from '@holdfast/contract/rules';
 import { SettingsTable } from '../limits/settings-table.js';
 import { UsageTable } from '../limits/usage-table.js';
 import { DedupeKeys } from './dedupe-keys.js';

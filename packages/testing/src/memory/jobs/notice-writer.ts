@@ -1,6 +1,13 @@
 import type { EntryWrite, JobError, Retention } from '@holdfast/contract';
-import { deathCopyEntries, deathEntry, needsDeathCopies } from '@holdfast/contract/internal';
-import { NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
+import {
+  deathCopyEntries,
+  deathEntry,
+  NOTICES_NAMESPACE,
+  type Notice,
+  needsDeathCopies,
+  noticeKey,
+  noticeValue,
+} from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
 /** What a notice says about its job. */

@@ -16,9 +16,10 @@ import {
   type QueueSummary,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { checkedDeadGroupQuery, JOB_NAMES, summarizeAttempt } from '@holdfast/contract/internal';
+import { JOB_NAMES, summarizeAttempt } from '@holdfast/contract/internal';
 import {
   checkedDeadGroupFilter,
+  checkedDeadGroupQuery,
   checkedFilter,
   checkedJobIds,
   checkedPage,

@@ -1,5 +1,5 @@
 import type { FlowState, FlowsQuery } from '@holdfast/contract';
-import { filterToken, parseFilter } from '@holdfast/contract/filter';
+import { filterToken, parseFilter } from '@holdfast/contract/internal/filter';
 import { useQuery } from '@tanstack/react-query';
 import { useSearch } from 'wouter';
 import { flowsQuery } from '../../../api/flows.js';

@@ -1,4 +1,4 @@
-import { termsOf } from '@holdfast/contract/filter';
+import { termsOf } from '@holdfast/contract/internal/filter';
 import type { KnownNames } from '../jobs-view.js';
 import { FILTER_KEYS, token } from './filter-tokens.js';
 

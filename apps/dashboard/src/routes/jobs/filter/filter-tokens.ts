@@ -1,4 +1,4 @@
-export { filterToken as token } from '@holdfast/contract/filter';
+export { filterToken as token } from '@holdfast/contract/internal/filter';
 
 /** The keys that the filter bar suggests, in order. */
 export const FILTER_KEYS: readonly (readonly [key: string, example: string, meaning: string])[] = [

@@ -1,4 +1,4 @@
-import { clausesOf } from '@holdfast/contract/filter';
+import { clausesOf } from '@holdfast/contract/internal/filter';
 import type { KnownNames } from '../jobs-view.js';
 import { FILTER_KEYS } from './filter-tokens.js';
 

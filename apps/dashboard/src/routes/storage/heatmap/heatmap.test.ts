@@ -1,4 +1,4 @@
-import { histogramBucket } from '@holdfast/contract/rules';
+import { histogramBucket } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { heatmapOf } from './heatmap.js';
 

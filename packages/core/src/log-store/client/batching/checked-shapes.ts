@@ -1,5 +1,5 @@
 import type { Backoff, NewJob } from '@holdfast/contract';
-import { checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from '@holdfast/contract/rules';
+import { checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from '@holdfast/contract/internal';
 import type { JobShape } from '../../engine/engine-calls.js';
 import { ShapeInterner } from '../../protocol/shape-column.js';
 

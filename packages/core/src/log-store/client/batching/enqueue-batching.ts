@@ -1,5 +1,4 @@
 import type { Clock, DroppedRequestIds, Enqueued, HoldfastError, NewJob } from '@holdfast/contract';
-import { wholeMs } from '@holdfast/contract/internal';
 import {
   checkEnqueue,
   checkExpiry,
@@ -10,7 +9,8 @@ import {
   checkPayload,
   checkStart,
   requestFingerprint,
-} from '@holdfast/contract/rules';
+  wholeMs,
+} from '@holdfast/contract/internal';
 import { formatId } from '../../identity.js';
 import { EnqueueBatchWriter, eachAt } from '../../protocol/enqueue-batch.js';
 import { fromErrorData } from '../../protocol/error-data.js';

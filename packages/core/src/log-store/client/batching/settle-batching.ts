@@ -9,7 +9,7 @@ import {
   checkLease,
   checkResult,
   shortened,
-} from '@holdfast/contract/rules';
+} from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { parseId, parseToken } from '../../identity.js';
 import { buffersOf } from '../../protocol/payload-column.js';

@@ -1,5 +1,5 @@
 import type { JobState, SelectionPlan } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { EnginePlan, PlanPart } from '../../engine/engine-calls.js';
 
 type States = Partial<Record<JobState | 'missing', number>>;

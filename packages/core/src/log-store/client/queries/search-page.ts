@@ -1,5 +1,5 @@
 import type { Clock, JobRow, Page, PageRequest } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 
 /** Time limit for one page, regardless of `scanMax`. When it is reached, the rows found so far are returned. */
 const SEARCH_MS_MAX = 250;

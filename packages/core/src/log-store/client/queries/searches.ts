@@ -8,7 +8,7 @@ import type {
   PageRequest,
   SelectionPlan,
 } from '@holdfast/contract';
-import { isSearch } from '@holdfast/contract/rules';
+import { isSearch } from '@holdfast/contract/internal';
 import type { EnginePlan } from '../../engine/engine-calls.js';
 import type { EngineConnection } from '../engine-connection.js';
 import { collectPlan, SAMPLES_MAX } from './collect-plan.js';

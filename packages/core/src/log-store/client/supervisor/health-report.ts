@@ -1,5 +1,5 @@
 import type { StoreHealth } from '@holdfast/contract';
-import { Listeners } from '@holdfast/contract/rules';
+import { Listeners } from '@holdfast/contract/internal';
 
 export type HealthListener = (health: StoreHealth) => void;
 

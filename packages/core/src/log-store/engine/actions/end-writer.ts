@@ -1,5 +1,5 @@
 import type { JobEnding, JobError } from '@holdfast/contract';
-import { formatId, STORE_LIMITS } from '@holdfast/contract/rules';
+import { formatId, STORE_LIMITS } from '@holdfast/contract/internal';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { ActionBytes } from '../../state/records/action-records.js';
 import { attemptBodyBytes, encodeAttemptHead, encodeAttemptItem } from '../../state/records/lease-records.js';

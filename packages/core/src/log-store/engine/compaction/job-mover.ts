@@ -1,4 +1,4 @@
-import { cutBytes } from '@holdfast/contract/rules';
+import { cutBytes } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';

@@ -1,6 +1,11 @@
 import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
-import { DEATHS_NAMESPACE, WAKES_NAMESPACE } from '@holdfast/contract/internal';
-import { cutText, isInternalQueue, NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import {
+  cutText,
+  DEATHS_NAMESPACE,
+  isInternalQueue,
+  NOTICES_NAMESPACE,
+  WAKES_NAMESPACE,
+} from '@holdfast/contract/internal';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';

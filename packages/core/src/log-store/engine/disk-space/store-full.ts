@@ -1,6 +1,5 @@
 import { StoreFullError } from '@holdfast/contract';
-import { SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, SPAWNS_NAMESPACE } from '@holdfast/contract/internal';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';

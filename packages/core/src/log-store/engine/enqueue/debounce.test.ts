@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { filesOf } from '../../../../test/log-store/log/golden-scenario.js';
 import { EngineHarness, eachOf, resultOf } from '../../../../test/log-store/model/engine-harness.js';
 import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
-import { LOG_FEATURE } from '../../log/index.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
 import type { ClaimedJob, EngineJob } from '../engine-calls.js';
 
 const KEY = { key: 'k', forMs: 0 };

@@ -1,5 +1,4 @@
-import { isFlowMemberTag } from '@holdfast/contract/internal';
-import { DEFAULT_COST } from '@holdfast/contract/rules';
+import { DEFAULT_COST, isFlowMemberTag } from '@holdfast/contract/internal';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 import type { EngineJob, EngineJobs, FlowOptions, JobShape, PayloadColumn } from '../engine-calls.js';

@@ -5,7 +5,7 @@ import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-ha
 import { commit, put } from '../../../../test/log-store/model/entry-harness.js';
 import { setLimits } from '../../../../test/log-store/model/limit-harness.js';
 import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
-import { LOG_FEATURE } from '../../log/index.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
 import { inColumns } from './engine-jobs.js';
 
 const REPLACING = { key: 'k', onConflict: 'replace', forMs: 0 } as const;

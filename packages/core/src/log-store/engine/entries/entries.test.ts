@@ -13,7 +13,8 @@ import {
   startRead,
 } from '../../../../test/log-store/model/entry-harness.js';
 import { featuresOf } from '../../../../test/log-store/model/segments.js';
-import { examineLog, LOG_FEATURE } from '../../log/index.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
+import { examineLog } from '../../log/recovery/log-examination.js';
 import { SegmentedLog } from '../../log/segmented-log.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { inColumns } from '../enqueue/engine-jobs.js';

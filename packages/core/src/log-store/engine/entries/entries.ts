@@ -1,5 +1,5 @@
 import { type EntryPage, type EntryQuery, type HoldfastError, InvalidArgumentError } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, matchesVersion } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, matchesVersion } from '@holdfast/contract/internal';
 import { formatToken, parseId, parseToken } from '../../identity.js';
 import { LOG_FEATURE, RECORD_HEADER_BYTES, SKIPPABLE } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';

@@ -1,5 +1,5 @@
 import type { Clock, Entry, EntryPage, EntryQuery } from '@holdfast/contract';
-import { takeEntryPage } from '@holdfast/contract/rules';
+import { takeEntryPage } from '@holdfast/contract/internal';
 import { formatId, formatToken } from '../../identity.js';
 import type { RecordSource } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';

@@ -5,7 +5,7 @@ import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-ha
 import { commit, put } from '../../../../test/log-store/model/entry-harness.js';
 import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
 import { formatToken } from '../../identity.js';
-import { LOG_FEATURE } from '../../log/index.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
 import type { Mark } from '../../state/records/mark-record.js';
 import type { EngineLeaseRef } from '../engine-calls.js';
 

@@ -1,4 +1,4 @@
-import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/rules';
+import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { filesOf } from '../../../../test/log-store/log/golden-scenario.js';
 import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-harness.js';
@@ -12,7 +12,7 @@ import {
   noticesOf,
 } from '../../../../test/log-store/model/flow-harness.js';
 import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
-import { LOG_FEATURE } from '../../log/index.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
 
 const KIB = 1024;
 const IDS = FLOW_TAGS.map((_, index) => index + 1);

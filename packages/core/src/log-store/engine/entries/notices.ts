@@ -4,9 +4,13 @@ import {
   type DeathNotice,
   deathCopyEntries,
   deathEntry,
+  LOST_NOTICE_TAG,
+  NOTICES_NAMESPACE,
+  type Notice,
   needsDeathCopies,
+  noticeKey,
+  noticeValue,
 } from '@holdfast/contract/internal';
-import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/rules';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { JobTable } from '../../state/jobs/job-table.js';

@@ -1,6 +1,5 @@
 import type { Clock, HoldfastError, JobEnd, JobError } from '@holdfast/contract';
-import { RecentEnds } from '@holdfast/contract/internal';
-import { completedEnd, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
+import { completedEnd, endOfJob, type JobOutcome, MISSING, RecentEnds } from '@holdfast/contract/internal';
 import { parseId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Call, Commits } from '../commit/commits.js';

@@ -1,4 +1,4 @@
-import type { EventsPage } from '@holdfast/contract/rules';
+import type { EventsPage } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { captureIn, EngineHarness, newCapture, resultOf } from '../../../../test/log-store/model/engine-harness.js';
 import type { EngineEvents } from '../engine-calls.js';

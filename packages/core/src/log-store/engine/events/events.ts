@@ -1,5 +1,5 @@
 import type { Clock, HoldfastError, JobError, StoreEventData } from '@holdfast/contract';
-import { type CheckedEvents, EventBuffer, type EventsPage } from '@holdfast/contract/rules';
+import { type CheckedEvents, EventBuffer, type EventsPage } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { formatId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';

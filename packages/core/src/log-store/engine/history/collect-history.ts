@@ -1,4 +1,4 @@
-import { LineAllowance } from '@holdfast/contract/rules';
+import { LineAllowance } from '@holdfast/contract/internal';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import { ACTION_PARTS, decodeActionHead } from '../../state/records/action-records.js';

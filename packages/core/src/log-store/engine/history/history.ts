@@ -7,7 +7,7 @@ import type {
   OperatorAction,
   Payload,
 } from '@holdfast/contract';
-import { LineAllowance } from '@holdfast/contract/rules';
+import { LineAllowance } from '@holdfast/contract/internal';
 import type { RecordSource } from '../../log/log-record.js';
 import { ACTION_PARTS, type ActionParts, decodeActionOf } from '../../state/records/action-records.js';
 import { decodeDecide } from '../../state/records/decide-record.js';

@@ -1,5 +1,5 @@
 import { type Clock, type HoldfastError, LogCorruptError, type Payload } from '@holdfast/contract';
-import { cutBytes } from '@holdfast/contract/rules';
+import { cutBytes } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import type { JobTable } from '../../state/jobs/job-table.js';

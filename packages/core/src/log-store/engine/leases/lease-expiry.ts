@@ -1,5 +1,5 @@
 import type { Clock, LeaseExpiry } from '@holdfast/contract';
-import { leaseExpiredError } from '@holdfast/contract/rules';
+import { leaseExpiredError } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { formatId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';

@@ -8,8 +8,7 @@ import type {
   RecoveryReport,
   SettleResult,
 } from '@holdfast/contract';
-import { isGatewayClient } from '@holdfast/contract/internal';
-import { backoffMs, formatId, processEndedError } from '@holdfast/contract/rules';
+import { backoffMs, formatId, isGatewayClient, processEndedError } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { SKIPPABLE } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';

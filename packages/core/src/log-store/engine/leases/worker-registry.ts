@@ -1,5 +1,5 @@
 import type { Clock, WorkerName, WorkerSummary } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { LeaseTable } from '../../state/jobs/lease-table.js';
 import type { EngineClaim } from '../engine-calls.js';
 import type { Subscription } from './subscription.js';

@@ -1,5 +1,5 @@
 import type { Clock, Hold, LimitScope } from '@holdfast/contract';
-import { holdScope } from '@holdfast/contract/rules';
+import { holdScope } from '@holdfast/contract/internal';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Usage } from '../../state/limits/scope-rules.js';
 import { scopeGroup, usageItemBytes } from '../../state/records/usage-record.js';

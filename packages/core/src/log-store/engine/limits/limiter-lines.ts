@@ -1,4 +1,4 @@
-import { askLimiters, dropLapsedPlaces, type LinePlace, leaveLine, takePlaces } from '@holdfast/contract/rules';
+import { askLimiters, dropLapsedPlaces, type LinePlace, leaveLine, takePlaces } from '@holdfast/contract/internal';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type LimiterRules, type QueueRules, WHOLE } from '../../state/limits/scope-rules.js';

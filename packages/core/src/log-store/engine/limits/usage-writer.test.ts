@@ -3,7 +3,7 @@ import { filesOf } from '../../../../test/log-store/log/golden-scenario.js';
 import { EngineHarness } from '../../../../test/log-store/model/engine-harness.js';
 import { setLimits } from '../../../../test/log-store/model/limit-harness.js';
 import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
-import { LOG_FEATURE } from '../../log/index.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
 
 const QUEUE = { kind: 'queue', queue: 'mail' } as const;
 const GROUPS = { kind: 'groups', queue: 'mail' } as const;

@@ -1,4 +1,4 @@
-import { mergedHistogram } from '@holdfast/contract/rules';
+import { mergedHistogram } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { HistogramTiers } from './histogram-tiers.js';
 

@@ -1,5 +1,5 @@
 import type { HistogramPoint } from '@holdfast/contract';
-import { HISTOGRAM_BUCKETS, histogramBucket } from '@holdfast/contract/rules';
+import { HISTOGRAM_BUCKETS, histogramBucket } from '@holdfast/contract/internal';
 
 /** The resolutions, and how many steps of each are kept: 5 minutes, an hour and a day. */
 const TIERS = [

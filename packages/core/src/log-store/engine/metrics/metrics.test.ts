@@ -1,5 +1,5 @@
 import type { HistogramName } from '@holdfast/contract';
-import { mergedHistogram } from '@holdfast/contract/rules';
+import { mergedHistogram } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { EngineHarness, resultOf } from '../../../../test/log-store/model/engine-harness.js';
 import { Metrics } from './metrics.js';

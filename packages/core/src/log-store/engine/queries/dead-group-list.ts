@@ -1,6 +1,13 @@
 import type { DeadGroup, DeadGroupFilter, DeadGroupPage, DeadGroupQuery } from '@holdfast/contract';
-import { groupMatcher, groupText, largestCounts, pageOfGroups } from '@holdfast/contract/internal';
-import { containsText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import {
+  containsText,
+  groupMatcher,
+  groupText,
+  isInternalQueue,
+  largestCounts,
+  pageOfGroups,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { formatId } from '../../identity.js';
 import { addToLatest, type DeadCell, type DeadErrors, type Death } from '../../state/jobs/dead-groups.js';
 import type { JobTable } from '../../state/jobs/job-table.js';

@@ -1,6 +1,15 @@
 import type { Clock, JobError, JobFilter, LastAttempt, PageRequest, Payload, PayloadField } from '@holdfast/contract';
-import { filtersByDuration, matchesDuration, matchesRelations, relationIn } from '@holdfast/contract/internal';
-import { type IdMatch, idRanges, OTHER_ERRORS, payloadHas, TextSearch } from '@holdfast/contract/rules';
+import {
+  filtersByDuration,
+  type IdMatch,
+  idRanges,
+  matchesDuration,
+  matchesRelations,
+  OTHER_ERRORS,
+  payloadHas,
+  relationIn,
+  TextSearch,
+} from '@holdfast/contract/internal';
 import { parseId } from '../../identity.js';
 import type { RecordSource } from '../../log/log-record.js';
 import { type AsOf, unchangedSince } from '../../state/jobs/as-of.js';

@@ -12,8 +12,14 @@ import type {
   QueueSummary,
   Total,
 } from '@holdfast/contract';
-import { backoffDetail, errorSummary, summarizeAttempt } from '@holdfast/contract/internal';
-import { DEFAULT_COST, type JobExtras, type JobOutcome } from '@holdfast/contract/rules';
+import {
+  backoffDetail,
+  DEFAULT_COST,
+  errorSummary,
+  type JobExtras,
+  type JobOutcome,
+  summarizeAttempt,
+} from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { formatId, formatToken, parseId } from '../../identity.js';
 import type { RecordSource } from '../../log/log-record.js';

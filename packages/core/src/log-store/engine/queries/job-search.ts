@@ -12,8 +12,7 @@ import {
   type PlannedBatch,
   type Total,
 } from '@holdfast/contract';
-import { JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
-import { isSearch } from '@holdfast/contract/rules';
+import { isSearch, JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { formatId, parseId } from '../../identity.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';

@@ -1,5 +1,5 @@
 import type { GroupHead, GroupPage, GroupsRequest, LimitScope, ScopeUsage, UsageReport } from '@holdfast/contract';
-import { compareKeys, limiterScope, limitKey, pruneStarts } from '@holdfast/contract/rules';
+import { compareKeys, limiterScope, limitKey, pruneStarts } from '@holdfast/contract/internal';
 import { formatId } from '../../identity.js';
 import { NO_GROUP } from '../../state/groups/group-table.js';
 import { NONE } from '../../state/jobs/job-columns.js';

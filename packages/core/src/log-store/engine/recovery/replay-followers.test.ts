@@ -1,4 +1,4 @@
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION } from '@holdfast/contract/internal';
 import { expect, it } from 'vitest';
 import { SHAPE } from '../../../../test/log-store/model/engine-harness.js';
 import { STATE } from '../../state/jobs/job-state.js';

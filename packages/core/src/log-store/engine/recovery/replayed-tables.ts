@@ -1,5 +1,5 @@
 import type { Retention } from '@holdfast/contract';
-import { requestIdBoundsOf, retentionOf } from '@holdfast/contract/rules';
+import { requestIdBoundsOf, retentionOf } from '@holdfast/contract/internal';
 import type { LogReplay } from '../../log/log-record.js';
 import { JobTable } from '../../state/jobs/job-table.js';
 import { SessionTable } from '../../state/sessions/session-table.js';

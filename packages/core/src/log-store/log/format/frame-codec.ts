@@ -18,7 +18,7 @@ const MAGIC = 0x4d524648; // 'HFRM', little-endian
 const HEADER_CRC_AT = 60;
 
 export const FRAME_TYPE = { records: 1, seal: 2, close: 3, idle: 4 } as const;
-export type FrameType = (typeof FRAME_TYPE)[keyof typeof FRAME_TYPE];
+type FrameType = (typeof FRAME_TYPE)[keyof typeof FRAME_TYPE];
 
 export interface FrameHeader {
   readonly type: FrameType;

@@ -32,11 +32,6 @@ export class ReadWindow {
     return this.#usesPrefetchedBlock;
   }
 
-  /** @deprecated Use `isVerified`. */
-  get isSummed(): boolean {
-    return this.isVerified;
-  }
-
   /** Switches to the start of another file. */
   use(file: LogFile, size: number): void {
     this.#file = file;

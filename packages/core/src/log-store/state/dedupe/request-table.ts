@@ -1,5 +1,5 @@
 import type { DroppedRequestIds, RequestIdBounds } from '@holdfast/contract';
-import { keptUntilMs } from '@holdfast/contract/rules';
+import { keptUntilMs } from '@holdfast/contract/internal';
 import type { RecordBody } from '../records/record-body.js';
 import {
   decodeRequest,

@@ -1,5 +1,6 @@
-import { compareKeys } from '@holdfast/contract/rules';
-import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { compareKeys } from '@holdfast/contract/internal';
+import { SeededRandom } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { DELETED, type EntryHead } from '../records/entry-record.js';
 import { SegmentBytes } from '../retention/segment-bytes.js';

@@ -1,4 +1,4 @@
-import { compareKeys } from '@holdfast/contract/rules';
+import { compareKeys } from '@holdfast/contract/internal';
 import { DELETED, type EntryHead } from '../records/entry-record.js';
 import type { RecordPlace } from '../records/forgotten-record.js';
 import type { SegmentBytes } from '../retention/segment-bytes.js';

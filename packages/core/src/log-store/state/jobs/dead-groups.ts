@@ -1,5 +1,5 @@
 import type { JobError } from '@holdfast/contract';
-import { type ErrorKind, errorKind, OTHER_ERRORS, STORE_LIMITS } from '@holdfast/contract/rules';
+import { type ErrorKind, errorKind, OTHER_ERRORS, STORE_LIMITS } from '@holdfast/contract/internal';
 
 /** The dead jobs that share a queue, a name and an error fingerprint. */
 export interface DeadCell {

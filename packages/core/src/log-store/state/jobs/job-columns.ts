@@ -1,4 +1,4 @@
-import { DEFAULT_COST } from '@holdfast/contract/rules';
+import { DEFAULT_COST } from '@holdfast/contract/internal';
 import { invariant } from '../../../runtime/invariant.js';
 import { BitColumn } from '../collections/bit-column.js';
 import { grownBytes, grownCapacity, grownDoubles, grownWords } from '../collections/column-growth.js';

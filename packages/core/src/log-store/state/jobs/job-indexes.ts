@@ -1,6 +1,12 @@
 import type { LimitTarget, Retention } from '@holdfast/contract';
-import { RETENTION_NAMESPACE, RetentionSettings } from '@holdfast/contract/internal';
-import { deadJobsHold, LIMITS_NAMESPACE, requestIdBoundsOf, retentionOf } from '@holdfast/contract/rules';
+import {
+  deadJobsHold,
+  LIMITS_NAMESPACE,
+  RETENTION_NAMESPACE,
+  RetentionSettings,
+  requestIdBoundsOf,
+  retentionOf,
+} from '@holdfast/contract/internal';
 import { LruMap } from '../../../runtime/lru-map.js';
 import { SparseColumn } from '../collections/sparse-column.js';
 import { Debounces } from '../dedupe/debounces.js';

@@ -1,4 +1,4 @@
-import type { IdRange } from '@holdfast/contract/rules';
+import type { IdRange } from '@holdfast/contract/internal';
 import type { Lane, QueueLanes } from '../scheduling/lane.js';
 import type { JobTable } from './job-table.js';
 

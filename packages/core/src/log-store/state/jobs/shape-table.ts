@@ -1,5 +1,5 @@
 import type { Backoff, Retention } from '@holdfast/contract';
-import { retentionOf } from '@holdfast/contract/rules';
+import { retentionOf } from '@holdfast/contract/internal';
 import { LruMap } from '../../../runtime/lru-map.js';
 import { HashIndex, NO_NUMBER } from '../collections/hash-index.js';
 import { namesEnd, SHAPE_AT } from '../records/enqueue-record.js';

@@ -1,5 +1,5 @@
 import type { LimitScope, LimitSettings, LimitTarget } from '@holdfast/contract';
-import { limitsInForce, parseLimitEntry, parseLimitKey, pauseEndMs } from '@holdfast/contract/rules';
+import { limitsInForce, parseLimitEntry, parseLimitKey, pauseEndMs } from '@holdfast/contract/internal';
 import { RecordError } from '../records/record-body.js';
 import { scopeName, startItemBytes } from '../records/usage-record.js';
 import { LimiterRules, QueueRules, type ScopeRules } from './scope-rules.js';

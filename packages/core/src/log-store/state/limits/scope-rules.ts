@@ -1,5 +1,5 @@
 import type { GroupDefaults, GroupLimits, LimitBounds, LimiterLimits, QueueLimits } from '@holdfast/contract';
-import { limitsOfGroup } from '@holdfast/contract/rules';
+import { limitsOfGroup } from '@holdfast/contract/internal';
 
 /** The key of the scope of a whole queue or limiter. All other keys are groups, which are never empty. */
 export const WHOLE = '';

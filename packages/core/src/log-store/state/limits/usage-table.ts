@@ -1,5 +1,5 @@
 import type { LimitScope, Starts } from '@holdfast/contract';
-import { addStart, pruneStarts, startsEndMs } from '@holdfast/contract/rules';
+import { addStart, pruneStarts, startsEndMs } from '@holdfast/contract/internal';
 import { scopeGroup, scopeOf, stateItemBytes, type UsageItem } from '../records/usage-record.js';
 import type { SegmentBytes } from '../retention/segment-bytes.js';
 import type { LimitTable } from './limit-table.js';

@@ -1,4 +1,4 @@
-import { cutBytes } from '@holdfast/contract/rules';
+import { cutBytes } from '@holdfast/contract/internal';
 import {
   BodyReader,
   BodyWriter,

@@ -1,6 +1,5 @@
 import type { JobHeaders } from '@holdfast/contract';
-import { isFlowMemberTag } from '@holdfast/contract/internal';
-import { type JobExtras as EnqueuedExtras, STORE_LIMITS } from '@holdfast/contract/rules';
+import { type JobExtras as EnqueuedExtras, isFlowMemberTag, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { Writable } from '../../../runtime/writable.js';
 import type { ActionBytes } from './action-records.js';
 import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';

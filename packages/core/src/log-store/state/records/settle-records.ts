@@ -1,5 +1,5 @@
 import type { JobError } from '@holdfast/contract';
-import { cutBytes } from '@holdfast/contract/rules';
+import { cutBytes } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import type { ActionBytes } from './action-records.js';
 import { BodyReader, BodyWriter, type JobEntry, type RecordBody, RecordError } from './record-body.js';

@@ -1,5 +1,5 @@
 import type { RetentionBounds } from '@holdfast/contract';
-import { keptUntilMs } from '@holdfast/contract/rules';
+import { keptUntilMs } from '@holdfast/contract/internal';
 import { NONE } from '../jobs/job-columns.js';
 
 /** All capacities are powers of two. */

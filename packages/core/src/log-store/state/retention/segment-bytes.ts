@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { grownDoubles } from '../collections/column-growth.js';
 import { SparseColumn } from '../collections/sparse-column.js';
 import type { JobColumns } from '../jobs/job-columns.js';

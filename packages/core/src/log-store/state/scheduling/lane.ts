@@ -1,5 +1,5 @@
 import type { JobState, QueueRetention } from '@holdfast/contract';
-import { isInternalQueue } from '@holdfast/contract/rules';
+import { isInternalQueue } from '@holdfast/contract/internal';
 import { IndexedHeap } from '../collections/indexed-heap.js';
 import { type JobColumns, NONE } from '../jobs/job-columns.js';
 import { STATE, STATE_STRIDE } from '../jobs/job-state.js';

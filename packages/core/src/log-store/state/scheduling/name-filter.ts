@@ -1,4 +1,4 @@
-import { namesKeyOf } from '@holdfast/contract/rules';
+import { namesKeyOf } from '@holdfast/contract/internal';
 
 /** The job names that a claim asks for. Only a `Set` can list them. */
 export type NameFilter = Set<string> | AllNamesExcept;

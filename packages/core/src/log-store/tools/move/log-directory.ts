@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { type MovableStore, MoveRejectedError, type StoreContents } from '@holdfast/contract/moving';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { systemClock } from '../../../runtime/system-clock.js';
 import { highestNoticeNumber } from '../../engine/entries/notices.js';
 import { locationSegment } from '../../log/format/segment-name.js';

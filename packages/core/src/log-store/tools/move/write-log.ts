@@ -1,3 +1,4 @@
+import { DEFAULT_RETENTION } from '@holdfast/contract/internal';
 import type {
   MovedEntry,
   MovedKey,
@@ -6,7 +7,6 @@ import type {
   MovedUsage,
   StoreContents,
 } from '@holdfast/contract/moving';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { featuresOfHistory, featuresOfJob } from '../../engine/commit/log-features.js';
 import { parseId, storeTag } from '../../identity.js';
 import { SKIPPABLE } from '../../log/log-record.js';

@@ -1,6 +1,5 @@
 import type { FlowId } from '@holdfast/contract';
-import { deathEntry } from '@holdfast/contract/internal';
-import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, noticeKey, noticeValue } from '@holdfast/contract/rules';
+import { deathEntry, LOST_NOTICE_TAG, NOTICES_NAMESPACE, noticeKey, noticeValue } from '@holdfast/contract/internal';
 import { FlowInventory } from '../../../flows/storage/flow-inventory.js';
 import { FLOWS_NAMESPACE } from '../../../flows/storage/flow-keys.js';
 import { deathNoticeOf } from '../../engine/entries/death-notice.js';

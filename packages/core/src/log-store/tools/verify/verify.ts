@@ -1,5 +1,5 @@
 import type { Retention } from '@holdfast/contract';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { DEFAULT_RETENTION } from '@holdfast/contract/internal';
 import { Replay } from '../../engine/recovery/replay.js';
 import { storeTag } from '../../identity.js';
 import { areSegmentNumbersScarce, SEGMENT_NUMBER_MAX } from '../../log/format/segment-numbers.js';

@@ -1,5 +1,5 @@
 import type { SettleResult } from '@holdfast/contract';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import type { ClaimedJob } from '../../../../src/log-store/engine/engine-calls.js';
 import { captureIn, EngineHarness, newCapture, SHAPE } from '../engine-harness.js';

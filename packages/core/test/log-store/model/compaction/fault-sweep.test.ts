@@ -1,4 +1,4 @@
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { allJobs, compact, stage } from './staged-store.js';
 

@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import type { SimDisk } from '../../../sim/sim-disk.js';
 import { EngineHarness } from '../engine-harness.js';

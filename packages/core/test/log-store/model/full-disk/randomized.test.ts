@@ -1,4 +1,4 @@
-import { chooseSeed } from '@holdfast/testing';
+import { chooseSeed } from '@holdfast/testing/internal';
 import { expect, it } from 'vitest';
 import { FullDiskRun } from './full-disk-run.js';
 

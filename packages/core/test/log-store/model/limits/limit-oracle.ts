@@ -10,7 +10,7 @@ import type {
   LimitTarget,
   QueueLimits,
 } from '@holdfast/contract';
-import { limitKey } from '@holdfast/contract/rules';
+import { limitKey } from '@holdfast/contract/internal';
 import { QUEUES, RATE_MS } from './limit-operations.js';
 
 export interface SeenJob {

@@ -1,5 +1,5 @@
 import type { JobState, LimitSettings, LimitTarget } from '@holdfast/contract';
-import { limitKey } from '@holdfast/contract/rules';
+import { limitKey } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import type { ClaimedJob, EngineClaim } from '../../../../src/log-store/engine/engine-calls.js';
 import { parseId } from '../../../../src/log-store/identity.js';

@@ -1,8 +1,7 @@
 import type { Dedupe, Enqueued, NewJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { TestGroup } from '../../fixture.js';
-import { type Fixture, JOB, present } from '../../fixture.js';
+import { type Fixture, JOB, present, type TestGroup } from '../../fixture.js';
 
 type Conflict = NonNullable<Dedupe['onConflict']>;
 

@@ -1,8 +1,7 @@
 import { InvalidArgumentError, RequestMismatchError } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { TestGroup } from '../../fixture.js';
-import { JOB, untyped } from '../../fixture.js';
+import { JOB, type TestGroup, untyped } from '../../fixture.js';
 
 const JOBS = [
   { ...JOB, payload: 'a' },

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, InvalidJobError } from '@holdfast/contract';
-import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { JOB, present, untyped } from '../../fixture.js';
 import { BY, completed, entryTests, keysOf, NAMESPACE, numberedKeys, withKeys } from './entry-fixture.js';

@@ -6,8 +6,8 @@ import {
   type DeathNotice,
   parseDeath,
   readDeathCopy,
+  STORE_LIMITS,
 } from '@holdfast/contract/internal';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { type Fixture, present, SWEEP_MS, type TestGroup } from '../../fixture.js';
 import { BY, DEPENDENCY_DEAD, FlowFixture } from '../flows/flow-fixture.js';

@@ -1,5 +1,5 @@
 import type { CommitJob, Decision, Entry, GroupDefaults, JobId, LeasedJob } from '@holdfast/contract';
-import { NOTICES_NAMESPACE, type Notice, parseNotice } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, type Notice, parseNotice } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { type Fixture, JOB, present, type TestGroup } from '../../fixture.js';
 import { EntryFixture } from '../entries/entry-fixture.js';

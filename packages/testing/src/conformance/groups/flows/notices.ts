@@ -1,4 +1,4 @@
-import { NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/rules';
+import { NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { FAILURE, JOB, present, refOf } from '../../fixture.js';
 import { CONFLICT } from '../entries/entry-fixture.js';

@@ -15,7 +15,7 @@ import type {
   ScopeUsage,
   Selection,
 } from '@holdfast/contract';
-import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/rules';
+import { LIMITS_NAMESPACE, limitKey } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { type Fixture, JOB, present, refOf, SWEEP_MS, type TestGroup } from '../../fixture.js';
 import { realTime } from '../../test-time.js';

@@ -1,4 +1,4 @@
-import { LINE_PATIENCE_MS } from '@holdfast/contract/rules';
+import { LINE_PATIENCE_MS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { BY, CRM, HOUR_MS, type LimitFixture, limitTests, numbered, ONE_AN_HOUR, PRINT } from './limit-fixture.js';
 

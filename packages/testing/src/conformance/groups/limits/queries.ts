@@ -1,5 +1,5 @@
 import type { GroupsRequest } from '@holdfast/contract';
-import { startedCost } from '@holdfast/contract/rules';
+import { startedCost } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { BY, CRM, groupScope, HOUR_MS, type LimitFixture, limitTests, MAIL } from './limit-fixture.js';
 

@@ -1,4 +1,4 @@
-import { startedCost } from '@holdfast/contract/rules';
+import { startedCost } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { groupScope, HOUR_MS, limitTests, MAIL, numbered, ONE_AN_HOUR } from './limit-fixture.js';
 

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, InvalidJobError } from '@holdfast/contract';
-import { compareKeys, LIMITS_NAMESPACE, STORE_LIMITS } from '@holdfast/contract/rules';
+import { compareKeys, LIMITS_NAMESPACE, STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { refOf, untyped } from '../../fixture.js';
 import { NAMES } from '../store/hostile-values.js';

@@ -1,8 +1,7 @@
 import type { Backoff } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { TestGroup } from '../../fixture.js';
-import { FAILURE, type Fixture, refOf } from '../../fixture.js';
+import { FAILURE, type Fixture, refOf, type TestGroup } from '../../fixture.js';
 
 /** Fails a job `attempts` times and returns the delay before each retry. */
 async function delaysOf(fixture: Fixture, backoff: Backoff, attempts: number): Promise<number[]> {

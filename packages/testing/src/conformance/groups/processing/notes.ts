@@ -1,8 +1,7 @@
 import { InvalidArgumentError, type LeaseRef, type NoteItem } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { TestGroup } from '../../fixture.js';
-import { type Fixture, refOf, untyped } from '../../fixture.js';
+import { type Fixture, refOf, type TestGroup, untyped } from '../../fixture.js';
 
 const AT_MS = 1_700_000_000_000;
 

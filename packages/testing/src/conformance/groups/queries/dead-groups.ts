@@ -1,8 +1,7 @@
 import { CursorInvalidError, type DeadGroupFilter, type JobError } from '@holdfast/contract';
-import { errorKind } from '@holdfast/contract/rules';
+import { errorKind } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { TestGroup } from '../../fixture.js';
-import { type Fixture, present } from '../../fixture.js';
+import { type Fixture, present, type TestGroup } from '../../fixture.js';
 
 const FULL: JobError = {
   class: 'TypeError',

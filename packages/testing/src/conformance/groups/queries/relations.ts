@@ -1,4 +1,4 @@
-import { SCHEDULE_HEADER, scheduleHeaderValue } from '@holdfast/contract/rules';
+import { SCHEDULE_HEADER, scheduleHeaderValue } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import type { TestGroup } from '../../fixture.js';
 import { BY, FlowFixture } from '../flows/flow-fixture.js';

@@ -1,7 +1,6 @@
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { TestGroup } from '../../fixture.js';
-import { type Fixture, present } from '../../fixture.js';
+import { type Fixture, present, type TestGroup } from '../../fixture.js';
 
 /** Distinct names that may confuse code, SQL, patterns, collations or terminals. */
 export const NAMES = [

@@ -5,10 +5,9 @@ import {
   type JobStore,
   type NewJob,
 } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import type { TestGroup } from '../../fixture.js';
-import { CLAIM, JOB, refOf, untyped } from '../../fixture.js';
+import { CLAIM, JOB, refOf, type TestGroup, untyped } from '../../fixture.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
 
