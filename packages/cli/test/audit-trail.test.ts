@@ -140,11 +140,17 @@ it('records nothing for a dry run or for invalid input', async () => {
 it('does not let a command list, export or cancel the audit trail by accident', async () => {
   const { store, place } = await application();
   await run(place, ['pause', queue]);
+  // The CLI of 0.5.0 stored its entries as jobs.
+  const payload = JSON.stringify({ atMs: 1, actor: 'cli', act: 'resume', target: { queue }, status: 'done' });
+  const [entry] = await store.enqueue([{ queue: 'holdfast.activity', name: 'resume', payload, delayMs: 86_400_000 }]);
   for (const name of ['stats', 'jobs', 'export']) expect((await run(place, [name])).out).not.toContain('holdfast.');
-  const [entry] = await auditTrail(store);
   expect((await run(place, ['cancel', entry!.id])).err).toContain('reserved');
   await run(place, ['cancel', '--all']);
-  expect(await auditTrail(store)).toMatchObject([{ act: 'pause' }, { act: 'cancel', outcome: { done: 3 } }]);
+  expect(await auditTrail(store)).toMatchObject([
+    { act: 'resume' },
+    { act: 'pause' },
+    { act: 'cancel', outcome: { done: 3 } },
+  ]);
 });
 
 it('hides a secret by which a command selected jobs', async () => {

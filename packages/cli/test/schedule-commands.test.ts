@@ -152,14 +152,14 @@ it('says how to repeat a backfill whose outcome is unknown', async () => {
   const store = await openLogStore({ directory, shared: true });
   onTestFinished(() => store.close());
   const enqueue = store.enqueue.bind(store);
-  // The connection is lost after the first write, which is the audit entry.
+  const offline = new StoreFailedError('rejected', 'There is no connection.');
   vi.spyOn(store, 'enqueue')
-    .mockImplementationOnce(enqueue)
     .mockImplementationOnce(async (...call) => {
       await enqueue(...call);
+      vi.spyOn(store, 'commit').mockRejectedValue(offline);
       throw new StoreFailedError('unknown', 'The connection was lost.');
     })
-    .mockRejectedValue(new StoreFailedError('rejected', 'There is no connection.'));
+    .mockRejectedValue(offline);
   const words = ['backfill', directory, ...NIGHTLY, ...THREE_DAYS];
   const [queue, key, from, to] = words.slice(2);
   const context = { now: Date.now, err: { line() {} } };
