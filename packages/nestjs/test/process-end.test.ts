@@ -19,7 +19,7 @@ it('SIGTERM releases an endless job without counting the attempt, and the proces
   program.signal('SIGTERM');
   expect(await program.ended).toBe('SIGTERM');
   expect(await program.waitForOutput(/was returned to the queue/)).toMatch(
-    /Job \S+ \(work\/endless\), attempt 1 of 5,/,
+    /Job \S+ \(work\/endless\), attempt 1 of 20,/,
   );
   const store = await openLogStore({ directory });
   expect((await store.storage()).recovery).toMatchObject({ kind: 'clean', leasesEnded: { retried: 0, dead: 0 } });
@@ -43,7 +43,7 @@ it('SIGKILL counts the attempt despite a six-hour timeout, frees the directory, 
   await again.waitForOutput(/endless job began/);
   again.signal('SIGTERM');
   await again.ended;
-  expect(await again.waitForOutput(/was returned to the queue/)).toMatch(/attempt 2 of 5,/);
+  expect(await again.waitForOutput(/was returned to the queue/)).toMatch(/attempt 2 of 20,/);
 }, 60_000);
 
 it('the boot fails if a running process holds the directory, naming the directory and the pid', async () => {

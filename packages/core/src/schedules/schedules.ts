@@ -175,7 +175,7 @@ export class Schedules {
     for (const earlier of EARLIER_FORMS) {
       enqueuing = enqueuing.catch((error) => {
         if (!(error instanceof RequestMismatchError)) throw error;
-        return this.#store.enqueue(jobs, { ...request, asPassed: jobs.map(earlier) });
+        return this.#store.enqueue(jobs.map(earlier), request);
       });
     }
     return enqueuing;

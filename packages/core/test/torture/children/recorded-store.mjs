@@ -72,7 +72,7 @@ export class RecordedStore {
   /** @param {readonly NewJob[]} jobs */
   async enqueue(jobs) {
     const call = ++this.#call;
-    const requested = jobs.map(({ queue, priority = 0, maxAttempts = 5, delayMs = 0, payload }) => {
+    const requested = jobs.map(({ queue, priority = 0, maxAttempts = 20, delayMs = 0, payload }) => {
       return { queue, priority, maxAttempts, delayMs, ...seenPayload(payload) };
     });
     this.#journal.note({ event: 'enqueue', call, wallMs: Date.now(), jobs: requested, atMs: monotonicMs() });
