@@ -106,7 +106,7 @@ it('prints text, escapes what users stored, and writes nothing when it reads', a
   expect(list.out).toMatch(/^mail +digest\\u001b\[2J +every 1 h 30 min, offset 1 s +paused +enqueued \S+ on request$/m);
   expect(list.out).toMatch(/^reports +nightly +30 0 \* \* \* \(Europe\/Berlin\) +active +20\S+:30:00Z$/m);
   expect(shown.out).toMatch(/^Status: +paused since \S+ by cli:ada \(a\\u000ab\)$/m);
-  expect(shown.out).toMatch(/^Options: +retryForMs: 5000$/m);
+  expect(shown.out).toMatch(/^Options: +maxAttempts: 20, retryForMs: 5000$/m);
   expect(shown.out).toContain(`enqueued ${id.trim()} on request`);
   expect(list.out + shown.out).not.toMatch(/[^\P{Cc}\n]|\p{Cf}/u);
   expect((await run('show-schedule', directory, ...NIGHTLY)).out.match(/Z {2}.* 00:30:00 /g)).toHaveLength(10);

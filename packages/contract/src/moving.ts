@@ -153,10 +153,10 @@ export interface StoreContents {
   keys(): AsyncIterable<readonly MovedKey[]>;
   /** Oldest first. */
   requests(): AsyncIterable<readonly MovedRequest[]>;
-  /** Ordered by the UTF-8 bytes of namespace and key. Absent if the store keeps no entries. */
-  entries?(): AsyncIterable<readonly MovedEntry[]>;
-  /** In no particular order. Absent if the store has no limits. The limits themselves are entries. */
-  limitUsage?(): AsyncIterable<readonly MovedUsage[]>;
+  /** Ordered by the UTF-8 bytes of namespace and key. */
+  entries(): AsyncIterable<readonly MovedEntry[]>;
+  /** In no particular order. The limits themselves are entries. */
+  limitUsage(): AsyncIterable<readonly MovedUsage[]>;
   /**
    * Called after copying and before the copy is committed.
    * @throws MoveRejectedError if the store was used in the meantime

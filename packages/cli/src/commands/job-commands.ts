@@ -1,5 +1,5 @@
 import { type Command, Option } from '@commander-js/extra-typings';
-import { STORE_LIMITS } from '@holdfast/contract/internal';
+import { DEFAULT_MAX_ATTEMPTS, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { ImportCommand } from '../jobs/import-file.js';
 import { expandHome } from '../source/store-place.js';
 import type { Runner } from './runner.js';
@@ -207,7 +207,7 @@ function defineEnqueue(program: Command, runner: Runner): void {
     .argument('<payload>', `a JSON value, such as '{"id":1}'`, parsePayload)
     .option('--delay <duration>', `delays the job by this long, ${DURATIONS}`)
     .option('--priority <n>', 'lower numbers run first (default: that of the queue, or 0)')
-    .option('--attempts <n>', 'the maximum number of attempts (default: that of the queue, or 5)')
+    .option('--attempts <n>', `the maximum number of attempts (default: that of the queue, or ${DEFAULT_MAX_ATTEMPTS})`)
     .option(
       '--retry-for <duration>',
       'how long the job is retried after its first failure, or "unlimited" (default: that of the queue, or unlimited)',

@@ -51,7 +51,7 @@ export async function compareStores(
   await compareRequests(source, copy, nowMs - STORE_LIMITS.requestKeptMs + SOON_MS);
   const usage = new UsageInEffect(nowMs);
   const entries = await compareEntries(source, copy, (entry) => usage.observe(entry));
-  compareUsage(await usage.of(source.limitUsage?.()), await usage.of(copy.limitUsage?.()));
+  compareUsage(await usage.of(source.limitUsage()), await usage.of(copy.limitUsage()));
   return { counts, jobs, cutHistories, entries };
 }
 
@@ -82,7 +82,7 @@ async function compareEntries(
 }
 
 async function* eachEntry(store: StoreContents): AsyncGenerator<MovedEntry, undefined> {
-  for await (const entries of store.entries?.() ?? []) yield* entries;
+  for await (const entries of store.entries()) yield* entries;
   return undefined;
 }
 

@@ -18,9 +18,9 @@ export class UsageInEffect {
   }
 
   /** @returns by the key of each scope that has any: the end of its hold or 0, followed by its starts */
-  async of(batches: AsyncIterable<readonly MovedUsage[]> | undefined): Promise<Map<string, number[]>> {
+  async of(batches: AsyncIterable<readonly MovedUsage[]>): Promise<Map<string, number[]>> {
     const found = new Map<string, number[]>();
-    for await (const batch of batches ?? []) {
+    for await (const batch of batches) {
       for (const { scope, starts, heldUntilMs = 0 } of batch) {
         const rate = this.#rateOf(scope);
         const first = starts.findIndex((atMs, index) => index % 2 === 0 && rate && atMs + rate.perMs > this.#nowMs);

@@ -133,6 +133,7 @@ describe('comparing a copy', () => {
     async *entries() {
       yield entries;
     },
+    async *limitUsage() {},
     requireUnchanged: async () => {},
   });
 

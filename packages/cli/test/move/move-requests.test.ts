@@ -29,6 +29,8 @@ function storeOf(requests: readonly MovedRequest[]): StoreContents {
     async *requests() {
       yield requests;
     },
+    async *entries() {},
+    async *limitUsage() {},
     requireUnchanged: async () => {},
   };
 }

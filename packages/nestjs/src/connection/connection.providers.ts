@@ -16,7 +16,7 @@ import { checkRootDefaults, checkSettings } from '../queue/queue-settings.js';
 import { startTracing } from '../telemetry/tracing.js';
 import { BootStores } from './boot-stores.js';
 import { Connection, connectionLogger, RUNTIME_OVERRIDES, type RuntimeOverrides } from './connection.js';
-import { openStore, warnOfInvalidOptions } from './open-store.js';
+import { checkRootOptions, openStore } from './open-store.js';
 import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
 import { StoreLocation } from './store-location.js';
@@ -66,7 +66,7 @@ export function storeProviders(name: string | undefined): FactoryProvider[] {
         checkedRun({ steps: options?.steps ?? {}, maxCrashes: options?.maxCrashes ?? null });
         const stores = BootStores.of(modules);
         if (overrides !== undefined) {
-          warnOfInvalidOptions(options);
+          checkRootOptions(options ?? {});
           return stores.add(overrides.openStore(name ?? DEFAULT_CONNECTION));
         }
         const location = new StoreLocation(options?.store?.location, stores);

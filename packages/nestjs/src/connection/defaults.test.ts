@@ -91,12 +91,8 @@ it.each([2026, '2027'])('rejects the edition %j', (edition) =>
   expect(startApp({}, { edition } as never)).rejects.toThrow('edition is not supported'),
 );
 
-it('warns in a test of other options that would fail the boot', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  await testApp(rootWith({ wokers: false } as never));
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('wokers'), expect.anything());
-});
+it('rejects in a test the options that would fail the boot', () =>
+  expect(testApp(rootWith({ wokers: false } as never))).rejects.toThrow('wokers'));
 
 const LEFTOVERS = { edition: 2027, steps: true } as never;
 

@@ -55,9 +55,9 @@ export class LimitImport {
     }
   }
 
-  async write(batches: AsyncIterable<readonly MovedUsage[]> | undefined, tables: TableWriter): Promise<void> {
+  async write(batches: AsyncIterable<readonly MovedUsage[]>, tables: TableWriter): Promise<void> {
     if (this.#hasSettings) await tables.insert('limit_revision', [{ one: true, revision: newVersion() }]);
-    for await (const usage of batches ?? []) {
+    for await (const usage of batches) {
       const rows = usage.map(({ scope, starts, heldUntilMs = 0 }) => ({
         scope_key: limitKey(scope),
         starts: JSON.stringify(starts),

@@ -39,7 +39,7 @@ export async function importStore(contents: StoreContents, tables: TableWriter, 
   if (contents.entries !== undefined) {
     await importEntries(limits.observe(contents.entries()), tables, new JobIds(contents.identity.storeId, location));
   }
-  await limits.write(contents.limitUsage?.(), tables);
+  await limits.write(contents.limitUsage(), tables);
   await tables.become(contents.identity);
 }
 

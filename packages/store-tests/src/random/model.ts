@@ -10,7 +10,7 @@ import type {
   LeasedJob,
   LeaseToken,
 } from '@holdfast/contract';
-import { isGatewayClient, STEPS_ACTOR } from '@holdfast/contract/internal';
+import { DEFAULT_MAX_ATTEMPTS, isGatewayClient, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { BY } from './scenario.js';
 import type { Shutdown } from './storage.js';
 import type { Call } from './store-calls.js';
@@ -78,6 +78,10 @@ export function isDead({ status }: Pick<ModelJob, 'status'>): boolean {
 
 export function holdsGroup(job: ModelJob): boolean {
   return isDead(job) && job.queue === 'hold' && job.stored.group !== undefined;
+}
+
+export function maxAttemptsOf({ stored: { maxAttempts = DEFAULT_MAX_ATTEMPTS } }: ModelJob): number | null {
+  return maxAttempts;
 }
 
 export function debounceKeyOf({ queue, stored: { dedupe } }: ModelJob): string | undefined {
@@ -273,7 +277,7 @@ export class Model {
 
   #fail(job: ModelJob, then: FailItem['then']): void {
     if (then === 'cancel') this.#set(job, 'cancelled');
-    else this.#set(job, then === 'dead' || job.attempts === job.stored.maxAttempts ? 'dead' : 'waiting');
+    else this.#set(job, then === 'dead' || job.attempts === maxAttemptsOf(job) ? 'dead' : 'waiting');
   }
 
   #applyAction({ method, args, result }: CallOf<'redrive' | 'cancel' | 'remove' | 'transfer'>): void {

@@ -83,7 +83,7 @@ export class Scenario {
     const random = this.#random;
     return {
       priority: random.pick([0, 0, 1]),
-      maxAttempts: random.pick([1, 2, 2, null]),
+      ...random.pick([{ maxAttempts: 1 }, { maxAttempts: 2 }, { maxAttempts: 2 }, { maxAttempts: null }, {}]),
       backoff: { kind: 'fixed', baseMs: 20, jitter: 'none' },
       ...(random.chance(0.7) && { group: random.pick(this.#groups) }),
       ...(random.chance(0.2) && { cost: 1 + random.below(COST_MAX) }),

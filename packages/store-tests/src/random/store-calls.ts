@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { JobStore } from '@holdfast/contract';
 
 type Methods = Required<Omit<JobStore, 'capabilities'>>;
@@ -41,7 +42,7 @@ export async function execute(store: JobStore, { method, args }: PendingCall): P
 
 /**
  * Returns a store that passes its calls to `onCall` instead of executing them, and collects its entry listeners. It
- * lacks the optional methods that would notify a process in real time, and the log's `compact`.
+ * never notifies a process in real time, and lacks the log's `compact`.
  */
 export function deferredStore(
   store: JobStore,
@@ -49,9 +50,9 @@ export function deferredStore(
   listeners: Set<() => void>,
 ): JobStore {
   const overrides = {
-    events: undefined,
-    waitForEnd: undefined,
-    onLeasesCancelled: undefined,
+    events: () => assert.fail('A simulated process cannot subscribe to events.'),
+    waitForEnd: async () => assert.fail('A simulated process cannot wait for the end of a job.'),
+    onLeasesCancelled: () => () => {},
     compact: undefined,
     health: () => store.health(),
     onEntriesChanged(_namespace: string, listener: () => void) {

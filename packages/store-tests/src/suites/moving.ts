@@ -33,7 +33,7 @@ async function jobsOf(contents: StoreContents): Promise<ExportedJob[]> {
 
 async function entriesOf(contents: StoreContents): Promise<MovedEntry[]> {
   const entries: MovedEntry[] = [];
-  for await (const some of contents.entries?.() ?? []) entries.push(...some);
+  for await (const some of contents.entries()) entries.push(...some);
   return entries;
 }
 

@@ -14,7 +14,7 @@ function cluster() {
   const store = memoryStore({ clock, random: new SeededRandom(1) });
   async function boot(name, declaration = {}) {
     const process = { warnings: [], fault: undefined };
-    const view = { health: () => store.health(), workers: () => store.workers() };
+    const view = { capabilities: store.capabilities, health: () => store.health(), workers: () => store.workers() };
     for (const call of ['entries', 'commit'])
       view[call] = async (given) => process.fault?.(given) ?? store[call](given);
     const logger = { warn: (line) => process.warnings.push(line) };

@@ -222,9 +222,9 @@ describe('waiting suspects', () => {
   it('keep being woken if another process claims them', async () => {
     const ids = await add(30, ['crash', 'crash']);
     await start({ handler: brief });
-    const methods = ['claim', 'ack', 'release', 'job', 'runNow'].map((name) => [name, store[name].bind(store)]);
     const elsewhere = vi.fn(brief);
-    const other = { capabilities: store.capabilities, ...Object.fromEntries(methods) };
+    // Unlike a view, it shares none of the state that a process keeps for a store.
+    const other = new Proxy({}, { get: (_, name) => store[name]?.bind?.(store) ?? store[name] });
     Object.assign(backgroundTasksOf(other).logger, { warn() {} });
     await start({ store: other, handler: elsewhere });
     await clock.advance(1000);

@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict';
 import type { FailItem, LeasedJob, LeaseToken, RetryLimit } from '@holdfast/contract';
-import { retryForMsOf, SCHEDULE_HEADER } from '@holdfast/contract/internal';
+import { DEFAULT_MAX_ATTEMPTS, retryForMsOf, SCHEDULE_HEADER } from '@holdfast/contract/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
-import { describe, type ModelJob } from '../model.js';
+import { describe, type ModelJob, maxAttemptsOf } from '../model.js';
 import { LEASE_MS, type Scenario } from '../scenario.js';
 
 /** A worker that waits this long for the store applies no limit. */
 const READ_MS = LEASE_MS / 6;
+const DEFAULT_LIMITS = { maxCrashes: 5, maxAttemptsWhenLate: 5 };
+const NO_LIMITS = { maxCrashes: Number.POSITIVE_INFINITY, maxAttemptsWhenLate: Number.POSITIVE_INFINITY };
 
 interface Claim extends LeasedJob {
   readonly atMs: number;
@@ -77,12 +79,21 @@ export function hasTimeLimit(job: ModelJob, scenario: Scenario): boolean {
 
 function applies({ option }: RetryLimit, job: ModelJob, { attempt, crashes = 0 }: Claim, scenario: Scenario): boolean {
   if (option === 'retryForMs') return Boolean(retryForMsOf(job.stored));
-  if (option === 'maxCrashes') return crashes >= (scenario.worker.maxCrashes ?? Number.POSITIVE_INFINITY);
+  if (option === 'maxCrashes') return crashes >= (scenario.worker.maxCrashes ?? rootLimits(job, scenario).maxCrashes);
   return isLate(job, job.usesSteps ? Number.POSITIVE_INFINITY : attempt, scenario);
 }
 
-function isLate({ stored, queue }: ModelJob, failures: number, { root }: Scenario): boolean {
-  if (root === undefined || (queue === 'hold' && stored.group !== undefined)) return false;
+function isLate(job: ModelJob, failures: number, scenario: Scenario): boolean {
+  const { stored, queue } = job;
+  const { maxAttemptsWhenLate } = rootLimits(job, scenario);
+  if (!Number.isFinite(maxAttemptsWhenLate) || (queue === 'hold' && stored.group !== undefined)) return false;
   const hasDeadline = stored.expiresInMs !== undefined || stored.headers?.[SCHEDULE_HEADER] !== undefined;
-  return hasDeadline && stored.maxAttempts === root.defaults.maxAttempts && failures >= root.maxAttemptsWhenLate;
+  return hasDeadline && failures >= maxAttemptsWhenLate;
+}
+
+/** They apply only to a job that has the application's default attempts. */
+function rootLimits(job: ModelJob, { root }: Scenario): typeof DEFAULT_LIMITS {
+  if (root === undefined) return maxAttemptsOf(job) === DEFAULT_MAX_ATTEMPTS ? DEFAULT_LIMITS : NO_LIMITS;
+  const { defaults, maxAttemptsWhenLate } = root;
+  return maxAttemptsOf(job) === defaults.maxAttempts ? { ...NO_LIMITS, maxAttemptsWhenLate } : NO_LIMITS;
 }

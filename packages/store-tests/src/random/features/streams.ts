@@ -139,7 +139,7 @@ class Streams implements Feature {
     });
   }
 
-  /** Without this method of a store, a reader would poll in real time. */
+  /** The store's own method would notify the reader in real time. */
   async #waitForEnd(id: JobId): Promise<JobEnd> {
     const job = this.#cluster.model.job(id);
     if (job.deletedBy) return { state: 'missing' };

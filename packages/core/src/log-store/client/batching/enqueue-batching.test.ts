@@ -47,7 +47,7 @@ describe('a job', () => {
       queue: 'mail',
       name: 'send',
       priority: 0,
-      maxAttempts: 5,
+      maxAttempts: 20,
       backoff: { kind: 'exponential', baseMs: 1000, maxMs: 3_600_000, jitter: 'full' },
     });
   });

@@ -52,11 +52,11 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
   const tag = storeTag(Buffer.from(contents.identity.storeId, 'hex'));
   await writeRemembered(contents, tag, sink);
   sink.endFrame();
-  for await (const entries of contents.entries?.() ?? []) {
+  for await (const entries of contents.entries()) {
     for (const entry of entries) writeEntry(entry, tag, sink);
     sink.endFrame();
   }
-  for await (const scopes of contents.limitUsage?.() ?? []) {
+  for await (const scopes of contents.limitUsage()) {
     for (const usage of scopes) writeUsage(usage, sink);
     sink.endFrame();
   }
