@@ -43,6 +43,7 @@ export { stoppableIterator } from './runtime/stoppable-iterator.js';
 export { systemClock } from './runtime/system-clock.js';
 export { warnOnce } from './runtime/warn-once.js';
 export { watchedType } from './runtime/watched-objects.js';
+export { withAwaitedDescendants } from './steps/awaited-children.js';
 export type { AroundStep } from './steps/handler/step-backend.js';
 export { JobRetry } from './steps/retry/job-retry.js';
 export { type StepWait, stepRuns } from './steps/step-runs.js';

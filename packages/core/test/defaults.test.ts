@@ -36,11 +36,11 @@ function setUp(defaults?: JobDefaults) {
     return store.job((await store.browse({ queue: 'q' }, { limit: 1 })).rows[0]!.id);
   }
   /** Removes what release 0.5.0 did not store in a schedule by default. */
-  async function ageSchedule(): Promise<void> {
+  async function ageSchedule(kept = {}): Promise<void> {
     const namespace = 'holdfast.schedules';
     const [{ key, value, dueAtMs }] = (await store.entries({ namespace, prefix: '', limit: 1 })).entries;
     const record = JSON.parse(value);
-    const job = { ...record.job, maxAttempts: undefined, headers: undefined };
+    const job = { ...record.job, maxAttempts: undefined, headers: undefined, ...kept };
     await store.commit({ writes: [{ namespace, key, value: JSON.stringify({ ...record, job }), dueAtMs }] });
   }
   return { clock, store, queue, run, ageSchedule };
@@ -127,6 +127,14 @@ describe('a schedule that release 0.5.0 stored', () => {
     await ageSchedule();
     await queue.runScheduleNow('x');
     expect(await run(fail)).toMatchObject({ state: 'dead', attempts: 5 });
+  });
+
+  it('keeps the 20 attempts that its application chose', async () => {
+    const { queue, run, ageSchedule } = setUp();
+    await queue.schedule('x', { everyMs: 86_400_000, ...EXPIRING });
+    await ageSchedule({ maxAttempts: 20 });
+    await queue.runScheduleNow('x');
+    expect(await run(fail)).toMatchObject({ state: 'dead', attempts: 20 });
   });
 
   it('recognizes a repeated backfill after it has been defined again', async () => {

@@ -1,8 +1,7 @@
-import type { FlowId, JobDetail, JobId, JobStore } from '@holdfast/contract';
+import type { FlowId, JobId, JobStore } from '@holdfast/contract';
 import { hasOrderedQueue, orderedQueues } from '../flows/producer/ordered-queues.js';
-import { isUnfinished, storedJobs } from '../flows/storage/flow-jobs.js';
 import { WaitGraph } from '../flows/wait-graph.js';
-import { readSteps } from './storage/read-steps.js';
+import { awaitedChildren } from './awaited-children.js';
 import type { Waiter } from './storage/step-records.js';
 
 /** After this time, every waiting parent is checked, because a child may have been moved into an ordered queue. */
@@ -12,14 +11,12 @@ const LONG_WAIT_MS = 60_000;
 export class SpawnCycles {
   readonly #store: JobStore;
   readonly #graph: WaitGraph;
-  readonly #starting: ReadonlyMap<JobId, FlowId>;
   #anyOrdered: Promise<boolean> | undefined;
 
   /** @param starting The waits that are about to begin, which the recorded steps may not show yet. */
   constructor(store: JobStore, starting: ReadonlyMap<JobId, FlowId> = new Map()) {
-    this.#starting = starting;
     this.#store = store;
-    this.#graph = new WaitGraph(store, (job) => this.#childrenOf(job));
+    this.#graph = new WaitGraph(store, (job) => awaitedChildren(store, job, starting.get(job.id)));
   }
 
   async through({ jobId, queues = [] }: Waiter, waitedMs: number): Promise<JobId[] | undefined> {
@@ -34,16 +31,5 @@ export class SpawnCycles {
   #hasOrderedQueue(): Promise<boolean> {
     this.#anyOrdered ??= hasOrderedQueue(this.#store);
     return this.#anyOrdered;
-  }
-
-  async #childrenOf(job: JobDetail): Promise<JobId[]> {
-    const steps = job.attemptLog.length === 0 ? [] : await readSteps(this.#store, job, () => undefined);
-    const flowId =
-      this.#starting.get(job.id) ?? steps.find(({ kind, state }) => kind === 'spawn' && state === 'waiting')?.flowId;
-    const ids: JobId[] = [];
-    if (flowId === undefined) return ids;
-    for await (const jobs of storedJobs(this.#store, flowId))
-      ids.push(...jobs.filter(isUnfinished).map(({ id }) => id));
-    return ids;
   }
 }

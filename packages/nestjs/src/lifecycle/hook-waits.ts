@@ -7,6 +7,7 @@ import {
   type JobStore,
 } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
+import { pause, systemClock, withAwaitedDescendants } from '@holdfast/core/internal';
 import type { Logger } from '@nestjs/common';
 import type { ConnectionGateways } from '../connection/connection-gateways.js';
 import { EscapingLogger } from '../escaping-logger.js';
@@ -15,6 +16,8 @@ import type { ShutdownHookContext } from './nest-internals.js';
 
 /** This many reads of one unfinished job or flow, or of the counts of one busy queue, are a polling loop. */
 const POLLING_READS = 3;
+/** How often the jobs that a hook waits for are checked for jobs that they have spawned. */
+const SPAWN_CHECK_MS = 200;
 /** Hooks that are still running this long after one of them enqueued a job cause a warning. */
 export const STALLED_HOOK_MS = 10_000;
 
@@ -43,6 +46,10 @@ interface HookWorker {
   runTemporarily(name: string | undefined): Release | undefined;
 }
 
+function keyOf({ queue, name }: Awaited): string {
+  return JSON.stringify([queue, name]);
+}
+
 export function isUnfinished(state: JobState | undefined): boolean {
   return state === 'scheduled' || state === 'ready' || state === 'leased';
 }
@@ -62,6 +69,7 @@ export class HookWaits {
   readonly #flowJobs = new Map<string, Awaited>();
   /** The waits for flows. A batch can grow while a hook waits for it. */
   readonly #onFlowJob = new Set<(job: Awaited) => void>();
+  readonly #ended = new AbortController();
   #connection: HookConnection | undefined;
   #workersOf: (queue: string) => HookWorker[] = () => [];
 
@@ -84,6 +92,7 @@ export class HookWaits {
   /** Stops starting temporary workers. Running ones stop when their `QueueWorker` is started or closed. */
   end(): void {
     this.#workersOf = () => [];
+    this.#ended.abort();
     for (const timer of this.#stallTimers.values()) realTime.clearTimeout(timer);
   }
 
@@ -102,7 +111,9 @@ export class HookWaits {
       if (job === undefined || !isUnfinished(job.state)) return undefined;
       const awaited = { queue, name: job.name };
       // A job of a flow can start only after other jobs have run.
-      return () => ('noticeTag' in job ? this.#runFlow([awaited, ...this.#flowJobs.values()]) : this.#run(awaited));
+      const run = () =>
+        'noticeTag' in job ? this.#runFlow([awaited, ...this.#flowJobs.values()]) : this.#run(awaited);
+      return () => this.#withSpawned([id], run());
     });
     return waiting.finally(end);
   }
@@ -118,7 +129,7 @@ export class HookWaits {
       // If the read fails, only the jobs that hooks have enqueued are known.
       const flow = await read().catch(() => 'unknown' as const);
       if (flow === 'unknown') return () => this.#runFlow(this.#flowJobs.values());
-      return flow?.state === 'running' ? () => this.#runFlow(this.#jobsOf(flow)) : undefined;
+      return flow?.state === 'running' ? () => this.#runStoredFlow(flow) : undefined;
     });
     try {
       yield* updates;
@@ -129,12 +140,12 @@ export class HookWaits {
 
   /** Records that a hook read a job. */
   noteJobRead(job: Awaited, id: JobId, isPending: boolean): Promise<void> {
-    return this.#noteRead(`job ${id}`, isPending, () => this.#run(job));
+    return this.#noteRead(`job ${id}`, isPending, () => this.#withSpawned([id], this.#run(job)));
   }
 
   /** Records that a hook read a flow or a batch. */
   noteFlowRead(id: FlowId, flow: FlowDetail | undefined): Promise<void> {
-    return this.#noteRead(`flow ${id}`, flow?.state === 'running', () => this.#runFlow(this.#jobsOf(flow!)));
+    return this.#noteRead(`flow ${id}`, flow?.state === 'running', () => this.#runStoredFlow(flow!));
   }
 
   /** Records that a hook read the counts of a queue. During the boot that may be for a gauge, so it starts no job. */
@@ -151,7 +162,7 @@ export class HookWaits {
   /** Records that a hook enqueued a job. It may wait for it in a way that cannot be detected, such as on an event. */
   noteEnqueued(job: CommitJob): void {
     const { queue, name } = job;
-    const key = JSON.stringify([queue, name]);
+    const key = keyOf({ queue, name });
     if (!this.#stallTimers.has(key) && this.#workersOf(queue).some((worker) => worker.handles(name))) {
       const problem =
         `Lifecycle hooks are still running ${STALLED_HOOK_MS} ms after one of them enqueued a "${name}" job on the ` +
@@ -234,13 +245,42 @@ export class HookWaits {
   }
 
   /** A batch records only the queues of its jobs. Their names are known if a hook has enqueued them. */
-  #jobsOf({ members, queues = [] }: FlowDetail): Awaited[] {
+  #runStoredFlow({ members, queues = [] }: FlowDetail): Release {
     const enqueued = Map.groupBy(this.#flowJobs.values(), ({ queue }) => queue);
-    return [...members, ...queues.flatMap((queue) => enqueued.get(queue) ?? { queue })];
+    const release = this.#runFlow([...members, ...queues.flatMap((queue) => enqueued.get(queue) ?? { queue })]);
+    return this.#withSpawned(
+      members.map(({ jobId }) => jobId),
+      release,
+    );
+  }
+
+  /** Until the release, also runs the jobs that these jobs spawn and wait for. */
+  #withSpawned(ids: readonly JobId[], release: Release): Release {
+    const released = new AbortController();
+    const signal = AbortSignal.any([released.signal, this.#ended.signal]);
+    const spawned = new Map<string, Release>();
+    const check = async (): Promise<void> => {
+      for await (const { id, queue, name } of withAwaitedDescendants(this.#connection!.store, ids)) {
+        if (signal.aborted) return;
+        if (!ids.includes(id)) spawned.getOrInsertComputed(keyOf({ queue, name }), () => this.#run({ queue, name }));
+      }
+    };
+    const follow = async (): Promise<void> => {
+      // After a failed read, the next check tries again, unless the store has closed.
+      while (!signal.aborted && this.#connection!.store.health().status !== 'closed') {
+        await check().catch(() => {});
+        await pause(systemClock, SPAWN_CHECK_MS, signal);
+      }
+    };
+    void follow();
+    return async () => {
+      released.abort();
+      await Promise.all([release, ...spawned.values()].map((each) => each()));
+    };
   }
 
   #run({ queue, name }: Awaited): Release {
-    const key = JSON.stringify([queue, name]);
+    const key = keyOf({ queue, name });
     realTime.clearTimeout(this.#stallTimers.get(key));
     this.#stallTimers.delete(key);
     const releases = this.#workersOf(queue).flatMap((worker) => worker.runTemporarily(name) ?? []);

@@ -1,7 +1,7 @@
 import { followFakeTimers } from '@holdfast/contract/internal';
 import 'reflect-metadata';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Job, Queue } from '@holdfast/core';
+import { type Job, Queue, type StepContext } from '@holdfast/core';
 import { type DynamicModule, type INestApplicationContext, Inject, Logger, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
@@ -168,6 +168,45 @@ describe.each(['onApplicationBootstrap', 'onModuleDestroy', 'beforeApplicationSh
     });
     expect(during).toEqual(['done']);
     expect(warn).toHaveBeenCalledWith(expect.stringMatching(/enqueued a "echo" job.*queue\.waitFor/));
+  });
+});
+
+describe.each(['onApplicationBootstrap', 'onModuleDestroy'])('%s and a job that spawns others', (name) => {
+  @Processor('mail')
+  class Campaigns {
+    @Process('campaign')
+    campaign(_: Job, { step }: StepContext) {
+      return step.spawn('lists', [{ queue: 'mail', name: 'list', payload: null }]);
+    }
+
+    @Process('list')
+    list(_: Job, { step }: StepContext) {
+      return step.spawn('letters', [{ queue: 'mail', name: 'letter', payload: null }]);
+    }
+
+    @Process('letter')
+    letter() {}
+
+    @Process('other')
+    other() {}
+  }
+
+  async function poll(mail: Queue, id: string) {
+    while ((await mail.job(id))?.state !== 'completed') await pause(5);
+  }
+
+  it.each([
+    ['waitFor', (mail: Queue, id: string) => mail.waitFor(id)],
+    ['polling', poll],
+  ])('ends with %s, and starts no other job', async (_, wait) => {
+    const waiting = hook(name, async (mail, log) => {
+      const other = await mail.enqueue('other', null);
+      await wait(mail, (await mail.enqueue('campaign', null)).id);
+      log.add((await mail.job(other.id))!.state);
+    });
+    const { app, log } = await startApp({ imports: [mail()], providers: [Campaigns, waiting] });
+    await app.close();
+    expect(log.entries).toEqual(['ready']);
   });
 });
 

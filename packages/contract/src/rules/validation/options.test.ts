@@ -76,8 +76,12 @@ it.each([{ edition: 2027 }, { edition: undefined }, { includeDeprecated: false }
   expect(() => checkOptions(STORE, given, [])).not.toThrow();
 });
 
+it('rejects another edition, except as a word in a configuration', () => {
+  expect(() => checkOptions(STORE, { edition: 2026 }, [])).toThrow('option edition is not supported. Remove it');
+  expect(read({ edition: 'enterprise' }).warnings).toEqual([expect.stringContaining('edition is unknown')]);
+});
+
 it.each([
-  ['edition', 2026, 'Remove it'],
   ['includeDeprecated', true, 'Remove it'],
   ['lookEveryMs', 100, 'Use pollIntervalMs.'],
   ['retryRefusedEveryMs', 100, 'Use retryRejectedEveryMs.'],

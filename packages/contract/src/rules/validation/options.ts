@@ -73,10 +73,10 @@ export function checkOptions(
 function checkUnknown(subject: Subject, given: object, name: string, known: readonly string[], others?: Logger): void {
   const value: unknown = Reflect.get(given, name);
   const removed = REMOVED.get(name);
-  if (removed !== undefined) {
-    if (value === undefined || value === removed.harmless) return;
+  if (removed !== undefined && (value === undefined || value === removed.harmless)) return;
+  // No call that accepts a whole configuration had `edition`, so there it is the application's own word.
+  if (removed !== undefined && (others === undefined || name !== 'edition'))
     throw invalidOption(subject, name, 'is not supported', removed.advice);
-  }
   if (others === undefined) throw unknownKey(subject, name, known);
   if (value === undefined) return;
   const meant = nearMiss(name, known);

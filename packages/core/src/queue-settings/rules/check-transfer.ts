@@ -26,12 +26,18 @@ export async function checkTransfer(store: JobStore, jobs: PlanRequest, queue: s
         warnOnce(store, 'codec', `${queues} are assumed to have the same codec. Give each codec an id to be certain.`);
       } else if (!isReadable) {
         const problem = `${queues} have different codecs, so these jobs cannot move between them.`;
-        const mayLackId = source.profile?.format === 'custom' && mayBeSame(source.profile, target.profile);
-        const advice = mayLackId ? ' If both have the same custom codec, give it an id.' : '';
-        throw new InvalidArgumentError('queue', `${problem} Enqueue new jobs instead.${advice}`);
+        throw new InvalidArgumentError('queue', `${problem} Enqueue new jobs instead.${adviceFor(source, target)}`);
       }
     }
   }
+}
+
+function adviceFor({ profile, localCodec }: QueueRules, target: QueueRules): string {
+  if (profile?.format !== 'custom') return '';
+  if (mayBeSame(profile, target.profile!)) return ' If both have the same custom codec, give it an id.';
+  return profile.readsJson && !localCodec
+    ? ' If the jobs are plain JSON, move them in a process that has the codec.'
+    : '';
 }
 
 function haveSameCodec(source: QueueRules, target: QueueRules): boolean {

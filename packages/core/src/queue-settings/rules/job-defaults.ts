@@ -2,6 +2,7 @@
 
 import type { JobHeaders, NewJob, Payload } from '@holdfast/contract';
 import {
+  DEFAULT_MAX_ATTEMPTS,
   expiryItem,
   isExplicit,
   OPTIONS_HEADER,
@@ -71,12 +72,16 @@ export function completeJob(job: NewJob, payload: Payload, rules: JobRules, rout
   return complete;
 }
 
-/** For the job of a schedule, which release 0.5.0 and earlier ones could store without recording its expiry. */
+/**
+ * For the job of a schedule whose expiry release 0.5.0 or an earlier one did not record. Such a schedule had no limits
+ * on its retries, and has a `maxAttempts` only if its application chose one.
+ */
 export function withRecordedExpiry(job: NewJob): NewJob {
-  const { expiresInMs, headers } = job;
+  const { expiresInMs, maxAttempts, headers } = job;
   if (expiresInMs === undefined || recordedExpiresInMs(job) !== undefined || !hasSpace(headers)) return job;
-  const recorded = withExpiryItem(headers?.[OPTIONS_HEADER] ?? '', expiresInMs);
-  return { ...job, headers: { ...headers, [OPTIONS_HEADER]: recorded } };
+  const hasUnrecordedAttempts = maxAttempts === DEFAULT_MAX_ATTEMPTS && !isExplicit(job, 'maxAttempts');
+  const items = [headers?.[OPTIONS_HEADER], hasUnrecordedAttempts && 'maxAttempts'].filter(Boolean).join();
+  return { ...job, headers: { ...headers, [OPTIONS_HEADER]: withExpiryItem(items, expiresInMs) } };
 }
 
 /** The item of `ambiguousOptions` for a default number of attempts. Jobs with any other number need no header. */

@@ -49,7 +49,8 @@ export function codecs(cluster: Cluster): Feature {
     await assert.rejects(enqueue('another'), RequestMismatchError);
 
     const target = deployed.get(other)!.codec;
-    const isJson = codec === defaultCodec || (codec === lenient && !hasRules);
+    // Without the lenient codec, a process cannot know whether that codec has written a payload that is JSON.
+    const isJson = codec === defaultCodec;
     const move = queue().transfer([id], other);
     if (target === codec || (isJson && [defaultCodec, lenient].includes(target))) assert.equal((await move).done, 1);
     else await assert.rejects(move, /different codecs/);
