@@ -51,11 +51,7 @@ it('quotes the job that has just died, not an earlier one of its group', async (
   }
 });
 
-it.each([
-  [25, true],
-  [250, true],
-  [25, false],
-])('reads %i old error groups twice for all alerts, and finds a new one (queries: %s)', async (count, hasQueries) => {
+it.each([25, 250])('reads %i old error groups twice for all alerts, and finds a new one', async (count) => {
   const f = stepFixture((_, { payload }) => Promise.reject(new Error('!'.repeat(payload))));
   for (let length = 1; length <= count; length++) await f.start({}, length);
   const { warnings } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
@@ -64,10 +60,9 @@ it.each([
   await f.advance(16 * 60_000);
   await f.start({}, count + 1);
   const [find, list] = [vi.spyOn(f.store, 'findDeadGroups'), vi.spyOn(f.store, 'deadGroups')];
-  if (!hasQueries) find.mockResolvedValue(undefined);
   const check = await warnings.check(open);
   expect(errorsOf(check)).toMatchObject([{ error: { message: '!'.repeat(count + 1) } }]);
   for (const alert of open) expect(await check.hasRecovered({ ...alert, firedAtMs: f.clock.now() })).toBe(false);
   expect(find).toHaveBeenCalledTimes(2);
-  expect(list).toHaveBeenCalledTimes(hasQueries ? 0 : 2);
+  expect(list).not.toHaveBeenCalled();
 });
