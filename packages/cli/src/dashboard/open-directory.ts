@@ -1,7 +1,6 @@
 import { type JobStore, StoreLockedError, StoreOpenError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
-import { openLogView } from '@holdfast/core/internal';
-import { findLiveOwner, requireLog } from '@holdfast/core/internal/log-tools';
+import { findLiveOwner, openLogView, requireLog } from '@holdfast/core/internal/log-tools';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import { connectToApplication } from '../source/application-store.js';

@@ -1,7 +1,6 @@
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
-import { openLogView } from '@holdfast/core/internal';
-import { requireLog } from '@holdfast/core/internal/log-tools';
+import { openLogView, requireLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';

@@ -1,6 +1,6 @@
 import type { JobStore } from '@holdfast/contract';
 import { connectToLogStore, openLogStore, Queue } from '@holdfast/core';
-import { openLogView } from '@holdfast/core/internal';
+import { openLogView } from '@holdfast/core/internal/log-tools';
 import { expect, it, onTestFinished } from 'vitest';
 import { followApplication } from '../../src/dashboard/following-store.js';
 import { holdfast, scratchDirectory, until } from '../harness/cli.js';

@@ -6,7 +6,8 @@ import { STORE_LIMITS } from './bounds.js';
 
 /**
  * The header that lists the options that a job's call or queue has set. A worker cannot tell them by their values from
- * the defaults of an application, which its own settings override. See packages/core/src/queue-settings/rules/README.md.
+ * the defaults of an application, which its own settings override.
+ * See packages/core/src/queue-settings/rules/README.md.
  *
  * Stores forget a job's expiry at its first start, so the list can also have the item `expiresInMs=<number>`.
  */

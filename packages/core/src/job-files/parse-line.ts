@@ -40,7 +40,7 @@ export interface ParsedLine {
   readonly retryUntilMs: number | undefined;
   readonly hasDependencies: boolean;
   readonly hasSteps: boolean;
-  /** Whether the payload is `plain` JSON, `encoded` by its queue's codec, or as it was `stored`, which can be either. */
+  /** Whether the payload is `plain` JSON, `encoded` by its queue's codec, or as it was `stored`: either of these. */
   readonly payloadForm: 'plain' | 'encoded' | 'stored';
   readonly businessKey: string | undefined;
 }

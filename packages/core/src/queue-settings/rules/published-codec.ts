@@ -8,7 +8,7 @@
 import type { CodecProfile } from '../../codecs/codec-profile.js';
 
 export interface CodecFields {
-  /** That of a built-in codec. For a custom one, it is `unknown`, starts with `custom:`, or is `json` beside `custom`. */
+  /** That of a built-in codec. A custom one has `unknown`, the prefix `custom:`, or `json` beside `custom`. */
   readonly format?: string | undefined;
   readonly id?: string | undefined;
   readonly readsJson?: boolean | undefined;

@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 const built = (/** @type {string} */ file) => new URL(`../../../dist/log-store/log/${file}`, import.meta.url);
-const { SEGMENT_HEADER_BYTES } = await import(built('index.js').href);
+const { SEGMENT_HEADER_BYTES } = await import(built('format/segment-header.js').href);
 const { BlockRing, ringMemory } = await import(built('prefetch/block-ring.js').href);
 const { Prefetch } = await import(built('prefetch/prefetch.js').href);
 const { startThread } = await import(built('../../runtime/threads.js').href);

@@ -1,7 +1,8 @@
 import { pbkdf2 } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { JobStore, LeasedJob } from '@holdfast/contract';
-import { openLogStore, startWorker, type WorkerOptions } from '@holdfast/core';
+import { storeView } from '@holdfast/contract/internal';
+import { openLogStore, startWorker } from '@holdfast/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { scratchDirectory } from './scratch-directory.js';
 
@@ -21,17 +22,6 @@ function blockThisThread(ms: number): void {
 
 async function untilPonged(store: JobStore): Promise<void> {
   while (((await store.metrics()).applicationStallMsMax ?? 0) < 1000) await delay(5);
-}
-
-function workerStore(store: JobStore): WorkerOptions['store'] {
-  return {
-    capabilities: store.capabilities,
-    claim: (request) => store.claim(request),
-    ack: (items) => store.ack(items),
-    fail: (items) => store.fail(items),
-    release: (items) => store.release(items),
-    extend: (items) => store.extend(items),
-  };
 }
 
 function ref({ id, token }: LeasedJob) {
@@ -93,13 +83,12 @@ describe('an application whose event loop is blocked', () => {
     });
     const worker = startWorker({
       // Block after the extension is sent but before its result arrives, so that the next extension is overdue too.
-      store: {
-        ...workerStore(store),
+      store: storeView(store, {
         extend(items) {
           if (++extensions === 1) setImmediate(() => blockThisThread(3000));
           return store.extend(items);
         },
-      },
+      }),
       queue: 'mail',
       leaseMs: 1000,
       handler: () => finished,

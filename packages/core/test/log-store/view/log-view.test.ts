@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type JobStore, StoreOpenError, StoreReadOnlyError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
-import { openLogView } from '@holdfast/core/internal';
+import { openLogView } from '@holdfast/core/internal/log-tools';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { scratchDirectory } from '../thread/scratch-directory.js';
 

@@ -1,6 +1,6 @@
 import type { JobFilter, JobStore } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
-import { openLogView } from '@holdfast/core/internal';
+import { openLogView } from '@holdfast/core/internal/log-tools';
 import { expect, it, onTestFinished } from 'vitest';
 import { scratchDirectory } from '../thread/scratch-directory.js';
 

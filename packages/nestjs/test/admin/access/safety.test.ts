@@ -147,14 +147,13 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
 
 function servedRoutes(): string[] {
   return API_CONTROLLERS.flatMap((controller) => {
-    const bases = (Reflect.getMetadata(PATH_METADATA, controller) as string[]).map((base) =>
-      base.replace('api/v1/', ''),
-    );
+    const base = Reflect.getMetadata(PATH_METADATA, controller).replace('api/v1/', '');
     const names = Object.getOwnPropertyNames(controller.prototype).filter((name) => name !== 'constructor');
     return names.flatMap((name) => {
       const handler = Object.getOwnPropertyDescriptor(controller.prototype, name)?.value;
       const path = typeof handler === 'function' ? Reflect.getMetadata(PATH_METADATA, handler) : undefined;
-      return path === undefined ? [] : bases.map((base) => (path === '/' ? base : `${base}/${path}`));
+      if (path === undefined) return [];
+      return path === '/' ? base : `${base}/${path}`;
     });
   }).sort();
 }
