@@ -24,6 +24,7 @@ const zipped = {
   decode: (stored) => JSON.parse(typeof stored === 'string' ? stored : gunzipSync(stored)),
 };
 const enveloped = { encode: (data) => JSON.stringify({ data }), decode: (text) => JSON.parse(text).data };
+const wrapped = { ...defaultCodec, encode: (value, path) => defaultCodec.encode(value, path) };
 const sealed = (key = 'key') => ({
   encode: (value) => `${randomUUID()}:${key}:${richCodec.encode(value, 'value')}`,
   decode: (text) => richCodec.decode(text.split(`:${key}:`)[1]),
@@ -113,10 +114,10 @@ describe('beside release 0.5.0', () => {
     ],
     [{ format: 'custom:object,.data', readsJson: false }, enveloped],
     [{ format: 'unknown' }, zipped],
-    [{ format: 'json' }, { ...defaultCodec }],
+    [{ format: 'json' }, wrapped],
     [
       { format: 'json', id: 'own' },
-      { ...defaultCodec, id: 'own', readsJson: true },
+      { ...wrapped, id: 'own', readsJson: true },
     ],
   ])('the entry %j settles, and has what the codec declares', async ([sampled, codec], context) => {
     const store = await openStore(context);
@@ -137,6 +138,13 @@ describe('beside release 0.5.0', () => {
     await publishRules(otherProcess(store), 'q', { codec: enveloped });
     expect(await seenByRelease(store)).toBe('{"format":"custom:opaque","readsJson":false}');
   });
+});
+
+test('a codec that only decodes differently accepts the jobs of a process without it', async (context) => {
+  const dates = { ...defaultCodec, decode: (text) => new Date(JSON.parse(text)) };
+  const store = await storeWith(context, { codec: dates });
+  const { id } = await new Queue('q', { store: otherProcess(store, expect.fail) }).enqueue('x', '2027-03-01');
+  expect(dates.decode((await store.job(id)).payload)).toEqual(new Date('2027-03-01'));
 });
 
 describe('JSON that may be encoded already', () => {

@@ -21,14 +21,14 @@ export const BUILT_IN_CODECS: Partial<Record<CodecProfile['format'], PayloadCode
 
 /** The built-in codecs declare nothing, because `{ ...defaultCodec, encode, decode }` would inherit it. */
 const BUILT_IN_PROFILES = new Map<PayloadCodec, CodecProfile>([
-  [defaultCodec, { format: 'json' }],
-  [jsonCodec, { format: 'json' }],
   [richCodec, { format: 'rich' }],
   [rawCodec, { format: 'raw' }],
 ]);
 
 export function profileOf(codec: PayloadCodec): CodecProfile {
   const id = typeof codec.id === 'string' ? codec.id : undefined;
+  // A codec that only decodes differently, for example to revive dates, stores what any other process would.
+  if (codec.encode === defaultCodec.encode || codec.encode === jsonCodec.encode) return { format: 'json', id };
   return BUILT_IN_PROFILES.get(codec) ?? { format: 'custom', id, readsJson: codec.readsJson === true };
 }
 
