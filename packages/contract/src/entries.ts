@@ -2,7 +2,8 @@
  * Entries are versioned key-value pairs that a store keeps beside its jobs. Features such as schedules and the audit
  * trail are built on them once, for all stores. The store interprets only those that hold limits or retention.
  */
-import type { JobError, JobId, LeaseToken, NewJob } from './job.js';
+import type { JobId, LeaseToken, NewJob } from './job.js';
+import type { JobError } from './job-error.js';
 import type { ActionOrigin } from './job-selection.js';
 
 export interface Entry {

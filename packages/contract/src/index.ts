@@ -84,7 +84,6 @@ export {
   type Enqueued,
   JOB_STATES,
   type JobDetail,
-  type JobError,
   type JobHeaders,
   type JobId,
   type JobRow,
@@ -98,7 +97,9 @@ export {
   type OperatorAction,
   type Payload,
 } from './job.js';
+export type { EndReason, ErrorDetails, ErrorOrigin, JobError } from './job-error.js';
 export { JOB_EVENTS, type JobEvent, LIFECYCLE } from './job-lifecycle.js';
+export type { JobMeta, MetaOptions, OptionLevel, OptionLevels, PresetOption, RunMeta } from './job-meta.js';
 export type {
   ActionOrigin,
   ActionOutcome,

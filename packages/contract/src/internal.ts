@@ -6,6 +6,7 @@ export { didYouMean, hiddenDifference } from './filter/near-miss.js';
 export { formatDuration } from './format-duration.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
 export type { RetryFindings } from './rest/steps.js';
+export { endReasonText, retryLimitOf } from './retry-limits.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
 export { HEARTBEAT_NAMESPACES, HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
@@ -28,8 +29,12 @@ export {
   lastDeathKey,
   parseDeath,
 } from './rules/death-notices.js';
+export { metaHeaders, RESERVED_HEADERS } from './rules/earlier-releases/meta-headers.js';
+export { readEarlierError, readEarlierLimit, readJobFacts } from './rules/earlier-releases/read-earlier.js';
+export { errorForPrevious, headersForPrevious } from './rules/earlier-releases/write-for-previous.js';
 export { completedEnd } from './rules/end-waiters.js';
-export { codesLine, codesOfStack, codesSuffix, type ErrorCode, isErrorCode } from './rules/error-codes.js';
+export { codesSuffix, errorCodesOf, isErrorCode } from './rules/error-codes.js';
+export { detailsOf } from './rules/error-details.js';
 export {
   errorKindAs,
   fingerprintVersion,
@@ -37,12 +42,13 @@ export {
   OTHER_ERRORS,
   refinesFingerprint,
 } from './rules/error-fingerprint.js';
-export { generalStep, stepLines, stepsOfError, stepsSuffix } from './rules/error-steps.js';
+export { ERROR_STEPS_MAX, generalStep, stepsOfError, stepsSuffix } from './rules/error-steps.js';
 export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { isRetryFingerprint, RETRY_FINGERPRINT_PREFIX } from './rules/filter-matching.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { type IdMatch, type IdRange, idRanges } from './rules/id-ranges.js';
+export { META_OPTION_NAMES, META_OPTIONS, metaOptionsOf, RETRY_FOR_MS_MIN, withoutMeta } from './rules/job-meta.js';
 export { JOB_NAMES } from './rules/job-names.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
@@ -54,12 +60,20 @@ export { memoizeRecent } from './rules/memoize.js';
 export { checkNodeVersion } from './rules/node-version.js';
 export { FLOW_ID_LENGTH, LOST_NOTICE_TAG, parseNotice } from './rules/notices.js';
 export {
+  isOwnLevel,
+  levelOf,
+  levelsOf,
+  PACKED_OPTIONS,
+  PRESET_OPTIONS,
+  UNRECORDED_LEVELS,
+  withLevel,
+} from './rules/option-levels.js';
+export {
   expiryItem,
   isExplicit,
   OPTIONS_HEADER,
   RECORDED_OPTIONS,
   RETRY_FOR_HEADER,
-  RETRY_FOR_MS_MIN,
   recordedExpiresInMs,
   retryForMsOf,
   retryForProblem,

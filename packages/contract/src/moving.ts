@@ -4,17 +4,9 @@
  */
 import type { Entry, JobMark } from './entries.js';
 import { HoldfastError } from './errors.js';
-import type {
-  Attempt,
-  Backoff,
-  CancelCause,
-  Enqueued,
-  JobError,
-  JobHeaders,
-  JobState,
-  OperatorAction,
-  Payload,
-} from './job.js';
+import type { Attempt, Backoff, CancelCause, Enqueued, JobHeaders, JobState, OperatorAction, Payload } from './job.js';
+import type { JobError } from './job-error.js';
+import type { JobMeta, RunMeta } from './job-meta.js';
 import type { LimitScope, Starts } from './limit-store.js';
 import type { QueuePause } from './queue-status.js';
 
@@ -44,6 +36,10 @@ export interface ExportedJob {
   readonly payload: Payload;
   readonly timeoutMs?: number;
   readonly headers?: JobHeaders;
+  /** Absent if they are `BUILT_IN_LEVELS`. */
+  readonly levels?: number;
+  readonly meta?: JobMeta;
+  readonly runMeta?: RunMeta;
   readonly group?: string;
   /** The job's position in its group, if that is not `number`. It is drawn from the job numbers. */
   readonly groupPosition?: number;

@@ -1,4 +1,5 @@
 /** The limits that end the retries of a job before its `maxAttempts` does. Workers apply them, not stores. */
+import type { EndReason, ErrorDetails } from './job-error.js';
 
 /** An option of jobs, of schedules and of a queue's defaults. */
 export interface RetryForOption {
@@ -19,4 +20,28 @@ export interface RetryLimit {
   readonly option: 'retryForMs' | 'maxAttemptsWhenLate' | 'maxCrashes';
   /** For display. It completes the sentence "The job was not retried, because …". */
   readonly reason: string;
+}
+
+const REASONS: Record<EndReason, (crashes: number | undefined) => string> = {
+  maxAttempts: () => 'it had used all of its attempts',
+  unrecoverable: () => 'its error is unrecoverable',
+  retryOnError: () => 'its worker does not retry such errors',
+  retryForMs: () => 'its time for retries would have been exceeded',
+  expiry: () => 'a retry would have started after its expiry',
+  nextTick: () => 'its schedule would have lost a tick',
+  maxCrashes: (crashes) => `${crashes ?? 'too many'} crashes in a row interrupted it`,
+};
+
+/** Completes the sentence "The job was not retried, because …". Returns `undefined` if the error has no such fact. */
+export function endReasonText({ endedBy, crashes }: ErrorDetails): string | undefined {
+  return endedBy !== undefined && Object.hasOwn(REASONS, endedBy) ? REASONS[endedBy](crashes) : undefined;
+}
+
+/** Returns the limit that ended a job or a step which had attempts left. @param job The options of that job. */
+export function retryLimitOf(error: ErrorDetails, job: RetryForOption | undefined): RetryLimit | undefined {
+  const { endedBy } = error;
+  const reason = endReasonText(error)!;
+  if (endedBy === 'maxCrashes' || endedBy === 'retryForMs') return { option: endedBy, reason };
+  if (endedBy === 'expiry' && job?.retryForMs) return { option: 'retryForMs', reason };
+  return endedBy === 'expiry' || endedBy === 'nextTick' ? { option: 'maxAttemptsWhenLate', reason } : undefined;
 }

@@ -7,6 +7,7 @@ export { deathEntry } from './rules/death-notices.js';
 export { droppedIdsWarner, emitDroppedIdsWarning } from './rules/dropped-request-ids.js';
 export { checkEndWait, EndWaiters, endOfJob, type JobOutcome, MISSING } from './rules/end-waiters.js';
 export { compareKeys, matchesVersion, takeEntryPage } from './rules/entries.js';
+export { detailsText, ofLastAttempt, readStoredError } from './rules/error-details.js';
 export { type ErrorKind, errorKind } from './rules/error-fingerprint.js';
 export { type CheckedEvents, checkedEvents, EventBuffer, type EventsPage } from './rules/event-buffer.js';
 export { Listening } from './rules/event-subscription.js';
@@ -21,6 +22,7 @@ export {
   mergedHistogram,
 } from './rules/histogram-buckets.js';
 export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './rules/identity.js';
+export { metaOfClone } from './rules/job-meta.js';
 export { leaseExpiredError, processEndedError } from './rules/lease-errors.js';
 export { LIMITS_NAMESPACE, limitKey } from './rules/limiting/limit-keys.js';
 export {
@@ -47,6 +49,7 @@ export {
 export { addStart, nextStartMs, pruneStarts } from './rules/limiting/rate-window.js';
 export { Listeners } from './rules/listeners.js';
 export { isFlowMemberTag, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from './rules/notices.js';
+export { BUILT_IN_LEVELS, levelsField, levelsToStore } from './rules/option-levels.js';
 export {
   boundsOf,
   checkedRetention,
@@ -91,6 +94,7 @@ export {
   checkExpiry,
   checkedDedupe,
   checkedExtras,
+  checkedLevels,
   checkedShape,
   checkGroupAndCost,
   checkJobObject,

@@ -3,7 +3,7 @@ import { describedValue } from './described-value.js';
 import { HoldfastError } from './errors.js';
 import type { DependencyOutcome, FlowId } from './flow.js';
 import { UnrecoverableError } from './handler-errors.js';
-import type { JobError } from './job.js';
+import type { JobError } from './job-error.js';
 
 /** What is recorded about one step of a job. Times are by the store's clock. */
 export interface JobStep<Value = unknown> {

@@ -1,4 +1,5 @@
-import type { JobError, JobId } from './job.js';
+import type { JobId } from './job.js';
+import type { JobError } from './job-error.js';
 
 interface EventOfJob {
   readonly id: JobId;

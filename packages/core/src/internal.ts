@@ -20,7 +20,6 @@ export { hasPublishedRules } from './queue-settings/rules/published-rules.js';
 export { type DeclaredRules, QueueRules } from './queue-settings/rules/queue-rules.js';
 export {
   cachedRules,
-  declareAmbiguousOptions,
   declaredRules,
   declareRules,
   publishRules,
@@ -53,4 +52,4 @@ export { GATEWAY_BACKOFF } from './worker/outcomes/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { type Receipt, RemoteWorkers } from './worker/remote-workers.js';
 export { CLAIM_AFTER, RETIRE } from './worker/worker.js';
-export { ambiguousOptionsOf, checkedRun, discardsAbortedResults, ROOT_DEFAULTS } from './worker/worker-options.js';
+export { checkedRun, discardsAbortedResults, ROOT_DEFAULTS } from './worker/worker-options.js';

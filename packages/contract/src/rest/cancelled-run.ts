@@ -1,4 +1,4 @@
-import type { JobError } from '../job.js';
+import type { JobError } from '../job-error.js';
 
 /**
  * What a handler did after an operator cancelled its running job, as reported by the worker. Times are epoch

@@ -1,5 +1,6 @@
 import type { JobFlow } from '../flow.js';
-import type { JobError, JobId, JobState, Total } from '../job.js';
+import type { JobId, JobState, Total } from '../job.js';
+import type { JobError } from '../job-error.js';
 import type { LimitReason } from '../limits.js';
 import type { JobStep } from '../step.js';
 

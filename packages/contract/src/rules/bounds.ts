@@ -11,6 +11,10 @@ export const STORE_LIMITS = {
   errorClassBytesMax: 255,
   errorMessageBytesMax: 8 * 1024,
   errorStackBytesMax: 8 * 1024,
+  /** The JSON of an error's other fields. */
+  errorDetailsBytesMax: 4 * 1024,
+  metaBytesMax: 8 * 1024,
+  runMetaBytesMax: 1024,
   progressBytesMax: 1024,
   logLineBytesMax: 1024,
   /** Only a job's most recent log lines are retained, up to this many lines and `logBytesMax` bytes. */

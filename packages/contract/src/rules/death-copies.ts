@@ -5,9 +5,12 @@
  */
 
 import type { Payload } from '../job.js';
+import type { JobMeta } from '../job-meta.js';
 import type { JobStore } from '../job-store.js';
 import type { Retention } from '../retention.js';
 import { DEATHS_NAMESPACE, type DeathEntry } from './death-notices.js';
+import { readJobFacts } from './earlier-releases/read-earlier.js';
+import { UNRECORDED_LEVELS } from './option-levels.js';
 import { DEFAULT_RETENTION, retentionOf } from './retention.js';
 
 /** Sorts after the keys of all copies, and before those of all notices. */
@@ -15,13 +18,14 @@ export const AFTER_DEATH_COPIES = '0';
 /** The most payload bytes that a store copies for one transaction or sync, so that a flood cannot stall it. */
 export const DEATH_COPIES_BYTES_MAX = 64 * 1024 * 1024;
 const KEPT_MS = DEFAULT_RETENTION.dead.ageMs!;
-/** The largest payload exceeds the size of one entry in base64, but fits into two with the largest headers. */
+/** The largest payload exceeds the size of one entry in base64, but fits into two with the largest headers and meta. */
 const FIRST_ENTRY_LENGTH = 1_000_000;
 
 export interface DeathCopy {
   readonly payload: Payload;
   readonly headers?: Readonly<Record<string, string>> | undefined;
   readonly timeoutMs?: number | undefined;
+  readonly meta?: JobMeta | undefined;
 }
 
 /** Whether the queue retains less than the default, under which a dead job lasts as long as its copy would. */
@@ -36,10 +40,10 @@ export function deathCopyKeys(noticeKey: string): string[] {
 }
 
 export function deathCopyEntries(noticeKey: string, copy: DeathCopy, atMs: number): DeathEntry[] {
-  const { payload, headers, timeoutMs } = copy;
+  const { payload, headers, timeoutMs, meta } = copy;
   // Text is in base64 too, because JSON escapes can make it six times as long.
   const base64 = Buffer.from(payload).toString('base64');
-  const json = JSON.stringify({ headers, timeoutMs, isText: typeof payload === 'string', base64 });
+  const json = JSON.stringify({ headers, timeoutMs, meta, isText: typeof payload === 'string', base64 });
   const values = [json.slice(0, FIRST_ENTRY_LENGTH), json.slice(FIRST_ENTRY_LENGTH)];
   const dueAtMs = Math.ceil(atMs) + KEPT_MS;
   return deathCopyKeys(noticeKey)
@@ -51,9 +55,10 @@ export function deathCopyEntries(noticeKey: string, copy: DeathCopy, atMs: numbe
 export async function readDeathCopy(store: JobStore, noticeKey: string): Promise<DeathCopy | undefined> {
   const { entries } = await store.entries({ namespace: DEATHS_NAMESPACE, keys: deathCopyKeys(noticeKey) });
   try {
-    const { isText, base64, ...options } = JSON.parse(entries.map(({ value }) => value).join(''));
+    const { isText, base64, headers, meta, ...options } = JSON.parse(entries.map(({ value }) => value).join(''));
     const bytes = Buffer.from(base64, 'base64');
-    return { ...options, payload: isText ? bytes.toString() : new Uint8Array(bytes) };
+    const payload = isText ? bytes.toString() : new Uint8Array(bytes);
+    return { ...options, ...readJobFacts(UNRECORDED_LEVELS, headers, meta), payload };
   } catch {
     return undefined;
   }

@@ -2,7 +2,9 @@
  * Death notices: the entries that a store writes, atomically with the change, when a job becomes dead other than by a
  * call of `fail`. No worker has seen such a death, so one reports it later and deletes the entry.
  */
-import type { JobError, LeasedJob } from '../job.js';
+import type { LeasedJob } from '../job.js';
+import type { JobError } from '../job-error.js';
+import { readEarlierError } from './earlier-releases/read-earlier.js';
 import { cutText } from './truncate.js';
 
 export const DEATHS_NAMESPACE = 'holdfast.deaths';
@@ -16,7 +18,7 @@ export interface DeathNotice {
     LeasedJob,
     'id' | 'queue' | 'name' | 'priority' | 'attempt' | 'maxAttempts' | 'enqueuedAtMs' | 'group'
   >;
-  readonly error: Pick<JobError, 'class' | 'message'>;
+  readonly error: Pick<JobError, 'class' | 'message' | 'origin' | 'endedBy'>;
   /** How often a worker has begun to report the death, and when it last did by the store's clock. */
   readonly claim?: { readonly count: number; readonly atMs: number };
 }
@@ -48,7 +50,7 @@ export function deathValue({ job, error, claim }: DeathNotice): string {
   const { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, group } = job;
   return JSON.stringify([
     [id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, group],
-    [error.class, cutText(error.message, MESSAGE_BYTES_MAX)],
+    [error.class, cutText(error.message, MESSAGE_BYTES_MAX), error.origin, error.endedBy],
     claim,
   ]);
 }
@@ -56,11 +58,11 @@ export function deathValue({ job, error, claim }: DeathNotice): string {
 /** Returns `undefined` if the value is not a death notice. */
 export function parseDeath(value: string): DeathNotice | undefined {
   try {
-    const [job, [errorClass, message], claim] = JSON.parse(value);
+    const [job, [errorClass, message, origin, endedBy], claim] = JSON.parse(value);
     const [id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, group] = job;
     return {
       job: { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, ...(group && { group }) },
-      error: { class: errorClass, message },
+      error: readEarlierError({ class: errorClass, message, ...(origin && { origin }), ...(endedBy && { endedBy }) }),
       ...(claim && { claim }),
     };
   } catch {

@@ -1,15 +1,11 @@
+import type { ErrorDetails } from '../job-error.js';
+
 /** A status or error code, with the label under which it is displayed. */
 export interface ErrorCode {
   readonly label: 'status' | 'code';
   readonly value: string;
 }
 
-/**
- * Stores keep only an error's class, message and stack, so codes from its properties are appended to the stack after
- * this prefix.
- */
-const CODES_LINE = '\nerror codes: ';
-const LISTED_CODE = /^(status|code) (\S+)$/;
 /** A name (`ECONNRESET`, `card_declined`), an SQLSTATE (`42P01`) or a small integer. Anything else may be an id. */
 const CODE_VALUE = /^(?:[A-Za-z][\w.-]{1,47}|\d[\dA-Z]{4}|-?\d{1,5})$/;
 /** A code in JSON or in the output of `util.inspect`. */
@@ -42,22 +38,9 @@ export function isErrorCode(value: string): boolean {
   return CODE_VALUE.test(value);
 }
 
-/** Returns the line to append to a stack so that `errorKind` sees these codes, or '' if there are none. */
-export function codesLine(codes: readonly ErrorCode[]): string {
-  return codes.length === 0 ? '' : CODES_LINE + listed(codes);
-}
-
-/** Parses the codes that `codesLine` appended to a stack. */
-export function codesOfStack(stack: string): ErrorCode[] {
-  const lastLine = stack.slice(Math.max(0, stack.lastIndexOf('\n')));
-  if (!lastLine.startsWith(CODES_LINE)) return [];
-  return lastLine
-    .slice(CODES_LINE.length)
-    .split(', ', 2)
-    .flatMap((entry) => {
-      const [, label = '', value = ''] = LISTED_CODE.exec(entry) ?? [];
-      return asCode(label, value);
-    });
+/** The codes that an error had as properties. */
+export function errorCodesOf({ status, code }: ErrorDetails): ErrorCode[] {
+  return [...asCode('status', String(status ?? '')), ...asCode('code', code ?? '')];
 }
 
 /** Finds codes in the fields of an object that the message quotes, such as a response body. */
@@ -84,7 +67,7 @@ export function codesSuffix(message: string, codes: readonly ErrorCode[]): strin
   if (codes.length === 0) return '';
   const words = new Set(message.split(/[^\w.-]+|\.(?!\w)/));
   const missing = codes.filter(({ value }) => !words.has(value) && words.add(value));
-  return missing.length === 0 ? '' : ` (${listed(missing)})`;
+  return missing.length === 0 ? '' : ` (${listedCodes(missing)})`;
 }
 
 function readsAsCode(before: string, word: string, after: string): boolean {
@@ -97,6 +80,6 @@ function asCode(key: string, value: string): ErrorCode[] {
   return isErrorCode(value) ? [{ label: key.startsWith('status') ? 'status' : 'code', value }] : [];
 }
 
-function listed(codes: readonly ErrorCode[]): string {
+export function listedCodes(codes: readonly ErrorCode[]): string {
   return codes.map(({ label, value }) => `${label} ${value}`).join(', ');
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { JobTimeoutError } from '../errors.js';
-import type { JobError } from '../job.js';
+import type { JobError } from '../job-error.js';
 import { errorKind, errorKindAs, maskAddresses, refinesFingerprint } from './error-fingerprint.js';
 
 function error(message: string, changes: Partial<JobError> = {}): JobError {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import type { JobError } from '../job.js';
+import type { JobError } from '../job-error.js';
 import { STORE_LIMITS as LIMITS } from './bounds.js';
-import { codesOfFields, codesOfStack, codesSuffix, replaceAroundCodes } from './error-codes.js';
+import { codesOfFields, codesSuffix, errorCodesOf, replaceAroundCodes } from './error-codes.js';
 import { generalStep, namedSteps, stepsOfError, stepsSuffix } from './error-steps.js';
 import { memoizeRecent } from './memoize.js';
 import { maskIds, maskLabelledIds, maskProviderIds } from './random-ids.js';
@@ -159,9 +159,9 @@ function kindOf(error: JobError, versionMax: number): ErrorKind {
   const frames = ownFrames(stack);
   const errorClass = cutText(error.class, LIMITS.errorClassBytesMax);
   const start = error.message.slice(0, MESSAGE_LENGTH_MAX);
-  const { withoutCodes, withCodes, version: ofMessage } = generalMessages(start, stack, versionMax);
+  const { withoutCodes, withCodes, version: ofMessage } = generalMessages(start, error, versionMax);
   const patternOf = versionMax >= VERSION_WITH_IDS ? stepWithoutIds : generalStep;
-  const names = stepsOfError({ message: start, stack });
+  const names = stepsOfError({ ...error, message: start, stack });
   const steps = [...new Set(names.map(patternOf))];
   const hasStepIds = names.some((name) => patternOf(name) !== generalStep(name));
   const version = Math.max(ofMessage, hasStepIds ? VERSION_WITH_IDS : VERSION);
@@ -208,11 +208,11 @@ function maskAddressesInProse(text: string): string {
     });
 }
 
-function generalMessages(start: string, stack: string, versionMax: number) {
+function generalMessages(start: string, error: JobError, versionMax: number) {
   const line = firstLine(start.trim());
   const { general, version } = generalLine(line, versionMax);
   const withCodes = tidied(replaceAroundCodes(general, withoutNumbers));
-  const suffix = codesSuffix(withCodes, [...codesOfStack(stack), ...codesOfFields(line)]);
+  const suffix = codesSuffix(withCodes, [...errorCodesOf(error), ...codesOfFields(line)]);
   return { withoutCodes: tidied(withoutNumbers(general)), withCodes: (withCodes + suffix).trimStart(), version };
 }
 

@@ -1,8 +1,8 @@
 import { describedValue } from '../described-value.js';
-import type { JobError } from '../job.js';
+import type { JobError } from '../job-error.js';
 import { memoizeRecent } from './memoize.js';
 
-const STEPS_MAX = 10;
+export const ERROR_STEPS_MAX = 10;
 /** Matches a step's name in the message of a step's error, or in a line from `stepLines`. */
 const NAMED_STEP = /(?:The|^in the) step "((?:[^"\\\n]|\\.){1,200})"/gm;
 /** A URL, an address or a UUID. An address stops at `-` and `_`, which usually join it to the fixed part of a name. */
@@ -12,19 +12,23 @@ const RANDOM_WORD = /^[\da-f]{8,}$|^(?=.{8}).*\d\D+\d|^(?=.{12})(?=.*[a-z\d])(?:
 /** Camel case that starts with a word or consists of words, which random text rarely does. */
 const CAMEL_CASE = /^[a-z]{4,}[A-Z]|^[A-Z]?[a-z]{2,}(?:[A-Z][a-z]+)+$/;
 
-/** The steps that an error and its causes name, outermost first. Names are escaped and cut as in messages. */
-export function stepsOfError({ message, stack = '' }: Pick<JobError, 'message' | 'stack'>): string[] {
-  return [...new Set([...namedSteps(message), ...namedSteps(stack)])].slice(0, STEPS_MAX);
+/**
+ * The steps by which errors are grouped, outermost first and escaped and cut as in messages. Fingerprints are stored, so
+ * this still includes those that the error's texts name.
+ */
+export function stepsOfError(error: Pick<JobError, 'message' | 'stack' | 'steps'>): string[] {
+  const { message, stack = '', steps = [] } = error;
+  return [...new Set([message, stack, stepLines(steps)].flatMap(namedSteps))].slice(0, ERROR_STEPS_MAX);
 }
 
 export function namedSteps(text: string): string[] {
   return text.includes(' step "') ? Array.from(text.matchAll(NAMED_STEP), ([, name = '']) => name) : [];
 }
 
-/** Returns the lines to append to a stack so that `stepsOfError` finds steps which the error does not name itself. */
+/** Names each step in a line of its own. */
 export function stepLines(steps: readonly string[]): string {
   return steps
-    .slice(0, STEPS_MAX)
+    .slice(0, ERROR_STEPS_MAX)
     .map((step) => `\nin the step ${describedValue(step)}`)
     .join('');
 }

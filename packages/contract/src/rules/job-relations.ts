@@ -1,13 +1,12 @@
 /** The filter fields that relate a job to a flow, a schedule, a worker or a dedupe key. */
-import type { JobHeaders } from '../job.js';
+import type { JobMeta } from '../job-meta.js';
 import type { JobFilter } from '../job-selection.js';
-import { scheduleOfHeaders } from './schedule-header.js';
 
 const RELATIONS = ['flow', 'schedule', 'worker', 'key'] as const;
 
 interface JobRelations {
   readonly noticeTag?: string | null | undefined;
-  readonly headers?: JobHeaders | undefined;
+  readonly meta?: JobMeta | undefined;
   readonly lastWorker?: string | null | undefined;
   readonly dedupeKey?: string | null | undefined;
 }
@@ -20,7 +19,7 @@ export function relationIn(filter: JobFilter): (typeof RELATIONS)[number] | unde
 export function matchesRelations(job: JobRelations, { flow, schedule, worker, key }: JobFilter): boolean {
   return (
     (flow === undefined || job.noticeTag?.split('.', 1)[0] === flow) &&
-    (schedule === undefined || scheduleOfHeaders(job.headers)?.key === schedule) &&
+    (schedule === undefined || job.meta?.schedule?.key === schedule) &&
     (worker === undefined || job.lastWorker === worker) &&
     (key === undefined || job.dedupeKey === key)
   );

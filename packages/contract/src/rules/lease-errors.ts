@@ -1,4 +1,4 @@
-import type { JobError } from '../job.js';
+import type { JobError } from '../job-error.js';
 
 /** The error recorded when a lease expires. Its wording is part of the fingerprint of stored dead jobs. */
 export function leaseExpiredError(worker: string, leaseMs: number, lateMs: number): JobError {
@@ -7,6 +7,7 @@ export function leaseExpiredError(worker: string, leaseMs: number, lateMs: numbe
     message:
       `Worker ${worker} held the lease of ${leaseMs} ms and did not extend it. ` +
       `It was ended ${Math.round(lateMs)} ms after its deadline.`,
+    origin: 'leaseExpired',
   };
 }
 
@@ -15,5 +16,6 @@ export function processEndedError(worker: string): JobError {
   return {
     class: 'ProcessEnded',
     message: `The process of worker ${worker} ended, or its store was reopened, while the job was leased to it.`,
+    origin: 'processEnded',
   };
 }

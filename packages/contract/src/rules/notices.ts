@@ -1,4 +1,5 @@
-import type { JobError, Payload } from '../job.js';
+import type { Payload } from '../job.js';
+import type { JobError } from '../job-error.js';
 
 export const NOTICES_NAMESPACE = 'holdfast.notices';
 /** The tag of a notice which reports that others were lost. Its event means nothing. */

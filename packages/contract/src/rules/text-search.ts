@@ -1,4 +1,5 @@
-import type { JobError, Payload } from '../job.js';
+import type { Payload } from '../job.js';
+import type { JobError } from '../job-error.js';
 
 /** The parts of a job that `JobFilter.text` searches. */
 export interface SearchedJob {

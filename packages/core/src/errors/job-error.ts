@@ -1,5 +1,5 @@
-import { HoldfastError, type JobError } from '@holdfast/contract';
-import { codesLine, cutText, type ErrorCode, isErrorCode, STORE_LIMITS, stepLines } from '@holdfast/contract/internal';
+import { type ErrorDetails, HoldfastError, type JobError, JobTimeoutError } from '@holdfast/contract';
+import { cutText, detailsOf, ERROR_STEPS_MAX, isErrorCode, STORE_LIMITS } from '@holdfast/contract/internal';
 import {
   aggregatedErrors,
   causesOf,
@@ -27,12 +27,10 @@ const STATUS_PATHS = [
 /** The properties by which applications tell errors apart. */
 export type Codes = Partial<Record<'code' | 'status' | 'statusCode', string | number>>;
 
-/** The results of `fromJobError`, whose stacks already end with their codes. */
-const copies = new WeakSet<Error>();
+/** The details of the errors that `fromJobError` has copied. */
+const copies = new WeakMap<object, ErrorDetails>();
 const failedSteps = new WeakMap<object, readonly string[]>();
 const chunkSizes = new WeakMap<object, number>();
-/** Stores keep only an error's class, message and stack, so the size of its chunk is a line of the stack. */
-const CHUNK_LINE = /^thrown for a whole chunk of (\d+) jobs$/m;
 
 /** Makes `toJobError` name the steps in which an error occurred, without changing the error that a handler catches. */
 export function attributeToSteps(thrown: unknown, steps: readonly string[]): void {
@@ -44,10 +42,6 @@ export function attributeToChunk(thrown: unknown, size: number): void {
   if (isError(thrown)) chunkSizes.set(thrown, size);
 }
 
-export function chunkSizeOf({ stack = '' }: JobError): number | undefined {
-  return Number(CHUNK_LINE.exec(stack)?.[1]) || undefined;
-}
-
 /** For an error whose frames are all Holdfast's. In a bundle, they would be taken for the place of the failure. */
 export function withoutFrames<Thrown extends Error>(error: Thrown): Thrown {
   return Object.assign(error, { stack: `${error.name}: ${error.message}` });
@@ -55,38 +49,45 @@ export function withoutFrames<Thrown extends Error>(error: Thrown): Thrown {
 
 /**
  * Describes anything that can be thrown, within the limits of a store. The message names the innermost cause, because
- * job lists do not show the stack. The stack includes the stacks of causes and aggregated errors, and ends with
- * its chunk, its steps and the status and code that the error has as properties. Never throws.
+ * job lists do not show the stack. The stack includes the stacks of causes and aggregated errors. Never throws.
  */
 export function toJobError(thrown: unknown): JobError {
   if (!isError(thrown)) {
     const type = thrown === null ? 'null' : typeof thrown;
-    return { class: type, message: cutText(describeValue(thrown), STORE_LIMITS.errorMessageBytesMax) };
+    const message = cutText(describeValue(thrown), STORE_LIMITS.errorMessageBytesMax);
+    return { class: type, message, origin: 'handler' };
   }
   const name = cutText(
     readOr('Error', () => className(thrown)),
     STORE_LIMITS.errorClassBytesMax,
   );
   const message = messageWithCause(thrown);
+  const stack = cutText(stackWithCauses(thrown), STORE_LIMITS.errorStackBytesMax);
+  return { class: name, message, ...(stack !== '' && { stack }), ...detailsOfThrown(thrown) };
+}
+
+/** Leaves out why a job was or was not retried, which a copy may have from an earlier attempt. */
+function detailsOfThrown(thrown: Error): ErrorDetails {
   const chain = [thrown, ...causesOf(thrown, CAUSES_MAX)];
-  const steps = chain.flatMap((link) => failedSteps.get(link as object) ?? []);
-  const size = chunkSizes.get(thrown) ?? 1;
-  const chunkLine = size > 1 ? `\nthrown for a whole chunk of ${size} jobs` : '';
-  const end = copies.has(thrown) ? '' : chunkLine + stepLines(steps) + codesLine(propertyCodes(chain));
-  const stack = cutText(stackWithCauses(thrown), STORE_LIMITS.errorStackBytesMax - Buffer.byteLength(end)) + end;
-  return stack === '' ? { class: name, message } : { class: name, message, stack };
+  const copy = copies.get(thrown);
+  const stepsOf = (link: unknown) => failedSteps.get(link as object) ?? copies.get(link as object)?.steps ?? [];
+  const steps = [...new Set(chain.flatMap(stepsOf))].slice(0, ERROR_STEPS_MAX);
+  const chunkSize = chunkSizes.get(thrown) ?? copy?.chunkSize ?? 1;
+  return {
+    origin: copy?.origin ?? (readOr(false, () => thrown instanceof JobTimeoutError) ? 'timeout' : 'handler'),
+    ...propertyCodes(chain),
+    ...(steps.length > 0 && { steps }),
+    ...(chunkSize > 1 && { chunkSize }),
+  };
 }
 
 /**
  * Makes a copy of an error that was thrown elsewhere. Its stack already includes the causes.
  * @param copy An instance of the class that the copy should have.
  */
-export function fromJobError(
-  { class: name, message, stack }: JobError,
-  codes?: Codes,
-  copy = new Error(message),
-): Error {
-  copies.add(copy);
+export function fromJobError(error: JobError, codes?: Codes, copy = new Error(error.message)): Error {
+  const { class: name, message, stack } = error;
+  copies.set(copy, detailsOf(error));
   return Object.assign(copy, codes, { name, message, stack: stack ?? `${name}: ${message}` });
 }
 
@@ -120,22 +121,21 @@ function describeCause(cause: unknown): string {
 }
 
 /** The first status and the first error code among the properties of an error and its causes. Never throws. */
-function propertyCodes(chain: readonly unknown[]): ErrorCode[] {
+function propertyCodes(chain: readonly unknown[]): Pick<ErrorDetails, 'status' | 'code'> {
   // Each of Holdfast's own errors has a class of its own, so its code adds nothing.
-  const errors = chain.filter((error) => readOr(false, () => !(error instanceof HoldfastError)));
+  const errors = chain
+    .map((error) => copies.get(error as object) ?? error)
+    .filter((error) => readOr(false, () => !(error instanceof HoldfastError)));
   const status = errors.flatMap((error) => STATUS_PATHS.map((path) => valueAt(error, path))).find(isStatus);
   const code = errors.map((error) => valueAt(error, ['code'])).find(isCode);
-  return [
-    ...(status === undefined ? [] : [{ label: 'status', value: String(status) } as const]),
-    ...(code === undefined ? [] : [{ label: 'code', value: String(code) } as const]),
-  ];
+  return { ...(status !== undefined && { status }), ...(code !== undefined && { code: String(code) }) };
 }
 
 function valueAt(error: unknown, path: readonly string[]): unknown {
   return readOr(undefined, () => path.reduce((value, key) => (value as Record<string, unknown>)?.[key], error));
 }
 
-function isStatus(value: unknown): boolean {
+function isStatus(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 100 && value < 600;
 }
 

@@ -3,11 +3,19 @@ import {
   type EnqueueOptions,
   InvalidDefaultsError,
   InvalidJobError,
-  type JobHeaders,
+  type MetaOptions,
   type NewJob,
-  type RetryForOption,
+  type PresetOption,
 } from '@holdfast/contract';
-import { checkedNewJob, mustBe, RETRY_FOR_HEADER, retryForProblem, unknownOption } from '@holdfast/contract/internal';
+import {
+  checkedNewJob,
+  META_OPTION_NAMES,
+  META_OPTIONS,
+  metaOptionsOf,
+  mustBe,
+  PRESET_OPTIONS,
+  unknownOption,
+} from '@holdfast/contract/internal';
 import type { Writable } from '../runtime/writable.js';
 
 /** The default map of job names to payload types: any name, any payload. */
@@ -20,8 +28,8 @@ export type JobName<Jobs extends object> = Extract<keyof Jobs, string>;
  * default applies. See docs/guides/retries.md#precedence.
  * @interface
  */
-export type JobOptions = Omit<NewJob, 'queue' | 'name' | 'payload'> &
-  RetryForOption & {
+export type JobOptions = Omit<NewJob, 'queue' | 'name' | 'payload' | 'levels' | 'meta'> &
+  MetaOptions & {
     /**
      * The earliest start, as a `Date` or epoch milliseconds. A time in the past means now. Not with `delayMs` or
      * `runAtMs`.
@@ -35,7 +43,7 @@ export type JobOptions = Omit<NewJob, 'queue' | 'name' | 'payload'> &
  * The job options that a queue can preset. Start times can only be set for each job.
  * @interface
  */
-export type JobDefaults = Pick<NewJob, 'priority' | 'maxAttempts' | 'backoff' | 'timeoutMs'> & RetryForOption;
+export type JobDefaults = Pick<JobOptions, PresetOption>;
 
 /** One entry of `enqueueMany`. */
 export type JobToEnqueue<Jobs extends object> = {
@@ -46,14 +54,14 @@ export type JobToEnqueue<Jobs extends object> = {
 export type AnyJobToEnqueue = { readonly name: string; readonly payload: unknown } & JobOptions;
 
 /** A record, so that the compiler checks that no option is missing. */
-const OPTIONS: Record<keyof JobOptions, true> = {
+const OPTIONS: Record<keyof JobOptions, unknown> = {
   priority: true,
   delayMs: true,
   runAt: true,
   runAtMs: true,
   expiresInMs: true,
   maxAttempts: true,
-  retryForMs: true,
+  ...META_OPTIONS,
   backoff: true,
   timeoutMs: true,
   headers: true,
@@ -62,27 +70,24 @@ const OPTIONS: Record<keyof JobOptions, true> = {
   cost: true,
 };
 
-const PRESETS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs', 'retryForMs'] as const;
-
 /**
- * Adds the options to a job, falling back to the queue's defaults. An option that is `undefined` counts as absent, so
+ * Adds the options to a job, without defaults. An option that is `undefined` counts as absent, so
  * `{ maxAttempts: order.maxAttempts }` keeps the default. So does a `priority` or `backoff` of `null`.
  *
  * Properties are copied one by one, because conditional spreads would allocate an object for each option.
+ * @throws InvalidJobError for an option that the store cannot check
  */
-export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: JobDefaults = NOTHING): NewJob {
+export function jobWith(job: JobHead, options?: JobOptions): NewJob {
   const made: Writable<NewJob> = job;
-  const { maxAttempts = defaults.maxAttempts, timeoutMs = defaults.timeoutMs } = options;
-  const priority = options.priority ?? defaults.priority ?? undefined;
-  const backoff = options.backoff ?? defaults.backoff ?? undefined;
+  if (options === undefined) return made;
+  const { maxAttempts, timeoutMs, delayMs, runAt, runAtMs, expiresInMs, headers, dedupe, group, cost } = options;
+  const priority = options.priority ?? undefined;
+  const backoff = options.backoff ?? undefined;
+  const meta = metaOptionsOf(options);
   if (priority !== undefined) made.priority = priority;
   if (maxAttempts !== undefined) made.maxAttempts = maxAttempts;
   if (backoff !== undefined) made.backoff = backoff;
   if (timeoutMs !== undefined) made.timeoutMs = timeoutMs;
-  if (options === NOTHING && !defaults.retryForMs) return made;
-  const hasRetryFor = options.retryForMs !== undefined || defaults.retryForMs !== undefined;
-  const headers = hasRetryFor ? headersOf(options, defaults) : options.headers;
-  const { delayMs, runAt, runAtMs, expiresInMs, dedupe, group, cost } = options;
   if (delayMs !== undefined) made.delayMs = notNegative(delayMs);
   if (runAt !== undefined) made.runAtMs = notNegative(Number(runAt));
   if (runAtMs !== undefined) made.runAtMs = runAtMs;
@@ -91,24 +96,10 @@ export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: J
   if (dedupe !== undefined) made.dedupe = dedupe;
   if (group !== undefined) made.group = group;
   if (cost !== undefined) made.cost = cost;
+  if (meta === undefined) return made;
+  checkMetaOptions(meta, 0);
+  made.meta = meta;
   return made;
-}
-
-/** Adds `retryForMs` to the headers. Invalid headers are left for the store to reject. */
-function headersOf({ headers, retryForMs: own }: JobOptions, defaults: JobDefaults): JobHeaders | undefined {
-  // The options may be a job that `jobWith` has made, whose own value is already a header.
-  const hasOwn = own !== undefined || headers?.[RETRY_FOR_HEADER] !== undefined;
-  const retryForMs = hasOwn ? own : (defaults.retryForMs ?? undefined);
-  if (retryForMs === undefined) return headers;
-  checkRetryFor(retryForMs);
-  if (headers === undefined) return { [RETRY_FOR_HEADER]: String(retryForMs) };
-  const isValid = typeof headers === 'object' && headers !== null && !Array.isArray(headers);
-  return isValid ? { ...headers, [RETRY_FOR_HEADER]: String(retryForMs) } : headers;
-}
-
-function checkRetryFor(ms: number | null, index = 0): void {
-  const problem = retryForProblem(ms);
-  if (problem !== undefined) throw new InvalidJobError(index, 'retryForMs', problem);
 }
 
 /** A start in the past means now. Anything that is not a finite number is left for the store to reject. */
@@ -117,8 +108,6 @@ export function notNegative(ms: number): number {
 }
 
 type JobHead = Pick<NewJob, 'queue' | 'name' | 'payload'>;
-
-const NOTHING: JobOptions & JobDefaults = {};
 
 /**
  * Extracts the options that apply to the call rather than the job. Returns `undefined` in the common case that there
@@ -140,7 +129,7 @@ export const ENTRY_KEYS: ReadonlySet<string> = new Set(['name', 'payload']);
 
 /**
  * Checks what the store cannot: the names of the options, because a misspelled one would run a job now instead of
- * tomorrow, and `runAt` and `retryForMs`, which reach the store in another form.
+ * tomorrow, and `runAt` and the options in `JobMeta`, which reach the store in another form.
  * @param unlisted An option that the caller rejects, and that the error must therefore not suggest.
  * @throws InvalidJobError naming the option
  */
@@ -159,7 +148,14 @@ export function checkJobOptions(
     throw new InvalidJobError(index, `option ${name}`, unknownOption(name, valid));
   }
   if (options.runAt !== undefined) checkRunAt(options, index);
-  if (options.retryForMs !== undefined) checkRetryFor(options.retryForMs, index);
+  checkMetaOptions(options, index);
+}
+
+function checkMetaOptions(options: MetaOptions, index: number): void {
+  for (const name of META_OPTION_NAMES) {
+    const problem = options[name] === undefined ? undefined : META_OPTIONS[name](options[name]);
+    if (problem !== undefined) throw new InvalidJobError(index, name, problem);
+  }
 }
 
 function checkRunAt({ runAt, runAtMs, delayMs }: JobOptions, index: number): void {
@@ -173,7 +169,7 @@ function checkRunAt({ runAt, runAtMs, delayMs }: JobOptions, index: number): voi
 
 /** Copies defaults into a plain object. They may be an instance of a class with getters, which a spread would miss. */
 export function plainDefaults(defaults: JobDefaults | undefined): JobDefaults {
-  const given = PRESETS.map((name) => [name, defaults?.[name]]).filter(([, value]) => value !== undefined);
+  const given = PRESET_OPTIONS.map((name) => [name, defaults?.[name]]).filter(([, value]) => value !== undefined);
   return { ...defaults, ...Object.fromEntries(given) };
 }
 
@@ -183,11 +179,15 @@ export function plainDefaults(defaults: JobDefaults | undefined): JobDefaults {
  */
 export function checkDefaults(queue: string, defaults: JobDefaults): void {
   if (typeof defaults !== 'object' || defaults === null || Array.isArray(defaults)) {
-    throw new InvalidDefaultsError(queue, 'they', mustBe(`an object with any of ${PRESETS.join(', ')}`, defaults));
+    throw new InvalidDefaultsError(
+      queue,
+      'they',
+      mustBe(`an object with any of ${PRESET_OPTIONS.join(', ')}`, defaults),
+    );
   }
-  const unknown = Object.keys(defaults).find((name) => !PRESETS.some((preset) => preset === name));
+  const unknown = Object.keys(defaults).find((name) => !PRESET_OPTIONS.some((preset) => preset === name));
   if (unknown !== undefined) {
-    throw new InvalidDefaultsError(queue, unknown, unknownOption(unknown, PRESETS));
+    throw new InvalidDefaultsError(queue, unknown, unknownOption(unknown, PRESET_OPTIONS));
   }
   try {
     checkedNewJob(jobWith({ queue, name: 'any', payload: '' }, defaults));

@@ -9,7 +9,7 @@ import {
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type JobDefaults, type JobOptions, jobWith } from '../job-options/job-options.js';
-import { completeJob } from '../queue-settings/rules/job-defaults.js';
+import { completeJob, withDefaults } from '../queue-settings/rules/job-defaults.js';
 import { comparablePayload, draftedForms } from '../queue-settings/rules/passed-jobs.js';
 import type { RuleFollower } from '../queue-settings/rules/rule-table.js';
 import { followRules } from '../queue-settings/rules/start-rule-follower.js';
@@ -93,18 +93,14 @@ export class JobWriter<Transaction> {
   }
 
   #passed(job: NewJob, value: unknown): NewJob {
-    return this.ownCodec === undefined ? job : changed(job, comparablePayload(this.ownCodec, value, job.payload));
+    return this.ownCodec === undefined
+      ? job
+      : withDefaults(job, comparablePayload(this.ownCodec, value, job.payload), undefined);
   }
 
   #legacy(job: NewJob): NewJob {
-    return changed(job, job.payload, this.#ownDefaults ?? this.rules.current.declared.rootDefaults);
+    return withDefaults(job, job.payload, this.#ownDefaults ?? this.rules.current.declared.rootDefaults);
   }
-}
-
-/** Returns the same object if there is nothing to apply. */
-function changed(job: NewJob, payload: Payload, defaults?: JobDefaults): NewJob {
-  if (payload === job.payload && defaults === undefined) return job;
-  return jobWith({ queue: job.queue, name: job.name, payload }, job, defaults);
 }
 
 /** The caller may reuse its buffer and options while the job waits. An invalid job is left for the store to reject. */

@@ -5,6 +5,7 @@ import {
   matchesDuration,
   matchesRelations,
   payloadHas,
+  readJobFacts,
   realTime,
   TextSearch,
 } from '@holdfast/contract/internal';
@@ -153,7 +154,7 @@ export function rowMatcher(filter: JobFilter, rows: RowReader): (row: SearchRow)
 function hasRelations(row: SearchRow, filter: JobFilter): boolean {
   const headers = row.headers ? headersOf(row.headers) : undefined;
   return matchesRelations(
-    { noticeTag: row.notice_tag, headers, lastWorker: row.last_worker, dedupeKey: row.dedupe_key },
+    { noticeTag: row.notice_tag, ...readJobFacts(0, headers), lastWorker: row.last_worker, dedupeKey: row.dedupe_key },
     filter,
   );
 }

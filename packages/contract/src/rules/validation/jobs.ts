@@ -1,10 +1,12 @@
 import { typeOnly } from '../../described-value.js';
 import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { Backoff, BackoffOptions, Dedupe, JobHeaders, NewJob, Payload } from '../../job.js';
+import type { JobMeta } from '../../job-meta.js';
 import { integerRange, type JobLabel, jobLabel, mustBe, oneOf, unknownOption } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
-import { OPTIONS_HEADER, OPTIONS_HEADER_LENGTH_MAX } from '../options-header.js';
-import { bytesBeyond, nameProblem, payloadProblem, textProblem, tooLarge } from './text.js';
+import { RESERVED_HEADERS } from '../earlier-releases/meta-headers.js';
+import { LEVELS_MAX, levelsToStore } from '../option-levels.js';
+import { bytesBeyond, jsonObjectProblem, nameProblem, payloadProblem, textProblem, tooLarge } from './text.js';
 
 /** Defaults for the options of `NewJob`. */
 export const DEFAULT_PRIORITY = 0;
@@ -41,7 +43,7 @@ const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', ...DEDUPE_TERMS] s
 const CONFLICTS: readonly CheckedDedupe['onConflict'][] = ['keep', 'replace', 'runOnceMore', 'debounce'];
 
 /** Optional job fields that are passed on to the worker with the payload. */
-export type JobExtras = Pick<NewJob, 'timeoutMs' | 'headers'>;
+export type JobExtras = Pick<NewJob, 'timeoutMs' | 'headers' | 'meta'>;
 
 /** A `JobShape` before the backoff defaults are applied. */
 export type JobShapeOptions = Omit<JobShape, 'backoff'> & { readonly backoff: BackoffOptions };
@@ -81,10 +83,8 @@ function headerBytes(jobs: readonly NewJob[]): number {
   let bytes = 0;
   for (const job of jobs) {
     if (typeof job?.headers !== 'object' || job.headers === null) continue;
-    for (const [name, value] of Object.entries(job.headers)) {
-      const length = typeof value === 'string' ? value.length : 0;
-      if (name !== OPTIONS_HEADER || length > OPTIONS_HEADER_LENGTH_MAX) bytes += 3 * (name.length + length);
-    }
+    for (const [name, value] of Object.entries(job.headers))
+      bytes += 3 * (name.length + (typeof value === 'string' ? value.length : 0));
   }
   return bytes;
 }
@@ -136,16 +136,30 @@ export function checkExpiry(expiresInMs: number, delayMs: number | undefined, in
 }
 
 /**
- * Validates the timeout and headers. Returns a defensive copy, or `undefined` if the job has neither.
+ * Validates the timeout, headers and meta. Returns a defensive copy, or `undefined` if the job has none of them.
  * @throws InvalidJobError
  */
-export function checkedExtras(job: Pick<NewJob, 'timeoutMs' | 'headers'>, index: number): JobExtras | undefined {
-  if (job.timeoutMs === undefined && job.headers === undefined) return undefined;
+export function checkedExtras(job: JobExtras, index: number): JobExtras | undefined {
+  if (job.timeoutMs === undefined && job.headers === undefined && job.meta === undefined) return undefined;
   const timeoutMs =
     job.timeoutMs === undefined ? undefined : checkedMs(index, 'timeoutMs', job.timeoutMs, 1, LIMITS.timeoutMsMax);
   const headers = job.headers === undefined ? undefined : checkedHeaders(job.headers, index);
-  if (headers === undefined) return timeoutMs === undefined ? undefined : { timeoutMs };
-  return timeoutMs === undefined ? { headers } : { timeoutMs, headers };
+  const meta = job.meta === undefined ? undefined : checkedMeta(job.meta, index);
+  if (headers === undefined && meta === undefined) return timeoutMs === undefined ? undefined : { timeoutMs };
+  return { ...(timeoutMs !== undefined && { timeoutMs }), ...(headers && { headers }), ...(meta && { meta }) };
+}
+
+function checkedMeta(meta: JobMeta, index: number): JobMeta | undefined {
+  const problem = jsonObjectProblem(meta, LIMITS.metaBytesMax);
+  if (problem !== undefined) throw new InvalidJobError(index, 'meta', problem);
+  const text = JSON.stringify(meta);
+  return text === '{}' ? undefined : JSON.parse(text);
+}
+
+/** Returns the levels to store. @throws InvalidJobError */
+export function checkedLevels(job: NewJob, index: number): number {
+  if (job.levels !== undefined) checkInteger(index, 'levels', job.levels, 0, LEVELS_MAX);
+  return levelsToStore(job);
 }
 
 /**
@@ -217,6 +231,8 @@ function checkedHeaders(headers: JobHeaders, index: number): JobHeaders | undefi
   for (const [name, value] of entries) {
     checkName(index, 'headers: a name', name, LIMITS.headerNameBytesMax);
     const field = `headers.${name}`;
+    if (RESERVED_HEADERS.has(name))
+      throw new InvalidJobError(index, field, 'has a name that Holdfast reserves; remove or rename the header');
     if (typeof value !== 'string') throw new InvalidJobError(index, field, mustBe('a string', typeOnly(value)));
     const problem = textProblem(value, LIMITS.headersBytesMax);
     if (problem !== undefined) throw new InvalidJobError(index, field, problem);

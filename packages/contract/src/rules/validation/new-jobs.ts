@@ -5,6 +5,7 @@ import {
   checkExpiry,
   checkedDedupe,
   checkedExtras,
+  checkedLevels,
   checkedShape,
   checkGroupAndCost,
   checkJobObject,
@@ -20,6 +21,7 @@ import {
 /** A valid job, with defaults applied and times rounded up to whole milliseconds. Only its payload is not a copy. */
 interface CheckedNewJob {
   readonly shape: JobShape;
+  readonly levels: number;
   readonly payload: Payload;
   readonly delayMs: number | undefined;
   readonly runAtMs: number | undefined;
@@ -53,6 +55,7 @@ export function checkedNewJob(job: NewJob, index = 0): CheckedNewJob {
   checkGroupAndCost({ group, cost }, index);
   return {
     shape,
+    levels: checkedLevels(job, index),
     payload,
     delayMs: wholeMs(delayMs),
     runAtMs: wholeMs(runAtMs),

@@ -1,10 +1,13 @@
 import { inWords } from '../../described-value.js';
 import { InvalidArgumentError } from '../../errors.js';
 import type { LogLine } from '../../job.js';
+import type { RunMeta } from '../../job-meta.js';
 import type { NoteItem } from '../../job-store.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { cutText } from '../truncate.js';
 import { checkInteger, checkTextOrEmpty } from './calls.js';
+import { invalidArgument } from './subject.js';
+import { jsonObjectProblem } from './text.js';
 
 /** A validated progress and log update for an attempt. */
 export interface CheckedNote {
@@ -14,6 +17,8 @@ export interface CheckedNote {
   readonly lines: readonly LogLine[];
   /** The number of lines that belong to this update but were dropped from `lines`. */
   readonly droppedLines: number;
+  /** Absent if the job's stays unchanged. */
+  readonly runMeta?: RunMeta;
 }
 
 /** The count of dropped lines saturates at this value. */
@@ -23,7 +28,8 @@ const DROPPED_MAX = 0xffff_ffff;
  * Returns a validated copy. Long lines are truncated rather than rejected, because logging must not fail a job.
  * @throws InvalidArgumentError
  */
-export function checkedNote(index: number, { progress, lines = [], droppedLines = 0 }: NoteItem): CheckedNote {
+export function checkedNote(index: number, item: NoteItem): CheckedNote {
+  const { progress, lines = [], droppedLines = 0, runMeta } = item;
   const argument = `note[${index}]`;
   if (progress !== undefined) checkProgress(`${argument}.progress`, progress);
   if (!Array.isArray(lines)) throw new InvalidArgumentError(`${argument}.lines`, lines, 'an array of lines');
@@ -31,7 +37,14 @@ export function checkedNote(index: number, { progress, lines = [], droppedLines 
   const last = lines.slice(-LIMITS.logLinesMax).map((line, at) => checkedLine(`${argument}.lines[${at}]`, line));
   const kept = new LineAllowance().take(last);
   const dropped = droppedLines + lines.length - kept.length;
-  return { progress, lines: kept, droppedLines: Math.min(dropped, DROPPED_MAX) };
+  const note = { progress, lines: kept, droppedLines: Math.min(dropped, DROPPED_MAX) };
+  return runMeta === undefined ? note : { ...note, runMeta: checkedRunMeta(`${argument}.runMeta`, runMeta) };
+}
+
+function checkedRunMeta(argument: string, runMeta: RunMeta): RunMeta {
+  const problem = jsonObjectProblem(runMeta, LIMITS.runMetaBytesMax);
+  if (problem !== undefined) throw invalidArgument(argument, problem);
+  return JSON.parse(JSON.stringify(runMeta));
 }
 
 /** The budget of log lines and bytes for one job. Lines are taken from newest to oldest, until one does not fit. */

@@ -3,8 +3,9 @@ import { InvalidArgumentError } from '../../errors.js';
 import type { Backoff, NewJob } from '../../job.js';
 import type { AckOptions, EnqueueOptions, PassedJob } from '../../job-store.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
+import { sourceHeaders } from '../earlier-releases/meta-headers.js';
+import { metaOptionsOf } from '../job-meta.js';
 import { DEFAULT_COST } from '../limiting/limits-in-force.js';
-import { retryForMsOf, visibleHeaders } from '../options-header.js';
 import { checkText } from './calls.js';
 import { checkedDedupe, checkedShape } from './jobs.js';
 
@@ -66,8 +67,7 @@ export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): 
 }
 
 /**
- * Hashes the validated jobs of an enqueue call to 16 bytes, in hexadecimal. Trace headers and the options header are
- * ignored.
+ * Hashes the validated jobs of an enqueue call to 16 bytes, in hexadecimal. Trace headers and levels are ignored.
  *
  * Fingerprints are persisted, so a new job option must not change the hash of jobs that do not use it.
  * @param asPassed See `StoreEnqueueOptions`.
@@ -133,11 +133,10 @@ function isSameShape(one: GivenShape, other: GivenShape): boolean {
 /** The rest of the terms, up to the closing brace. `JSON.stringify` omits undefined values. */
 function ownTermsOf(job: NewJob, passed: PassedJob, index: number): string {
   const { timeoutMs } = passed;
-  const retryForMs = retryForMsOf(passed) ?? undefined;
+  const options = metaOptionsOf(passed.meta);
   const { delayMs, runAtMs, expiresInMs, group, cost } = job;
-  const headers = visibleHeaders(job);
-  const anyTerm =
-    delayMs ?? runAtMs ?? expiresInMs ?? timeoutMs ?? retryForMs ?? headers ?? job.dedupe ?? group ?? cost;
+  const headers = job.meta === undefined ? job.headers : { ...job.headers, ...sourceHeaders(job.meta) };
+  const anyTerm = delayMs ?? runAtMs ?? expiresInMs ?? timeoutMs ?? options ?? headers ?? job.dedupe ?? group ?? cost;
   if (anyTerm === undefined) return NO_TERMS;
   const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
   const asked = Object.entries(headers ?? {}).filter(([header]) => !TRACE_HEADER.test(header));
@@ -153,7 +152,7 @@ function ownTermsOf(job: NewJob, passed: PassedJob, index: number): string {
     until: dedupe?.until,
     group,
     cost: cost === DEFAULT_COST ? undefined : cost,
-    retryForMs,
+    ...Object.fromEntries(Object.entries(options ?? {}).filter(([, value]) => value !== null)),
   });
   return terms === '{}' ? NO_TERMS : `,${terms.slice(1)}`;
 }

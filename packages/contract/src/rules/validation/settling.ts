@@ -1,12 +1,13 @@
 import { describedValue } from '../../described-value.js';
 import { InvalidArgumentError } from '../../errors.js';
-import type { JobError } from '../../job.js';
+import type { ErrorDetails, JobError } from '../../job-error.js';
 import type { AckItem, FailItem, LeaseRef } from '../../job-store.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
+import { detailsOf } from '../error-details.js';
 import { cutText } from '../truncate.js';
 import { checkedMs, checkItems } from './calls.js';
 import { invalidArgument } from './subject.js';
-import { bytesBeyond, payloadProblem } from './text.js';
+import { bytesBeyond, jsonObjectProblem, payloadProblem } from './text.js';
 
 /** Checks the limits on the number of items and the total size of the results in one ack call. */
 export function checkAck(items: readonly AckItem[]): void {
@@ -49,7 +50,15 @@ export function shortened(error: JobError): JobError {
     class: cutText(textOf(error?.class), LIMITS.errorClassBytesMax),
     message: cutText(textOf(error?.message), LIMITS.errorMessageBytesMax),
     ...(stack === undefined || stack === '' ? {} : { stack: cutText(textOf(stack), LIMITS.errorStackBytesMax) }),
+    ...(typeof error === 'object' && error !== null && storableDetails(detailsOf(error))),
   };
+}
+
+/** Only the names of steps can be long. */
+function storableDetails(details: ErrorDetails): ErrorDetails {
+  const { steps: _, ...others } = details;
+  const kept = [details, others].find((one) => jsonObjectProblem(one, LIMITS.errorDetailsBytesMax) === undefined);
+  return JSON.parse(JSON.stringify(kept ?? {}));
 }
 
 function textOf(value: unknown): string {

@@ -60,3 +60,14 @@ export function payloadBytes(payloads: readonly (Payload | undefined)[]): number
     bytes += typeof payload === 'string' ? Buffer.byteLength(payload) : (payload?.length ?? 0);
   return bytes;
 }
+
+/** Returns what keeps a value from being stored as a JSON object, or `undefined` if nothing does. */
+export function jsonObjectProblem(value: unknown, bytesMax: number): string | undefined {
+  try {
+    const text = JSON.stringify(value);
+    if (text.startsWith('{')) return textProblem(text, bytesMax);
+  } catch {
+    // It is circular, has a BigInt, or is not JSON at all.
+  }
+  return mustBe('an object that can be written as JSON', typeOnly(value));
+}

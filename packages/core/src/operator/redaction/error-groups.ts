@@ -11,11 +11,11 @@ import type {
   ShownDeadGroup,
 } from '@holdfast/contract';
 import {
-  codesOfStack,
   codesSuffix,
   containsText,
   cutText,
   type ErrorKind,
+  errorCodesOf,
   errorKind,
   errorKindAs,
   errorSummary,
@@ -141,7 +141,7 @@ export class ErrorGroups {
     const line = cutText(summary, EXAMPLE_BYTES_MAX);
     const example = {
       id: job.id,
-      message: line + codesSuffix(line, codesOfStack(error.stack ?? '')) + stepsSuffix(line, stepsOfError(error)),
+      message: line + codesSuffix(line, errorCodesOf(error)) + stepsSuffix(line, stepsOfError(error)),
       representative: !isMixed(group, lastErrorOf(job)),
     };
     const causedBy = await this.#causeOf(job);

@@ -22,7 +22,6 @@ import {
   scheduleOfHeaders,
   withVisibleHeaders,
 } from '@holdfast/contract/internal';
-import { chunkSizeOf } from '../../errors/job-error.js';
 import { retryLimitOf } from '../../errors/retry-notes.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { readRunningSteps } from '../../history/current-work.js';
@@ -204,7 +203,7 @@ function shown(stored: JobDetail, { job, payloadRedacted, resultRedacted }: Reda
     ...rest,
     ...(retryLimit && { retryLimit }),
     attemptLog: job.attemptLog.map((attempt) => {
-      const chunkSize = attempt.error && chunkSizeOf(attempt.error);
+      const chunkSize = attempt.error?.chunkSize;
       return chunkSize === undefined ? attempt : { ...attempt, chunkSize };
     }),
     payload: { ...payloadText(payload), ...mark(payloadRedacted) },

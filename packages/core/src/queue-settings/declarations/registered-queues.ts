@@ -8,7 +8,7 @@ import type { JobDefaults } from '../../job-options/job-options.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { queuePartOf } from '../rules/job-defaults.js';
 import type { PublishedRules } from '../rules/published-rules.js';
-import { declaredRules, syncRules, withAmbiguousOptions } from '../rules/rule-table.js';
+import { declaredRules, syncRules } from '../rules/rule-table.js';
 import { type Announcement, latestFirst } from './announcements.js';
 
 export interface QueueRegistration {
@@ -48,7 +48,6 @@ export function publishRegistrations(
     if (!('defaults' in change)) warnOfIgnoredRoot(store, queue, stored.defaults);
     return {
       isRegistered: true,
-      ...(isProcessed && withAmbiguousOptions(store, stored)),
       ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }),
       ...change,
     };

@@ -11,8 +11,6 @@ import { type CodecFields, codecFields, profileIn } from './published-codec.js';
 export interface PublishedRules {
   readonly codec?: CodecProfile | undefined;
   readonly defaults?: JobDefaults | undefined;
-  /** See `declareAmbiguousOptions`. */
-  readonly ambiguousOptions?: readonly string[];
   /** Whether an application has registered the queue. */
   readonly isRegistered?: boolean;
   /** Whether each part comes from a process that does not run the queue's jobs. */
@@ -70,7 +68,7 @@ function rulesIn({ format, id, readsJson, custom, defaults, queueDefaults, ...re
 }
 
 function stringify(rules: PublishedRules, { format, id, readsJson, custom }: CodecFields): string {
-  const { defaults, ambiguousOptions, isRegistered, isProducerCodec, isProducerDefaults } = rules;
+  const { defaults, isRegistered, isProducerCodec, isProducerDefaults } = rules;
   const queueDefaults = queuePartOf(defaults);
   return JSON.stringify({
     format,
@@ -79,7 +77,6 @@ function stringify(rules: PublishedRules, { format, id, readsJson, custom }: Cod
     custom,
     defaults,
     queueDefaults,
-    ambiguousOptions,
     isRegistered,
     isProducerCodec,
     isProducerDefaults,

@@ -1,11 +1,11 @@
 import { InvalidArgumentError, InvalidJobError, type NewJob, type Payload } from '@holdfast/contract';
-import { describedValue, isExplicit } from '@holdfast/contract/internal';
+import { describedValue } from '@holdfast/contract/internal';
 import { BUILT_IN_CODECS, type CodecProfile, convertsJson, mayBeSame, profileOf } from '../../codecs/codec-profile.js';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import { isJson, mayHaveEncoded, readsDifferently } from '../../codecs/payload-checks.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
-import { type JobDefaults, jobWith } from '../../job-options/job-options.js';
+import type { JobDefaults } from '../../job-options/job-options.js';
 import { completeJob, mergedDefaults } from './job-defaults.js';
 import type { PublishedRules } from './published-rules.js';
 
@@ -45,7 +45,6 @@ export class QueueRules {
   /** For a `Queue` that was given no codec. It keeps to JSON unless the queue stores something else. */
   readonly followedCodec: PayloadCodec;
   readonly defaults: JobDefaults | undefined;
-  readonly ambiguousOptions: readonly string[];
   readonly isRegistered: boolean;
   readonly declared: DeclaredRules;
   readonly #ownCodec: PayloadCodec | undefined;
@@ -67,7 +66,6 @@ export class QueueRules {
     this.followedCodec = profile && convertsJson(profile) ? (this.localCodec ?? this.#substitute()) : defaultCodec;
     this.defaults =
       declared.defaults ?? (rootDefaults ? mergedDefaults(rootDefaults, published.defaults) : published.defaults);
-    this.ambiguousOptions = published.ambiguousOptions ?? [];
     this.isRegistered = published.isRegistered ?? false;
     this.declared = declared;
     this.#ownCodec = codec;
@@ -100,10 +98,11 @@ export class QueueRules {
     keptExpiryMs?: number,
     form: PayloadForm = wasStored ? 'stored' : 'plain',
   ): Promise<NewJob> {
-    const { queue, name } = job;
-    const isRich = this.profile?.format === 'rich' && isExplicit(job, 'richCodec');
+    const { name } = job;
+    const isRich = this.profile?.format === 'rich' && job.meta?.codec === 'rich';
     const payload = await this.storedPayload(name, job.payload, isRich && form === 'plain' ? 'stored' : form);
-    return completeJob(jobWith({ queue, name, payload }, job), payload, this, { wasStored, keptExpiryMs });
+    const meta = keptExpiryMs === undefined ? job.meta : { ...job.meta, expiresInMs: keptExpiryMs };
+    return completeJob(meta === undefined ? job : { ...job, meta }, payload, this, {});
   }
 
   /**

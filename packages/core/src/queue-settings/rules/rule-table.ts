@@ -3,7 +3,6 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Clock, JobStore } from '@holdfast/contract';
 import {
-  DEFAULT_MAX_ATTEMPTS,
   describedValue,
   heldCallsOf,
   perStore,
@@ -16,7 +15,6 @@ import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { LruMap } from '../../runtime/lru-map.js';
 import { warnOnce } from '../../runtime/warn-once.js';
-import { ambiguousAttempts } from './job-defaults.js';
 import { type PublishedRules, type RuleChange, syncPublished } from './published-rules.js';
 import { type DeclaredRules, QueueRules } from './queue-rules.js';
 
@@ -45,22 +43,6 @@ interface KnownRules {
 
 const declaredOn = perStore(() => new LruMap<string, DeclaredRules>(QUEUES_MAX));
 const knownOn = perStore(() => new LruMap<string, KnownRules>(QUEUES_MAX));
-/** By default, every worker limits the retries of the jobs that have not chosen their number of attempts. */
-const ambiguousOn = perStore(() => new Set([ambiguousAttempts(DEFAULT_MAX_ATTEMPTS)]));
-
-/**
- * Declares the options in which this application's workers could mistake a job's own value for a default. Producers
- * record the origin of only these, because a header makes every job slower. Call it before any queue is used.
- */
-export function declareAmbiguousOptions(store: object, options: readonly string[]): void {
-  for (const option of options) ambiguousOn(store).add(option);
-}
-
-/** Adds those options to the published ones. None is removed, because another worker may depend on it. */
-export function withAmbiguousOptions(store: object, published: PublishedRules = {}): PublishedRules {
-  const ambiguousOptions = [...new Set([...(published.ambiguousOptions ?? []), ...ambiguousOn(store)])];
-  return { ...published, ambiguousOptions };
-}
 
 /** Adds to the rules of a queue in this process. A part that is `undefined` stays as it is. */
 export function declareRules(store: object, queue: string, rules: DeclaredRules): void {
@@ -88,7 +70,7 @@ export async function syncRules(store: JobStore, queues: readonly string[], chan
 /** Publishes the rules of a worker, which replace any others. */
 export function publishRules(store: JobStore, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
   return syncRules(store, [queue], (stored) => ({
-    ...withAmbiguousOptions(store, stored),
+    ...stored,
     ...(codec && { codec: profileOf(codec), isProducerCodec: false }),
     ...(defaults && { defaults, isProducerDefaults: false }),
   }));
@@ -241,5 +223,5 @@ function knownRules(store: object, queue: string): KnownRules {
 
 function rulesOf(store: object, queue: string, published: PublishedRules | undefined): QueueRules {
   const warn = (message: string): void => warnOnce(store, 'codec', message);
-  return new QueueRules(queue, declaredRules(store, queue), withAmbiguousOptions(store, published), warn);
+  return new QueueRules(queue, declaredRules(store, queue), published, warn);
 }

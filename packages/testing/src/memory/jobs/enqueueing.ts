@@ -1,7 +1,7 @@
 /** The transitions that store new jobs. The jobs must already be validated. */
 import type { ActionOrigin, CommitJob, Enqueued, NewJob, Payload } from '@holdfast/contract';
 import { checkedNewJob } from '@holdfast/contract/internal';
-import { type CheckedDedupe, checkedDedupe, DEFAULT_COST } from '@holdfast/contract/rules';
+import { type CheckedDedupe, checkedDedupe, DEFAULT_COST, metaOfClone } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
 import type { JobTable } from './job-table.js';
 import type { Instant, MemoryJob } from './memory-job.js';
@@ -35,8 +35,15 @@ export function clone(
   { actor, reason }: ActionOrigin,
   { wallMs }: Instant,
 ): Enqueued {
-  const { shape, extras, group, cost } = origin;
-  const copy = { ...shape, ...extras, ...(group === undefined ? {} : { group }), cost };
+  const { shape, levels, extras, group, cost } = origin;
+  const copy = {
+    ...shape,
+    levels,
+    ...extras,
+    meta: metaOfClone(extras.meta) ?? {},
+    ...(group === undefined ? {} : { group }),
+    cost,
+  };
   const job: MemoryJob = {
     ...createJob(table, { ...copy, payload: payload ?? origin.payload }, wallMs),
     clonedFrom: origin.id,
@@ -63,7 +70,7 @@ function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number
 }
 
 function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: MemoryJob): MemoryJob {
-  const { shape, extras = {}, dedupe, group, cost = DEFAULT_COST, expiresInMs } = checkedNewJob(newJob);
+  const { shape, levels, extras = {}, dedupe, group, cost = DEFAULT_COST, expiresInMs } = checkedNewJob(newJob);
   const number = replaced?.number ?? table.nextNumber();
   const sinceMs = replaced?.debouncedSinceMs ?? wallMs;
   const requestedMs = startOf(newJob, wallMs);
@@ -73,6 +80,7 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
     id: `${table.tag}-${number}`,
     number,
     shape,
+    levels,
     payload: copyOf(newJob.payload),
     extras,
     ...(group === undefined ? {} : { group }),

@@ -69,6 +69,7 @@ function redrive(table: JobTable, job: MemoryJob, wallMs: number): void {
   delete job.endedNumber;
   if (job.isDebounced) job.holdsKey = true;
   job.attempts = 0;
+  delete job.runMeta;
   job.runAtMs = wallMs;
   job.rankAtMs = table.undelayedRank(wallMs);
   job.waits = false;

@@ -13,7 +13,14 @@ import type {
   SettleResult,
 } from '@holdfast/contract';
 import { isGatewayClient } from '@holdfast/contract/internal';
-import { backoffMs, type CheckedClaim, type CheckedNote, LineAllowance } from '@holdfast/contract/rules';
+import {
+  backoffMs,
+  type CheckedClaim,
+  type CheckedNote,
+  LineAllowance,
+  levelsField,
+  ofLastAttempt,
+} from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
 import { eventFields } from './job-fields.js';
 import type { JobTable } from './job-table.js';
@@ -60,6 +67,8 @@ export function lease(
     ...(group === undefined ? {} : { group }),
     ...(noticeTag === undefined ? {} : { noticeTag }),
     ...structuredClone(extras),
+    ...levelsField(job.levels),
+    ...(job.runMeta && { runMeta: structuredClone(job.runMeta) }),
   };
 }
 
@@ -107,6 +116,9 @@ export function extend(table: JobTable, ref: LeaseRef, leaseMs: number, { monoto
 export function note(table: JobTable, ref: LeaseRef, checked: CheckedNote): SettleResult {
   return settle(table, ref, (job) => {
     job.attemptLog = withNote(job.attemptLog, checked);
+    if (checked.runMeta === undefined) return;
+    if (Object.keys(checked.runMeta).length === 0) delete job.runMeta;
+    else job.runMeta = checked.runMeta;
   });
 }
 
@@ -121,7 +133,7 @@ export function endAttempt(
   table: JobTable,
   job: LiveJob,
   ending: Ending,
-  error: JobError,
+  given: JobError,
   then: Retried,
   { wallMs }: Instant,
 ): void {
@@ -130,6 +142,7 @@ export function endAttempt(
   table.totals.failed++;
   table.throughputOf(queue).count('failed', wallMs);
   const isDead = then === 'dead' || (maxAttempts !== null && job.attempts >= maxAttempts);
+  const error = isDead && ending !== 'failed' ? ofLastAttempt(given) : given;
   const { class: name, message } = error;
   const kind = isDead ? 'dead' : 'retried';
   table.emit({ kind, ...eventFields(job), attempt: job.attempts, error: { class: name, message } });

@@ -8,6 +8,7 @@ import type {
   LeaseToken,
   OperatorAction,
   Payload,
+  RunMeta,
 } from '@holdfast/contract';
 import type { CheckedDedupe, JobExtras, JobShape } from '@holdfast/contract/rules';
 
@@ -35,7 +36,9 @@ export interface MemoryJob {
   /** Replaced, not mutated, when the priority or queue changes. */
   shape: JobShape;
   payload: Payload;
+  readonly levels: number;
   extras: JobExtras;
+  runMeta?: RunMeta;
   readonly group?: string;
   /** The sort key within an ordered group. It equals `number` unless a redrive sent the job to the back. */
   position: number;

@@ -51,7 +51,7 @@ function hasContents(job: MemoryJob, filter: JobFilter): boolean {
   return (
     (filter.id === undefined || id.startsWith(filter.id)) &&
     (filter.group === undefined || filter.group === job.group) &&
-    matchesRelations({ noticeTag, headers: extras.headers, lastWorker, dedupeKey: job.dedupe?.key }, filter) &&
+    matchesRelations({ noticeTag, meta: extras.meta, lastWorker, dedupeKey: job.dedupe?.key }, filter) &&
     matchesDuration(summarizeAttempt(attemptLog.at(-1)).durationMs, filter) &&
     attempts >= (filter.attemptsMin ?? 0) &&
     (filter.payload === undefined || payloadHas(payload, filter.payload)) &&

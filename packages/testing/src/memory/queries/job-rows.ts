@@ -1,6 +1,6 @@
 import type { JobDetail, JobRow, LeaseFacts, LeaseRow, Payload } from '@holdfast/contract';
 import { backoffDetail, errorSummary } from '@holdfast/contract/internal';
-import { DEFAULT_COST, payloadBytes } from '@holdfast/contract/rules';
+import { DEFAULT_COST, levelsField, payloadBytes } from '@holdfast/contract/rules';
 import { followedJob } from '../jobs/dedupe-keys.js';
 import { jobsAhead } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
@@ -41,6 +41,8 @@ export function toDetail(table: JobTable, job: MemoryJob, monotonicMs: number): 
     ...toRow(table, job, monotonicMs),
     payload: copyOf(job.payload),
     ...structuredClone(job.extras),
+    ...levelsField(job.levels),
+    ...(job.runMeta && { runMeta: structuredClone(job.runMeta) }),
     ...backoffDetail(job.shape.backoff),
     ...(job.dedupe === undefined ? {} : { dedupeKey: job.dedupe.key }),
     ...(hasBusinessKey(job) && { hasBusinessKey: true }),

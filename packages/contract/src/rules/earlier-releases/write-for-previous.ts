@@ -1,0 +1,61 @@
+/**
+ * What is written only so that processes of release 0.5.0 can run beside this one. Delete this file in the release
+ * after 0.6.0. `read-earlier.ts` stays.
+ */
+import type { JobHeaders, NewJob } from '../../job.js';
+import type { JobError } from '../../job-error.js';
+import type { PresetOption } from '../../job-meta.js';
+import { retryLimitOf } from '../../retry-limits.js';
+import { STORE_LIMITS } from '../bounds.js';
+import { errorCodesOf, listedCodes } from '../error-codes.js';
+import { stepLines } from '../error-steps.js';
+import { BUILT_IN_LEVELS, isOwnLevel, levelOf } from '../option-levels.js';
+import { cutText } from '../truncate.js';
+import { LISTED_OPTIONS, metaHeaders } from './meta-headers.js';
+
+/** The defaults of 0.5.0, with and without its edition. It takes such a value for a default unless a header lists it. */
+const DEFAULT_ATTEMPTS: readonly unknown[] = [5, 20];
+const DEFAULT_BACKOFF_BASE_MS = 1000;
+
+type JobFacts = {
+  readonly [Field in 'maxAttempts' | 'backoff' | 'timeoutMs' | 'headers' | 'meta']?: NewJob[Field] | undefined;
+};
+
+/**
+ * Returns the headers to store with a valid job: its own, and those from which 0.5.0 reads its facts. That release
+ * rejects larger headers, so a job whose own leave no space gets none.
+ */
+export function headersForPrevious(job: JobFacts, levels: number): JobHeaders | undefined {
+  const { headers, meta } = job;
+  if (meta === undefined && levels === BUILT_IN_LEVELS) return headers;
+  const ownOptions = LISTED_OPTIONS.filter(
+    (option) => mayPassForDefault(job, option) && isOwnLevel(levelOf({ levels, timeoutMs: job.timeoutMs }, option)),
+  );
+  if (meta === undefined && ownOptions.length === 0) return headers;
+  const added = metaHeaders(meta ?? {}, ownOptions);
+  const all = { ...added, ...headers };
+  const text = Object.entries(all).flat().join('');
+  return text !== '' && Buffer.byteLength(text) <= STORE_LIMITS.headersBytesMax ? all : headers;
+}
+
+function mayPassForDefault({ maxAttempts, backoff }: JobFacts, option: PresetOption): boolean {
+  if (option === 'maxAttempts') return DEFAULT_ATTEMPTS.includes(maxAttempts);
+  return option !== 'backoff' || (backoff?.kind === 'exponential' && backoff.baseMs === DEFAULT_BACKOFF_BASE_MS);
+}
+
+/** Returns an error for a log that cannot hold details yet, with those that 0.5.0 knows as lines of its stack. */
+export function errorForPrevious(error: JobError): Pick<JobError, 'class' | 'message' | 'stack'> {
+  const { class: name, message, stack, chunkSize, failingSinceMs } = error;
+  const limit = retryLimitOf(error, {});
+  const codes = listedCodes(errorCodesOf(error));
+  const since = failingSinceMs === undefined ? '' : `\nfailing since ${new Date(failingSinceMs).toISOString()}`;
+  const lines = [
+    limit === undefined ? since : `\nnot retried, because ${limit.reason} (${limit.option})`,
+    chunkSize === undefined ? '' : `\nthrown for a whole chunk of ${chunkSize} jobs`,
+    stepLines(error.steps ?? []),
+    codes && `\nerror codes: ${codes}`,
+  ].join('');
+  if (lines === '') return stack === undefined ? { class: name, message } : { class: name, message, stack };
+  const body = cutText(stack ?? '', STORE_LIMITS.errorStackBytesMax - Buffer.byteLength(lines));
+  return { class: name, message, stack: body + lines };
+}
