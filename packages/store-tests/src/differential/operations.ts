@@ -92,7 +92,7 @@ const ERRORS: readonly JobError[] = [
 ];
 const RELATION_FILTERS = [{ flow: 'flow-0' }, { schedule: 'nightly' }, { worker: 'worker' }, { worker: 'waiting' }];
 const DURATION_FILTERS = [{ durationMinMs: 500 }, { durationMaxMs: 1500 }];
-const HEADERS = { trace: 'a', 'holdfast-schedule': '1000 nightly' };
+const HEADERS = { trace: 'a' };
 const PLAN_FILTERS = [
   {},
   { queue: 'a' },

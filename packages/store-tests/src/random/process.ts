@@ -11,7 +11,7 @@ import {
   type StepContext,
   type Worker,
 } from '@holdfast/core';
-import { declareAmbiguousOptions, followerTimeOf, ROOT_DEFAULTS } from '@holdfast/core/internal';
+import { followerTimeOf, ROOT_DEFAULTS } from '@holdfast/core/internal';
 import { VirtualClock } from '@holdfast/testing';
 import { CHUNKED_NAME, LEASE_MS, QUEUES, type Scenario } from './scenario.js';
 import { deferredStore, type PendingCall } from './store-calls.js';
@@ -66,7 +66,6 @@ export class Process {
     const store = deferredStore(connection, onCall, this.#listeners);
     const clock = new VirtualClock({ wallMs: nowMs });
     followerTimeOf(store).clock = clock;
-    if (root !== undefined) declareAmbiguousOptions(store, ['expiresInMs']);
     const begin = async (jobs: readonly Job[], contextOf: (job: Job) => FlowContext) => {
       const { token, defer } = contextOf(jobs[0]!) as StepContext;
       this.handlerCalls.set(token, jobs[0]!.name);

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { type JobStore, RequestMismatchError } from '@holdfast/contract';
-import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { backgroundTasksOf, levelOf } from '@holdfast/contract/internal';
 import { defaultCodec, type PayloadCodec, Queue, richCodec } from '@holdfast/core';
-import { declareAmbiguousOptions, followerTimeOf, publishRules } from '@holdfast/core/internal';
+import { followerTimeOf, publishRules } from '@holdfast/core/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import type { Process } from '../process.js';
@@ -41,9 +41,11 @@ export function codecs(cluster: Cluster): Feature {
     if (!hasRules && strict.includes(codec)) return assert.rejects(enqueue(), /custom codec/);
 
     const { id } = await enqueue();
-    const { payload, maxAttempts, headers } = (await cluster.store.job(id))!;
+    const job = (await cluster.store.job(id))!;
+    const { payload, maxAttempts, headers, meta } = job;
     assert.deepEqual([codec.decode(payload), maxAttempts], [value, defaults.maxAttempts]);
-    assert.deepEqual(headers, { 'holdfast-options': codec === richCodec ? 'maxAttempts,richCodec' : 'maxAttempts' });
+    assert.equal(levelOf(job, 'maxAttempts'), 'queue');
+    assert.deepEqual([meta, headers], [codec === richCodec ? { codec: 'rich' } : undefined, undefined]);
     await deploy(name, codec);
     assert.equal((await enqueue()).id, id, `Repeating ${requestId} stored another job.`);
     await assert.rejects(enqueue('another'), RequestMismatchError);
@@ -59,10 +61,6 @@ export function codecs(cluster: Cluster): Feature {
 
   return {
     async setUp() {
-      // Only these queues get the header, through a process of their own.
-      const worker = newProcessOn({ connection: cluster.store, clock: cluster.clock });
-      declareAmbiguousOptions(worker, ['maxAttempts']);
-      for (const queue of QUEUES) await publishRules(worker, queue, {});
       for (const queue of QUEUES) await deploy(queue);
     },
     operations: [

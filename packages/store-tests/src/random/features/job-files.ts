@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { JobDetail } from '@holdfast/contract';
-import { DEFAULT_BACKOFF, retryForMsOf } from '@holdfast/contract/internal';
+import { DEFAULT_BACKOFF } from '@holdfast/contract/internal';
 import { Queue } from '@holdfast/core';
 import { exportJobs, importJobs, matchingJobs } from '@holdfast/core/internal/operator';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
@@ -32,8 +32,8 @@ export function jobFiles(cluster: Cluster): Feature {
       if (original) {
         const { backoff = DEFAULT_BACKOFF } = runnable.get(job.stored.payload)!;
         assert.deepEqual(backoff, original.backoff ?? DEFAULT_BACKOFF, `${describe(job)} lost its backoff.`);
-        const retryForMs = retryForMsOf(runnable.get(job.stored.payload)!);
-        assert.equal(retryForMs, retryForMsOf(original), `${describe(job)} lost its retryForMs.`);
+        const retryForMs = runnable.get(job.stored.payload)!.meta?.retryForMs;
+        assert.equal(retryForMs, original.meta?.retryForMs, `${describe(job)} lost its retryForMs.`);
       }
       if (job.status === 'suspended' || job.status === 'failed') {
         assert(!isRunnable, `After an import, ${describe(job)} would run without its dependencies.`);

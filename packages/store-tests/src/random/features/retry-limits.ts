@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { FailItem, LeasedJob, LeaseToken, RetryLimit } from '@holdfast/contract';
-import { DEFAULT_MAX_ATTEMPTS, retryForMsOf, SCHEDULE_HEADER } from '@holdfast/contract/internal';
+import { DEFAULT_MAX_ATTEMPTS } from '@holdfast/contract/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { describe, type ModelJob, maxAttemptsOf } from '../model.js';
@@ -32,7 +32,7 @@ export function retryLimits(cluster: Cluster): Feature {
     rows.set(job, row);
     // Gateway clients and the jobs of a chunk are retried at once.
     if (typeof then !== 'object' || then.retryInMs === 0 || job.hasOwnHandler) return;
-    const endMs = row.failedAtMs + (retryForMsOf(job.stored) ?? Number.POSITIVE_INFINITY);
+    const endMs = row.failedAtMs + (job.stored.meta?.retryForMs ?? Number.POSITIVE_INFINITY);
     assert(claim.atMs + then.retryInMs <= endMs, `${describe(job)} is retried beyond its retryForMs.`);
   }
 
@@ -65,7 +65,7 @@ export function retryLimits(cluster: Cluster): Feature {
         const claim = job.lease && claims.get(job.lease.token);
         if (claim?.attempt !== attempt || processTimeMs() - claim.processTimeMs >= READ_MS || job.usesSteps) continue;
         const isStale = claim.atMs > job.expiresAtMs && (rows.get(job)?.startedAtMs ?? claim.atMs) <= job.expiresAtMs;
-        const isLimited = retryForMsOf(job.stored) || isLate(job, attempt - 1, scenario);
+        const isLimited = job.stored.meta?.retryForMs || isLate(job, attempt - 1, scenario);
         assert(!(isStale && isLimited), `${describe(job)} is retried after its expiry.`);
       }
     },
@@ -74,11 +74,11 @@ export function retryLimits(cluster: Cluster): Feature {
 
 /** Whether a limit may end the retries of this job's steps. */
 export function hasTimeLimit(job: ModelJob, scenario: Scenario): boolean {
-  return Boolean(retryForMsOf(job.stored)) || isLate(job, Number.POSITIVE_INFINITY, scenario);
+  return Boolean(job.stored.meta?.retryForMs) || isLate(job, Number.POSITIVE_INFINITY, scenario);
 }
 
 function applies({ option }: RetryLimit, job: ModelJob, { attempt, crashes = 0 }: Claim, scenario: Scenario): boolean {
-  if (option === 'retryForMs') return Boolean(retryForMsOf(job.stored));
+  if (option === 'retryForMs') return Boolean(job.stored.meta?.retryForMs);
   if (option === 'maxCrashes') return crashes >= (scenario.worker.maxCrashes ?? rootLimits(job, scenario).maxCrashes);
   return isLate(job, job.usesSteps ? Number.POSITIVE_INFINITY : attempt, scenario);
 }
@@ -87,7 +87,7 @@ function isLate(job: ModelJob, failures: number, scenario: Scenario): boolean {
   const { stored, queue } = job;
   const { maxAttemptsWhenLate } = rootLimits(job, scenario);
   if (!Number.isFinite(maxAttemptsWhenLate) || (queue === 'hold' && stored.group !== undefined)) return false;
-  const hasDeadline = stored.expiresInMs !== undefined || stored.headers?.[SCHEDULE_HEADER] !== undefined;
+  const hasDeadline = stored.expiresInMs !== undefined || stored.meta?.schedule !== undefined;
   return hasDeadline && failures >= maxAttemptsWhenLate;
 }
 

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { SCHEDULE_HEADER } from '@holdfast/contract/internal';
 import { Queue, Schedules } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
@@ -46,9 +45,9 @@ export function schedules(cluster: Cluster): Feature {
       await queue.schedule('earlier', { everyMs: DAY_MS });
       await queue.removeSchedule('earlier');
     },
-    onStored({ label, stored: { headers } }) {
-      if (headers?.[SCHEDULE_HEADER] === undefined) return;
-      const tick = `"${label}" ${headers[SCHEDULE_HEADER]}`;
+    onStored({ label, stored: { meta } }) {
+      if (meta?.schedule === undefined) return;
+      const tick = `"${label}" ${meta.schedule.tickAtMs} ${meta.schedule.key}`;
       assert(!ticks.has(tick), `The tick ${tick} made a second job.`);
       ticks.add(tick);
     },
