@@ -54,9 +54,12 @@ export function levelsField(levels: number): { readonly levels?: number } {
 export function levelOf(job: WithLevels, option: PresetOption): OptionLevel | undefined {
   const { levels = BUILT_IN_LEVELS, meta } = job;
   if (meta?.levels?.[option] !== undefined) return meta.levels[option];
-  if (!isPacked(option)) return meta?.[option] === undefined ? 'builtIn' : 'call';
-  if (option === 'timeoutMs' && job.timeoutMs === undefined) return 'builtIn';
-  return levels === UNRECORDED_LEVELS ? undefined : LEVELS[(levels >> shiftOf(option)) & 0b11];
+  const isAbsent = isPacked(option)
+    ? option === 'timeoutMs' && job.timeoutMs === undefined
+    : meta?.[option] === undefined;
+  if (isAbsent) return 'builtIn';
+  if (levels === UNRECORDED_LEVELS) return undefined;
+  return isPacked(option) ? LEVELS[(levels >> shiftOf(option)) & 0b11] : 'call';
 }
 
 /** Returns every level that is known. */

@@ -6,6 +6,7 @@ import type { JobHeaders } from '../../job.js';
 import type { EndReason, ErrorDetails, ErrorOrigin, JobError } from '../../job-error.js';
 import type { JobMeta } from '../../job-meta.js';
 import { isErrorCode } from '../error-codes.js';
+import { ERROR_STEPS_MAX } from '../error-steps.js';
 import { UNRECORDED_LEVELS } from '../option-levels.js';
 import { LISTED_OPTIONS, META_HEADERS, RESERVED_HEADERS } from './meta-headers.js';
 
@@ -80,17 +81,16 @@ function metaOf(headers: JobHeaders): JobMeta | undefined {
 export function readEarlierError(error: JobError): JobError {
   if (error.origin !== undefined) return error;
   const lines = error.stack?.split('\n') ?? [];
-  const take = (pattern: RegExp): (string | undefined)[] => {
-    const match = lines.length > 1 ? pattern.exec(lines.at(-1)!) : null;
-    if (match !== null) lines.pop();
-    return match?.slice(1) ?? [];
-  };
-  const [status, code] = take(CODES_LINE);
-  const steps: string[] = [];
-  for (let [step] = take(STEP_LINE); step !== undefined; [step] = take(STEP_LINE)) steps.unshift(JSON.parse(step));
-  const [chunkSize] = take(CHUNK_LINE);
-  const [reason] = take(LIMIT_LINE);
-  const [since = ''] = reason === undefined ? take(SINCE_LINE) : [];
+  // The last cause may have closing lines of its own. The line about retries precedes those too.
+  const closing = lines.splice(Math.max(1, lines.findLastIndex((line) => !isClosingLine(line)) + 1));
+  const valuesOf = (pattern: RegExp): string[] => closing.flatMap((line) => pattern.exec(line)?.[1] ?? []);
+  const [, status, code] = CODES_LINE.exec(closing.at(-1) ?? '') ?? [];
+  const steps = [...new Set(valuesOf(STEP_LINE))].slice(0, ERROR_STEPS_MAX).map((step): string => JSON.parse(step));
+  const [chunkSize] = valuesOf(CHUNK_LINE);
+  const note = lines.length > 1 ? lines.at(-1)! : '';
+  const reason = LIMIT_LINE.exec(note)?.[1];
+  const since = SINCE_LINE.exec(note)?.[1] ?? '';
+  if (reason !== undefined || since !== '') lines.pop();
   const { stack: _, ...rest } = error;
   return {
     ...rest,
@@ -105,6 +105,10 @@ export function readEarlierError(error: JobError): JobError {
     }),
     ...(reason !== undefined && readEarlierLimit(reason)),
   };
+}
+
+function isClosingLine(line: string): boolean {
+  return CODES_LINE.test(line) || STEP_LINE.test(line) || CHUNK_LINE.test(line);
 }
 
 /** Reads the `reason` of a stored `RetryLimit`. */

@@ -12,6 +12,7 @@ import { stepLines } from '../error-steps.js';
 import { BUILT_IN_LEVELS, isOwnLevel, levelOf } from '../option-levels.js';
 import { cutText } from '../truncate.js';
 import { LISTED_OPTIONS, metaHeaders } from './meta-headers.js';
+import { readEarlierError } from './read-earlier.js';
 
 /** The defaults of 0.5.0, with and without its edition. It takes such a value for a default unless a header lists it. */
 const DEFAULT_ATTEMPTS: readonly unknown[] = [5, 20];
@@ -45,7 +46,7 @@ function mayPassForDefault({ maxAttempts, backoff }: JobFacts, option: PresetOpt
 
 /** Returns an error for a log that cannot hold details yet, with those that 0.5.0 knows as lines of its stack. */
 export function errorForPrevious(error: JobError): Pick<JobError, 'class' | 'message' | 'stack'> {
-  const { class: name, message, stack, chunkSize, failingSinceMs } = error;
+  const { class: name, message, stack = '', chunkSize, failingSinceMs } = error;
   const limit = retryLimitOf(error, {});
   const codes = listedCodes(errorCodesOf(error));
   const since = failingSinceMs === undefined ? '' : `\nfailing since ${new Date(failingSinceMs).toISOString()}`;
@@ -55,7 +56,8 @@ export function errorForPrevious(error: JobError): Pick<JobError, 'class' | 'mes
     stepLines(error.steps ?? []),
     codes && `\nerror codes: ${codes}`,
   ].join('');
-  if (lines === '') return stack === undefined ? { class: name, message } : { class: name, message, stack };
-  const body = cutText(stack ?? '', STORE_LIMITS.errorStackBytesMax - Buffer.byteLength(lines));
-  return { class: name, message, stack: body + lines };
+  // An empty line keeps the end of the thrown stack from being read as a detail.
+  const end = readEarlierError({ class: name, message, stack }).stack === (stack || undefined) ? lines : `\n${lines}`;
+  const whole = cutText(stack, STORE_LIMITS.errorStackBytesMax - Buffer.byteLength(end)) + end;
+  return whole === '' ? { class: name, message } : { class: name, message, stack: whole };
 }

@@ -16,6 +16,24 @@ describe('requestFingerprint', () => {
     expect(requestFingerprint([integer])).toMatchInlineSnapshot(`"4a1a055cfe4dcc75954f24bc01188cf3"`);
   });
 
+  const schedule = { key: 'daily report', tickAtMs: 1_800_000_000_000 };
+  const sqs = { sqsTypes: 'n=Number', sqsTraceHeader: 'Root=1', sqsDeduplicationId: 'd' };
+  it.each<[Partial<NewJob>, string]>([
+    [{ meta: { retryForMs: 600_000, levels: { retryForMs: 'queue' } } }, '51234f9434ab0d9008d87d68240709dd'],
+    [{ meta: { retryForMs: null } }, 'aeb4a41c1d5a1ac873cd7076e5458b89'],
+    [{ meta: { codec: 'rich', expiresInMs: 9000 }, levels: 0x41 }, 'aeb4a41c1d5a1ac873cd7076e5458b89'],
+    [{ meta: { retryForMs: 2500.5 }, headers: { tenant: 'acme' } }, 'eafb4a9c232cf13052c9b09da7d2165d'],
+    [{ meta: { schedule } }, 'af9815d83eda1561271b3e3cf02e56ad'],
+    [
+      { meta: { schedule, scheduleId: 'abc', retryForMs: 600_000 }, headers: { z: '1', a: '2' } },
+      'c43422a13df843ab181ec3589b7b70cf',
+    ],
+    [{ meta: sqs, headers: { n: '1' } }, '1ef9e69791997d1613fca1be31e953a8'],
+    [{ meta: { beanstalkTtrSeconds: 60 } }, '95ffc6982a15d2a499c96e61a1094f4b'],
+  ])('matches that of release 0.5.0, which had headers in place of %j', (facts, fingerprint) => {
+    expect(requestFingerprint([{ ...JOB, ...facts }])).toBe(fingerprint);
+  });
+
   it('ignores explicit defaults and header order', () => {
     const said: NewJob = {
       ...{ ...JOB, priority: 0, maxAttempts: 5, headers: {} },

@@ -54,8 +54,21 @@ export function shortened(error: JobError): JobError {
   };
 }
 
-/** Only the names of steps can be long. */
-function storableDetails(details: ErrorDetails): ErrorDetails {
+/** The details from which stores compute an error's group, or the lines for the previous release. */
+const DETAIL_CHECKS = new Map<string, (value: unknown) => boolean>([
+  ['code', (code) => typeof code === 'string'],
+  ['status', Number.isInteger],
+  ['steps', (steps) => Array.isArray(steps) && steps.every((step) => typeof step === 'string')],
+  ['chunkSize', Number.isInteger],
+  ['failingSinceMs', (ms) => typeof ms === 'number' && !Number.isNaN(new Date(ms).getTime())],
+  ['endedBy', (reason) => typeof reason === 'string'],
+  ['crashes', Number.isInteger],
+]);
+
+/** Drops a detail of the wrong type, because a failure must be recorded. Only the names of steps can be long. */
+function storableDetails(given: ErrorDetails): ErrorDetails {
+  const valid = Object.entries(given).filter(([name, value]) => DETAIL_CHECKS.get(name)?.(value) ?? true);
+  const details: ErrorDetails = Object.fromEntries(valid);
   const { steps: _, ...others } = details;
   const kept = [details, others].find((one) => jsonObjectProblem(one, LIMITS.errorDetailsBytesMax) === undefined);
   return JSON.parse(JSON.stringify(kept ?? {}));
