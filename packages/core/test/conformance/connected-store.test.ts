@@ -20,6 +20,7 @@ exerciseJobStore({
       if (how === 'closed') await close();
       return harness.reopen(how);
     };
-    return { store: await harness.open(), clock: harness.clock, heedsRetention: true, close, reopen };
+    const compact = () => harness.compact();
+    return { store: await harness.open(), clock: harness.clock, heedsRetention: true, close, reopen, compact };
   },
 });

@@ -67,15 +67,13 @@ export class LogStoreHarness {
   /** Takes a snapshot and opens it, which is equivalent to a crash at that moment. */
   async restore(): Promise<JobStore> {
     const directory = `${this.#directory}+`;
-    let isOver = false;
-    const snapshot = this.#store?.snapshot(directory).finally(() => {
-      isOver = true;
-    });
-    // A timer drives the snapshot's steps.
-    while (snapshot !== undefined && !isOver) await this.clock.advance(0);
-    await snapshot;
+    await this.#driven(this.#store!.snapshot(directory));
     this.#directory = directory;
     return this.reopen('killed');
+  }
+
+  compact(): Promise<void> {
+    return this.#driven(this.#store!.compact());
   }
 
   /** Leaves no free space on the disk. */
@@ -85,6 +83,16 @@ export class LogStoreHarness {
 
   async close(): Promise<void> {
     await this.#store?.close();
+  }
+
+  /** Runs the timers that drive the steps of a task, until it ends. */
+  async #driven(task: Promise<unknown>): Promise<void> {
+    let isOver = false;
+    const ended = task.finally(() => {
+      isOver = true;
+    });
+    while (!isOver) await this.clock.advance(0);
+    await ended;
   }
 }
 

@@ -12,6 +12,7 @@ exerciseJobStore({
       heedsRetention: true,
       close: () => harness.close(),
       reopen: (how) => harness.reopen(how),
+      compact: () => harness.compact(),
     };
   },
 });

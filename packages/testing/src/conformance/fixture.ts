@@ -3,6 +3,7 @@ import type {
   Enqueued,
   EventsRequest,
   JobDetail,
+  JobError,
   JobStore,
   LeasedJob,
   LeaseRef,
@@ -91,6 +92,20 @@ export class Fixture {
     else this.store = await this.#opened.reopen(how);
   }
 
+  /** Runs `check` after a crash, a clean restart, a compaction and a crash after that, if the store has them. */
+  async afterEachRestart(check: () => Promise<void>): Promise<void> {
+    if (this.#opened.reopen === undefined) return check();
+    for (const how of ['killed', 'closed'] as const) {
+      await this.reopen(how);
+      await check();
+    }
+    if (this.#opened.compact === undefined) return;
+    await this.#opened.compact();
+    await check();
+    await this.reopen('killed');
+    await check();
+  }
+
   enqueue(...jobs: Partial<NewJob>[]): Promise<Enqueued[]> {
     return this.store.enqueue(jobs.map((job) => ({ ...JOB, ...job })));
   }
@@ -132,7 +147,7 @@ export class Fixture {
     return (await this.store.ack([item]))[0];
   }
 
-  async fail(ref: LeaseRef, ending: 'backoff' | 'dead' | 'cancel' | number = 'backoff', error = FAILURE) {
+  async fail(ref: LeaseRef, ending: 'backoff' | 'dead' | 'cancel' | number = 'backoff', error: JobError = FAILURE) {
     const then = typeof ending === 'number' ? { retryInMs: ending } : ending;
     return (await this.store.fail([{ ...refOf(ref), error, then }]))[0];
   }

@@ -24,4 +24,6 @@ export interface OpenedStore {
    * suite skips the tests of restarts.
    */
   reopen?(how: 'closed' | 'killed'): Promise<JobStore>;
+  /** For a store that rewrites its data in the background: rewrites all of it now. */
+  compact?(): Promise<void>;
 }

@@ -20,6 +20,9 @@ import { deathNoticeRules } from './entries/death-notices.js';
 import { entryNotificationRules } from './entries/notifications.js';
 import { entryReadingRules } from './entries/reading.js';
 import { entryReopeningRules } from './entries/reopen.js';
+import { errorDetailRules } from './facts/error-details.js';
+import { jobMetaRules } from './facts/job-meta.js';
+import { runMetaRules } from './facts/run-meta.js';
 import { decisionRules, failedJobRules } from './flows/decisions.js';
 import { groupPositionRules } from './flows/group-positions.js';
 import { noticeRules } from './flows/notices.js';
@@ -131,6 +134,9 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'flows after close': flowReopeningRules,
   'a death notice': deathNoticeRules,
   endJobs: endJobsRules,
+  'levels and meta': jobMetaRules,
+  runMeta: runMetaRules,
+  'the details of an error': errorDetailRules,
   'the lease of an SQS client': sqsLeaseRules,
   'a retried debounced job': debouncedRetryRules,
   'marks: a mark': markRules,

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, RequestMismatchError } from '@holdfast/contract';
+import { InvalidArgumentError, type NewJob, RequestMismatchError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { JOB, type TestGroup, untyped } from '../../fixture.js';
@@ -24,6 +24,16 @@ export const requestRules: TestGroup = {
       });
     expect(await send('a', 'same')).toEqual(await send('bb', 'same'));
     await expect(send('a', 'other')).rejects.toThrow(RequestMismatchError);
+  },
+
+  async 'a request compares the options and the source in meta, but not the levels'({ store }) {
+    const meta = { retryForMs: 5000, sqsDeduplicationId: 'a' };
+    const send = (changes: Partial<NewJob>) => store.enqueue([{ ...JOB, meta, ...changes }], { requestId: 'one' });
+    const first = await send({});
+    expect(await send({ levels: 0, meta: { ...meta, levels: { retryForMs: 'queue' } } })).toEqual(first);
+    for (const change of [{ retryForMs: 6000 }, { retryForMs: null }, { sqsDeduplicationId: 'b' }]) {
+      await expect(send({ meta: { ...meta, ...change } })).rejects.toThrow(RequestMismatchError);
+    }
   },
 
   async 'concurrent repeats return the same result'(fixture) {

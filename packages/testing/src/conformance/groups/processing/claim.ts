@@ -19,6 +19,7 @@ export const claimRules: TestGroup = {
       maxAttempts: 4,
       enqueuedAtMs,
       leaseMs: 1501,
+      levels: expect.any(Number),
     });
   },
 

@@ -1,11 +1,11 @@
-import { SCHEDULE_HEADER, scheduleHeaderValue } from '@holdfast/contract/internal';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import type { TestGroup } from '../../fixture.js';
 import { BY, FlowFixture } from '../flows/flow-fixture.js';
 import { found } from './search.js';
 
 function tickOf(key: string) {
-  return { headers: { [SCHEDULE_HEADER]: scheduleHeaderValue({ key, tickAtMs: 1000 }) } };
+  return { meta: { schedule: { key, tickAtMs: 1000 } } };
 }
 
 export const relationRules: TestGroup = {
@@ -27,8 +27,18 @@ export const relationRules: TestGroup = {
     const report = await fixture.add(tickOf('report'));
     const quoted = await fixture.add(tickOf('"née" report'));
     await fixture.enqueue(tickOf('Report'), { headers: { other: '1000 report' } }, {});
+    await fixture.enqueue(tickOf('report 2'), { meta: { sqsTypes: 'report', ...{ later: tickOf('report').meta } } });
     expect(await found(fixture, { schedule: 'report' })).toEqual([report]);
     expect(await found(fixture, { schedule: '"née" report', state: 'ready' })).toEqual([quoted]);
+  },
+
+  async 'finds a tick with the largest headers and its clone, but not a job that replaced one'(fixture) {
+    const dedupe = { key: 'k', onConflict: 'replace' } as const;
+    await fixture.add({ ...tickOf('report'), dedupe });
+    await fixture.add({ dedupe });
+    const id = await fixture.add({ ...tickOf('report'), headers: { h: 'v'.repeat(STORE_LIMITS.headersBytesMax - 1) } });
+    const clone = await fixture.store.clone(id, BY);
+    expect(await found(fixture, { schedule: 'report' })).toEqual([id, clone?.id]);
   },
 
   async 'finds jobs by the worker of their latest attempt'(fixture) {

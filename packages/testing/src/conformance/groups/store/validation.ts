@@ -5,9 +5,10 @@ import {
   type JobStore,
   type NewJob,
 } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/internal';
+import { RESERVED_HEADERS, STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { CLAIM, JOB, refOf, type TestGroup, untyped } from '../../fixture.js';
+import { jsonOfSize } from '../facts/odd-json.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
 
@@ -62,6 +63,17 @@ const badJobs: readonly (readonly [string, unknown])[] = [
   ['headers: a name', { headers: { ['n'.repeat(256)]: 'b' } }],
   ['headers.a', { headers: { a: 7 } }],
   ['headers.a', { headers: { a: '\ud800' } }],
+  ...Array.from(RESERVED_HEADERS, (name) => [`headers.${name}`, { headers: { [name]: '1' } }] as const),
+  ['levels', { levels: -1 }],
+  ['levels', { levels: 256 }],
+  ['levels', { levels: 1.5 }],
+  ['levels', { levels: '1' }],
+  ['levels', { levels: null }],
+  ['meta', { meta: null }],
+  ['meta', { meta: '{}' }],
+  ['meta', { meta: [] }],
+  ['meta', { meta: { retryForMs: 2000n } }],
+  ['meta', { meta: jsonOfSize(STORE_LIMITS.metaBytesMax + 1) }],
   ['backoff', { backoff: 'fixed' }],
   ['backoff.kind', { backoff: { ...BACKOFF, kind: 'linear' } }],
   ['backoff.jitter', { backoff: { ...BACKOFF, jitter: 'half' } }],
