@@ -34,7 +34,7 @@ export interface ErrorDetails {
 /**
  * Where an error came from.
  * - `handler`: the handler or one of its steps threw it.
- * - `timeout`: the attempt exceeded its `timeoutMs`.
+ * - `timeout`: the attempt or a step exceeded its `timeoutMs`.
  * - `payload`: the payload could not be decoded or is invalid, so the handler was not called.
  * - `leaseExpired`, `processEnded`: the store ended the attempt, because its worker had stopped.
  * - `client`: a gateway's client returned the job, or never deleted it.

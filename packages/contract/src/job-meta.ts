@@ -54,7 +54,7 @@ export interface RunMeta {
     readonly attempt: number;
     /** How often in a row. */
     readonly count: number;
-    /** Set if the job had started before. */
-    readonly hadStarted?: true;
+    /** Whether the job had started before. Absent if its history could not be read. */
+    readonly hadStarted?: boolean;
   };
 }

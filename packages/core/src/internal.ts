@@ -2,7 +2,6 @@
 
 export { isCausedByAbort } from './errors/handler-errors.js';
 export { toJobError } from './errors/job-error.js';
-export { withRetryNote } from './errors/retry-notes.js';
 export { flowMethods } from './flows/flow-context.js';
 export { JobDependencies } from './flows/job-dependencies.js';
 export { LossReporter } from './history/incidents/loss-reporter.js';
@@ -48,8 +47,8 @@ export { type StepWait, stepRuns } from './steps/step-runs.js';
 export type { CallContext } from './worker/chunks/chunk-context.js';
 export { handlerCallOf, runOf } from './worker/handlers/handler-context.js';
 export { checkedChunk, checkedConcurrency, checkedNewConcurrency } from './worker/handlers/handler-plan.js';
-export { GATEWAY_BACKOFF } from './worker/outcomes/named-backoff.js';
 export { isIdle, presentWorkers } from './worker/present-workers.js';
 export { type Receipt, RemoteWorkers } from './worker/remote-workers.js';
+export { GATEWAY_BACKOFF } from './worker/retries/named-backoff.js';
 export { CLAIM_AFTER, RETIRE } from './worker/worker.js';
 export { checkedRun, discardsAbortedResults, ROOT_DEFAULTS } from './worker/worker-options.js';

@@ -1,4 +1,13 @@
-import { type ErrorDetails, HoldfastError, type JobError, JobTimeoutError } from '@holdfast/contract';
+import {
+  type EndReason,
+  type ErrorDetails,
+  HoldfastError,
+  type JobError,
+  JobTimeoutError,
+  StepFailedError,
+  StepTimeoutError,
+  StepUsageError,
+} from '@holdfast/contract';
 import { cutText, detailsOf, ERROR_STEPS_MAX, isErrorCode, STORE_LIMITS } from '@holdfast/contract/internal';
 import {
   aggregatedErrors,
@@ -27,7 +36,10 @@ const STATUS_PATHS = [
 /** The properties by which applications tell errors apart. */
 export type Codes = Partial<Record<'code' | 'status' | 'statusCode', string | number>>;
 
-/** The details of the errors that `fromJobError` has copied. */
+/** Why a job or a step is not retried. */
+export type RetryEnd = { readonly endedBy: EndReason } & Pick<ErrorDetails, 'deadlineMs' | 'crashes'>;
+
+/** The details of the errors that are copies of others. */
 const copies = new WeakMap<object, ErrorDetails>();
 const failedSteps = new WeakMap<object, readonly string[]>();
 const chunkSizes = new WeakMap<object, number>();
@@ -40,6 +52,11 @@ export function attributeToSteps(thrown: unknown, steps: readonly string[]): voi
 /** Makes `toJobError` say for how many jobs a handler of chunks has thrown an error. */
 export function attributeToChunk(thrown: unknown, size: number): void {
   if (isError(thrown)) chunkSizes.set(thrown, size);
+}
+
+/** Makes `toJobError` give a copy the details of its original, whose properties it may lack. */
+export function markAsCopy(copy: Error, original: JobError): void {
+  copies.set(copy, detailsOf(original));
 }
 
 /** For an error whose frames are all Holdfast's. In a bundle, they would be taken for the place of the failure. */
@@ -70,15 +87,26 @@ export function toJobError(thrown: unknown): JobError {
 function detailsOfThrown(thrown: Error): ErrorDetails {
   const chain = [thrown, ...causesOf(thrown, CAUSES_MAX)];
   const copy = copies.get(thrown);
-  const stepsOf = (link: unknown) => failedSteps.get(link as object) ?? copies.get(link as object)?.steps ?? [];
   const steps = [...new Set(chain.flatMap(stepsOf))].slice(0, ERROR_STEPS_MAX);
   const chunkSize = chunkSizes.get(thrown) ?? copy?.chunkSize ?? 1;
   return {
-    origin: copy?.origin ?? (readOr(false, () => thrown instanceof JobTimeoutError) ? 'timeout' : 'handler'),
+    origin: copy?.origin ?? (readOr(false, () => isTimeout(thrown)) ? 'timeout' : 'handler'),
     ...propertyCodes(chain),
     ...(steps.length > 0 && { steps }),
     ...(chunkSize > 1 && { chunkSize }),
   };
+}
+
+function stepsOf(error: unknown): readonly string[] {
+  const own = readOr([], () =>
+    error instanceof StepFailedError || error instanceof StepUsageError ? [error.step] : [],
+  );
+  return [...own, ...(failedSteps.get(error as object) ?? copies.get(error as object)?.steps ?? [])];
+}
+
+function isTimeout(error: unknown): boolean {
+  if (error instanceof StepFailedError) return isTimeout(error.cause);
+  return error instanceof JobTimeoutError || error instanceof StepTimeoutError;
 }
 
 /**
@@ -87,7 +115,7 @@ function detailsOfThrown(thrown: Error): ErrorDetails {
  */
 export function fromJobError(error: JobError, codes?: Codes, copy = new Error(error.message)): Error {
   const { class: name, message, stack } = error;
-  copies.set(copy, detailsOf(error));
+  markAsCopy(copy, error);
   return Object.assign(copy, codes, { name, message, stack: stack ?? `${name}: ${message}` });
 }
 

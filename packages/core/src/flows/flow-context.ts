@@ -5,7 +5,7 @@ import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.
 import { warnOnce } from '../runtime/warn-once.js';
 import { countsOf } from './flow-view.js';
 import { checkAncestors, mayBeSpawned } from './spawned-members.js';
-import { checkStart, postponeOnStoreFailure } from './start-check.js';
+import { type CheckedRun, checkStart, recordingPostponement } from './start-check.js';
 import { EntryLoader } from './storage/entry-loader.js';
 import type { FlowTag } from './storage/flow-keys.js';
 import { CALLBACK_KEY } from './storage/flow-records.js';
@@ -106,18 +106,18 @@ export class MemberReads implements FlowReads {
   }
 
   /** Completes `flow` with the key, and checks that the job may start. @throws Snooze, CancelJob */
-  prepare(log: (line: string) => void): Promise<void> {
-    return this.#prepare(log).catch((error) => postponeOnStoreFailure(error, log));
+  prepare(run: CheckedRun): Promise<void> {
+    return recordingPostponement(run, this.#prepare(run));
   }
 
-  async #prepare(log: (line: string) => void): Promise<void> {
+  async #prepare(run: CheckedRun): Promise<void> {
     const { id, index } = this.#tag;
     if (mayBeSpawned(this.#tag)) return checkAncestors(this.#store, this.#tag);
     const flow = await StoredFlow.find(new EntryLoader(this.#store), id);
     if (flow === undefined || index === undefined) return;
     await flow.load([index]);
     this.#tag = { id, index, key: flow.member(index).key };
-    await checkStart(this.#store, flow, flow.member(index), log);
+    await checkStart(this.#store, flow, flow.member(index), run);
   }
 
   async dependencyPage(from: number): Promise<DependencyPage> {

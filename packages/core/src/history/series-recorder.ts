@@ -84,7 +84,7 @@ export class SeriesRecorder {
     if (!hasEnded) return;
     addCount(name, kind, 1);
     addDuration(total, name, 'run', runMs + (steps?.earlierRunMs ?? 0));
-    if (outcome.kind === 'failed' && (outcome.next === 'dead' || job.attempt === job.maxAttempts)) {
+    if (outcome.kind === 'failed' && outcome.error.endedBy !== undefined) {
       for (const figures of [total, queue]) addCount(figures, 'dead', 1);
     }
   }

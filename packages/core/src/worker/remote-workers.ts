@@ -9,13 +9,14 @@ import type {
   LeasedJob,
   LeaseRef,
   LeaseToken,
+  LogLine,
+  RunMeta,
   SettleResult,
 } from '@holdfast/contract';
-import { isGatewayClient, retryForMsOf, STORE_LIMITS } from '@holdfast/contract/internal';
+import { isGatewayClient, ofLastAttempt, retryLimitOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { addDeath } from '../deaths/death-table.js';
-import { toJobError } from '../errors/job-error.js';
-import { retryLimitOf, withRetryNote } from '../errors/retry-notes.js';
+import type { CheckedRun } from '../flows/start-check.js';
 import { batched } from '../runtime/batched.js';
 import { endsWithin } from '../runtime/delays.js';
 import { Emitter } from '../runtime/emitter.js';
@@ -24,8 +25,8 @@ import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
 import { endedAttemptsOf } from './attempts/ended-attempts.js';
 import { DeathReporter } from './outcomes/death-reporter.js';
-import { type Outcome, outcomeOfThrow } from './outcomes/outcome.js';
-import { RetryLimits } from './retry-limits/retry-limits.js';
+import { endingOfThrow, errorOf, isDeath, type Outcome } from './outcomes/outcome.js';
+import { RetryLimits } from './retries/retry-limits.js';
 import type { WorkerEmitter } from './worker-events.js';
 import { WorkerFlows } from './worker-flows.js';
 
@@ -100,7 +101,7 @@ export class RemoteWorkers {
       if (this.#queues.get(job.queue) === undefined && !this.#isClosed) this.#reportDeaths(job.queue, request.names);
     }
     const mayBeExhausted = jobs.filter(
-      (job) => job.attempt > maxReceiveCount || (job.attempt > 1 && retryForMsOf(job)),
+      (job) => job.attempt > maxReceiveCount || (job.attempt > 1 && job.meta?.retryForMs),
     );
     const exhausted = await Promise.all(mayBeExhausted.map((job) => this.#endIfExhausted(job, maxReceiveCount)));
     const delivered = jobs.filter((job) => !exhausted.includes(job));
@@ -115,7 +116,7 @@ export class RemoteWorkers {
   /** @param then Must be valid, because an invalid item fails its whole batch. */
   async fail(
     { id, token }: LeaseRef,
-    error: FailItem['error'],
+    given: FailItem['error'],
     then: Exclude<FailItem['then'], 'cancel'>,
   ): Promise<SettleResult> {
     const { store, onError } = this.#options;
@@ -123,14 +124,17 @@ export class RemoteWorkers {
     const mayDie = then === 'dead' || known === undefined || known.attempt === known.maxAttempts;
     // Read first, because retention can delete a dead job immediately.
     const job = mayDie ? await store.job(id) : undefined;
+    const isLast = job !== undefined && job.attempts === job.maxAttempts;
+    const endedBy = then === 'dead' ? 'unrecoverable' : isLast && 'maxAttempts';
+    const error = { ...(endedBy && ({ endedBy } as const)), ...given };
     const result = await this.#fail({ id, token, error, then });
-    if (result === 'ok' && job !== undefined && (then === 'dead' || job.attempts === job.maxAttempts)) {
-      const limit = retryLimitOf(error);
+    if (result === 'ok' && job !== undefined && endedBy) {
+      const limit = retryLimitOf(error, job.meta);
       const why = limit === undefined ? '' : ` It was not retried, because ${limit.reason} (${limit.option}).`;
       onError(new Error(`Job ${id} (${job.queue}/${job.name}) died of ${error.class}: ${error.message}${why}`));
       await addDeath(store, job, error).catch(onError);
     }
-    return this.#settled(token, result, { kind: 'failed', thrown: error, next: then });
+    return this.#settled(token, result, { kind: 'failed', thrown: error, error });
   }
 
   /**
@@ -211,7 +215,7 @@ export class RemoteWorkers {
     if (job.attempt <= maxReceiveCount) {
       const rejected = await this.#retryLimits.checkStart(job);
       if (rejected === undefined) return undefined;
-      error = withRetryNote(rejected.error, { limit: rejected.limit });
+      error = { ...rejected.error, ...rejected.end };
     }
     await this.fail(job, error, 'dead').catch(this.#options.onError);
     return job;
@@ -224,19 +228,28 @@ export class RemoteWorkers {
 
   /** Postpones or cancels a job that its flow does not allow to start. */
   async #checkStart(job: LeasedJob): Promise<boolean> {
-    const { store, clock } = this.#options;
-    const { id, token, noticeTag } = job;
+    const { store, clock, onError } = this.#options;
+    const { id, token, noticeTag, attempt, maxAttempts } = job;
     const reads = noticeTag === undefined ? undefined : this.#flows.begin(noticeTag);
-    const lines: { atMs: number; text: string }[] = [];
+    const lines: LogLine[] = [];
+    const run: CheckedRun = {
+      leased: job,
+      log: (text) => lines.push({ atMs: clock.now(), text }),
+      async saveRunMeta(changes) {
+        const runMeta = { ...job.runMeta, ...changes } as RunMeta;
+        await store.note([{ id, token, lines, runMeta }]).catch(onError);
+      },
+    };
     try {
-      if (reads?.needsPreparation) await reads.prepare((text) => lines.push({ atMs: clock.now(), text }));
+      if (reads?.needsPreparation) await reads.prepare(run);
       return true;
     } catch (thrown) {
-      if (lines.length > 0) await store.note([{ id, token, lines }]).catch(this.#options.onError);
-      const outcome = outcomeOfThrow(thrown, undefined, { job, timeoutMs: Number.POSITIVE_INFINITY });
-      const then = outcome.kind === 'cancelled' ? 'cancel' : 'backoff';
-      if (outcome.kind === 'released') await store.release([{ id, token, delayMs: outcome.delayMs ?? 0 }]);
-      else await this.#fail({ id, token, error: toJobError(thrown), then });
+      const ending = endingOfThrow(thrown, undefined, { job, timeoutMs: Number.POSITIVE_INFINITY });
+      const error = errorOf({ kind: ending.kind, thrown, origin: 'flow' });
+      const then = ending.kind === 'cancelled' ? 'cancel' : 'backoff';
+      const isLast = then === 'backoff' && attempt === maxAttempts;
+      if (ending.kind === 'released') await store.release([{ id, token, delayMs: ending.delayMs ?? 0 }]);
+      else await this.#fail({ id, token, error: isLast ? ofLastAttempt(error) : error, then });
       return false;
     }
   }
@@ -249,7 +262,7 @@ export class RemoteWorkers {
     const { job, startedAtMs } = lease;
     endedAttemptsOf(store).emit({ job, outcome, runMs: clock.monotonicMs() - startedAtMs });
     if (outcome.kind !== 'failed') this.#scheduleResults.add(job, 'completed');
-    else if (outcome.next === 'dead' || job.attempt === job.maxAttempts) this.#scheduleResults.add(job, 'dead');
+    else if (isDeath(outcome)) this.#scheduleResults.add(job, 'dead');
     return result;
   }
 
@@ -277,7 +290,8 @@ function hasRestartedSince(receipt: Receipt, { attempts, enqueuedAtMs, acts }: J
 
 function receivedTooOften(maxReceiveCount: number): FailItem['error'] {
   const problem = `No client deleted the message within the queue's maxReceiveCount of ${maxReceiveCount}.`;
-  return { class: 'MaxReceiveCountExceeded', message: `${problem} Check the clients' logs, and then retry the job.` };
+  const message = `${problem} Check the clients' logs, and then retry the job.`;
+  return { class: 'MaxReceiveCountExceeded', message, origin: 'client', endedBy: 'maxAttempts' };
 }
 
 function validLeaseMs(leaseMs: number): number {

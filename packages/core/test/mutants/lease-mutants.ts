@@ -4,7 +4,7 @@ const WORKER = 'packages/core/src/worker';
 const THREAD = 'packages/core/src/runtime/system-renewal-entry.ts';
 const THREAD_TESTS = 'packages/core/src/runtime/system-renewal-entry.test.ts';
 const GUARD_TESTS = `${WORKER}/leases/lease-guard.test.ts`;
-const SUSPECT_TESTS = `${WORKER}/leases/crash-suspects.test.ts`;
+const SUSPECT_TESTS = `${WORKER}/crashes/crash-suspects.test.ts`;
 
 export const LEASE_MUTANTS: readonly Mutant[] = [
   {
@@ -58,7 +58,7 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
   {
     name: 'suspect-starts-before-releases',
     mistake: 'A suspect starts while the others are still leased.',
-    file: `${WORKER}/leases/crash-suspects.ts`,
+    file: `${WORKER}/crashes/crash-suspects.ts`,
     text: 'await endsWithin(clock, leaseMs / 6, Promise.allSettled(calls))',
     replacement: 'void endsWithin(clock, leaseMs / 6, Promise.allSettled(calls))',
     caughtBy: { file: SUSPECT_TESTS, title: 'stores the releases before any job of the claim starts' },

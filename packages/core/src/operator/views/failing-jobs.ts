@@ -13,7 +13,7 @@ import { readPages, STORE_LIMITS, storeView } from '@holdfast/contract/internal'
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
-import { endedRunsOf } from '../../worker/leases/crash-rows.js';
+import { endedRunsOf } from '../../worker/retries/failure-rows.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { awaitsRetry, readProgress, type StepProgress } from '../steps/step-progress.js';
 import { withStepSearch } from '../steps/step-search.js';
@@ -115,7 +115,7 @@ function failingJobOf(job: JobHistory, progress: StepProgress | undefined): Fail
   const { id, name, state, attempts, attemptLog, runAtMs } = job;
   if (state !== 'scheduled' && state !== 'ready' && state !== 'leased') return undefined;
   const failing = { id, name, state, ...(state === 'scheduled' && { retryAtMs: runAtMs }) };
-  const isReleased = endedRunsOf(attemptLog)[0]?.outcome === 'released';
+  const isReleased = endedRunsOf(job)[0]?.outcome === 'released';
   const step = progress?.unfinished.find(awaitsRetry);
   // A scheduled job that was not released waits for its own backoff, whatever its steps wait for.
   if (step?.error !== undefined && (isReleased || state !== 'scheduled'))

@@ -18,11 +18,11 @@ import type {
 import {
   errorKind,
   isInternalQueue,
+  retryLimitOf,
   STORE_LIMITS,
   scheduleOfHeaders,
   withVisibleHeaders,
 } from '@holdfast/contract/internal';
-import { retryLimitOf } from '../../errors/retry-notes.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { readRunningSteps } from '../../history/current-work.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
@@ -198,7 +198,8 @@ function shown(stored: JobDetail, { job, payloadRedacted, resultRedacted }: Reda
   const { payload, result, ...rest } = withVisibleHeaders(job);
   const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
   // The limit is no secret, and a `redact` function may remove the stack that names it.
-  const retryLimit = stored.state === 'dead' ? retryLimitOf(stored.attemptLog.at(-1)?.error) : undefined;
+  const retryLimit =
+    stored.state === 'dead' ? retryLimitOf(stored.attemptLog.at(-1)?.error ?? {}, stored.meta) : undefined;
   return {
     ...rest,
     ...(retryLimit && { retryLimit }),

@@ -2,6 +2,7 @@
 import {
   CancelJob,
   HoldfastError,
+  type JobError,
   RateLimited,
   RetryAfter,
   Snooze,
@@ -10,7 +11,7 @@ import {
   UnrecoverableError,
 } from '@holdfast/contract';
 import { firstError, readOr } from '../../errors/error-cause.js';
-import { withoutFrames } from '../../errors/job-error.js';
+import { markAsCopy, withoutFrames } from '../../errors/job-error.js';
 import { isOutcomeUnknown, type StepRecord } from '../storage/step-records.js';
 
 type Properties = Record<string, unknown>;
@@ -66,13 +67,14 @@ export function errorProperties(error: unknown, lengthMax = LENGTH_MAX): string 
 /**
  * What a step throws in place of its recorded error.
  * @param properties The parsed result of `errorProperties`.
- * @param stack Stacks are not recorded, so only the run in which the step failed has one.
+ * @param original Stacks are not recorded, so only the run in which the step failed has the whole error.
  */
-export function replayedError(step: StepRecord, properties: unknown, stack?: string): Error {
+export function replayedError(step: StepRecord, properties: unknown, original?: JobError): Error {
   const { name, error, pin } = step;
   const listed = { name: error?.class, message: error?.message };
   const kept = isObject(properties) ? properties : {};
-  const cause = toError({ ...kept, ...listed }, stack);
+  const cause = toError({ ...kept, ...listed }, original?.stack);
+  if (original !== undefined) markAsCopy(cause, original);
   // A step throws it as it is, because it is not a failure.
   if (cause instanceof CancelJob) return cause;
   const failure = withoutFrames(new StepFailedError(name, cause, isOutcomeUnknown(step)));

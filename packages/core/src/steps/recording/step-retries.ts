@@ -1,8 +1,8 @@
-import type { RetryLimit } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/internal';
+import { describedValue, retryLimitOf } from '@holdfast/contract/internal';
+import type { RetryEnd } from '../../errors/job-error.js';
 import type { StepFailure } from '../handler/step-backend.js';
 import type { StepRecord } from '../storage/step-records.js';
-import type { RetryDecision, StepAttempt, StepLimits } from './step-parts.js';
+import type { LimitedRetry, StepAttempt, StepLimits } from './step-parts.js';
 
 type Failing = NonNullable<StepRecord['failing']>;
 
@@ -31,7 +31,7 @@ export class StepRetries {
   }
 
   /** Takes over the row of a step whose retry is due. @returns the limit that forbids that retry, if any */
-  async resume(name: string, failing: Failing, nowMs: number): Promise<RetryLimit | undefined> {
+  async resume(name: string, failing: Failing, nowMs: number): Promise<RetryEnd | undefined> {
     if (failing.redrive !== (await this.#lastRedrive())) return undefined;
     this.#rows.set(name, failing);
     const limit = await this.#limits.checkStepStart(this.#attempt.leased, failing, nowMs);
@@ -49,7 +49,7 @@ export class StepRetries {
     { failures, hasOwnAttempts, next }: StepFailure,
     call: FailedCall,
     delayMs: number,
-  ): Promise<RetryDecision & { readonly failing?: Failing }> {
+  ): Promise<LimitedRetry & { readonly failing?: Failing }> {
     const { leased } = this.#attempt;
     // The row is recorded from the first failure on, although a limit may apply only to later ones.
     if (!this.#limits.mayLimit(leased, hasOwnAttempts ? undefined : Number.MAX_SAFE_INTEGER))
@@ -62,11 +62,12 @@ export class StepRetries {
     const isRequested = typeof next === 'object' && 'retryInMs' in next;
     const retry = { nowMs: call.failedAtMs, delayMs, isRequested, runMs: call.failedAtMs - call.startedAtMs };
     const decision = await this.#limits.limitStepRetry(leased, failing, retry);
-    if (decision.limit !== undefined) this.#log(step.name, decision.limit);
+    if (decision.end !== undefined) this.#log(step.name, decision.end);
     return { ...decision, failing };
   }
 
-  #log(name: string, { option, reason }: RetryLimit): void {
+  #log(name: string, end: RetryEnd): void {
+    const { option, reason } = retryLimitOf(end, this.#attempt.leased.meta)!;
     this.#attempt.log(`The job did not retry the step ${describedValue(name)}, because ${reason} (${option}).`);
   }
 }

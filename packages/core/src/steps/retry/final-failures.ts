@@ -4,7 +4,8 @@
  */
 
 import type { JobError, JobId, JobStore } from '@holdfast/contract';
-import { describedValue, identityOf } from '@holdfast/contract/internal';
+import { describedValue, identityOf, readEarlierLimit } from '@holdfast/contract/internal';
+import type { RetryEnd } from '../../errors/job-error.js';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { needsChildren, stepsOfJobs } from '../spawn-records.js';
@@ -51,6 +52,13 @@ export function thrownSteps(steps: readonly StepRecord[], error: JobError | unde
   return steps
     .filter((step) => step.state === 'failed' && step.parent === parent && wasThrown(step))
     .flatMap((step) => [step, ...thrownSteps(steps, step.error, step.name)]);
+}
+
+/** Why the step was not retried whose failure has led to this error. The steps around it only pass that failure on. */
+export function endBehind(steps: readonly StepRecord[], error: JobError): RetryEnd | undefined {
+  return thrownSteps(steps, error)
+    .map(({ end, retryLimit }) => end ?? (retryLimit && readEarlierLimit(retryLimit.reason)))
+    .find((end): end is RetryEnd => end?.endedBy !== undefined && end.endedBy !== 'unrecoverable');
 }
 
 async function findCause(store: JobStore, job: RethrownFailure): Promise<Omit<BlockedJob, 'jobId'> | undefined> {

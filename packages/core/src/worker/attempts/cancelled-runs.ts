@@ -2,7 +2,7 @@ import { type Attempt, type Clock, type HandlerAfterCancel, type JobId, JobTimeo
 import { perStore } from '@holdfast/contract/internal';
 import { isCausedByAbort } from '../../errors/handler-errors.js';
 import { toJobError } from '../../errors/job-error.js';
-import type { Outcome } from '../outcomes/outcome.js';
+import type { Ending } from '../outcomes/outcome.js';
 import type { RunningJob } from './running-job.js';
 
 /** How many finished handlers are remembered for each store. Running handlers are always tracked. */
@@ -61,7 +61,7 @@ export class CancelledRuns {
   }
 
   /** Records a handler that finished before its worker learned of the cancellation. */
-  recordEarlyEnd(run: RunningJob, outcome: Outcome, clock: Clock): void {
+  recordEarlyEnd(run: RunningJob, outcome: Ending, clock: Clock): void {
     // A handler that timed out may still be running, so its outcome is unknown.
     if (outcome.kind === 'failed' && outcome.thrown instanceof JobTimeoutError) return;
     const { id, attempt } = run.leased;
@@ -80,7 +80,7 @@ export class CancelledRuns {
   }
 }
 
-function endOf({ aborted }: RunningJob, outcome: Outcome, endedAtMs: number): Omit<EndedAfterCancel, 'attempt'> {
+function endOf({ aborted }: RunningJob, outcome: Ending, endedAtMs: number): Omit<EndedAfterCancel, 'attempt'> {
   if (outcome.kind === 'completed') return { endedAtMs, ended: 'returned' };
   if (outcome.kind !== 'failed' || isCausedByAbort(outcome.thrown, aborted)) return { endedAtMs, ended: 'stopped' };
   return { endedAtMs, ended: 'failed', error: toJobError(outcome.thrown) };

@@ -1,13 +1,16 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   type Clock,
   type JobStore,
   type LogLine,
   type NoteItem,
+  type RunMeta,
   type SettleResult,
   StoreFullError,
   type TimerHandle,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
+import type { RunMetaChanges } from '../../flows/start-check.js';
 import type { EventJob, WorkerEmitter } from '../worker-events.js';
 import { logLineText, progressJson } from './note-text.js';
 import type { RunningJob } from './running-job.js';
@@ -29,13 +32,16 @@ interface Pending {
   progress: { readonly value: unknown; readonly json: string } | undefined;
   lines: LogLine[];
   dropped: number;
+  runMeta?: RunMeta;
 }
 
-/** Buffers the progress and log lines of a worker's handlers, and writes them to the store in batches. */
+/** Buffers the progress, log lines and `runMeta` of a worker's jobs, and writes them to the store in batches. */
 export class JobNotes {
   readonly #options: JobNotesOptions;
   readonly #pending = new Map<RunningJob, Pending>();
   readonly #rejected = new WeakSet<RunningJob>();
+  /** The `runMeta` that each run has asked for, and whether the store may have it. */
+  readonly #runMeta = new WeakMap<RunningJob, { readonly value: RunMeta; hasFailed?: true }>();
   #timer: TimerHandle | undefined;
   /** Resolves when all calls made so far have finished. Never rejects. */
   #sent: Promise<void> = Promise.resolve();
@@ -70,6 +76,16 @@ export class JobNotes {
     if (pending.lines.length <= STORE_LIMITS.logLinesMax) return;
     pending.lines.shift();
     pending.dropped++;
+  }
+
+  /** Sends the change at once, unless it changes nothing. If a call has failed, the next change repeats it. */
+  runMeta(run: RunningJob, changes: RunMetaChanges): Promise<void> | undefined {
+    const { value: current, hasFailed } = this.#runMeta.get(run) ?? { value: run.leased.runMeta ?? {} };
+    const value: RunMeta = JSON.parse(JSON.stringify({ ...current, ...changes }));
+    if (!run.working || (!hasFailed && isDeepStrictEqual(value, current))) return undefined;
+    this.#runMeta.set(run, { value });
+    this.#pendingOf(run).runMeta = value;
+    return this.flush([run]);
   }
 
   countDroppedLines(run: RunningJob, count: number): void {
@@ -141,18 +157,20 @@ export class JobNotes {
         }
       }
     } catch (error) {
-      // Notes are informational, so they are not retried. A full disk is already reported elsewhere.
+      for (const { run, pending } of batch) if (pending.runMeta) this.#runMeta.get(run)!.hasFailed = true;
+      // A job can run without its notes, so they are not retried. A full disk is already reported elsewhere.
       if (!(error instanceof StoreFullError)) onError(error);
     }
   }
 }
 
-function toItem({ leased: { id, token } }: RunningJob, { progress, lines, dropped }: Pending): NoteItem {
+function toItem({ leased: { id, token } }: RunningJob, { progress, lines, dropped, runMeta }: Pending): NoteItem {
   return {
     id,
     token,
     ...(progress === undefined ? {} : { progress: progress.json }),
     ...(lines.length === 0 ? {} : { lines }),
     ...(dropped === 0 ? {} : { droppedLines: dropped }),
+    ...(runMeta && { runMeta }),
   };
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type LeasedJob, UnrecoverableError } from '@holdfast/contract';
-import { describedValue, isExplicit } from '@holdfast/contract/internal';
+import { describedValue } from '@holdfast/contract/internal';
 import { defaultCodec } from '../../codecs/default-codec.js';
 import { mayHaveEncoded } from '../../codecs/payload-checks.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
@@ -9,7 +9,7 @@ import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js
 import { readOr } from '../../errors/error-cause.js';
 
 type EncodedJob = Pick<LeasedJob, 'queue' | 'name' | 'payload'> & {
-  readonly headers?: LeasedJob['headers'] | undefined;
+  readonly meta?: LeasedJob['meta'] | undefined;
 };
 type Reader = { readonly codec: PayloadCodec; readonly schemas?: AnySchemas | undefined };
 
@@ -20,8 +20,8 @@ type Reader = { readonly codec: PayloadCodec; readonly schemas?: AnySchemas | un
 export function decodePayload(job: EncodedJob, codec: PayloadCodec): unknown {
   const { payload } = job;
   const value = codec.decode(payload);
-  if (codec === richCodec || typeof payload !== 'string' || !isExplicit(job, 'richCodec')) return value;
-  // A clone keeps the header even if its payload was replaced.
+  if (codec === richCodec || typeof payload !== 'string' || job.meta?.codec !== 'rich') return value;
+  // A clone keeps that fact even if its payload was replaced.
   if (!mayHaveEncoded(richCodec, payload)) return value;
   if (!readOr(false, () => isDeepStrictEqual(value, defaultCodec.decode(payload)))) return value;
   // Decoding only the payload would still corrupt the job's result and messages.

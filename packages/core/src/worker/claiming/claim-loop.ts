@@ -1,7 +1,7 @@
 import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
 import { type BackgroundTask, CLAIM_REPLACED, realTime } from '@holdfast/contract/internal';
 import { endsWithin, pause, retryPauseMs } from '../../runtime/delays.js';
-import type { CrashSuspects } from '../leases/crash-suspects.js';
+import type { CrashSuspects } from '../crashes/crash-suspects.js';
 import { usesParallelClaims, type WorkerPlan } from '../worker-options.js';
 import type { HandlerStarts } from './handler-starts.js';
 import type { Demand, Lanes } from './lanes.js';

@@ -1,5 +1,5 @@
 import type { RunningJob } from '../attempts/running-job.js';
-import type { Outcome } from '../outcomes/outcome.js';
+import type { Ending } from '../outcomes/outcome.js';
 import { RunList } from './run-list.js';
 import type { Slot, SlotWaits } from './slot.js';
 
@@ -69,7 +69,7 @@ export class Slots {
   }
 
   /** A rate-limited run keeps its slot until its hold is stored, or the next claim could bypass that hold. */
-  handled(run: RunningJob, outcome: Outcome): void {
+  handled(run: RunningJob, outcome: Ending): void {
     if (outcome.kind === 'released' && outcome.hold !== undefined) run.slotUse = 'hold';
     else this.#vacate(run);
     this.wake();

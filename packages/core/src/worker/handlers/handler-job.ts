@@ -1,9 +1,7 @@
 import type { LeasedJob } from '@holdfast/contract';
-import { SCHEDULE_HEADER, scheduleOfHeaders, visibleHeaders } from '@holdfast/contract/internal';
 import { BULL_PROPERTIES, warnOfBullProperty } from '../../job-options/bull-leftovers.js';
 import { watchedType } from '../../runtime/watched-objects.js';
 import type { Writable } from '../../runtime/writable.js';
-import { SCHEDULE_ID_HEADER } from '../../schedules/ticks.js';
 import type { Job } from './handler.js';
 
 const WatchedJob = watchedType(BULL_PROPERTIES, (job) => HandlerJob.warn(job));
@@ -64,19 +62,11 @@ export function toIsolatedJob(copy: Job): Job {
 
 /** The job as its handler receives it: plain data that warns if a property of BullMQ's jobs is read. */
 export function toHandlerJob(leased: LeasedJob, payload: unknown, store: object): Job {
-  const { timeoutMs, group } = leased;
-  const headers = visibleHeaders(leased);
+  const { timeoutMs, group, headers, meta } = leased;
   const job: Writable<Job> = new HandlerJob(leased, payload, store);
   if (timeoutMs !== undefined) new WithTimeout(job).timeoutMs = timeoutMs;
   if (group !== undefined) new WithGroup(job).group = group;
-  if (headers === undefined) return job;
-  const schedule = scheduleOfHeaders(headers);
-  if (schedule === undefined) new WithHeaders(job).headers = headers;
-  else {
-    // Removed, so that a handler that forwards its headers does not mark other jobs as scheduled.
-    const { [SCHEDULE_HEADER]: _tick, [SCHEDULE_ID_HEADER]: _id, ...own } = headers;
-    job.schedule = schedule;
-    if (Object.keys(own).length > 0) job.headers = own;
-  }
+  if (headers !== undefined) new WithHeaders(job).headers = headers;
+  if (meta?.schedule !== undefined) job.schedule = { ...meta.schedule };
   return job;
 }

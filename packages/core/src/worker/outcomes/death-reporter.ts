@@ -4,6 +4,7 @@ import {
   backgroundTasksOf,
   type DeathCopy,
   type DeathNotice,
+  detailsOf,
   readDeathCopy,
 } from '@holdfast/contract/internal';
 import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from '../../deaths/death-table.js';
@@ -15,7 +16,7 @@ import { type Membership, SharedServices } from '../../runtime/shared-services.j
 import { readPayload } from '../attempts/read-payload.js';
 import { toEventJob, type WorkerEvent } from '../worker-events.js';
 import type { WorkerPlan } from '../worker-options.js';
-import type { EndParts } from './run-end.js';
+import type { EndParts } from './emit-outcome.js';
 
 /** A death whose listeners take longer counts as reported. The rest of the claim is left for the store calls. */
 const LISTENERS_MS = CLAIM_MS / 2;
@@ -29,6 +30,8 @@ type Plan = Pick<WorkerPlan, 'store' | 'clock' | 'queues' | 'names' | 'concurren
   readonly fallbackFor?: DeathRecipient['handles'];
 };
 type Recipients = Pick<EndParts, 'events' | 'scheduleResults'>;
+
+type Report = { readonly event: WorkerEvent<'dead'>; readonly meta: DeathCopy['meta'] };
 
 const watches = new SharedServices<DeathWatch>();
 
@@ -110,13 +113,13 @@ export class DeathReporter implements DeathRecipient {
 
   async #deliver(deaths: readonly StoredDeath[], nowMs: number): Promise<void> {
     if (!(await claimDeaths(this.#store, deaths, nowMs))) return;
-    const events: WorkerEvent<'dead'>[] = [];
+    const reports: Report[] = [];
     for (const death of deaths) {
       if ((death.claim?.count ?? 0) < CLAIMS_MAX)
-        events.push(await eventOf(death, await this.#readJob(death), this.#plan));
+        reports.push(await reportOf(death, await this.#readJob(death), this.#plan));
       else backgroundTasksOf(this.#store).logger.error(logLine(abandonedLine(death)));
     }
-    if (!this.#isStopped) await this.#emit(events);
+    if (!this.#isStopped) await this.#emit(reports);
     if (!this.#isStopped) await deleteDeaths(this.#store, deaths);
     this.#failures = 0;
     this.#task.succeeded();
@@ -132,13 +135,14 @@ export class DeathReporter implements DeathRecipient {
     }
   }
 
-  async #emit(events: readonly WorkerEvent<'dead'>[]): Promise<void> {
+  async #emit(reports: readonly Report[]): Promise<void> {
     const stopped = new Promise<void>((resolve) => {
       this.#stopWaiting = resolve;
     });
     const listeners: Promise<unknown>[] = [];
-    for (const event of events) {
-      this.#recipients.scheduleResults.add(event.job, 'dead');
+    for (const { event, meta } of reports) {
+      const { id, queue } = event.job;
+      this.#recipients.scheduleResults.add({ id, queue, ...(meta && { meta }) }, 'dead');
       if (!this.#recipients.events.emit('dead', event, listeners)) this.#log(event);
     }
     await endsWithin(this.#plan.clock, LISTENERS_MS, Promise.race([Promise.all(listeners), stopped]));
@@ -163,15 +167,11 @@ export class DeathReporter implements DeathRecipient {
   }
 }
 
-async function eventOf(
-  { job, error }: DeathNotice,
-  stored: DeathCopy | undefined,
-  plan: Plan,
-): Promise<WorkerEvent<'dead'>> {
-  const { headers, timeoutMs } = stored ?? {};
+async function reportOf({ job, error }: DeathNotice, stored: DeathCopy | undefined, plan: Plan): Promise<Report> {
+  const { headers, timeoutMs, meta } = stored ?? {};
   const payload = stored && (await readPayload({ ...job, ...stored }, plan));
   const failure = fromJobError(error);
-  return {
+  const event = {
     job: toEventJob(
       { ...job, token: '', leaseMs: 0, ...(headers && { headers }), ...(timeoutMs && { timeoutMs }) },
       payload,
@@ -180,8 +180,10 @@ async function eventOf(
     durationMs: 0,
     error: failure,
     failure,
-    outsideHandler: true,
+    errorDetails: detailsOf(error),
+    outsideHandler: true as const,
   };
+  return { event, meta };
 }
 
 function abandonedLine({ job, error }: DeathNotice): string {

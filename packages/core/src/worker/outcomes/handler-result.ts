@@ -5,14 +5,14 @@ import { OVERSIZE_FACTOR, OVERSIZED } from '../../codecs/size-limit.js';
 import type { RunningJob } from '../attempts/running-job.js';
 import { WRAPPED } from '../chunks/chunk-results.js';
 import type { EventJob } from '../worker-events.js';
+import type { EndParts } from './emit-outcome.js';
 import { encodeResult } from './encode-result.js';
-import { LostResult, type Outcome } from './outcome.js';
-import type { EndParts } from './run-end.js';
+import { type Ending, LostResult } from './outcome.js';
 
 type ResultParts = Pick<EndParts, 'reportError'> & { readonly codec: PayloadCodec; readonly store: object };
 
 /** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
-export function outcomeOfReturn(run: RunningJob, returned: unknown, parts: ResultParts): Outcome {
+export function endingOfReturn(run: RunningJob, returned: unknown, parts: ResultParts): Ending {
   if (returned === undefined) return { kind: 'completed' };
   const job = run.eventJob;
   try {

@@ -1,8 +1,9 @@
 import {
   CancelJob,
-  type FailItem,
+  type ErrorOrigin,
   type Hold,
   type JobAbortedError,
+  type JobError,
   type JobId,
   JobTimeoutError,
   type Payload,
@@ -10,37 +11,74 @@ import {
   Snooze,
 } from '@holdfast/contract';
 import { readOr } from '../../errors/error-cause.js';
-import { isCausedByAbort, isUnrecoverable, requestedDelayMs } from '../../errors/handler-errors.js';
-import type { RetryNote } from '../../errors/retry-notes.js';
+import { isCausedByAbort } from '../../errors/handler-errors.js';
+import { type RetryEnd, toJobError } from '../../errors/job-error.js';
 
-/** The outcome of an attempt, before it is sent to the store. */
-export type Outcome =
-  | { readonly kind: 'completed'; readonly result?: Payload; readonly resultLost?: true }
-  | Failure
-  | { readonly kind: 'cancelled'; readonly thrown: unknown }
-  | { readonly kind: 'released'; readonly delayMs?: number; readonly hold?: Hold };
-
-export interface Failure {
-  readonly kind: 'failed';
-  readonly thrown: unknown;
-  readonly next: Exclude<FailItem['then'], 'cancel'>;
-  /** Stored with the error. */
-  readonly note?: RetryNote;
+interface Completion {
+  readonly kind: 'completed';
+  readonly result?: Payload;
+  readonly resultLost?: true;
 }
 
-/** Maps what a handler threw to an outcome. A handler that stops because its worker is closing has not failed. */
-export function outcomeOfThrow(thrown: unknown, aborted: JobAbortedError | undefined, timeout: Timeout): Outcome {
+export interface Release {
+  readonly kind: 'released';
+  readonly delayMs?: number;
+  readonly hold?: Hold;
+}
+
+interface Throw<Kind> {
+  readonly kind: Kind;
+  readonly thrown: unknown;
+  /** Set if the error arose before the handler was called. */
+  readonly origin?: ErrorOrigin | undefined;
+}
+
+export interface Failure extends Throw<'failed'> {
+  /** Set if a limit has kept the handler from being called. */
+  readonly rejectedBy?: RetryEnd;
+}
+
+/** How an attempt has ended, before the worker has decided on a retry. */
+export type Ending = Completion | Release | Throw<'cancelled'> | Failure;
+
+/** Without `retryInMs`, the store computes the job's backoff. */
+export type RetryDecision = RetryEnd | { readonly retryInMs: number | undefined; readonly failingSinceMs?: number };
+
+/** The job is dead if its `error` has `endedBy`. */
+export interface DecidedFailure extends Throw<'failed'> {
+  readonly error: JobError;
+  readonly retryInMs?: number | undefined;
+}
+
+/** What the worker sends to the store. */
+export type Outcome = Exclude<Ending, Failure> | DecidedFailure;
+
+export function withDecision(failure: Failure, decision: RetryDecision): DecidedFailure {
+  const { retryInMs, ...details } = { retryInMs: undefined, ...decision };
+  return { kind: 'failed', thrown: failure.thrown, error: { ...errorOf(failure), ...details }, retryInMs };
+}
+
+export function errorOf({ thrown, origin }: Throw<string>): JobError {
+  return { ...toJobError(thrown), ...(origin && { origin }) };
+}
+
+export function isDeath(outcome: Outcome): boolean {
+  return outcome.kind === 'failed' && outcome.error.endedBy !== undefined;
+}
+
+/** Classifies what a handler threw. A handler that stops because its worker is closing has not failed. */
+export function endingOfThrow(thrown: unknown, aborted: JobAbortedError | undefined, timeout: Timeout): Ending {
   if (aborted !== undefined && isCausedByAbort(thrown, aborted)) {
     if (aborted.reason === 'shutdown') return { kind: 'released' };
     if (aborted.reason === 'timeout') return timedOut(timeout);
   }
-  return readOr({ kind: 'failed', thrown, next: 'backoff' }, () => outcomeOfClass(thrown));
+  return readOr({ kind: 'failed', thrown }, () => endingOfClass(thrown));
 }
 
 /** Whether what a handler threw is a failure, unlike a snooze, a cancellation, a lost lease or a shutdown. */
 export function isFailure(thrown: unknown, aborted: JobAbortedError | undefined): boolean {
   if (aborted !== undefined && isCausedByAbort(thrown, aborted)) return aborted.reason === 'timeout';
-  return readOr(true, () => outcomeOfClass(thrown).kind === 'failed');
+  return readOr(true, () => endingOfClass(thrown).kind === 'failed');
 }
 
 export interface Timeout {
@@ -49,17 +87,14 @@ export interface Timeout {
   readonly timeoutMs: number;
 }
 
-export function timedOut({ job, timeoutMs }: Timeout): Outcome {
-  return { kind: 'failed', thrown: new JobTimeoutError(job.id, timeoutMs), next: 'backoff' };
+export function timedOut({ job, timeoutMs }: Timeout): Failure {
+  return { kind: 'failed', thrown: new JobTimeoutError(job.id, timeoutMs) };
 }
 
-function outcomeOfClass(thrown: unknown): Outcome {
+function endingOfClass(thrown: unknown): Ending {
   if (thrown instanceof Snooze) return { kind: 'released', delayMs: thrown.delayMs };
   if (thrown instanceof RateLimited) return { kind: 'released', hold: holdOf(thrown) };
-  if (thrown instanceof CancelJob) return { kind: 'cancelled', thrown };
-  const retryInMs = requestedDelayMs(thrown);
-  if (retryInMs !== undefined) return { kind: 'failed', thrown, next: { retryInMs } };
-  return { kind: 'failed', thrown, next: isUnrecoverable(thrown) ? 'dead' : 'backoff' };
+  return { kind: thrown instanceof CancelJob ? 'cancelled' : 'failed', thrown };
 }
 
 export function holdOf({ retryAfterMs: forMs, limiter }: RateLimited): Hold {

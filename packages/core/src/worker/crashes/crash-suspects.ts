@@ -2,18 +2,10 @@ import type { Attempt, JobId, LeasedJob, LeaseToken } from '@holdfast/contract';
 import { Listeners, perStore, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { endsWithin, pause } from '../../runtime/delays.js';
-import { LruMap } from '../../runtime/lru-map.js';
 import { warnOnce } from '../../runtime/warn-once.js';
+import type { RunningJob } from '../attempts/running-job.js';
 import type { WorkerPlan } from '../worker-options.js';
-import {
-  countedCrashes,
-  crashRowOf,
-  durationMsOf,
-  LAST_CHANCE_LINE,
-  LONG_RUN_MS,
-  RECOVERY_LINE,
-  reachesCrashLimit,
-} from './crash-rows.js';
+import { crashRowOf, durationMsOf, LONG_RUN_MS, reachesCrashLimit } from './crash-rows.js';
 
 /** A suspect that runs this long lets the next one start, because it may run for days or wait for that very job. */
 const TURN_MS_MAX = LONG_RUN_MS;
@@ -42,9 +34,8 @@ const CLAIM_CHECKS_MS = [20, 80, 400, 1500];
 const PROOF_FACTOR = 2;
 /** In case no worker runs that long, the job starts after this time, but is not blamed for a crash of that attempt. */
 const PROOF_WAIT_MS_MAX = 3_600_000;
-const RECOVERED_JOBS_MAX = 10_000;
 
-/** What a job's history says about its crashes. */
+/** What is known about its crashes. */
 type Finding =
   /** `recovered`: its handler has run since the last crash. `cleared`: it need not wait for another reason. */
   | { readonly kind: 'recovered' | 'cleared' | 'lastAttempt' | 'crashLoop' }
@@ -85,8 +76,6 @@ export class CrashSuspects {
   readonly #stopped: AbortSignal;
   readonly #turn: ReturnType<typeof turnOf>;
   readonly #findings = new WeakMap<LeasedJob, Finding>();
-  /** The attempt in which this worker last recorded the recovery of a job. A job that polls needs only one line. */
-  readonly #recoveries = new LruMap<JobId, number>(RECOVERED_JOBS_MAX);
   readonly #createdAtMs: number;
 
   constructor(plan: WorkerPlan, stopped: AbortSignal) {
@@ -134,22 +123,14 @@ export class CrashSuspects {
     const waiting = new Set(suspects.filter((job) => job !== next));
     const calls = [...waiting].map((job) => this.#postpone(job, handBack));
     if (next !== undefined && this.#findings.get(next)?.kind === 'lastChance') {
-      const lines = [{ atMs: clock.now(), text: LAST_CHANCE_LINE }];
-      calls.push(store.note([{ id: next.id, token: next.token, lines }]));
+      const runMeta = { ...next.runMeta, lastChanceAttempt: next.attempt };
+      calls.push(store.note([{ id: next.id, token: next.token, runMeta }]));
     }
     // The response shows that the store has also received what the listeners of `onStart` sent.
     if (next !== undefined) calls.push(store.job(next.id));
     // Any of the jobs may end the process in its first line. The wait is limited because nothing renews their leases.
     await endsWithin(clock, leaseMs / 6, Promise.allSettled(calls));
     return jobs.filter((job) => !waiting.has(job));
-  }
-
-  /** Call this before a job is released whose handler has run. It ends the job's row of crashes. */
-  recordRecovery(run: { readonly leased: LeasedJob; log(line: string): void }): void {
-    const job = run.leased;
-    if (job.crashes === undefined || this.hasRecovered(job)) return;
-    if (this.isSuspect(job) || this.#recoveries.get(job.id) !== job.attempt) run.log(RECOVERY_LINE);
-    this.#recoveries.set(job.id, job.attempt, 1);
   }
 
   /** Call this when any job leaves the worker. */
@@ -171,29 +152,30 @@ export class CrashSuspects {
   async #examine(jobs: readonly LeasedJob[]): Promise<void> {
     const { store, clock, leaseMs } = this.#plan;
     const histories = new Map<LeasedJob, readonly Attempt[]>();
-    const reads = jobs.map(async (job) => {
-      const stored = await store.job(job.id);
-      if (stored?.lease?.token === job.token) histories.set(job, stored.attemptLog);
-    });
+    const reads = jobs
+      .filter((job) => crashRowOf(job).length > 0)
+      .map(async (job) => {
+        const stored = await store.job(job.id);
+        if (stored?.lease?.token === job.token) histories.set(job, stored.attemptLog);
+      });
     await endsWithin(clock, leaseMs / 6, Promise.allSettled(reads));
     for (const job of jobs) this.#findings.set(job, this.#findingOf(job, histories.get(job)));
   }
 
   #findingOf(job: LeasedJob, attempts: readonly Attempt[] | undefined): Finding {
-    if (attempts === undefined) return { kind: isLastAttemptAfterCrash(job) ? 'lastAttempt' : 'crashLoop' };
-    const row = crashRowOf(attempts, job.leaseMs);
+    const row = crashRowOf(job, attempts);
     if (row.length === 0) return { kind: 'recovered' };
+    if (attempts === undefined) return { kind: isLastAttemptAfterCrash(job) ? 'lastAttempt' : 'crashLoop' };
     const maxCrashes = this.#plan.maxCrashesOf(job);
-    const counted = countedCrashes(row);
     // Its handler will not be called.
-    if (reachesCrashLimit(counted, maxCrashes)) return { kind: 'cleared' };
+    if (reachesCrashLimit(job, row, maxCrashes)) return { kind: 'cleared' };
     if (isLastAttemptAfterCrash(job)) return { kind: 'lastAttempt' };
     if (row.length < this.#crashLoopMinOf(job)) return { kind: 'cleared' };
-    const firstWait = attempts[attempts.indexOf(row[0]!) + 1];
+    const firstWait = attempts[attempts.indexOf(row.runs[0]!) + 1];
     const waitedMs = firstWait === undefined ? 0 : attempts.at(-1)!.startedAtMs - firstWait.startedAtMs;
-    if (counted.length < maxCrashes - 1 || waitedMs >= PROOF_WAIT_MS_MAX) return { kind: 'crashLoop' };
+    if (row.counted < maxCrashes - 1 || waitedMs >= PROOF_WAIT_MS_MAX) return { kind: 'crashLoop' };
     // The first crash is left out if there are others, because it may have ended a long run.
-    const longestMs = Math.max(...counted.slice(0, Math.max(1, counted.length - 1)).map(durationMsOf));
+    const longestMs = Math.max(0, ...row.runs.slice(0, Math.max(1, row.counted - 1)).map(durationMsOf));
     return { kind: 'lastChance', proofMs: PROOF_FACTOR * Math.min(longestMs, LONG_RUN_MS) };
   }
 
@@ -309,6 +291,12 @@ export class CrashSuspects {
     const outcome = await store.runNow({ ids: [id], asOf: plan.asOf }, { actor: STEPS_ACTOR });
     return outcome.done === 1;
   }
+}
+
+/** Call this before a job is released whose handler has run. It ends the job's row of crashes. */
+export function recordRecovery(run: RunningJob): void {
+  if (run.leased.crashes === undefined) return;
+  void run.saveRunMeta({ recoveredAttempt: run.attempt, lastChanceAttempt: undefined });
 }
 
 function crashesOf(job: LeasedJob): number {

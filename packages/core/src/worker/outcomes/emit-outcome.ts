@@ -1,10 +1,11 @@
 import { type Clock, HoldfastError, ResultLostError, type SettleResult } from '@holdfast/contract';
+import { detailsOf, retryLimitOf } from '@holdfast/contract/internal';
 import { asError } from '../../errors/error-cause.js';
 import type { ResultRecorder } from '../../schedules/result-recorder.js';
 import type { CancelledRuns } from '../attempts/cancelled-runs.js';
 import type { RunningJob } from '../attempts/running-job.js';
 import type { EventJob, WorkerActivity, WorkerEmitter } from '../worker-events.js';
-import type { Outcome } from './outcome.js';
+import { isDeath, type Outcome } from './outcome.js';
 import type { SettleListener } from './settle-batch.js';
 
 /** The parts of the worker that RunEnd uses. */
@@ -98,13 +99,14 @@ function report(
       break;
     }
     case 'failed': {
-      const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
+      const last = isDeath(outcome);
       if (last) scheduleResults.add(leased, 'dead');
       const listeners: Promise<unknown>[] = [];
       const durationMs = clock.monotonicMs() - startedAtMs;
-      const limit = outcome.note !== undefined && 'limit' in outcome.note && { retryLimit: outcome.note.limit };
-      const event = { job, durationMs, error: outcome.thrown, failure: asError(outcome.thrown), ...limit };
-      events.emit(last ? 'dead' : 'failed', event, listeners);
+      const { thrown, error } = outcome;
+      const retryLimit = retryLimitOf(error, leased.meta);
+      const event = { job, durationMs, error: thrown, failure: asError(thrown), errorDetails: detailsOf(error) };
+      events.emit(last ? 'dead' : 'failed', { ...event, ...(retryLimit && { retryLimit }) }, listeners);
       for (const listener of last ? listeners : []) {
         deadListeners.add(listener);
         void listener.then(() => deadListeners.delete(listener));

@@ -1,9 +1,7 @@
 import type { AckItem, Clock, FailItem, JobStore, ReleaseItem, SettleResult } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
-import { toJobError } from '../../errors/job-error.js';
-import { withRetryNote } from '../../errors/retry-notes.js';
 import type { JobFacts } from '../worker-events.js';
-import type { Outcome } from './outcome.js';
+import { type DecidedFailure, errorOf, isDeath, type Outcome } from './outcome.js';
 import { SettleBatch, type SettleListener } from './settle-batch.js';
 
 export interface SettlementOptions {
@@ -41,11 +39,16 @@ export class Settlement {
       if (hold !== undefined) this.#releases.settle({ id, token, hold }, listener);
       else this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);
     } else {
-      const { next: then, note } = outcome.kind === 'failed' ? outcome : ({ next: 'cancel', note: undefined } as const);
-      const error = toJobError(outcome.thrown);
-      this.#fails.settle({ id, token, error: note === undefined ? error : withRetryNote(error, note), then }, listener);
+      const then = outcome.kind === 'cancelled' ? 'cancel' : afterFailure(outcome);
+      const error = outcome.kind === 'cancelled' ? errorOf(outcome) : outcome.error;
+      this.#fails.settle({ id, token, error, then }, listener);
     }
   }
+}
+
+function afterFailure(failure: DecidedFailure): FailItem['then'] {
+  if (isDeath(failure)) return 'dead';
+  return failure.retryInMs === undefined ? 'backoff' : { retryInMs: failure.retryInMs };
 }
 
 /**

@@ -2,8 +2,8 @@ import type { Clock, Hold, JobId } from '@holdfast/contract';
 import { LruMap } from '../../runtime/lru-map.js';
 import { warnOnce } from '../../runtime/warn-once.js';
 import { stepRuns } from '../../steps/step-runs.js';
+import type { Release, RetryDecision } from '../outcomes/outcome.js';
 import type { JobFacts } from '../worker-events.js';
-import type { Outcome } from './outcome.js';
 
 const HOLD_MS_MIN = 250;
 /** Replaces a hold of 0, which usually means that the provider gave no duration. */
@@ -34,18 +34,17 @@ export class RerunThrottle {
     this.#clock = clock;
   }
 
-  /** Returns the outcome, with a longer hold or delay if it needs one. */
-  apply(job: JobFacts, outcome: Outcome, startedAtMs: number): Outcome {
-    if (outcome.kind === 'released') {
-      if (outcome.hold !== undefined) return { ...outcome, hold: this.#hold(job, outcome.hold) };
-      if (outcome.delayMs !== undefined) return { ...outcome, delayMs: this.#delayMs(job, outcome.delayMs) };
-    } else if (outcome.kind === 'failed' && job.maxAttempts === null) {
-      const { next } = outcome;
-      if (typeof next === 'object') return { ...outcome, next: { retryInMs: this.#delayMs(job, next.retryInMs) } };
-      const retryInMs = next === 'backoff' ? this.#backoffOverrideMs(job, startedAtMs) : 0;
-      if (retryInMs > 0) return { ...outcome, next: { retryInMs } };
-    }
-    return outcome;
+  /** Returns the release, with a longer hold or delay if it needs one. */
+  release(job: JobFacts, release: Release): Release {
+    if (release.hold !== undefined) return { ...release, hold: this.#hold(job, release.hold) };
+    return release.delayMs === undefined ? release : { ...release, delayMs: this.#delayMs(job, release.delayMs) };
+  }
+
+  /** Returns the decision, with a longer delay if it needs one. */
+  retry(job: JobFacts, decision: RetryDecision, startedAtMs: number): RetryDecision {
+    if ('endedBy' in decision || job.maxAttempts !== null) return decision;
+    if (decision.retryInMs !== undefined) return { ...decision, retryInMs: this.#delayMs(job, decision.retryInMs) };
+    return { ...decision, retryInMs: this.#backoffOverrideMs(job, startedAtMs) || undefined };
   }
 
   /**
