@@ -28,7 +28,7 @@ export {
   type SizedRow,
   SMALL_PAYLOAD_BYTES_MAX,
 } from './queries/batch-reads.js';
-export type { DeathsPage, WholeGroupRow } from './queries/query-statements.js';
+export type { DeadJobRow, DeathsPage, WholeGroupRow } from './queries/query-statements.js';
 export { OLDEST_SEARCH, RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export type { Sieve, TextSieve } from './queries/sieve.js';
 export { LOST_QUEUE } from './queue-registry.js';
@@ -38,6 +38,7 @@ export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';
 export { DEBOUNCED } from './rows/debounced.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
+export { attemptsSinceSql, factColumnsSql } from './rows/job-facts.js';
 export type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';
 export type { IdlePollRow } from './statements.js';

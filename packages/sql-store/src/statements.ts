@@ -15,6 +15,7 @@ import type {
   NewJobRow,
   NewRequestRow,
 } from './rows/enqueue-rows.js';
+import type { FactColumns } from './rows/job-facts.js';
 import type { EndRow } from './rows/job-rows.js';
 import type {
   CompletedLease,
@@ -28,7 +29,7 @@ import type {
 } from './rows/lease-rows.js';
 import type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 import type { MarkedLease } from './rows/marks.js';
-import type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
+import type { AttemptNoteRow, NoteRow, RunMetaRow } from './rows/note-rows.js';
 import type { PauseRow, QueueHeadRow } from './rows/queue-rows.js';
 import type { SuspensionColumns } from './rows/suspension.js';
 import type { StatementSignature } from './statement-signature.js';
@@ -68,16 +69,9 @@ export interface Statements
   >;
   /** Marks those of the leases that are current, if their jobs have a key or a group. */
   mark: StatementSignature<[leases: readonly MarkedLease[]], never>;
-  /** Copies a job. If `payloadSize` is not null, the copy gets the given payload. */
+  /** Like `enqueue`, and records the job as a clone of `origin`. */
   clone: StatementSignature<
-    [
-      number: number,
-      payloadText: string | null,
-      payloadBytes: Uint8Array | null,
-      payloadSize: number | null,
-      actor: string,
-      reason: string | null,
-    ],
+    [jobs: readonly [NewJobRow], origin: number, actor: string, reason: string | null],
     AffectedRow
   >;
   /** Locks names until the transaction ends. All callers lock in the same order, to avoid deadlocks. */
@@ -130,11 +124,14 @@ export interface Statements
     LeaseKey & { readonly notes: readonly AttemptNoteRow[] | null }
   >;
   keepNotes: StatementSignature<[notes: readonly NoteRow[]], object>;
+  /** Sets the `run_meta` of distinct leased jobs, and its stamp. */
+  keepRunMeta: StatementSignature<[rows: readonly RunMetaRow[]], object>;
 
   /** Actions return the jobs they changed: those in a suitable state and, given a snapshot, unchanged since then. */
   cancel: StatementSignature<ActionValues, AffectedRow>;
   /**
-   * Skips failed jobs. In the `continuing` queues, grouped jobs draw positions from the job numbers, in input order.
+   * Clears `run_meta`, and skips failed jobs. In the `continuing` queues, grouped jobs draw positions from the job
+   * numbers, in input order.
    */
   redrive: StatementSignature<[...ActionValues, continuing: readonly string[]], AffectedRow>;
   runNow: StatementSignature<ActionValues, AffectedRow>;
@@ -322,7 +319,7 @@ export interface BusyWorkerRow {
   readonly at_ms: number;
 }
 
-export interface ClaimRow {
+export interface ClaimRow extends FactColumns {
   readonly number: number;
   readonly queue_id: number;
   readonly priority: number;
@@ -331,12 +328,8 @@ export interface ClaimRow {
   readonly crashes?: number | null;
   readonly token: number;
   readonly name: string;
-  readonly max_attempts: number | null;
   readonly payload_text: string | null;
   readonly payload_bytes: Uint8Array | null;
-  readonly headers: string | null;
-  readonly timeout_ms: number | null;
-  readonly enqueued_at_ms: number;
   readonly backoff_name: string | null;
   readonly group_key?: string | null;
   readonly notice_tag?: string | null;

@@ -18,7 +18,6 @@ import {
   LIMITS_NAMESPACE,
   Listeners,
   NOTICES_NAMESPACE,
-  payloadBytes,
   RETENTION_NAMESPACE,
   realTime,
 } from '@holdfast/contract/internal';
@@ -35,7 +34,7 @@ import type { EnqueueRequest } from './enqueue/enqueue-call.js';
 import { Enqueuer } from './enqueue/enqueuer.js';
 import { handOver } from './enqueue/hand-over.js';
 import { HeldKeys } from './enqueue/held-keys.js';
-import type { CheckedJob } from './enqueue/new-jobs.js';
+import { type CheckedJob, cloneRow } from './enqueue/new-jobs.js';
 import { EntryWatch } from './entries/entry-watch.js';
 import { type CommitEffects, EntryWriter } from './entries/entry-writer.js';
 import { GroupedReads } from './entries/grouped-reads.js';
@@ -58,10 +57,11 @@ import { deadGroupList } from './queries/dead-groups.js';
 import { pauseOf, StoreReader } from './queries/store-reader.js';
 import { StoreReports } from './queries/store-reports.js';
 import { QueueRegistry } from './queue-registry.js';
-import { payloadColumns, payloadOf } from './rows/columns.js';
+import { payloadOf } from './rows/columns.js';
 import type { EnqueuedRow, NewGroup } from './rows/enqueue-rows.js';
+import { factsOf } from './rows/job-facts.js';
 import { JobIds, MISSING_STORE_ID, NO_MATCH, tokenText } from './rows/job-ids.js';
-import { headersOf, RowReader } from './rows/job-rows.js';
+import { RowReader } from './rows/job-rows.js';
 import type { LeaseKey } from './rows/lease-rows.js';
 import type { ClaimRow, MetaRow } from './statements.js';
 import type { SqlStoreParts } from './store-parts.js';
@@ -258,10 +258,10 @@ export class StoreRuntime<Transaction> {
   async clone({ id, by, payload }: CheckedClone): Promise<Enqueued | undefined> {
     const number = this.#jobIds.number(id);
     if (number === NO_MATCH) return undefined;
-    const [text, bytes] = payload === undefined ? [null, null] : payloadColumns(payload);
-    const size = payload === undefined ? null : payloadBytes([payload]);
-    const values = [number, text, bytes, size, by.actor, by.reason ?? null] as const;
-    const [row] = await this.#parts.database.run('clone', [...values]);
+    const { database } = this.#parts;
+    const [origin] = await database.run('detail', [number]);
+    if (origin === undefined) return undefined;
+    const [row] = await database.run('clone', [[cloneRow(origin, payload)], number, by.actor, by.reason ?? null]);
     if (row === undefined) return undefined;
     this.#waker.ready([row.queue_id]);
     return { id: this.#jobIds.id(row.number), state: 'ready', outcome: 'created' };
@@ -442,8 +442,7 @@ function leasedJobOf(row: ClaimRow, queue: string, leaseMs: number, jobIds: JobI
     enqueuedAtMs: row.enqueued_at_ms,
     leaseMs,
     ...(crashes === 0 ? {} : { crashes }),
-    ...(row.timeout_ms === null ? {} : { timeoutMs: row.timeout_ms }),
-    ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
+    ...factsOf(row),
     ...(row.backoff_name === null ? {} : { backoffName: row.backoff_name }),
     ...(typeof row.group_key === 'string' ? { group: row.group_key } : {}),
     ...(typeof row.notice_tag === 'string' ? { noticeTag: row.notice_tag } : {}),

@@ -1,6 +1,6 @@
 import type { JobEnding } from '@holdfast/contract';
 import { cutText, STORE_LIMITS } from '@holdfast/contract/internal';
-import { errorColumns } from '../leases/settlement.js';
+import { errorColumns } from '../rows/error-columns.js';
 import type { JobIds } from '../rows/job-ids.js';
 
 import type { ActionValues, AffectedRow, Queries } from '../statements.js';

@@ -1,5 +1,6 @@
 import type { Decision } from '@holdfast/contract';
-import type { ErrorColumns, NoticeFlag } from '../rows/lease-rows.js';
+import type { ErrorColumns } from '../rows/error-columns.js';
+import type { NoticeFlag } from '../rows/lease-rows.js';
 import type { StatementSignature } from '../statement-signature.js';
 
 /** The error columns are set for `fail`. */

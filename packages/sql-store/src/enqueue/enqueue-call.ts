@@ -48,7 +48,10 @@ export function sizeOf(call: EnqueueCall) {
 }
 
 export function bytesOf(jobs: readonly CheckedJob[]): number {
-  return jobs.reduce((sum, { row }) => sum + row.payload_size + (row.headers?.length ?? 0), 0);
+  return jobs.reduce(
+    (sum, { row }) => sum + row.payload_size + (row.headers?.length ?? 0) + (row.meta?.length ?? 0),
+    0,
+  );
 }
 
 /** Cannot equal a `keyName`, which starts with a bracket. */

@@ -1,9 +1,12 @@
 import type { EntryWrite, Retention } from '@holdfast/contract';
 import { DEATH_COPIES_BYTES_MAX, deathCopyEntries, deathEntry, needsDeathCopies } from '@holdfast/contract/internal';
+import type { DeadJobRow } from '../queries/query-statements.js';
 import { payloadOf } from '../rows/columns.js';
 import { newVersion } from '../rows/entry-rows.js';
+import { errorIn } from '../rows/error-columns.js';
+import { factsOf } from '../rows/job-facts.js';
 import type { JobIds } from '../rows/job-ids.js';
-import { type ContentRow, headersOf, type StoredJobRow } from '../rows/job-rows.js';
+import type { ContentRow, StoredJobRow } from '../rows/job-rows.js';
 import type { Queries } from '../statements.js';
 import { commitRows } from './commit-rows.js';
 
@@ -43,17 +46,16 @@ export async function writeDeathNotices(
   return true;
 }
 
-function noticeOf(row: StoredJobRow, jobIds: JobIds, version: string): EntryWrite {
+function noticeOf(row: DeadJobRow, jobIds: JobIds, version: string): EntryWrite {
   const { queue, name, priority, attempts: attempt, max_attempts: maxAttempts, group_key: group } = row;
   const job = { id: jobIds.id(row.number), queue, name, priority, attempt, maxAttempts, ...(group && { group }) };
-  const error = { class: row.error_class ?? '', message: row.error_message ?? '' };
+  const { error = { class: '', message: '' } } = errorIn({ ...row, error_stack: null });
   return deathEntry({ job: { ...job, enqueuedAtMs: row.enqueued_at_ms }, error }, row.updated_at_ms, version);
 }
 
 function copyOf(row: ContentRow, noticeKey: string): EntryWrite[] {
   const payload = payloadOf(row.payload_text, row.payload_bytes);
-  const headers = row.headers === null ? undefined : headersOf(row.headers);
-  return deathCopyEntries(noticeKey, { payload, headers, timeoutMs: row.timeout_ms ?? undefined }, row.updated_at_ms);
+  return deathCopyEntries(noticeKey, { payload, ...factsOf(row) }, row.updated_at_ms);
 }
 
 /** The numbers of the jobs that fit into `DEATH_COPIES_BYTES_MAX`. */

@@ -15,11 +15,12 @@ import type { DecidedRow, DecisionRow } from '../decisions/decision-statements.j
 import { GroupCommit } from '../enqueue/group-commit.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';
 import type { Start } from '../leases/claim-waker.js';
-import { errorColumns, locate } from '../leases/settlement.js';
+import { locate } from '../leases/settlement.js';
 import { isLimitWrite, noteSettingsChange } from '../limits/settings-changes.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow } from '../rows/enqueue-rows.js';
 import { newVersion, type StripeRow } from '../rows/entry-rows.js';
+import { errorColumns } from '../rows/error-columns.js';
 import { type JobIds, NO_MATCH, tokenNumber } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import type { MarkedLease } from '../rows/marks.js';

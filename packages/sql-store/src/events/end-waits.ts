@@ -9,6 +9,7 @@ import {
 } from '@holdfast/contract/internal';
 import { PollLoop } from '../connection/poll-loop.js';
 import { resultIn } from '../rows/columns.js';
+import { errorIn } from '../rows/error-columns.js';
 import type { EndRow } from '../rows/job-rows.js';
 import type { LocatedRow, SqlDatabase } from '../statements.js';
 
@@ -149,11 +150,8 @@ function hasEnded({ state }: LocatedRow): boolean {
 }
 
 function outcomeOf(row: EndRow): JobOutcome {
-  const { queue, state, error_class, error_message, error_stack } = row;
-  const stack = error_stack === null ? {} : { stack: error_stack };
-  const attemptLog =
-    error_class === null ? [] : [{ error: { class: error_class, message: error_message ?? '', ...stack } }];
-  return { queue, state, ...resultIn(row), attemptLog };
+  const { error } = errorIn(row);
+  return { queue: row.queue, state: row.state, ...resultIn(row), attemptLog: error === undefined ? [] : [{ error }] };
 }
 
 function take(numbers: Set<number>): number[] {

@@ -1,5 +1,6 @@
 import type { NoteItem, SettleResult } from '@holdfast/contract';
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/internal';
+import { runMetaText } from '../rows/job-facts.js';
 import { type JobIds, tokenNumber } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import { type NotesOfAttempt, notesOf } from '../rows/note-rows.js';
@@ -50,12 +51,19 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
 }
 
 async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, notes }: NoteCall): Promise<void> {
-  if (live.length === 0) return;
-  const rows = await queries.run('notedLeases', [live]);
-  const byLease = new Map(rows.map((row): [string, CheckedNote[]] => [leaseName(row), []]));
+  const byLease = new Map(live.map((lease): [string, CheckedNote[]] => [leaseName(lease), []]));
   for (const [index, lease] of leases.entries()) byLease.get(leaseName(lease))?.push(notes[index]!);
+  const notesFor = (lease: LeaseKey) => byLease.get(leaseName(lease)) ?? [];
+  const runMetas = live.flatMap(({ number, token }) => {
+    const runMeta = notesFor({ number, token }).findLast((note) => note.runMeta !== undefined)?.runMeta;
+    return runMeta === undefined ? [] : [{ number, token, run_meta: runMetaText(runMeta) }];
+  });
+  if (runMetas.length > 0) await queries.run('keepRunMeta', [runMetas]);
+  const logging = live.filter((lease) => notesFor(lease).some(changesAttempt));
+  if (logging.length === 0) return;
+  const rows = await queries.run('notedLeases', [logging]);
   const kept = rows.flatMap(({ number, token, notes: before }) => {
-    const noted = byLease.get(leaseName({ number, token })) ?? [];
+    const noted = notesFor({ number, token });
     const attempts = noted.reduce((all, note) => withNote(all, token, note), (before ?? []).map(notesOf));
     return attempts.map((attempt) => ({
       number,
@@ -66,6 +74,10 @@ async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, not
     }));
   });
   if (kept.length > 0) await queries.run('keepNotes', [kept]);
+}
+
+function changesAttempt({ progress, lines, droppedLines }: CheckedNote): boolean {
+  return progress !== undefined || lines.length > 0 || droppedLines > 0;
 }
 
 /** Adds a note to its attempt. All attempts of a job share one line limit, and the newest lines are kept. */

@@ -1,13 +1,4 @@
-import type {
-  AckItem,
-  ExtendItem,
-  FailItem,
-  Hold,
-  JobError,
-  LeaseRef,
-  ReleaseItem,
-  SettleResult,
-} from '@holdfast/contract';
+import type { AckItem, ExtendItem, FailItem, Hold, LeaseRef, ReleaseItem, SettleResult } from '@holdfast/contract';
 import {
   checkAck,
   checkedHold,
@@ -16,15 +7,14 @@ import {
   checkItems,
   checkLease,
   checkResult,
-  errorKind,
   STORE_LIMITS as LIMITS,
   shortened,
 } from '@holdfast/contract/internal';
 import { resultColumns } from '../rows/columns.js';
+import { errorColumns } from '../rows/error-columns.js';
 import { type JobIds, NO_MATCH, tokenNumber } from '../rows/job-ids.js';
 import {
   type CompletedLease,
-  type ErrorColumns,
   type ExtendedLease,
   hasNotices,
   type LeaseKey,
@@ -167,18 +157,6 @@ function extendLeases(queries: Queries, leases: readonly ExtendedLease[]) {
   // Ends when the next extension is due, because a worker sends none while this one is pending.
   const waitMs = Math.min(Math.max(Math.floor(leaseMs / 3), WAIT_MS_MIN), WAIT_MS_MAX);
   return skippingLocks(queries, leases, { graceMs, waitMs }, (left) => queries.run('extend', [left]));
-}
-
-export function errorColumns(error: JobError): ErrorColumns {
-  const kind = errorKind(error);
-  return {
-    error_class: error.class,
-    error_message: error.message,
-    error_stack: error.stack ?? null,
-    kind: kind.fingerprint,
-    kind_message: kind.message,
-    kind_frame: kind.frame ?? null,
-  };
 }
 
 /** Settles leases, and looks up the reason for each one that could not be settled. */

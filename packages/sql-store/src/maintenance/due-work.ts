@@ -3,12 +3,13 @@ import {
   isGatewayClient,
   leaseExpiredError,
   NOTICES_NAMESPACE,
+  ofLastAttempt,
   realTime,
 } from '@holdfast/contract/internal';
 import { type DeathNoticeParts, writeDeathNotices } from '../entries/death-notices.js';
 import { processKeyChecks } from '../followers/followers.js';
-import { errorColumns } from '../leases/settlement.js';
 import { BATCH_ROWS } from '../rows/counts.js';
+import { errorColumns } from '../rows/error-columns.js';
 import { type FailedLease, hasNotices } from '../rows/lease-rows.js';
 import type { SqlDatabase } from '../statements.js';
 import type { DueWorkRow, OverdueRow } from './maintenance-statements.js';
@@ -147,7 +148,8 @@ function nextOf({ job_expires_in_ms, due_in_ms, lease_ends_in_ms }: DueWorkRow):
   return Math.min(...next.map(Number));
 }
 
-function endOf({ number, token, worker, lease_ms, late_ms }: OverdueRow): FailedLease {
-  const error = errorColumns(leaseExpiredError(worker, lease_ms, late_ms));
+function endOf({ number, token, worker, lease_ms, late_ms, attempts, max_attempts }: OverdueRow): FailedLease {
+  const expired = leaseExpiredError(worker, lease_ms, late_ms);
+  const error = errorColumns(max_attempts !== null && attempts >= max_attempts ? ofLastAttempt(expired) : expired);
   return { number, token, ending: 'backoff', retry_ms: 0, late_ms, ...error };
 }

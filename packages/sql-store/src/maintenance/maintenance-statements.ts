@@ -71,6 +71,8 @@ export interface OverdueRow extends LeaseKey {
   readonly keyed: boolean | 0 | 1;
   readonly lease_ms: number;
   readonly late_ms: number;
+  readonly attempts: number;
+  readonly max_attempts: number | null;
 }
 
 export interface OldestEndedRow {

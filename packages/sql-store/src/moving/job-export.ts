@@ -1,7 +1,8 @@
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { backoffOf, payloadOf, resultIn } from '../rows/columns.js';
 import { DEBOUNCED } from '../rows/debounced.js';
-import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf, isRealAttempt } from '../rows/job-rows.js';
+import { factsOf } from '../rows/job-facts.js';
+import { type ActionRow, type AttemptRow, actionOf, attemptOf, isRealAttempt } from '../rows/job-rows.js';
 import { markOf, withoutMark } from '../rows/marks.js';
 import type { AttemptNoteRow } from '../rows/note-rows.js';
 import { noteFields } from '../rows/note-rows.js';
@@ -26,8 +27,7 @@ export function toExportedJob(
     maxAttempts: row.max_attempts,
     backoff: backoffOf(row),
     payload: payloadOf(row.payload_text, row.payload_bytes),
-    ...(row.timeout_ms === null ? {} : { timeoutMs: row.timeout_ms }),
-    ...(row.headers === null ? {} : { headers: headersOf(row.headers) }),
+    ...factsOf(row),
     ...groupOf(row),
     ...(staysSuspended(row) ? { suspended: true } : {}),
     ...(typeof row.notice_tag === 'string' ? { noticeTag: row.notice_tag } : {}),

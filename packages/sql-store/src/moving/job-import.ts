@@ -1,8 +1,10 @@
 import type { OperatorAction } from '@holdfast/contract';
-import { errorKind, payloadBytes, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
+import { BUILT_IN_LEVELS, errorKind, payloadBytes, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
 import { DEBOUNCED } from '../rows/debounced.js';
+import { storedErrorColumns } from '../rows/error-columns.js';
+import { attemptsSinceMs, factColumns, runMetaText } from '../rows/job-facts.js';
 import { withMark } from '../rows/marks.js';
 import { NO_ATTEMPT, startColumns } from '../rows/suspension.js';
 import type { TableName, TableRow } from './movable-rows.js';
@@ -62,13 +64,14 @@ function jobRow(job: ExportedJob, queue_id: number): TableRow {
     number: job.number,
     queue_id,
     name: job.name,
-    max_attempts: job.maxAttempts,
     ...backoffColumns(backoff),
     payload_text,
     payload_bytes,
     payload_size: payloadBytes([payload]),
-    headers: job.headers === undefined ? null : JSON.stringify(job.headers),
-    timeout_ms: job.timeoutMs ?? null,
+    ...factColumns(job, job.levels ?? BUILT_IN_LEVELS, job.dedupe !== undefined),
+    meta_of_ms: job.enqueuedAtMs,
+    run_meta: runMetaText(job.runMeta),
+    run_meta_of_ms: job.runMeta === undefined ? null : attemptsSinceMs(job.enqueuedAtMs, job.acts),
     dedupe_key: job.dedupe?.key ?? null,
     enqueued_at_ms: job.enqueuedAtMs,
     cloned_from: job.dedupe?.isDebounced ? DEBOUNCED : (job.clonedFrom ?? null),
@@ -160,9 +163,7 @@ function attemptRow(number: number, { error, ...attempt }: ExportedAttempt): Tab
     started_at_ms: attempt.startedAtMs,
     ended_at_ms: attempt.endedAtMs ?? attempt.startedAtMs,
     outcome: attempt.outcome,
-    error_class: error?.class ?? null,
-    error_message: error?.message ?? null,
-    error_stack: error?.stack ?? null,
+    ...storedErrorColumns(error),
   };
 }
 

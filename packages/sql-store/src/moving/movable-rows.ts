@@ -9,11 +9,6 @@ import type { PauseRow } from '../rows/queue-rows.js';
 /** A job joined with the row of its state table. */
 export interface ExportRow
   extends Omit<JobDetailRow, 'notes' | 'acts' | 'attempt_log' | 'error_class' | 'error_message' | 'remaining_ms'> {
-  readonly backoff_base_ms: number;
-  readonly backoff_max_ms: number;
-  readonly backoff_doubles: boolean;
-  readonly backoff_jitter: string;
-  readonly backoff_name: string | null;
   readonly rank_ms: number | null;
   readonly group_position?: number | null;
   readonly debounced_since_ms?: number | null;

@@ -5,11 +5,11 @@ import {
   matchesDuration,
   matchesRelations,
   payloadHas,
-  readJobFacts,
   realTime,
   TextSearch,
 } from '@holdfast/contract/internal';
-import { headersOf, type RowReader } from '../rows/job-rows.js';
+import { type FactColumns, factsOf } from '../rows/job-facts.js';
+import type { RowReader } from '../rows/job-rows.js';
 import { BATCH_ROWS, inBatches, numbersToRead, type SizedRow } from './batch-reads.js';
 import type { SearchRow } from './query-statements.js';
 
@@ -152,9 +152,9 @@ export function rowMatcher(filter: JobFilter, rows: RowReader): (row: SearchRow)
 }
 
 function hasRelations(row: SearchRow, filter: JobFilter): boolean {
-  const headers = row.headers ? headersOf(row.headers) : undefined;
+  const meta = filter.schedule === undefined ? undefined : factsOf(row as FactColumns).meta;
   return matchesRelations(
-    { noticeTag: row.notice_tag, ...readJobFacts(0, headers), lastWorker: row.last_worker, dedupeKey: row.dedupe_key },
+    { noticeTag: row.notice_tag, meta, lastWorker: row.last_worker, dedupeKey: row.dedupe_key },
     filter,
   );
 }

@@ -1,16 +1,18 @@
 import type { DeadGroup, JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/internal';
 import type { Count } from '../rows/counts.js';
+import type { StoredErrorColumns } from '../rows/error-columns.js';
+import type { FactColumns } from '../rows/job-facts.js';
 import type { ContentRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from '../rows/job-rows.js';
 import type { QueueRow } from '../rows/queue-rows.js';
 import type { StatementSignature } from '../statement-signature.js';
 
 /** The part of `Statements` that lists and counts jobs, leases and queues. None of these statements writes. */
 export interface QueryStatements {
-  detail: StatementSignature<[number: number], JobDetailRow>;
+  detail: StatementSignature<[number: number], JobDetailRow & { readonly queue_id: number }>;
   /** Those of the jobs that are dead. */
-  deadJobs: StatementSignature<[numbers: readonly number[]], StoredJobRow>;
-  /** The payloads, headers and timeouts of finished jobs. */
+  deadJobs: StatementSignature<[numbers: readonly number[]], DeadJobRow>;
+  /** The payloads and facts of finished jobs. */
   endedContents: StatementSignature<[numbers: readonly number[]], ContentRow>;
   /**
    * A page of the jobs numbered below `below`, newest first, optionally with the columns of `SearchRow`. A payload of
@@ -101,12 +103,13 @@ export const OLDEST_SEARCH = { jobs: 10_000, priorities: 32, jobsPerPriority: 10
 /** If at most this many jobs have a name, a page looks up all of them instead of scanning for them. */
 export const RARE_NAME_JOBS_MAX = 5000;
 
+export type DeadJobRow = StoredJobRow & Pick<StoredErrorColumns, 'error_details'>;
+
 /** A row of the `page` statement. */
-export interface SearchRow extends StoredJobRow {
+export interface SearchRow extends StoredJobRow, Partial<Omit<FactColumns, keyof StoredJobRow>> {
   readonly payload_text?: string | null;
   readonly payload_bytes?: Uint8Array | null;
-  /** This and the next two are selected by `withRelations`. */
-  readonly headers?: string | null;
+  /** This, the next one and the `FactColumns` are selected by `withRelations`. */
   readonly last_worker?: string | null;
   readonly dedupe_key?: string | null;
   /** See `LastAttempt.durationMs`. */

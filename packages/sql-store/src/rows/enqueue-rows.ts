@@ -1,12 +1,12 @@
 import type { JobState } from '@holdfast/contract';
 import type { CheckedDedupe } from '@holdfast/contract/internal';
+import type { NewFactColumns } from './job-facts.js';
 import type { SuspensionColumns } from './suspension.js';
 
-export interface NewJobRow {
+export interface NewJobRow extends NewFactColumns {
   readonly queue_id: number;
   readonly name: string;
   readonly priority: number;
-  readonly max_attempts: number | null;
   readonly backoff_base_ms: number;
   readonly backoff_max_ms: number;
   readonly backoff_doubles: boolean;
@@ -19,8 +19,6 @@ export interface NewJobRow {
   /** A time in the past means now. */
   readonly starts_at_ms: number | null;
   readonly expires_in_ms: number | null;
-  readonly headers: string | null;
-  readonly timeout_ms: number | null;
   readonly dedupe_key: string | null;
   readonly key_for_ms: number | null;
   /** Opens the key's window at once, instead of making the job a holder. See `KeyWindowRow`. */

@@ -1,7 +1,6 @@
 import type {
   Attempt,
   JobDetail,
-  JobError,
   JobRow,
   JobState,
   LeaseExpiry,
@@ -19,6 +18,8 @@ import {
 } from '@holdfast/contract/internal';
 import { type BackoffColumns, backoffOf, payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { clonedFromOf } from './debounced.js';
+import { errorIn, type StoredErrorColumns } from './error-columns.js';
+import { type FactColumns, factsOf } from './job-facts.js';
 import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
 import { type AttemptNoteRow, noteFields } from './note-rows.js';
 import { isSuspended, NO_ATTEMPT, runAtOf, type SuspensionColumns } from './suspension.js';
@@ -47,16 +48,13 @@ export interface StoredJobRow extends SuspensionColumns {
   readonly error_message: string | null;
 }
 
-export interface AttemptRow {
+export interface AttemptRow extends StoredErrorColumns {
   readonly token: number;
   readonly attempt: number;
   readonly worker: string;
   readonly started_at_ms: number;
   readonly ended_at_ms: number;
   readonly outcome: Attempt['outcome'];
-  readonly error_class: string | null;
-  readonly error_message: string | null;
-  readonly error_stack: string | null;
 }
 
 export interface ActionRow {
@@ -70,14 +68,12 @@ export interface ActionRow {
   readonly to_queue?: string | null;
 }
 
-export interface ContentRow extends Pick<StoredJobRow, 'number' | 'updated_at_ms'> {
+export interface ContentRow extends Pick<StoredJobRow, 'number' | 'updated_at_ms'>, FactColumns {
   readonly payload_text: string | null;
   readonly payload_bytes: Uint8Array | null;
-  readonly headers: string | null;
-  readonly timeout_ms: number | null;
 }
 
-export interface JobDetailRow extends StoredJobRow, ContentRow, Partial<BackoffColumns> {
+export interface JobDetailRow extends StoredJobRow, ContentRow, BackoffColumns {
   readonly dedupe_key: string | null;
   readonly cost?: number | null;
   /** For a follower: the latest earlier holder of its key. */
@@ -111,13 +107,10 @@ export interface StoredLeaseRow {
 }
 
 /** A job that has ended, with the error of its last attempt unless it completed. */
-export interface EndRow extends ResultColumns {
+export interface EndRow extends ResultColumns, StoredErrorColumns {
   readonly number: number;
   readonly queue: string;
   readonly state: 'completed' | 'dead' | 'cancelled';
-  readonly error_class: string | null;
-  readonly error_message: string | null;
-  readonly error_stack: string | null;
 }
 
 export interface ExpiryRow {
@@ -191,9 +184,8 @@ export class RowReader {
     return {
       ...this.job(row),
       payload: payloadOf(row.payload_text, row.payload_bytes),
-      ...given('timeoutMs', row.timeout_ms, same),
-      ...given('headers', row.headers, headersOf),
-      ...(row.backoff_jitter !== undefined && backoffDetail(backoffOf(row as BackoffColumns))),
+      ...factsOf(row),
+      ...backoffDetail(backoffOf(row)),
       ...given('dedupeKey', row.dedupe_key, same),
       ...given('follows', row.follows ?? null, (number) => this.#jobIds.id(number)),
       ...given('cost', row.cost ?? null, same),
@@ -227,10 +219,6 @@ export class RowReader {
     // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     return { id: this.#jobIds.id(number), ...texts, attempt, atMs: at_ms, lateMs: late_ms, then: then_state };
   }
-}
-
-export function headersOf(stored: string): Record<string, string> {
-  return JSON.parse(stored) as Record<string, string>;
 }
 
 function leaseFacts(row: Pick<StoredJobRow, 'worker' | 'token' | 'leased_at_ms' | 'lease_ms' | 'remaining_ms'>) {
@@ -269,10 +257,7 @@ export function attemptOf(row: AttemptRow): Attempt {
     startedAtMs: row.started_at_ms,
     endedAtMs: row.ended_at_ms,
     outcome: row.outcome,
-    ...given('error', row.error_class, (name): JobError => {
-      const message = row.error_message ?? '';
-      return { class: name, message, ...given('stack', row.error_stack, same) };
-    }),
+    ...errorIn(row),
   };
 }
 

@@ -1,3 +1,5 @@
+import type { ErrorColumns } from './error-columns.js';
+
 export interface LeaseKey {
   readonly number: number;
   readonly token: number;
@@ -14,16 +16,6 @@ export interface FailedLease extends LeaseKey, ErrorColumns {
   /** Used when `ending` is `delay`. */
   readonly retry_ms: number;
   readonly late_ms: number;
-}
-
-export interface ErrorColumns {
-  readonly error_class: string;
-  readonly error_message: string;
-  readonly error_stack: string | null;
-  /** The error's fingerprint, by which dead jobs are grouped. */
-  readonly kind: string;
-  readonly kind_message: string;
-  readonly kind_frame: string | null;
 }
 
 export interface ReleasedLease extends LeaseKey {

@@ -12,6 +12,12 @@ export interface NoteRow extends AttemptNoteRow {
   readonly number: number;
 }
 
+export interface RunMetaRow {
+  readonly number: number;
+  readonly token: number;
+  readonly run_meta: string | null;
+}
+
 export interface NotesOfAttempt {
   readonly token: number;
   readonly progress: string | undefined;

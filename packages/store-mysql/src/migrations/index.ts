@@ -6,6 +6,7 @@ import { GROUPS } from './0004-groups.js';
 import { LIMITS } from './0005-limits.js';
 import { NOTICES } from './0006-notices.js';
 import { NAMES } from './0007-names.js';
+import { FACTS } from './0008-facts.js';
 
 export interface Migration extends SchemaMigration {
   /**
@@ -30,6 +31,7 @@ export const MIGRATIONS: readonly Migration[] = [
     additive: true,
     ifSkipped: 'Claims and lists by job name will be slow behind a backlog of other names.',
   },
+  { version: 8, what: 'the facts of jobs and errors', statements: FACTS, additive: true },
 ];
 
 /** The tables that the store creates, for detecting name conflicts. */

@@ -10,6 +10,7 @@ import type {
   TableReader,
   WindowRow,
 } from '@holdfast/sql-store';
+import { FACT_COLUMNS } from '../sql/job-tables.js';
 import { atMost, SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
 import { NOTICE_TAG } from '../statements/job-queries.js';
@@ -31,7 +32,7 @@ select straight_join j.number, q.name as queue, j.name,
   coalesce(r.group_key, s.group_key, l.group_key, e.group_key) as group_key, coalesce(r.cost, s.cost, l.cost, e.cost) as cost,
   coalesce(r.group_position, s.group_position, l.group_position, e.group_position) as group_position,
   coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms, s.suspended_run_at_ms, ${FOLLOWS} as follows,
-  j.payload_size, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+  j.payload_size, j.payload_text, j.payload_bytes, ${FACT_COLUMNS}, j.dedupe_key, j.cloned_from,
   j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name, ${NOTICE_TAG},
   l.token, l.worker, l.leased_at_ms, l.lease_ms,
   e.end_number, e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,

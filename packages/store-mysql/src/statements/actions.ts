@@ -33,6 +33,7 @@ import { type Change, changeOf, type Moment, momentOf, type StatementContext } f
 import { wakeGroups } from '../sql/wakeups.js';
 import { notAwaited } from './awaited-jobs.js';
 import { newPositions } from './group-positions.js';
+import { clearRunMeta } from './notes.js';
 
 interface Operator {
   readonly act: string;
@@ -177,6 +178,7 @@ export const redrive: Statement<'redrive'> = {
     }));
     await insertWaiting(db, again, () => true);
     await deleteEnds(db, gone);
+    await clearRunMeta(db, numbersOf(gone));
     await writeNotices(
       db,
       change,

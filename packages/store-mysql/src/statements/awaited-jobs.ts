@@ -33,7 +33,7 @@ export const ends: Statement<'ends'> = {
   run: (db, [numbers]) =>
     db.rows<EndRow>(sql`
       select e.number, q.name as queue, e.state, e.result_text, e.result_bytes, e.result_size,
-        a.error_class, a.error_message, a.error_stack
+        a.error_class, a.error_message, a.error_stack, a.error_details
       from hf.ended e force index (ended_number) straight_join hf.queue q on q.id = e.queue_id
       left join hf.attempt a on e.state <> 'completed' and a.number = e.number
         and a.token = (select max(x.token) from hf.attempt x where x.number = e.number)

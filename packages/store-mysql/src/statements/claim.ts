@@ -3,7 +3,7 @@ import { type ClaimRow, type DeferredRow, inClaimOrder, type QueueHeadRow } from
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { givenRows, TEXT } from '../sql/given-rows.js';
 import { insertLast } from '../sql/inserts.js';
-import { deleteRows, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
+import { deleteRows, FACT_COLUMNS, inOrderOf, liveColumns, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { canReadByName, namesOfQueue, otherNamesBacklog, READY_BY_NAME } from '../sql/name-indexes.js';
 import { atMost, joined, type SqlText, sql } from '../sql/sql-text.js';
@@ -18,8 +18,8 @@ type PickedRow = WaitingRow & { readonly at_ms: number; readonly change_id: numb
 /** The columns of a claimed job that only `job` has, and whether tokens must skip ahead first. */
 type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'group_key' | 'notice_tag' | 'token'> &
   IncarnationRow;
-const STORED = sql`j.max_attempts, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name,
-  ${IS_NEW_INCARNATION}`;
+const STORED = sql`j.max_attempts, j.payload_text, j.payload_bytes, j.enqueued_at_ms, j.backoff_name,
+  ${FACT_COLUMNS}, ${IS_NEW_INCARNATION}`;
 
 /** See `ClaimRow.crashes`. */
 const CRASHES = sql`(

@@ -106,18 +106,21 @@ class DecidedChanges {
 
   async write(db: StatementContext): Promise<void> {
     const change = this.#change;
-    const attempts = this.#errors.map(({ number, error_class, error_message, error_stack = null }) => ({
-      number,
-      token: NO_ATTEMPT,
-      attempt: NO_ATTEMPT,
-      worker: '',
-      started_at_ms: change.atMs,
-      ended_at_ms: change.atMs,
-      outcome: 'failed',
-      error_class,
-      error_message,
-      error_stack,
-    }));
+    const attempts = this.#errors.map(
+      ({ number, error_class, error_message, error_stack = null, error_details = null }) => ({
+        number,
+        token: NO_ATTEMPT,
+        attempt: NO_ATTEMPT,
+        worker: '',
+        started_at_ms: change.atMs,
+        ended_at_ms: change.atMs,
+        outcome: 'failed',
+        error_class,
+        error_message,
+        error_stack,
+        error_details,
+      }),
+    );
     await insertWaiting(db, this.#waiting, (job) => this.#isReady(job));
     await insertRows(db, 'hf.attempt', attempts);
     await insertEnds(db, change, this.#ends);

@@ -1,6 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import { type EnqueuedRow, isSuspended, type NewJobRow, type Statements, startColumns } from '@holdfast/sql-store';
+import { type EnqueuedRow, isSuspended, type NewJobRow, startColumns } from '@holdfast/sql-store';
 import { DEBOUNCED, LOST_QUEUE, together } from '@holdfast/sql-store/internal';
 import { type IncarnationRow, IS_NEW_INCARNATION, skipUsedValues } from '../sql/counters.js';
 import { writeEvents } from '../sql/event-writer.js';
@@ -10,12 +10,11 @@ import {
   entryColumns,
   insertKeyChecks,
   insertWaiting,
-  STATE_ROWS,
   type WaitingRow,
   type WindowKey,
 } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
-import { sql } from '../sql/sql-text.js';
+import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import {
   type Change,
@@ -78,11 +77,11 @@ async function enqueueAndCommit(db: StatementContext, job: NewJobRow, change: Ch
   return numbers.map((number) => ({ number, queue_id: row.queue_id, waits_ms: row.waits_ms }));
 }
 
-function insertJobs(db: StatementContext, jobs: readonly NewJobRow[], { atMs }: Moment): Promise<number[]> {
+function insertJobs(db: StatementContext, jobs: readonly NewJobRow[], moment: Moment): Promise<number[]> {
   return insertNumbered(
     db,
     'hf.job',
-    jobs.map((job) => Object.assign(jobColumns(job), { enqueued_at_ms: atMs, cloned_from: clonedFrom(job) })),
+    jobs.map((job) => jobRow(job, moment)),
   );
 }
 
@@ -105,8 +104,8 @@ async function requireQueues(db: StatementContext, ids: readonly number[]): Prom
   if (found.size < ids.length) throw new StoreFailedError('rejected', `${LOST_QUEUE}.`);
 }
 
-/** The columns of the `job` table. The others belong to the state tables. */
-function jobColumns(job: NewJobRow) {
+/** The row of the `job` table. The omitted columns belong to the state tables. */
+function jobRow(job: NewJobRow, { atMs }: Moment) {
   const {
     priority,
     delay_ms,
@@ -121,7 +120,8 @@ function jobColumns(job: NewJobRow) {
     notice_tag,
     ...columns
   } = job;
-  return columns;
+  const cloned_from = debounce_ms === null ? null : DEBOUNCED;
+  return Object.assign(columns, { enqueued_at_ms: atMs, meta_of_ms: atMs, cloned_from });
 }
 
 /**
@@ -243,64 +243,26 @@ export const replace: Statement<'replace'> = {
   },
 };
 
-function clonedFrom({ debounce_ms }: NewJobRow): number | null {
-  return debounce_ms === null ? null : DEBOUNCED;
-}
-
 /** Overwrites the job and deletes its history. */
-async function rewriteJob(db: StatementContext, { number, job }: NumberedRow, { atMs }: Moment): Promise<void> {
-  const j = { ...jobColumns(job), enqueued_at_ms: atMs };
+async function rewriteJob(db: StatementContext, { number, job }: NumberedRow, moment: Moment): Promise<void> {
+  const columns = Object.entries(jobRow(job, moment)).map(([column, value]) => sql`${new SqlText(column)} = ${value}`);
   await db.rows(sql`
-    update hf.job set queue_id = ${j.queue_id}, name = ${j.name}, max_attempts = ${j.max_attempts},
-      backoff_base_ms = ${j.backoff_base_ms}, backoff_max_ms = ${j.backoff_max_ms}, backoff_doubles = ${j.backoff_doubles},
-      backoff_jitter = ${j.backoff_jitter}, backoff_name = ${j.backoff_name}, payload_text = ${j.payload_text},
-      payload_bytes = ${j.payload_bytes}, payload_size = ${j.payload_size}, headers = ${j.headers},
-      timeout_ms = ${j.timeout_ms}, dedupe_key = ${j.dedupe_key}, enqueued_at_ms = ${j.enqueued_at_ms}, cloned_from = ${clonedFrom(job)}
-    where number = ${number} and ${notRolledBack(db)}`);
-  const untilMs = job.key_for_ms === null ? 0 : atMs + job.key_for_ms;
+    update hf.job set ${joined(columns, ', ')}, run_meta = null where number = ${number} and ${notRolledBack(db)}`);
+  const untilMs = job.key_for_ms === null ? 0 : moment.atMs + job.key_for_ms;
   await db.rows(sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number} and ${notRolledBack(db)}`);
   if (job.dedupe_key !== null) await endWindows(db, [{ queue_id: job.queue_id, dedupe_key: job.dedupe_key }]);
   await deleteHistory(db, number);
 }
 
-interface OriginRow
-  extends Omit<
-    NewJobRow,
-    'delay_ms' | 'starts_at_ms' | 'expires_in_ms' | 'key_for_ms' | 'debounce_ms' | 'suspended' | 'notice_tag'
-  > {
-  readonly number: number;
-}
-
-/** Copies a job, optionally with a new payload. */
 export const clone: Statement<'clone'> = {
   scope: 'transaction',
-  async run(db, [number, text, bytes, size, actor, reason]: Statements['clone']['values']) {
-    const [origin] = await db.rows<OriginRow>(sql`
-      select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority,
-        coalesce(r.group_key, s.group_key, l.group_key, e.group_key) as group_key, coalesce(r.cost, s.cost, l.cost, e.cost) as cost
-      from hf.job j ${STATE_ROWS} where j.number = ${number}`);
-    if (origin === undefined) return [];
-    const payload = size === null ? {} : { payload_text: text, payload_bytes: bytes, payload_size: size };
-    const { number: cloned_from, ...like } = origin;
-    const job = {
-      ...like,
-      ...payload,
-      dedupe_key: null,
-      delay_ms: 0,
-      starts_at_ms: null,
-      expires_in_ms: null,
-      key_for_ms: null,
-      debounce_ms: null,
-      suspended: false,
-      notice_tag: null,
-    };
+  async run(db, [[job], cloned_from, actor, reason]) {
     const change = await changeForNewJobs(db, [job]);
-    const stored = { ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from };
-    const [id = 0] = await insertNumbered(db, 'hf.job', [stored]);
-    const row = numbered(job, id, change);
+    const [number = 0] = await insertNumbered(db, 'hf.job', [{ ...jobRow(job, change), cloned_from }]);
+    const row = numbered(job, number, change);
     await insertWaiting(db, [row], isReady);
-    await insertRows(db, 'hf.act', [{ number: id, act: 'clone', at_ms: change.atMs, actor, reason }]);
+    await insertRows(db, 'hf.act', [{ number, act: 'clone', at_ms: change.atMs, actor, reason }]);
     await recordEnqueued(db, change, [row]);
-    return [{ number: id, queue_id: row.queue_id }];
+    return [{ number, queue_id: row.queue_id }];
   },
 };

@@ -55,6 +55,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   leasesToAwait,
   notedLeases: notes.notedLeases,
   keepNotes: notes.keepNotes,
+  keepRunMeta: notes.keepRunMeta,
   cancel: actions.cancel,
   redrive: actions.redrive,
   runNow: actions.runNow,

@@ -4,22 +4,23 @@ import type {
   AttemptNoteRow,
   AttemptRow,
   ExpiryRow,
-  JobDetailRow,
   JobScope,
   NumberedRow,
   SearchRow,
+  Statements,
   StoredLeaseRow,
 } from '@holdfast/sql-store';
 import {
   type BatchReads,
   byNumber,
+  type DeadJobRow,
   type DueRow,
   type LastAttemptRow,
   type SizedRow,
   SMALL_PAYLOAD_BYTES_MAX,
 } from '@holdfast/sql-store/internal';
 import { unchangedSince } from '../sql/change-snapshot.js';
-import { STATE_ROWS } from '../sql/job-tables.js';
+import { FACT_COLUMNS, STATE_ROWS } from '../sql/job-tables.js';
 import { isRareName } from '../sql/name-indexes.js';
 import { priorityFronts } from '../sql/priority-fronts.js';
 import { atMost, joined, SqlText, sql } from '../sql/sql-text.js';
@@ -180,8 +181,9 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers, flow }
 export const deadJobs: Statement<'deadJobs'> = {
   scope: 'autocommit',
   run(db, [numbers]) {
-    return db.rows<SearchRow>(sql`
-      select straight_join ${rowColumns(db, 'dead')} from ${joins({})}
+    const details = new SqlText(errorText('error_details', ['e']));
+    return db.rows<DeadJobRow>(sql`
+      select straight_join ${rowColumns(db, 'dead')}, ${details} from ${joins({})}
       where j.number in (${numbers}) and e.state = 'dead'`);
   },
 };
@@ -190,8 +192,8 @@ export const endedContents: Statement<'endedContents'> = {
   scope: 'autocommit',
   run(db, [numbers]) {
     return db.rows(sql`
-      select straight_join j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.headers,
-        j.timeout_ms
+      select straight_join j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.max_attempts,
+        j.enqueued_at_ms, ${FACT_COLUMNS}
       from hf.job j force index (primary) straight_join hf.ended e force index (ended_number) on e.number = j.number where j.number in (${numbers})`);
   },
 };
@@ -201,7 +203,9 @@ export const page: Statement<'page'> = {
   async run(db, [scope, below, limit, withPayload, withBytes, withRelations, payloadBytesMax]) {
     const payload = withPayload ? sql`, p.payload_text` : sql``;
     const bytes = withBytes ? sql`, p.payload_bytes` : sql``;
-    const relations = withRelations ? sql`, j.headers, j.dedupe_key, ${lastWorker(scope.state)} as last_worker` : sql``;
+    const relations = withRelations
+      ? sql`, ${FACT_COLUMNS}, j.dedupe_key, ${lastWorker(scope.state)} as last_worker`
+      : sql``;
     const duration = scope.withDuration ? sql`, ${DURATION} as duration_ms` : sql``;
     const columns = sql`${rowColumns(db, scope.state)}${payload}${bytes}${relations}${duration}`;
     return db.rows<SearchRow>(await selectNewest(db, columns, scope, { below, limit, payloadBytesMax }));
@@ -333,14 +337,15 @@ export const numbers: Statement<'numbers'> = {
 /** Selects the notice tag from a join of all state tables. */
 export const NOTICE_TAG = sql`coalesce(r.notice_tag, s.notice_tag, l.notice_tag, e.notice_tag) as notice_tag`;
 
-type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
+type WholeRow = Statements['detail']['row'];
+type DetailRow = Omit<WholeRow, 'attempt_log' | 'notes' | 'acts'>;
 
 export const detail: Statement<'detail'> = { scope: 'snapshot', run: (db, [number]) => jobDetails(db, [number]) };
 
 /** Jobs with their payloads, results and histories. Must run in a snapshot. */
-export async function jobDetails(db: StatementContext, numbers: readonly number[]): Promise<JobDetailRow[]> {
+export async function jobDetails(db: StatementContext, numbers: readonly number[]): Promise<WholeRow[]> {
   const rows = await db.rows<DetailRow>(sql`
-    select straight_join ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key,
+    select straight_join ${rowColumns(db, undefined)}, j.queue_id, j.payload_text, j.payload_bytes, ${FACT_COLUMNS}, j.dedupe_key,
       j.cloned_from, j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
       e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
       e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
@@ -372,7 +377,7 @@ export function jobSizes(db: StatementContext, numbers: readonly number[]): Prom
     new SqlText(`coalesce((select sum(${bytes}) from hf.${table} force index (${index}) where number = j.number), 0)`);
   return db.rows(sql`
     select j.number, cast(j.payload_size + ${total('result_size', 'ended', 'ended_number')}
-      + ${total('coalesce(length(error_message), 0) + coalesce(length(error_stack), 0)', 'attempt')}
+      + ${total('coalesce(length(error_message), 0) + coalesce(length(error_stack), 0) + coalesce(length(error_details), 0)', 'attempt')}
       + ${total('length(log_lines)', 'note')} as signed) as bytes
     from hf.job j force index (primary) where j.number in (${numbers})`);
 }

@@ -1,8 +1,9 @@
 import type { AttemptNoteRow, LeaseKey } from '@holdfast/sql-store';
 import { insertRows, updating } from '../sql/inserts.js';
-import { slices } from '../sql/job-tables.js';
+import { ATTEMPTS_SINCE, slices } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
+import { execute, type StatementContext } from '../sql/statement-context.js';
 
 /** `lines` is a reserved word, so the column is named `log_lines`. */
 export const NOTE_COLUMNS = new SqlText('number, token, progress, log_lines as `lines`, dropped_lines');
@@ -31,3 +32,21 @@ export const keepNotes: Statement<'keepNotes'> = {
     return [];
   },
 };
+
+export const keepRunMeta: Statement<'keepRunMeta'> = {
+  scope: 'transaction',
+  async run(db, [rows]) {
+    for (const { number, run_meta } of rows) {
+      const columns = sql`run_meta = ${run_meta}, run_meta_of_ms = ${ATTEMPTS_SINCE}`;
+      await execute(db, sql`update hf.job j force index (primary) set ${columns} where j.number = ${number}`);
+    }
+    return [];
+  },
+};
+
+export async function clearRunMeta(db: StatementContext, numbers: readonly number[]): Promise<void> {
+  for (const slice of slices(numbers)) {
+    const noted = sql`number in (${slice}) and run_meta is not null`;
+    await execute(db, sql`update hf.job force index (primary) set run_meta = null where ${noted}`);
+  }
+}

@@ -218,8 +218,14 @@ async function recordFailures(
   const ends = new Map(failures.map((row) => [row.token, row]));
   await recordAttempts(db, failures, atMs, ({ token }) => {
     const { state, item } = ends.get(token)!;
-    const { error_class, error_message, error_stack } = item;
-    return { outcome: state === 'cancelled' ? 'cancelled' : outcome, error_class, error_message, error_stack };
+    const { error_class, error_message, error_stack, error_details } = item;
+    return {
+      outcome: state === 'cancelled' ? 'cancelled' : outcome,
+      error_class,
+      error_message,
+      error_stack,
+      error_details,
+    };
   });
   if (outcome !== 'leaseExpired') return;
   const expiries = failures.map(({ number, queue_id, name, worker, attempts, state, item }) => ({

@@ -82,17 +82,19 @@ export const overdueLeases: Statement<'overdueLeases'> = {
   scope: 'transaction',
   async run(db, [limit]) {
     const { atMs } = await momentOf(db);
-    const found = await db.rows<{ token: number }>(
-      sql`select token from hf.lease where deadline_ms <= ${atMs} order by deadline_ms, token ${atMost(limit)}`,
-    );
+    const found = await db.rows<Pick<OverdueRow, 'token' | 'attempts' | 'max_attempts'>>(sql`
+      select l.token, l.attempts, j.max_attempts from (
+        select token, number, attempts, deadline_ms from hf.lease where deadline_ms <= ${atMs}
+        order by deadline_ms, token ${atMost(limit)}) l
+      left join hf.job j force index (primary) on j.number = l.number order by l.deadline_ms, l.token`);
     if (found.length === 0) return [];
     const tokens = found.map(({ token }) => token);
-    const rows = await db.rows<OverdueRow>(sql`
+    const rows = await db.rows<Omit<OverdueRow, 'attempts' | 'max_attempts'>>(sql`
       select l.number, l.token, l.worker, l.keyed, l.lease_ms, ${atMs} - l.deadline_ms as late_ms
       from hf.lease l force index (primary)
       where l.token in (${tokens}) and l.deadline_ms <= ${atMs} order by l.token for update skip locked`);
-    const positions = new Map(tokens.map((token, index) => [token, index]));
-    return rows.toSorted((one, other) => (positions.get(one.token) ?? 0) - (positions.get(other.token) ?? 0));
+    const locked = new Map(rows.map((row) => [row.token, row]));
+    return found.filter(({ token }) => locked.has(token)).map((lease) => ({ ...locked.get(lease.token)!, ...lease }));
   },
 };
 

@@ -1,4 +1,4 @@
-import { ALL_JOBS, fromAnyState } from '../sql/fragments.js';
+import { ALL_JOBS, FACT_COLUMNS, fromAnyState } from '../sql/fragments.js';
 import { FOLLOWS } from '../statements/followers.js';
 
 const STATE = `case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
@@ -72,7 +72,7 @@ select j.number, q.name as queue, j.name, ${STATE} as state,
   coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
   coalesce(r.updated_at_ms, s.updated_at_ms, l.leased_at_ms, e.ended_at_ms) as updated_at_ms,
   coalesce(r.rank_ms, s.rank_ms, l.rank_ms) as rank_ms, coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
-  j.payload_size, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+  j.payload_size, j.payload_text, j.payload_bytes, ${FACT_COLUMNS}, j.dedupe_key, j.cloned_from,
   j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
   l.token, l.worker, l.leased_at_ms, l.lease_ms,
   e.end_number, e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,

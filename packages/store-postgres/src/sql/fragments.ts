@@ -1,4 +1,5 @@
 import { type Count, DELETE_BATCH_ROWS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
+import { factColumnsSql } from '@holdfast/sql-store/internal';
 
 /** One clock reading for the whole statement, however long it waits for locks. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
@@ -43,6 +44,9 @@ export const LIVE_COLUMNS = LIVE_COLUMN_NAMES.join(', ');
 export function fromAnyState(...columns: readonly string[]): string {
   return columns.map((name) => `coalesce(r.${name}, s.${name}, l.${name}, e.${name}) as ${name}`).join(', ');
 }
+
+/** The select list for the facts of job `j`, by column. */
+export const FACT_COLUMNS = factColumnsSql('hf.act');
 
 /** All jobs. Each is in exactly one state table, which supplies the queue id that starts its primary key in `job`. */
 export const ALL_JOBS = `(

@@ -130,6 +130,8 @@ placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
   select ${REDRIVEN}, m.at_ms
   from (select * from gone order by array_position($1::int8[], number)) x cross join moment m),
+no_run_meta as (
+  update hf.job set run_meta = null where ${isJobAmong('gone')} and run_meta is not null),
 ${recordAction('redrive', 'gone')},
 ${leaveDeadGroups('gone')},
 ${wakeGroups('gone')},

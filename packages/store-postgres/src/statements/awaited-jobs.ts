@@ -13,7 +13,7 @@ export const FORGET_AWAITED = deleteBatch('hf.awaited', 'until_ms < (select hf.n
 
 export const ENDS = `
 select e.number, q.name as queue, e.state, e.result_text, e.result_bytes, e.result_size,
-  a.error_class, a.error_message, a.error_stack
+  a.error_class, a.error_message, a.error_stack, a.error_details
 from hf.ended e ${lookUp('hf.queue', 'q', 'id = e.queue_id')} left join lateral (
   select * from hf.attempt where number = e.number and e.state <> 'completed' order by token desc limit 1) a on true
 where e.number = any($1::int8[])`;

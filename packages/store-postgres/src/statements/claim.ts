@@ -1,5 +1,5 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
-import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from '../sql/fragments.js';
+import { appendLedger, FACT_COLUMNS, LIVE_COLUMNS, liveColumns, MOMENT } from '../sql/fragments.js';
 import { QUEUE_BY_LANE } from '../sql/index-keys.js';
 import { firstOfNames } from '../sql/name-indexes.js';
 import { nextNumber } from './id-protection.js';
@@ -53,16 +53,10 @@ const CRASHES = `case when l.attempts > 1 then (
 /** The columns of a claimed job that follow its position. */
 const CLAIMED = [
   ...['attempts', 'token', 'group_key', 'notice_tag'].map((column) => `l.${column}`),
-  ...[
-    'name',
-    'max_attempts',
-    'payload_text',
-    'payload_bytes',
-    'headers',
-    'timeout_ms',
-    'enqueued_at_ms',
-    'backoff_name',
-  ].map((column) => `j.${column}`),
+  ...['name', 'max_attempts', 'payload_text', 'payload_bytes', 'enqueued_at_ms', 'backoff_name'].map(
+    (column) => `j.${column}`,
+  ),
+  ...FACT_COLUMNS,
   `${CRASHES} as crashes`,
 ];
 

@@ -30,14 +30,15 @@ const NOTICE = `case when x.was_failed then ${plainNotice('revived')}
   when x.state = 'dead' then ${DEAD_NOTICE} else ${plainNotice('cancelled')} end`;
 
 /**
- * $1 job numbers, $2 changes, $3 to $8 errors. Like the operator actions, it locks `scheduled` before `ended`, each in
+ * $1 job numbers, $2 changes, $3 to $9 errors. Like the operator actions, it locks `scheduled` before `ended`, each in
  * the order of job numbers. `is true` keeps the planner on the primary key.
  */
 export const DECIDE = `
 with ${MOMENT},
 wanted as materialized (
-  select * from unnest($1::int8[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[])
-  with ordinality as g(number, change, error_class, error_message, error_stack, kind, kind_message, kind_frame, ord)),
+  select * from unnest($1::int8[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
+    $9::text[])
+  with ordinality as g(number, change, error_class, error_message, error_stack, error_details, kind, kind_message, kind_frame, ord)),
 from_scheduled as (
   delete from hf.scheduled where number = any(array(select number from wanted where change <> 'suspend'))
     and suspended_run_at_ms is not null and not keyed
@@ -64,8 +65,10 @@ done as (
     case when state = 'cancelled' then 'dependency' end, kind
   from (select * from gone where state in ('dead', 'cancelled') order by ord) x),
 errors as (
-  insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome, error_class, error_message, error_stack)
-  select number, ${NO_ATTEMPT}, ${NO_ATTEMPT}, '', at_ms, at_ms, 'failed', error_class, error_message, error_stack
+  insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome,
+    error_class, error_message, error_stack, error_details)
+  select number, ${NO_ATTEMPT}, ${NO_ATTEMPT}, '', at_ms, at_ms, 'failed',
+    error_class, error_message, error_stack, error_details
   from gone where state = 'dead'),
 no_errors as (delete from hf.attempt where ${isAmong('from_ended')}),
 ${joinDeadGroups('gone')},

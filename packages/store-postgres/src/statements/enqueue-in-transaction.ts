@@ -61,7 +61,7 @@ function isNew(
 /** Only a commit sets the last two columns. */
 const OPTION_COLUMNS = COLUMNS.filter(([name]) => name !== 'suspended' && name !== 'notice_tag');
 
-/** Locks and stores a call of one job if it is new, and otherwise returns no rows. It needs migration 13. */
+/** Locks and stores a call of one job if it is new, and otherwise returns no rows. See `readFeatures`. */
 export function enqueueWithOptionsText(group: NewGroup, [, [requestLock]]: LockValues, [, [keyLock]]: LockValues) {
   const job = group.jobs[0]!;
   const [request] = group.requests;
@@ -70,7 +70,7 @@ export function enqueueWithOptionsText(group: NewGroup, [, [requestLock]]: LockV
   const names = [keyLock, request?.id, requestLock, request?.fingerprint, request && group.idPrefix];
   const all = [...columns, ...names.map((name) => parameters.add(name, 'text')), LOST_QUEUE_ARGUMENT];
   const text = `
-select drawn as number, ${columns[0]} as queue_id, waits_ms from hf.enqueue_with_options(${all.join(', ')})
+select drawn as number, ${columns[0]} as queue_id, waits_ms from hf.enqueue_with_options_v2(${all.join(', ')})
 where ${STILL_OPEN}`;
   return { text, values: parameters.values };
 }

@@ -3,24 +3,19 @@ import { NEVER_MS, type NewJobRow, THROUGHPUT_STEP_MS } from '@holdfast/sql-stor
 import { DEBOUNCED } from '@holdfast/sql-store/internal';
 import {
   appendLedger,
-  EVENT_COLUMNS,
-  fromAnyState,
-  GIVEN_JOB,
   HAS_LISTENERS,
   isAmong,
   isJobAmong,
   isSameVersion,
-  jobOf,
   LIVE_COLUMNS,
   liveColumns,
   MOMENT,
   NOW,
-  STATE_ROWS,
   STILL_OPEN,
   wakeGroups,
   writeEvents,
 } from '../sql/fragments.js';
-import { nextJobNumberIn, nextNumber } from './id-protection.js';
+import { nextJobNumberIn } from './id-protection.js';
 
 export const COLUMNS = [
   ['queue_id', 'int4'],
@@ -40,6 +35,9 @@ export const COLUMNS = [
   ['expires_in_ms', 'int8'],
   ['headers', 'text'],
   ['timeout_ms', 'int8'],
+  ['levels', 'int2'],
+  ['meta', 'text'],
+  ['options_crc', 'int8'],
   ['dedupe_key', 'text'],
   ['key_for_ms', 'int8'],
   ['key_until', 'text'],
@@ -61,6 +59,7 @@ export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
   'payload_bytes',
   'delay_ms',
   'starts_at_ms',
+  'options_crc',
   'dedupe_key',
   'key_for_ms',
   'key_until',
@@ -70,7 +69,7 @@ export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
 ]);
 
 const JOB_COLUMNS = `queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter,
-  backoff_name, payload_text, payload_bytes, payload_size, headers, timeout_ms, dedupe_key`;
+  backoff_name, payload_text, payload_bytes, payload_size, headers, timeout_ms, levels, meta, options_crc, dedupe_key`;
 const CLONED_FROM = `case when debounce_ms is not null then ${DEBOUNCED} end`;
 const PARAMETERS = COLUMNS.map(([, type], index) => `$${index + 1}::${type}[]`).join(', ');
 /** An array of one element applies to all jobs, which saves most of the parsing. */
@@ -156,11 +155,12 @@ interface EnqueueVariant {
   /** A write that reads the jobs from `drawn`. They are stored only if it returns a row. */
   readonly firstWrite?: string | undefined;
   readonly moreWrites?: string;
+  readonly clonedFrom?: string | undefined;
 }
 
 /** Job numbers and result rows follow the input order. */
 export function enqueueText(keyed: boolean, variant: EnqueueVariant = {}): string {
-  const { jobs, input, condition, firstWrite, moreWrites = '' } = variant;
+  const { jobs, input, condition, firstWrite, moreWrites = '', clonedFrom = CLONED_FROM } = variant;
   const ifAny = (needs: (job: NewJobRow) => unknown, write: string) => (!jobs || jobs.some(needs) ? `${write},` : '');
   const stateWrites = [
     ifAny((job) => !job.delay_ms || job.starts_at_ms !== null || job.debounce_ms !== null, TO_READY),
@@ -179,8 +179,8 @@ ${firstWrite ? 'drawn' : 'numbered'} as materialized (
   select ${nextJobNumberIn('$1::int4[]')} as number, g.*, ${startColumns('g.at_ms', 'g.suspended')}
   from (select * from given order by ord) g),${firstWrite ? gate : ''}
 stored as (
-  insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms, cloned_from)
-  select number, ${JOB_COLUMNS}, at_ms, ${CLONED_FROM} from numbered),
+  insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms, meta_of_ms, cloned_from)
+  select number, ${JOB_COLUMNS}, at_ms, at_ms, ${clonedFrom} from numbered),
 ${stateWrites.join('')}
 ${keyed ? keyWrites.join('') : ''}${moreWrites}
 ${ifAny((job) => job.group_key !== null, wakeGroups('numbered'))}
@@ -224,8 +224,9 @@ const UNIFORM_LIVE_COLUMNS = {
 export const ENQUEUE_UNIFORM = `
 with ${MOMENT},
 stored as (
-  insert into hf.job (number, payload_text, payload_size, ${JOB_OWN.join(', ')}, enqueued_at_ms)
-  select ${nextJobNumberIn(`array[${uniform('queue_id')}]`)}, text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')}, ${NOW}
+  insert into hf.job (number, payload_text, payload_size, ${JOB_OWN.join(', ')}, enqueued_at_ms, meta_of_ms)
+  select ${nextJobNumberIn(`array[${uniform('queue_id')}]`)}, text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')},
+    ${NOW}, ${NOW}
   from unnest($1::text[]) text
   returning number),
 to_ready as (
@@ -263,8 +264,8 @@ numbered as materialized (
     ${startColumns(`coalesce(case when ${KEEPS_SINCE} then gone.debounced_since_ms end, g.at_ms)`, 'gone.was_suspended')}
   from given g cross join gone),
 stored as (
-  update hf.job j set (${JOB_COLUMNS}, enqueued_at_ms, cloned_from) =
-    (select ${JOB_COLUMNS}, at_ms, ${CLONED_FROM} from numbered)
+  update hf.job j set (${JOB_COLUMNS}, enqueued_at_ms, meta_of_ms, cloned_from, run_meta) =
+    (select ${JOB_COLUMNS}, at_ms, at_ms, ${CLONED_FROM}, null::text from numbered)
   where ${isJobAmong('numbered')}),
 ${TO_READY},${TO_SCHEDULED},
 holds as (
@@ -282,37 +283,14 @@ ${appendLedger('numbered', {
 })}
 select number, queue_id, run_at_ms - at_ms as waits_ms, at_ms from numbered`;
 
-const CLONED_LIVE_COLUMNS = liveColumns('n', {
-  rank_ms: 'n.at_ms',
-  attempts: '0',
-  run_at_ms: 'n.at_ms',
-  keyed: 'false',
-  group_position: 'null',
-  notice_tag: 'null',
-});
+const [ORIGIN, ACTOR, REASON] = ['int8', 'text', 'text'].map(
+  (type, index) => `$${COLUMNS.length + index + 1}::${type}`,
+);
 
-/** Copies a job, optionally with a new payload. */
-export const CLONE = `
-with ${MOMENT},
-origin as (
-  select j.*, ${fromAnyState('priority', 'group_key', 'cost')}
-  from ${GIVEN_JOB} ${jobOf('p')} ${STATE_ROWS}),
-numbered as materialized (
-  select ${nextNumber('job_number')} as number, o.queue_id, o.name, o.priority, o.group_key, o.cost, m.at_ms
-  from origin o cross join moment m),
-stored as (
-  insert into hf.job (number, queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles,
-    backoff_jitter, backoff_name, headers, timeout_ms, payload_text, payload_bytes, payload_size, enqueued_at_ms, cloned_from)
-  select n.number, o.queue_id, o.name, o.max_attempts, o.backoff_base_ms, o.backoff_max_ms, o.backoff_doubles,
-    o.backoff_jitter, o.backoff_name, o.headers, o.timeout_ms, case when $4::int4 is null then o.payload_text else $2 end,
-    case when $4::int4 is null then o.payload_bytes else $3::bytea end, coalesce($4::int4, o.payload_size), n.at_ms, o.number
-  from origin o cross join numbered n),
-placed as (
-  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${CLONED_LIVE_COLUMNS}, n.at_ms from numbered n),
+/** Stores the single input job as a clone of the job `ORIGIN`. */
+export const CLONE = enqueueText(false, {
+  clonedFrom: ORIGIN,
+  moreWrites: `
 noted as (
-  insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, $5, $6::text from numbered),
-${wakeGroups('numbered')},
-${appendLedger('numbered', { total_enqueued: 'count(*)', ready: 'count(*)' })},
-told as ${writeEvents('numbered', { kind: "'enqueued'", queue_id: EVENT_COLUMNS.queue_id, count: '1' })}
-select number, queue_id from numbered`;
+  insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, ${ACTOR}, ${REASON} from numbered),`,
+});

@@ -3,6 +3,7 @@ import type { JobScope as SharedScope } from '@holdfast/sql-store';
 import { type Sieve, SMALL_PAYLOAD_BYTES_MAX, type TextSieve } from '@holdfast/sql-store/internal';
 import {
   ALL_JOBS,
+  FACT_COLUMNS,
   fromAnyState,
   GIVEN_JOB,
   jobOf,
@@ -38,7 +39,7 @@ const FROM_ALL = `from ${ALL_JOBS} p`;
 
 const LAST_ERROR = `
   left join lateral (
-    select a.error_class, a.error_message from hf.attempt a
+    select a.error_class, a.error_message, a.error_details from hf.attempt a
     where a.number = j.number and a.error_class is not null and (e.state = 'dead' or s.attempts > 0)
     order by a.token desc limit 1) f on true`;
 
@@ -68,7 +69,7 @@ const ROW = `
 /** The jobs in `p`, with their payloads, results and histories. */
 const detailsOf = (jobs: string): string => `
 with ${MOMENT}
-select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+select ${ROW}, j.payload_text, j.payload_bytes, ${FACT_COLUMNS}, j.dedupe_key, j.cloned_from,
   j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
   ${fromAnyState('cost')}, ${FOLLOWS} as follows,
   e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
@@ -89,8 +90,8 @@ export const DETAILS = detailsOf(GIVEN_JOBS);
 
 export const SIZES = `
 select p.number, j.payload_size + coalesce((select result_size from hf.ended where number = p.number), 0)
-  + (select coalesce(sum(coalesce(octet_length(error_message), 0) + coalesce(octet_length(error_stack), 0)), 0)
-    from hf.attempt where number = p.number)
+  + (select coalesce(sum(coalesce(octet_length(error_message), 0) + coalesce(octet_length(error_stack), 0)
+    + coalesce(octet_length(error_details), 0)), 0) from hf.attempt where number = p.number)
   + (select coalesce(sum(octet_length(lines)), 0) from hf.note where number = p.number) as bytes
 from ${GIVEN_JOBS} ${jobOf('p')}`;
 
@@ -103,13 +104,14 @@ select p.number, ${DURATION} as duration_ms, n.progress from unnest($1::int8[]) 
 /** $1 job numbers. `offset 0` forces a lookup for each. */
 export const DEAD_JOBS = `
 with ${MOMENT}
-select ${ROW} from unnest($1::int8[]) as g(number)
+select ${ROW}, f.error_details from unnest($1::int8[]) as g(number)
   cross join lateral (select number, queue_id, state from hf.ended where number = g.number offset 0) p
   ${EACH_OF} ${LAST_ERROR} cross join moment m where p.state = 'dead'`;
 
 /** $1 job numbers. */
 export const ENDED_CONTENTS = `
-select j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms
+select j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.max_attempts, j.enqueued_at_ms,
+  ${FACT_COLUMNS}
 from unnest($1::int8[]) as g(number)
   cross join lateral (select queue_id, ended_at_ms from hf.ended where number = g.number offset 0) e
   cross join lateral (select * from hf.job where queue_id = e.queue_id and number = g.number offset 0) j`;
@@ -143,7 +145,7 @@ export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
   const fits = `j.payload_size <= ${bounds.payloadBytesMax ?? 'j.payload_size'}`;
   const column = (name: string): string => `, case when ${fits} then j.${name} end as ${name}`;
   const payload = `${bounds.withPayload ? column('payload_text') : ''}${bounds.withBytes ? column('payload_bytes') : ''}`;
-  const relations = bounds.withRelations ? `, j.headers, j.dedupe_key, ${LAST_WORKER} as last_worker` : '';
+  const relations = bounds.withRelations ? `, ${FACT_COLUMNS}, j.dedupe_key, ${LAST_WORKER} as last_worker` : '';
   const duration = scope.withDuration ? `, ${DURATION} as duration_ms` : '';
   const text = `
 with ${MOMENT},

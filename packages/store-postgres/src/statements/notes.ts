@@ -1,4 +1,5 @@
-import { leaseOfGiven } from '../sql/fragments.js';
+import { attemptsSinceSql } from '@holdfast/sql-store/internal';
+import { isJobAmong, leaseOfGiven } from '../sql/fragments.js';
 import { ENDING_OVERDUE } from './sweep.js';
 
 function live(lock = ''): string {
@@ -29,3 +30,11 @@ insert into hf.note (number, token, progress, lines, dropped_lines)
 select * from unnest($1::int8[], $2::int8[], $3::text[], $4::text[], $5::int8[])
 on conflict (number, token) do update set progress = excluded.progress, lines = excluded.lines,
   dropped_lines = excluded.dropped_lines`;
+
+export const KEEP_RUN_META = `
+with noted as materialized (
+  select l.number, l.queue_id, g.run_meta
+  from unnest($1::int8[], $2::int8[], $3::text[]) as g(number, token, run_meta) ${leaseOfGiven()})
+update hf.job j set run_meta = (select n.run_meta from noted n where n.number = j.number),
+  run_meta_of_ms = ${attemptsSinceSql('hf.act')}
+where ${isJobAmong('noted')}`;

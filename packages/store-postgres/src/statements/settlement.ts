@@ -81,11 +81,12 @@ const DEAD_POSITION = `case when cloned_from = ${DEBOUNCED} and group_position &
 export const FAIL = `
 with ${MOMENT},
 gone as materialized (
-  select l.*, g.ending, g.retry_ms, g.late_ms, g.error_class, g.error_message, g.error_stack, g.kind, g.kind_message,
-    g.kind_frame, g.ord
+  select l.*, g.ending, g.retry_ms, g.late_ms, g.error_class, g.error_message, g.error_stack, g.error_details,
+    g.kind, g.kind_message, g.kind_frame, g.ord
   from unnest($1::int8[], $2::int8[], $3::text[], $4::int8[], $5::int8[], $7::text[], $8::text[], $9::text[],
-    $10::text[], $11::text[], $12::text[]) with ordinality
-    as g(number, token, ending, retry_ms, late_ms, error_class, error_message, error_stack, kind, kind_message, kind_frame, ord)
+    $10::text[], $11::text[], $12::text[], $13::text[]) with ordinality
+    as g(number, token, ending, retry_ms, late_ms, error_class, error_message, error_stack, error_details,
+      kind, kind_message, kind_frame, ord)
   ${leaseOfGiven('for update')}),
 ${UNLEASED},
 ${TRIM_HISTORY},
@@ -98,9 +99,10 @@ judged as materialized (
       end as retry_at_ms
   from (select * from gone order by ord) g ${jobOf('g')} cross join moment m),
 history as (
-  insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome, error_class, error_message, error_stack)
+  insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome,
+    error_class, error_message, error_stack, error_details)
   select number, token, attempts, worker, leased_at_ms, at_ms, case when state = 'cancelled' then 'cancelled' else $6 end,
-    error_class, error_message, error_stack from judged),
+    error_class, error_message, error_stack, error_details from judged),
 to_scheduled as (
   insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms)
   select ${liveColumns('x', { run_at_ms: 'x.retry_at_ms' })}, x.at_ms

@@ -3,13 +3,13 @@ import { UNIFORM } from './enqueue.js';
 import { markText, NEEDS_MARK } from './group-positions.js';
 import { LOST_QUEUE_ARGUMENT } from './id-protection.js';
 
-/** Calls of the functions of migration 11, which a schema may lack. See `readFeatures`. */
+/** Calls of the functions of migrations 11 and 14, which a role may be unable to execute. See `readFeatures`. */
 
 /** The parameters are text, because not every library of an application passes numbers and booleans correctly. */
 const JOB = ['text', ...UNIFORM.map(([, type]) => type), 'int4'].map((type, index) => `$${index + 1}::text::${type}`);
 
 function enqueueOne(...more: string[]): string {
-  return `select hf.enqueue_one(${[...JOB, LOST_QUEUE_ARGUMENT, ...more].join(', ')}) as number, ${JOB[1]} as queue_id, 0 as waits_ms`;
+  return `select hf.enqueue_one_v2(${[...JOB, LOST_QUEUE_ARGUMENT, ...more].join(', ')}) as number, ${JOB[1]} as queue_id, 0 as waits_ms`;
 }
 
 /** $1 the payload, then the `UNIFORM_COLUMNS` and the payload's size. */

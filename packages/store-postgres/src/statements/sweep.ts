@@ -50,7 +50,8 @@ export const ENDING_OVERDUE = "'hf.lease'::regclass::oid::int4, 0";
 
 /** Locks a batch of overdue leases, which the same transaction then ends. */
 export const OVERDUE_LEASES = `
-select l.number, l.token, l.worker, l.keyed, l.lease_ms, m.at_ms - l.deadline_ms as late_ms
+select l.number, l.token, l.worker, l.keyed, l.lease_ms, m.at_ms - l.deadline_ms as late_ms, l.attempts,
+  (select max_attempts from hf.job where queue_id = l.queue_id and number = l.number)
 from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
 where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${BATCH_ROWS} for update of l skip locked`;
 

@@ -1,0 +1,93 @@
+/**
+ * The columns of `job` that hold a job's headers and Holdfast's own facts about it. Release 0.5.0 and earlier ones
+ * replace, clone and redrive a job without resetting the facts, so those are stored with stamps of the job that they
+ * describe, and count only while the stamps match.
+ */
+import { crc32 } from 'node:zlib';
+import type { LeasedJob, NewJob, OperatorAction, RunMeta } from '@holdfast/contract';
+import { headersForPrevious, levelsField, readJobFacts, UNRECORDED_LEVELS } from '@holdfast/contract/internal';
+
+/** The columns that are written with a new job. The statement adds `meta_of_ms`. */
+export interface NewFactColumns {
+  readonly max_attempts: number | null;
+  readonly timeout_ms: number | null;
+  readonly headers: string | null;
+  readonly levels: number;
+  readonly meta: string | null;
+  /** Detects a replacement within the millisecond of `meta_of_ms`. Only a job with a dedupe key can be replaced. */
+  readonly options_crc: number | null;
+}
+
+/** What `factColumnsSql` selects, and the other columns that `factsOf` needs. */
+export interface FactColumns extends Omit<NewFactColumns, 'levels'> {
+  readonly enqueued_at_ms: number;
+  readonly levels: number | null;
+  /** The `enqueued_at_ms` of the job that `levels` and `meta` describe. */
+  readonly meta_of_ms: number | null;
+  readonly run_meta: string | null;
+}
+
+export type JobFacts = Pick<LeasedJob, 'timeoutMs' | 'headers' | 'levels' | 'meta' | 'runMeta'>;
+
+type FactsToStore = Pick<NewJob, 'backoff' | 'timeoutMs' | 'headers' | 'meta'> & Pick<LeasedJob, 'maxAttempts'>;
+
+export function factColumns(job: FactsToStore, levels: number, hasKey: boolean): NewFactColumns {
+  const headers = headersForPrevious(job, levels);
+  const columns = {
+    max_attempts: job.maxAttempts,
+    timeout_ms: job.timeoutMs ?? null,
+    headers: headers === undefined ? null : JSON.stringify(headers),
+    levels,
+    meta: job.meta === undefined ? null : JSON.stringify(job.meta),
+    options_crc: null,
+  };
+  return hasKey ? { ...columns, options_crc: optionsCrc(columns) } : columns;
+}
+
+export function factsOf(row: FactColumns): JobFacts {
+  const { timeout_ms, headers, meta, options_crc, run_meta } = row;
+  const isCurrent = row.meta_of_ms === row.enqueued_at_ms && (options_crc === null || options_crc === optionsCrc(row));
+  const levels = (isCurrent ? row.levels : null) ?? UNRECORDED_LEVELS;
+  return {
+    ...(timeout_ms !== null && { timeoutMs: timeout_ms }),
+    ...readJobFacts(levels, parsed(headers), isCurrent ? parsed(meta) : undefined),
+    ...levelsField(levels),
+    ...(run_meta !== null && { runMeta: JSON.parse(run_meta) }),
+  };
+}
+
+function parsed<Value>(json: string | null): Value | undefined {
+  return json === null ? undefined : JSON.parse(json);
+}
+
+/** This is a stored format. */
+function optionsCrc(row: Pick<NewFactColumns, 'max_attempts' | 'timeout_ms' | 'headers'>): number {
+  return crc32(`${row.max_attempts} ${row.timeout_ms} ${row.headers}`);
+}
+
+export function runMetaText(runMeta: RunMeta = {}): string | null {
+  return Object.keys(runMeta).length === 0 ? null : JSON.stringify(runMeta);
+}
+
+/** The stamp `run_meta_of_ms`: when the job's attempts last started from 0. */
+export function attemptsSinceMs(enqueuedAtMs: number, acts: readonly OperatorAction[]): number {
+  return acts.findLast(({ act }) => act === 'redrive')?.atMs ?? enqueuedAtMs;
+}
+
+/** `attemptsSinceMs` of the job `j`. @param actTable the table `act`, with any index hint */
+export function attemptsSinceSql(actTable: string): string {
+  return `coalesce((select at_ms from ${actTable} where number = j.number and act = 'redrive' order by id desc limit 1),
+    j.enqueued_at_ms)`;
+}
+
+/**
+ * The `FactColumns` of the job `j`, except for `max_attempts` and `enqueued_at_ms`. It reads `act` only for a job that
+ * has a `run_meta`.
+ */
+export function factColumnsSql(actTable: string): string[] {
+  const current = `case when j.run_meta_of_ms = ${attemptsSinceSql(actTable)} then j.run_meta end`;
+  return [
+    ...['timeout_ms', 'headers', 'levels', 'meta', 'meta_of_ms', 'options_crc'].map((column) => `j.${column}`),
+    `case when j.run_meta is not null then ${current} end as run_meta`,
+  ];
+}
