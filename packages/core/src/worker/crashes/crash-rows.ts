@@ -14,15 +14,19 @@ export interface CrashRow {
 
 /**
  * The crashes since the job's handler last ran without one. Each crash uses an attempt number, and a release uses none.
- * @param attempts The job's history, which shows the crashes that ended a long run.
+ * @param attempts The job's history, which shows how long its runs were.
  */
 export function crashRowOf(job: LeasedJob, attempts: readonly Attempt[] = []): CrashRow {
   const { attempt, crashes = 0, runMeta: { recoveredAttempt, progressAttempt } = {} } = job;
   // A later number is from before a redrive by release 0.5.0, which does not clear it.
   const since = (earlier = 1): number => (earlier > attempt ? attempt : attempt - earlier);
   const sinceRecovery = Math.min(crashes, since(recoveredAttempt));
-  const runs = attempts.filter(isCrash).reverse().slice(0, sinceRecovery);
-  const length = runs.findIndex((run) => isLongRun(run, job.leaseMs)) + 1 || sinceRecovery;
+  const runs = attempts
+    .filter((run) => isCrash(run) || (run.outcome === 'released' && isLongRun(run, 0)))
+    .reverse()
+    .slice(0, sinceRecovery);
+  const long = runs.find((run) => isLongRun(run, job.leaseMs));
+  const length = long === undefined ? sinceRecovery : runs.indexOf(long) + Number(isCrash(long));
   return { length, counted: Math.min(length, since(progressAttempt)), runs: runs.slice(0, length) };
 }
 

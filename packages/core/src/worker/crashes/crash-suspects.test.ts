@@ -325,7 +325,7 @@ describe('after four crashes, jobs that poll', () => {
     await Promise.all([first.close(), clock.advance(3000)]);
     await start();
     expect(running.size).toBe(3);
-    expect((await store.job(ids[0])).attemptLog.flatMap(({ lines = [] }) => lines)).toHaveLength(1);
+    expect((await store.job(ids[0])).runMeta).toEqual({ recoveredAttempt: 5 });
   });
 
   it.each([

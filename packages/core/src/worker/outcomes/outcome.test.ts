@@ -1,10 +1,11 @@
 import { runInNewContext } from 'node:vm';
-import { JobAbortedError, JobTimeoutError, type LeasedJob, RetryAfter, UnrecoverableError } from '@holdfast/contract';
+import { JobAbortedError, JobTimeoutError, RetryAfter, UnrecoverableError } from '@holdfast/contract';
 import { errorKind } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { toJobError } from '../../errors/job-error.js';
 import { fromThrown, toThrown } from '../../isolation/thrown-errors.js';
-import { type Outcome, outcomeOfThrow } from './outcome.js';
+import { decideRetry } from '../retries/decide-retry.js';
+import { endingOfThrow } from './outcome.js';
 
 const throwOnRead = (): never => {
   throw new Error('unreadable');
@@ -41,11 +42,17 @@ const UNREADABLE: [string, unknown][] = [
 ];
 
 /** The outcome of an attempt of job-1 with a time limit of one second. */
-function endOf(thrown: unknown, aborted?: JobAbortedError): Outcome {
-  return outcomeOfThrow(thrown, aborted, { job: { id: 'job-1' } as LeasedJob, timeoutMs: 1000 });
+function endOf(thrown: unknown, aborted?: JobAbortedError) {
+  const job = { id: 'job-1', attempt: 1, maxAttempts: 2 };
+  const ending = endingOfThrow(thrown, aborted, { job, timeoutMs: 1000 });
+  if (ending.kind !== 'failed') return ending;
+  const run = { leased: job, eventJob: job, stepEndBehind() {} };
+  const parts = { retryOnError: true, retryLimits: { mayLimit() {} }, throttle: { retry: (_, decision) => decision } };
+  const { endedBy, retryInMs } = decideRetry(run, ending, parts);
+  return { ...ending, next: endedBy ? 'dead' : retryInMs === undefined ? 'backoff' : { retryInMs } };
 }
 
-describe('outcomeOfThrow', () => {
+describe('a thrown value', () => {
   const shutdown = new JobAbortedError('job-1', 'shutdown');
   const abortError = Object.assign(new Error('This operation was aborted'), { name: 'AbortError' });
 
@@ -161,10 +168,10 @@ describe('toJobError', () => {
 
     it('stores each error once, and starts with the first', () => {
       const errors = [declined, closed, new Error('unlocked')];
-      const { message, stack } = toJobError(suppressing(...errors));
+      const { message, stack, code, status } = toJobError(suppressing(...errors));
       expect(message).toBe('E_CARD: declined; then a disposal failed: closed; unlocked');
       for (const error of errors) expect(stack!.split(`caused by ${error.stack}`)).toHaveLength(2);
-      expect(stack!.split('\n').at(-1)).toBe(toJobError(declined).stack!.split('\n').at(-1));
+      expect({ code, status }).toEqual({ code: 'E_CARD', status: 402 });
     });
 
     it('keeps the cause of the first error, however many disposals fail', () => {
@@ -194,9 +201,8 @@ describe('toJobError', () => {
       [declined, 'backoff'],
     ])('lets the first error, %s, decide the retry', (first, next) => {
       const thrown = suppressing(first, closed);
-      const timeout = { job: { id: 'a-1' }, timeoutMs: 1000 };
-      expect(outcomeOfThrow(thrown, undefined, timeout)).toEqual({ kind: 'failed', thrown, next });
-      expect(outcomeOfThrow(fromThrown(toThrown(thrown), undefined), undefined, timeout)).toMatchObject({ next });
+      expect(endOf(thrown)).toEqual({ kind: 'failed', thrown, next });
+      expect(endOf(fromThrown(toThrown(thrown), undefined))).toMatchObject({ next });
     });
   });
 
@@ -248,7 +254,7 @@ describe('toJobError', () => {
     ['an object that is not JSON', { big: 1n }, { class: 'object', message: '{ big: 1n }' }],
     ['a Map', new Map([['code', 7]]), { class: 'object', message: "Map(1) { 'code' => 7 }" }],
   ])('describes %s', (_, thrown, expected) => {
-    expect(toJobError(thrown)).toEqual(expected);
+    expect(toJobError(thrown)).toEqual({ ...expected, origin: 'handler' });
   });
 
   it.each(UNREADABLE)('still fails the attempt when the error cannot be read: %s', (_, thrown) => {

@@ -151,7 +151,8 @@ describe('a time limit', () => {
     expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 1 });
     expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: JobTimeoutError.name });
     const error = expect.any(JobTimeoutError);
-    expect(reported).toEqual([['dead', { durationMs: 2000, error, failure: error }]]);
+    const errorDetails = { origin: 'timeout', endedBy: 'maxAttempts' };
+    expect(reported).toEqual([['dead', { durationMs: 2000, error, failure: error, errorDetails }]]);
   });
 
   it('stores the result of a handler that returns after the abort, with discardAbortedResults: false', async () => {

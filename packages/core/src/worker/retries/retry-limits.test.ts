@@ -3,7 +3,6 @@ import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { retryLimitOf } from '../../errors/retry-notes.js';
 import { Queue } from '../../producer/queue.js';
 import { Limits } from '../../queue-settings/limits/limits.js';
 import { pause } from '../../runtime/delays.js';
@@ -63,7 +62,8 @@ describe.each(FORMS)('retryForMs, for %s,', (_, handlerOf) => {
     expect(app.starts).toEqual([1000, 1040, 1080, 1095]);
     expect(app.deaths).toMatchObject([{ at: 1095, retryLimit: { option: 'retryForMs' } }]);
     const { error } = (await app.store.job(id)).attemptLog.at(-1);
-    expect([error.message, retryLimitOf(error)]).toEqual([expect.stringContaining('Down.'), app.deaths[0].retryLimit]);
+    expect(error).toMatchObject({ message: expect.stringContaining('Down.'), ...app.deaths[0].errorDetails });
+    expect(error).toMatchObject({ endedBy: 'retryForMs', deadlineMs: START_MS + 1_100_000 });
   });
 
   it('adds no attempts, and is not named if those run out', async () => {
@@ -162,6 +162,25 @@ describe('retryForMs', () => {
       state,
       ...(state === 'dead' && { lastError: { class: 'LeaseExpired' } }),
     });
+  });
+
+  it.each([
+    ['recorded it', undefined, { recoveredAttempt: 2 }, 'completed'],
+    ['is from an earlier release', 0, undefined, 'completed'],
+    ['has only waited', undefined, undefined, 'dead'],
+  ])('ends the row at a release between two crashes if the job %s', async (_, levels, runMeta, state) => {
+    const app = application(() => {});
+    const job = { queue: 'q', name: 'x', payload: '1', levels, meta: { retryForMs: MINUTE }, ...every(0) };
+    const [{ id }] = await app.store.enqueue([job]);
+    await crash(app);
+    const [{ token }] = await app.store.claim({ queues: ['q'], limit: 1, leaseMs: 1000, worker: 'earlier' });
+    await app.store.note([{ id, token, runMeta }]);
+    await app.store.release([{ id, token }]);
+    await app.advance(5 * MINUTE);
+    await crash(app);
+    app.work();
+    await app.advance(1000);
+    expect(await app.stateOf(id)).toBe(state);
   });
 
   it('applies to the clients of a gateway', async () => {
