@@ -21,7 +21,7 @@ import { startWorker, type Worker } from '../../start-worker.js';
 import { JobRetry } from '../../steps/retry/job-retry.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import type { JobContext } from '../../worker/handlers/handler.js';
-import { actingPerson, actionOrigin } from '../audit/acting-person.js';
+import { actionOrigin } from '../audit/acting-person.js';
 import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf } from './bulk-plan.js';
@@ -178,7 +178,7 @@ export class BulkRunner {
   async #apply(record: OperationRecord, { ids, next }: OperationSlice, change: Change): Promise<OperationRecord> {
     if (ids.length === 0) return { ...record, at: next };
     await this.#operations.save({ ...record, inFlight: ids });
-    const by = actionOrigin(actingPerson(record, record.reason));
+    const by = actionOrigin(record);
     const outcome = await change({ ids, asOf: record.asOf }, by).finally(this.#options.onChange);
     // A filter also finds jobs outside the plan, so what was skipped of the plan is counted at the end.
     const { skipped } = 'ids' in record.selection ? sumOfOutcomes({ ...record, matched: 0 }, outcome) : record;

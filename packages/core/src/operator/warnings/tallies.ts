@@ -60,5 +60,7 @@ async function droppedJobs(facts: Facts, { name: queue, counts, paused }: QueueS
 export function dropCauseOf(job: JobDetail | undefined): string | undefined {
   if (job?.state !== 'cancelled') return undefined;
   if (job.cancelCause === 'expired') return 'expiring before they start';
-  return job.acts.at(-1)?.reason === CANCELLED_BY.reason ? "being cancelled by their schedule's next tick" : undefined;
+  const { actor, reason } = job.acts.at(-1) ?? {};
+  const wasReplaced = actor === CANCELLED_BY.actor && reason === CANCELLED_BY.reason;
+  return wasReplaced ? "being cancelled by their schedule's next tick" : undefined;
 }
