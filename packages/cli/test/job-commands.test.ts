@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
-import { withRetryNote } from '@holdfast/core/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { holdfast, jsonLines, scratchDirectory, stateOf } from './harness/cli.js';
 
@@ -149,8 +148,7 @@ it("sets a job's retryForMs, and shows the limit that ended its retries", async 
   const [{ id }, unlimited] = [await enqueue('90m'), await enqueue('unlimited')];
   const store = await openLogStore({ directory });
   const [{ token }] = await store.claim({ queues: ['sms'], limit: 1, leaseMs: 60_000, worker: 'w' });
-  const limit = { option: 'retryForMs', reason: 'its time for retries would have been exceeded' };
-  const error = withRetryNote({ class: 'Error', message: 'no' }, { limit });
+  const error = { class: 'Error', message: 'no', endedBy: 'retryForMs' };
   // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail([{ id, token, error, then: 'dead' }]);
   await store.close();

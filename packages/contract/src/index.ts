@@ -262,6 +262,7 @@ export type {
   ReprioritiseBody,
   RescheduleBody,
   ServerSentEvent,
+  ShownJob,
   StorageResponse,
   TransferBody,
   WorkersResponse,

@@ -29,7 +29,7 @@ export {
   lastDeathKey,
   parseDeath,
 } from './rules/death-notices.js';
-export { metaHeaders, RESERVED_HEADERS } from './rules/earlier-releases/meta-headers.js';
+export { metaHeaders, RESERVED_HEADERS, sourceHeaders } from './rules/earlier-releases/meta-headers.js';
 export { readEarlierError, readEarlierLimit, readJobFacts } from './rules/earlier-releases/read-earlier.js';
 export { errorForPrevious, headersForPrevious } from './rules/earlier-releases/write-for-previous.js';
 export { completedEnd } from './rules/end-waiters.js';

@@ -23,7 +23,7 @@ export interface RetryLimit {
 }
 
 const REASONS: Record<EndReason, (crashes: number | undefined) => string> = {
-  maxAttempts: () => 'it had used all of its attempts',
+  maxAttempts: () => 'no attempts were left',
   unrecoverable: () => 'its error is unrecoverable',
   retryOnError: () => 'its worker does not retry such errors',
   retryForMs: () => 'its time for retries would have been exceeded',

@@ -1,5 +1,5 @@
-import type { JobRow, JobState, QueuePause } from '@holdfast/contract';
-import { cutText } from '@holdfast/contract/internal';
+import type { JobError, JobRow, JobState, QueuePause } from '@holdfast/contract';
+import { codesSuffix, cutText, errorCodesOf } from '@holdfast/contract/internal';
 
 const ERROR_LENGTH_MAX = 100;
 
@@ -16,10 +16,11 @@ export function jobStateText({
   return retrying ? 'retrying' : stateText(state);
 }
 
-export function errorText(error: JobRow['lastError']): string {
+export function errorText(error: JobError | undefined): string {
   if (error === undefined) return '';
   const text = `${error.class}: ${error.message}`;
-  return text.length > ERROR_LENGTH_MAX ? `${cutText(text, ERROR_LENGTH_MAX)}…` : text;
+  const start = text.length > ERROR_LENGTH_MAX ? `${cutText(text, ERROR_LENGTH_MAX)}…` : text;
+  return start + codesSuffix(start, errorCodesOf(error));
 }
 
 /** ISO 8601 in UTC, to the second. The filter accepts it. */

@@ -1,5 +1,22 @@
-import type { Attempt, JobError, JobId, JobResponse, JobStore, RetryLimit, WhyReason } from '@holdfast/contract';
-import { jobIdOf } from '@holdfast/contract/internal/filter';
+import type {
+  Attempt,
+  JobError,
+  JobId,
+  JobResponse,
+  JobStore,
+  PresetOption,
+  ShownJob,
+  WhyReason,
+} from '@holdfast/contract';
+import { DEFAULT_BACKOFF, stepsSuffix } from '@holdfast/contract/internal';
+import {
+  detailTexts,
+  endText,
+  jobIdOf,
+  LAST_CHANCE_TEXT,
+  LEVEL_TEXTS,
+  retryLimitOf,
+} from '@holdfast/contract/internal/filter';
 import type { CommandContext } from '../command-context.js';
 import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
@@ -28,7 +45,7 @@ const ATTEMPT_COLUMNS: readonly Column<Attempt>[] = [
   { title: 'ENDED', text: ({ endedAtMs }) => (endedAtMs === undefined ? '' : timeText(endedAtMs)) },
   { title: 'WORKER', text: ({ worker }) => worker },
   { title: 'OUTCOME', text: ({ outcome }) => outcome },
-  { title: 'ERROR', text: ({ error }) => errorText(error) },
+  { title: 'ERROR', text: ({ error }) => errorText(error) + stepsSuffix(errorText(error), error?.steps ?? []) },
 ];
 
 export async function showJob(command: ShowJobCommand, store: JobStore, context: CommandContext): Promise<void> {
@@ -41,17 +58,26 @@ export async function showJob(command: ShowJobCommand, store: JobStore, context:
   if (command.json) return out.jsonLines({ ...shown, steps });
   const error = waitingStep?.error ?? lastErrorOf(shown.job);
   for (const [label, text] of Object.entries(fieldsOf(shown, waitingStep?.error)))
-    if (text) out.line(`${label.padEnd(12)}${text}`);
-  if (error !== undefined) for (const line of stackLines(error, error === waitingStep?.error)) out.line(line);
+    for (const [index, line] of [text || []].flat().entries()) out.line(`${(index ? '' : label).padEnd(12)}${line}`);
+  if (error !== undefined)
+    for (const line of [...detailLines(error, shown.job), ...stackLines(error, error === waitingStep?.error)])
+      out.line(line);
   if (attemptLog.length > 0) for (const line of ['', ...tableLines(ATTEMPT_COLUMNS, attemptLog)]) out.line(line);
   if (steps === null) err.line("The job's steps could not be read.", 'warning');
   else if (steps.length > 0) for (const line of ['', ...tableLines(STEP_COLUMNS, steps)]) out.line(line);
 }
 
 /** A job that has completed or been cancelled has no last error, even if earlier attempts failed. */
-function lastErrorOf({ state, attemptLog }: JobResponse['job']): JobError | undefined {
+function lastErrorOf({ state, attemptLog }: ShownJob): JobError | undefined {
   if (state === 'completed' || state === 'cancelled') return undefined;
   return attemptLog.findLast(({ error }) => error)?.error;
+}
+
+/** Why the job is dead is one of its fields. A job that has been retried since still has that error. */
+function detailLines(error: JobError, job: ShownJob): string[] {
+  const end = deathText(job) === undefined ? endText(error, retryLimitOf(error, job), timeText) : undefined;
+  const texts = [...detailTexts(error, timeText), ...(end === undefined ? [] : [end])];
+  return texts.length === 0 ? [] : ['', 'Details of the last error:', ...texts.map((text) => `  ${text}`)];
 }
 
 /** The indentation keeps a line of an error's message from passing for a field of the job. */
@@ -70,11 +96,14 @@ function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverT
     Group: job.group,
     Flow: flow?.flow.id,
     State: jobStateText(job),
-    Why: job.retryLimit ? retryLimitText(job.retryLimit) : why.map(reasonText).join(' '),
+    Why: deathText(job) ?? why.map(reasonText).join(' '),
+    Warning: job.isLastChance && LAST_CHANCE_TEXT,
     'Waits for': failing && failingJobText(failing),
     Cause: job.cancelCause,
     Attempts: `${job.attempts}/${job.maxAttempts ?? '∞'}`,
     'Retry for': job.retryForMs ? exactDuration(job.retryForMs) : undefined,
+    Options: optionLines(job),
+    Gateway: Object.entries(job.gateway ?? {}).map(([name, value]) => `${name} ${value}`),
     Enqueued: timeText(job.enqueuedAtMs),
     'Last error': lastError && `${lastError.class}: ${lastError.message}`,
     Unread: unreadMessages?.map(({ name }) => name).join(', '),
@@ -83,8 +112,16 @@ function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverT
   };
 }
 
-function retryLimitText({ reason, option }: RetryLimit): string {
-  return `It was not retried, because ${reason} (${option}).`;
+function deathText({ state, attempts, attemptLog, retryLimit }: ShownJob): string | undefined {
+  return state === 'dead' && attempts > 0 ? endText(attemptLog.at(-1)?.error ?? {}, retryLimit, timeText) : undefined;
+}
+
+/** The options that were set somewhere, as they are written in code. */
+function optionLines(job: ShownJob): string[] {
+  const values = { backoff: DEFAULT_BACKOFF, ...job };
+  return Object.entries(job.optionLevels)
+    .filter(([, level]) => level !== 'builtIn')
+    .map(([option, level]) => `${option} ${JSON.stringify(values[option as PresetOption])}, ${LEVEL_TEXTS[level]}`);
 }
 
 function reasonText(reason: WhyReason): string {

@@ -1,7 +1,9 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
-/** The filter language of the dashboard, the admin API and the CLI. It runs in browsers too. */
+/** The filter language and the texts that the dashboard, the admin API and the CLI share. They run in browsers too. */
 export { formatDuration } from '../format-duration.js';
+export { detailTexts, endText, LAST_CHANCE_TEXT, LEVEL_TEXTS } from '../job-sentences.js';
+export { retryLimitOf } from '../retry-limits.js';
 export { clausesOf } from './clauses.js';
 export type { FilterContext } from './keys.js';
 export { nearMiss } from './near-miss.js';

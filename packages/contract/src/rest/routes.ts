@@ -7,6 +7,7 @@ import type { DeadGroupFilter, ShownDeadGroup } from '../dead-group.js';
 import type { FlowId, JobFlow } from '../flow.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
 import type { Attempt, JobDetail, JobId, JobRow, JobState, LastAttempt, Total } from '../job.js';
+import type { JobMeta, MetaOptions, OptionLevels } from '../job-meta.js';
 import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
 import type { GroupLimits } from '../limits.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
@@ -126,22 +127,34 @@ export interface JobsResponse extends ServerTime {
   readonly scan?: PageScan;
 }
 
+/** A job with its history, after redaction. */
+export interface ShownJob
+  extends Omit<JobDetail, 'payload' | 'result' | 'attemptLog' | 'meta' | 'levels' | 'runMeta'>,
+    MetaOptions {
+  /** `chunkSize` is that of the attempt's error. */
+  readonly attemptLog: readonly (Attempt & { readonly chunkSize?: number })[];
+  readonly payload: PayloadText;
+  readonly result?: PayloadText;
+  /**
+   * Where each option was set. An option is absent if an operator has changed it, and can be absent if release 0.5.0 or
+   * an earlier one stored the job.
+   */
+  readonly optionLevels: OptionLevels;
+  /** Present if the job is dead although it had attempts left, because a limit ended its retries. */
+  readonly retryLimit?: RetryLimit;
+  /** Present if the job is running, and a crash in this attempt makes it dead by `maxCrashes`. */
+  readonly isLastChance?: true;
+  /** Present if `state:retrying` selects the job. */
+  readonly retrying?: true;
+  /** Present if a schedule enqueued the job. `queue` is the schedule's, even if the job was moved to another. */
+  readonly schedule?: JobSchedule & { readonly queue: string };
+  /** What the client of a gateway has sent with the job, if anything. */
+  readonly gateway?: Pick<JobMeta, 'sqsDeduplicationId' | 'sqsTraceHeader' | 'beanstalkTtrSeconds'>;
+}
+
 /** GET jobs/:id. To download the complete payload or result, use GET jobs/:id/payload or GET jobs/:id/result. */
 export interface JobResponse extends ServerTime {
-  readonly job: Omit<JobDetail, 'payload' | 'result' | 'attemptLog'> & {
-    /** `chunkSize` is present if the handler threw the error for a whole chunk of several jobs. */
-    readonly attemptLog: readonly (Attempt & { readonly chunkSize?: number })[];
-    readonly payload: PayloadText;
-    readonly result?: PayloadText;
-    /** Absent if neither the job nor its queue sets it. `null` means no limit. */
-    readonly retryForMs?: number | null;
-    /** Present if the job is dead although it had attempts left, because a limit ended its retries. */
-    readonly retryLimit?: RetryLimit;
-    /** Present if `state:retrying` selects the job. */
-    readonly retrying?: true;
-    /** Present if a schedule enqueued the job. `queue` is the schedule's, even if the job was moved to another. */
-    readonly schedule?: JobSchedule & { readonly queue: string };
-  };
+  readonly job: ShownJob;
   /** Why the job is in its current state, most important reason first. Empty for a finished job. */
   readonly why: readonly WhyReason[];
   /** The step that the reason `waitsInStep` names. */

@@ -1,5 +1,6 @@
 import { type GroupDefaults, HoldfastError, type JobError } from '@holdfast/contract';
 import { errorKind, errorSummary, formatDuration, generalStep } from '@holdfast/contract/internal';
+import { detailTexts } from '@holdfast/contract/internal/filter';
 import { type JobFacts, type WorkerEvents } from '@holdfast/core';
 import { type StepWait, stepRuns, toJobError } from '@holdfast/core/internal';
 import { EscapingLogger } from '../escaping-logger.js';
@@ -248,6 +249,9 @@ function summaryWithPlace(error: unknown): string {
   return titleOf(failure) + (call === undefined ? '' : `, ${call.trim()}`);
 }
 
+/** A logger takes only text, so the error's steps and codes follow its stack. */
 function stackOf(error: unknown): string | undefined {
-  return toJobError(error).stack;
+  const failure = toJobError(error);
+  const details = detailTexts(failure, (epochMs) => new Date(epochMs).toISOString());
+  return failure.stack && [failure.stack, ...details].join('\n');
 }

@@ -1,10 +1,11 @@
-import type { JobResponse, JobState } from '@holdfast/contract';
+import type { JobResponse, JobState, ShownJob } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { Fold } from '../../components/fold.js';
 import { Age } from '../../components/text/relative-time.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
+import { exactDuration } from '../../format/time.js';
 import { flowHref } from '../flows/flow-href.js';
 import { groupJobsHref } from '../jobs/filter-hrefs.js';
 import { scheduleHref } from '../schedules/schedule-href.js';
@@ -46,8 +47,10 @@ export function KeyFacts({ response }: FactsProps) {
 }
 
 /** What the job belongs to, and lastly its priority. The first is a key fact, and the others are among the options. */
-function placesOf({ job: { queue, group, schedule, priority }, flow: place }: JobResponse): [Fact, ...Fact[]] {
-  const facts: [Fact, ...Fact[]] = [{ label: properties.priority, value: formatCount(priority) }];
+function placesOf({ job, flow: place }: JobResponse): [Fact, ...Fact[]] {
+  const { queue, group, schedule, priority } = job;
+  const note = jobText.level(job.optionLevels.priority);
+  const facts: [Fact, ...Fact[]] = [{ label: properties.priority, value: formatCount(priority), note }];
   if (schedule) facts.unshift({ label: properties.schedule, value: link(scheduleHref(schedule), schedule.key) });
   if (place) {
     const { kind, id, name = id } = place.flow;
@@ -100,8 +103,8 @@ export function JobOptions({ response }: FactsProps) {
       <dl className={styles.properties}>
         {placesOf(response)
           .slice(1)
-          .map(({ label, value }) => (
-            <Property key={label} label={label}>
+          .map(({ label, value, note }) => (
+            <Property key={label} label={label} note={note}>
               {value}
             </Property>
           ))}
@@ -116,10 +119,7 @@ export function JobOptions({ response }: FactsProps) {
           </Property>
         )}
         {job.cost !== undefined && <Property label={properties.cost}>{jobText.cost(job.cost)}</Property>}
-        <Property label={properties.timeout}>{jobText.timeout(job.timeoutMs)}</Property>
-        {job.retryForMs !== undefined && (
-          <Property label={properties.retryFor}>{jobText.retryFor(job.retryForMs)}</Property>
-        )}
+        <RetryOptions job={job} />
         {job.expiresAtMs !== undefined && (
           <Property label={properties.expires} note={jobText.expiresNote}>
             <Timestamp atMs={job.expiresAtMs} />
@@ -137,10 +137,48 @@ export function JobOptions({ response }: FactsProps) {
             <code>{link(hrefOf(job.clonedFrom), job.clonedFrom)}</code>
           </Property>
         )}
+        {job.gateway !== undefined && <GatewayFacts gateway={job.gateway} />}
       </dl>
       <JobHeaders headers={job.headers} />
     </Fold>
   );
+}
+
+/** The options that a job can take from defaults, except its priority. */
+function RetryOptions({ job }: Pick<JobResponse, 'job'>) {
+  const { maxAttempts, retryForMs, backoff, timeoutMs, optionLevels: levels } = job;
+  return (
+    <>
+      <Property label={properties.maxAttempts} note={jobText.level(levels.maxAttempts)}>
+        {jobText.maxAttempts(maxAttempts)}
+      </Property>
+      {retryForMs !== undefined && (
+        <Property label={properties.retryFor} note={jobText.level(levels.retryForMs)}>
+          {jobText.retryFor(retryForMs)}
+        </Property>
+      )}
+      <Property label={properties.backoff} note={jobText.level(levels.backoff)}>
+        <VisibleText text={jobText.backoff(backoff)} />
+      </Property>
+      <Property label={properties.timeout} note={jobText.level(levels.timeoutMs)}>
+        {jobText.timeout(timeoutMs)}
+      </Property>
+    </>
+  );
+}
+
+function GatewayFacts({ gateway }: Required<Pick<ShownJob, 'gateway'>>) {
+  return Object.entries(gateway).map(([name, value]) => (
+    <Property key={name} label={properties[name as keyof typeof gateway]}>
+      {typeof value === 'number' ? (
+        exactDuration(1000 * value)
+      ) : (
+        <code>
+          <VisibleText text={value} />
+        </code>
+      )}
+    </Property>
+  ));
 }
 
 export function JobStorage({ job }: Pick<JobResponse, 'job'>) {

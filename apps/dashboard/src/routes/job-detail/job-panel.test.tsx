@@ -18,7 +18,7 @@ function jobAfter(...attempts: number[]) {
     error: { class: 'Error', message: 'no', stack: `stack ${attempt}` },
   }));
   const payload = { encoding: 'text', text: '{}', bytes: 2 };
-  return { body: { job: { ...deadJob({ id: 'a' }), payload, acts: [], attemptLog }, why: [] } };
+  return { body: { job: { ...deadJob({ id: 'a' }), payload, acts: [], attemptLog, optionLevels: {} }, why: [] } };
 }
 
 function Freshness() {
@@ -101,17 +101,68 @@ it('says that a result was not saved', async () => {
 });
 
 it.each(['', '\n    at send (/srv/mail/send.js:1:1)', '\n    at node:internal/timers:1:1'])(
-  'says once which limit ended the retries, with the frames %j',
+  'shows the details of each error once, and copies them with the frames %j',
   async (frames) => {
     const { job } = jobAfter(1, 2).body;
-    job.attemptLog[0].error.stack = `Error: no${frames}\nfailing since 2027-01-04T12:00:00.000Z`;
-    job.attemptLog[1].error.stack = `Error: no${frames}\nnot retried, because it was late (retryForMs)`;
-    const retryLimit = { option: 'retryForMs', reason: 'it was late' };
+    const stack = `Error: no${frames}`;
+    const [failingSinceMs, deadlineMs] = [Date.UTC(2027, 0, 4, 12), Date.UTC(2027, 0, 4, 13)];
+    Object.assign(job.attemptLog[0].error, { stack, failingSinceMs, chunkSize: 40, code: 'EPIPE' });
+    Object.assign(job.attemptLog[1].error, {
+      stack,
+      endedBy: 'retryForMs',
+      deadlineMs,
+      steps: ['a', 'b'],
+      status: 503,
+    });
+    const retryLimit = { option: 'retryForMs', reason: 'its time for retries would have been exceeded' };
     mockApi({ 'GET jobs/a': () => ({ body: { job: { ...job, retryLimit }, why: [] } }) });
+    const user = userEvent.setup();
     renderInPage(<Page />);
-    await userEvent.click(await screen.findByRole('button', { name: /^Attempt 1/ }));
-    expect(screen.getByText(/not retried/i).textContent).toBe('It was not retried, because it was late (retryForMs).');
-    expect(screen.getByText(/failing since/i).textContent).toMatch(/^Failing since \d.Jan.2027, [\d:]+$/);
+    await user.click(await screen.findByRole('button', { name: /^Attempt 1/ }));
+    const end = `It was not retried, because ${retryLimit.reason} (retryForMs). A retry had to start by `;
+    expect(screen.getByText(/not retried/).textContent).toContain(end);
+    screen.getByText('It failed in the step "b", inside "a". The error has the status 503.');
+    screen.getByText(
+      /^The error has the code EPIPE. The whole chunk of 40 jobs .* failing since \d.Jan.2027, [\d:]+\.$/,
+    );
+    await user.click(screen.getAllByRole('button', { name: 'Copy the stack trace' })[0]);
+    expect(await navigator.clipboard.readText()).toBe(
+      `${stack}\nIt failed in the step "b", inside "a".\nThe error has the status 503.\n${end}2027-01-04T13:00:00.000Z.`,
+    );
+  },
+);
+
+it('shows a stack as it was thrown, whatever its last line says', async () => {
+  const response = jobAfter(1);
+  const stack = 'Error: no\nfailing since 2027-01-04T12:00:00.000Z';
+  Object.assign(response.body.job.attemptLog[0].error, { stack, endedBy: 'unrecoverable' });
+  mockApi({ 'GET jobs/a': () => response });
+  renderInPage(<Page />);
+  await screen.findByText('It was not retried, because its error is unrecoverable.');
+  expect(screen.getByText(/failing since/i).textContent).toBe(stack);
+});
+
+it('says where the options were set, and what a gateway received', async () => {
+  const optionLevels = { priority: 'builtIn', maxAttempts: 'queue', backoff: 'builtIn', timeoutMs: 'call' };
+  const job = { ...jobAfter(1).body.job, timeoutMs: 5000, optionLevels, gateway: { sqsDeduplicationId: 'order-7' } };
+  mockApi({ 'GET jobs/a': () => ({ body: { job, why: [] } }) });
+  renderInPage(<Page />);
+  await userEvent.click(await screen.findByText('Options and headers'));
+  const textOf = (label: string) => screen.getByText(label).nextElementSibling.textContent;
+  expect(textOf('Attempt limit')).toBe("5from the queue's defaults");
+  expect(textOf('Time limit')).toMatch(/per attemptset for this job$/);
+  expect([textOf('Backoff'), textOf('SQS dedupe ID')]).toEqual(['Default', 'order-7']);
+});
+
+it.each([true, undefined])(
+  'warns that a crash makes a running job dead, with isLastChance %j',
+  async (isLastChance) => {
+    const lease = { worker: 'shop-a:1', leasedAtMs: 0, leaseMs: 15_000, remainingMs: 11_000 };
+    const job = { ...jobAfter().body.job, state: 'leased', lease, isLastChance };
+    mockApi({ 'GET jobs/a': () => ({ body: { job, why: [], serverTimeMs: 0 } }) });
+    renderInPage(<Page />);
+    const { textContent } = await screen.findByRole('region', { name: 'Running' });
+    expect(textContent.includes('the job is dead (maxCrashes)')).toBe(isLastChance === true);
   },
 );
 
@@ -124,14 +175,6 @@ it.each([
   renderInPage(<Page />);
   const fact = await screen.findByText(attempts, { selector: 'dd' });
   expect(fact.textContent).toMatch(/for up to 5.min/);
-});
-
-it('says that a whole chunk failed', async () => {
-  const response = jobAfter(1);
-  Object.assign(response.body.job.attemptLog[0]!, { chunkSize: 40 });
-  mockApi({ 'GET jobs/a': () => response });
-  renderInPage(<Page />);
-  expect(await screen.findByText(/^The whole chunk of 40.jobs failed/)).not.toBeNull();
 });
 
 it('expands a step in the timeline, and pages through the steps that the timeline leaves out', async () => {

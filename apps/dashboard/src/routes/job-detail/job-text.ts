@@ -1,4 +1,5 @@
-import type { AttemptOutcome, OperatorAction, RetryLimit } from '@holdfast/contract';
+import type { AttemptOutcome, BackoffOptions, OperatorAction, OptionLevel } from '@holdfast/contract';
+import { LEVEL_TEXTS } from '@holdfast/contract/internal/filter';
 import { formatBytes, formatCount, formatNoun } from '../../format/number.js';
 import { exactDuration, formatAge, formatDuration } from '../../format/time.js';
 
@@ -54,6 +55,8 @@ export const jobText = {
     kept: 'Kept until',
     waited: 'Waited',
     step: 'Step',
+    maxAttempts: 'Attempt limit',
+    backoff: 'Backoff',
     timeout: 'Time limit',
     retryFor: 'Retry for',
     dedupeKey: 'Dedupe key',
@@ -63,6 +66,9 @@ export const jobText = {
     flow: 'Flow',
     batch: 'Batch',
     flowKey: 'Key in flow',
+    sqsDeduplicationId: 'SQS dedupe ID',
+    sqsTraceHeader: 'SQS trace',
+    beanstalkTtrSeconds: 'Time to run',
   },
   cost: (cost: number) => `${formatCount(cost)} starts in rate limits`,
   expiresNote: 'Cancelled then if it has not started.',
@@ -70,7 +76,14 @@ export const jobText = {
   timeout: (ms: number | undefined) => (ms === undefined ? 'Not set on this job' : `${formatDuration(ms)} per attempt`),
   retryFor: (ms: number | null) =>
     ms === null ? 'No time limit' : `Up to ${exactDuration(ms)} after the first failure`,
-  retryLimit: ({ reason, option }: RetryLimit) => `It was not retried, because ${reason} (${option}).`,
+  maxAttempts: (max: number | null) => (max === null ? 'No limit' : formatCount(max)),
+  backoff: (backoff: BackoffOptions | undefined) => {
+    if (backoff === undefined) return 'Default';
+    return backoff.kind === 'named' ? `${backoff.name}` : `${backoff.kind}, from ${exactDuration(backoff.baseMs)}`;
+  },
+  /** The built-in defaults get no note, so that the options that were set stand out. */
+  level: (level: OptionLevel | undefined) =>
+    level === undefined || level === 'builtIn' ? undefined : LEVEL_TEXTS[level],
   cancelCauses: {
     operator: 'It was cancelled by an operator.',
     expired: 'It expired before it started.',
@@ -85,8 +98,6 @@ export const jobText = {
     max === null ? `${attempts}` : `${attempts} of at most ${max}`,
   retryForNote: (ms: number) => `for up to ${formatDuration(ms)}`,
   retriedNote: 'since it was retried',
-  wholeChunk: (size: number) =>
-    `The whole chunk of ${formatNoun(size, 'job')} failed with this error, so another job may have caused it.`,
   overdue: (text: string) => `${text} overdue`,
   cancelSteps: {
     title: 'Cancellation progress',

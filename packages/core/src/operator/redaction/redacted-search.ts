@@ -13,7 +13,6 @@ import {
   matchesRelations,
   payloadHas,
   relationIn,
-  SCHEDULE_HEADER,
   STORE_LIMITS,
   storeView,
   TextSearch,
@@ -44,7 +43,7 @@ export function mayMatchHidden(redaction: Redaction, filter: JobFilter): boolean
   const { text, errorText, errorClass, group, schedule, worker, key, payload } = filter;
   // A field must equal the whole value, so it has a hidden part only if the filter does.
   if (payload && [payload.path, payload.value].some((part) => redaction.content(part) !== part)) return true;
-  if (schedule !== undefined && redaction.hides(SCHEDULE_HEADER, 'headers')) return true;
+  if (schedule !== undefined && redaction.hidesSchedule(schedule)) return true;
   if ((text ?? errorText) !== undefined) return redaction.hidesAnything;
   return (errorClass ?? group ?? worker ?? key) !== undefined && redaction.needsWholeJob;
 }

@@ -1,6 +1,7 @@
-import type { Attempt, DeadGroup, JobDetail, JobError, Payload } from '@holdfast/contract';
-import { RETRY_FOR_HEADER, withRetryForOption } from '@holdfast/contract/internal';
+import type { Attempt, DeadGroup, JobDetail, JobError, JobHeaders, JobMeta, Payload } from '@holdfast/contract';
+import { sourceHeaders, withoutMeta } from '@holdfast/contract/internal';
 import { redactChunks } from './redact-chunks.js';
+import { hasQuotedDetails, withDetailsInStack, withoutHiddenDetails } from './redact-details.js';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson, stringValues } from './redact-json.js';
 import { ARRAY_INDEX, type JobPart, RedactPaths } from './redact-paths.js';
@@ -16,7 +17,7 @@ const NAME_LENGTH_MAX = 100;
 const QUOTABLE_LENGTH_MIN = 6;
 const QUOTABLE_MAX = 20;
 
-type JobTexts = Pick<JobDetail, 'payload' | 'result' | 'headers' | 'progress' | 'attemptLog' | 'lastError'>;
+type JobTexts = Pick<JobDetail, 'payload' | 'result' | 'headers' | 'meta' | 'progress' | 'attemptLog' | 'lastError'>;
 
 /** A redacted job, and whether its payload or result was changed. */
 export interface RedactedJob {
@@ -81,19 +82,24 @@ export class Redaction {
     return names.some((_, index) => this.#isSecret(names.slice(0, index + 1), part));
   }
 
+  /** Whether the jobs of this schedule may not show it, so that it must not be searchable. */
+  hidesSchedule(key: string): boolean {
+    return Object.keys(sourceHeaders({ schedule: { key, tickAtMs: 0 } })).some((name) => this.hides(name, 'headers'));
+  }
+
   job(given: JobDetail): RedactedJob {
-    const { redact } = this.#options;
-    const job = redact === undefined ? given : redact(copyOf(given));
+    const job = this.#byFunction(given);
     const payload = this.#payload(job.payload);
     const result = job.result === undefined ? undefined : this.#payload(job.result, 'result');
     const quotable = this.#hiddenStrings(job.payload, payload.value);
     const texts: JobTexts = {
       payload: payload.value,
       ...(result === undefined ? {} : { result: result.value }),
-      ...this.#headers(job, given),
+      ...(job.headers && { headers: this.#headers(job.headers) }),
+      ...(given.meta && { meta: this.#meta(given, given.meta) }),
       ...(job.lastError === undefined ? {} : { lastError: this.error(job.lastError, quotable) }),
       ...this.progress(job),
-      attemptLog: this.#withErrorsAsLast(given, job.attemptLog).map((attempt) => this.#attempt(attempt, quotable)),
+      attemptLog: job.attemptLog.map((attempt) => this.#attempt(attempt, quotable)),
     };
     return {
       job: { ...job, ...texts },
@@ -119,7 +125,9 @@ export class Redaction {
 
   /** Redacts an error as if it were the job's last one. */
   stepError(job: JobDetail | undefined, lastError: JobError): JobError {
-    const shown = this.#asLastError(job, lastError);
+    let shown = this.#asLastError(job, lastError);
+    if (this.needsWholeJob && hasQuotedDetails(shown))
+      shown = withoutHiddenDetails(shown, this.#asLastError(job, withDetailsInStack(lastError)));
     if (job !== undefined) return this.error(shown, this.#hiddenStrings(job.payload, this.#payload(job.payload).value));
     // Without the payload, the values at the configured paths cannot be recognized in the message.
     return this.hasPaths ? { class: shown.class, message: REDACTED } : this.error(shown);
@@ -147,9 +155,30 @@ export class Redaction {
     };
   }
 
+  /** Applies `redact`, which cannot change Holdfast's own facts. */
+  #byFunction(given: JobDetail): JobDetail {
+    const { redact } = this.#options;
+    if (redact === undefined) return given;
+    const { meta: _meta, levels: _levels, runMeta: _runMeta, ...job } = redact(copyOf(given));
+    const { levels, runMeta } = given;
+    const attemptLog = this.#withoutHiddenDetails(given, this.#withErrorsAsLast(given, job.attemptLog));
+    return { ...job, attemptLog, ...(levels !== undefined && { levels }), ...(runMeta && { runMeta }) };
+  }
+
+  #withoutHiddenDetails(given: JobDetail, attempts: readonly Attempt[]): readonly Attempt[] {
+    if (!attempts.some(({ error }) => hasQuotedDetails(error))) return attempts;
+    const attemptLog = given.attemptLog.map((attempt) =>
+      attempt.error === undefined ? attempt : { ...attempt, error: withDetailsInStack(attempt.error) },
+    );
+    const shown = this.#asPartOf(given, { attemptLog }).attemptLog ?? [];
+    const redacted = this.#withErrorsAsLast({ ...given, attemptLog }, shown);
+    return attempts.map((attempt, index) =>
+      attempt.error ? { ...attempt, error: withoutHiddenDetails(attempt.error, redacted[index]?.error) } : attempt,
+    );
+  }
+
   /** What `redact` hides in `lastError` is also hidden in the attempts whose errors it has left alone. */
   #withErrorsAsLast(given: JobDetail, attempts: readonly Attempt[]): readonly Attempt[] {
-    if (!this.needsWholeJob) return attempts;
     const unchanged = new Set(given.attemptLog.map(({ error }) => error?.message));
     return attempts.map((attempt) =>
       attempt.error !== undefined && unchanged.has(attempt.error.message)
@@ -234,18 +263,29 @@ export class Redaction {
     return { value, redacted: value !== payload };
   }
 
-  /** No rule applies to the header of `retryForMs`, because views show it as an option. */
-  #headers({ headers }: JobDetail, given: JobDetail): Pick<JobDetail, 'headers'> {
-    const retryFor = given.headers?.[RETRY_FOR_HEADER];
-    if (headers === undefined && retryFor === undefined) return {};
-    const shown: Record<string, string> = Object.fromEntries(
-      Object.entries(headers ?? {}).map(([name, value]) => [
+  #headers(headers: JobHeaders): JobHeaders {
+    return Object.fromEntries(
+      Object.entries(headers).map(([name, value]) => [
         name,
         this.#isSecret([name], 'headers') ? REDACTED : this.content(value),
       ]),
     );
-    if (retryFor !== undefined) shown[RETRY_FOR_HEADER] = retryFor;
-    return { headers: shown };
+  }
+
+  /** What a schedule or a gateway's client has supplied is left out if the rules would change it in a header. */
+  #meta(job: JobDetail, meta: JobMeta): JobMeta {
+    const sources = sourceHeaders(meta);
+    if (Object.keys(sources).length === 0) return meta;
+    const { headers } = this.#asPartOf(job, { headers: { ...job.headers, ...sources } });
+    const isShown = ([key, fact]: [string, unknown]): boolean =>
+      Object.entries(sourceHeaders({ [key]: fact })).every(
+        ([name, value]) =>
+          headers?.[name] === value &&
+          !this.#isSecret([name], 'headers') &&
+          // The default rules never hide the key of a schedule.
+          (key === 'schedule' || this.content(value) === value),
+      );
+    return Object.fromEntries(Object.entries(meta).filter(isShown));
   }
 
   #attempt(attempt: Attempt, quotable: readonly string[]): Attempt {
@@ -265,12 +305,14 @@ export class Redaction {
     return progress === undefined ? {} : { progress: String(this.#payload(progress).value) };
   }
 
-  error<Kind extends Pick<JobError, 'message' | 'stack'>>(error: Kind, quotable?: readonly string[]): Kind {
-    const { message, stack } = error;
+  error<Kind extends Omit<JobError, 'class'>>(error: Kind, quotable?: readonly string[]): Kind {
+    const { message, stack, steps, code } = error;
     return {
       ...error,
       message: this.text(message, quotable),
-      ...(stack === undefined ? {} : { stack: this.text(stack, quotable) }),
+      ...(stack !== undefined && { stack: this.text(stack, quotable) }),
+      ...(steps !== undefined && { steps: steps.map((step) => this.text(step, quotable)) }),
+      ...(code !== undefined && { code: this.text(code, quotable) }),
     };
   }
 
@@ -292,5 +334,5 @@ export class Redaction {
 
 /** `redact` may change its argument. Payloads are shared, because cloning would turn a Buffer into a Uint8Array. */
 function copyOf({ payload, result, ...rest }: JobDetail): JobDetail {
-  return { ...structuredClone(withRetryForOption(rest)), payload, ...(result === undefined ? {} : { result }) };
+  return { ...structuredClone(withoutMeta(rest)), payload, ...(result === undefined ? {} : { result }) };
 }

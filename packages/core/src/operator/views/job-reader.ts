@@ -15,14 +15,7 @@ import type {
   StepsResponse,
   WhyReason,
 } from '@holdfast/contract';
-import {
-  errorKind,
-  isInternalQueue,
-  retryLimitOf,
-  STORE_LIMITS,
-  scheduleOfHeaders,
-  withVisibleHeaders,
-} from '@holdfast/contract/internal';
+import { errorKind, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { readRunningSteps } from '../../history/current-work.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
@@ -34,7 +27,7 @@ import { exportJobs } from '../export-jobs.js';
 import { noSuchJob } from '../operator-error.js';
 import { allGroups, lastErrorOf, storedFingerprint } from '../redaction/error-groups.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
-import type { RedactedJob, Redaction } from '../redaction/redaction.js';
+import type { Redaction } from '../redaction/redaction.js';
 import { countByStep, type StepCounts } from '../steps/step-counts.js';
 import { isRetrying } from '../steps/step-progress.js';
 import { FailingJobs, retryingFlag } from './failing-jobs.js';
@@ -44,8 +37,8 @@ import { stepTimes, storedSteps, summariseSteps, unreadMessagesOf } from './job-
 import { shownStream } from './job-stream.js';
 import type { LimitReader } from './limit-reader.js';
 import { withMemberRetention } from './member-retention.js';
-import { payloadText } from './payload-text.js';
 import { SharedQueries } from './shared-queries.js';
+import { shownJob } from './shown-job.js';
 import { whyFacts, whyNotRunning } from './why-not-running.js';
 
 const LEASES_SHOWN_MAX = 1000;
@@ -103,7 +96,7 @@ export class JobReader {
       this.#waitingStep(job, steps ?? [], why),
     ]);
     return {
-      job: { ...shown(job, safe), ...(isRetrying(job, steps) && { retrying: true }) },
+      job: { ...shownJob(job, safe), ...(isRetrying(job, steps) && { retrying: true }) },
       // Another job that cannot be read must not hide this one.
       why: await Promise.all(why.map((reason) => this.#withFailingJob(reason, flow, waitingStep).catch(() => reason))),
       ...(flow && { flow }),
@@ -192,31 +185,6 @@ export class JobReader {
     if (job === undefined) throw noSuchJob();
     return (await withMemberRetention(store, [job], clock.now()))[0]!;
   }
-}
-
-function shown(stored: JobDetail, { job, payloadRedacted, resultRedacted }: RedactedJob): JobResponse['job'] {
-  const { payload, result, ...rest } = withVisibleHeaders(job);
-  const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
-  // The limit is no secret, and a `redact` function may remove the stack that names it.
-  const retryLimit =
-    stored.state === 'dead' ? retryLimitOf(stored.attemptLog.at(-1)?.error ?? {}, stored.meta) : undefined;
-  return {
-    ...rest,
-    ...(retryLimit && { retryLimit }),
-    attemptLog: job.attemptLog.map((attempt) => {
-      const chunkSize = attempt.error?.chunkSize;
-      return chunkSize === undefined ? attempt : { ...attempt, chunkSize };
-    }),
-    payload: { ...payloadText(payload), ...mark(payloadRedacted) },
-    ...(result === undefined ? {} : { result: { ...payloadText(result), ...mark(resultRedacted) } }),
-    ...scheduleOf(job),
-  };
-}
-
-function scheduleOf({ headers, acts, queue }: JobDetail): Pick<JobResponse['job'], 'schedule'> {
-  const schedule = scheduleOfHeaders(headers);
-  const firstQueue = acts.find(({ act }) => act === 'transfer')?.fromQueue ?? queue;
-  return schedule === undefined ? {} : { schedule: { queue: firstQueue, ...schedule } };
 }
 
 /** The timeline of a job that was cancelled while its handler was running. `undefined` for any other job. */

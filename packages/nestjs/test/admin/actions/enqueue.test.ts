@@ -1,6 +1,5 @@
 import type { ActivityEntry, AdminRole, JobStore } from '@holdfast/contract';
 import { Queue, richCodec } from '@holdfast/core';
-import { withRetryNote } from '@holdfast/core/internal';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { HoldfastModule } from '../../../src/holdfast.module.js';
@@ -71,7 +70,7 @@ describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['express'])('POST en
     const { id } = (await enqueue(54_321)).body;
     const [{ token }] = await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' });
     const limit = { option: 'retryForMs', reason: 'its time for retries would have been exceeded' };
-    const error = withRetryNote({ class: 'Error', message: 'no' }, { limit });
+    const error = { class: 'Error', message: 'no', endedBy: 'retryForMs' };
     // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
     await store.fail([{ id, token, error, then: 'dead' }]);
     await new Queue('q', { store }).schedule('x', { cron: '0 0 1 1 *', retryForMs: 54_321 });

@@ -6,7 +6,12 @@ import { operator, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
-const TICK = { queue: 'webhooks', name: 'report', payload: '{}', headers: { 'holdfast-schedule': '1000 nightly' } };
+const TICK = {
+  queue: 'webhooks',
+  name: 'report',
+  payload: '{}',
+  meta: { schedule: { key: 'nightly', tickAtMs: 1000 } },
+};
 
 async function start(payloads: readonly object[], settings: HoldfastAdminSettings = {}) {
   const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });

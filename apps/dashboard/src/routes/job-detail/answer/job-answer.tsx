@@ -1,8 +1,10 @@
 import type { JobError, JobResponse } from '@holdfast/contract';
+import { endText } from '@holdfast/contract/internal/filter';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { Icon } from '../../../components/icon.js';
 import { ScrollRegion } from '../../../components/scroll-region.js';
+import { formatDateTime } from '../../../format/time.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { diedWithoutRunning } from '../../actions/job-actions.js';
 import { flowHref } from '../../flows/flow-href.js';
@@ -56,17 +58,15 @@ export function currentError({ job, why, waitingStep }: JobResponse): JobError |
 
 function Failure({ response, error }: AnswerProps & { readonly error: JobError }) {
   const { job, why, steps, sameError } = response;
-  const { retryLimit } = job;
   const isDead = job.state === 'dead';
-  const chunkSize = job.attemptLog.at(-1)?.chunkSize;
+  const end = isDead ? endText(error, job.retryLimit, formatDateTime) : undefined;
   return (
     <section className={classNames(styles.card, isDead ? styles.dead : styles.retrying)} aria-label={statusText.died}>
       <ScrollRegion className={classNames(styles.head, styles.error)} label={statusText.errorMessage}>
         <ErrorMessage error={error} />
       </ScrollRegion>
-      {retryLimit !== undefined && <p className={styles.part}>{visibleText(jobText.retryLimit(retryLimit))}</p>}
-      <StackView error={error} label={jobText.stack} showsRetryNote={retryLimit === undefined} />
-      {chunkSize !== undefined && <p className={styles.part}>{jobText.wholeChunk(chunkSize)}</p>}
+      {end !== undefined && <p className={styles.part}>{visibleText(end)}</p>}
+      <StackView error={error} job={job} label={jobText.stack} showsEnd={false} />
       {why.length > 0 && <StatusExplanation response={response} />}
       {steps?.blockedAt !== undefined && (
         <p className={classNames(styles.part, styles.withAction)}>

@@ -1,4 +1,5 @@
 import type { JobResponse, LeaseFacts } from '@holdfast/contract';
+import { LAST_CHANCE_TEXT } from '@holdfast/contract/internal/filter';
 import { useReadOnly } from '../../../api/meta.js';
 import { classNames } from '../../../components/class-names.js';
 import { Age } from '../../../components/text/relative-time.js';
@@ -45,6 +46,7 @@ export function RunningStatus({ response, lease }: { readonly response: JobRespo
           />
         </Property>
       </dl>
+      {job.isLastChance && <p className={classNames(styles.part, styles.caution)}>{LAST_CHANCE_TEXT}</p>}
     </section>
   );
 }

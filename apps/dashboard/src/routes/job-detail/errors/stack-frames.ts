@@ -17,7 +17,7 @@ export interface StackSection {
 
 export interface ParsedStack {
   readonly sections: readonly StackSection[];
-  /** The other lines that follow frames, such as the step or the status code that Holdfast appends. */
+  /** The other lines that follow frames, such as those that a library appends. */
   readonly notes: readonly string[];
 }
 
@@ -31,14 +31,6 @@ const LIBRARY = [
   /(?:^|[\\/])node_modules[\\/]|^(?:node|bun|ext):|^internal[\\/]/,
   /[\\/]packages[\\/](?:core|nestjs)[\\/]dist[\\/](?:cjs[\\/])?chunks[\\/]/,
 ];
-
-/** The lines that `withRetryNote` in core writes. A stack has at most one of them, and never as its first line. */
-const RETRY_NOTE = /\n(not retried, because .+ \(\w+\)|failing since \d{4}-[\d-]+T[\d:.]+Z)$/m;
-
-/** Separates what the worker has noted about retries from the stack of the error itself. */
-export function splitRetryNote(stack: string): { readonly trace: string; readonly retryNote: string | undefined } {
-  return { trace: stack.replace(RETRY_NOTE, ''), retryNote: RETRY_NOTE.exec(stack)?.[1] };
-}
 
 /** Parses a V8 stack, with the causes that Holdfast appends. The lines before the first frame are the message. */
 export function parseStack(stack: string): ParsedStack {

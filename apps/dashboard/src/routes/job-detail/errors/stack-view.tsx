@@ -1,4 +1,5 @@
-import type { JobError } from '@holdfast/contract';
+import type { JobError, RetryForOption } from '@holdfast/contract';
+import { detailTexts, endText, retryLimitOf } from '@holdfast/contract/internal/filter';
 import { useMemo, useState } from 'react';
 import { classNames } from '../../../components/class-names.js';
 import { Button } from '../../../components/controls/button.js';
@@ -7,16 +8,16 @@ import { Icon } from '../../../components/icon.js';
 import { ScrollRegion } from '../../../components/scroll-region.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatNoun } from '../../../format/number.js';
-import { formatDateTime } from '../../../format/time.js';
+import { formatDateTime, isoTime } from '../../../format/time.js';
 import { visibleText } from '../../../format/untrusted-text.js';
+import { ErrorDetails } from './error-details.js';
 import styles from './errors.module.css';
-import { type ParsedStack, parseStack, type StackSection, splitRetryNote } from './stack-frames.js';
+import { type ParsedStack, parseStack, type StackSection } from './stack-frames.js';
 
 const text = {
   libraries: (frames: number) => `${formatNoun(frames, 'frame')} in libraries`,
   causedBy: 'Caused by',
   anonymous: '(anonymous)',
-  failingSince: (atMs: number) => `Failing since ${formatDateTime(atMs)}`,
   raw: 'Raw',
   frames: 'Frames',
   copy: 'Copy the stack trace',
@@ -27,77 +28,63 @@ interface StackViewProps {
   readonly error: JobError;
   /** The accessible name. Must be unique on the page. */
   readonly label: string;
-  /** False if the page already says why the job was not retried. The raw and the copied stack still have the note. */
-  readonly showsRetryNote?: boolean;
+  readonly job: RetryForOption;
+  /** False if the page already says why the job was not retried. The copied text still says it. */
+  readonly showsEnd?: boolean;
 }
 
-/** The application's frames of an error and its causes. A stack without such frames is shown as it is. */
-export function StackView({
-  error: { class: errorClass, message, stack = '' },
-  label,
-  showsRetryNote = true,
-}: StackViewProps) {
+/**
+ * An error's details, and the application's frames of the error and its causes. A stack without such frames is shown as
+ * it is.
+ */
+export function StackView({ error, job, label, showsEnd = true }: StackViewProps) {
+  const { message, stack = '' } = error;
   const [isRaw, setRaw] = useState(false);
-  const { trace, retryNote } = splitRetryNote(stack);
-  const parsed = useMemo(() => parseStack(trace), [trace]);
-  const note = showsRetryNote && retryNote !== undefined ? noteText(retryNote) : undefined;
-  if (trace === '' || trace === `${errorClass}: ${message}`) {
-    return note === undefined ? null : (
-      <div className={styles.noteOnly}>
-        <RetryNote note={note} />
-      </div>
-    );
-  }
+  const parsed = useMemo(() => parseStack(stack), [stack]);
+  const title = `${error.class}: ${message}`;
+  const hasTrace = stack !== '' && stack !== title;
+  const details = textsOf(error, job, formatDateTime, showsEnd);
+  if (!hasTrace && details.length === 0) return null;
   const hasOwnFrames = parsed.sections.some(({ frames }) => frames.some(({ isOwn }) => isOwn));
+  // Whoever reads the copy may be in another time zone.
+  const copied = [stack || title, ...textsOf(error, job, (atMs) => isoTime(atMs) ?? '', true)].join('\n');
   return (
     <div className={styles.stack}>
-      <ScrollRegion className={styles.trace} label={label}>
-        {hasOwnFrames && !isRaw ? (
-          <Frames stack={parsed} message={message} retryNote={note} />
-        ) : (
-          <>
+      <ErrorDetails texts={details} />
+      {hasTrace && (
+        <ScrollRegion className={styles.trace} label={label}>
+          {hasOwnFrames && !isRaw ? (
+            <Frames stack={parsed} message={message} />
+          ) : (
             <pre>
-              <VisibleText text={isRaw ? stack : trace} lines />
+              <VisibleText text={stack} lines />
             </pre>
-            {!isRaw && <RetryNote note={note} />}
-          </>
-        )}
-      </ScrollRegion>
+          )}
+        </ScrollRegion>
+      )}
       <div className={styles.tools}>
         {hasOwnFrames && (
           <Button variant="quiet" size="small" onClick={() => setRaw(!isRaw)}>
             {isRaw ? text.frames : text.raw}
           </Button>
         )}
-        <CopyButton text={stack} label={text.copy} copiedLabel={text.copied} />
+        <CopyButton text={copied} label={text.copy} copiedLabel={text.copied} />
       </div>
     </div>
   );
 }
 
-/** A stored time is in UTC, but the page shows times in the selected zone. */
-function noteText(note: string): string {
-  const since = /^failing since (.+)/.exec(note)?.[1];
-  const sinceMs = Date.parse(since ?? '');
-  return Number.isNaN(sinceMs) ? note.charAt(0).toUpperCase() + note.slice(1) : text.failingSince(sinceMs);
-}
-
-function RetryNote({ note }: { readonly note: string | undefined }) {
-  if (note === undefined) return null;
-  return (
-    <p className={styles.retryNote}>
-      <VisibleText text={note} />
-    </p>
-  );
+function textsOf(error: JobError, job: RetryForOption, timeText: (atMs: number) => string, withEnd: boolean): string[] {
+  const end = withEnd && endText(error, retryLimitOf(error, job), timeText);
+  return [...detailTexts(error, timeText), ...(end ? [end] : [])];
 }
 
 interface FramesProps {
   readonly stack: ParsedStack;
   readonly message: string;
-  readonly retryNote: string | undefined;
 }
 
-function Frames({ stack: { sections, notes }, message, retryNote }: FramesProps) {
+function Frames({ stack: { sections, notes }, message }: FramesProps) {
   const [showsAll, setShowsAll] = useState(false);
   const libraryFrames = sections.flatMap(({ frames }) => frames).filter(({ isOwn }) => !isOwn).length;
   return (
@@ -111,7 +98,6 @@ function Frames({ stack: { sections, notes }, message, retryNote }: FramesProps)
           <VisibleText text={notes.join('\n')} lines />
         </p>
       )}
-      <RetryNote note={retryNote} />
       {libraryFrames > 0 && (
         <button type="button" className={styles.more} aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
           <Icon name={showsAll ? 'down' : 'next'} size={10} />

@@ -1,3 +1,4 @@
+import type { ShownJob } from '@holdfast/contract';
 import { formatDuration } from '../../../format/time.js';
 import { Progress, WorkerLink } from '../attempt-notes.js';
 import { ErrorMessage } from '../errors/error-message.js';
@@ -12,6 +13,7 @@ import type { TimeRow } from './time-rows.js';
 const { properties } = jobText;
 
 interface AttemptDetailsProps {
+  readonly job: ShownJob;
   readonly row: TimeRow;
   /** The attempt's latest run. Each wait in a step ends a run. */
   readonly attempt: NonNullable<TimeRow['attempt']>;
@@ -19,8 +21,8 @@ interface AttemptDetailsProps {
   readonly showsError: boolean;
 }
 
-export function AttemptDetails({ row: { fromMs, waits = [] }, attempt, showsError }: AttemptDetailsProps) {
-  const { worker, progress, outcome, error, chunkSize } = attempt;
+export function AttemptDetails({ job, row: { fromMs, waits = [] }, attempt, showsError }: AttemptDetailsProps) {
+  const { worker, progress, outcome, error } = attempt;
   return (
     <>
       <dl className={panel.properties}>
@@ -40,9 +42,8 @@ export function AttemptDetails({ row: { fromMs, waits = [] }, attempt, showsErro
       {showsError && error !== undefined && (
         <>
           <ErrorMessage error={error} />
-          {chunkSize !== undefined && <p>{jobText.wholeChunk(chunkSize)}</p>}
           <div className={styles.stack}>
-            <StackView error={error} label={jobText.stackOf(attempt.attempt)} />
+            <StackView error={error} job={job} label={jobText.stackOf(attempt.attempt)} />
           </div>
         </>
       )}

@@ -75,9 +75,12 @@ export function JobTimeline({ response }: { readonly response: JobResponse }) {
 
 function detailsOf(row: TimeRow, response: JobResponse): ReactNode {
   const { attempt, step } = row;
+  const { job } = response;
   if (attempt)
-    return <AttemptDetails row={row} attempt={attempt} showsError={attempt.error !== currentError(response)} />;
-  return step?.index === undefined ? undefined : <StepAt job={response.job} index={step.index} />;
+    return (
+      <AttemptDetails job={job} row={row} attempt={attempt} showsError={attempt.error !== currentError(response)} />
+    );
+  return step?.index === undefined ? undefined : <StepAt job={job} index={step.index} />;
 }
 
 function Row({ row, axis, details }: { readonly row: TimeRow; readonly axis: Axis; readonly details: ReactNode }) {

@@ -105,7 +105,7 @@ export function JobTemplate({ job }: Pick<ShownSchedule, 'job'>) {
           )}
           {backoff !== undefined && (
             <Property label={labels.backoff}>
-              <VisibleText text={text.backoff(backoff)} />
+              <VisibleText text={jobText.backoff(backoff)} />
             </Property>
           )}
           {timeoutMs !== undefined && <Property label={labels.timeout}>{text.timeout(timeoutMs)}</Property>}

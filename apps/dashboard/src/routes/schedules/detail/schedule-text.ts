@@ -67,8 +67,6 @@ export const scheduleText = {
   job: 'Job',
   jobNote: 'What each tick enqueues.',
   attempts: (max: number | null) => (max === null ? 'Unlimited' : `At most ${formatCount(max)}`),
-  backoff: (backoff: NonNullable<ShownSchedule['job']['backoff']>) =>
-    backoff.kind === 'named' ? `${backoff.name}` : `${backoff.kind}, from ${exactDuration(backoff.baseMs)}`,
   timeout: (ms: number) => `${exactDuration(ms)} per attempt`,
   expiry: (ms: number) => `Cancelled if it has not started within ${exactDuration(ms)}`,
   nextTicks: 'Next ticks',

@@ -1,0 +1,46 @@
+import type { JobDetail, OptionLevels, ShownJob } from '@holdfast/contract';
+import { levelsOf, retryLimitOf, withoutMeta } from '@holdfast/contract/internal';
+import type { RedactedJob } from '../redaction/redaction.js';
+import { payloadText } from './payload-text.js';
+
+/** A job as REST and the CLI return it, with readable fields in the place of Holdfast's stored facts. */
+export function shownJob(stored: JobDetail, { job, payloadRedacted, resultRedacted }: RedactedJob): ShownJob {
+  const { payload, result, ...rest } = withoutMeta(job);
+  const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
+  const { state, attempts, attemptLog, meta, runMeta } = stored;
+  // The limit is no secret, and a `redact` function may remove the error that has it.
+  const retryLimit = state === 'dead' && attempts > 0 && retryLimitOf(attemptLog.at(-1)?.error ?? {}, meta);
+  return {
+    ...rest,
+    optionLevels: optionLevelsOf(stored),
+    ...(retryLimit && { retryLimit }),
+    ...(state === 'leased' && runMeta?.lastChanceAttempt === attempts && { isLastChance: true }),
+    attemptLog: job.attemptLog.map((attempt) => {
+      const chunkSize = attempt.error?.chunkSize;
+      return chunkSize === undefined ? attempt : { ...attempt, chunkSize };
+    }),
+    payload: { ...payloadText(payload), ...mark(payloadRedacted) },
+    ...(result === undefined ? {} : { result: { ...payloadText(result), ...mark(resultRedacted) } }),
+    ...scheduleOf(job),
+    ...gatewayOf(job),
+  };
+}
+
+/** A job keeps its levels when an operator changes its priority. */
+function optionLevelsOf(job: JobDetail): OptionLevels {
+  const levels = levelsOf(job);
+  const { priority: _priority, ...others } = levels;
+  return job.acts.some(({ act }) => act === 'reprioritise') ? others : levels;
+}
+
+function scheduleOf({ meta, acts, queue }: JobDetail): Pick<ShownJob, 'schedule'> {
+  if (meta?.schedule === undefined) return {};
+  const { key, tickAtMs } = meta.schedule;
+  return { schedule: { queue: acts.find(({ act }) => act === 'transfer')?.fromQueue ?? queue, key, tickAtMs } };
+}
+
+function gatewayOf({ meta = {} }: JobDetail): Pick<ShownJob, 'gateway'> {
+  const { sqsDeduplicationId, sqsTraceHeader, beanstalkTtrSeconds } = meta;
+  const sent = Object.entries({ sqsDeduplicationId, sqsTraceHeader, beanstalkTtrSeconds }).filter(([, value]) => value);
+  return sent.length === 0 ? {} : { gateway: Object.fromEntries(sent) };
+}
