@@ -1,5 +1,4 @@
 import { type JobStore, StoreFailedError } from '@holdfast/contract';
-import { scheduleOfHeaders } from '@holdfast/contract/internal';
 import { createScheduler, openLogStore, Queue } from '@holdfast/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { backfill } from '../src/schedules/backfill.js';
@@ -142,7 +141,7 @@ it("reads the range of a backfill in the schedule's time zone, unless --tz is gi
   const store = await openLogStore({ directory });
   onTestFinished(() => store.close());
   const jobs = await store.claim({ queues: ['reports'], limit: 10, leaseMs: 60_000, worker: 'w' });
-  expect(jobs.map(({ headers }) => scheduleOfHeaders(headers)?.tickAtMs)).toEqual(
+  expect(jobs.map(({ meta }) => meta?.schedule?.tickAtMs)).toEqual(
     ['2025-03-28T23:30Z', '2025-03-29T23:30Z', '2025-03-30T22:30Z'].map(Date.parse),
   );
 });

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import type { JobStore } from '@holdfast/contract';
-import { scheduleOfHeaders } from '@holdfast/contract/internal';
 import { openLogStore, Queue, Schedules, startScheduler } from '@holdfast/core';
 import { expect, it } from 'vitest';
 import { holdfast, scratchDirectory, until } from './harness/cli.js';
@@ -48,7 +47,7 @@ async function expectSchedulesSurvive(directory: string, steps: readonly Step[])
   const jobs = await store.claim({ queues: ['ticks'], limit: 500, leaseMs: 60_000, worker: 'w' });
   await store.close();
   const allTicks = Array.from({ length: (each!.nextAtMs! - nextAtMs!) / TICK_MS }, (_, n) => nextAtMs! + n * TICK_MS);
-  expect(jobs.map(({ headers }) => scheduleOfHeaders(headers)?.tickAtMs)).toEqual(allTicks);
+  expect(jobs.map(({ meta }) => meta?.schedule?.tickAtMs)).toEqual(allTicks);
 }
 
 it('schedules survive snapshot and repair', async () => {

@@ -30,8 +30,17 @@ export {
   parseDeath,
 } from './rules/death-notices.js';
 export { metaHeaders, RESERVED_HEADERS, sourceHeaders } from './rules/earlier-releases/meta-headers.js';
-export { readEarlierError, readEarlierLimit, readJobFacts } from './rules/earlier-releases/read-earlier.js';
-export { errorForPrevious, headersForPrevious } from './rules/earlier-releases/write-for-previous.js';
+export {
+  readEarlierError,
+  readEarlierLimit,
+  readEarlierScheduledJob,
+  readJobFacts,
+} from './rules/earlier-releases/read-earlier.js';
+export {
+  errorForPrevious,
+  headersForPrevious,
+  scheduledJobForPrevious,
+} from './rules/earlier-releases/write-for-previous.js';
 export { completedEnd } from './rules/end-waiters.js';
 export { codesSuffix, errorCodesOf, isErrorCode } from './rules/error-codes.js';
 export { detailsOf } from './rules/error-details.js';

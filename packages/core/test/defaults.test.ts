@@ -1,6 +1,6 @@
 /** What a plain `Queue` and worker do without options. The Nest module has the same defaults. */
 import { once } from 'node:events';
-import { backgroundTasksOf, OPTIONS_HEADER } from '@holdfast/contract/internal';
+import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { settled } from '@holdfast/testing/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -39,7 +39,7 @@ function setUp(defaults?: JobDefaults) {
   async function ageSchedule(kept = {}): Promise<void> {
     const namespace = 'holdfast.schedules';
     const [{ key, value, dueAtMs }] = (await store.entries({ namespace, prefix: '', limit: 1 })).entries;
-    const record = JSON.parse(value);
+    const { jobFacts: _, ...record } = JSON.parse(value);
     const job = { ...record.job, maxAttempts: undefined, headers: undefined, ...kept };
     await store.commit({ writes: [{ namespace, key, value: JSON.stringify({ ...record, job }), dueAtMs }] });
   }
@@ -72,10 +72,11 @@ describe.each(Object.entries(PRODUCERS))('a job from %s', (_, produce) => {
     expect(await fixture.run(fail)).toMatchObject({ state: 'dead', attempts, maxAttempts: 20 });
   });
 
-  it('needs no header for its options if it has none', async () => {
+  it('has neither levels nor headers to store if it has no options', async () => {
     const fixture = setUp();
     await produce(fixture, {});
-    expect((await fixture.run(() => {}))?.headers?.[OPTIONS_HEADER]).toBeUndefined();
+    const { levels, headers } = (await fixture.run(() => {}))!;
+    expect([levels, headers]).toEqual([undefined, undefined]);
   });
 });
 

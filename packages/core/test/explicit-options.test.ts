@@ -1,14 +1,13 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { backgroundTasksOf, STORE_LIMITS } from '@holdfast/contract/internal';
+import { backgroundTasksOf, levelsOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import { defaultCodec, Flows, openLogStore, Queue, rawCodec, richCodec, Schedules, startWorker } from '@holdfast/core';
-import { declareAmbiguousOptions, readRules, systemClock } from '@holdfast/core/internal';
+import { declareRules, mergedDefaults, publishRules, readRules, systemClock } from '@holdfast/core/internal';
 import { memoryStore, SeededRandom } from '@holdfast/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 
 const OWN = { timeoutMs: 20_000 };
-const RECORD = { 'holdfast-options': 'timeoutMs' };
 const JOB = { queue: 'q', name: 'x', payload: '1' };
 
 let store: ReturnType<typeof memoryStore>;
@@ -16,7 +15,6 @@ let queue: Queue;
 let warnings: string[];
 beforeEach(() => {
   store = memoryStore({ clock: systemClock, random: new SeededRandom(1) });
-  declareAmbiguousOptions(store, ['timeoutMs']);
   queue = new Queue('q', { store });
   warnings = [];
   backgroundTasksOf(store).logger = { warn: (line) => warnings.push(line), error() {} };
@@ -29,37 +27,77 @@ function work(handler, options = {}) {
   return worker;
 }
 
-const headersOf = async ({ id }) => (await store.job(id)).headers;
+describe('the levels of options', () => {
+  const BACKOFF = { kind: 'fixed', baseMs: 1 } as const;
+  const child = () => new Queue('child', { store });
+  const ROUTES = {
+    enqueue: (options) => child().enqueue('x', 1, options),
+    enqueueMany: (options) => child().enqueueMany([{ name: 'x', payload: 1, ...options }]),
+    'a flow': (options) => new Flows({ store }).enqueue({ x: child().draft('x', 1, options) }),
+    'a schedule': async (options) => {
+      await child().schedule('x', { cron: '0 0 1 1 *', ...options });
+      await child().runScheduleNow('x');
+    },
+    'a spawn': async (options) => {
+      work((_, { step }) => step.spawn('s', [{ queue: 'child', name: 'x', payload: 1, ...options }]));
+      const { id } = await queue.enqueue('x', 1, { maxAttempts: 1 });
+      await expect.poll(async () => (await queue.job(id)).state).toMatch(/scheduled|dead/);
+      const { lastError } = await queue.job(id);
+      if (lastError) throw new Error(lastError.message);
+    },
+  };
+  const onlyChild = async () => store.job((await store.browse({ queue: 'child' }, { limit: 1 })).rows[0].id);
 
-describe('the record of explicit options', () => {
-  it('is absent from a job that sets no ambiguous option, even if it forwards the header', async () => {
-    expect(await headersOf(await queue.enqueue('x', 1, { priority: 1, maxAttempts: 2 }))).toBeUndefined();
-    expect(await headersOf(await queue.enqueue('x', 1, { headers: RECORD }))).toBeUndefined();
+  describe.each(Object.entries(ROUTES))('in a job from %s', (_, create) => {
+    it('name the nearest level that sets each, even if the values are equal', async () => {
+      const root = { ...OWN, priority: 1, backoff: BACKOFF, retryForMs: 5000 };
+      declareRules(store, 'child', { defaults: mergedDefaults(root, { ...OWN, priority: 1 }) });
+      await create(OWN);
+      const job = await onlyChild();
+      expect(levelsOf(job)).toMatchObject({
+        timeoutMs: 'call',
+        priority: 'queue',
+        backoff: 'application',
+        retryForMs: 'application',
+        maxAttempts: 'builtIn',
+      });
+      const shown = await child().job(job.id);
+      expect(shown.retryForMs).toBe(5000);
+      expect(['levels', 'meta', 'runMeta', 'headers'].filter((field) => field in shown)).toEqual([]);
+    });
+
+    it.each([
+      ['levels', { levels: 0 }],
+      ['meta', { meta: { retryForMs: 1 } }],
+      ['holdfast-retry-for', { headers: { 'holdfast-retry-for': '1' } }],
+      ['holdfast-schedule', { headers: { 'holdfast-schedule': '1000 nightly' } }],
+    ])('cannot be set with %s', async (name, options) => {
+      await expect(create(options)).rejects.toThrow(name);
+    });
   });
 
-  it('is written for drafts, schedules, spawned jobs and jobs from outside', async () => {
-    work((_, { step }) => step.spawn('s', [{ queue: 'child', name: 'x', payload: 1, ...OWN }]));
-    await queue.enqueue('x', 1);
-    const children = async () => (await store.browse({ queue: 'child' }, { limit: 1 })).rows;
-    await expect.poll(children).toHaveLength(1);
-    expect([
-      await headersOf((await children())[0]),
-      (await queue.draft('x', 1, OWN).toJob(0, 'payload')).headers,
-      (await queue.draftSchedule('x', { everyMs: 1000, ...OWN })).job.headers,
-      (await (await readRules(store, 'q')).apply({ ...JOB, ...OWN })).headers,
-    ]).toEqual(Array(4).fill(RECORD));
+  it('are recorded for a job from outside, with the published defaults', async () => {
+    await publishRules(store, 'q', { defaults: mergedDefaults({ maxAttempts: 20 }, { retryForMs: 5000 }) });
+    const job = await (await readRules(store, 'q')).apply({ ...JOB, ...OWN });
+    expect(levelsOf(job)).toMatchObject({ timeoutMs: 'call', maxAttempts: 'application', retryForMs: 'queue' });
   });
 
-  it.each([undefined, RECORD])('stays %j when an exported job is imported', async (headers) => {
-    const rules = await readRules(store, 'q');
-    expect((await rules.apply({ ...JOB, ...OWN, maxAttempts: 5, headers }, true)).headers).toEqual(headers);
+  it('are published without a struggle over the field that only release 0.5.0 writes', async () => {
+    const namespace = 'holdfast.queue-rules';
+    const entry = async () => (await store.entries({ namespace, keys: ['q'] })).entries[0];
+    await publishRules(store, 'q', { codec: defaultCodec });
+    const value = JSON.stringify({ ambiguousOptions: ['timeoutMs'], ...JSON.parse((await entry()).value) });
+    await store.commit({ writes: [{ namespace, key: 'q', value }] });
+    await publishRules(store, 'q', { codec: defaultCodec });
+    expect((await entry()).value).toBe(value);
+    await publishRules(store, 'q', { defaults: OWN });
+    expect(JSON.parse((await entry()).value)).toMatchObject({ defaults: OWN, ambiguousOptions: ['timeoutMs'] });
   });
 
-  it('survives a debounce, a restart and a clone', async () => {
+  it('survive a debounce, a restart and a clone', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'holdfast-options-'));
     onTestFinished(() => rm(directory, { recursive: true }));
     let log = await openLogStore({ directory });
-    declareAmbiguousOptions(log, ['maxAttempts', 'timeoutMs']);
     onTestFinished(() => log.close());
     const dedupe = { key: 'k', onConflict: 'debounce' };
     const { id } = await new Queue('q', { store: log }).enqueue('x', 1, { dedupe, maxAttempts: 2 });
@@ -67,10 +105,10 @@ describe('the record of explicit options', () => {
     await log.close();
     log = await openLogStore({ directory });
     const clone = await log.clone(id, { actor: 'test' });
-    expect((await log.job(clone.id)).headers).toEqual(RECORD);
+    expect(levelsOf(await log.job(clone.id))).toMatchObject({ timeoutMs: 'call', maxAttempts: 'builtIn' });
   });
 
-  it.each([undefined, { tenant: 'a' }])('leaves the application with the headers %j', async (headers) => {
+  it.each([undefined, { tenant: 'a' }])('leave the application with the headers %j', async (headers) => {
     const seen = [];
     work((job) => void seen.push(job)).on('started', ({ job }) => seen.push(job));
     const { id } = await queue.enqueue('x', 1, { ...OWN, headers });
@@ -80,19 +118,20 @@ describe('the record of explicit options', () => {
     expect(seen.map((job) => job.headers)).toEqual(Array(4).fill(headers));
   });
 
-  it('does not change the fingerprint of a request that was stored without it', async () => {
-    const [{ id }] = await store.enqueue([{ ...JOB, ...OWN }], { requestId: 'r' });
+  it('do not change the fingerprint of a request that was stored without them', async () => {
+    const [{ id }] = await store.enqueue([{ ...JOB, ...OWN, levels: 0 }], { requestId: 'r' });
     expect(await queue.enqueue('x', 1, { ...OWN, requestId: 'r' })).toMatchObject({ id });
   });
 
-  it('counts against neither the limit of headers nor that of a call', async () => {
+  it('count against neither the limit of headers nor that of a call', async () => {
     const headers = { a: 'b'.repeat(STORE_LIMITS.headersBytesMax - 1) };
-    expect(await headersOf(await queue.enqueue('x', 1, { ...OWN, headers }))).toEqual(headers);
+    const { id } = await queue.enqueue('x', 1, { ...OWN, retryForMs: 5000, headers });
+    expect(await queue.job(id)).toMatchObject({ retryForMs: 5000, headers });
     const jobs = Array(16).fill({ name: 'x', payload: 'a'.repeat(STORE_LIMITS.payloadBytesMax), ...OWN });
     expect(await new Queue('raw', { store, codec: rawCodec }).enqueueMany(jobs)).toHaveLength(16);
   });
 
-  it.each([['text'], [null], [['a']], [{ a: Symbol() }]])('does not hide the invalid headers %j', async (headers) => {
+  it.each([['text'], [null], [['a']], [{ a: Symbol() }]])('do not hide the invalid headers %j', async (headers) => {
     await expect(queue.enqueue('x', 1, { ...OWN, headers })).rejects.toMatchObject({ code: 'INVALID_JOB' });
   });
 });
@@ -158,9 +197,9 @@ describe('a worker without richCodec', () => {
     ['[{"id":1,"quantity":2},{"id":2,"quantity":1},{"id":1,"quantity":1}]', undefined],
     ['[7]', undefined],
     // A clone with an edited payload.
-    ['{"userId":8}', { 'holdfast-options': 'richCodec' }],
-  ])('reads %s with the headers %j as JSON, without a warning', async (payload, headers) => {
-    expect(await receive(() => store.enqueue([{ ...JOB, payload, headers }]))).toEqual([JSON.parse(payload), false]);
+    ['{"userId":8}', { codec: 'rich' }],
+  ])('reads %s with the meta %j as JSON, without a warning', async (payload, meta) => {
+    expect(await receive(() => store.enqueue([{ ...JOB, payload, meta }]))).toEqual([JSON.parse(payload), false]);
   });
 });
 

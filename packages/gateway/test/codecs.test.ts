@@ -188,7 +188,7 @@ describe('JSON that may be encoded already', () => {
     [{ payload: VALUE, id: 'a' }, VALUE, enveloped],
     [{ payload: [{ id: 1 }, 7] }, [{ id: 1 }, 7], richCodec],
     [{ payload: [{ id: 1 }, 7], id: 'a' }, { id: 7 }, richCodec],
-    [{ payload: [{ id: 1 }, 7], headers: { 'holdfast-options': 'richCodec' } }, { id: 7 }, richCodec],
+    [{ payload: [{ id: 1 }, 7], meta: { codec: 'rich' } }, { id: 7 }, richCodec],
     [{ payload: [1, 2], id: 'a' }, [1, 2], richCodec],
   ])('the imported line %j stands for %j', async ([line, meant, codec], context) => {
     const store = await openStore(context);

@@ -106,7 +106,7 @@ describe.for(
     await write({ ...app, store: await app.open() });
     await expect.poll(() => app.received).toEqual([{ value: VALUE, maxAttempts: 3 }]);
     for (const { id } of (await app.store.browse({ queue: 'q' }, { limit: 5 })).rows) {
-      expect((await app.store.job(id)).headers).toMatchObject({ 'holdfast-options': 'richCodec' });
+      expect((await app.store.job(id)).meta).toMatchObject({ codec: 'rich' });
     }
   });
 

@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { levelsOf } from '@holdfast/contract/internal';
 import { openLogStore, Queue } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -54,7 +55,8 @@ it('publishes which defaults the queue itself declares', async () => {
   const root = { defaults: { maxAttempts: 7, timeoutMs: 500 }, steps: { maxAttempts: 2 } };
   await (await boot({ defaults: { timeoutMs: 500 } }, root, [Payouts])).close();
   for (const job of [await addFromScript(), await (await boot({}, ROOT)).add()]) {
-    expect(job).toMatchObject({ maxAttempts: 7, timeoutMs: 500, headers: { 'holdfast-options': 'timeoutMs' } });
+    expect(job).toMatchObject({ maxAttempts: 7, timeoutMs: 500 });
+    expect(levelsOf(job)).toMatchObject({ maxAttempts: 'application', timeoutMs: 'queue' });
   }
 });
 

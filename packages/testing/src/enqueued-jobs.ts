@@ -1,10 +1,10 @@
 import { AssertionError } from 'node:assert';
 import { inspect } from 'node:util';
-import type { JobId, NewJob, RetryForOption } from '@holdfast/contract';
+import type { JobId, MetaOptions, NewJob } from '@holdfast/contract';
 import { matchesPart } from './matches-part.js';
 
 /** A job as it was enqueued, with its options and decoded payload. */
-export interface EnqueuedJob extends Omit<NewJob, 'payload'>, RetryForOption {
+export interface EnqueuedJob extends Omit<NewJob, 'payload' | 'levels' | 'meta'>, MetaOptions {
   readonly id: JobId;
   readonly payload: unknown;
 }

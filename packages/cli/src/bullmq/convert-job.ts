@@ -105,8 +105,8 @@ export function errorOf({ fields }: SourceJob): JobError {
   const stacks = parseJson(fields.stacktrace ?? '[]');
   const stack: unknown = Array.isArray(stacks) ? stacks.at(-1) : undefined;
   const message = fields.failedReason ?? '';
-  if (typeof stack !== 'string') return { class: 'Error', message };
-  return { class: /^\w{1,100}(?=[:\n]| \[)/.exec(stack)?.[0] ?? 'Error', message, stack };
+  if (typeof stack !== 'string') return { class: 'Error', message, origin: 'handler' };
+  return { class: /^\w{1,100}(?=[:\n]| \[)/.exec(stack)?.[0] ?? 'Error', message, stack, origin: 'handler' };
 }
 
 /**

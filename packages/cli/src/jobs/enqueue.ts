@@ -1,4 +1,5 @@
-import { InvalidJobError, type JobStore, type NewJob, type RetryForOption } from '@holdfast/contract';
+import { InvalidJobError, type JobStore, type NewJob } from '@holdfast/contract';
+import type { JobOptions } from '@holdfast/core';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -7,7 +8,7 @@ import type { StoreCommand } from '../source/run-on-store.js';
 import type { QueueWord } from './queue-names.js';
 
 interface EnqueueCommand extends StoreCommand<'enqueue'>, QueueWord {
-  readonly job: Omit<NewJob, 'queue'> & RetryForOption;
+  readonly job: Pick<NewJob, 'name' | 'payload'> & JobOptions;
 }
 
 /** Enqueues one job. Standard output gets its id alone, for scripts. */

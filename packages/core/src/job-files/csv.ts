@@ -1,5 +1,5 @@
 import type { JobDetail } from '@holdfast/contract';
-import { retryForMsOf } from '@holdfast/contract/internal';
+import { META_OPTION_NAMES } from '@holdfast/contract/internal';
 import { isoTime } from './job-line.js';
 import { printable } from './printable.js';
 
@@ -28,7 +28,7 @@ const COLUMNS: Readonly<Record<string, (job: JobDetail) => string | number | nul
     typeof payload === 'string' ? payload : `base64:${Buffer.from(payload).toString('base64')}`,
   group: (job) => job.group,
   cost: (job) => job.cost,
-  retryForMs: retryForMsOf,
+  ...Object.fromEntries(META_OPTION_NAMES.map((name) => [name, (job: JobDetail) => optionText(job.meta?.[name])])),
 };
 
 /** Excel reads UTF-8 only after a byte order mark. */
@@ -38,6 +38,11 @@ export const CSV_HEADER = `\ufeff${Object.keys(COLUMNS).join(',')}\r\n`;
 export function csvRecord(job: JobDetail): string {
   const cells = Object.values(COLUMNS).map((column) => cell(column(job)));
   return `${cells.join(',')}\r\n`;
+}
+
+function optionText(value: unknown): string | number | undefined {
+  if (value === undefined || value === null) return undefined;
+  return typeof value === 'number' || typeof value === 'string' ? value : JSON.stringify(value);
 }
 
 function cell(value: string | number | null | undefined): string {

@@ -1,5 +1,6 @@
 import { contentHash } from './content-hash.js';
-import { LineError, type ParsedLine, parseLine } from './parse-line.js';
+import { LineError } from './line-error.js';
+import { type ParsedLine, parseLine } from './parse-line.js';
 import { textLines } from './text-lines.js';
 
 /** Opens the file. An import reads it twice. */

@@ -1,8 +1,18 @@
-import type { BackoffOptions, JobDetail, JobHeaders, JobRow, JobState, Payload } from '@holdfast/contract';
-import { withRetryForOption } from '@holdfast/contract/internal';
+import type {
+  BackoffOptions,
+  JobDetail,
+  JobHeaders,
+  JobMeta,
+  JobRow,
+  JobState,
+  MetaOptions,
+  OptionLevels,
+  Payload,
+} from '@holdfast/contract';
+import { levelsOf, META_OPTIONS, metaOptionsOf } from '@holdfast/contract/internal';
 
 /** One line of a JSON Lines export. Times are ISO 8601 in UTC. Exactly one of the payload fields is present. */
-export interface JobLineFields {
+export interface JobLineFields extends MetaOptions {
   readonly id: string;
   /** The payload or headers differ from the stored ones. An import rejects such a line. */
   readonly redacted?: true;
@@ -16,8 +26,6 @@ export interface JobLineFields {
   readonly priority: number;
   readonly attempts: number;
   readonly maxAttempts: number | null;
-  /** Absent if the job does not have the option. */
-  readonly retryForMs?: number | null;
   /** Absent if neither the job nor its queue sets one. */
   readonly backoff?: BackoffOptions;
   readonly enqueuedAt: string;
@@ -30,6 +38,10 @@ export interface JobLineFields {
   readonly cost?: number;
   /** The dedupe key that the job holds with `until: 'deleted'`. */
   readonly businessKey?: string;
+  /** Where each option was set. A level is absent if an earlier release stored the job without it. */
+  readonly levels: OptionLevels;
+  /** What the job's meta has besides its options and their levels. */
+  readonly meta?: Omit<JobMeta, keyof MetaOptions | 'levels'>;
   readonly lastError?: JobRow['lastError'];
   /** The payload is the output of a custom codec. Set only if it is JSON, which could be taken for a plain payload. */
   readonly encoded?: boolean;
@@ -42,15 +54,16 @@ export interface JobLineFields {
 
 /** Describes a job so that its payload survives any JSON tool byte for byte. */
 export function exportedJob(job: JobDetail, isRedacted = false, isDependant = false): JobLineFields {
-  const { id, queue, name, state, priority, attempts, maxAttempts, expiresAtMs, timeoutMs, lastError } = job;
-  const { headers, retryForMs } = withRetryForOption(job);
+  const { id, queue, name, state, priority, attempts, maxAttempts, expiresAtMs, timeoutMs, headers, lastError } = job;
+  const { levels, ...meta } = job.meta ?? {};
+  const facts = Object.entries(meta).filter(([key]) => !Object.hasOwn(META_OPTIONS, key));
   return {
     id,
     ...(isRedacted && { redacted: true }),
     // A follower has `false`, which distinguishes it from a suspended dependant in a file without this field.
     ...((isDependant || job.suspended) && { hasDependencies: job.noticeTag !== undefined }),
     ...{ queue, name, state, priority, attempts, maxAttempts },
-    ...(retryForMs !== undefined && { retryForMs }),
+    ...metaOptionsOf(meta),
     ...(job.backoff && { backoff: job.backoff }),
     enqueuedAt: isoTime(job.enqueuedAtMs),
     runAt: isoTime(job.runAtMs),
@@ -60,6 +73,8 @@ export function exportedJob(job: JobDetail, isRedacted = false, isDependant = fa
     ...(headers && { headers }),
     ...(job.group !== undefined && { group: job.group }),
     ...(job.cost !== undefined && { cost: job.cost }),
+    levels: { ...levelsOf(job), ...levels },
+    ...(facts.length > 0 && { meta: Object.fromEntries(facts) }),
     ...(lastError && { lastError }),
     ...payloadField(job.payload),
   };

@@ -2,33 +2,29 @@ import { InvalidJobError, JOB_STATES, type JobState, type NewJob, type Payload }
 import {
   checkedNewJob,
   isInternalQueue,
-  mustBe,
+  META_OPTION_NAMES,
   oneOf,
-  RETRY_FOR_HEADER,
-  recordedExpiresInMs,
-  retryForProblem,
   STORE_LIMITS,
   textProblem,
   typeOnly,
 } from '@holdfast/contract/internal';
 import type { JobLineFields } from './job-line.js';
+import { invalidField, LineError } from './line-error.js';
+import { withLineFacts } from './line-facts.js';
 
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 /** The fields that are job options of the same name. */
 const OPTION_FIELDS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs', 'headers', 'group', 'cost'] as const;
 const FIELDS: readonly string[] = [
-  ...(['queue', 'name', ...PAYLOAD_FIELDS, ...OPTION_FIELDS, 'retryForMs'] as const),
+  ...(['queue', 'name', ...PAYLOAD_FIELDS, ...OPTION_FIELDS, ...META_OPTION_NAMES] as const),
   ...(['runAt', 'expiresAt', 'businessKey', 'hasDependencies', 'hasSteps', 'encoded'] as const),
-  ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
+  ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError', 'levels', 'meta'] as const),
 ] satisfies (keyof JobLineFields)[];
 
 const ZONED_TIME = /^((?:\d{4}|\+\d{6})-\d\d-\d\d)[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
 
 type Fields = Readonly<Record<string, unknown>>;
-
-/** What is wrong with one line, as a sentence for the user. */
-export class LineError extends Error {}
 
 export interface ParsedLine {
   readonly job: NewJob;
@@ -56,7 +52,7 @@ export function parseLine(text: string): ParsedLine {
   const state = JOB_STATES.find((known) => known === fields.state);
   if (state === undefined && fields.state != null) throw invalidField('state', fields.state, oneOf(JOB_STATES));
   if (fields.id != null && typeof fields.id !== 'string') throw invalidField('id', fields.id, 'a string');
-  const job = withRetryFor(checkedJob(fields, payloadOf(fields)), fields);
+  const job = checkedJob(fields, payloadOf(fields));
   if (isInternalQueue(job.queue)) throw new LineError(`The queue ${quoted(job.queue)} is reserved for Holdfast.`);
   const hasDependencies = fields.hasDependencies ?? wasHeldBack(fields);
   if (typeof hasDependencies !== 'boolean') throw invalidField('hasDependencies', hasDependencies, 'a boolean');
@@ -81,16 +77,8 @@ function payloadFormOf({ encoded, id, state, payload }: Fields): ParsedLine['pay
   return id == null && state == null && payload !== undefined ? 'plain' : 'stored';
 }
 
-/** The option becomes its header, so that the line has the same content hash as the stored job. */
-function withRetryFor(job: NewJob, { retryForMs }: Fields): NewJob {
-  if (retryForMs === undefined) return job;
-  const problem = retryForProblem(retryForMs);
-  if (problem !== undefined) throw new LineError(`retryForMs ${problem}.`);
-  return { ...job, headers: { ...job.headers, [RETRY_FOR_HEADER]: String(retryForMs) } };
-}
-
 function retryUntilMsOf(job: NewJob, fields: Fields): number | undefined {
-  const expiresInMs = recordedExpiresInMs(job);
+  const expiresInMs = job.meta?.expiresInMs;
   if (expiresInMs === undefined) return undefined;
   if (fields.expiresAt != null) return timeOf(fields, 'expiresAt');
   const enqueuedAtMs = timeOf(fields, 'enqueuedAt');
@@ -169,7 +157,7 @@ function checkedJob(fields: Fields, payload: Payload): NewJob {
   const runAtMs = timeOf(fields, 'runAt');
   // The check below verifies the types.
   const { queue, name } = fields as Pick<NewJob, 'queue' | 'name'>;
-  const job: NewJob = { queue, name, payload, ...options, ...(runAtMs !== undefined && { runAtMs }) };
+  const job = withLineFacts({ queue, name, payload, ...options, ...(runAtMs !== undefined && { runAtMs }) }, fields);
   try {
     checkedNewJob(job);
     return job;
@@ -186,10 +174,6 @@ function timeOf(fields: Fields, field: 'runAt' | 'expiresAt' | 'enqueuedAt'): nu
   // `Date.parse` reads 30 February as a day in March.
   if (day !== undefined && !Number.isNaN(epochMs) && new Date(day).toISOString().startsWith(day)) return epochMs;
   throw invalidField(field, value, "a time with a zone, such as '2026-12-26T08:00:00Z'");
-}
-
-function invalidField(field: string, received: unknown, expected: string): LineError {
-  return new LineError(`${field} ${mustBe(expected, received)}.`);
 }
 
 function quoted(text: string): string {

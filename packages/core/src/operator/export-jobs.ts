@@ -1,7 +1,7 @@
 import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
-import { checkOptions, DEFAULT_BACKOFF, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
+import { checkOptions, DEFAULT_BACKOFF, levelOf, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { isJson } from '../codecs/payload-checks.js';
-import { contentHash } from '../job-files/content-hash.js';
+import { hasSameContent } from '../job-files/content-hash.js';
 import { CSV_HEADER, csvRecord } from '../job-files/csv.js';
 import { exportedJob } from '../job-files/job-line.js';
 import { type JobToExport, jobsWithSteps } from '../job-files/jobs-with-steps.js';
@@ -73,7 +73,9 @@ async function* records(
 
 /** A store omits the built-in backoff, for which an import would substitute the default of the job's queue. */
 function withBackoff(job: JobDetail, { defaults }: QueueRules): JobDetail {
-  return job.backoff !== undefined || defaults?.backoff === undefined ? job : { ...job, backoff: DEFAULT_BACKOFF };
+  const wasSet = (levelOf(job, 'backoff') ?? 'builtIn') !== 'builtIn';
+  const isNeeded = job.backoff === undefined && (wasSet || defaults?.backoff !== undefined);
+  return isNeeded ? { ...job, backoff: DEFAULT_BACKOFF } : job;
 }
 
 function jsonLine(
@@ -82,7 +84,7 @@ function jsonLine(
   rules: QueueRules,
   isDependant = false,
 ): string {
-  const isRedacted = shown !== stored && contentHash(shown) !== contentHash(stored);
+  const isRedacted = shown !== stored && !hasSameContent(shown, stored);
   // A process without the codec could not tell such a payload from plain JSON, which the queue must not receive.
   const isEncoded = rules.profile?.format === 'custom' && !rules.profile.readsJson && isJson(stored.payload);
   const hasKey = stored.hasBusinessKey && shown.dedupeKey === stored.dedupeKey;

@@ -1,12 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import {
-  hashOf,
-  identityOf,
-  SCHEDULE_HEADER,
-  STEPS_NAMESPACE,
-  STORE_LIMITS,
-  stepKeys,
-} from '@holdfast/contract/internal';
+import { hashOf, identityOf, STEPS_NAMESPACE, STORE_LIMITS, stepKeys } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
 import { richCodec } from '../codecs/rich-codec.js';
@@ -145,7 +138,9 @@ describe('the keys of ticks', () => {
     const { workId: _, ...head } = JSON.parse((await f.store.entries({ namespace, keys: [key] })).entries[0].value);
     await f.store.commit({ writes: [{ namespace, key, value: JSON.stringify(head) }] });
     await f.redrive(tick.id);
-    await f.start({ headers: { [SCHEDULE_HEADER]: '1000 bill' } });
+    const meta = { schedule: { key: 'bill', tickAtMs: 1000 } };
+    await f.store.enqueue([{ queue: 'work', name: 'bill', payload: salted.encode(null, 'payload'), meta }]);
+    await f.advance();
     for (const { id, key } of [runs[1], runs[2]])
       expect(key).toBe(hashOf(id, identityOf(await f.store.job(id)), 'bill'));
   });
@@ -153,12 +148,19 @@ describe('the keys of ticks', () => {
   it('let a backfill request of an earlier release be repeated', async () => {
     const { f, tick } = await firstTick();
     const [{ tickAtMs }, { payload }, request] = [tick.schedule, await f.store.job(tick.id), { requestId: 'r' }];
-    const headers = { [SCHEDULE_HEADER]: `${tickAtMs} bill` };
-    const [{ id }] = await f.store.enqueue(
-      [{ queue: 'work', name: 'bill', payload, maxAttempts: 1, headers }],
-      request,
-    );
+    const meta = { schedule: { key: 'bill', tickAtMs } };
+    const [{ id }] = await f.store.enqueue([{ queue: 'work', name: 'bill', payload, maxAttempts: 1, meta }], request);
     expect(await f.queue.backfill('bill', tickAtMs, tickAtMs + 1, request)).toMatchObject([{ id }]);
+  });
+
+  it('are not passed on with the headers of a tick', async () => {
+    const { f, runs, tick } = await firstTick({ headers: { tenant: 'acme' } });
+    const { name, payload, headers, schedule } = await f.queue.job(tick.id);
+    expect([headers, schedule]).toEqual([{ tenant: 'acme' }, tick.schedule]);
+    await f.queue.enqueue(name, payload, { headers });
+    await f.advance();
+    expect(runs.map((run) => run.schedule)).toEqual([tick.schedule, undefined]);
+    expect(runs[1].key).not.toBe(tick.key);
   });
 
   it('do not stop a schedule whose headers are at the limit', async () => {

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { checkedNewJob } from '@holdfast/contract/internal';
+import { checkedNewJob, withoutMeta } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { checkJobOptions, type JobOptions, jobWith } from '../job-options/job-options.js';
 import { encodePayload } from '../producer/payload-encoder.js';
@@ -24,6 +24,6 @@ export function newRow(codec: PayloadCodec, name: string, payload: unknown, opti
   // The queue is unknown here and validates its own name. `jobWith` also picks up inherited options.
   const job = jobWith({ queue: 'any', name, payload: text }, options);
   checkedNewJob(job);
-  const { queue: _queue, name: _name, payload: _payload, ...rest } = job;
+  const { queue: _queue, name: _name, payload: _payload, ...rest } = withoutMeta(job);
   return [name, text, Object.keys(rest).length === 0 ? null : JSON.stringify(rest)];
 }

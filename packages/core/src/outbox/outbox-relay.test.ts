@@ -106,7 +106,7 @@ describe('OutboxRelay', () => {
 
   it("applies a row's retryForMs, or else the queue's default", async () => {
     const written = [9000, null].map((retryForMs) => newRow(jsonCodec, 'send', {}, { retryForMs })[2]);
-    expect(written[0]).toBe('{"headers":{"holdfast-retry-for":"9000"}}');
+    expect(written[0]).toBe('{"retryForMs":9000}');
     for (const options of [...written, '{"retryForMs":7000}', undefined, '{"retryForMs":7}']) outbox.add({ options });
     const queue = new Queue('receipts', { store, defaults: { retryForMs: 5000 } });
     const relay = start({ queue });
@@ -114,6 +114,18 @@ describe('OutboxRelay', () => {
     const jobs = await Promise.all((await harness.jobs()).map(({ id }) => queue.job(id)));
     expect(jobs.map((job) => job.retryForMs)).toEqual([9000, null, 7000, 5000]);
     expect([...outbox.refused.values()]).toEqual([expect.stringContaining('retryForMs must be')]);
+    await relay.close();
+  });
+
+  it('reads the row of an earlier release, and takes no other facts from a row', async () => {
+    const headers = { 'holdfast-retry-for': '9000', 'holdfast-schedule': '1000 nightly', tenant: 'a' };
+    for (const options of [{ headers }, { meta: { codec: 'rich' } }, { levels: 0 }])
+      outbox.add({ options: JSON.stringify(options) });
+    const relay = start({ queue: new Queue('receipts', { store }) });
+    await clock.advance(0);
+    const jobs = await Promise.all((await harness.jobs()).map(({ id }) => store.job(id)));
+    expect(jobs.map((job) => [job.headers, job.meta])).toEqual([[{ tenant: 'a' }, { retryForMs: 9000 }]]);
+    expect([...outbox.refused.values()]).toEqual(['meta', 'levels'].map((name) => expect.stringContaining(name)));
     await relay.close();
   });
 

@@ -2,10 +2,13 @@ import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contr
 import {
   checkedMs,
   checkInteger,
+  metaOptionsOf,
   type OptionKinds,
   optionsOf,
+  readJobFacts,
   readOptions,
   typeOnly,
+  UNRECORDED_LEVELS,
 } from '@holdfast/contract/internal';
 import type { JobOptions } from '../job-options/job-options.js';
 import { Queue } from '../producer/queue.js';
@@ -217,8 +220,17 @@ function* chunksOf(rows: readonly OutboxRow[]): Generator<readonly OutboxRow[]> 
 function parseJobOptions(text: string | undefined): object {
   if (text === undefined) return {};
   const options: unknown = JSON.parse(text);
-  if (typeof options === 'object' && options !== null && !Array.isArray(options)) return options;
-  throw new InvalidArgumentError('the options column', typeOnly(options), 'a JSON object of job options');
+  if (!isRecord(options))
+    throw new InvalidArgumentError('the options column', typeOnly(options), 'a JSON object of job options');
+  const { headers: stored }: JobOptions = options;
+  if (!isRecord(stored)) return options;
+  // Release 0.5.0 wrote an option as a header. Its other reserved headers can only have been copied from another job.
+  const { headers, meta } = readJobFacts(UNRECORDED_LEVELS, stored);
+  return { ...metaOptionsOf(meta), ...options, headers };
+}
+
+function isRecord(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Distinguishes errors that would affect every row from those caused by one job's name, size, options or payload. */

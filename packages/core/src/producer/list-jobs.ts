@@ -4,7 +4,7 @@ import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
 import { warnOnce } from '../runtime/warn-once.js';
 import { checkState } from './queue-options.js';
-import { type StoredJob, toStoredJob } from './stored-job.js';
+import { type EncodedJob, type StoredJob, toEncodedJob, toStoredJob } from './stored-job.js';
 
 /** The options of `Queue.jobs`. */
 export interface ListJobsOptions<Name extends string = string> {
@@ -33,7 +33,7 @@ export interface ListJobsOptions<Name extends string = string> {
    * It is awaited, and an error that it throws ends the iteration.
    * @defaultValue Logs a warning
    */
-  readonly onUndecodable?: (job: JobDetail, error: unknown) => unknown;
+  readonly onUndecodable?: (job: EncodedJob, error: unknown) => unknown;
 }
 
 const OPTIONS = optionsOf('jobs');
@@ -77,7 +77,7 @@ export async function* listJobs(
       try {
         job = toStoredJob(detail, await readCodec());
       } catch (error) {
-        await onUndecodable(detail, error);
+        await onUndecodable(toEncodedJob(detail), error);
         continue;
       }
       yield job;
@@ -113,7 +113,7 @@ function freshDetails(store: JobStore<unknown>): (ids: JobId[]) => AsyncGenerato
 }
 
 /** Omits the codec's error, which may quote the payload. */
-function warnUndecodable(store: object, { id, queue }: JobDetail): void {
+function warnUndecodable(store: object, { id, queue }: EncodedJob): void {
   warnOnce(
     store,
     'undecodable jobs',

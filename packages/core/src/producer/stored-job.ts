@@ -1,10 +1,12 @@
-import type { JobDetail, RetryForOption, ScheduleDefinition } from '@holdfast/contract';
-import { withVisibleHeaders } from '@holdfast/contract/internal';
+import type { JobDetail, JobSchedule, MetaOptions, ScheduleDefinition } from '@holdfast/contract';
+import { withoutMeta } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
 
 /** A job as returned by `Queue.job`, with its payload, result and progress decoded. */
-export interface StoredJob<T = unknown> extends Omit<JobDetail, 'payload' | 'result' | 'progress'>, RetryForOption {
+export interface StoredJob<T = unknown>
+  extends Omit<JobDetail, 'payload' | 'result' | 'progress' | 'levels' | 'meta' | 'runMeta'>,
+    MetaOptions {
   readonly payload: T;
   /**
    * The handler's return value. Absent if the job has not completed, returned nothing, or its result could not be
@@ -13,6 +15,8 @@ export interface StoredJob<T = unknown> extends Omit<JobDetail, 'payload' | 'res
   readonly result?: unknown;
   /** The last progress that the latest attempt reported, if any. */
   readonly progress?: unknown;
+  /** Present if a schedule enqueued the job. */
+  readonly schedule?: JobSchedule;
 }
 
 /** A stored job with one of these names, as a union that narrows by `name`. */
@@ -20,9 +24,18 @@ export type NamedStoredJob<Jobs, Name extends keyof Jobs> = {
   [Each in Name]: StoredJob<Jobs[Each]> & { readonly name: Each };
 }[Name];
 
+/** A `StoredJob` whose payload, result and progress have not been decoded. */
+export type EncodedJob = Omit<StoredJob, 'payload' | 'result' | 'progress'> &
+  Pick<JobDetail, 'payload' | 'result' | 'progress'>;
+
+export function toEncodedJob(detail: JobDetail): EncodedJob {
+  const schedule = detail.meta?.schedule;
+  return schedule === undefined ? withoutMeta(detail) : { ...withoutMeta(detail), schedule };
+}
+
 /** @throws the codec's error if it cannot decode the payload or result */
 export function toStoredJob<T>(detail: JobDetail, codec: PayloadCodec): StoredJob<T> {
-  const { payload, result, progress, ...rest } = withVisibleHeaders(detail);
+  const { payload, result, progress, ...rest } = toEncodedJob(detail);
   const reported = progress === undefined ? {} : { progress: parseWithTypes(progress) };
   const stored = { ...rest, ...reported, payload: codec.decode(payload) as T };
   return result === undefined ? stored : { ...stored, result: codec.decode(result) };
@@ -33,8 +46,5 @@ export function withDecodedPayload<T, Stored extends ScheduleDefinition>(
   schedule: Stored,
   codec: PayloadCodec,
 ): Omit<Stored, 'job'> & Pick<ScheduleDefinition<T>, 'job'> {
-  return {
-    ...schedule,
-    job: { ...withVisibleHeaders(schedule.job), payload: codec.decode(schedule.job.payload) as T },
-  };
+  return { ...schedule, job: { ...schedule.job, payload: codec.decode(schedule.job.payload) as T } };
 }

@@ -1,10 +1,10 @@
 import { InvalidArgumentError, type NewJob, type ScheduleAction } from '@holdfast/contract';
-import { checkInteger, DEFAULT_MAX_ATTEMPTS, isExplicit, STORE_LIMITS } from '@holdfast/contract/internal';
+import { checkInteger, DEFAULT_MAX_ATTEMPTS, isOwnLevel, levelOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import { calendarOf, firstTicks } from './calendar/calendar.js';
 import { type Origin, withAction } from './changes.js';
 import { TIME_MS_MAX } from './schedule-options.js';
 import type { ScheduleRecord } from './storage/schedule-record.js';
-import { SCHEDULE_ID_HEADER, tickJob } from './ticks.js';
+import { tickJob } from './ticks.js';
 
 /**
  * Returns a job for each tick from `fromMs` up to but not including `toMs`.
@@ -36,12 +36,12 @@ export const EARLIER_FORMS = [
 
 function withoutDefaultAttempts(job: NewJob): NewJob {
   const { maxAttempts, ...rest } = job;
-  return maxAttempts === DEFAULT_MAX_ATTEMPTS && !isExplicit(job, 'maxAttempts') ? rest : job;
+  return maxAttempts === DEFAULT_MAX_ATTEMPTS && !isOwnLevel(levelOf(job, 'maxAttempts')) ? rest : job;
 }
 
 function withoutScheduleId(job: NewJob): NewJob {
-  const { [SCHEDULE_ID_HEADER]: _, ...headers } = job.headers ?? {};
-  return { ...job, headers };
+  const { scheduleId: _, ...meta } = job.meta ?? {};
+  return { ...job, meta };
 }
 
 /** Adds a backfill to the history, unless it is a repeated request that is already there. */

@@ -27,7 +27,10 @@ const EARLIER_JOBS_MAX = 100;
 const NO_TICKS = { enqueued: 0, skipped: 0, missed: 0 } as const;
 
 export function hasDefinition(record: ScheduleRecord, definition: Definition): boolean {
-  return record.declared === definition.declared && definitionHash(record) === definitionHash(definition);
+  const factsOf = ({ declared, job }: Definition) => [declared, job.levels, job.meta];
+  return (
+    isDeepStrictEqual(factsOf(record), factsOf(definition)) && definitionHash(record) === definitionHash(definition)
+  );
 }
 
 export function created(definition: Definition, origin: Origin): ScheduleChange {
@@ -52,7 +55,7 @@ export function redefined(
   const handled = keepsTiming ? { record: before } : endTiming(before, definition, atMs, liveJob);
   const renamedAfter = before.job.name === definition.job.name ? before.renamedAfter : lastJobOf(handled);
   const counts = startsOver(handled.record, definition, atMs) ? NO_TICKS : handled.record.counts;
-  const record = { ...handled.record, ...definition, counts, renamedAfter, delayed: undefined };
+  const record = { ...handled.record, ...definition, counts, renamedAfter, delayed: undefined, earlierJob: undefined };
   const keepsTick = runsLeft(record) > 0 && (keepsTiming ? record.nextAtMs !== undefined : isDue(record, atMs));
   const next = keepsTick ? { ...record, plannedAtMs: keepsTiming ? record.plannedAtMs : atMs } : planned(record, atMs);
   return { ...handled, record: withAction(next, { kind: 'update', ...origin }) };

@@ -1,5 +1,5 @@
 import { type Clock, type JobStore, type LeasedJob, StoreClosedError } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf, scheduleOfHeaders } from '@holdfast/contract/internal';
+import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
 import { pause, retryPauseMs } from '../runtime/delays.js';
 import { resultNotes } from './storage/schedule-notes.js';
 import { scheduleId } from './storage/schedule-record.js';
@@ -30,8 +30,8 @@ export class ResultRecorder {
   }
 
   /** Ignores a job that no schedule enqueued. */
-  add({ id, queue, headers }: Pick<LeasedJob, 'id' | 'queue' | 'headers'>, result: RunResult): void {
-    const key = scheduleOfHeaders(headers)?.key;
+  add({ id, queue, meta }: Pick<LeasedJob, 'id' | 'queue' | 'meta'>, result: RunResult): void {
+    const key = meta?.schedule?.key;
     if (key === undefined || this.#pending.length >= PENDING_MAX) return;
     this.#pending.push({ schedule: scheduleId(queue, key), jobId: id, result });
     this.#draining ??= this.#drain();

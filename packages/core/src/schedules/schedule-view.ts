@@ -1,6 +1,6 @@
 /** Turns stored schedules into what callers and operators see. */
 import type { Schedule, ScheduleDetail, ScheduleStatus, ScheduleWarning } from '@holdfast/contract';
-import { withVisibleHeaders } from '@holdfast/contract/internal';
+import { withoutMeta } from '@holdfast/contract/internal';
 import { calendarOf, canEvaluate, firstTicks } from './calendar/calendar.js';
 import { timingWarnings } from './calendar/timing-warnings.js';
 import { withoutUndefined } from './schedule-options.js';
@@ -21,7 +21,7 @@ export function toSchedule(record: ScheduleRecord, nowMs: number, isUndeclared: 
   const { queue, key, timing, policy, job, declared, createdAtMs, counts, outcomes, actions } = record;
   const { nextAtMs, paused, delayed } = record;
   return {
-    ...{ queue, key, timing, policy, job: withVisibleHeaders(job), declared, createdAtMs, counts, outcomes, actions },
+    ...{ queue, key, timing, policy, job: withoutMeta(job), declared, createdAtMs, counts, outcomes, actions },
     ...withoutUndefined({ nextAtMs, paused, waitingFor: delayed?.jobId }),
     status: isUndeclared ? 'undeclared' : statusOf(record),
     warnings: isUndeclared ? [{ kind: 'undeclared' }] : warningsOf(record, nowMs),

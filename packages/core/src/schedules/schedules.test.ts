@@ -1,5 +1,4 @@
 import { CursorInvalidError, ScheduleDeclaredError, ScheduleNotFoundError } from '@holdfast/contract';
-import { scheduleOfHeaders } from '@holdfast/contract/internal';
 import { settled } from '@holdfast/testing/internal';
 import { afterEach, describe, expect, it } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
@@ -91,8 +90,8 @@ describe('ticks', () => {
     expect(events.filter(({ name }) => name === 'error')).toEqual([]);
     expect((await queue.counts()).ready).toBe(450);
     const { outcomes } = await queue.getSchedule('c');
-    const { headers } = await queue.job(outcomes[19].jobId);
-    expect(scheduleOfHeaders(headers)).toEqual({ key: 'c', tickAtMs: START_MS + 131_000 });
+    const { schedule } = await queue.job(outcomes[19].jobId);
+    expect(schedule).toEqual({ key: 'c', tickAtMs: START_MS + 131_000 });
   });
 
   it('are spread by jitter, which does not move the tick', async () => {

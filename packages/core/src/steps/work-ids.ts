@@ -4,12 +4,11 @@
  */
 import { types } from 'node:util';
 import type { JobHeaders, JobStore, LeasedJob, NewJob } from '@holdfast/contract';
-import { hashOf, scheduleOfHeaders } from '@holdfast/contract/internal';
+import { hashOf } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { JobDraft } from '../flows/producer/draft.js';
 import { type SpawnedJob, spawnedMember } from '../flows/spawned-members.js';
 import { parseTag } from '../flows/storage/flow-keys.js';
-import { SCHEDULE_ID_HEADER } from '../schedules/ticks.js';
 import type { StepBackend } from './handler/step-backend.js';
 import type { PlainDraft } from './step.js';
 import { toStored } from './storage/step-records.js';
@@ -28,8 +27,7 @@ export async function withWorkIds(
   const spawned: SpawnedJob[] = [];
   for (const [index, job] of jobs.entries()) {
     const draft = drafts[index]!;
-    // Not the job's headers: they include `retryForMs`, which like `maxAttempts` does not make it other work.
-    const { group, headers } = 'toJob' in draft ? draft.options : draft;
+    const { group, headers } = job;
     const codec = 'toJob' in draft ? draft.codec : undefined;
     const decode = () => (codec ? codec.decode(job.payload) : backend.decode(toStored(job.payload), job.queue));
     const content = hashOf(job.queue, group, canonical(withoutTrace(headers)), await contentHash(job, decode));
@@ -42,8 +40,8 @@ export async function withWorkIds(
 /** Returns `undefined` for a job that is neither spawned nor a tick, or that an earlier release enqueued. */
 export async function workIdOf(store: JobStore, job: LeasedJob, codec: PayloadCodec): Promise<string | undefined> {
   if (job.noticeTag !== undefined) return (await spawnedMember(store, parseTag(job.noticeTag)))?.workId;
-  const [scheduleId, tick] = [job.headers?.[SCHEDULE_ID_HEADER], scheduleOfHeaders(job.headers)];
-  // A clone has the headers of its original, but is meant to do the work again.
+  const { scheduleId, schedule: tick } = job.meta ?? {};
+  // A clone is meant to do the work again, but one that release 0.5.0 has made still has the schedule's id.
   if (!scheduleId || !tick || (await store.job(job.id))?.clonedFrom !== undefined) return undefined;
   return hashOf(scheduleId, tick.tickAtMs, await contentHash(job, () => codec.decode(job.payload)));
 }

@@ -1,4 +1,3 @@
-import { scheduleOfHeaders } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { settled } from '@holdfast/testing/internal';
 import { Queue } from '../../src/producer/queue.js';
@@ -32,7 +31,7 @@ export function setUp(queueOptions = {}) {
   async function jobs() {
     const { rows } = await store.browse({}, { limit: 200 });
     const details = await Promise.all(rows.toReversed().map(({ id }) => store.job(id)));
-    return details.map((job) => ({ ...job, minute: (scheduleOfHeaders(job.headers).tickAtMs - START_MS) / MINUTE_MS }));
+    return details.map((job) => ({ ...job, minute: (job.meta.schedule.tickAtMs - START_MS) / MINUTE_MS }));
   }
   async function completeOne() {
     const [job] = await store.claim({ queues: ['reports'], limit: 1, leaseMs: 1000, worker: 'test' });

@@ -25,23 +25,26 @@ import { type Reply, withBody } from './replies.js';
 
 export const DEFAULT_TUBE = 'default';
 export const DEFAULT_TTR_MS = 60_000;
-export const DISCONNECTED: JobError = { class: 'Disconnected', message: 'The beanstalkd client disconnected.' };
+export const DISCONNECTED: JobError = {
+  class: 'Disconnected',
+  message: 'The beanstalkd client disconnected.',
+  origin: 'client',
+};
 export const ORIGIN: ActionOrigin = { actor: 'beanstalk' };
 /** Jobs in other states do not exist for clients. */
 export const STATE_NAMES = { ready: 'ready', leased: 'reserved', scheduled: 'delayed', dead: 'buried' } as const;
 export type VisibleState = keyof typeof STATE_NAMES;
 export type VisibleJob = JobDetail & { readonly state: VisibleState };
 
-const TTR_HEADER = 'holdfast-beanstalk-ttr';
 /** Stores list jobs only from newest to oldest, so up to 10,000 are read and sorted. */
 const PAGES_MAX = 10_000 / STORE_LIMITS.pageRowsMax;
 /** Each read holds a payload of up to 1 MiB, and delays the store's other calls. */
 const CONCURRENT_READS = 8;
 
-export function ttrMsOf({ headers, timeoutMs = DEFAULT_TTR_MS }: Pick<NewJob, 'headers' | 'timeoutMs'>): number {
+export function ttrMsOf({ meta, timeoutMs = DEFAULT_TTR_MS }: Pick<NewJob, 'meta' | 'timeoutMs'>): number {
   return Math.min(
     STORE_LIMITS.leaseMsMax,
-    Math.max(1000, Math.ceil(Number(headers?.[TTR_HEADER]) * 1000) || timeoutMs),
+    Math.max(1000, Math.ceil((meta?.beanstalkTtrSeconds ?? 0) * 1000) || timeoutMs),
   );
 }
 
@@ -87,8 +90,7 @@ export class Jobs {
   async put(tube: string, { numbers: [priority, delay, ttr], body }: Command): Promise<number> {
     const options = delay === 0 ? { priority } : { priority, delayMs: delayMsOf(delay) };
     let job = await this.requireQueue(tube).toJob(body, options);
-    if (ttrMsOf(job) !== ttr * 1000)
-      job = { ...job, headers: { ...job.headers, [TTR_HEADER]: String(Math.max(1, ttr)) } };
+    if (ttrMsOf(job) !== ttr * 1000) job = { ...job, meta: { ...job.meta, beanstalkTtrSeconds: Math.max(1, ttr) } };
     const [enqueued] = await this.#parts.store.enqueue([job]);
     return this.numberOf(enqueued!.id);
   }

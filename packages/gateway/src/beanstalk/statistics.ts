@@ -9,8 +9,17 @@ import { DEFAULT_TUBE, STATE_NAMES, ttrMsOf, type VisibleJob, type VisibleState 
 import type { Fields } from './replies.js';
 
 /** The errors of failed attempts. `stats-job` counts them in the job's history. */
-export const RELEASED: JobError = { class: 'Released', message: 'A beanstalkd client released the job.' };
-export const BURIED: JobError = { class: 'Buried', message: 'A beanstalkd client buried the job.' };
+export const RELEASED: JobError = {
+  class: 'Released',
+  message: 'A beanstalkd client released the job.',
+  origin: 'client',
+};
+export const BURIED: JobError = {
+  class: 'Buried',
+  message: 'A beanstalkd client buried the job.',
+  origin: 'client',
+  endedBy: 'unrecoverable',
+};
 
 const STATES = Object.keys(STATE_NAMES) as VisibleState[];
 const NO_JOBS = { ready: 0, leased: 0, scheduled: 0, dead: 0 };

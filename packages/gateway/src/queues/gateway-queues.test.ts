@@ -1,6 +1,6 @@
-import { withVisibleHeaders } from '@holdfast/contract/internal';
+import { levelsOf, withoutMeta } from '@holdfast/contract/internal';
 import { rawCodec } from '@holdfast/core';
-import { QueueRules } from '@holdfast/core/internal';
+import { mergedDefaults, QueueRules } from '@holdfast/core/internal';
 import { expect, it } from 'vitest';
 import { GatewayQueues } from './gateway-queues.js';
 
@@ -21,9 +21,24 @@ it('limits attempts only in queues that an application has registered', async ()
   expect(await queues.get('elsewhere')?.toJob('a', {})).not.toHaveProperty('maxAttempts');
 });
 
+it("counts its built-in defaults as the queue's, but not those of an application that replace them", async () => {
+  expect(levelsOf(await mail.toJob('{"name":"a","payload":1}', {}))).toMatchObject({
+    maxAttempts: 'queue',
+    backoff: 'queue',
+  });
+  const published = { defaults: mergedDefaults({ maxAttempts: 3 }) };
+  const followed = new GatewayQueues(
+    '*',
+    () => undefined,
+    async (name) => new QueueRules(name, {}, published),
+  );
+  const job = await followed.get('q')!.toJob('a', {});
+  expect([job.maxAttempts, levelsOf(job)]).toMatchObject([3, { maxAttempts: 'application', backoff: 'queue' }]);
+});
+
 it('gives a message the default retryForMs', async () => {
   const job = await queues.get('other')?.toJob('a', { headers: { tenant: 'a' } });
-  expect(withVisibleHeaders(job)).toMatchObject({ retryForMs: 5000, headers: { tenant: 'a' } });
+  expect(withoutMeta(job)).toMatchObject({ retryForMs: 5000, headers: { tenant: 'a' } });
 });
 
 it.each([

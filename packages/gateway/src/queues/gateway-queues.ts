@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import type { NewJob, Payload } from '@holdfast/contract';
+import type { JobMeta, NewJob, Payload } from '@holdfast/contract';
 import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/internal';
 import type { JobDefaults, JobOptions } from '@holdfast/core';
 import {
@@ -8,6 +8,7 @@ import {
   GATEWAY_BACKOFF,
   jobWith,
   mergedDefaults,
+  type QueueRules,
   type RuleReader,
 } from '@holdfast/core/internal';
 import type { GatewayOptions, GatewayQueueOptions } from '../gateway-options.js';
@@ -85,18 +86,24 @@ export class GatewayQueue {
    * Returns a valid job, which can therefore share an enqueue with others. Bytes are not copied.
    * @throws InvalidArgumentError, InvalidJobError, InvalidPayloadError, or an error of the schema itself
    */
-  async toJob(body: string | Buffer, options: JobOptions, jobName?: string): Promise<NewJob> {
+  async toJob(body: string | Buffer, options: JobOptions, jobName?: string, meta: JobMeta = {}): Promise<NewJob> {
     const stored = typeof body === 'string' || !isUtf8(body) ? body : body.toString();
     const { name, payload } = this.options.envelope
       ? openEnvelope(stored)
       : { name: jobName ?? this.options.name ?? DEFAULT_JOB_NAME, payload: stored };
     const rules = await this.#publishedRulesOf(this.name);
     const given = jobWith({ queue: this.name, name, payload: await rules.storedPayload(name, payload) }, options);
-    const root = this.#registration ? undefined : rules.isRegistered ? REGISTERED_DEFAULTS : BROKER_DEFAULTS;
-    const defaults = mergedDefaults(root, rules.defaults, this.options.defaults);
-    const job = completeJob(given, given.payload, rules, { defaults });
+    const withMeta = Object.keys(meta).length === 0 ? given : { ...given, meta: { ...given.meta, ...meta } };
+    const job = completeJob(withMeta, given.payload, rules, { defaults: this.#defaults(rules) });
     checkNewJobs([job]);
     return job;
+  }
+
+  /** The gateway's built-in defaults count as the queue's, so that a worker neither replaces nor limits them. */
+  #defaults({ defaults, isRegistered }: QueueRules): JobDefaults {
+    const builtIn = this.#registration ? {} : isRegistered ? REGISTERED_DEFAULTS : BROKER_DEFAULTS;
+    const unset = Object.entries(builtIn).filter(([option]) => defaults?.[option as keyof JobDefaults] === undefined);
+    return mergedDefaults(undefined, Object.fromEntries(unset), defaults, this.options.defaults);
   }
 
   toBody(job: Pick<NewJob, 'name' | 'payload'>): Payload {

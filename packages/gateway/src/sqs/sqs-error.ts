@@ -51,7 +51,10 @@ export class SqsError extends Error {
 export function toSqsError(error: unknown, report: (error: unknown) => void): SqsError {
   if (error instanceof SqsError) return error;
   if (error instanceof InvalidJobError) {
-    const field = error.field.replace(/^headers/, 'MessageAttributes').replace(/^payload/, 'MessageBody');
+    const field = error.field
+      .replace(/^headers/, 'MessageAttributes')
+      .replace(/^payload/, 'MessageBody')
+      .replace(/^meta/, 'AWSTraceHeader, with the types of the attributes,');
     return new SqsError('InvalidParameterValue', `${field} ${error.problem}.`);
   }
   if (error instanceof InvalidArgumentError || error instanceof InvalidPayloadError) {

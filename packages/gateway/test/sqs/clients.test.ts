@@ -60,9 +60,9 @@ it('keeps the types of attributes, and digests those that it returns', async (co
 
 it('delivers jobs that SQS cannot carry, in a form that can be sent on', async (context) => {
   const { q, queue, store } = await setUp(context);
-  const headers = { kept: 'a', empty: '', ключ: 'a', nul: '\0', 'holdfast-schedule': '1 a', 'holdfast-sqs-types': '%' };
+  const headers = { kept: 'a', empty: '', ключ: 'a', nul: '\0', 'holdfast-other': 'a' };
   for (const payload of [Uint8Array.of(255, 0), 'a\0']) {
-    await store.enqueue([{ queue: 'a/b 100%é', name: 'message', payload, headers }]);
+    await store.enqueue([{ queue: 'a/b 100%é', name: 'message', payload, headers, meta: { sqsTypes: '%' } }]);
     const { Body, MessageAttributes } = (await queue('a/b 100%é').receive())[0]!;
     expect(MessageAttributes).toEqual({ kept: text('a'), 'holdfast.encoding': text('base64') });
     const copy = await store.job((await q.send(Body!, { MessageAttributes })).MessageId!);
@@ -77,6 +77,7 @@ it('stores no invalid message', async (context) => {
     { MessageAttributes: { 'holdfast-beanstalk-ttr': text('1') } },
     { MessageAttributes: { a: text('one', 'Number') } },
     { MessageAttributes: { a: text('x'.repeat(8192)) } },
+    { MessageSystemAttributes: { AWSTraceHeader: text('x'.repeat(8192)) } },
     { MessageBody: 'x'.repeat(2 ** 20 + 1) },
     { MessageDeduplicationId: 'a' },
   ];

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobId, type JobStore, type NewJob } from '@holdfast/contract';
-import { isInternalQueue, withVisibleHeaders } from '@holdfast/contract/internal';
+import { isInternalQueue, withoutMeta } from '@holdfast/contract/internal';
 import { type Coordinator, defaultCodec, Flows, type Queue, startCoordinator } from '@holdfast/core';
 import { toJobError } from '@holdfast/core/internal';
 import {
@@ -166,6 +166,6 @@ export class TestOverrides implements RuntimeOverrides {
   #record({ payload, ...job }: NewJob, id: JobId, { queues }: Connection): void {
     const known = queues.registeredName(job.queue);
     const codec = queues.byStoreName().get(job.queue)?.queue.codec ?? defaultCodec;
-    this.enqueued.add({ ...withVisibleHeaders(job), id, queue: known ?? job.queue, payload: codec.decode(payload) });
+    this.enqueued.add({ ...withoutMeta(job), id, queue: known ?? job.queue, payload: codec.decode(payload) });
   }
 }

@@ -2,7 +2,7 @@
  * Reads the jobs and errors of release 0.5.0 and earlier ones, which kept their facts in headers and in the last lines
  * of a stack. Whatever decodes stored data calls this, so that no other code sees those forms.
  */
-import type { JobHeaders } from '../../job.js';
+import type { JobHeaders, NewJob } from '../../job.js';
 import type { EndReason, ErrorDetails, ErrorOrigin, JobError } from '../../job-error.js';
 import type { JobMeta } from '../../job-meta.js';
 import { isErrorCode } from '../error-codes.js';
@@ -12,6 +12,9 @@ import { LISTED_OPTIONS, META_HEADERS, RESERVED_HEADERS } from './meta-headers.j
 
 const EXPIRY_ITEM = /expiresInMs=(\d+)/;
 const TICK = /^(\d{1,16}) (.+)$/s;
+
+/** The default that the edition of 0.5.0 stored with each job. */
+const EDITION_ATTEMPTS = 20;
 
 const CODES_LINE = /^error codes: (?:status (\d{3})(?:, |$))?(?:code (\S+))?$/;
 const STEP_LINE = /^in the step ("(?:[^"\\\p{Cc}]|\\["\\bfnrt]|\\u[\da-f]{4}|[\x7f-\x9f])*")$/u;
@@ -45,6 +48,18 @@ export function readJobFacts(levels: number, stored: JobHeaders | undefined, sto
   const meta = isEarlier && headers !== stored ? metaOf(stored) : storedMeta;
   if (meta === undefined) return headers === undefined ? {} : { headers };
   return headers === undefined ? { meta } : { headers, meta };
+}
+
+/** Like `readJobFacts`, for the job of a schedule that has no levels. */
+export function readEarlierScheduledJob(
+  job: Pick<NewJob, 'headers' | 'maxAttempts' | 'expiresInMs'>,
+): HeadersAndMeta & { readonly levels: number } {
+  const facts = { ...readJobFacts(UNRECORDED_LEVELS, job.headers), levels: UNRECORDED_LEVELS };
+  const { expiresInMs, maxAttempts } = job;
+  if (expiresInMs === undefined || facts.meta?.expiresInMs !== undefined) return facts;
+  // An application that recorded no expiry had no limits on retries, and stored a `maxAttempts` only if it chose one.
+  const own = maxAttempts === EDITION_ATTEMPTS && { levels: { ...facts.meta?.levels, maxAttempts: 'call' as const } };
+  return { ...facts, meta: { ...facts.meta, ...own, expiresInMs } };
 }
 
 function withoutReserved(headers: JobHeaders): JobHeaders | undefined {

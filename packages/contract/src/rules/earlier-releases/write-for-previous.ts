@@ -2,16 +2,20 @@
  * What is written only so that processes of release 0.5.0 can run beside this one. Delete this file in the release
  * after 0.6.0. `read-earlier.ts` stays.
  */
+import { InvalidJobError } from '../../errors.js';
 import type { JobHeaders, NewJob } from '../../job.js';
 import type { JobError } from '../../job-error.js';
 import type { PresetOption } from '../../job-meta.js';
 import { retryLimitOf } from '../../retry-limits.js';
+import type { JobSchedule } from '../../schedule.js';
 import { STORE_LIMITS } from '../bounds.js';
 import { errorCodesOf, listedCodes } from '../error-codes.js';
 import { stepLines } from '../error-steps.js';
-import { BUILT_IN_LEVELS, isOwnLevel, levelOf } from '../option-levels.js';
+import { metaOptionsOf } from '../job-meta.js';
+import { BUILT_IN_LEVELS, isOwnLevel, levelOf, levelsToStore } from '../option-levels.js';
 import { cutText } from '../truncate.js';
-import { LISTED_OPTIONS, metaHeaders } from './meta-headers.js';
+import { tooLarge } from '../validation/text.js';
+import { LISTED_OPTIONS, META_HEADERS, metaHeaders, sourceHeaders } from './meta-headers.js';
 import { readEarlierError } from './read-earlier.js';
 
 /** The defaults of 0.5.0, with and without its edition. It takes such a value for a default unless a header lists it. */
@@ -37,6 +41,29 @@ export function headersForPrevious(job: JobFacts, levels: number): JobHeaders | 
   const all = { ...added, ...headers };
   const text = Object.entries(all).flat().join('');
   return text !== '' && Buffer.byteLength(text) <= STORE_LIMITS.headersBytesMax ? all : headers;
+}
+
+/**
+ * Returns the fields to store in the job of a schedule, from which a scheduler of 0.5.0 makes its ticks. The options
+ * that it does not know are there only to be part of the definition's hash.
+ * @throws InvalidJobError if the headers leave no space for the one that it adds, which would fail each of its commits
+ */
+export function scheduledJobForPrevious(
+  job: Omit<NewJob, 'queue'>,
+  lastTick: JobSchedule,
+): { readonly headers: JobHeaders | undefined; readonly laterOptions: object | undefined } {
+  const ofTick = { ...job.headers, ...sourceHeaders({ schedule: lastTick }) };
+  const bytes = Buffer.byteLength(Object.entries(ofTick).flat().join(''));
+  if (bytes > STORE_LIMITS.headersBytesMax)
+    throw new InvalidJobError(0, 'headers', tooLarge(STORE_LIMITS.headersBytesMax, bytes));
+  const headers = Object.entries(headersForPrevious({ ...job, headers: ofTick }, levelsToStore(job))!)
+    .filter(([name]) => name !== META_HEADERS.schedule)
+    .sort(([one], [other]) => (one < other ? -1 : 1));
+  const later = Object.entries(metaOptionsOf(job.meta) ?? {}).filter(([name]) => !(name in META_HEADERS));
+  return {
+    headers: headers.length === 0 ? undefined : Object.fromEntries(headers),
+    laterOptions: later.length === 0 ? undefined : Object.fromEntries(later),
+  };
 }
 
 function mayPassForDefault({ maxAttempts, backoff }: JobFacts, option: PresetOption): boolean {

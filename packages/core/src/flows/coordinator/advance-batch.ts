@@ -61,5 +61,7 @@ function batchNotSealed({ id, intake }: StoredFlow): JobError {
     message:
       `The batch ${id} was neither sealed nor added to for ${intake.sealWithinMs} ms, so its producer may have ` +
       'stopped. Retry the batch to seal it with the jobs that it has.',
+    origin: 'flow',
+    endedBy: 'unrecoverable',
   };
 }

@@ -104,5 +104,7 @@ function dependencyDead({ key, name, jobId }: Member): JobError {
   return {
     class: 'DependencyDead',
     message: `This job depends on ${describedValue(key)} (${name} job "${jobId}"), which is dead. Retry it or the flow.`,
+    origin: 'flow',
+    endedBy: 'unrecoverable',
   };
 }

@@ -8,10 +8,10 @@ import {
   type JobId,
   type JobStore,
   type NewJob,
-  type RetryForOption,
 } from '@holdfast/contract';
 import { checkNewJobs, checkText, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { ImportSource } from '../../job-files/import-lines.js';
+import { type JobOptions, jobWith } from '../../job-options/job-options.js';
 import { readRules } from '../../queue-settings/rules/rule-table.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
@@ -85,11 +85,11 @@ export class EnqueueActions {
 
   /** Stores a job in any queue, with the rules that are known for it. @returns the store's result, and whether the queue is new */
   async encoded(
-    { allowNewQueue, ...job }: NewJob & RetryForOption & NamedQueue,
+    { allowNewQueue, queue, name, payload, ...options }: Pick<NewJob, 'name' | 'payload'> & JobOptions & NamedQueue,
     by: ActingPerson,
   ): Promise<{ enqueued: Enqueued; isNew: boolean; warnings: string[] }> {
-    const { queue } = job;
     const { isNew } = await checkQueueName(this.#store, { queue, allowNewQueue });
+    const job = jobWith({ queue, name, payload }, options);
     checkNewJobs([job]);
     const warnings = await this.#names.warnings(job);
     const stored = await (await readRules(this.#store, queue)).apply(job);

@@ -8,7 +8,7 @@ import {
 } from '@holdfast/contract';
 import { checkNewJobs, didYouMean, optionsOf, readOptions, STORE_LIMITS } from '@holdfast/contract/internal';
 import { nearMiss } from '@holdfast/contract/internal/filter';
-import { contentHash } from '../../job-files/content-hash.js';
+import { hasSameContent } from '../../job-files/content-hash.js';
 import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
 import { ImportWriter } from '../../job-files/import-writer.js';
 import type { QueueRules } from '../../queue-settings/rules/queue-rules.js';
@@ -157,19 +157,18 @@ async function storedJobOrProblem(
 
 /** Applies the queue's rules to a line. A copy's expiry counts from its enqueue, so it gets the time left. */
 function storedJob(
-  { job, id, expiresAtMs, retryUntilMs, payloadForm }: ValidLine,
+  { job, expiresAtMs, retryUntilMs, payloadForm }: ValidLine,
   rules: QueueRules,
   nowMs: number,
 ): Promise<NewJob> {
   const timeLeft = (atMs: number | undefined): number | undefined =>
     atMs === undefined || atMs <= nowMs ? undefined : Math.min(atMs - nowMs, STORE_LIMITS.delayMsMax);
   const expiresInMs = timeLeft(expiresAtMs);
-  return rules.apply(
-    expiresInMs === undefined ? job : { ...job, expiresInMs },
-    id !== undefined,
-    timeLeft(retryUntilMs),
-    payloadForm,
-  );
+  const retryInMs = timeLeft(retryUntilMs);
+  const { expiresInMs: _, ...kept } = job.meta ?? {};
+  const meta = retryInMs === undefined ? kept : { ...kept, expiresInMs: retryInMs };
+  const copy = { ...job, ...(expiresInMs !== undefined && { expiresInMs }), ...(job.meta && { meta }) };
+  return rules.apply(copy, payloadForm);
 }
 
 async function skipReason(
@@ -178,7 +177,7 @@ async function skipReason(
   nowMs: number,
 ): Promise<'duplicates' | 'expired' | 'dependants' | 'withSteps' | undefined> {
   const original = id === undefined ? undefined : await store.job(id);
-  if (original !== undefined && contentHash(original) === contentHash(job)) return 'duplicates';
+  if (original !== undefined && hasSameContent(original, job)) return 'duplicates';
   if (hasSteps) return 'withSteps';
   if (hasDependencies) return 'dependants';
   return expiresAtMs !== undefined && expiresAtMs <= Math.max(nowMs, job.runAtMs ?? 0) ? 'expired' : undefined;

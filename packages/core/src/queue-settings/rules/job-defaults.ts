@@ -1,7 +1,13 @@
 /** Applies defaults to new jobs, and keeps those of a queue distinct from those of a whole application. */
 
-import type { NewJob, OptionLevel, Payload, PresetOption } from '@holdfast/contract';
-import { levelsToStore, META_OPTION_NAMES, PACKED_OPTIONS, withLevel } from '@holdfast/contract/internal';
+import type { JobMeta, NewJob, OptionLevel, Payload, PresetOption } from '@holdfast/contract';
+import {
+  levelsToStore,
+  META_OPTION_NAMES,
+  PACKED_OPTIONS,
+  UNRECORDED_LEVELS,
+  withLevel,
+} from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { richCodec } from '../../codecs/rich-codec.js';
 import { type JobDefaults, plainDefaults } from '../../job-options/job-options.js';
@@ -53,27 +59,40 @@ export function completeJob(job: NewJob, payload: Payload, rules: JobRules, rout
 
 /** Fills in the options that a job lacks, and records their levels. Returns the same object if nothing changes. */
 export function withDefaults(job: NewJob, payload: Payload, defaults: JobDefaults | undefined): NewJob {
-  if (defaults === undefined) return payload === job.payload ? job : { ...job, payload };
-  const complete: Writable<NewJob> = { levels: 0, ...job, payload };
-  let levels = levelsToStore(job);
+  const complete = defaults === undefined ? job : withMetaDefaults(withPackedDefaults(job, defaults), defaults);
+  return payload === job.payload ? complete : { ...complete, payload };
+}
+
+function withPackedDefaults(job: NewJob, defaults: JobDefaults): NewJob {
+  let complete: Writable<NewJob> | undefined;
   for (const option of PACKED_OPTIONS) {
-    if (job[option] !== undefined || !sets(defaults, option)) continue;
+    if (!sets(defaults, option) || sets(job, option)) continue;
+    // Not a spread, to which adding a property is slow.
+    complete ??= Object.assign({ levels: levelsToStore(job) }, job);
     (complete as Record<string, unknown>)[option] = defaults[option];
-    levels = withLevel(levels, option, levelIn(defaults, option));
+    const level = levelIn(defaults, option);
+    if (complete.levels === UNRECORDED_LEVELS) complete.meta = withMetaLevel(complete.meta, option, level);
+    else complete.levels = withLevel(complete.levels!, option, level);
   }
-  complete.levels = levels;
+  return complete ?? job;
+}
+
+function withMetaDefaults(job: NewJob, defaults: JobDefaults): NewJob {
+  let { meta } = job;
   for (const option of META_OPTION_NAMES) {
-    const { meta } = complete;
-    if (meta?.[option] !== undefined || !sets(defaults, option)) continue;
-    const levelsInMeta = { ...meta?.levels, [option]: levelIn(defaults, option) };
-    complete.meta = { ...meta, [option]: defaults[option] ?? null, levels: levelsInMeta };
+    if (!sets(defaults, option) || meta?.[option] !== undefined) continue;
+    meta = withMetaLevel({ ...meta, [option]: defaults[option] } as JobMeta, option, levelIn(defaults, option));
   }
-  return complete;
+  return meta === undefined || meta === job.meta ? job : { ...job, meta };
+}
+
+function withMetaLevel(meta: JobMeta | undefined, option: PresetOption, level: OptionLevel): JobMeta {
+  return { ...meta, levels: { ...meta?.levels, [option]: level } };
 }
 
 /** Only for `maxAttempts` is `null` a value. For the other defaults it means the same as none. */
-function sets(defaults: JobDefaults | undefined, option: PresetOption): boolean {
-  const value = defaults?.[option];
+function sets(options: JobDefaults | undefined, option: PresetOption): boolean {
+  const value = options?.[option];
   return value !== undefined && (value !== null || option === 'maxAttempts');
 }
 

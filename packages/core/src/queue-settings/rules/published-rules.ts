@@ -67,8 +67,9 @@ function rulesIn({ format, id, readsJson, custom, defaults, queueDefaults, ...re
   };
 }
 
+/** Keeps the fields that only other releases know, which their processes rely on and would write again. */
 function stringify(rules: PublishedRules, { format, id, readsJson, custom }: CodecFields): string {
-  const { defaults, isRegistered, isProducerCodec, isProducerDefaults } = rules;
+  const { codec: _, defaults, isRegistered, isProducerCodec, isProducerDefaults, ...unknown } = rules;
   const queueDefaults = queuePartOf(defaults);
   return JSON.stringify({
     format,
@@ -80,5 +81,6 @@ function stringify(rules: PublishedRules, { format, id, readsJson, custom }: Cod
     isRegistered,
     isProducerCodec,
     isProducerDefaults,
+    ...unknown,
   });
 }

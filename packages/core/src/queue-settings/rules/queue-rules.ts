@@ -88,21 +88,12 @@ export class QueueRules {
 
   /**
    * Converts a job from outside the application.
-   * @param wasStored Whether the job was exported, and so has values for all options.
-   * @param keptExpiryMs What is left of the expiry that limited the retries of an exported job.
    * @throws the errors of `storedPayload`
    */
-  async apply(
-    job: NewJob,
-    wasStored = false,
-    keptExpiryMs?: number,
-    form: PayloadForm = wasStored ? 'stored' : 'plain',
-  ): Promise<NewJob> {
-    const { name } = job;
+  async apply(job: NewJob, form: PayloadForm = 'plain'): Promise<NewJob> {
     const isRich = this.profile?.format === 'rich' && job.meta?.codec === 'rich';
-    const payload = await this.storedPayload(name, job.payload, isRich && form === 'plain' ? 'stored' : form);
-    const meta = keptExpiryMs === undefined ? job.meta : { ...job.meta, expiresInMs: keptExpiryMs };
-    return completeJob(meta === undefined ? job : { ...job, meta }, payload, this, {});
+    const payload = await this.storedPayload(job.name, job.payload, isRich && form === 'plain' ? 'stored' : form);
+    return completeJob(job, payload, this, {});
   }
 
   /**

@@ -69,8 +69,7 @@ export async function syncRules(store: JobStore, queues: readonly string[], chan
 
 /** Publishes the rules of a worker, which replace any others. */
 export function publishRules(store: JobStore, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
-  return syncRules(store, [queue], (stored) => ({
-    ...stored,
+  return syncRules(store, [queue], () => ({
     ...(codec && { codec: profileOf(codec), isProducerCodec: false }),
     ...(defaults && { defaults, isProducerDefaults: false }),
   }));

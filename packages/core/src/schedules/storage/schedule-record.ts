@@ -1,11 +1,17 @@
 /** The stored form of a schedule. Its field names are part of the storage format: add to them, but never rename one. */
 import { hash } from 'node:crypto';
-import type { Entry, JobId, Schedule, ScheduleDefinition, TickOutcome } from '@holdfast/contract';
+import type { Entry, JobId, Schedule, TickOutcome } from '@holdfast/contract';
 import type { ScheduleDraft } from '../schedule-options.js';
+import { readJob, type StoredJob, type StoredJobFields, storedJob } from './stored-job.js';
 
 export interface ScheduleRecord
   extends ScheduleDraft,
     Pick<Schedule, 'declared' | 'createdAtMs' | 'counts' | 'outcomes' | 'actions'> {
+  /**
+   * `job` as release 0.5.0 or an earlier one stored it. It is written back unchanged, because a process that declares the
+   * schedule recognizes it by its hash.
+   */
+  readonly earlierJob?: StoredJob | undefined;
   /** Stored rather than recalculated, because time zone data differs between versions of Node. */
   readonly nextAtMs?: number | undefined;
   /** The ticks after `nextAtMs` that were still due when their timing was replaced, oldest first. */
@@ -39,23 +45,21 @@ export function dueAtMsOf({ nextAtMs, delayed }: ScheduleRecord): number | undef
   return delayed?.untilMs ?? nextAtMs;
 }
 
-export function definitionHash({ timing, policy, job }: ScheduleDefinition): string {
-  return hash('sha256', JSON.stringify([timing, policy, storedJob(job)]), 'base64url');
+/** Processes announce it, so every release must compute the same for a stored schedule. */
+export function definitionHash(schedule: ScheduleDraft & Pick<ScheduleRecord, 'earlierJob'>): string {
+  const { timing, policy, earlierJob } = schedule;
+  return hash('sha256', JSON.stringify([timing, policy, earlierJob ?? storedJob(schedule).job]), 'base64url');
 }
 
-export function encodeRecord(record: ScheduleRecord): string {
-  return JSON.stringify({ ...record, job: storedJob(record.job) });
+export function encodeRecord({ earlierJob, ...record }: ScheduleRecord): string {
+  return JSON.stringify({ ...record, ...(earlierJob ? { job: earlierJob } : storedJob(record)) });
 }
 
 export function decodeRecord({ value, jobIds }: Entry): ScheduleRecord {
-  const stored = JSON.parse(value) as Omit<ScheduleRecord, 'job'> & { readonly job: StoredJob };
-  const { payload } = stored.job;
+  const { job, jobFacts, ...stored } = JSON.parse(value) as Omit<ScheduleRecord, 'job'> & StoredJobFields;
   return {
     ...stored,
-    job: {
-      ...stored.job,
-      payload: typeof payload === 'string' ? payload : new Uint8Array(Buffer.from(payload.base64, 'base64')),
-    },
+    ...readJob({ job, jobFacts }),
     outcomes: withJobIds(stored.outcomes, jobIds),
     lastJobId: jobIds.at(-1) ?? stored.lastJobId,
     ...(stored.renamedAfter?.jobId === NEW_JOB && { renamedAfter: { ...stored.renamedAfter, jobId: jobIds.at(-1)! } }),
@@ -68,14 +72,4 @@ export function withJobIds(outcomes: readonly TickOutcome[], jobIds: readonly Jo
   return outcomes.map((outcome) =>
     'jobId' in outcome && outcome.jobId === NEW_JOB ? { ...outcome, jobId: jobIds[--unused]! } : outcome,
   );
-}
-
-type StoredJob = ScheduleDefinition<string | { readonly base64: string }>['job'];
-
-function storedJob(job: ScheduleDefinition['job']): StoredJob {
-  const { payload } = job;
-  return {
-    ...job,
-    payload: typeof payload === 'string' ? payload : { base64: Buffer.from(payload).toString('base64') },
-  };
 }

@@ -1,14 +1,10 @@
 /** Message attributes are stored as job headers, with binary values in base64. */
 import { createHash } from 'node:crypto';
-import { InvalidArgumentError, type JobHeaders } from '@holdfast/contract';
+import { InvalidArgumentError, type JobHeaders, type LeasedJob } from '@holdfast/contract';
 import { type Input, objectOf, textOf } from '../input.js';
 
 export const NAME_ATTRIBUTE = 'holdfast.name';
 export const ENCODING_ATTRIBUTE = 'holdfast.encoding';
-export const TRACE_HEADER = 'holdfast-sqs-trace';
-export const DEDUPLICATION_HEADER = 'holdfast-sqs-deduplication-id';
-/** The types other than `String`, as a query string. */
-const TYPES_HEADER = 'holdfast-sqs-types';
 
 const ATTRIBUTES_MAX = 10;
 const NAME = /^(?!aws\.|amazon\.|holdfast[.-])(?=.{1,255}$)[\w-]+(\.[\w-]+)*$/i;
@@ -58,17 +54,20 @@ export function writeAttributes(attributes: readonly Attribute[]): object | unde
   );
 }
 
-export function toHeaders(attributes: readonly Attribute[]): [name: string, value: string][] {
+/** @returns the headers, and the value of `JobMeta.sqsTypes`. Each is absent if it would be empty. */
+export function toHeaders(attributes: readonly Attribute[]): { headers?: JobHeaders; sqsTypes?: string } {
   const own = attributes.filter(({ name }) => NAME.test(name));
-  const headers = own.map(({ name, value }): [string, string] => [name, value]);
   const types = own.filter(({ type }) => type !== 'String').map(({ name, type }): [string, string] => [name, type]);
-  if (types.length > 0) headers.push([TYPES_HEADER, String(new URLSearchParams(types))]);
-  return headers;
+  return {
+    ...(own.length > 0 && { headers: Object.fromEntries(own.map(({ name, value }) => [name, value])) }),
+    ...(types.length > 0 && { sqsTypes: String(new URLSearchParams(types)) }),
+  };
 }
 
-/** Leaves out Holdfast's own headers and those that SQS cannot carry, so a client can send on what it receives. */
-export function fromHeaders(headers: JobHeaders): Attribute[] {
-  const types = new URLSearchParams(headers[TYPES_HEADER]);
+/** Leaves out the headers that SQS cannot carry, so a client can send on what it receives. */
+export function fromHeaders({ headers, meta }: Pick<LeasedJob, 'headers' | 'meta'>): Attribute[] {
+  if (headers === undefined) return [];
+  const types = new URLSearchParams(meta?.sqsTypes);
   return Object.entries(headers)
     .map(([name, value]) => ({ name, type: types.get(name) ?? 'String', value }))
     .filter(({ name, type, value }) => NAME.test(name) && TYPE.test(type) && hasType(value, type));

@@ -1,4 +1,4 @@
-import type { JobDetail, LeasedJob, LeaseRef, SettleResult } from '@holdfast/contract';
+import type { JobDetail, JobError, LeasedJob, LeaseRef, SettleResult } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/internal';
 import type { Receipt } from '@holdfast/core/internal';
 import type { GatewayParts } from '../../protocol-server.js';
@@ -13,7 +13,11 @@ const HANDLE = /^([1-9]\d{0,9}):(\d{1,16}):([\w.-]{1,100}):([!-~]{1,200})$/;
 const ISSUED_MAX = 50_000;
 /** For a visibility timeout of 0. If the lease expired before the job was returned, its backoff would apply. */
 const RETURN_LEASE_MS = 10_000;
-const RETURNED = { class: 'MessageReturned', message: 'The SQS client set the visibility timeout to 0.' };
+const RETURNED: JobError = {
+  class: 'MessageReturned',
+  message: 'The SQS client set the visibility timeout to 0.',
+  origin: 'client',
+};
 
 /**
  * Receives, deletes and changes the visibility of messages. Receipt handles are not trusted: unless this process issued

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { InvalidArgumentError, type JobId, type NewJob } from '@holdfast/contract';
+import { InvalidArgumentError, type JobId, type JobMeta, type NewJob } from '@holdfast/contract';
 import { payloadBytes, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { JobOptions } from '@holdfast/core';
 import type { GatewayParts } from '../../protocol-server.js';
@@ -9,19 +9,19 @@ import { SqsError } from '../sqs-error.js';
 import { entriesOf, runBatch } from './batch.js';
 import {
   type Attribute,
-  DEDUPLICATION_HEADER,
   digestOf,
   ENCODING_ATTRIBUTE,
   isBase64,
   isSqsText,
   NAME_ATTRIBUTE,
   readAttributes,
-  TRACE_HEADER,
   toHeaders,
 } from './message-attributes.js';
 import { sequenceNumberOf } from './to-message.js';
 
 const DEDUPLICATION_WINDOW_MS = 300_000;
+
+type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
 interface ValidMessage {
   /** Only in a batch. */
@@ -66,27 +66,29 @@ async function readMessage(queue: SqsQueue, input: Input): Promise<ValidMessage>
   const body = readBody(queue, input);
   const attributes = readAttributes(input, 'MessageAttributes');
   const systemAttributes = readAttributes(input, 'MessageSystemAttributes');
-  const headers = toHeaders(attributes);
+  const { headers, ...types } = toHeaders(attributes);
+  const meta: Writable<JobMeta> = types;
   for (const { name, value } of systemAttributes) {
     if (name !== 'AWSTraceHeader') throw new InvalidArgumentError('A system attribute', name, 'AWSTraceHeader');
-    headers.push([TRACE_HEADER, value]);
+    meta.sqsTraceHeader = value;
   }
-  const options: { -readonly [Name in keyof JobOptions]: JobOptions[Name] } = {};
+  const options: Writable<JobOptions> = {};
   const group = identifierOf(input, 'MessageGroupId');
   const delayMs = 1000 * readDelay(queue, input);
   const deduplicationId = readDeduplicationId(queue, input, body);
   if (deduplicationId !== undefined) {
     const key = dedupeKey(queue, group ?? missing('MessageGroupId'), deduplicationId);
     options.dedupe = { key, windowMs: DEDUPLICATION_WINDOW_MS };
-    headers.push([DEDUPLICATION_HEADER, deduplicationId]);
+    meta.sqsDeduplicationId = deduplicationId;
   }
   if (group !== undefined) options.group = group;
   if (delayMs > 0) options.delayMs = delayMs;
-  if (headers.length > 0) options.headers = Object.fromEntries(headers);
+  if (headers !== undefined) options.headers = headers;
   // The application's handlers do not receive through the gateway, so only this limits their attempts.
   if (queue.maxReceiveCount !== undefined) options.maxAttempts = queue.maxReceiveCount;
   const attribute = (wanted: string): string | undefined => attributes.find(({ name }) => name === wanted)?.value;
-  const job = await queue.jobs.toJob(decoded(body, attribute(ENCODING_ATTRIBUTE)), options, attribute(NAME_ATTRIBUTE));
+  const payload = decoded(body, attribute(ENCODING_ATTRIBUTE));
+  const job = await queue.jobs.toJob(payload, options, attribute(NAME_ATTRIBUTE), meta);
   return { job, body, attributes, systemAttributes };
 }
 

@@ -6,13 +6,11 @@ import { DEFAULT_JOB_NAME } from '../../queues/gateway-queues.js';
 import { ACCOUNT, type SqsQueue } from '../queues/queue-registry.js';
 import {
   type Attribute,
-  DEDUPLICATION_HEADER,
   digestOf,
   ENCODING_ATTRIBUTE,
   fromHeaders,
   isSqsText,
   NAME_ATTRIBUTE,
-  TRACE_HEADER,
   writeAttributes,
 } from './message-attributes.js';
 
@@ -55,7 +53,7 @@ export function sequenceNumberOf({ isFifo }: SqsQueue, id: JobId): string | unde
 
 function requestedAttributes(job: LeasedJob, patterns: readonly string[]): Attribute[] {
   if (patterns.length === 0) return [];
-  const all = job.headers === undefined ? [] : fromHeaders(job.headers);
+  const all = fromHeaders(job);
   if (job.name !== DEFAULT_JOB_NAME) all.push({ name: NAME_ATTRIBUTE, type: 'String', value: job.name });
   if (patterns.includes('All') || patterns.includes('*')) return all;
   return all.filter(({ name }) =>
@@ -72,9 +70,9 @@ function systemAttributes(job: LeasedJob, { queue, atMs, systemNames }: Delivery
     // A claim does not return earlier attempts, so the enqueue stands in for the first of them.
     ApproximateFirstReceiveTimestamp: String(job.attempt === 1 ? atMs : job.enqueuedAtMs),
     MessageGroupId: job.group,
-    MessageDeduplicationId: job.headers?.[DEDUPLICATION_HEADER],
+    MessageDeduplicationId: job.meta?.sqsDeduplicationId,
     SequenceNumber: sequenceNumberOf(queue, job.id),
-    AWSTraceHeader: job.headers?.[TRACE_HEADER],
+    AWSTraceHeader: job.meta?.sqsTraceHeader,
   };
   if (systemNames.includes('All')) return all;
   return Object.fromEntries(Object.entries(all).filter(([name]) => systemNames.includes(name)));
