@@ -32,6 +32,6 @@ export function detailTexts(error: ErrorDetails, timeText: TimeText): string[] {
     codes !== '' && `The error has the ${codes.replace(', ', ' and the ')}.`,
     chunkSize !== undefined &&
       `The whole chunk of ${chunkSize} jobs failed with this error, so another job may have caused it.`,
-    failingSinceMs !== undefined && `It has been failing since ${timeText(failingSinceMs)}.`,
+    failingSinceMs !== undefined && `Failing since ${timeText(failingSinceMs)}.`,
   ].filter((text) => text !== false);
 }

@@ -140,6 +140,6 @@ export type WhyReason =
       /** The time since the lease was granted or last extended. */
       readonly heartbeatAgeMs: number;
       readonly remainingMs: number;
-      /** The job's next state if the lease expires. */
+      /** The job's next state if the lease expires. With `isLastChance`, it is dead once a worker claims it again. */
       readonly then: Extract<JobState, 'scheduled' | 'dead'>;
     };

@@ -25,6 +25,11 @@ it("logs the job, the error and the handler's stack frame for a failed attempt",
   );
 });
 
+it("logs an error's codes after its stack", () => {
+  const error = Object.assign(new Error('no'), { stack: 'Error: no', code: 'EPIPE' });
+  expect(errorEntry('w', { error, during: 'claim' })[1]).toBe('Error: no\nThe error has the code EPIPE.');
+});
+
 it('omits the stack frame if the thrown value has no stack', () => {
   expect(retryLine({ job, durationMs: 2, error: 'no luck' })).toMatch(/will be retried: no luck$/);
 });

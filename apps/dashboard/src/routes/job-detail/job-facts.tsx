@@ -30,7 +30,8 @@ interface Fact {
 export function KeyFacts({ response }: FactsProps) {
   const { job } = response;
   const queue = link(`/jobs?queue=${encodeURIComponent(job.queue)}`, job.queue);
-  const facts = [{ label: properties.queue, value: queue }, placesOf(response)[0], attemptsOf(response), timeOf(job)];
+  const place = placesOf(response)[0] ?? { label: properties.priority, value: formatCount(job.priority) };
+  const facts = [{ label: properties.queue, value: queue }, place, attemptsOf(response), timeOf(job)];
   return (
     <dl className={styles.facts}>
       {facts.map(({ label, value, note }: Fact) => (
@@ -46,11 +47,9 @@ export function KeyFacts({ response }: FactsProps) {
   );
 }
 
-/** What the job belongs to, and lastly its priority. The first is a key fact, and the others are among the options. */
-function placesOf({ job, flow: place }: JobResponse): [Fact, ...Fact[]] {
-  const { queue, group, schedule, priority } = job;
-  const note = jobText.level(job.optionLevels.priority);
-  const facts: [Fact, ...Fact[]] = [{ label: properties.priority, value: formatCount(priority), note }];
+/** What the job belongs to. The first is a key fact, and the others are among the options. */
+function placesOf({ job: { queue, group, schedule }, flow: place }: JobResponse): Fact[] {
+  const facts: Fact[] = [];
   if (schedule) facts.unshift({ label: properties.schedule, value: link(scheduleHref(schedule), schedule.key) });
   if (place) {
     const { kind, id, name = id } = place.flow;
@@ -103,8 +102,8 @@ export function JobOptions({ response }: FactsProps) {
       <dl className={styles.properties}>
         {placesOf(response)
           .slice(1)
-          .map(({ label, value, note }) => (
-            <Property key={label} label={label} note={note}>
+          .map(({ label, value }) => (
+            <Property key={label} label={label}>
               {value}
             </Property>
           ))}
@@ -119,7 +118,7 @@ export function JobOptions({ response }: FactsProps) {
           </Property>
         )}
         {job.cost !== undefined && <Property label={properties.cost}>{jobText.cost(job.cost)}</Property>}
-        <RetryOptions job={job} />
+        <PresetOptions job={job} />
         {job.expiresAtMs !== undefined && (
           <Property label={properties.expires} note={jobText.expiresNote}>
             <Timestamp atMs={job.expiresAtMs} />
@@ -144,11 +143,14 @@ export function JobOptions({ response }: FactsProps) {
   );
 }
 
-/** The options that a job can take from defaults, except its priority. */
-function RetryOptions({ job }: Pick<JobResponse, 'job'>) {
-  const { maxAttempts, retryForMs, backoff, timeoutMs, optionLevels: levels } = job;
+/** The options that a job can take from defaults. */
+function PresetOptions({ job }: Pick<JobResponse, 'job'>) {
+  const { priority, maxAttempts, retryForMs, backoff, timeoutMs, optionLevels: levels } = job;
   return (
     <>
+      <Property label={properties.priority} note={jobText.level(levels.priority)}>
+        {formatCount(priority)}
+      </Property>
       <Property label={properties.maxAttempts} note={jobText.level(levels.maxAttempts)}>
         {jobText.maxAttempts(maxAttempts)}
       </Property>

@@ -123,7 +123,7 @@ it.each(['', '\n    at send (/srv/mail/send.js:1:1)', '\n    at node:internal/ti
     expect(screen.getByText(/not retried/).textContent).toContain(end);
     screen.getByText('It failed in the step "b", inside "a". The error has the status 503.');
     screen.getByText(
-      /^The error has the code EPIPE. The whole chunk of 40 jobs .* failing since \d.Jan.2027, [\d:]+\.$/,
+      /^The error has the code EPIPE. The whole chunk of 40 jobs .* Failing since \d.Jan.2027, [\d:]+\.$/,
     );
     await user.click(screen.getAllByRole('button', { name: 'Copy the stack trace' })[0]);
     expect(await navigator.clipboard.readText()).toBe(
@@ -143,12 +143,14 @@ it('shows a stack as it was thrown, whatever its last line says', async () => {
 });
 
 it('says where the options were set, and what a gateway received', async () => {
-  const optionLevels = { priority: 'builtIn', maxAttempts: 'queue', backoff: 'builtIn', timeoutMs: 'call' };
+  const optionLevels = { priority: 'application', maxAttempts: 'queue', backoff: 'builtIn', timeoutMs: 'call' };
   const job = { ...jobAfter(1).body.job, timeoutMs: 5000, optionLevels, gateway: { sqsDeduplicationId: 'order-7' } };
   mockApi({ 'GET jobs/a': () => ({ body: { job, why: [] } }) });
   renderInPage(<Page />);
   await userEvent.click(await screen.findByText('Options and headers'));
   const textOf = (label: string) => screen.getByText(label).nextElementSibling.textContent;
+  const priorities = screen.getAllByText('Priority').map(({ nextElementSibling }) => nextElementSibling.textContent);
+  expect(priorities).toEqual(['0', "0from the application's defaults"]);
   expect(textOf('Attempt limit')).toBe("5from the queue's defaults");
   expect(textOf('Time limit')).toMatch(/per attemptset for this job$/);
   expect([textOf('Backoff'), textOf('SQS dedupe ID')]).toEqual(['Default', 'order-7']);

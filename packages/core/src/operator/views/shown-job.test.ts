@@ -53,10 +53,11 @@ it('shows the stored facts only as readable fields', async () => {
 });
 
 it('warns of a last chance only while that attempt runs', async () => {
-  const { store, enqueue, claim, show } = setUp();
+  const { store, jobs, enqueue, claim, show } = setUp();
   const id = await enqueue();
   const lease = await claim();
   await store.note([{ ...lease, runMeta: { lastChanceAttempt: 1 } }]);
+  expect((await jobs.show(id)).why[0].then).toBe('dead');
   // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail([{ ...lease, error: { class: 'Error', message: 'no' }, then: 'backoff' }]);
   expect(await show(id)).not.toHaveProperty('isLastChance');

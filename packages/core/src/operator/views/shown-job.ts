@@ -2,19 +2,20 @@ import type { JobDetail, OptionLevels, ShownJob } from '@holdfast/contract';
 import { levelsOf, retryLimitOf, withoutMeta } from '@holdfast/contract/internal';
 import type { RedactedJob } from '../redaction/redaction.js';
 import { payloadText } from './payload-text.js';
+import { isLastChance } from './why-not-running.js';
 
 /** A job as REST and the CLI return it, with readable fields in the place of Holdfast's stored facts. */
 export function shownJob(stored: JobDetail, { job, payloadRedacted, resultRedacted }: RedactedJob): ShownJob {
   const { payload, result, ...rest } = withoutMeta(job);
   const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
-  const { state, attempts, attemptLog, meta, runMeta } = stored;
+  const { state, attempts, attemptLog, meta } = stored;
   // The limit is no secret, and a `redact` function may remove the error that has it.
   const retryLimit = state === 'dead' && attempts > 0 && retryLimitOf(attemptLog.at(-1)?.error ?? {}, meta);
   return {
     ...rest,
     optionLevels: optionLevelsOf(stored),
     ...(retryLimit && { retryLimit }),
-    ...(state === 'leased' && runMeta?.lastChanceAttempt === attempts && { isLastChance: true }),
+    ...(isLastChance(stored) && { isLastChance: true }),
     attemptLog: job.attemptLog.map((attempt) => {
       const chunkSize = attempt.error?.chunkSize;
       return chunkSize === undefined ? attempt : { ...attempt, chunkSize };

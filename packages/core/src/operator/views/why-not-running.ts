@@ -139,7 +139,13 @@ function workerReasons({ queue, name }: JobDetail, { workers, unavailable, nowMs
   return [{ kind: 'workersBusy', workers: capable.length, busy: capable.reduce((sum, { busy }) => sum + busy, 0) }];
 }
 
-function leased({ lease, attempts, maxAttempts }: JobDetail): WhyReason[] {
+/** Whether the job is running, and a crash in this attempt makes it dead by `maxCrashes`. */
+export function isLastChance({ state, attempts, runMeta }: JobDetail): boolean {
+  return state === 'leased' && runMeta?.lastChanceAttempt === attempts;
+}
+
+function leased(job: JobDetail): WhyReason[] {
+  const { lease, attempts, maxAttempts } = job;
   if (lease === undefined) return [];
   const { worker, leasedAtMs, leaseMs, remainingMs } = lease;
   return [
@@ -151,7 +157,7 @@ function leased({ lease, attempts, maxAttempts }: JobDetail): WhyReason[] {
       heartbeatAgeMs: Math.max(0, leaseMs - remainingMs),
       remainingMs,
       // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
-      then: maxAttempts !== null && attempts >= maxAttempts ? 'dead' : 'scheduled',
+      then: attempts >= (maxAttempts ?? Infinity) || isLastChance(job) ? 'dead' : 'scheduled',
     },
   ];
 }

@@ -10,7 +10,6 @@ import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatNoun } from '../../../format/number.js';
 import { formatDateTime, isoTime } from '../../../format/time.js';
 import { visibleText } from '../../../format/untrusted-text.js';
-import { ErrorDetails } from './error-details.js';
 import styles from './errors.module.css';
 import { type ParsedStack, parseStack, type StackSection } from './stack-frames.js';
 
@@ -50,7 +49,11 @@ export function StackView({ error, job, label, showsEnd = true }: StackViewProps
   const copied = [stack || title, ...textsOf(error, job, (atMs) => isoTime(atMs) ?? '', true)].join('\n');
   return (
     <div className={styles.stack}>
-      <ErrorDetails texts={details} />
+      {details.length > 0 && (
+        <p className={styles.details}>
+          <VisibleText text={details.join(' ')} />
+        </p>
+      )}
       {hasTrace && (
         <ScrollRegion className={styles.trace} label={label}>
           {hasOwnFrames && !isRaw ? (

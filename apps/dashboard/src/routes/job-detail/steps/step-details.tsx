@@ -1,13 +1,10 @@
 import type { JobResponse, PayloadText, ShownStep } from '@holdfast/contract';
-import { detailTexts } from '@holdfast/contract/internal/filter';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { PayloadView } from '../../../components/data/payload-view.js';
 import { StateBadge } from '../../../components/data/state-badge.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
-import { formatDateTime } from '../../../format/time.js';
 import { flowHref } from '../../flows/flow-href.js';
-import { ErrorDetails } from '../errors/error-details.js';
 import { ErrorMessage } from '../errors/error-message.js';
 import panel from '../job-panel.module.css';
 import { Property, Timestamp } from '../job-properties.js';
@@ -34,12 +31,7 @@ export function StepDetails({ job, step }: Pick<JobResponse, 'job'> & { readonly
         </Property>
         {state === 'waiting' && <Wait step={step} />}
       </dl>
-      {step.error && state !== 'completed' && (
-        <>
-          <ErrorMessage error={step.error} />
-          <ErrorDetails texts={detailTexts(step.error, formatDateTime)} />
-        </>
-      )}
+      {step.error && state !== 'completed' && <ErrorMessage error={step.error} />}
       {step.isFinal && <p className={styles.meta}>{stepsText.final}</p>}
       {step.result && <Value title={kind === 'receive' ? jobText.payload : jobText.result} value={step.result} />}
       {step.cursor && <Value title={stepsText.cursor} value={step.cursor} />}
