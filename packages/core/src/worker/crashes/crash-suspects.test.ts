@@ -428,6 +428,33 @@ describe('maxCrashes', () => {
     expect([crashes, deaths.length]).toEqual([expected, Number(expected === 5)]);
   });
 
+  it('spares a job whose log lines after each checkpoint fill its history', async () => {
+    await add(1, [], { maxAttempts: null });
+    let crashes = 0;
+    const handle = (crash, { step, log }) =>
+      step.run('pages', async ({ checkpoint }) => {
+        await checkpoint(crashes);
+        for (let line = 0; line < 300; line++) log('working');
+        await pause(clock, 2000).then(crash);
+      });
+    while (crashes < 8 && (await runProcess(60_000, handle))) crashes++;
+    expect([crashes, deaths]).toEqual([8, []]);
+  });
+
+  it('records progress at the next checkpoint if a note has failed, and then no more', async () => {
+    const [id] = await add(1, ['crash'], { maxAttempts: null });
+    const note = vi.fn((items) => store.note(items)).mockRejectedValueOnce(new Error('No connection.'));
+    const handler = (_, { step }) =>
+      step.run('pages', async ({ checkpoint }) => {
+        for (const page of [1, 2, 3]) await checkpoint(page);
+        await hang();
+      });
+    const worker = await start({ store: storeView(store, { note }), handler, maxCrashes: 5 });
+    worker.on('error', () => {});
+    await clock.advance(1000);
+    expect([note.mock.calls.length, (await store.job(id)).runMeta]).toEqual([2, { progressAttempt: 2 }]);
+  });
+
   it('spares the job of an application that crashes for another reason, for hours', async () => {
     const [id] = await add(1, [], { maxAttempts: null });
     for (let crashes = 0; crashes < 30; crashes++) await runProcess(300_000, hang, { leaseMs: 4000 });
