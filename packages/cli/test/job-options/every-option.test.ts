@@ -1,6 +1,7 @@
 // Sends every job option along every route. A route must keep each option, unless it lists it here with a reason.
 import { join } from 'node:path';
-import { connectToLogStore, Flows, openLogStore, Queue, startWorker } from '@holdfast/core';
+import { PRESET_OPTIONS } from '@holdfast/contract/internal';
+import { connectToLogStore, Flows, openLogStore, pgOutbox, Queue, startOutboxRelay, startWorker } from '@holdfast/core';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { holdfast, scratchDirectory, until } from '../harness/cli.js';
@@ -29,6 +30,10 @@ const SCHEDULE_REJECTS = {
 };
 const FLOW_REJECTS = {
   'A flow needs a job of its own, which a duplicate is not.': DEDUPE,
+};
+
+const DEFAULTS_REJECT = {
+  'These describe a single job.': OPTIONS.filter((option) => !PRESET_OPTIONS.includes(option.split('.')[0])),
 };
 
 const JOBS = jobsWithout([]);
@@ -233,7 +238,31 @@ describe('other sources of jobs', () => {
     if (lastError) throw new Error(lastError.message);
   }
 
+  async function outbox(queue, name, options) {
+    const table = pgOutbox({ connect() {} }, { table: 'outbox' });
+    const [, payload, text] = table.insert(name, null, options).values;
+    const rows = [{ requestId: name, name, payload, options: text }];
+    const { promise, resolve, reject } = Promise.withResolvers();
+    const carry = (_, store) =>
+      store(rows.splice(0))
+        .then(resolve, reject)
+        .then(() => 0);
+    const relay = startOutboxRelay({
+      queue,
+      outbox: { codec: table.codec, carry, async retryRefused() {} },
+      onError: reject,
+    });
+    const [rejection] = (await promise.finally(() => relay.close())).values();
+    if (rejection) throw rejection;
+  }
+
+  async function defaults({ store, name: queue }, name, options) {
+    await new Queue(queue, { store, defaults: options }).enqueue(name, null);
+  }
+
   it.for([
+    { source: 'an outbox', create: outbox, rejects: {} },
+    { source: "a queue's defaults", create: defaults, rejects: DEFAULTS_REJECT },
     { source: 'a schedule', create: schedule, rejects: SCHEDULE_REJECTS },
     { source: 'a flow', create: flow, rejects: FLOW_REJECTS },
     { source: 'step.spawn', create: spawn, rejects: FLOW_REJECTS },

@@ -1,5 +1,5 @@
 /** Reads the levels and the meta of a line. Workers trust both, so nothing in a file reaches them unchecked. */
-import type { JobHeaders, JobMeta, NewJob, OptionLevel, OptionLevels, PresetOption } from '@holdfast/contract';
+import type { JobMeta, NewJob, OptionLevel, OptionLevels, PresetOption } from '@holdfast/contract';
 import {
   levelOf,
   levelsToStore,
@@ -42,8 +42,8 @@ export function withLineFacts(given: NewJob, fields: Fields): NewJob {
   // An `id` alone proves nothing, because the author of a file can give its lines ids.
   const isExport = fields.state != null || fields.enqueuedAt != null;
   const { headers: _, ...rest } = given;
-  const isEarlierExport = isExport && fields.levels === undefined && isRecord(given.headers);
-  const job = isEarlierExport ? { ...rest, ...readJobFacts(UNRECORDED_LEVELS, given.headers as JobHeaders) } : given;
+  const isEarlierExport = isExport && fields.levels === undefined && areHeaders(given.headers);
+  const job = isEarlierExport ? { ...rest, ...readJobFacts(UNRECORDED_LEVELS, given.headers) } : given;
   const meta: JobMeta = { ...job.meta, ...checkedMeta(fields) };
   const levels = checkedLevels(fields, meta);
   const isUnrecorded = isExport && PACKED_OPTIONS.some((option) => levels[option] === undefined);
@@ -95,6 +95,10 @@ function checkedLevels({ levels = {} }: Fields, meta: JobMeta): OptionLevels {
 
 function isRecord(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function areHeaders(value: unknown): boolean {
+  return isRecord(value) && Object.values(value).every((header) => typeof header === 'string');
 }
 
 function isText(value: unknown, bytesMax: number = STORE_LIMITS.metaBytesMax): boolean {

@@ -1,5 +1,6 @@
 import type { JobStore } from '@holdfast/contract';
 import { InvalidDefaultsError, PayloadNotJsonError } from '@holdfast/contract';
+import { levelsOf } from '@holdfast/contract/internal';
 import { VirtualClock } from '@holdfast/testing';
 import { beforeEach, expect, expectTypeOf, it } from 'vitest';
 import { StoreHarness } from '../../test/store-harness.js';
@@ -24,7 +25,14 @@ it("stores the payload as JSON, and lets job options override the queue's defaul
   const result = await queue.enqueue('send', { orderId: 'o-1' }, { maxAttempts: null, delayMs: 5 });
   expect(result).toEqual({ id: await harness.id(0), state: 'scheduled', outcome: 'created' });
   const stored = { queue: 'receipts', name: 'send', payload: '{"orderId":"o-1"}' };
-  expect(harness.submitted[0]).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5 });
+  expect(harness.submitted[0]).toEqual({
+    ...stored,
+    maxAttempts: null,
+    priority: 3,
+    delayMs: 5,
+    levels: expect.any(Number),
+  });
+  expect(levelsOf(harness.submitted[0])).toMatchObject({ maxAttempts: 'call', priority: 'queue' });
 });
 
 it('treats an undefined option as absent', async () => {

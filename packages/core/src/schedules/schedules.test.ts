@@ -20,7 +20,7 @@ import { startWorker } from '../start-worker.js';
 afterEach(closeRunning);
 
 describe('ticks', () => {
-  it('are handled by a plain worker, which passes the tick and hides its header', async () => {
+  it('are handled by a plain worker, which passes the tick beside the headers', async () => {
     const { clock, store, queue } = setUp();
     const seen = [];
     const worker = startWorker({ store, clock, queue: 'reports', handler: (job) => void seen.push(job) });
