@@ -4,13 +4,13 @@ import type { JobMeta, NewJob, OptionLevel, Payload, PresetOption } from '@holdf
 import {
   levelsToStore,
   META_OPTION_NAMES,
-  PACKED_OPTIONS,
+  type PACKED_OPTIONS,
   UNRECORDED_LEVELS,
   withLevel,
 } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { richCodec } from '../../codecs/rich-codec.js';
-import { type JobDefaults, plainDefaults } from '../../job-options/job-options.js';
+import { type JobDefaults, jobWith, plainDefaults } from '../../job-options/job-options.js';
 import type { Writable } from '../../runtime/writable.js';
 
 /** A hidden property instead of a WeakMap, because every enqueue reads it. */
@@ -57,45 +57,46 @@ export function completeJob(job: NewJob, payload: Payload, rules: JobRules, rout
   return { ...complete, meta: { ...expiry, ...(codec === richCodec && { codec: 'rich' }), ...complete.meta } };
 }
 
-/** Fills in the options that a job lacks, and records their levels. Returns the same object if nothing changes. */
+/** Fills in the options that a job lacks, and records their levels. Without defaults, it may return the same object. */
 export function withDefaults(job: NewJob, payload: Payload, defaults: JobDefaults | undefined): NewJob {
-  const complete = defaults === undefined ? job : withMetaDefaults(withPackedDefaults(job, defaults), defaults);
-  return payload === job.payload ? complete : { ...complete, payload };
-}
-
-function withPackedDefaults(job: NewJob, defaults: JobDefaults): NewJob {
-  let complete: Writable<NewJob> | undefined;
-  for (const option of PACKED_OPTIONS) {
-    if (!sets(defaults, option) || sets(job, option)) continue;
-    // Not a spread, to which adding a property is slow.
-    complete ??= Object.assign({ levels: levelsToStore(job) }, job);
-    (complete as Record<string, unknown>)[option] = defaults[option];
-    const level = levelIn(defaults, option);
-    if (complete.levels === UNRECORDED_LEVELS) complete.meta = withMetaLevel(complete.meta, option, level);
-    else complete.levels = withLevel(complete.levels!, option, level);
+  if (defaults === undefined) return payload === job.payload ? job : { ...job, payload };
+  // Each option is named, because a spread or a loop over the names would make this several times slower.
+  const complete: Writable<NewJob> = jobWith({ queue: job.queue, name: job.name, payload }, job);
+  if (job.levels !== undefined) complete.levels = job.levels;
+  if (job.meta !== undefined) complete.meta = job.meta;
+  const { priority, maxAttempts, backoff, timeoutMs } = defaults;
+  const ofQueue = queuePartOf(defaults)!;
+  if (complete.priority === undefined && priority != null) {
+    complete.priority = priority;
+    recordLevel(complete, 'priority', ofQueue.priority != null);
   }
-  return complete ?? job;
-}
-
-function withMetaDefaults(job: NewJob, defaults: JobDefaults): NewJob {
-  let { meta } = job;
+  // Only here is `null` a value. For the other defaults it means the same as none.
+  if (complete.maxAttempts === undefined && maxAttempts !== undefined) {
+    complete.maxAttempts = maxAttempts;
+    recordLevel(complete, 'maxAttempts', ofQueue.maxAttempts !== undefined);
+  }
+  if (complete.backoff === undefined && backoff != null) {
+    complete.backoff = backoff;
+    recordLevel(complete, 'backoff', ofQueue.backoff != null);
+  }
+  if (complete.timeoutMs === undefined && timeoutMs != null) {
+    complete.timeoutMs = timeoutMs;
+    recordLevel(complete, 'timeoutMs', ofQueue.timeoutMs != null);
+  }
   for (const option of META_OPTION_NAMES) {
-    if (!sets(defaults, option) || meta?.[option] !== undefined) continue;
-    meta = withMetaLevel({ ...meta, [option]: defaults[option] } as JobMeta, option, levelIn(defaults, option));
+    if (defaults[option] == null || complete.meta?.[option] !== undefined) continue;
+    const meta = { ...complete.meta, [option]: defaults[option] } as JobMeta;
+    complete.meta = withMetaLevel(meta, option, ofQueue[option] == null ? 'application' : 'queue');
   }
-  return meta === undefined || meta === job.meta ? job : { ...job, meta };
+  return complete;
+}
+
+function recordLevel(job: Writable<NewJob>, option: (typeof PACKED_OPTIONS)[number], isOfQueue: boolean): void {
+  const level = isOfQueue ? 'queue' : 'application';
+  if (job.levels === UNRECORDED_LEVELS) job.meta = withMetaLevel(job.meta, option, level);
+  else job.levels = withLevel(levelsToStore(job), option, level);
 }
 
 function withMetaLevel(meta: JobMeta | undefined, option: PresetOption, level: OptionLevel): JobMeta {
   return { ...meta, levels: { ...meta?.levels, [option]: level } };
-}
-
-/** Only for `maxAttempts` is `null` a value. For the other defaults it means the same as none. */
-function sets(options: JobDefaults | undefined, option: PresetOption): boolean {
-  const value = options?.[option];
-  return value !== undefined && (value !== null || option === 'maxAttempts');
-}
-
-function levelIn(defaults: JobDefaults, option: PresetOption): OptionLevel {
-  return sets(queuePartOf(defaults), option) ? 'queue' : 'application';
 }
