@@ -26,7 +26,7 @@ function residentBytes(expiresAtMs: number): number {
 function filled(expiresAtMs: number): JobTable {
   const table = new JobTable({ completed: KEPT, cancelled: KEPT, dead: KEPT, queues: {} });
   const backoff = { kind: 'fixed' as const, baseMs: 1000, maxMs: 1000, jitter: 'none' as const };
-  const shape = table.shapes.intern({ queue: 'orders', name: 'place', maxAttempts: 3, backoff });
+  const shape = table.shapes.intern({ queue: 'orders', name: 'place', maxAttempts: 3, backoff, levels: 0 });
   const fields: EnqueueFields = {
     id: 0,
     enqueuedAtMs: NOW_MS,

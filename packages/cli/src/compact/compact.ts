@@ -1,6 +1,7 @@
 import { StoreLockedError } from '@holdfast/contract';
 import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
-import { eraseDeletedData, type LogStore, openLogStore } from '@holdfast/core';
+import { eraseDeletedData, type LogStore } from '@holdfast/core';
+import { openLogKeepingFormat } from '@holdfast/core/internal';
 import { requireLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -41,11 +42,11 @@ async function open(directory: string): Promise<{ store: LogStore; isRetentionKn
   const connected = await connectToApplication(directory);
   if (connected !== undefined) return { store: connected, isRetentionKnown: true };
   try {
-    const guest = await openLogStore({ directory, ...GUEST_OPTIONS });
+    const guest = await openLogKeepingFormat({ directory, ...GUEST_OPTIONS });
     const { entries } = await guest.entries({ namespace: RETENTION_NAMESPACE, keys: [retentionKey()] });
     if (entries.length === 0) return { store: guest, isRetentionKnown: false };
     await guest.close();
-    return { store: await openLogStore({ directory, acceptDataLoss: true }), isRetentionKnown: true };
+    return { store: await openLogKeepingFormat({ directory, acceptDataLoss: true }), isRetentionKnown: true };
   } catch (cause) {
     if (!(cause instanceof StoreLockedError)) throw cause;
     const owner = ownerText({ certainty: 'sure', pid: cause.holderPid });

@@ -1,5 +1,5 @@
 import { type JobStore, StoreLockedError, StoreOpenError } from '@holdfast/contract';
-import { openLogStore } from '@holdfast/core';
+import { openLogKeepingFormat } from '@holdfast/core/internal';
 import { findLiveOwner, openLogView, requireLog } from '@holdfast/core/internal/log-tools';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
@@ -55,7 +55,7 @@ async function openInitial(directory: string): Promise<DirectoryStores> {
   const owner = findLiveOwner(directory);
   if (owner?.certainty === 'sure') return { view: await openView(directory, heldBy(owner.pid)) };
   try {
-    return { owned: await openLogStore({ directory, shared: true, ...GUEST_OPTIONS }) };
+    return { owned: await openLogKeepingFormat({ directory, shared: true, ...GUEST_OPTIONS }) };
   } catch (error) {
     if (error instanceof StoreLockedError) return { view: await openView(directory, heldBy(error.holderPid)) };
     throw error instanceof StoreOpenError ? cannotOwn(error) : error;

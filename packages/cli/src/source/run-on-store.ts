@@ -1,5 +1,5 @@
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
-import { openLogStore } from '@holdfast/core';
+import { openLogKeepingFormat } from '@holdfast/core/internal';
 import { openLogView, requireLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -60,7 +60,7 @@ async function openForReading(directory: string): Promise<JobStore> {
 
 async function openForWriting(directory: string): Promise<JobStore> {
   try {
-    return (await connectToApplication(directory)) ?? (await openLogStore({ directory, ...GUEST_OPTIONS }));
+    return (await connectToApplication(directory)) ?? (await openLogKeepingFormat({ directory, ...GUEST_OPTIONS }));
   } catch (cause) {
     if (!(cause instanceof StoreLockedError)) throw cause;
     // The application may have started between the two attempts.

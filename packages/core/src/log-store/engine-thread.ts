@@ -25,6 +25,7 @@ export interface EngineThreadData {
   readonly fileSystemWarning?: string | undefined;
   readonly retention: Retention;
   readonly prefersOwnRetention?: boolean;
+  readonly keepsFormat?: boolean;
   readonly previousStoreTag: string | undefined;
   /** Set if the directory is shared. The process then holds its ownership lock. */
   readonly hello?: Hello;
@@ -73,6 +74,8 @@ void new EngineHost<LogEngine>({
       prefersOwnRetention: data.prefersOwnRetention === true && data.previousStoreTag === undefined,
       previousStoreTag: data.previousStoreTag,
       liveSessions,
+      keepsFormat: data.keepsFormat,
+      hasPreviousProcesses: () => processes.hasPreviousRelease(),
       renewedAgoMs: (session) => processes.touchedAgoMs(session, () => systemClock.now()),
       ...hooks,
     }),

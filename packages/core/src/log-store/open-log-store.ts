@@ -148,16 +148,30 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * @example
  * const store = await openLogStore({ directory: 'data/queue' });
  */
-export async function openLogStore(given: LogStoreOptions): Promise<LogStore> {
+export function openLogStore(given: LogStoreOptions): Promise<LogStore> {
+  return openChecked(given, false);
+}
+
+/** For commands. An existing log keeps its format, because the application may still run the previous release. */
+export function openLogKeepingFormat(given: LogStoreOptions): Promise<LogStore> {
+  return openChecked(given, true);
+}
+
+async function openChecked(given: LogStoreOptions, keepsFormat: boolean): Promise<LogStore> {
   checkNodeVersion();
   checkStoreOptions('the log store', given, "{ directory: '/var/lib/shop/queue' }");
   checkOptions(optionsOf('openLogStore', 'openLogStore'), given, Object.keys(OPTIONS));
   const warn = warningEmitter(given);
   const path = chooseLogDirectory(given.directory, (message) => warn('DIRECTORY_PATH', message));
-  return openIn(path, given, warn);
+  return openIn(path, given, warn, keepsFormat);
 }
 
-async function openIn(path: string | URL, options: LogStoreOptions, warn: Warn): Promise<LogStore> {
+async function openIn(
+  path: string | URL,
+  options: LogStoreOptions,
+  warn: Warn,
+  keepsFormat: boolean,
+): Promise<LogStore> {
   const [fileSystem, clock] = [new NodeFileSystem(), systemClock];
   const directory = logDirectoryPath(fileSystem, path);
   const { segmentBytes = LIMITS.segmentBytesDefault, diskReserveBytes: reserveBytes = LIMITS.diskReserveBytesDefault } =
@@ -167,10 +181,7 @@ async function openIn(path: string | URL, options: LogStoreOptions, warn: Warn):
   for (const [name, flag] of Object.entries({ shared, strictTail, saveRetention, acceptDataLoss })) {
     if (typeof flag !== 'boolean') throw new InvalidArgumentError(name, flag, 'a boolean');
   }
-  checkInteger('segmentBytes', segmentBytes, LIMITS.segmentBytesMin, LIMITS.segmentBytesMax);
-  if (reserveBytes !== 0) {
-    checkInteger('diskReserveBytes', reserveBytes, LIMITS.diskReserveBytesMin, LIMITS.diskReserveBytesMax);
-  }
+  checkSizes(segmentBytes, reserveBytes);
   const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
   const problem = runtimeProblem({ shared });
   if (problem !== undefined) throw new StoreOpenError(directory, problem);
@@ -185,6 +196,7 @@ async function openIn(path: string | URL, options: LogStoreOptions, warn: Warn):
     fileSystemWarning,
     retention,
     prefersOwnRetention: options.retention !== undefined,
+    keepsFormat,
   };
   const open = (): Promise<LogStoreClient> =>
     LogStoreClient.open({
@@ -211,6 +223,13 @@ async function openIn(path: string | URL, options: LogStoreOptions, warn: Warn):
   watchCompaction(store, clock);
   if (shared) publishFailures(store, `${hostname()}:${process.pid}`);
   return withSavedRetention(store, options, (message) => warn('RETENTION', message));
+}
+
+function checkSizes(segmentBytes: number, reserveBytes: number): void {
+  checkInteger('segmentBytes', segmentBytes, LIMITS.segmentBytesMin, LIMITS.segmentBytesMax);
+  if (reserveBytes !== 0) {
+    checkInteger('diskReserveBytes', reserveBytes, LIMITS.diskReserveBytesMin, LIMITS.diskReserveBytesMax);
+  }
 }
 
 function withChosenDirectory(backup: BackupOptions, warn: Warn): BackupOptions {

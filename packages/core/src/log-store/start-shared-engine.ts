@@ -52,6 +52,7 @@ export function startSharedEngine(start: SharedStart): EngineProcess {
       session: session.name,
       process: { pid: process.pid, host: hostname() },
       isTool: engine === undefined,
+      knowsFacts: true,
       sinceMs: systemClock.now(),
       storeTag: previousStoreTag,
     },

@@ -157,7 +157,7 @@ function checkedMeta(meta: JobMeta, index: number): JobMeta | undefined {
 }
 
 /** Returns the levels to store. @throws InvalidJobError */
-export function checkedLevels(job: NewJob, index: number): number {
+export function checkedLevels(job: Parameters<typeof levelsToStore>[0], index: number): number {
   if (job.levels !== undefined) checkInteger(index, 'levels', job.levels, 0, LEVELS_MAX);
   return levelsToStore(job);
 }

@@ -47,6 +47,7 @@ export function checkNewJobs(jobs: readonly NewJob[]): void {
 export function checkedNewJob(job: NewJob, index = 0): CheckedNewJob {
   checkJobObject(job, index);
   const shape = shapeOfJob(job, index);
+  const levels = checkedLevels(job, index);
   const { payload, delayMs, runAtMs, expiresInMs, group, cost } = job;
   checkPayload(payload, index);
   checkStart(delayMs, runAtMs, index);
@@ -55,7 +56,7 @@ export function checkedNewJob(job: NewJob, index = 0): CheckedNewJob {
   checkGroupAndCost({ group, cost }, index);
   return {
     shape,
-    levels: checkedLevels(job, index),
+    levels,
     payload,
     delayMs: wholeMs(delayMs),
     runAtMs: wholeMs(runAtMs),

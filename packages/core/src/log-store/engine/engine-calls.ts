@@ -11,11 +11,12 @@ import type {
   JobError,
   Payload,
   PlanRequest,
+  RunMeta,
   SelectionPlan,
   SettleResult,
   WorkerName,
 } from '@holdfast/contract';
-import type { CheckedDedupe, CheckedEvents, CheckedNote, JobShape } from '@holdfast/contract/internal';
+import type { CheckedDedupe, CheckedEvents, CheckedNote, JobShape as CheckedShape } from '@holdfast/contract/internal';
 import type { JobExtras } from '../state/records/enqueue-options.js';
 import type { EnqueueResult as JobResults, PerJobResults } from '../state/records/enqueue-result.js';
 
@@ -33,8 +34,13 @@ export type Done<Result> = (error: HoldfastError | undefined, result: Result | u
  */
 export type Applied<Result> = (result: Result) => void;
 
+export type { CheckedDedupe, JobExtras, PerJobResults };
+
 /** Callers reuse one `JobShape` object for many jobs, and the engine keys caches on its identity. */
-export type { CheckedDedupe, JobExtras, JobShape, PerJobResults };
+export interface JobShape extends CheckedShape {
+  /** See `NewJob.levels`. */
+  readonly levels: number;
+}
 
 export interface EngineJob {
   readonly shape: JobShape;
@@ -148,6 +154,7 @@ export interface ClaimedJob {
   readonly enqueuedAtMs: number;
   readonly extras: JobExtras | undefined;
   readonly group?: string | undefined;
+  readonly runMeta?: RunMeta | undefined;
 }
 
 /** A call that may be waiting. `cancel` completes it with an empty result, and does nothing if it has completed. */

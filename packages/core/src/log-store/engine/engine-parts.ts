@@ -9,6 +9,7 @@ import { Actions } from './actions/actions.js';
 import { EndWriter } from './actions/end-writer.js';
 import { Pauses } from './actions/pauses.js';
 import { type CommitOptions, Commits } from './commit/commits.js';
+import { FormatUpgrade } from './commit/format-upgrade.js';
 import { Compaction, STEP_JOBS } from './compaction/compaction.js';
 import { DiskBudget } from './disk-space/disk-budget.js';
 import { PostponedJobs } from './disk-space/postponed-jobs.js';
@@ -66,7 +67,7 @@ export function makeEngineParts(
   const ending = makeEndingParts({ ...entryParts, payloads, diskBudget, clock, storeTag: tag }, log.epoch, metrics);
   const { events } = ending;
   const postponed = new PostponedJobs({ table, payloads, diskBudget, clock, storeTag: tag });
-  const settling = new Settling({ ...ending, diskBudget, postponed, holds, workers, random });
+  const settling = new Settling({ ...ending, log, diskBudget, postponed, holds, workers, random });
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
   const pauses = new Pauses({ table, commits, diskBudget, events, clock });
@@ -89,7 +90,7 @@ export function makeEngineParts(
     receipts,
     notes: new Notes({ table, commits, settling, clock, log }),
     enqueues,
-    entries: new Entries({ ...writing, ...entryParts, enqueues, postponed, decisions: new Decisions(ending) }),
+    entries: new Entries({ ...writing, ...entryParts, enqueues, postponed, decisions: new Decisions(writing) }),
     workers,
     search,
     actions: new Actions({ ...writing, search, endWriter: new EndWriter({ ...writing, ...leasing, settling }) }),
@@ -99,6 +100,7 @@ export function makeEngineParts(
     reads,
     compaction: new Compaction({ table, log, commits, diskBudget, receipts, usageWriter, postponed, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, diskBudget, clock }),
+    upgrade: new FormatUpgrade({ log, commits, clock }, options),
   };
 }
 
@@ -130,7 +132,9 @@ function makeLimitParts(parts: UsageWriterParts) {
 /** Monotonic time at which any component next has work to do. A closing engine leaves the disk as it is. */
 export function nextWorkMs(parts: EngineParts, isOpen: boolean): number {
   const { table, log, clock, compaction, commits, expiries, claims, admission, actions, snapshots, events } = parts;
-  const upkeepMs = isOpen ? Math.min(compaction.nextMs(), log.space.nextMs()) : Number.POSITIVE_INFINITY;
+  const upkeepMs = isOpen
+    ? Math.min(compaction.nextMs(), log.space.nextMs(), parts.upgrade.nextMs())
+    : Number.POSITIVE_INFINITY;
   const jobsMs = Math.min(commits.nextMs(), expiries.nextMs(), claims.nextMs(), parts.postponed.nextMs());
   const callsMs = Math.min(jobsMs, actions.nextMs(), snapshots.nextMs(), events.nextMs());
   return Math.min(callsMs, upkeepMs, nextWallMs(table, clock, admission.timers.nextMs));

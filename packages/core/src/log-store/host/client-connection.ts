@@ -73,6 +73,7 @@ export class ClientConnection {
     const greeting: EngineGreeting = {
       storeTag,
       hasLastingKeys: true,
+      knowsFacts: true,
       ...(sharing && { sharing, readsSessionTimes: true }),
     };
     this.post({ kind: 'opened', greeting });

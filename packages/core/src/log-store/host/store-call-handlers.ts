@@ -101,8 +101,7 @@ function methodHandler(
 
 function hotHandlers(engine: WritableEngine, host: HostServices): Pick<StoreCallHandlers, HotCall> {
   const shapes = new ShapeInterner();
-  const intern = (shape: JobShape) =>
-    shapes.intern(shape.queue, shape.name, shape.priority, shape.maxAttempts, shape.backoff, () => shape);
+  const intern = (shape: JobShape) => shapes.intern(shape);
   const settled = (reply: Reply<SettledBatch>, call: number) =>
     [encoding(reply, writeSettled), receipt(host, call, writeSettled)] as const;
   const enqueued = (result: EnqueueResult) => writeEnqueued(result, engine.latestSyncMs);

@@ -19,6 +19,8 @@ export interface LogOptions {
   onFullChange?: ((isFull: boolean) => void) | undefined;
   /** Rejects a log whose torn tail may have been a commit, instead of truncating it. */
   readonly strictTail?: boolean | undefined;
+  /** Called after the replay. Returns the bits of `LOG_FEATURE` to add in the segment that the open starts. */
+  addedFeatures?: ((isNewLog: boolean) => number) | undefined;
   /** Starts a thread that reads ahead during replay. Without it, the opening thread does all the reading. */
   readonly startPrefetch?: StartPrefetch | undefined;
   /**

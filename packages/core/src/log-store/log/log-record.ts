@@ -41,8 +41,19 @@ export interface RecordSource {
 /** Record flag: a reader that does not know the kind may skip the record. */
 export const SKIPPABLE = 1;
 
-/** A segment's `incompatibleFeatures` bits. Each is set on first use, so older releases can open a log until then. */
-export const LOG_FEATURE = { entries: 1, groups: 2, debounce: 4, flows: 8, lastingKeys: 16, reschedule: 32 } as const;
+/**
+ * A segment's `incompatibleFeatures` bits. Each is set on first use, so older releases can open a log until then.
+ * Only `errorDetails` is set in advance.
+ */
+export const LOG_FEATURE = {
+  entries: 1,
+  groups: 2,
+  debounce: 4,
+  flows: 8,
+  lastingKeys: 16,
+  reschedule: 32,
+  errorDetails: 64,
+} as const;
 
 /** Callbacks through which opening a log replays its contents. */
 export interface LogReplay {

@@ -1,5 +1,15 @@
 import { randomBytes } from 'node:crypto';
-import { closeSync, constants, existsSync, mkdirSync, openSync, readdirSync, statSync, unlinkSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  existsSync,
+  ftruncateSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  statSync,
+  unlinkSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { codeOf } from '../log/disk/system-error.js';
@@ -10,9 +20,11 @@ const OWNER_NAME = 'owner';
 const TOOL_PREFIX = 'tool-';
 const SESSION_NAME = /^(tool-)?\d+-[0-9a-f]{12}$/;
 
-/** The folder's mode keeps other users out. The files are empty, and an owner must be able to test those of root. */
+/** The folder's mode keeps other users out. The files hold no data, and an owner must be able to test those of root. */
 const FOLDER_MODE = 0o700;
 const FILE_MODE = 0o644;
+/** The size of a session's file identifies its release, even if it is not connected. Release 0.5.0 leaves it at 0. */
+const SESSION_FILE_BYTES = 1;
 // Windows has no O_NOFOLLOW; there it is undefined and adds nothing to the flags.
 const { O_CREAT, O_NOFOLLOW, O_RDONLY, O_RDWR } = constants;
 
@@ -45,7 +57,7 @@ export class ProcessDirectory {
     this.#create();
     for (;;) {
       const name = `${isTool ? TOOL_PREFIX : ''}${process.pid}-${randomBytes(6).toString('hex')}`;
-      const lock = this.#tryLock(name);
+      const lock = this.#tryLock(name, SESSION_FILE_BYTES);
       // Until it is locked, the file looks like that of a dead process, and `sweep` may remove it.
       if (lock !== undefined && existsSync(join(this.path, name))) {
         const release = (): void => {
@@ -66,6 +78,16 @@ export class ProcessDirectory {
   /** Whether a running process shares the directory, and so owns the log or is about to. Writes nothing. */
   isShared(): boolean {
     return this.#sessions().some((name) => !name.startsWith(TOOL_PREFIX) && this.isAlive(name));
+  }
+
+  /** Whether a running process of the previous release has the directory open. True if that cannot be determined. */
+  hasPreviousRelease(): boolean {
+    try {
+      const isUnsized = (name: string) => statSync(join(this.path, name), { throwIfNoEntry: false })?.size === 0;
+      return this.#sessions().some((name) => isUnsized(name) && this.isAlive(name));
+    } catch {
+      return true;
+    }
   }
 
   /** A session that cannot be tested counts as alive. At worst its leases expire instead of failing at once. */
@@ -111,7 +133,8 @@ export class ProcessDirectory {
     return names.filter((name) => SESSION_NAME.test(name));
   }
 
-  #tryLock(name: string): HeldLock | undefined {
+  /** @param fileBytes Set before the file is locked. It takes no disk space, because nothing is written. */
+  #tryLock(name: string, fileBytes = 0): HeldLock | undefined {
     let descriptor: number | undefined = openSync(join(this.path, name), O_RDWR | O_CREAT | O_NOFOLLOW, FILE_MODE);
     const release = (): void => {
       if (descriptor !== undefined) closeSync(descriptor);
@@ -120,6 +143,7 @@ export class ProcessDirectory {
     let isLocked = false;
     try {
       this.#setOwner(join(this.path, name));
+      if (fileBytes > 0) ftruncateSync(descriptor, fileBytes);
       isLocked = tryLockFile(descriptor, 'exclusive');
     } finally {
       if (!isLocked) release();

@@ -10,6 +10,7 @@ import {
   checkedDedupe,
   checkedExtras,
   checkedHold,
+  checkedLevels,
   checkedMs,
   checkedNote,
   checkedShape,
@@ -132,8 +133,8 @@ export function checkedExtendBatch(batch: ExtendBatch): ExtendBatch {
 
 export function checkedNoteBatch(batch: NoteBatch): NoteBatch {
   const leases = checkedLeases(batch);
-  const notes = listOf(batch.notes, leases, 'note.notes').map(({ progress, lines, droppedLines }, index) =>
-    checkedNote(index, { id: '', token: '', lines, droppedLines, ...(progress === undefined ? {} : { progress }) }),
+  const notes = listOf(batch.notes, leases, 'note.notes').map(({ progress, ...note }, index) =>
+    checkedNote(index, { ...note, id: '', token: '', ...(progress === undefined ? {} : { progress }) }),
   );
   return { ...leases, notes };
 }
@@ -166,9 +167,10 @@ function checkedShapes({ shapes, places }: ShapeColumn, count: number): ShapeCol
     places === undefined ||
     (places instanceof Uint32Array && places.length === count && places.every((place) => place < shapes.length));
   must(arePlacesValid, 'enqueue.shapes', `a column of ${count} indexes`);
-  const checked = shapes.map(({ queue, name, priority, maxAttempts, backoff }, index) =>
-    checkedShape({ queue, name, priority, maxAttempts, backoff }, index),
-  );
+  const checked = shapes.map(({ queue, name, priority, maxAttempts, backoff, levels }, index) => ({
+    ...checkedShape({ queue, name, priority, maxAttempts, backoff }, index),
+    levels: checkedLevels({ levels }, index),
+  }));
   return { shapes: checked, places };
 }
 

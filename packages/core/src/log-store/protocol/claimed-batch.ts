@@ -1,4 +1,5 @@
 import type { LeasedJob } from '@holdfast/contract';
+import { BUILT_IN_LEVELS } from '@holdfast/contract/internal';
 import type { Writable } from '../../runtime/writable.js';
 import type { ClaimedJob } from '../engine/engine-calls.js';
 import { formatId, formatToken } from '../identity.js';
@@ -27,6 +28,7 @@ export class ClaimedBatchWriter {
     let hasExtras = false;
     let hasGroups = false;
     let hasCrashes = false;
+    let hasRunMetas = false;
     for (let index = 0; index < jobs.length; index++) {
       const job = jobs[index]!;
       const row = index * NUMBERS;
@@ -39,6 +41,7 @@ export class ClaimedBatchWriter {
       hasExtras ||= job.extras !== undefined;
       hasGroups ||= job.group !== undefined;
       hasCrashes ||= job.crashes > 0;
+      hasRunMetas ||= job.runMeta !== undefined;
     }
     const batch: Writable<ClaimedBatch> = {
       respondedAtMs,
@@ -49,6 +52,7 @@ export class ClaimedBatchWriter {
     if (hasExtras) batch.extras = jobs.map(({ extras }) => extras);
     if (hasGroups) batch.groups = jobs.map(({ group }) => group);
     if (hasCrashes) batch.crashes = jobs.map(({ crashes }) => crashes);
+    if (hasRunMetas) batch.runMetas = jobs.map(({ runMeta }) => runMeta);
     return batch;
   }
 }
@@ -75,14 +79,18 @@ export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, l
     const extras = batch.extras?.[index];
     const group = batch.groups?.[index];
     const crashes = batch.crashes?.[index] ?? 0;
+    const runMeta = batch.runMetas?.[index];
     const { name: backoffName } = shape.backoff;
     // Conditional spreads would allocate an object for each property.
     if (backoffName !== undefined) job.backoffName = backoffName;
+    if (shape.levels !== BUILT_IN_LEVELS) job.levels = shape.levels;
     if (extras?.timeoutMs !== undefined) job.timeoutMs = extras.timeoutMs;
     if (extras?.headers !== undefined) job.headers = extras.headers;
+    if (extras?.meta !== undefined) job.meta = extras.meta;
     if (extras?.noticeTag !== undefined) job.noticeTag = extras.noticeTag;
     if (group !== undefined) job.group = group;
     if (crashes > 0) job.crashes = crashes;
+    if (runMeta !== undefined) job.runMeta = runMeta;
     jobs.push(job);
   }
   return jobs;

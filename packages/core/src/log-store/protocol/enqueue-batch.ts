@@ -10,6 +10,7 @@ import type {
   RequestColumn,
 } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
+import { extrasLength } from '../state/records/enqueue-options.js';
 import { toErrorData } from './error-data.js';
 import { SparseColumn, Uint32Column } from './number-columns.js';
 import { PayloadColumnWriter } from './payload-column.js';
@@ -60,7 +61,7 @@ export class EnqueueBatchWriter {
     }
     if (extras !== undefined) {
       this.#extras[place] = extras;
-      this.#weight += headersWeight(extras);
+      this.#weight += extrasLength(extras);
     }
     this.#delaysMs.put(place, delayMs);
     this.#runAtsMs.put(place, runAtMs);
@@ -136,12 +137,6 @@ export class EnqueueBatchWriter {
     this.#fingerprints = [];
     return { ids: this.#requestIds.take(), fingerprints, ranges: this.#requestRanges.take() };
   }
-}
-
-function headersWeight({ headers }: JobExtras): number {
-  let weight = 0;
-  for (const name in headers) weight += name.length + headers[name]!.length;
-  return weight;
 }
 
 /**

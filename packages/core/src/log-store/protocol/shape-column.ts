@@ -1,4 +1,3 @@
-import type { Backoff } from '@holdfast/contract';
 import { invariant } from '../../runtime/invariant.js';
 import type { JobShape, ShapeColumn } from '../engine/engine-calls.js';
 import { Uint32Column } from './number-columns.js';
@@ -57,22 +56,15 @@ const SHAPES_KEPT = 1000;
 export class ShapeInterner {
   readonly #shapes = new Map<string, JobShape>();
 
-  /** @param make Called if the shape is not cached. May throw. */
-  intern(
-    queue: string,
-    name: string,
-    priority: number,
-    maxAttempts: number | null,
-    backoff: Backoff,
-    make: () => JobShape,
-  ): JobShape {
+  /** Returns the known object that equals `shape`, or else `shape`. */
+  intern(shape: JobShape): JobShape {
+    const { queue, name, priority, maxAttempts, backoff, levels } = shape;
     const policy = `${priority} ${maxAttempts} ${backoff.kind} ${backoff.jitter} ${backoff.baseMs} ${backoff.maxMs}`;
-    const key = `${queue.length}:${name.length}:${queue}${name}\n${policy} ${backoff.name ?? ''}`;
+    const key = `${queue.length}:${name.length}:${queue}${name}\n${levels} ${policy} ${backoff.name ?? ''}`;
     const known = this.#shapes.get(key);
     if (known !== undefined) return known;
-    const made = make();
     if (this.#shapes.size >= SHAPES_KEPT) this.#shapes.clear();
-    this.#shapes.set(key, made);
-    return made;
+    this.#shapes.set(key, shape);
+    return shape;
   }
 }

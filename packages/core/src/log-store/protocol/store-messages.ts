@@ -1,4 +1,4 @@
-import type { DroppedRequestIds, Hold, JobError } from '@holdfast/contract';
+import type { DroppedRequestIds, Hold, JobError, RunMeta } from '@holdfast/contract';
 import type { ErrorData } from './error-data.js';
 // The message formats of the hot calls in `STORE_CALLS`, and of the host's notices.
 
@@ -36,6 +36,8 @@ export interface EngineGreeting {
   readonly hasLastingKeys: true;
   /** The owner notices when a thread renews leases through its session's file. Present if the log is shared. */
   readonly readsSessionTimes?: true;
+  /** Absent in release 0.5.0. See previous-release.ts. */
+  readonly knowsFacts?: true;
   /** Present if the log is shared. */
   readonly sharing?: Welcome;
 }
@@ -69,6 +71,8 @@ export interface ClaimedBatch {
   readonly groups?: readonly (string | undefined)[];
   /** Indexed by job. Absent if all are 0. */
   readonly crashes?: readonly number[];
+  /** Indexed by job. Absent if no job has one. */
+  readonly runMetas?: readonly (RunMeta | undefined)[];
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;
 }

@@ -9,7 +9,7 @@ import type {
   Selection,
   SettleResult,
 } from '@holdfast/contract';
-import { checkedRetention } from '@holdfast/contract/internal';
+import { BUILT_IN_LEVELS, checkedRetention } from '@holdfast/contract/internal';
 import { SeededRandom, VirtualClock } from '@holdfast/testing';
 import type {
   Cancellable,
@@ -42,6 +42,7 @@ export const SHAPE: JobShape = {
   priority: 0,
   maxAttempts: 5,
   backoff: { kind: 'fixed', baseMs: 1000, maxMs: 1000, jitter: 'none' },
+  levels: BUILT_IN_LEVELS,
 };
 
 const TURNS_MAX = 10_000;
@@ -70,6 +71,8 @@ export interface HarnessOptions {
   /** Whether to call `expireLeases` as soon as leases are overdue. Default: true. */
   readonly alive?: boolean;
   readonly liveSessions?: readonly string[];
+  readonly keepsFormat?: boolean;
+  readonly hasPreviousProcesses?: () => boolean;
 }
 
 /** An engine on a simulated disk and a virtual clock, with synchronous shortcuts for its calls. */
@@ -267,6 +270,8 @@ export class EngineHarness {
           : checkedRetention(this.options.retention),
       ...(this.options.compactionStepJobs === undefined ? {} : { compactionStepJobs: this.options.compactionStepJobs }),
       liveSessions: this.options.liveSessions,
+      keepsFormat: this.options.keepsFormat,
+      hasPreviousProcesses: () => this.options.hasPreviousProcesses?.() ?? false,
       onFatal: (error) => this.fatal.push(error),
       onFullChange: () => this.fullChanges++,
       onLeasesDue: () => {

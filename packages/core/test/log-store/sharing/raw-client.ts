@@ -20,9 +20,9 @@ export class RawClient {
   readonly #onResult = new Map<number, (result: CallResult) => void>();
   #lastCall = 0;
 
-  static async greeted(directory: string): Promise<RawClient> {
+  static async greeted(directory: string, changes?: Partial<Hello>): Promise<RawClient> {
     const client = new RawClient(directory);
-    client.hello();
+    client.hello(changes);
     await once(client.socket, 'data');
     return client;
   }
@@ -42,7 +42,8 @@ export class RawClient {
 
   hello(changes: Partial<Hello> = {}): void {
     const process = { pid: 1, host: 'test' };
-    this.send({ versions: [1], session: `raw-${++sessions}`, process, isTool: true, sinceMs: 1, ...changes });
+    const session = `raw-${++sessions}`;
+    this.send({ versions: [1], session, process, isTool: true, knowsFacts: true, sinceMs: 1, ...changes });
   }
 
   send(...messages: unknown[]): void {

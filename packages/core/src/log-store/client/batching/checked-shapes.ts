@@ -1,5 +1,12 @@
 import type { Backoff, NewJob } from '@holdfast/contract';
-import { checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from '@holdfast/contract/internal';
+import {
+  checkedLevels,
+  checkedShape,
+  DEFAULT_BACKOFF,
+  DEFAULT_MAX_ATTEMPTS,
+  DEFAULT_PRIORITY,
+  levelsToStore,
+} from '@holdfast/contract/internal';
 import type { JobShape } from '../../engine/engine-calls.js';
 import { ShapeInterner } from '../../protocol/shape-column.js';
 
@@ -28,23 +35,26 @@ export class CheckedShapes {
     const { queue, name, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
     const priority = job.priority ?? DEFAULT_PRIORITY;
     const backoff = job.backoff ?? DEFAULT_BACKOFF;
+    const levels = levelsToStore(job);
     for (const last of this.#lastByName.get(name) ?? []) {
       if (
         queue === last.shape.queue &&
         priority === last.shape.priority &&
         maxAttempts === last.shape.maxAttempts &&
+        levels === last.shape.levels &&
         sameBackoff(backoff, last.backoff) &&
         (backoff === last.given || hasNoOtherNames(backoff, last.backoff))
       ) {
         return last.shape;
       }
     }
-    return this.#remember(checkedShape({ queue, name, priority, maxAttempts, backoff }, index), backoff);
+    const checked = checkedShape({ queue, name, priority, maxAttempts, backoff }, index);
+    return this.#remember({ ...checked, levels: checkedLevels({ levels }, index) }, backoff);
   }
 
   #remember(checked: JobShape, given: Partial<Backoff>): JobShape {
-    const { queue, name, priority, maxAttempts, backoff } = checked;
-    const shape = this.#interner.intern(queue, name, priority, maxAttempts, backoff, () => checked);
+    const { name } = checked;
+    const shape = this.#interner.intern(checked);
     if (this.#lastByName.size === NAMES_MAX) this.#lastByName.clear();
     const last = this.#lastByName.get(name) ?? [];
     if (last.unshift({ shape, backoff: { ...given }, given }) > SHAPES_PER_NAME) last.pop();

@@ -4,7 +4,7 @@ import { toErrorData } from '../../protocol/error-data.js';
 import type { Call, CallResult, CallsMessage } from '../../protocol/messages.js';
 import { OpenCalls } from '../../protocol/open-calls.js';
 import type { Control } from '../../protocol/socket/socket-messages.js';
-import { STORE_CALLS, type StoreCalls } from '../../protocol/store-calls.js';
+import { type CallName, STORE_CALLS, type StoreCalls } from '../../protocol/store-calls.js';
 
 /**
  * At most this many writes, or this much weight, are sent without a response. That keeps a busy producer far below the
@@ -80,6 +80,10 @@ export class CallJournal {
     }
     const cancels = this.#cancels.length === 0 ? undefined : this.#cancels.splice(0);
     return { calls, cancels, confirmed: this.#confirmed.length === 0 ? undefined : this.#confirmed.splice(0) };
+  }
+
+  methodOf(call: number): CallName | undefined {
+    return this.#entries.get(call)?.call.method;
   }
 
   answered(results: readonly CallResult[]): void {

@@ -1,8 +1,14 @@
 import { type Clock, type HoldfastError, StoreClosedError, StoreFailedError, StoreOpenError } from '@holdfast/contract';
 import { realTime, type ThreadRenewal } from '@holdfast/contract/internal';
 import { toErrorData } from '../../protocol/error-data.js';
-import type { CallResult, CallsMessage, HostMessage } from '../../protocol/messages.js';
+import type { Call, CallResult, CallsMessage, HostMessage } from '../../protocol/messages.js';
 import type { Port } from '../../protocol/port.js';
+import {
+  convertedArgs,
+  convertedResults,
+  FOR_PREVIOUS,
+  FROM_PREVIOUS,
+} from '../../protocol/socket/previous-release.js';
 import type { Hello, Welcome } from '../../protocol/socket/socket-messages.js';
 import type { StoreCalls } from '../../protocol/store-calls.js';
 import type { EngineGreeting, EngineNotification } from '../../protocol/store-messages.js';
@@ -43,6 +49,8 @@ export class SharedEngine implements EngineProcess, Port {
   #link: Link | undefined;
   /** The latest greeting. */
   #greeted: { readonly storeTag: string; readonly welcome: Welcome } | undefined;
+  /** Whether the latest owner runs the previous release. */
+  #isOwnerPrevious = false;
   #isFull = false;
   #isEnded = false;
 
@@ -142,8 +150,14 @@ export class SharedEngine implements EngineProcess, Port {
     else if (link.kind === 'thread') this.#deliver(message);
     else {
       this.#watchdog.heard();
-      this.#takeRemote(message);
+      this.#takeRemote(this.#isOwnerPrevious ? this.#fromPrevious(message) : message);
     }
+  }
+
+  #fromPrevious(message: HostMessage): HostMessage {
+    if (message.kind !== 'results') return message;
+    const methodOf = (call: number) => this.#journal.methodOf(call);
+    return { ...message, results: convertedResults(message.results, methodOf, FROM_PREVIOUS) };
   }
 
   #takeRemote(message: HostMessage): void {
@@ -159,6 +173,7 @@ export class SharedEngine implements EngineProcess, Port {
     const isFirst = this.#greeted === undefined;
     this.#greeted = { storeTag, welcome };
     this.#link = link;
+    this.#isOwnerPrevious = !greeting.knowsFacts;
 
     const results = this.#journal.restart(welcome.results);
     if (link.kind === 'socket') this.#sendToOwner();
@@ -185,7 +200,10 @@ export class SharedEngine implements EngineProcess, Port {
   }
 
   #sendToOwner(pong?: number, received?: number): void {
-    if (this.#link?.kind === 'socket') this.#link.socket.send({ ...this.#journal.takeOutgoing(), pong, received });
+    if (this.#link?.kind !== 'socket') return;
+    const outgoing = this.#journal.takeOutgoing();
+    const calls = this.#isOwnerPrevious ? outgoing.calls.map(forPrevious) : outgoing.calls;
+    this.#link.socket.send({ ...outgoing, calls, pong, received });
   }
 
   #giveUp(error: HoldfastError): string {
@@ -224,4 +242,8 @@ export class SharedEngine implements EngineProcess, Port {
     const detail = `The store was closed while its owner, process ${this.#greeted?.welcome.owner.pid}, did not respond.`;
     this.#election.abort(new StoreFailedError('unknown', detail));
   }
+}
+
+function forPrevious(call: Call<StoreCalls>): Call<StoreCalls> {
+  return { ...call, args: convertedArgs(call.method, call.args, FOR_PREVIOUS) as typeof call.args };
 }

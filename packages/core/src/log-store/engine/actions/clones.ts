@@ -1,4 +1,5 @@
 import type { ActionOrigin, Payload } from '@holdfast/contract';
+import { metaOfClone } from '@holdfast/contract/internal';
 import { parseId } from '../../identity.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
@@ -57,10 +58,12 @@ function copyOf(
   payload: Payload | undefined,
   by: ActionOrigin,
 ): EngineJob {
-  const { queue, name, maxAttempts, backoff } = table.shapeOf(slot);
-  const shape = { queue, name, maxAttempts, backoff, priority: table.columns.priority[slot]! };
+  const { queue, name, maxAttempts, backoff, levels } = table.shapeOf(slot);
+  const shape = { queue, name, maxAttempts, backoff, levels, priority: table.columns.priority[slot]! };
   const cloneOrigin = encodeCloneOrigin(number, actionBytes(by.actor, by.reason));
-  const { noticeTag: _, ...inherited } = payloads.extrasOf(slot) ?? {};
+  const { noticeTag: _, meta: original, ...others } = payloads.extrasOf(slot) ?? {};
+  const meta = metaOfClone(original);
+  const inherited = { ...others, ...(meta && { meta }) };
   const extras = Object.keys(inherited).length === 0 ? undefined : inherited;
   const group = table.groups.keyOfJob(slot);
   const cost = table.columns.costOf(slot);

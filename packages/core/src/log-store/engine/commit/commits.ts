@@ -1,4 +1,4 @@
-import type { Clock, HoldfastError } from '@holdfast/contract';
+import { type Clock, type HoldfastError, InvalidArgumentError } from '@holdfast/contract';
 import { invariant } from '../../../runtime/invariant.js';
 import { LIMITS } from '../../bounds.js';
 import type { LogRecord } from '../../log/log-record.js';
@@ -52,10 +52,16 @@ const OVERFULL_SEGMENTS = 1.125;
 /** Allowance for the frame and record headers. */
 const FRAME_BYTES_SPARE = 4096;
 
-/** The most that one call may append. Only a commit with many long errors in its decisions can exceed it. */
-export const CALL_BYTES_MAX = LIMITS.frameBytesMax - FRAME_BYTES_SPARE;
+/** The most that one call may append. Only many long errors in decisions, or many large metas, can exceed it. */
+const CALL_BYTES_MAX = LIMITS.frameBytesMax - FRAME_BYTES_SPARE;
 
 invariant(LIMITS.enqueueBytesMax * 2 + LIMITS.commitBytesMax < CALL_BYTES_MAX, 'the largest call fits into one frame');
+
+/** Returns the error for a call whose records do not fit into one frame. */
+export function oversizedCallError(subject: string, bytes: number): HoldfastError | undefined {
+  if (bytes <= CALL_BYTES_MAX) return undefined;
+  return new InvalidArgumentError(`The total size in bytes of the ${subject}`, bytes, `at most ${CALL_BYTES_MAX}`);
+}
 
 /**
  * Group commit: collects the records of a turn into a frame, holds the calls that wait for it, and decides when to

@@ -1,8 +1,11 @@
 import { DEATHS_NAMESPACE, HISTORY_NAMESPACE, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
 import { LOG_FEATURE, SKIPPABLE } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
+import { OUTCOME_AT } from '../../state/records/decide-record.js';
 import type { TableOptions } from '../../state/records/enqueue-options.js';
+import type { RecordBody } from '../../state/records/record-body.js';
 import { RECORD } from '../../state/records/record-kinds.js';
+import { DEAD_CAUSE_AT, HAS_DETAILS, RETRY_CAUSE_AT } from '../../state/records/settle-records.js';
 import type { Commits } from './commits.js';
 
 export interface FeatureParts {
@@ -21,9 +24,28 @@ export function featuresOfJob({ group, cost, dedupe, suspended, debounce, hasNot
   return features;
 }
 
-/** The bits of `LOG_FEATURE` that a MOVE needs for its history. */
-export function featuresOfHistory(history: readonly { readonly kind: number }[]): number {
-  return history.some(({ kind }) => kind === RECORD.reschedule) ? LOG_FEATURE.reschedule : 0;
+/** By record kind, the offset of the byte that precedes an error. */
+const BEFORE_ERROR_AT: Readonly<Record<number, number>> = {
+  [RECORD.retry]: RETRY_CAUSE_AT,
+  [RECORD.dead]: DEAD_CAUSE_AT,
+  [RECORD.withdraw]: DEAD_CAUSE_AT,
+  [RECORD.decide]: OUTCOME_AT,
+};
+
+/** The bits of `LOG_FEATURE` that history records need, whether or not they are in a MOVE. */
+export function featuresOfHistory(history: readonly (RecordBody & { readonly kind: number })[]): number {
+  let features = 0;
+  for (const { kind, buffer, offset } of history) {
+    if (kind === RECORD.reschedule) features |= LOG_FEATURE.reschedule;
+    const at = BEFORE_ERROR_AT[kind];
+    if (at !== undefined && (buffer[offset + at]! & HAS_DETAILS) !== 0) features |= LOG_FEATURE.errorDetails;
+  }
+  return features;
+}
+
+/** Whether the log holds errors with their details. Until then, a process of the previous release can take it over. */
+export function storesDetails(log: Pick<SegmentedLog, 'hasFeature'>): boolean {
+  return log.hasFeature(LOG_FEATURE.errorDetails);
 }
 
 /**

@@ -3,7 +3,7 @@ import type { SealedSegment } from '../../log/recovery/recovery.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import { type MoveContents, moveBodyBytes } from '../../state/records/move-record.js';
+import type { MoveContents } from '../../state/records/move-record.js';
 import type { Call, Commits } from '../commit/commits.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
@@ -15,7 +15,7 @@ import { CompactionPace, type StepBudget } from './compaction-pace.js';
 import { CompactionRequests } from './compaction-requests.js';
 import { CompactionSpace } from './compaction-space.js';
 import { DrainDetector, WATCH_MS } from './drain-detector.js';
-import { JobMover } from './job-mover.js';
+import { JobMover, movedBytes } from './job-mover.js';
 import { rewriteMetadata } from './metadata-records.js';
 
 export interface CompactionParts {
@@ -341,7 +341,7 @@ export class Compaction {
       if (slot === undefined) continue;
       const contents = this.#read(slot, segmentNumber);
       if (contents === undefined || !this.#fits(contents, segmentNumber)) return;
-      if (this.#space.awaitsSync(moveBodyBytes(contents))) {
+      if (this.#space.awaitsSync(movedBytes(contents))) {
         this.#cursor = slot;
         return;
       }
@@ -402,7 +402,7 @@ export class Compaction {
   /** A job moves with its history, which is not counted as live, so it may need far more space than estimated. */
   #fits(contents: MoveContents, segmentNumber: number): boolean {
     const { log, commits } = this.#parts;
-    const bytes = moveBodyBytes(contents);
+    const bytes = movedBytes(contents);
     if (log.appendedBytes + bytes <= this.#spaceEndBytes) return true;
     // Write first, because the free space reported by the disk does not reflect pending records.
     commits.write();

@@ -17,11 +17,17 @@ import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from '../commit/commits.js';
 import { type CollectedHistory, collectHistory } from '../history/collect-history.js';
 import { RecordCache } from '../history/record-cache.js';
+import { appendRunMeta, runMetaRecordBytes } from '../leases/run-meta-writer.js';
 import { decodingAt } from '../recovery/corrupt-record.js';
 
 /** Record kinds that hold a complete job, payload included. */
 const HOMES: ReadonlySet<number> = new Set([RECORD.enqueue, RECORD.replace, RECORD.move]);
 const NO_LEASE = { leasedAtMs: 0, leaseMs: 0, worker: '' };
+
+/** The size of what `JobMover.write` appends, without the header of the MOVE. */
+export function movedBytes(contents: MoveContents): number {
+  return moveBodyBytes(contents) + runMetaRecordBytes(contents.runMeta);
+}
 
 /** Copies a job and its history into a MOVE record, which makes its old records obsolete. */
 export class JobMover {
@@ -61,17 +67,26 @@ export class JobMover {
     const history = collectHistory(records, id, columns.history[slot]!);
     const fields = this.#fields(slot, history);
     const worker = cutBytes(fields.worker, LIMITS.workerNameBytesMax);
-    return { fields, worker, enqueue, history: history.entries };
+    return { fields, worker, enqueue, history: history.entries, runMeta: this.#table.runMetas.at(slot) };
   }
 
-  /** Appends the MOVE record and returns its size. The job must not change between `read` and this call. */
+  /**
+   * Appends the MOVE record and any RUN_META. The job must not change between `read` and this call.
+   * @returns the size of the MOVE
+   */
   write(slot: number, contents: MoveContents): number {
     const bodyBytes = moveBodyBytes(contents);
-    this.#commits.ensureFits(bodyBytes);
+    const { runMeta } = contents;
+    this.#commits.ensureFits(bodyBytes + runMetaRecordBytes(runMeta));
     const record = this.#commits.reserve(RECORD.move, bodyBytes);
     encodeMove(record, contents);
-    this.#table.relocate(slot, record.location, record.recordBytes, lastActionAtMs(record, decodeMove(record)));
-    return record.recordBytes;
+    const { location, recordBytes } = record;
+    this.#table.relocate(slot, location, recordBytes, lastActionAtMs(record, decodeMove(record)));
+    if (runMeta !== undefined) {
+      const fields = { id: this.#table.columns.id[slot]!, runMeta };
+      this.#table.runMeta(fields, appendRunMeta(this.#commits, fields));
+    }
+    return recordBytes;
   }
 
   /** Drops the records cached for upcoming moves. */

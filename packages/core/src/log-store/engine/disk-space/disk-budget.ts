@@ -2,6 +2,8 @@ import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
 import {
   cutText,
   DEATHS_NAMESPACE,
+  detailsOf,
+  detailsText,
   isInternalQueue,
   NOTICES_NAMESPACE,
   WAKES_NAMESPACE,
@@ -195,10 +197,7 @@ export class DiskBudget {
       'text',
       items,
       ({ error }) => textBytes(error),
-      (item) => ({
-        ...item,
-        error: { class: truncateForSpace(item.error.class), message: truncateForSpace(item.error.message) },
-      }),
+      (item) => ({ ...item, error: truncatedError(item.error) }),
     );
   }
 
@@ -248,5 +247,13 @@ function resultBytes(result: Payload | undefined): number {
 }
 
 function textBytes(error: JobError): number {
-  return Buffer.byteLength(error.class) + Buffer.byteLength(error.message) + Buffer.byteLength(error.stack ?? '');
+  const texts = [error.class, error.message, error.stack ?? '', detailsText(error)];
+  return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
+}
+
+/** Short details are kept, because workers read some of them. Only the steps are ever long. */
+function truncatedError(error: JobError): JobError {
+  const { steps: _, ...details } = detailsOf(error);
+  const isShort = Buffer.byteLength(JSON.stringify(details)) <= ALWAYS_KEPT_BYTES;
+  return { class: truncateForSpace(error.class), message: truncateForSpace(error.message), ...(isShort && details) };
 }

@@ -1,4 +1,4 @@
-import { DEFAULT_COST, isFlowMemberTag } from '@holdfast/contract/internal';
+import { DEFAULT_COST, headersForPrevious, isFlowMemberTag } from '@holdfast/contract/internal';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 import type { EngineJob, EngineJobs, FlowOptions, JobShape, PayloadColumn } from '../engine-calls.js';
@@ -89,6 +89,20 @@ export function withFlowOptions(options: RecordOptions, { suspended, noticeTag }
     isFlowMember: isFlowMemberTag(noticeTag),
     extras: { ...options.extras, noticeTag },
   };
+}
+
+/** Adds the headers from which the previous release reads a job's facts. `undefined` stands for no options. */
+export function withHeadersForPrevious(
+  jobs: EngineJobs,
+  options: readonly RecordOptions[] | undefined,
+): readonly RecordOptions[] | undefined {
+  const needsNone = (shape: JobShape) => headersForPrevious(shape, shape.levels) === undefined;
+  if (jobs.extras === undefined && jobs.shapes.shapes.every(needsNone)) return options;
+  return Array.from({ length: countOf(jobs) }, (_, index) => {
+    const { maxAttempts, backoff, levels } = shapeOf(jobs, index);
+    const storedHeaders = headersForPrevious({ maxAttempts, backoff, ...jobs.extras?.[index] }, levels);
+    return { ...options?.[index], storedHeaders };
+  });
 }
 
 function numberAt(column: Float64Array | undefined, index: number): number | undefined {

@@ -17,8 +17,14 @@ import {
 } from '../../state/records/enqueue-record.js';
 import { OUTCOME } from '../../state/records/enqueue-result.js';
 import { RECORD } from '../../state/records/record-kinds.js';
-import type { Call, Commits } from '../commit/commits.js';
-import { enableFeatures, type FeatureParts, featuresAwaitSync, featuresOfJob } from '../commit/log-features.js';
+import { type Call, type Commits, oversizedCallError } from '../commit/commits.js';
+import {
+  enableFeatures,
+  type FeatureParts,
+  featuresAwaitSync,
+  featuresOfJob,
+  storesDetails,
+} from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Applied, Done, EngineJobs, EnqueueResult, FlowOptions } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
@@ -35,6 +41,7 @@ import {
   runAtMsOf,
   shapeOf,
   withFlowOptions,
+  withHeadersForPrevious,
 } from './engine-jobs.js';
 import { EnqueueCall, type NewCall, type NewEnqueue, RejectedEnqueue } from './enqueue-calls.js';
 import { moveToBack, POSITION_RECORD_BYTES } from './group-positions.js';
@@ -131,7 +138,7 @@ export class Enqueues {
 
   /** Encodes the payloads, collects the options and returns an upper bound for the size of the records. */
   measure(jobs: EngineJobs, nowMs: number, flowOptions?: readonly FlowOptions[]): number {
-    const { shapes } = this.#parts;
+    const { shapes, log } = this.#parts;
     const count = countOf(jobs);
     this.#encoded.encode(jobs.payloads);
     this.#options = hasNoOptions(jobs)
@@ -140,6 +147,7 @@ export class Enqueues {
     if (flowOptions !== undefined) {
       this.#options = flowOptions.map((options, at) => withFlowOptions(this.#options?.[at] ?? {}, options));
     }
+    if (!storesDetails(log)) this.#options = withHeadersForPrevious(jobs, this.#options);
     let sum = count * RECORD_HEADER_BYTES + this.#encoded.starts[count]!;
     for (let index = 0; index < count; index++) {
       sum += enqueueBodyBytes(shapes.templateOf(shapeOf(jobs, index)), 0, this.#options?.[index]);
@@ -176,6 +184,11 @@ export class Enqueues {
     const nowMs = clock.now();
     const { requests } = jobs;
     const bytes = this.measure(jobs, nowMs) + (requests === undefined ? 0 : requestRecordsBytes(requests));
+    const oversized = oversizedCallError('jobs', bytes);
+    if (oversized !== undefined) {
+      commits.completeWhenWritten(new RejectedEnqueue(oversized, done));
+      return true;
+    }
     const features = this.measuredFeatures | featuresOfConflicts(table, jobs);
     if (featuresAwaitSync(this.#parts, features)) return false;
     if (commits.hasUndurableJobs && diskBudget.shouldAwaitSync(bytes)) return false;

@@ -84,6 +84,6 @@ export class ShapeCache {
   }
 }
 
-function jobShape({ queue, name, maxAttempts, backoff }: Shape, priority: number): JobShape {
-  return { queue, name, priority, maxAttempts, backoff };
+function jobShape({ queue, name, maxAttempts, backoff, levels }: Shape, priority: number): JobShape {
+  return { queue, name, priority, maxAttempts, backoff, levels };
 }

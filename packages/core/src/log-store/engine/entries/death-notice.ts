@@ -1,5 +1,5 @@
 import { type JobError, LogCorruptError } from '@holdfast/contract';
-import type { DeathCopy, DeathNotice } from '@holdfast/contract/internal';
+import { BUILT_IN_LEVELS, type DeathCopy, type DeathNotice, headersForPrevious } from '@holdfast/contract/internal';
 import { formatId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { extrasIn, type Payloads, payloadIn } from '../payloads/payloads.js';
@@ -26,7 +26,8 @@ export function deathNoticeOf(table: JobTable, slot: number, storeTag: string, e
 export function deathCopyOf(payloads: Payloads, slot: number): DeathCopy | undefined {
   try {
     const stored = payloads.of(slot);
-    return { ...extrasIn(stored), payload: payloadIn(stored) };
+    const extras = extrasIn(stored) ?? {};
+    return { ...extras, headers: headersForPrevious(extras, BUILT_IN_LEVELS), payload: payloadIn(stored) };
   } catch (error) {
     if (error instanceof LogCorruptError) return undefined;
     throw error;

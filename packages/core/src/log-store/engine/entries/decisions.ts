@@ -5,7 +5,9 @@ import { NONE } from '../../state/jobs/job-columns.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type DecidedOutcome, decideBodyBytes, encodeDecide } from '../../state/records/decide-record.js';
 import { RECORD } from '../../state/records/record-kinds.js';
+import { errorAsStored } from '../../state/records/settle-records.js';
 import type { Commits } from '../commit/commits.js';
+import { type FeatureParts, storesDetails } from '../commit/log-features.js';
 import { NOTICE_BYTES } from '../disk-space/store-full.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
@@ -14,6 +16,7 @@ import type { Notices } from './notices.js';
 
 export interface DecisionParts {
   readonly table: JobTable;
+  readonly log: FeatureParts['log'];
   readonly commits: Commits;
   readonly notices: Notices;
   readonly events: Events;
@@ -52,19 +55,23 @@ export class Decisions {
 
   /** An upper bound for what `apply` appends. */
   bytesOf({ slot, decided }: PlannedDecision): number {
-    const bytes = RECORD_HEADER_BYTES + decideBodyBytes(decided);
+    const bytes = RECORD_HEADER_BYTES + decideBodyBytes(decided, storesDetails(this.#parts.log));
     const deathBytes = decided.outcome === 'dead' ? this.#parts.notices.deathBytes(slot, decided.error) : 0;
     return deathBytes + (this.#parts.table.columns.tagged.has(slot) ? 2 * bytes + NOTICE_BYTES : bytes);
   }
 
   apply({ slot, decided }: PlannedDecision, atMs: number): void {
-    const { table, commits, notices } = this.#parts;
+    const { table, log, commits, notices } = this.#parts;
+    const withDetails = storesDetails(log);
     const { columns } = table;
     this.#report(slot, decided);
     const fields = { ...decided, atMs, id: columns.id[slot]!, previous: columns.history[slot]! };
-    const record = commits.reserve(RECORD.decide, decideBodyBytes(fields));
-    encodeDecide(record, fields);
-    if (decided.outcome === 'dead') table.kept.addError(slot, record.recordBytes, columns);
+    const record = commits.reserve(RECORD.decide, decideBodyBytes(fields, withDetails));
+    encodeDecide(record, fields, withDetails);
+    if (fields.outcome === 'dead') {
+      table.kept.addError(slot, record.recordBytes, columns);
+      fields.error = errorAsStored(fields.error, withDetails);
+    }
     table.decide(slot, fields, record.location);
     notices.append(atMs);
   }

@@ -1,4 +1,4 @@
-import { type EntryPage, type EntryQuery, type HoldfastError, InvalidArgumentError } from '@holdfast/contract';
+import type { EntryPage, EntryQuery, HoldfastError } from '@holdfast/contract';
 import { LIMITS_NAMESPACE, matchesVersion } from '@holdfast/contract/internal';
 import { formatToken, parseId, parseToken } from '../../identity.js';
 import { LOG_FEATURE, RECORD_HEADER_BYTES, SKIPPABLE } from '../../log/log-record.js';
@@ -11,7 +11,7 @@ import { DELETED, encodeEntry, entryBodyBytes } from '../../state/records/entry-
 import { encodeMark, MARK_BODY_BYTES, type MarkFields } from '../../state/records/mark-record.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { ActionWriter } from '../actions/action-writer.js';
-import { CALL_BYTES_MAX, type Commits } from '../commit/commits.js';
+import { type Commits, oversizedCallError } from '../commit/commits.js';
 import { enableFeatures, entryFlags, featuresAwaitSync } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
@@ -88,13 +88,9 @@ export class Entries {
     }
     const { jobs, flowOptions } = change;
     const bytes = plan.bytes + (jobs === undefined ? 0 : enqueues.measure(jobs, nowMs, flowOptions));
-    if (bytes > CALL_BYTES_MAX) {
-      const error = new InvalidArgumentError(
-        'The total size in bytes of the commit',
-        bytes,
-        `at most ${CALL_BYTES_MAX}`,
-      );
-      this.#completeUnchanged(done, error, undefined);
+    const oversized = oversizedCallError('commit', bytes);
+    if (oversized !== undefined) {
+      this.#completeUnchanged(done, oversized, undefined);
       return true;
     }
     const jobFeatures = jobs === undefined ? 0 : enqueues.measuredFeatures;

@@ -360,8 +360,9 @@ export class Claims {
       const isDamaged = error instanceof LogCorruptError;
       if (!isDamaged) this.#readFailures++;
       // Corruption is permanent. An I/O error (a failing disk, too many open files) may go away.
-      const then = isDamaged ? 'dead' : 'backoff';
-      settling.endAttempt(slot, token, CAUSE.failed, { class: 'PayloadUnreadable', message }, then);
+      const failure = { class: 'PayloadUnreadable', message, origin: 'payload' } as const;
+      if (isDamaged) settling.endAttempt(slot, token, CAUSE.failed, { ...failure, endedBy: 'unrecoverable' }, 'dead');
+      else settling.endAttempt(slot, token, CAUSE.failed, failure, 'backoff');
       return undefined;
     }
     return {
@@ -374,6 +375,7 @@ export class Claims {
       enqueuedAtMs: columns.enqueuedAtMs[slot]!,
       extras: extrasIn(kept),
       group: table.groups.keyOfJob(slot),
+      runMeta: table.runMetas.at(slot),
     };
   }
 }

@@ -8,7 +8,7 @@ import type {
   RecoveryReport,
   SettleResult,
 } from '@holdfast/contract';
-import { backoffMs, formatId, isGatewayClient, processEndedError } from '@holdfast/contract/internal';
+import { backoffMs, formatId, isGatewayClient, ofLastAttempt, processEndedError } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { SKIPPABLE } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';
@@ -31,12 +31,14 @@ import {
   encodeDead,
   encodeRelease,
   encodeRetry,
+  errorAsStored,
   errorBytes,
   RELEASE_BODY_BYTES,
   retryBodyBytes,
 } from '../../state/records/settle-records.js';
 import type { Lane } from '../../state/scheduling/lane.js';
 import type { Call, Commits } from '../commit/commits.js';
+import { type FeatureParts, storesDetails } from '../commit/log-features.js';
 import type { DiskBudget, FittingAck } from '../disk-space/disk-budget.js';
 import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
 import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleApplied, SettleDone } from '../engine-calls.js';
@@ -49,6 +51,7 @@ import type { WorkerRegistry } from './worker-registry.js';
 
 export interface SettlingParts {
   readonly table: JobTable;
+  readonly log: FeatureParts['log'];
   readonly commits: Commits;
   readonly diskBudget: DiskBudget;
   readonly postponed: PostponedJobs;
@@ -194,20 +197,22 @@ export class Settling {
     slot: number,
     token: number,
     cause: Cause,
-    error: JobError,
+    given: JobError,
     then: Exclude<EngineFail['then'], 'cancel'>,
     endedBy: 'worker' | 'store' = 'store',
   ): 'scheduled' | 'dead' {
-    const { table, commits, events, ends, notices, metrics, clock, random } = this.#parts;
+    const { table, log, commits, events, ends, notices, metrics, clock, random } = this.#parts;
     const { columns } = table;
     const { maxAttempts, backoff } = table.shapeOf(slot);
     const attempt = columns.attemptsOf(slot);
-    const texts = errorBytes(error);
+    const isLastAttempt = maxAttempts !== null && attempt >= maxAttempts;
+    const isDead = then === 'dead' || isLastAttempt;
+    const error = endedBy === 'store' && isLastAttempt && then !== 'dead' ? ofLastAttempt(given) : given;
+    const texts = errorBytes(error, storesDetails(log));
     const atMs = clock.now();
     const id = columns.id[slot]!;
     const previous = columns.history[slot]!;
     metrics.totals.failed++;
-    const isDead = then === 'dead' || (maxAttempts !== null && attempt >= maxAttempts);
     if (events.isOn) events.attemptEnded(isDead ? 'dead' : 'retried', slot, error);
     ends.attemptFailed(slot, error);
     // A dead job keeps only the mark `working`, so any other needs no record.
@@ -221,7 +226,7 @@ export class Settling {
       const record = commits.reserve(RECORD.dead, bodyBytes);
       encodeDead(record, { atMs, id, token, previous, cause }, texts);
       table.kept.addError(slot, record.recordBytes, columns);
-      table.dead(slot, token, atMs, record.location, error);
+      table.dead(slot, token, atMs, record.location, errorAsStored(error, storesDetails(log)));
       notices.append(atMs);
       notices.copyDeadJobs(atMs);
       metrics.totals.dead++;
@@ -255,12 +260,12 @@ export class Settling {
 
   /** Cancels a job at its handler's request. */
   #withdraw(slot: number, token: number, error: JobError): void {
-    const { table, commits, events, ends, notices, clock } = this.#parts;
+    const { table, log, commits, events, ends, notices, clock } = this.#parts;
     const { columns } = table;
     if (events.isOn) events.job('cancelled', slot);
     ends.failed(slot, 'cancelled', error);
     notices.prepare(slot, { event: 'cancelled' });
-    const texts = errorBytes(error);
+    const texts = errorBytes(error, storesDetails(log));
     const atMs = clock.now();
     const id = columns.id[slot]!;
     const bodyBytes = deadBodyBytes(texts);

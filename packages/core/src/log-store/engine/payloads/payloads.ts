@@ -2,7 +2,7 @@ import type { Payload } from '@holdfast/contract';
 import type { RecordSource } from '../../log/log-record.js';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { CloneOrigin, JobExtras } from '../../state/records/enqueue-options.js';
+import { type CloneOrigin, extrasLength, type JobExtras } from '../../state/records/enqueue-options.js';
 import {
   decodeCloneOrigin,
   decodeDedupe,
@@ -17,7 +17,7 @@ import { decodingAt } from '../recovery/corrupt-record.js';
 import type { EncodedPayloads } from './encoded-payloads.js';
 import { PayloadRing } from './payload-ring.js';
 
-/** The payload of a job that also has extras (a timeout, headers or a notice tag). Most jobs have none. */
+/** The payload of a job that also has extras (a timeout, headers, meta or a notice tag). Most jobs have none. */
 export class PayloadWithExtras {
   readonly payload: Payload;
   readonly extras: JobExtras;
@@ -29,10 +29,10 @@ export class PayloadWithExtras {
 }
 
 /**
- * Jobs with longer headers are not cached. Cached headers stay on the heap for up to 131,072 jobs, even after those
- * have ended.
+ * Jobs with longer headers and meta are not cached. Cached extras stay on the heap for up to 131,072 jobs, even after
+ * those have ended.
  */
-const HEADERS_LENGTH_MAX = 256;
+const EXTRAS_LENGTH_MAX = 256;
 
 type Kept = Payload | PayloadWithExtras;
 
@@ -57,7 +57,7 @@ export class Payloads {
   /** Assigns the payload at `index` in the current call to a new job. */
   put(id: number, index: number, encoding: number, extras: JobExtras | undefined): void {
     const taken = this.#taken;
-    if (taken?.place === undefined || hasLargeHeaders(extras)) return;
+    if (taken?.place === undefined || (extras !== undefined && extrasLength(extras) > EXTRAS_LENGTH_MAX)) return;
     const { place, encoded } = taken;
     this.#ring.note(id, place + encoded.starts[index]!, encoding, encoded.isAscii, extras);
   }
@@ -129,14 +129,6 @@ export function payloadIn(kept: Payload | PayloadWithExtras): Payload {
 
 export function extrasIn(kept: Payload | PayloadWithExtras): JobExtras | undefined {
   return kept instanceof PayloadWithExtras ? kept.extras : undefined;
-}
-
-function hasLargeHeaders(extras: JobExtras | undefined): boolean {
-  const headers = extras?.headers;
-  if (headers === undefined) return false;
-  let length = 0;
-  for (const name in headers) length += name.length + headers[name]!.length;
-  return length > HEADERS_LENGTH_MAX;
 }
 
 function decodeKept(body: RecordBody): Kept {

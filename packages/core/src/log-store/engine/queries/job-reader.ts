@@ -18,6 +18,7 @@ import {
   errorSummary,
   type JobExtras,
   type JobOutcome,
+  levelsField,
   summarizeAttempt,
 } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
@@ -99,12 +100,16 @@ export class JobReader {
     const dedupeKey = payloads.keyOf(slot);
     const followed = table.debounces.followedJob(slot);
     const cost = columns.costOf(slot);
+    const { backoff, levels } = table.shapeOf(slot);
+    const runMeta = table.runMetas.at(slot);
     const isCancelled = columns.state[slot] === STATE.cancelled;
     return {
       ...this.row(slot),
       payload: payloadIn(kept),
       ...extrasIn(kept),
-      ...backoffDetail(table.shapeOf(slot).backoff),
+      ...backoffDetail(backoff),
+      ...levelsField(levels),
+      ...(runMeta && { runMeta }),
       ...(dedupeKey === undefined ? {} : { dedupeKey }),
       ...(table.keys.lastsUntilDeleted(slot) && table.keys.takes(slot) && { hasBusinessKey: true }),
       ...(followed === NONE ? {} : { follows: formatId(storeTag, columns.id[followed]!) }),

@@ -41,6 +41,7 @@ import { decodeReceipt, receiptSession } from '../../state/records/receipt-recor
 import { BodyReader, type RecordBody, RecordError } from '../../state/records/record-body.js';
 import { CAUSE, RECORD, type RecordKind, type RecordName } from '../../state/records/record-kinds.js';
 import { decodeRemembered, holdsRequests, visitRequests } from '../../state/records/remembered-record.js';
+import { decodeRunMeta } from '../../state/records/run-meta-record.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
 import { decodeUsage } from '../../state/records/usage-record.js';
 import type { SessionTable } from '../../state/sessions/session-table.js';
@@ -198,6 +199,7 @@ export class Replay implements LogReplay {
     },
     [RECORD.mark]: (record) => this.#table.mark(decodeMark(record)),
     [RECORD.extend]: (record) => this.#table.extend(decodeExtend(record)),
+    [RECORD.runMeta]: (record) => this.#table.runMeta(decodeRunMeta(record), record),
     [RECORD.decide]: (record) => {
       const decided = decodeDecide(record);
       const slot = decided.outcome === 'dead' ? this.#failedSlot(decided.id, record) : this.#slot(decided.id);

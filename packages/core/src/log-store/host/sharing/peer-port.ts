@@ -4,6 +4,12 @@ import { toErrorData } from '../../protocol/error-data.js';
 import type { Call, CallResult, CallsMessage, HostMessage } from '../../protocol/messages.js';
 import type { Port } from '../../protocol/port.js';
 import { checkedCallOrControl, type UncheckedCall } from '../../protocol/socket/check-messages.js';
+import {
+  convertedArgs,
+  convertedResults,
+  FOR_PREVIOUS,
+  FROM_PREVIOUS,
+} from '../../protocol/socket/previous-release.js';
 import { ProtocolError } from '../../protocol/socket/protocol-error.js';
 import { type Control, SOCKET_LIMITS } from '../../protocol/socket/socket-messages.js';
 import { type CallName, checkedRemoteArgs, isCallName, type StoreCalls } from '../../protocol/store-calls.js';
@@ -30,14 +36,17 @@ interface OpenCall {
 export class PeerPort implements Port {
   readonly #socket: PeerSocket;
   readonly #receipts: PeerReceipts;
+  readonly #isPrevious: boolean;
   readonly #open = new Map<number, OpenCall>();
   #openBytes = 0;
   #phase: 'open' | 'closing' | 'handingOver' = 'open';
   #onOnlyCloseLeft: (() => void) | undefined;
 
-  constructor(socket: PeerSocket, receipts: PeerReceipts) {
+  /** @param isPrevious Whether the process runs the previous release. */
+  constructor(socket: PeerSocket, receipts: PeerReceipts, isPrevious: boolean) {
     this.#socket = socket;
     this.#receipts = receipts;
+    this.#isPrevious = isPrevious;
   }
 
   get hasUnread(): boolean {
@@ -125,13 +134,15 @@ export class PeerPort implements Port {
           `is ${PEER_BYTES_MAX}. Await earlier calls, then try again.`,
       );
     }
+    const current = this.#isPrevious ? convertedArgs(method, args, FROM_PREVIOUS) : args;
     // The process's own estimate covers the size of the result, but cannot be trusted to be large enough.
-    return { call, method, args: checkedRemoteArgs(method, args), weight: Math.max(weight, bytes) };
+    return { call, method, args: checkedRemoteArgs(method, current), weight: Math.max(weight, bytes) };
   }
 
   #writeResults(produced: readonly CallResult[]): void {
     const results: CallResult[] = [];
-    for (const result of produced) {
+    const methodOf = (call: number) => this.#open.get(call)?.method;
+    for (const result of this.#isPrevious ? convertedResults(produced, methodOf, FOR_PREVIOUS) : produced) {
       const open = this.#open.get(result.call);
       this.#open.delete(result.call);
       this.#openBytes -= open?.bytes ?? 0;

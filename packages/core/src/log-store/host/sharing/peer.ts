@@ -3,7 +3,7 @@ import type { Hello, Welcome } from '../../protocol/socket/socket-messages.js';
 import { ValueWriter } from '../../protocol/socket/value-codec.js';
 import { ClientConnection, type ConnectionHost } from '../client-connection.js';
 import type { Reply } from '../port-server.js';
-import { PeerPort } from './peer-port.js';
+import { PeerPort, type PeerReceipts } from './peer-port.js';
 import type { PeerSocket } from './peer-socket.js';
 
 /** A connected process, from its accepted hello to the end of its connection. */
@@ -20,10 +20,11 @@ export class Peer {
     this.hello = hello;
     this.#engine = engine;
     socket.holdsLeases = () => sessions.leaseCount(session) > 0;
-    this.#port = new PeerPort(socket, {
+    const receipts: PeerReceipts = {
       bytes: () => sessions.receiptBytes(session),
       confirm: (calls) => sessions.confirm(session, calls),
-    });
+    };
+    this.#port = new PeerPort(socket, receipts, !hello.knowsFacts);
     this.connection = new ClientConnection(this.#port, host, {
       close: (reply) => this.#close(reply),
       writeReceipt: (call, result, leases = []) => {

@@ -84,7 +84,8 @@ function recoveryOptions(found: LogExamination, options: LogOptions, replay: Log
     replay.rankFloor?.() ?? 0,
     largest(headers, (header) => header.rankFloor),
   );
-  return { directory, random, nowMs, epoch, storeId, idFloor, rankFloor, segmentBytes };
+  const addedFeatures = options.addedFeatures?.(headers.length === 0) ?? 0;
+  return { directory, random, nowMs, epoch, storeId, idFloor, rankFloor, segmentBytes, addedFeatures };
 }
 
 /** Continuing with an empty or different log would hide the fact that all stored data has disappeared. */

@@ -23,6 +23,7 @@ export interface RecoveryOptions {
   readonly idFloor: number;
   readonly rankFloor: number;
   readonly segmentBytes: number;
+  readonly addedFeatures: number;
 }
 
 /** A segment that will receive no more frames. */
@@ -142,7 +143,7 @@ function newHeader(found: LogExamination, options: RecoveryOptions, seal: Planne
   return {
     compatibleFeatures: 0,
     readOnlyFeatures: 0,
-    incompatibleFeatures: (before ?? tail?.header)?.incompatibleFeatures ?? 0,
+    incompatibleFeatures: ((before ?? tail?.header)?.incompatibleFeatures ?? 0) | options.addedFeatures,
     storeId,
     segmentNumber: before?.segmentNumber ?? (tail?.header.segmentNumber ?? 0) + 1,
     salt: randomSalt(options.random),

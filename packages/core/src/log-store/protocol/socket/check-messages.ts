@@ -16,7 +16,10 @@ const TEXT_LENGTH_MAX = 255;
 
 /** @throws ProtocolError */
 export function checkedHello(message: unknown): Hello {
-  const { versions, secret, session, process, isTool, sinceMs, storeTag, resumes } = fieldsOf(message, 'hello');
+  const { versions, secret, session, process, isTool, knowsFacts, sinceMs, storeTag, resumes } = fieldsOf(
+    message,
+    'hello',
+  );
   if (typeof session !== 'string' || !SESSION_NAME.test(session)) throw invalid('session');
   return {
     versions: integers(versions, 'versions'),
@@ -24,6 +27,7 @@ export function checkedHello(message: unknown): Hello {
     session,
     process: identity(process),
     isTool: isTool === true,
+    knowsFacts: knowsFacts === true,
     sinceMs: integer(sinceMs, 'sinceMs'),
     storeTag: storeTag === undefined ? undefined : text(storeTag, 'storeTag'),
     resumes: resumes === undefined ? undefined : resumption(resumes),

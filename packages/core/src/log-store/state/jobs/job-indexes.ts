@@ -36,6 +36,7 @@ import { eventName, nextState, rejectsEvent, STATE, STATES, stateName } from './
 import { LeaseTable } from './lease-table.js';
 import { EndOrder, RankOrder, TokenOrder } from './order-counters.js';
 import { PauseTable } from './pause-table.js';
+import { RunMetas } from './run-metas.js';
 import type { Shape } from './shape.js';
 import { ShapeTable } from './shape-table.js';
 
@@ -92,6 +93,7 @@ export abstract class JobIndexes {
   readonly homes = this.kept.homes;
   readonly ended = new EndedJobs(this.columns, this.kept.facts, (slot) => this.#forgetEnded(slot));
   readonly entries = new EntryTable(this.kept.facts);
+  readonly runMetas = new RunMetas(this.kept.facts);
   /** Every id in the table is below this. */
   nextId = 1;
   readonly requests: RequestTable;
@@ -260,6 +262,7 @@ export abstract class JobIndexes {
   protected refill(slot: number, fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
     const previousShape = this.shapeOf(slot);
     this.kept.leaveHome(slot, this.columns);
+    this.runMetas.clear(slot);
     this.#fill(slot, fields, shape, location, recordBytes);
     this.shapes.removeJob(previousShape);
   }
@@ -318,7 +321,8 @@ export abstract class JobIndexes {
     const previousShape = this.shapeOf(slot);
     this.leave(slot, state, previousShape.lane);
     this.#count(slot, previousShape.lane, state, STATE.free);
-    const shape = shapes.intern({ ...previousShape, queue });
+    const { name, maxAttempts, backoff, levels } = previousShape;
+    const shape = shapes.intern({ queue, name, maxAttempts, backoff, levels });
     columns.shape[slot] = shape.index;
     columns.markTransferred(slot);
     shapes.addJobs(shape, 1);
@@ -411,6 +415,7 @@ export abstract class JobIndexes {
     this.groups.unassign(slot);
     this.ids.remove(id, state);
     this.kept.leaveHome(slot, columns);
+    this.runMetas.clear(slot);
     columns.free(slot);
     return id;
   }

@@ -3,10 +3,12 @@ import { NO_GROUP } from '../groups/group-table.js';
 import { type DecideFields, stateAfter } from '../records/decide-record.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { ExtendFields } from '../records/extend-record.js';
+import type { RecordPlace } from '../records/forgotten-record.js';
 import type { MarkFields } from '../records/mark-record.js';
 import type { MovedHistoryFacts, MoveFields } from '../records/move-record.js';
 import type { NoteFields } from '../records/note-record.js';
 import { RecordError } from '../records/record-body.js';
+import type { RunMetaFields } from '../records/run-meta-record.js';
 import { NONE } from './job-columns.js';
 import { JobIndexes } from './job-indexes.js';
 import { EVENT, STATE } from './job-state.js';
@@ -93,10 +95,17 @@ export class JobTable extends JobIndexes {
     this.reorderInGroup(slot, () => this.columns.marks.set(slot, mark));
   }
 
-  /** Applies MOVE to a known job, whose record is now at `location`. */
+  /** Applies RUN_META. It is skipped if the job is unknown, which compaction or retention can cause. */
+  runMeta({ id, runMeta }: RunMetaFields, place: RecordPlace): void {
+    const slot = this.ids.find(id);
+    if (slot !== NONE) this.runMetas.set(slot, runMeta, place);
+  }
+
+  /** Applies MOVE to a known job, whose record is now at `location`. Its earlier RUN_META no longer counts. */
   relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
     const { columns } = this;
     this.kept.leaveHome(slot, columns);
+    this.runMetas.clear(slot);
     columns.relocate(slot, location, recordBytes, actedAtMs);
     this.homes.add(location, recordBytes);
     if (columns.state[slot] === STATE.leased) this.leases.moved(columns.position[slot]!, location);
@@ -257,6 +266,7 @@ export class JobTable extends JobIndexes {
     const { columns } = this;
     this.requireAllowed(slot, EVENT.redrive);
     columns.setAttempts(slot, 0);
+    this.runMetas.clear(slot);
     columns.runAtMs[slot] = atMs;
     columns.rankAtMs[slot] = this.ranks.next(atMs);
     if (groupPosition !== undefined) {

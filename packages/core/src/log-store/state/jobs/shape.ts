@@ -1,14 +1,24 @@
 import type { Backoff } from '@holdfast/contract';
-import { BACKOFF_KIND_AT, BACKOFF_NAMED, ENCODING_AT, NAMES_AT, SHAPE_AT } from '../records/enqueue-record.js';
+import {
+  BACKOFF_KIND_AT,
+  BACKOFF_NAMED,
+  ENCODING_AT,
+  LEVELS_AT,
+  NAMES_AT,
+  SHAPE_AT,
+} from '../records/enqueue-record.js';
 import { asBuffer, RecordError } from '../records/record-body.js';
 import type { Lane } from '../scheduling/lane.js';
 
 const POLICY_AT = 28 - SHAPE_AT;
 const ENCODING = ENCODING_AT - SHAPE_AT;
+const LEVELS = LEVELS_AT - SHAPE_AT;
 const OPTIONS_BYTES = 44 - SHAPE_AT;
 const NAMES = NAMES_AT - SHAPE_AT;
 const BACKOFF_KIND = BACKOFF_KIND_AT - SHAPE_AT;
 const JITTER = BACKOFF_KIND + 1;
+/** Masks the word that starts with the backoff kind. */
+const WITHOUT_ENCODING = ~(0xff << (8 * (ENCODING - BACKOFF_KIND)));
 
 /** Indexed by the value stored in the record. */
 const BACKOFF_KINDS: readonly Backoff['kind'][] = ['fixed', 'exponential', 'named'];
@@ -25,12 +35,14 @@ const UNPACKED_SHAPES = 2000;
 const SCRATCH = Buffer.alloc(NAMES + 3 * 256);
 const SCRATCH_VIEW = new DataView(SCRATCH.buffer, SCRATCH.byteOffset, SCRATCH.length);
 
-/** A shape is what similar jobs share: queue, name and retry policy. It does not include the priority. */
+/** A shape is what similar jobs share: queue, name, retry policy and levels. It does not include the priority. */
 export interface ShapeFields {
   readonly queue: string;
   readonly name: string;
   readonly maxAttempts: number | null;
   readonly backoff: Backoff;
+  /** See `NewJob.levels`. */
+  readonly levels: number;
 }
 
 /** An interned shape. An application that puts ids into job names has one for every job, so it must stay small. */
@@ -69,6 +81,10 @@ export class Shape implements ShapeFields {
     return this.#unpacked?.template ?? unpackTemplate(this.#packed);
   }
 
+  get levels(): number {
+    return this.#packed.charCodeAt(LEVELS);
+  }
+
   /** The words that identify the shape. See `wordOf`. */
   get words(): readonly number[] {
     return this.#unpacked?.words ?? wordsOf(this.#packed);
@@ -89,7 +105,7 @@ function hasWords(words: readonly number[], view: DataView, from: number, length
   const policyAt = from + POLICY_AT;
   let differing =
     (words[0]! ^ view.getInt32(policyAt, true)) |
-    (words[1]! ^ view.getUint16(policyAt + 4, true)) |
+    (words[1]! ^ (view.getInt32(policyAt + 4, true) & WITHOUT_ENCODING)) |
     (words[2]! ^ view.getInt32(policyAt + 8, true)) |
     (words[3]! ^ view.getInt32(policyAt + 12, true)) |
     (words[last]! ^ lastWord(view, from, length));
@@ -118,7 +134,7 @@ export function hashOf(view: DataView, from: number, length: number): number {
 export function packTemplate(view: DataView, from: number, length: number): string {
   for (let at = 0; at < length; at++) SCRATCH[at] = view.getUint8(from + at);
   SCRATCH_VIEW.setUint32(0, 0);
-  SCRATCH_VIEW.setUint16(ENCODING, 0);
+  SCRATCH_VIEW.setUint8(ENCODING, 0);
   SCRATCH_VIEW.setUint16(OPTIONS_BYTES, 0);
   return SCRATCH.toString('latin1', 0, length);
 }
@@ -138,11 +154,12 @@ function wordCount(length: number): number {
   return POLICY_WORDS + ((length - NAMES + 3) >> 2);
 }
 
-/** One 32-bit word of the bytes that identify a template: first the retry policy, then the names. */
+/** One 32-bit word of the bytes that identify a template: first the retry policy and levels, then the names. */
 function wordOf(view: DataView, from: number, length: number, index: number): number {
   if (index < POLICY_WORDS) {
     const at = POLICY_AT + 4 * index;
-    return at === BACKOFF_KIND ? view.getUint16(from + at, true) : view.getInt32(from + at, true);
+    const word = view.getInt32(from + at, true);
+    return at === BACKOFF_KIND ? word & WITHOUT_ENCODING : word;
   }
   const at = NAMES + 4 * (index - POLICY_WORDS);
   return at + 4 < length ? view.getInt32(from + at, true) : lastWord(view, from, length);
@@ -164,6 +181,7 @@ export function encodeTemplate(fields: ShapeFields): Uint8Array {
   view.setUint32(POLICY_AT, fields.maxAttempts ?? 0, true);
   view.setUint8(BACKOFF_KIND, BACKOFF_KINDS.indexOf(backoff.kind));
   view.setUint8(JITTER, JITTERS.indexOf(backoff.jitter));
+  view.setUint8(LEVELS, fields.levels);
   view.setUint32(36 - SHAPE_AT, backoff.baseMs, true);
   view.setUint32(40 - SHAPE_AT, backoff.maxMs, true);
   view.setUint8(NAMES, queue.length);
@@ -202,5 +220,6 @@ export function decodeTemplate(bytes: Uint8Array): ShapeFields {
       maxMs: view.getUint32(40 - SHAPE_AT, true),
       ...(bytes[BACKOFF_KIND] === BACKOFF_NAMED ? { name: text.toString('utf8', nameEnd + 1) } : {}),
     },
+    levels: view.getUint8(LEVELS),
   };
 }

@@ -1,12 +1,13 @@
 import type { JobError } from '@holdfast/contract';
 import { STATE } from '../jobs/job-state.js';
 import { BodyReader, BodyWriter, type JobEntry, type RecordBody, RecordError } from './record-body.js';
-import { errorBodyBytes, errorBytes, readError, writeError } from './settle-records.js';
+import { errorBodyBytes, errorBytes, HAS_DETAILS, readError, writeError } from './settle-records.js';
 
 /*
  * DECIDE  atMs u64 · id u64 · previous u64 · outcome u8 · error (only if the outcome is dead)
  */
-const HEAD_BYTES = 8 + 8 + 8 + 1;
+export const OUTCOME_AT = 8 + 8 + 8;
+const HEAD_BYTES = OUTCOME_AT + 1;
 const PREVIOUS_AT = 16;
 
 /** What a decision made of its job. The stored number is the index. */
@@ -22,15 +23,16 @@ export function stateAfter({ outcome }: DecidedOutcome): number {
   return outcome === 'suspended' ? STATE.scheduled : STATE[outcome];
 }
 
-export function decideBodyBytes(decided: DecidedOutcome): number {
-  return HEAD_BYTES + (decided.outcome === 'dead' ? errorBodyBytes(errorBytes(decided.error)) : 0);
+export function decideBodyBytes(decided: DecidedOutcome, withDetails = true): number {
+  return HEAD_BYTES + (decided.outcome === 'dead' ? errorBodyBytes(errorBytes(decided.error, withDetails)) : 0);
 }
 
-/** The log must have `LOG_FEATURE.flows` before it gets the record. */
-export function encodeDecide(body: RecordBody, fields: DecideFields): void {
+/** The log must have `LOG_FEATURE.flows` before it gets the record. See `errorBytes` for `withDetails`. */
+export function encodeDecide(body: RecordBody, fields: DecideFields, withDetails = true): void {
   const writer = new BodyWriter(body).u64(fields.atMs).u64(fields.id).u64(fields.previous);
-  writer.u8(OUTCOMES.indexOf(fields.outcome));
-  if (fields.outcome === 'dead') writeError(writer, errorBytes(fields.error));
+  const number = OUTCOMES.indexOf(fields.outcome);
+  if (fields.outcome === 'dead') writeError(writer, number, errorBytes(fields.error, withDetails));
+  else writer.u8(number);
 }
 
 /** @throws RecordError */
@@ -38,9 +40,9 @@ export function decodeDecide(body: RecordBody): DecideFields {
   const reader = new BodyReader(body);
   const head = { atMs: reader.u64(), id: reader.u64(), previous: reader.u64() };
   const number = reader.u8();
-  const outcome = OUTCOMES[number];
+  const outcome = OUTCOMES[number & ~HAS_DETAILS];
   if (outcome === undefined) throw new RecordError(`has the unknown decision outcome ${number}`);
-  if (outcome === 'dead') return { ...head, outcome, error: readError(reader, true) };
+  if (outcome === 'dead') return { ...head, outcome, error: readError(reader, number, true) };
   reader.end();
   return { ...head, outcome };
 }

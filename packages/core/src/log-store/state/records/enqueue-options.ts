@@ -1,8 +1,22 @@
 import type { JobHeaders } from '@holdfast/contract';
-import { type JobExtras as EnqueuedExtras, isFlowMemberTag, STORE_LIMITS } from '@holdfast/contract/internal';
+import {
+  type JobExtras as EnqueuedExtras,
+  isFlowMemberTag,
+  readJobFacts,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import type { Writable } from '../../../runtime/writable.js';
 import type { ActionBytes } from './action-records.js';
-import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
+import {
+  asBuffer,
+  BodyReader,
+  BodyWriter,
+  isExactU64,
+  parseObject,
+  type RecordBody,
+  RecordError,
+  readU64,
+} from './record-body.js';
 
 /** The options that stay on disk, and are read together with the payload. */
 export interface JobExtras extends EnqueuedExtras {
@@ -37,6 +51,7 @@ export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
  *   10   notice tag (the whole value)
  *   11   end of the dedupe key, after option 1: u8 (0 the job's deletion, 1 the end of forMs)
  *   129  clonedFrom: id u64 · actor str8 · reason str16
+ *   130  meta: JSON (the whole value)
  */
 const OPTION = {
   dedupe: 1,
@@ -50,6 +65,7 @@ const OPTION = {
   noticeTag: 10,
   keyEnd: 11,
   clonedFrom: 129,
+  meta: 130,
 } as const;
 const KEY_ENDS = ['deleted', 'windowEnd'] as const;
 const KNOWN_TAGS: ReadonlySet<number> = new Set(Object.values(OPTION));
@@ -94,6 +110,8 @@ export interface RecordOptions extends Readonly<TableOptions> {
   /** 0 or absent: the job never expires. */
   readonly expiresAtMs?: number | undefined;
   readonly extras?: JobExtras | undefined;
+  /** Stored instead of the headers in `extras`. See `headersForPrevious`. */
+  readonly storedHeaders?: JobHeaders | undefined;
   /** The output of `encodeCloneOrigin`. */
   readonly cloneOrigin?: Uint8Array | undefined;
 }
@@ -101,10 +119,12 @@ export interface RecordOptions extends Readonly<TableOptions> {
 /** How many bytes `writeOptions` writes. */
 export function optionsBytes(options: RecordOptions): number {
   const { expiresAtMs = 0, extras, dedupe, group, cost, suspended, debounce, cloneOrigin } = options;
+  const headers = options.storedHeaders ?? extras?.headers;
   let bytes = cloneOrigin?.length ?? 0;
   if (expiresAtMs !== 0) bytes += HEAD_BYTES + 8;
   if (extras?.timeoutMs !== undefined) bytes += HEAD_BYTES + 4;
-  if (extras?.headers !== undefined) bytes += HEAD_BYTES + headersBytes(extras.headers);
+  if (headers !== undefined) bytes += HEAD_BYTES + headersBytes(headers);
+  if (extras?.meta !== undefined) bytes += HEAD_BYTES + Buffer.byteLength(JSON.stringify(extras.meta));
   if (extras?.noticeTag !== undefined) bytes += HEAD_BYTES + extras.noticeTag.length;
   if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
   if (dedupe?.until !== undefined) bytes += HEAD_BYTES + 1;
@@ -115,13 +135,13 @@ export function optionsBytes(options: RecordOptions): number {
   return bytes;
 }
 
-export function writeOptions(
-  writer: BodyWriter,
-  { expiresAtMs = 0, extras, dedupe, group, cost, suspended, debounce, cloneOrigin }: RecordOptions,
-): void {
+export function writeOptions(writer: BodyWriter, options: RecordOptions): void {
+  const { expiresAtMs = 0, extras, dedupe, group, cost, suspended, debounce, cloneOrigin } = options;
+  const headers = options.storedHeaders ?? extras?.headers;
   if (expiresAtMs !== 0) writer.u8(OPTION.expiresAt).u16(8).u64(expiresAtMs);
   if (extras?.timeoutMs !== undefined) writer.u8(OPTION.timeout).u16(4).u32(extras.timeoutMs);
-  if (extras?.headers !== undefined) writeHeaders(writer, extras.headers);
+  if (headers !== undefined) writeHeaders(writer, headers);
+  if (extras?.meta !== undefined) writeMeta(writer, JSON.stringify(extras.meta));
   if (extras?.noticeTag !== undefined) writer.u8(OPTION.noticeTag).u16(extras.noticeTag.length).text(extras.noticeTag);
   if (dedupe !== undefined) writeDedupe(writer, dedupe);
   if (group !== undefined) writer.u8(OPTION.group).u16(Buffer.byteLength(group)).text(group);
@@ -129,6 +149,13 @@ export function writeOptions(
   if (suspended) writer.u8(OPTION.suspended).u16(0);
   if (debounce !== undefined) writeDebounce(writer, debounce);
   if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
+}
+
+/** The approximate size of a job's headers and meta. */
+export function extrasLength({ headers, meta }: JobExtras): number {
+  let length = meta === undefined ? 0 : JSON.stringify(meta).length;
+  for (const name in headers) length += name.length + headers[name]!.length;
+  return length;
 }
 
 export function encodeCloneOrigin(id: number, action: ActionBytes): Uint8Array {
@@ -172,7 +199,7 @@ export function findKeptOptions(view: DataView, from: number, to: number, found:
     const valueAt = at + HEAD_BYTES;
     const bytes = view.getUint16(at + 1, true);
     at = valueAt + bytes;
-    if (tag === OPTION.headers || tag === OPTION.timeout) continue;
+    if (tag === OPTION.headers || tag === OPTION.timeout || tag === OPTION.meta) continue;
     if (at > to || bytes < 8 || !isExactU64(view, valueAt)) return false;
     if (tag === OPTION.dedupe) found.dedupeAt = valueAt;
     else if (tag === OPTION.expiresAt && bytes === 8 && found.expiryAt === 0) found.expiryAt = valueAt;
@@ -245,19 +272,23 @@ function dedupeAt(body: RecordBody, at: number): KeyFields {
   return { forMs, key: asBuffer(buffer).toString('utf8', from, to) };
 }
 
-/** @returns `undefined` if the job has no timeout, headers or notice tag @throws RecordError */
-export function readExtras(body: RecordBody, from: number, to: number): JobExtras | undefined {
+/** @returns `undefined` if the job has no timeout, headers, meta or notice tag @throws RecordError */
+export function readExtras(body: RecordBody, from: number, to: number, levels: number): JobExtras | undefined {
   let extras: Writable<JobExtras> | undefined;
   walk(body.view, from, to, (tag, offset, bodyBytes) => {
-    if (tag !== OPTION.timeout && tag !== OPTION.headers && tag !== OPTION.noticeTag) return;
+    if (tag !== OPTION.timeout && tag !== OPTION.headers && tag !== OPTION.meta && tag !== OPTION.noticeTag) return;
     extras ??= {};
     const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
     if (tag === OPTION.timeout) extras.timeoutMs = reader.u32();
     else if (tag === OPTION.headers) extras.headers = readHeaders(reader);
+    else if (tag === OPTION.meta) extras.meta = parseObject(reader.text(bodyBytes));
     else extras.noticeTag = reader.text(bodyBytes);
     reader.end();
   });
-  return extras;
+  if (extras?.headers === undefined) return extras;
+  const { headers, meta, ...others } = extras;
+  const facts = readJobFacts(levels, headers, meta);
+  return facts.headers === headers ? extras : { ...others, ...facts };
 }
 
 /** @throws RecordError */
@@ -280,6 +311,10 @@ function writeDedupe(writer: BodyWriter, { key, forMs, until }: KeyFields): void
 
 function writeDebounce(writer: BodyWriter, { sinceMs, isCapped }: DebounceFields): void {
   writer.u8(OPTION.debounce).u16(DEBOUNCE_BYTES).u64(sinceMs).u8(Number(isCapped));
+}
+
+function writeMeta(writer: BodyWriter, json: string): void {
+  writer.u8(OPTION.meta).u16(Buffer.byteLength(json)).text(json);
 }
 
 function headersBytes(headers: JobHeaders): number {

@@ -17,7 +17,7 @@ import { asBuffer, BodyWriter, type RecordBody, RecordError, readU64, writeU64 }
 /*
  * ENQUEUE
  *   0 id u64 · 8 enqueuedAtMs u64 · 16 runAtMs u64
- *  24 priority u32 · 28 maxAttempts u32 · 32 backoffKind u8 · 33 jitter u8 · 34 payloadEncoding u8 · 35 reserved u8
+ *  24 priority u32 · 28 maxAttempts u32 · 32 backoffKind u8 · 33 jitter u8 · 34 payloadEncoding u8 · 35 levels u8
  *  36 backoffBaseMs u32 · 40 backoffMaxMs u32 · 44 optionsBytes u16
  *  46 queue str8 · name str8 · (backoffName str8) · options · payload
  *
@@ -30,6 +30,7 @@ export const BACKOFF_KIND_AT = 32;
 /** Only records with this backoff kind have a `backoffName`. */
 export const BACKOFF_NAMED = 2;
 export const ENCODING_AT = 34;
+export const LEVELS_AT = 35;
 export const OPTIONS_BYTES_AT = 44;
 export const NAMES_AT = 46;
 
@@ -142,7 +143,7 @@ export function bodyWithShape(body: Uint8Array, template: Uint8Array): Uint8Arra
   made.set(template, SHAPE_AT);
   // Restore the per-job fields, which are zero in a template.
   made.set(body.subarray(PRIORITY_AT, PRIORITY_AT + 4), PRIORITY_AT);
-  made.set(body.subarray(ENCODING_AT, ENCODING_AT + 2), ENCODING_AT);
+  made[ENCODING_AT] = body[ENCODING_AT]!;
   made.set(body.subarray(OPTIONS_BYTES_AT, OPTIONS_BYTES_AT + 2), OPTIONS_BYTES_AT);
   made.set(body.subarray(optionsAt), optionsWillBeAt);
   return made;
@@ -195,11 +196,11 @@ export function decodePayload(body: RecordBody): Payload {
   throw new RecordError(`has an unknown payload encoding ${encoding}`);
 }
 
-/** The job's timeout, headers and notice tag, if it has any. @throws RecordError */
+/** The job's timeout, headers, meta and notice tag, if it has any. @throws RecordError */
 export function decodeExtras(body: RecordBody): JobExtras | undefined {
   if (body.view.getUint16(body.offset + OPTIONS_BYTES_AT, true) === 0) return undefined;
   const optionsAt = namesEnd(body);
-  return readExtras(body, optionsAt, optionsEnd(body, optionsAt));
+  return readExtras(body, optionsAt, optionsEnd(body, optionsAt), body.buffer[body.offset + LEVELS_AT]!);
 }
 
 /** The job's dedupe key, if it has one. @throws RecordError */

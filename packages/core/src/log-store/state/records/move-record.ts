@@ -1,4 +1,4 @@
-import type { JobError } from '@holdfast/contract';
+import type { JobError, RunMeta } from '@holdfast/contract';
 import { MARKS, type Mark } from './mark-record.js';
 import { BodyReader, BodyWriter, type RecordBody, RecordError, writeU64 } from './record-body.js';
 import { CAUSE, RECORD } from './record-kinds.js';
@@ -72,6 +72,8 @@ export interface MoveContents {
   readonly enqueue: Uint8Array;
   /** Newest first. */
   readonly history: readonly HistoryEntry[];
+  /** Not part of the MOVE. A RUN_META with it must follow in the same frame. */
+  readonly runMeta?: RunMeta | undefined;
 }
 
 export interface DecodedMove extends MoveFields {

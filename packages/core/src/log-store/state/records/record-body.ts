@@ -214,6 +214,16 @@ export class BodyReader {
   }
 }
 
+/** Parses the JSON in a record. @throws RecordError unless it is an object */
+export function parseObject(json: string): object {
+  try {
+    if (json.startsWith('{')) return JSON.parse(json);
+  } catch {
+    // Reported below.
+  }
+  throw new RecordError('has a field that is not a JSON object');
+}
+
 /** Wraps bytes that hold exactly one record body. */
 export function bodyOf(buffer: Uint8Array): RecordBody {
   const view = new DataView(buffer.buffer, buffer.byteOffset, buffer.byteLength);

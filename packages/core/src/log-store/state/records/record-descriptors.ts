@@ -42,6 +42,7 @@ import { decodeReceipt } from './receipt-record.js';
 import { BodyReader, bytesOf, type JobEntry, newBody, type RecordBody, writeU64 } from './record-body.js';
 import { RECORD, type RecordName } from './record-kinds.js';
 import { decodeRemembered } from './remembered-record.js';
+import { decodeRunMeta } from './run-meta-record.js';
 import {
   type DeadFields,
   deadBodyBytes,
@@ -140,6 +141,7 @@ const TABLE = {
   position: metadataRecord(decodePosition),
   mark: metadataRecord(decodeMark),
   extend: metadataRecord(decodeExtend),
+  runMeta: metadataRecord(decodeRunMeta),
   remembered: {
     // A request that compaction has not rewritten decodes with order 0, which stands for the record's location.
     ...metadataRecord((body) => decodeRemembered(body, 0)),

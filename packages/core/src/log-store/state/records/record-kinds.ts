@@ -30,6 +30,7 @@ export const RECORD = {
   mark: 28,
   extend: 29,
   reschedule: 30,
+  runMeta: 31,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

@@ -42,7 +42,7 @@ export class SegmentBytes {
 export class RetainedBytes {
   /** The home records of retained jobs. A job's home is its ENQUEUE, or its latest MOVE or REPLACE. */
   readonly homes = new SegmentBytes();
-  /** Live metadata records: entries, request ids, dedupe windows of deleted jobs, pauses and retention bounds. */
+  /** Live metadata records: entries, request ids, detached dedupe windows, pauses, retention bounds and RUN_META. */
   readonly facts = new SegmentBytes();
   /** Indexed by slot: the estimated history bytes added since the job's home record. */
   readonly #histories = new SparseColumn('words');

@@ -71,6 +71,7 @@ const DESCRIBERS: Describers = {
   position: (view, { id, groupPosition }) => ({ id, job: formatId(view.tag, id), groupPosition }),
   mark: (view, { id, mark }) => ({ id, job: formatId(view.tag, id), mark }),
   extend: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
+  runMeta: (view, { id, runMeta }) => ({ id, job: formatId(view.tag, id), runMeta }),
   decide: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   cancel: describeAction,
   runNow: describeAction,
@@ -99,7 +100,7 @@ export function describeRecord(view: RecordView, segment: number, seq: number, r
     offset: locationOffset(location),
     seq,
     kind,
-    name: name?.toUpperCase(),
+    name: name === 'runMeta' ? 'RUN_META' : name?.toUpperCase(),
     skippable: (flags & SKIPPABLE) === 0 ? undefined : true,
     bodyBytes,
     crc: hex(record.view.getUint32(record.offset + CRC_AT, true), 8),
@@ -136,7 +137,7 @@ function describeAction(view: RecordView, fields: RecordFields['cancel']): Body 
 }
 
 function describeEnqueue(view: RecordView, fields: EnqueueFields, record: RecordBody): Body {
-  const { queue, name: jobName, maxAttempts, backoff } = shapeOf(record);
+  const { queue, name: jobName, maxAttempts, backoff, levels } = shapeOf(record);
   const { id, payloadBytes, expiresAtMs } = fields;
   const origin = decodeCloneOrigin(record);
   const payload = view.payload ? payloadOf(record, payloadBytes) : undefined;
@@ -152,6 +153,7 @@ function describeEnqueue(view: RecordView, fields: EnqueueFields, record: Record
     clonedFrom: origin === undefined ? undefined : { ...origin, job: formatId(view.tag, origin.id) },
     maxAttempts,
     backoff,
+    levels,
     ...decodeExtras(record),
     dedupe: fields.dedupe,
     debounce: fields.debounce,

@@ -1,4 +1,4 @@
-import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
+import { levelsField, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { HistoryWalk } from '../../engine/history/history.js';
 import { STATE, stateName } from '../../state/jobs/job-state.js';
@@ -16,7 +16,7 @@ import { bodyOf } from '../../state/records/record-body.js';
 import { descriptorOf } from '../../state/records/record-descriptors.js';
 
 /** Converts the contents of a MOVE to the store-independent job format. @throws RecordError */
-export function toExportedJob({ fields, enqueue, history }: MoveContents, takesKey: boolean): ExportedJob {
+export function toExportedJob({ fields, enqueue, history, runMeta }: MoveContents, takesKey: boolean): ExportedJob {
   const body = bodyOf(enqueue);
   const enqueued = readEnqueue(body);
   const origin = decodeCloneOrigin(body);
@@ -38,9 +38,12 @@ export function toExportedJob({ fields, enqueue, history }: MoveContents, takesK
   };
   const { state, groupPosition, mark } = fields;
   const { group, cost } = enqueued;
+  const { levels, ...shape } = decodeTemplate(templateOf(body));
   return {
     number: enqueued.id,
-    ...decodeTemplate(templateOf(body)),
+    ...shape,
+    ...levelsField(levels),
+    ...(runMeta && { runMeta }),
     state: stateName(state),
     priority: fields.priority,
     attempts: fields.attempts,

@@ -1,4 +1,4 @@
-import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
+import { BUILT_IN_LEVELS, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
@@ -42,8 +42,8 @@ export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveConte
 }
 
 function enqueueBody(job: ExportedJob, shapes: JobTable['shapes']): Uint8Array {
-  const { queue, name, maxAttempts, backoff, payload } = job;
-  const { template } = shapes.intern({ queue, name, maxAttempts, backoff });
+  const { queue, name, maxAttempts, backoff, payload, levels = BUILT_IN_LEVELS } = job;
+  const { template } = shapes.intern({ queue, name, maxAttempts, backoff, levels });
   const fields: EnqueueFields = {
     id: job.number,
     enqueuedAtMs: job.enqueuedAtMs,
@@ -58,10 +58,11 @@ function enqueueBody(job: ExportedJob, shapes: JobTable['shapes']): Uint8Array {
 }
 
 function optionsOf(job: ExportedJob): RecordOptions {
-  const { timeoutMs, headers, noticeTag, dedupe, group, cost, enqueuedAtMs, expiresAtMs, clonedFrom } = job;
+  const { timeoutMs, headers, meta, noticeTag, dedupe, group, cost, enqueuedAtMs, expiresAtMs, clonedFrom } = job;
   const extras = {
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     ...(headers === undefined ? {} : { headers }),
+    ...(meta === undefined ? {} : { meta }),
     ...(noticeTag === undefined ? {} : { noticeTag }),
   };
   const clone = job.acts.find(({ act: action }) => action === 'clone');

@@ -8,8 +8,9 @@ import type {
   StoreContents,
 } from '@holdfast/contract/moving';
 import { featuresOfHistory, featuresOfJob } from '../../engine/commit/log-features.js';
+import { appendRunMeta } from '../../engine/leases/run-meta-writer.js';
 import { parseId, storeTag } from '../../identity.js';
-import { SKIPPABLE } from '../../log/log-record.js';
+import { LOG_FEATURE, SKIPPABLE } from '../../log/log-record.js';
 import { stateNumber } from '../../state/jobs/job-state.js';
 import { actionBytes } from '../../state/records/action-records.js';
 import { readEnqueue } from '../../state/records/enqueue-record.js';
@@ -38,14 +39,18 @@ const ENTRY_VERSION = 1;
 
 /** Writes a store's contents as the records that a fully compacted log would contain. */
 export async function writeLog(contents: StoreContents, sink: RecordSink): Promise<void> {
+  // The jobs get no headers for the previous release, so it must not open the log even if they have no errors.
+  sink.enable(LOG_FEATURE.errorDetails);
   for (const queue of await contents.queues()) writeQueue(queue, sink);
   // This table holds no jobs. It is used only to encode shapes.
   const { shapes } = newJobTable(DEFAULT_RETENTION);
   for await (const jobs of contents.jobs()) {
     for (const job of jobs) {
       const move = jobMove(job, shapes);
-      sink.enable(featuresOfJob(readEnqueue(bodyOf(move.enqueue))) | featuresOfHistory(move.history));
+      const history = move.history.map(({ kind, body }) => ({ kind, ...bodyOf(body) }));
+      sink.enable(featuresOfJob(readEnqueue(bodyOf(move.enqueue))) | featuresOfHistory(history));
       encodeMove(sink.reserve(RECORD.move, moveBodyBytes(move), 0), move);
+      if (job.runMeta !== undefined) appendRunMeta(sink, { id: job.number, runMeta: job.runMeta });
     }
     sink.endFrame();
   }

@@ -49,11 +49,14 @@ import {
 import { copyRecord, type RecordSink } from '../target/record-sink.js';
 import type { EndOrders } from './end-orders.js';
 
-/** The placeholder error for an attempt whose outcome was lost. */
-const UNKNOWN_END = errorBytes({
-  class: 'HistoryLost',
-  message: 'The outcome of this attempt was in a damaged part of the log and could not be recovered.',
-});
+/** The placeholder error for an attempt whose outcome was lost. Without details, it needs no feature bit. */
+const UNKNOWN_END = errorBytes(
+  {
+    class: 'HistoryLost',
+    message: 'The outcome of this attempt was in a damaged part of the log and could not be recovered.',
+  },
+  false,
+);
 const UNKNOWN_WORKER = new TextEncoder().encode('unknown (history lost)');
 const REPAIR_ACTION = actionBytes(
   'holdfast repair',
@@ -165,6 +168,11 @@ export class AppliedRecords {
   extend(record: LogRecord): void {
     this.#table.extend(RECORD_DESCRIPTORS.extend.decode(record));
     copyRecord(this.#sink, record);
+  }
+
+  runMeta(record: LogRecord): void {
+    const fields = RECORD_DESCRIPTORS.runMeta.decode(record);
+    if (this.#table.ids.find(fields.id) !== NONE) this.#table.runMeta(fields, copyRecord(this.#sink, record));
   }
 
   /** For ENTRY and USAGE. No other record depends on them, so they are not applied to the table. */
@@ -293,8 +301,8 @@ export class AppliedRecords {
   newDecision(slot: number, decided: DecidedOutcome, atMs: number): void {
     const { id, history } = this.#table.columns;
     const fields = { ...decided, atMs, id: id[slot]!, previous: history[slot]! };
-    const written = this.#sink.reserve(RECORD.decide, decideBodyBytes(fields), 0);
-    encodeDecide(written, fields);
+    const written = this.#sink.reserve(RECORD.decide, decideBodyBytes(fields, false), 0);
+    encodeDecide(written, fields, false);
     this.#table.decide(slot, fields, written.location);
   }
 
@@ -315,6 +323,7 @@ export class AppliedRecords {
   }
 
   #copyRelinked(record: LogRecord): LogRecord {
+    this.#sink.enable(featuresOfHistory([record]));
     const written = copyRecord(this.#sink, record);
     relink(written, this.#lastLocationOf);
     return written;

@@ -151,6 +151,7 @@ export class HistoryWriter {
     position: (record) => this.#write.position(record),
     extend: (record) => this.#write.extend(record),
     mark: (record) => this.#write.mark(record),
+    runMeta: (record) => this.#write.runMeta(record),
     decide: (record) => this.#decide(record),
     cancel: (record) => this.#advanceTo(this.#actions.action(record, 'cancel')),
     runNow: (record) => this.#advanceTo(this.#actions.action(record, 'runNow')),

@@ -1,7 +1,7 @@
 import { systemRandom } from '../../../runtime/system-random.js';
 import { storeTag } from '../../identity.js';
 import { areSegmentNumbersScarce } from '../../log/format/segment-numbers.js';
-import type { LogRecord } from '../../log/log-record.js';
+import { LOG_FEATURE, type LogRecord } from '../../log/log-record.js';
 import type { LogSnapshot } from '../../log/reading/log-snapshot.js';
 import { descriptorOf } from '../../state/records/record-descriptors.js';
 import { countJobs, KEEP_ALL_JOBS, newJobTable } from '../job-tables.js';
@@ -91,6 +91,8 @@ function repairSnapshot(snapshot: LogSnapshot, { target, dryRun, progress, now, 
   const written = LogTarget.begin(place, origin, now);
   try {
     const sink = new LogSink(written.log, origin.idFloor);
+    // Since this bit was set, jobs have had no headers for the previous release, even if no error needs the bit.
+    sink.enable((survey.newest?.incompatibleFeatures ?? 0) & LOG_FEATURE.errorDetails);
     const done = { ...base, ...writeHistory(survey, sink, firstPass, progress) };
     written.log.close();
     requireValid(written.unfinished, done, progress);
