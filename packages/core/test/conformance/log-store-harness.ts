@@ -73,7 +73,7 @@ export class LogStoreHarness {
   }
 
   compact(): Promise<void> {
-    return this.#driven(this.#store!.compact());
+    return this.#driven(this.#store!.compact(), 1);
   }
 
   /** Leaves no free space on the disk. */
@@ -85,13 +85,13 @@ export class LogStoreHarness {
     await this.#store?.close();
   }
 
-  /** Runs the timers that drive the steps of a task, until it ends. */
-  async #driven(task: Promise<unknown>): Promise<void> {
+  /** Runs the timers that drive the steps of a task, until it ends. @param pauseMs The time between two steps. */
+  async #driven(task: Promise<unknown>, pauseMs = 0): Promise<void> {
     let isOver = false;
     const ended = task.finally(() => {
       isOver = true;
     });
-    while (!isOver) await this.clock.advance(0);
+    while (!isOver) await this.clock.advance(pauseMs);
     await ended;
   }
 }

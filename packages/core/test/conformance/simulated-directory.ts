@@ -44,7 +44,15 @@ export class SimulatedDirectory implements SharedDirectory {
         new SharedEngine({
           ...common,
           directory: this,
-          hello: { versions: PROTOCOL_VERSIONS, session, process, isTool: false, sinceMs: clock.now(), storeTag },
+          hello: {
+            versions: PROTOCOL_VERSIONS,
+            session,
+            process,
+            isTool: false,
+            knowsFacts: true,
+            sinceMs: clock.now(),
+            storeTag,
+          },
           endSession: () => this.#sessions.delete(session),
           onUnshared(reason) {
             throw new Error(reason);

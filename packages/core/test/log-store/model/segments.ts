@@ -1,4 +1,5 @@
 import { decodeSegmentHeader } from '../../../src/log-store/log/format/segment-header.js';
+import { LOG_FEATURE } from '../../../src/log-store/log/log-record.js';
 import { type EngineHarness, SHAPE } from './engine-harness.js';
 
 /** Runs unrelated jobs until all current segments are retired. */
@@ -15,7 +16,12 @@ export function retireSegments(harness: EngineHarness): void {
   throw new Error('no segment was retired');
 }
 
-/** The feature bits of each segment, oldest first. */
+/** The feature bits of each segment that are set on first use, oldest first. */
 export function featuresOf(files: ReadonlyMap<string, Uint8Array>): number[] {
+  return allFeaturesOf(files).map((features) => features & ~LOG_FEATURE.errorDetails);
+}
+
+/** Includes the bit that is set in advance. */
+export function allFeaturesOf(files: ReadonlyMap<string, Uint8Array>): number[] {
   return [...files.keys()].sort().map((name) => decodeSegmentHeader(files.get(name)!, name).incompatibleFeatures);
 }

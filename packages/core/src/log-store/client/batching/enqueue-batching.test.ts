@@ -1,4 +1,5 @@
 import { InvalidArgumentError, InvalidJobError, type NewJob } from '@holdfast/contract';
+import { BUILT_IN_LEVELS } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { listedJobs } from '../../../../test/log-store/client/listed-jobs.js';
 import { LIMITS } from '../../bounds.js';
@@ -44,6 +45,7 @@ it.each([{ headers: { ['n'.repeat(100)]: 'v'.repeat(100) } }, { dedupe: { key: '
 describe('a job', () => {
   it('gets the default options', () => {
     expect(jobsOf(JOB)[0]?.shape).toEqual({
+      levels: BUILT_IN_LEVELS,
       queue: 'mail',
       name: 'send',
       priority: 0,

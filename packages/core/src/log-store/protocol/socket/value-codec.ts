@@ -2,7 +2,7 @@
 // differ between the Node versions of a rolling deployment.
 //
 // A value is a tag byte and its contents. Lengths and counts are u32. Both ends are on one machine, so typed arrays
-// keep its byte order.
+// keep its byte order. Strings are WTF-8: UTF-8 that can also hold the lone surrogates that JSON allows.
 
 import { ProtocolError } from './protocol-error.js';
 
@@ -24,6 +24,9 @@ const DEPTH_MAX = 32;
 /** Bounds the memory of a decoded value. The largest valid call, an enqueue with tiny headers, has fewer values. */
 const VALUES_MAX = 4_000_000;
 const INITIAL_BYTES = 16 * 1024;
+const LONE_SURROGATE = /(\p{Surrogate})/u;
+/** Matches its three bytes in Latin-1. */
+const ENCODED_SURROGATE = /(\xed[\xa0-\xbf][\x80-\xbf])/;
 
 /** Appends encoded values to a buffer. */
 export class ValueWriter {
@@ -98,7 +101,8 @@ export class ValueWriter {
     const bytes = Buffer.byteLength(text);
     this.#u32(bytes);
     const at = this.#reserve(bytes);
-    this.#buffer.write(text, at);
+    if (text.isWellFormed()) this.#buffer.write(text, at);
+    else this.#buffer.set(encodeIllFormed(text), at);
   }
 
   #tag(tag: number): void {
@@ -122,6 +126,22 @@ export class ValueWriter {
     }
     return at;
   }
+}
+
+function encodeIllFormed(text: string): Uint8Array {
+  const parts = text.split(LONE_SURROGATE).map((part, index) => {
+    const unit = part.charCodeAt(0);
+    return index % 2 === 0 ? Buffer.from(part) : Buffer.of(0xed, 0x80 | ((unit >> 6) & 0x3f), 0x80 | (unit & 0x3f));
+  });
+  return Buffer.concat(parts);
+}
+
+function decodeIllFormed(latin1: string): string {
+  const parts = latin1.split(ENCODED_SURROGATE).map((part, index) => {
+    if (index % 2 === 0) return Buffer.from(part, 'latin1').toString();
+    return String.fromCharCode(0xd000 | ((part.charCodeAt(1) & 0x3f) << 6) | (part.charCodeAt(2) & 0x3f));
+  });
+  return parts.join('');
 }
 
 /** Goes by name, because `instanceof` fails for arrays from another realm, such as a Jest sandbox. */
@@ -218,7 +238,8 @@ class ValueReader {
 
   #text(): string {
     const at = this.#take(this.#u32());
-    return this.#buffer.toString('utf8', at, this.#at);
+    const text = this.#buffer.toString('utf8', at, this.#at);
+    return text.includes('\ufffd') ? decodeIllFormed(this.#buffer.toString('latin1', at, this.#at)) : text;
   }
 
   #u32(): number {
