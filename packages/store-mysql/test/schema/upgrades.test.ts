@@ -65,6 +65,20 @@ upgradeTest('a migration, and a process that waits for it, outlast callTimeoutMs
   expect(options.logger.log).toHaveBeenCalledWith(`Migrating schema ${schema} to version 5 (limits).`);
 });
 
+upgradeTest('migration 8 is required, can be instant, and is recorded as additive', async (harness) => {
+  const { url: connectionString, schema } = harness;
+  const script = await migrateMysqlStore({ connectionString, schema, dryRun: true });
+  const [earlier, facts] = script.split(';\n\n-- 8:');
+  await harness.connected(async (runSql) => {
+    for (const text of earlier.split(';')) await runSql(text);
+    await runSql(`insert into ${schema}.migration values (6, '', 0)`);
+    for (const text of facts.match(/^alter table [^;]+/gm)) await runSql(`${text}, algorithm = instant`);
+  });
+  await expect(harness.open({ migrate: false })).rejects.toThrow(/lacks migrations \(.*8\)/);
+  await harness.open();
+  expect(await harness.query(`select max(version) as required from ${schema}.migration`)).toEqual([{ required: 6 }]);
+});
+
 upgradeTest('opens a schema with an unknown additive migration', async (harness) => {
   await (await harness.open()).close();
   await harness.query(`insert into ${harness.schema}.migration values (-99, 'to come', 0)`);

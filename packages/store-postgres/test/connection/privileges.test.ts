@@ -79,7 +79,7 @@ databaseTest('names the missing privileges and the GRANT that adds them', async 
 });
 
 for (const [functions, effect] of [
-  [['enqueue_one', 'swap_entry'], 'slower'],
+  [['enqueue_one_v2', 'swap_entry'], 'slower'],
   [['protect_ids', 'require_queues'], 'reused'],
 ]) {
   databaseTest(
@@ -109,7 +109,7 @@ for (const [functions, effect] of [
 databaseTest("the role of an application's transaction needs no right to execute the shortcuts", async (harness) => {
   await asRole(harness, async (role) => {
     const { schema } = harness;
-    const functions = `${schema}.enqueue_one, ${schema}.enqueue_with_options`;
+    const functions = `${schema}.enqueue_one_v2, ${schema}.enqueue_with_options_v2`;
     await (await harness.open()).close();
     await harness.query(`${granted(schema, role)}; revoke execute on function ${functions} from public`);
     const store = await harness.open();

@@ -1,9 +1,9 @@
 import { migratePostgresStore, type PostgresStore } from '../../src/index.js';
 import type { PostgresHarness } from './test-database.js';
 
-/** Opens a store that uses the general statements in transactions, as it does on a schema without migration 13. */
+/** Opens a store that uses the general statements in transactions, as it does if not every role may call the function. */
 async function openWithoutFunction(harness: PostgresHarness): Promise<PostgresStore> {
-  const privilege = `execute on function ${harness.schema}.enqueue_with_options`;
+  const privilege = `execute on function ${harness.schema}.enqueue_with_options_v2`;
   await migratePostgresStore({ connectionString: harness.url, schema: harness.schema });
   await harness.control(`revoke ${privilege} from public`);
   return harness.open().finally(() => harness.control(`grant ${privilege} to public`));

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import { migratePostgresStore } from '../../src/index.js';
+import { MIGRATIONS } from '../../src/migrations/index.js';
 import { movablePostgresStore, skipPostgresIds } from '../../src/moving.js';
 import { databaseTests, type PostgresHarness, privateServerTests } from '../harness/test-database.js';
 
@@ -10,6 +11,14 @@ const SKIPPED = /lacks migrations \(8.*can be used.*publication.*migratePostgres
 async function createAtVersion(harness: PostgresHarness, version: number): Promise<void> {
   const script = await migratePostgresStore({ connectionString: harness.url, schema: harness.schema, dryRun: true });
   await harness.query(script.slice(0, script.indexOf(`\n-- ${version + 1}:`)));
+}
+
+/** Like `createAtVersion`, and then runs the later migrations that are not optional. */
+async function createWithOptionalUpTo(harness: PostgresHarness, version: number): Promise<void> {
+  const script = await migratePostgresStore({ connectionString: harness.url, schema: harness.schema, dryRun: true });
+  const skipped = MIGRATIONS.filter((migration) => migration.version > version && migration.ifSkipped);
+  const parts = script.split(/^(?=-- \d+:)/m);
+  await harness.query(parts.filter((part) => !skipped.some((one) => part.startsWith(`-- ${one.version}:`))).join(''));
 }
 
 /** Opens the store, checks that it works, and returns its warnings. */
@@ -41,6 +50,26 @@ databaseTest('explains a migration that fails on an object that a restore has le
   expect(await migratePostgresStore({ connectionString, schema })).toContain('-- 13:');
 });
 
+databaseTest('migration 14 is required, rewrites no table, and is recorded as additive', async (harness) => {
+  const { schema } = harness;
+  await createAtVersion(harness, 13);
+  await expect(harness.open({ migrate: false })).rejects.toThrow('lacks migrations (14)');
+  const files = () =>
+    harness.query(`select pg_relation_filenode('${schema}.job') as job,
+    pg_relation_filenode('${schema}.attempt') as attempt, (select max(version) from ${schema}.migration) as required`);
+  const before = await files();
+  expect(await warningsOnOpen(harness)).not.toContain('migrations');
+  expect(await files()).toEqual(before);
+});
+
+databaseTest('migrates again after a dump of 0.5.0 was restored over the new functions', async (harness) => {
+  const { url: connectionString, schema } = harness;
+  await createAtVersion(harness, 13);
+  const script = await migratePostgresStore({ connectionString, schema, dryRun: true });
+  await harness.query(script.slice(script.indexOf('create or replace function'), script.indexOf('grant execute')));
+  expect(await migratePostgresStore({ connectionString, schema })).toBe(script);
+});
+
 databaseTest('opens a schema with an unknown additive migration', async (harness) => {
   await (await harness.open()).close();
   await harness.query(`insert into ${harness.schema}.migration (version, what) values (-99, 'to come')`);
@@ -50,7 +79,7 @@ databaseTest('opens a schema with an unknown additive migration', async (harness
 databaseTest(
   'with migrate: false, a store without its optional migrations opens, and a move finds it',
   async (harness) => {
-    await createAtVersion(harness, 7);
+    await createWithOptionalUpTo(harness, 7);
     expect(await warningsOnOpen(harness, { migrate: false })).toMatch(SKIPPED);
     const source = movablePostgresStore({ connectionString: harness.url, schema: harness.schema });
     onTestFinished(() => source.close());
@@ -58,22 +87,11 @@ databaseTest(
   },
 );
 
-databaseTest('with migrate: false, transactions work without the function for their enqueues', async (harness) => {
-  await createAtVersion(harness, 12);
-  const logger = { log: vi.fn(), warn: vi.fn() };
-  const store = await harness.open({ migrate: false, logger });
-  expect(logger.warn.mock.calls).toEqual([[expect.stringMatching(/lacks migrations \(13\), but can be used/)]]);
-  const { transaction, commit } = await harness.begin();
-  const enqueue = () => store.enqueue([{ ...JOB, delayMs: 60_000, dedupe: { key: 'one' } }], { transaction });
-  expect([await enqueue(), await enqueue()]).toMatchObject([[{ outcome: 'created' }], [{ outcome: 'duplicate' }]]);
-  await commit();
-});
-
 databaseTest(
   'a role that cannot alter the tables skips optional migrations, unless it asks for them',
   async (harness) => {
     const { schema } = harness;
-    await createAtVersion(harness, 7);
+    await createWithOptionalUpTo(harness, 7);
     await harness.query(`create role ${schema}; grant usage on schema ${schema} to ${schema};
     grant select, insert, update, delete on all tables in schema ${schema} to ${schema};
     grant usage on all sequences in schema ${schema} to ${schema}`);
@@ -86,7 +104,7 @@ databaseTest(
 );
 
 databaseTest('an open transaction postpones optional migrations to the next boot', async (harness) => {
-  await createAtVersion(harness, 7);
+  await createWithOptionalUpTo(harness, 7);
   const { transaction, commit } = await harness.begin();
   await transaction.run(`select from ${harness.schema}.ledger`, []);
   expect(await warningsOnOpen(harness)).toContain('could not lock');
@@ -129,7 +147,7 @@ databaseTest('retention works in a publication, and every table accepts deletes'
 
 databaseTest('draws ids and tokens without the migration that protects them, and after it has run', async (harness) => {
   const connection = { connectionString: harness.url, schema: harness.schema };
-  await createAtVersion(harness, 8);
+  await createWithOptionalUpTo(harness, 8);
   const store = await harness.open({ migrate: false, logger: { log: vi.fn(), warn: vi.fn() } });
   const runJobs = async (queue: string) => {
     const job = { ...JOB, queue };
@@ -161,7 +179,7 @@ privateServerTests()(
   async (harness) => {
     const { schema } = harness;
     const connection = { connectionString: harness.url, schema };
-    await createAtVersion(harness, 8);
+    await createWithOptionalUpTo(harness, 8);
     await harness.query(`insert into ${schema}.job (number, queue_id, name, enqueued_at_ms, backoff_base_ms, backoff_max_ms,
     payload_size, backoff_doubles, backoff_jitter) select generate_series(0, 50000), 0, 'old', 0, 0, 0, 0, false, ''`);
     expect(await warningsOnOpen(harness)).toMatch(/lacks migrations \(10, 12\).*migratePostgresStore/);

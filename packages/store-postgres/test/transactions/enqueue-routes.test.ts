@@ -35,6 +35,8 @@ const OPTIONS = [
   { group: 'A', cost: 2 },
   { headers: { text: "'\0" }, timeoutMs: 9 },
   { expiresInMs: 600_000 },
+  { levels: 0 },
+  { meta: { retryForMs: 5000, later: "'\0" } },
 ];
 
 function randomJob(random) {

@@ -129,7 +129,7 @@ async function runJobs(store: Store): Promise<void> {
   ];
   const jobs = await next({ names: many('send', 600) });
   await store.extend(jobs);
-  await store.note(jobs.map(({ id, token }) => ({ id, token, progress: '1' })));
+  await store.note(jobs.map(({ id, token }) => ({ id, token, progress: '1', runMeta: { progressAttempt: 1 } })));
   await store.release(jobs);
   await store.ack(jobs);
   await fail(store, await next({ queues: many('mail', 70) }), 'dead');

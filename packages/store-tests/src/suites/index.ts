@@ -6,6 +6,7 @@ export { type ConcurrentCallsSuite, exerciseConcurrentCalls, type ReadableHarnes
 export { type ConnectionSuite, exerciseConnection } from './connection.js';
 export { exerciseCuts } from './cut-connections.js';
 export { exerciseDashboard } from './dashboard.js';
+export { exerciseEarlierRows } from './earlier-rows.js';
 export { exerciseEndNotices } from './end-notices.js';
 export { type EntriesSuite, exerciseEntries } from './entries.js';
 export { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } from './every-call.js';
