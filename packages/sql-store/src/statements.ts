@@ -330,6 +330,7 @@ export interface ClaimRow extends FactColumns {
   readonly name: string;
   readonly payload_text: string | null;
   readonly payload_bytes: Uint8Array | null;
+  readonly enqueued_at_ms: number;
   readonly backoff_name: string | null;
   readonly group_key?: string | null;
   readonly notice_tag?: string | null;

@@ -5,9 +5,9 @@
  */
 import { crc32 } from 'node:zlib';
 import type { LeasedJob, NewJob, OperatorAction, RunMeta } from '@holdfast/contract';
-import { headersForPrevious, levelsField, readJobFacts, UNRECORDED_LEVELS } from '@holdfast/contract/internal';
+import { BUILT_IN_LEVELS, headersForPrevious, levelsField, readJobFacts, UNRECORDED_LEVELS } from '@holdfast/contract/internal';
 
-/** The columns that are written with a new job. The statement adds `meta_of_ms`. */
+/** The columns that are written with a new job. The statement adds their stamp, `meta_of_ms`. */
 export interface NewFactColumns {
   readonly max_attempts: number | null;
   readonly timeout_ms: number | null;
@@ -18,18 +18,18 @@ export interface NewFactColumns {
   readonly options_crc: number | null;
 }
 
-/** What `factColumnsSql` selects, and the other columns that `factsOf` needs. */
+/** What `factColumnsSql` selects, and `max_attempts`. */
 export interface FactColumns extends Omit<NewFactColumns, 'levels'> {
-  readonly enqueued_at_ms: number;
+  /** Null unless the stamp `meta_of_ms` equals `enqueued_at_ms`. `meta` then does not count either. */
   readonly levels: number | null;
-  /** The `enqueued_at_ms` of the job that `levels` and `meta` describe. */
-  readonly meta_of_ms: number | null;
   readonly run_meta: string | null;
 }
 
-export type JobFacts = Pick<LeasedJob, 'timeoutMs' | 'headers' | 'levels' | 'meta' | 'runMeta'>;
+type JobFacts = Pick<LeasedJob, 'timeoutMs' | 'headers' | 'levels' | 'meta' | 'runMeta'>;
 
 type FactsToStore = Pick<NewJob, 'backoff' | 'timeoutMs' | 'headers' | 'meta'> & Pick<LeasedJob, 'maxAttempts'>;
+
+const NO_FACTS: JobFacts = {};
 
 export function factColumns(job: FactsToStore, levels: number, hasKey: boolean): NewFactColumns {
   const headers = headersForPrevious(job, levels);
@@ -46,8 +46,9 @@ export function factColumns(job: FactsToStore, levels: number, hasKey: boolean):
 
 export function factsOf(row: FactColumns): JobFacts {
   const { timeout_ms, headers, meta, options_crc, run_meta } = row;
-  const isCurrent = row.meta_of_ms === row.enqueued_at_ms && (options_crc === null || options_crc === optionsCrc(row));
-  const levels = (isCurrent ? row.levels : null) ?? UNRECORDED_LEVELS;
+  const isCurrent = row.levels !== null && (options_crc === null || options_crc === optionsCrc(row));
+  const levels = isCurrent ? row.levels : UNRECORDED_LEVELS;
+  if (levels === BUILT_IN_LEVELS && (timeout_ms ?? headers ?? meta ?? run_meta) === null) return NO_FACTS;
   return {
     ...(timeout_ms !== null && { timeoutMs: timeout_ms }),
     ...readJobFacts(levels, parsed(headers), isCurrent ? parsed(meta) : undefined),
@@ -80,14 +81,12 @@ export function attemptsSinceSql(actTable: string): string {
     j.enqueued_at_ms)`;
 }
 
-/**
- * The `FactColumns` of the job `j`, except for `max_attempts` and `enqueued_at_ms`. It reads `act` only for a job that
- * has a `run_meta`.
- */
+/** The `FactColumns` of the job `j`, except for `max_attempts`. It reads `act` only for a job with a `run_meta`. */
 export function factColumnsSql(actTable: string): string[] {
   const current = `case when j.run_meta_of_ms = ${attemptsSinceSql(actTable)} then j.run_meta end`;
   return [
-    ...['timeout_ms', 'headers', 'levels', 'meta', 'meta_of_ms', 'options_crc'].map((column) => `j.${column}`),
+    ...['timeout_ms', 'headers', 'meta', 'options_crc'].map((column) => `j.${column}`),
+    'case when j.meta_of_ms = j.enqueued_at_ms then j.levels end as levels',
     `case when j.run_meta is not null then ${current} end as run_meta`,
   ];
 }

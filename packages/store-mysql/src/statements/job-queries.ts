@@ -193,7 +193,7 @@ export const endedContents: Statement<'endedContents'> = {
   run(db, [numbers]) {
     return db.rows(sql`
       select straight_join j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.max_attempts,
-        j.enqueued_at_ms, ${FACT_COLUMNS}
+        ${FACT_COLUMNS}
       from hf.job j force index (primary) straight_join hf.ended e force index (ended_number) on e.number = j.number where j.number in (${numbers})`);
   },
 };

@@ -110,8 +110,7 @@ select ${ROW}, f.error_details from unnest($1::int8[]) as g(number)
 
 /** $1 job numbers. */
 export const ENDED_CONTENTS = `
-select j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.max_attempts, j.enqueued_at_ms,
-  ${FACT_COLUMNS}
+select j.number, e.ended_at_ms as updated_at_ms, j.payload_text, j.payload_bytes, j.max_attempts, ${FACT_COLUMNS}
 from unnest($1::int8[]) as g(number)
   cross join lateral (select queue_id, ended_at_ms from hf.ended where number = g.number offset 0) e
   cross join lateral (select * from hf.job where queue_id = e.queue_id and number = g.number offset 0) j`;
