@@ -59,12 +59,18 @@ function withRow(job: Pick<ValidJob, 'shape' | 'levels' | 'payload'> & Partial<V
   const { maxAttempts, backoff } = shape;
   const facts = factColumns({ maxAttempts, backoff, ...extras }, levels, dedupe !== undefined);
   const [payload_text, payload_bytes] = payloadColumns(payload);
+  const { backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter, backoff_name } = backoffColumns(backoff);
+  // V8 builds an object much more slowly if properties follow a spread.
   const row = {
     queue_id: 0,
     name: shape.name,
     priority: shape.priority,
     max_attempts: maxAttempts,
-    ...backoffColumns(backoff),
+    backoff_base_ms,
+    backoff_max_ms,
+    backoff_doubles,
+    backoff_jitter,
+    backoff_name,
     payload_text,
     payload_bytes,
     payload_size: payloadBytes([payload]),

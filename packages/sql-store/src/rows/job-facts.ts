@@ -5,7 +5,13 @@
  */
 import { crc32 } from 'node:zlib';
 import type { LeasedJob, NewJob, OperatorAction, RunMeta } from '@holdfast/contract';
-import { BUILT_IN_LEVELS, headersForPrevious, levelsField, readJobFacts, UNRECORDED_LEVELS } from '@holdfast/contract/internal';
+import {
+  BUILT_IN_LEVELS,
+  headersForPrevious,
+  levelsField,
+  readJobFacts,
+  UNRECORDED_LEVELS,
+} from '@holdfast/contract/internal';
 
 /** The columns that are written with a new job. The statement adds their stamp, `meta_of_ms`. */
 export interface NewFactColumns {

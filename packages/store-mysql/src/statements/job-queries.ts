@@ -345,8 +345,9 @@ export const detail: Statement<'detail'> = { scope: 'snapshot', run: (db, [numbe
 /** Jobs with their payloads, results and histories. Must run in a snapshot. */
 export async function jobDetails(db: StatementContext, numbers: readonly number[]): Promise<WholeRow[]> {
   const rows = await db.rows<DetailRow>(sql`
-    select straight_join ${rowColumns(db, undefined)}, j.queue_id, j.payload_text, j.payload_bytes, ${FACT_COLUMNS}, j.dedupe_key,
-      j.cloned_from, j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
+    select straight_join ${rowColumns(db, undefined)}, j.queue_id, j.payload_text, j.payload_bytes, ${FACT_COLUMNS},
+      j.dedupe_key, j.cloned_from, j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter,
+      j.backoff_name,
       e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
       e.leased_at_ms as acked_leased_at_ms, ${FOLLOWS} as follows
     from ${joins({})} where j.number in (${numbers})`);
@@ -377,7 +378,7 @@ export function jobSizes(db: StatementContext, numbers: readonly number[]): Prom
     new SqlText(`coalesce((select sum(${bytes}) from hf.${table} force index (${index}) where number = j.number), 0)`);
   return db.rows(sql`
     select j.number, cast(j.payload_size + ${total('result_size', 'ended', 'ended_number')}
-      + ${total('coalesce(length(error_message), 0) + coalesce(length(error_stack), 0) + coalesce(length(error_details), 0)', 'attempt')}
+      + ${total("length(concat_ws('', error_message, error_stack, error_details))", 'attempt')}
       + ${total('length(log_lines)', 'note')} as signed) as bytes
     from hf.job j force index (primary) where j.number in (${numbers})`);
 }

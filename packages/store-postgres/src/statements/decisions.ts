@@ -38,7 +38,8 @@ with ${MOMENT},
 wanted as materialized (
   select * from unnest($1::int8[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
     $9::text[])
-  with ordinality as g(number, change, error_class, error_message, error_stack, error_details, kind, kind_message, kind_frame, ord)),
+  with ordinality as g(number, change, error_class, error_message, error_stack, error_details,
+    kind, kind_message, kind_frame, ord)),
 from_scheduled as (
   delete from hf.scheduled where number = any(array(select number from wanted where change <> 'suspend'))
     and suspended_run_at_ms is not null and not keyed

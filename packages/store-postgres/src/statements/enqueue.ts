@@ -225,8 +225,8 @@ export const ENQUEUE_UNIFORM = `
 with ${MOMENT},
 stored as (
   insert into hf.job (number, payload_text, payload_size, ${JOB_OWN.join(', ')}, enqueued_at_ms, meta_of_ms)
-  select ${nextJobNumberIn(`array[${uniform('queue_id')}]`)}, text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')},
-    ${NOW}, ${NOW}
+  select ${nextJobNumberIn(`array[${uniform('queue_id')}]`)}, text, octet_length(text),
+    ${JOB_OWN.map(uniform).join(', ')}, ${NOW}, ${NOW}
   from unnest($1::text[]) text
   returning number),
 to_ready as (
@@ -292,5 +292,6 @@ export const CLONE = enqueueText(false, {
   clonedFrom: ORIGIN,
   moreWrites: `
 noted as (
-  insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, ${ACTOR}, ${REASON} from numbered),`,
+  insert into hf.act (number, act, at_ms, actor, reason)
+  select number, 'clone', at_ms, ${ACTOR}, ${REASON} from numbered),`,
 });

@@ -1,7 +1,7 @@
 import { migratePostgresStore, type PostgresStore } from '../../src/index.js';
 import type { PostgresHarness } from './test-database.js';
 
-/** Opens a store that uses the general statements in transactions, as it does if not every role may call the function. */
+/** Opens a store that uses the general statements in transactions, as it does if a role may not call the function. */
 async function openWithoutFunction(harness: PostgresHarness): Promise<PostgresStore> {
   const privilege = `execute on function ${harness.schema}.enqueue_with_options_v2`;
   await migratePostgresStore({ connectionString: harness.url, schema: harness.schema });
