@@ -34,6 +34,9 @@ describe('a flow', () => {
       cause: 'a',
       error: { class: 'DependencyDead', message },
     });
+    expect(await f.store.waitForEnd(f.queue.name, jobs.d)).toMatchObject({
+      lastError: { origin: 'flow', endedBy: 'unrecoverable' },
+    });
     expect(await f.flows.retry(id)).toEqual({ matched: 1, done: 1, skipped: {} });
     await f.coordinator.runUntilIdle();
     expect(await f.states(id)).toBe('running: ready suspended suspended suspended');
