@@ -220,6 +220,11 @@ describe.for(process.env.HOLDFAST_TEST_FULL ? STORE_KINDS : ['log'])('on the %s 
     const { id } = await queue.enqueue('x', VALUE, { dedupe: { key: 'k', until: 'deleted' } });
     await end(context, store, id);
     expect(await queue.jobByKey('k')).toMatchObject({ id, state });
+    if (state === 'dead')
+      expect((await queue.job(id)).attemptLog[0].error).toMatchObject({
+        origin: 'client',
+        endedBy: expect.any(String),
+      });
     const deaths = [];
     work(context, { store, handler() {} }).on('dead', ({ job }) => deaths.push(job.payload));
     await vi.waitFor(() => expect(deaths).toEqual(state === 'dead' ? [VALUE] : []));
