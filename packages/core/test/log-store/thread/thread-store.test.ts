@@ -28,6 +28,7 @@ describe('a store on its own thread', () => {
     expect(claimed).toEqual([
       {
         ...JOB,
+        levels: 0b11_00_01_01,
         id: job?.id,
         token: expect.any(String),
         priority: 3,

@@ -2,6 +2,7 @@ import {
   AFTER_DEATH_COPIES,
   DEATH_COPIES_BYTES_MAX,
   DEATHS_NAMESPACE,
+  DEFAULT_RETENTION,
   parseDeath,
   readDeathCopy,
 } from '@holdfast/contract/internal';
@@ -14,6 +15,8 @@ import { commit, put, read } from '../../../../test/log-store/model/entry-harnes
 import { featuresOf, retireSegments } from '../../../../test/log-store/model/segments.js';
 import { scratchDirectory } from '../../../../test/log-store/thread/scratch-directory.js';
 import { SimDisk } from '../../../../test/sim/sim-disk.js';
+import { JobTable } from '../../state/jobs/job-table.js';
+import { bytesPerLease } from '../disk-space/store-full.js';
 
 const KIB = 1024;
 const ONE_ATTEMPT = { shape: { ...SHAPE, maxAttempts: 1 } };
@@ -109,4 +112,18 @@ it('is replaced by a log line if too little of the reserve is left', async () =>
   const reopened = await harness.reopen('killed');
   expect(await reopened.job(job!.id)).toMatchObject({ state: 'dead' });
   expect(warnings.mock.calls).toEqual([[expect.stringContaining('and 2 more died'), expect.anything()]]);
+});
+
+it('fits into the space that each lease reserves, beside two copies of the failure, with long names', () => {
+  const harness = new EngineHarness();
+  const shape = { ...SHAPE, queue: 'q'.repeat(30), name: 'n'.repeat(30), maxAttempts: 1 };
+  harness.enqueue({ shape });
+  harness.claim({ queues: [shape.queue], worker: 'w'.repeat(80) });
+  harness.reopen();
+  const stored = Buffer.from(harness.storedText(), 'latin1');
+  const failureAt = stored.lastIndexOf('HFRM', stored.indexOf('"endedBy":"maxAttempts"')) + 64;
+  const failureBytes = 12 + stored.readUInt32LE(failureAt);
+  const noticeBytes = 12 + stored.readUInt32LE(failureAt + failureBytes);
+  expect(stored.toString('latin1', failureAt + failureBytes).slice(0, noticeBytes)).toContain('"maxAttempts"]');
+  expect(2 * failureBytes + noticeBytes).toBeLessThanOrEqual(bytesPerLease(new JobTable(DEFAULT_RETENTION)));
 });

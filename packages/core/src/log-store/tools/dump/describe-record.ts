@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { Payload } from '@holdfast/contract';
+import { UNRECORDED_LEVELS } from '@holdfast/contract/internal';
 import { formatId, formatToken } from '../../identity.js';
 import { locationOffset } from '../../log/format/segment-name.js';
 import { type LogRecord, SKIPPABLE } from '../../log/log-record.js';
@@ -153,7 +154,7 @@ function describeEnqueue(view: RecordView, fields: EnqueueFields, record: Record
     clonedFrom: origin === undefined ? undefined : { ...origin, job: formatId(view.tag, origin.id) },
     maxAttempts,
     backoff,
-    levels,
+    levels: levels === UNRECORDED_LEVELS ? undefined : levels,
     ...decodeExtras(record),
     dedupe: fields.dedupe,
     debounce: fields.debounce,

@@ -7,6 +7,7 @@ import { highestNoticeNumber } from '../../engine/entries/notices.js';
 import { locationSegment } from '../../log/format/segment-name.js';
 import { FrozenLog } from '../../log/frozen-log.js';
 import { LOCK_NAME } from '../../log/locking/directory-lock.js';
+import { LOG_FEATURE } from '../../log/log-record.js';
 import { NodeFileSystem } from '../../log/node-file-system.js';
 import { LogSnapshot } from '../../log/reading/log-snapshot.js';
 import { KEEP_ALL_JOBS, newJobTable, replayInto } from '../job-tables.js';
@@ -75,6 +76,8 @@ export class LogDirectory implements MovableStore {
       firstSeq: 1,
       idFloor: nextNumber,
       rankFloorMs,
+      // The jobs get no headers for the previous release, which must not open them.
+      features: LOG_FEATURE.errorDetails,
     };
     const written = LogTarget.begin(movePlace(this.location), origin, this.#now);
     try {

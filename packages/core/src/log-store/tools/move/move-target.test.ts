@@ -14,6 +14,7 @@ const ORIGIN = {
   firstSeq: 1,
   idFloor: 1,
   rankFloorMs: 0,
+  features: 0,
 };
 const NOW_MS = 1_790_000_000_000;
 

@@ -10,7 +10,7 @@ import type {
 import { featuresOfHistory, featuresOfJob } from '../../engine/commit/log-features.js';
 import { appendRunMeta } from '../../engine/leases/run-meta-writer.js';
 import { parseId, storeTag } from '../../identity.js';
-import { LOG_FEATURE, SKIPPABLE } from '../../log/log-record.js';
+import { SKIPPABLE } from '../../log/log-record.js';
 import { stateNumber } from '../../state/jobs/job-state.js';
 import { actionBytes } from '../../state/records/action-records.js';
 import { readEnqueue } from '../../state/records/enqueue-record.js';
@@ -39,8 +39,6 @@ const ENTRY_VERSION = 1;
 
 /** Writes a store's contents as the records that a fully compacted log would contain. */
 export async function writeLog(contents: StoreContents, sink: RecordSink): Promise<void> {
-  // The jobs get no headers for the previous release, so it must not open the log even if they have no errors.
-  sink.enable(LOG_FEATURE.errorDetails);
   for (const queue of await contents.queues()) writeQueue(queue, sink);
   // This table holds no jobs. It is used only to encode shapes.
   const { shapes } = newJobTable(DEFAULT_RETENTION);

@@ -91,8 +91,6 @@ function repairSnapshot(snapshot: LogSnapshot, { target, dryRun, progress, now, 
   const written = LogTarget.begin(place, origin, now);
   try {
     const sink = new LogSink(written.log, origin.idFloor);
-    // Since this bit was set, jobs have had no headers for the previous release, even if no error needs the bit.
-    sink.enable((survey.newest?.incompatibleFeatures ?? 0) & LOG_FEATURE.errorDetails);
     const done = { ...base, ...writeHistory(survey, sink, firstPass, progress) };
     written.log.close();
     requireValid(written.unfinished, done, progress);
@@ -167,6 +165,8 @@ function originOf({ segments, newest }: LogSurvey, { lastSeq, lastId, lostBytes,
     firstSeq: lastSeq + 1,
     idFloor: idFloor + hiddenIds,
     rankFloorMs: 0,
+    // Since this bit was set, jobs have had no headers for the previous release, which must not open them.
+    features: (newest?.incompatibleFeatures ?? 0) & LOG_FEATURE.errorDetails,
   };
 }
 

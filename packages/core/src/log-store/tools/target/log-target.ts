@@ -39,6 +39,8 @@ export interface Origin {
   readonly idFloor: number;
   /** No future job without a delay will rank before this time. */
   readonly rankFloorMs: number;
+  /** The bits of `LOG_FEATURE` that the log has even if no record needs them. */
+  readonly features: number;
 }
 
 /**
@@ -181,7 +183,7 @@ function firstHeader(origin: Origin, createdAtMs: number): SegmentHeader {
   return {
     compatibleFeatures: 0,
     readOnlyFeatures: 0,
-    incompatibleFeatures: 0,
+    incompatibleFeatures: origin.features,
     storeId,
     segmentNumber,
     salt: randomSalt(systemRandom),
