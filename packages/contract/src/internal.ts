@@ -77,27 +77,12 @@ export {
   UNRECORDED_LEVELS,
   withLevel,
 } from './rules/option-levels.js';
-export {
-  expiryItem,
-  isExplicit,
-  OPTIONS_HEADER,
-  RECORDED_OPTIONS,
-  RETRY_FOR_HEADER,
-  recordedExpiresInMs,
-  retryForMsOf,
-  retryForProblem,
-  visibleHeaders,
-  withoutOptionsHeader,
-  withRetryForOption,
-  withVisibleHeaders,
-} from './rules/options-header.js';
 export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { readPages } from './rules/read-pages.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';
 export { RecentEnds } from './rules/recent-ends.js';
 export { checkQueueRetention, flowBoundsOf } from './rules/retention.js';
-export { SCHEDULE_HEADER, scheduleHeaderValue, scheduleOfHeaders } from './rules/schedule-header.js';
 export { SerialQueue } from './rules/serial-queue.js';
 export { bytesAsText, readSqlRows } from './rules/sql-rows.js';
 export {
