@@ -22,6 +22,26 @@ export const TYPED = {
 };
 /** What the step of each recorded stream wrote. It fills several pages. */
 export const STREAMED = Array.from({ length: 200 }, (_, index) => `value ${index}`.padEnd(100, '.'));
+/** What was stored in the queue `fields`. Each JSON object has a key that no release knows. */
+export const FIELDS = {
+  job: {
+    levels: 0b10_11_10_01,
+    meta: { retryForMs: 2 ** 31, levels: { retryForMs: 'queue' }, schedule: { key: 'ünï', tickAtMs: 7 }, later: [1] },
+    headers: { tenant: 'ünï' },
+  },
+  runMeta: { progressAttempt: 1, lastChanceAttempt: 1, later: true },
+  errors: {
+    ended: {
+      class: 'TypeError',
+      message: 'no route',
+      // In an error of 0.5.0, the second line would be a detail.
+      stack: 'TypeError: no route\nthrown for a whole chunk of 9 jobs',
+      ...({ origin: 'handler', code: 'E_ROUTE', status: 503, steps: ['ship', 'ünï'], later: null } as const),
+      ...({ endedBy: 'retryForMs', deadlineMs: 7 } as const),
+    },
+    retrying: { class: 'JobTimeoutError', message: 'too slow', origin: 'timeout', chunkSize: 2, failingSinceMs: 7 },
+  },
+} as const;
 
 /** The contents of `<store>.expected.json`. Jobs and queues list only the fields that are compared. */
 export interface ExpectedData {
@@ -164,6 +184,12 @@ interface RecordedApplication {
   readonly tick: { readonly id: string; readonly tickAtMs: number; readonly key: string };
   /** The result of `repeatableRequests`. */
   readonly requests: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The expected data of a release that stores levels, meta and the details of errors in fields. */
+export interface ExpectedFields extends ExpectedStreams {
+  /** The ids of two jobs that were stored with `FIELDS`, by the name of their error. */
+  readonly fields: Readonly<Record<keyof typeof FIELDS.errors, string>>;
 }
 
 /** The options with which to open a copy. A saved retention must apply without being passed again. */

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { JobStore } from '@holdfast/contract';
 import { Queue, richCodec, type StartWorkerOptions, startWorker } from '@holdfast/core';
-import { declareAmbiguousOptions, ROOT_DEFAULTS } from '@holdfast/core/internal';
+import { ROOT_DEFAULTS } from '@holdfast/core/internal';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { AGES, type ExpectedFacts } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
@@ -25,9 +25,17 @@ describe.each(await sourcesWith('facts'))('the options of jobs in the $name', ({
     copy = await restore();
     expected = copy.expected as ExpectedFacts;
     store = await copy.open();
-    // Only the log's rules list these options. On a database, a producer knows them from its own `forRoot`.
-    if (store.capabilities.kind !== 'log') declareAmbiguousOptions(store, ['timeoutMs']);
     return () => store.close().finally(copy.remove);
+  });
+
+  it.each(AGES)('%s: knows which options a job has set, and has only its own headers', async (age) => {
+    const { explicit, implicit, twice } = expected.facts[age].jobs;
+    const jobs = await Promise.all([explicit, implicit, twice].map((id) => store.job(id!)));
+    expect(jobs.map((job) => [job!.levels, job!.meta, job!.headers])).toEqual([
+      [0, { levels: { timeoutMs: 'call' } }, { tenant: 'ünï' }],
+      [0, undefined, undefined],
+      [0, { levels: { maxAttempts: 'call' } }, undefined],
+    ]);
   });
 
   it.each(AGES)("%s: keeps a job's own timeout that equals the default, and hides the header", async (age) => {

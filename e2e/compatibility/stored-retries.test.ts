@@ -2,7 +2,7 @@ import { type JobStore, UnrecoverableError } from '@holdfast/contract';
 import { Queue, type StartWorkerOptions, startWorker } from '@holdfast/core';
 import { Operator } from '@holdfast/core/internal/operator';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { AGES, type ExpectedFacts } from './expected-data.js';
+import { AGES, type ExpectedFacts, type ExpectedFields, FIELDS } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
 import { sourcesWith } from './sources.js';
 
@@ -40,8 +40,23 @@ describe.each(await sourcesWith('facts'))('failures, retries and rescheduling in
 
   it.each(AGES)('%s: shows that an error was thrown for a whole chunk', async (age) => {
     const { job } = await operator.views.jobs.show(expected.facts[age].jobs.chunked!);
-    expect(job.attemptLog).toMatchObject([{ chunkSize: 2, error: { message: 'no route' } }]);
+    expect(job.attemptLog).toMatchObject([{ error: { stack: 'TypeError: no route', chunkSize: 2 } }]);
   });
+
+  if (source.release.has('fields')) {
+    it('returns the levels, the meta and the details of errors as they were stored', async () => {
+      const { ended, retrying } = (expected as ExpectedFields).fields;
+      const { job, runMeta, errors } = FIELDS;
+      for (const [id, error] of [
+        [ended, errors.ended],
+        [retrying, errors.retrying],
+      ] as const) {
+        const { levels, meta, headers, attemptLog, ...stored } = (await store.job(id))!;
+        expect({ levels, meta, headers }).toEqual(job);
+        expect([stored.runMeta, attemptLog[0]!.error]).toEqual([runMeta, error]);
+      }
+    });
+  }
 
   // In the log's `old-retried`, the retry has left the job's history, so only the count beside its steps shows it.
   it.each(AGES)('%s: runs the failed step of a retried job again', async (age) => {

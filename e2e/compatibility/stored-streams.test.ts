@@ -47,6 +47,14 @@ describe.each(await sourcesWith('streams'))('streams and retry limits in the $na
     expect(view).toMatchObject({ values: ['kept', ...STREAMED, 'replaced'], end: 'completed', incomplete: false });
   });
 
+  it('has retryForMs and the time of the first failure as fields', async () => {
+    const { meta, headers, attemptLog } = (await store.job(expected.retryLimits.job))!;
+    expect({ meta, headers }).toEqual({ meta: { retryForMs: 600_000 } });
+    const { error, endedAtMs } = attemptLog[0]!;
+    const failingSinceMs = expect.closeTo(endedAtMs!, -3);
+    expect(error).toEqual({ class: 'Error', message: 'no route', stack: 'Error: no route', failingSinceMs });
+  });
+
   it('counts retryForMs from the recorded failure of a job or a step', async () => {
     const { job, step } = expected.retryLimits;
     const calls: string[] = [];
@@ -61,7 +69,7 @@ describe.each(await sourcesWith('streams'))('streams and retry limits in the $na
   it('shows the limit that ended a job', async () => {
     const { views } = new Operator({ store, clock: copy.clock, warn: expect.unreachable });
     expect((await views.jobs.show(expected.retryLimits.ended)).job).toMatchObject({
-      retryLimit: { option: 'retryForMs' },
+      attemptLog: [{ error: { stack: 'RetryAfter: Try again in 1200000 ms.', endedBy: 'retryForMs' } }],
     });
   });
 });

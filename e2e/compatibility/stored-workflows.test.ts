@@ -27,6 +27,14 @@ describe.each(await sourcesWith('streams'))('work in flight in the $name', ({ un
     return () => store.close().finally(copy.remove);
   });
 
+  it('has the step of a rethrown error as a field, and keeps its group', async () => {
+    const { dead } = expected.orders['orders-pins'];
+    const error = { class: 'Error', message: 'no route', stack: 'Error: no route', steps: ['ship'] };
+    expect((await store.job(dead))!.attemptLog.at(-1)!.error).toEqual(error);
+    const { groups } = await store.deadGroups({ queue: 'orders-pins' }, { limit: 2 });
+    expect(groups).toMatchObject([{ fingerprint: '1-dbb346655ed65d6a-se5d5b971', samples: [dead] }]);
+  });
+
   it.each(['orders-steps', 'orders-pins'] as const)('%s: finishes each order, and repeats no step', async (name) => {
     const { waiting, caught, retrying, dead } = expected.orders[name];
     const queue = new Queue(name, { store });
@@ -48,6 +56,11 @@ describe.each(await sourcesWith('streams'))('work in flight in the $name', ({ un
   it.each(APPLICATIONS)('%s: retries a tick with its schedule and its idempotency key', async (name) => {
     const { id, tickAtMs, key } = expected.applications[name].tick;
     const queue = new Queue(name, { store });
+    const { meta, headers } = (await store.job(id))!;
+    expect(headers).toBeUndefined();
+    // Only an application with the edition recorded the expiry.
+    const expiresInMs = name === 'edition-2027' ? 172_800_000 : undefined;
+    expect(meta).toEqual({ schedule: { key: 'remind', tickAtMs }, scheduleId: expect.any(String), expiresInMs });
     await queue.runNow([id]);
     const remind: StartWorkerOptions['handler'] = async ({ schedule }, { step }) => ({
       schedule,
@@ -58,9 +71,16 @@ describe.each(await sourcesWith('streams'))('work in flight in the $name', ({ un
     expect(result).toMatchObject({ schedule: { key: 'remind', tickAtMs }, key });
   });
 
-  it('counts the crashes of a job', async () => {
-    const jobs = await store.claim({ queues: ['crashes-lastChance'], limit: 1, leaseMs: 600_000, worker: 'upgraded' });
-    expect(jobs).toMatchObject([{ id: expected.crashes.lastChance, attempt: 3, crashes: 2 }]);
+  it('counts the crashes of a job, and gives it a new last chance', async () => {
+    const { lastChance } = expected.crashes;
+    const queue = new Queue('crashes-lastChance', { store });
+    const jobs = await store.claim({ queues: [queue.name], limit: 1, leaseMs: 600_000, worker: 'upgraded' });
+    expect(jobs).toMatchObject([{ id: lastChance, attempt: 3, crashes: 2 }]);
+    await store.release(jobs.map(({ id, token }) => ({ id, token })));
+
+    work(queue.name, async () => (await store.job(lastChance))!.runMeta, { maxCrashes: 2 });
+    const runMeta = await queue.waitFor(lastChance, { signal: AbortSignal.timeout(WAIT.timeout) });
+    expect(runMeta).toEqual({ lastChanceAttempt: 3 });
   });
 
   it('continues a job that completed a step between its crashes', async () => {
@@ -73,7 +93,9 @@ describe.each(await sourcesWith('streams'))('work in flight in the $name', ({ un
   it('shows that maxCrashes ended a job', async () => {
     const { views } = new Operator({ store, clock: copy.clock, warn: expect.unreachable });
     const { job } = await views.jobs.show(expected.crashes.ended);
-    expect(job).toMatchObject({ state: 'dead', retryLimit: { option: 'maxCrashes' } });
+    const { error } = job.attemptLog.at(-1)!;
+    expect([job.state, error]).toMatchObject(['dead', { origin: 'leaseExpired', endedBy: 'maxCrashes', crashes: 2 }]);
+    expect(error!.stack).toBe(`LeaseExpired: ${error!.message}`);
   });
 });
 
