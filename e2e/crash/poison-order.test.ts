@@ -45,6 +45,7 @@ it('a job that kills its process is dead after its attempts, and other jobs comp
   // The job is released while it waits for another job that the crashes have interrupted.
   const counted = job.attemptLog.filter(({ outcome }) => outcome !== 'released');
   expect(counted.map(({ outcome }) => outcome)).toEqual(Array(POISON_ATTEMPTS_MAX).fill('processEnded'));
+  expect(counted.at(-1)!.error).toMatchObject({ origin: 'processEnded', endedBy: 'maxAttempts' });
   expect((await admin.deadJobs('receipts')).rows.map(({ id }) => id)).toEqual([poison.jobId]);
 
   const starts = shop.output.match(/attempt \d+ kills process/g)?.length ?? 0;
