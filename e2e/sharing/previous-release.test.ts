@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { buildRelease, PREVIOUS_RELEASE, whyNotBuildable } from '../upgrades/build-release.js';
+import { keepingFormat } from '../upgrades/deployment.js';
 import { OrderLoad } from './order-load.js';
 import { SHOP, ShopSite, sharingAmong, urlOf } from './shop-site.js';
 
@@ -21,20 +22,22 @@ it.for([{}, { edition: 2027 }])(
     const unbuildable = whyNotBuildable(PREVIOUS_RELEASE);
     if (unbuildable !== undefined) skip(unbuildable);
     const released = await releasedServer();
-    const environment = { ROOT_OPTIONS: JSON.stringify(options) };
     const site = await ShopSite.create();
-    let owner = site.start(released, environment);
+    const startReleased = () => site.start(released, { ROOT_OPTIONS: JSON.stringify(options) });
+    let owner = startReleased();
     let url = await urlOf(owner);
     const confirmed: string[] = [];
-    for (const script of [join(SHOP, 'server.mjs'), released]) {
-      const successor = site.start(script, script === released ? environment : {});
+    // A rollback is possible as long as one process of the previous release has the log open.
+    await using _ = await keepingFormat(site.environment.QUEUE_DIRECTORY);
+    for (const start of [() => site.start(join(SHOP, 'server.mjs')), startReleased]) {
+      const successor = start();
       url = await urlOf(successor);
-      await sharingAmong(url, 2);
+      await sharingAmong(url, 3);
       // The successor takes orders through the other version's owner, during the takeover, and as the owner.
       const load = new OrderLoad(url);
       await load.servedBy([successor]);
       await owner.stop();
-      await sharingAmong(url, 1, [owner.pid]);
+      await sharingAmong(url, 2, [owner.pid]);
       await load.servedBy([successor]);
       await load.stop();
       expect(load.failures).toEqual([]);
