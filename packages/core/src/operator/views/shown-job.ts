@@ -27,11 +27,12 @@ export function shownJob(stored: JobDetail, { job, payloadRedacted, resultRedact
   };
 }
 
-/** A job keeps its levels when an operator changes its priority. */
+/** Leaves out the options that the job does not have, and a priority that an operator has changed. */
 function optionLevelsOf(job: JobDetail): OptionLevels {
-  const levels = levelsOf(job);
-  const { priority: _priority, ...others } = levels;
-  return job.acts.some(({ act }) => act === 'reprioritise') ? others : levels;
+  const isReprioritised = job.acts.some(({ act }) => act === 'reprioritise');
+  const values: Record<string, unknown> = { ...withoutMeta(job), backoff: true };
+  const has = (option: string) => values[option] !== undefined && !(option === 'priority' && isReprioritised);
+  return Object.fromEntries(Object.entries(levelsOf(job)).filter(([option]) => has(option)));
 }
 
 function scheduleOf({ meta, acts, queue }: JobDetail): Pick<ShownJob, 'schedule'> {
