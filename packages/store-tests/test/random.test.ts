@@ -2,7 +2,7 @@ import { perStore, storeView } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import { LogStoreHarness } from '../../core/test/conformance/log-store-harness.js';
-import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures, runStreams } from '../src/random/run.js';
+import { RANDOM_RUN_TIMEOUT_MS, randomSeeds, runAllFeatures, runStreams, statusChanges } from '../src/random/run.js';
 import type { Storage, StorageEnvironment } from '../src/random/storage.js';
 import { deferredStore } from '../src/random/store-calls.js';
 
@@ -23,6 +23,14 @@ describe.each([
   const runs = process.env.HOLDFAST_TEST_FULL ? 16 : 4;
   it.each(randomSeeds(runs))('HOLDFAST_SEED=%i', (seed) => runStreams(createStorage, seed));
 });
+
+// Only an even seed determines the order of all calls.
+it.each(randomSeeds(process.env.HOLDFAST_TEST_FULL ? 8 : 2).filter((seed) => seed % 2 === 0))(
+  "log lines and stacks that resemble Holdfast's facts change nothing (HOLDFAST_SEED=%i)",
+  { timeout: RANDOM_RUN_TIMEOUT_MS },
+  async (seed) =>
+    expect(await statusChanges(memoryStorage, seed, true)).toEqual(await statusChanges(memoryStorage, seed, false)),
+);
 
 it('gives each simulated process its own state, also if its connection is a view of a store', async () => {
   const connection = storeView(memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) }), {});

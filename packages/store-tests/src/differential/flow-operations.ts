@@ -15,7 +15,7 @@ export interface FlowCommit {
 }
 
 const DECISIONS = ['resume', 'resume', 'resume', 'fail', 'fail', 'suspend', 'cancel'] as const;
-const ERROR = { class: 'DependencyDead', message: 'job 7 is dead\nof this' };
+const ERROR = { class: 'DependencyDead', message: 'job 7 is dead\nof this', origin: 'flow', code: 'EPIPE' } as const;
 
 export function flowCommit(random: SeededRandom, newJob: (random: SeededRandom) => NewJob): FlowCommit {
   const addsJobs = random.chance(0.4);

@@ -7,12 +7,16 @@ import {
   type JobError,
   type JobFilter,
   type JobMark,
+  type JobMeta,
   type JobState,
   type LeaseRef,
   type NewJob,
   type NoteItem,
   type PauseOptions,
+  type RunMeta,
 } from '@holdfast/contract';
+import { UNRECORDED_LEVELS } from '@holdfast/contract/internal';
+import { BUILT_IN_LEVELS } from '@holdfast/contract/rules';
 import { type SeededRandom, VirtualClock } from '@holdfast/testing';
 import { type FlowCommit, flowCommit } from './flow-operations.js';
 import { type LimitCall, LimitCalls, randomHold, withLimitOptions } from './limit-operations.js';
@@ -86,10 +90,21 @@ export interface OperationMix {
 type Weighted = readonly [weight: number, generate: (random: SeededRandom) => Operation];
 
 const PLAIN_ACTIONS = ['cancel', 'remove', 'runNow', 'redrive', 'redrive'] as const;
+const LATER_KEY: object = { later: ['\0"é', { count: 1.5 }] };
 const ERRORS: readonly JobError[] = [
   { class: 'TypeError', message: 'no such thing\nat all' },
   { class: 'TypeError', message: 'box 7 is full', stack: 'TypeError\n    at send (/app/src/mail.js:3:1)' },
+  { class: 'TypeError', message: 'no such thing', origin: 'handler', code: 'EPIPE', steps: ['a', 'ü'] },
+  { class: 'TypeError', message: 'no such thing', status: 503, endedBy: 'retryForMs', deadlineMs: 7, ...LATER_KEY },
+  // Release 0.5.0 kept an error's details in such lines.
+  { class: 'LeaseExpired', message: 'thrown', stack: 'Error\nin the step "a"\nerror codes: status 500' },
 ];
+const METAS: readonly JobMeta[] = [
+  { schedule: { key: 'nightly', tickAtMs: 1000 }, scheduleId: 'one' },
+  { retryForMs: null, levels: { retryForMs: 'queue' }, ...LATER_KEY },
+  { expiresInMs: 3500 },
+];
+const RUN_METAS: readonly RunMeta[] = [{ progressAttempt: 1, ...LATER_KEY }, { lastChanceAttempt: 2 }, {}];
 const RELATION_FILTERS = [{ flow: 'flow-0' }, { schedule: 'nightly' }, { worker: 'worker' }, { worker: 'waiting' }];
 const DURATION_FILTERS = [{ durationMinMs: 500 }, { durationMaxMs: 1500 }];
 const HEADERS = { trace: 'a' };
@@ -251,6 +266,8 @@ function newJob(random: SeededRandom): NewJob {
     backoff: backoff(random),
     ...(random.chance(0.25) ? { expiresInMs: 3500 } : {}),
     ...(random.chance(0.3) ? random.pick([{ headers: HEADERS, timeoutMs: 5 }, { timeoutMs: 70 }]) : {}),
+    ...(random.chance(0.4) ? { levels: random.pick([UNRECORDED_LEVELS, BUILT_IN_LEVELS, random.below(256)]) } : {}),
+    ...(random.chance(0.3) ? { meta: random.pick(METAS) } : {}),
     ...(random.chance(0.4)
       ? { dedupe: random.chance(0.7) ? dedupe : { key: dedupe.key, ...random.pick(LASTING) } }
       : {}),
@@ -306,6 +323,7 @@ function note(random: SeededRandom): Note {
     ...(random.chance(0.5) ? { progress: random.pick(['0.5', '"half"', '7']) } : {}),
     ...(random.chance(0.8) ? { lines } : {}),
     ...(random.chance(0.3) ? { droppedLines: random.pick([1, 1000]) } : {}),
+    ...(random.chance(0.7) ? { runMeta: random.pick(RUN_METAS) } : {}),
   };
 }
 

@@ -10,6 +10,7 @@ import { crashes } from './features/crashes.js';
 import { deaths } from './features/deaths.js';
 import { deployments } from './features/deployments.js';
 import { errorGroups } from './features/error-groups.js';
+import { facts } from './features/facts.js';
 import { faults } from './features/faults.js';
 import { finalFailures } from './features/final-failures.js';
 import { flows } from './features/flows.js';
@@ -60,6 +61,7 @@ const FEATURES = [
   lanes,
   crashes,
   retryLimits,
+  facts,
   alerts,
 ];
 /** Without the other features, many more faults meet a job that streams. */
@@ -95,23 +97,34 @@ export function randomSeeds(runs: number): number[] {
  * checks that all jobs end and that retention empties the store.
  * @throws Error with the seed and the history of the jobs concerned
  */
-export function runAllFeatures(createStorage: CreateStorage, seed: number): Promise<void> {
-  return runFeatures(FEATURES, createStorage, seed);
+export async function runAllFeatures(createStorage: CreateStorage, seed: number): Promise<void> {
+  await runFeatures(FEATURES, createStorage, seed);
 }
 
 /** Like `runAllFeatures`, but every job streams. */
-export function runStreams(createStorage: CreateStorage, seed: number): Promise<void> {
-  return runFeatures(STREAM_FEATURES, createStorage, seed);
+export async function runStreams(createStorage: CreateStorage, seed: number): Promise<void> {
+  await runFeatures(STREAM_FEATURES, createStorage, seed);
+}
+
+/** Runs all features with look-alike or ordinary lines in logs and stacks, and returns each change of a status. */
+export async function statusChanges(
+  createStorage: CreateStorage,
+  seed: number,
+  usesLookAlikes: boolean,
+): Promise<string[]> {
+  const lines = await runFeatures(FEATURES, createStorage, seed, usesLookAlikes);
+  return lines.filter((line) => line.includes(' -> '));
 }
 
 async function runFeatures(
   features: readonly ((cluster: Cluster) => Feature)[],
   createStorage: CreateStorage,
   seed: number,
-): Promise<void> {
+  usesLookAlikes = true,
+): Promise<string[]> {
   const random = new SeededRandom(seed);
   const clock = new VirtualClock();
-  const scenario = new Scenario(random);
+  const scenario = new Scenario(random, usesLookAlikes);
   const storage = await createStorage({ clock, retention: scenario.retention, seed });
   const cluster = new Cluster({ storage, clock, random, scenario, overlapsCalls: seed % 2 === 1 });
   cluster.features.push(...features.map((create) => create(cluster)));
@@ -121,6 +134,7 @@ async function runFeatures(
     await mixOperations(cluster);
     await drain(cluster);
     await outlastRetention(cluster);
+    return cluster.history;
   } catch (cause) {
     throw new Error(report(cause instanceof Error ? cause.message : String(cause), cluster.history, seed), { cause });
   } finally {

@@ -29,7 +29,7 @@ export class Scenario {
     WorkerOptions,
     'steps' | 'codec' | 'timeoutMs' | 'retryOnError' | 'maxCrashes' | 'discardAbortedResults' | 'concurrencyByName'
   >;
-  /** The settings of `forRoot`, under which the jobs without a limit on attempts count as having the default. */
+  /** The settings of `forRoot`. They reach only the workers, whose limits apply to jobs without `maxAttempts`. */
   readonly root:
     | { readonly defaults: { readonly maxAttempts: null }; readonly maxAttemptsWhenLate: number }
     | undefined;
@@ -38,9 +38,10 @@ export class Scenario {
   readonly #random: SeededRandom;
   readonly #queues: readonly string[];
   readonly #groups: readonly string[];
+  readonly #usesLookAlikes: boolean;
   #labels = 0;
 
-  constructor(random: SeededRandom) {
+  constructor(random: SeededRandom, usesLookAlikes: boolean) {
     const counts = random.pick([[0, 1, 3], [1000]]);
     const bounds = () => ({ count: random.pick(counts), ageMs: random.pick([HOUR_MS, DAY_MS, 20 * DAY_MS]) });
     this.retention = {
@@ -63,6 +64,7 @@ export class Scenario {
     };
     this.root = random.pick([undefined, { defaults: { maxAttempts: null }, maxAttemptsWhenLate: 1 + random.below(2) }]);
     this.#random = random;
+    this.#usesLookAlikes = usesLookAlikes;
     this.#queues = random.pick([QUEUES, QUEUES, ORDERED_QUEUES, ['continue', 'sync'], ['sync', 'export']]);
     this.#groups = ['a', 'b', 'c', 'd'].slice(random.below(4));
   }
@@ -70,6 +72,12 @@ export class Scenario {
   /** Returns a new name, by which a failure report finds the relevant part of the history. */
   label(kind: string): string {
     return `${kind}-${++this.#labels}`;
+  }
+
+  /** Returns one of the texts, which resemble Holdfast's own. A control run draws it too, but gets an ordinary one. */
+  lookAlike(texts: readonly string[]): string {
+    const text = this.#random.pick(texts);
+    return this.#usesLookAlikes ? text : 'An ordinary line.';
   }
 
   queue(): string {

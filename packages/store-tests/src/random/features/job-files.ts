@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { JobDetail } from '@holdfast/contract';
-import { DEFAULT_BACKOFF } from '@holdfast/contract/internal';
+import { DEFAULT_BACKOFF, levelsOf } from '@holdfast/contract/internal';
 import { Queue } from '@holdfast/core';
 import { exportJobs, importJobs, matchingJobs } from '@holdfast/core/internal/operator';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
@@ -30,10 +30,11 @@ export function jobFiles(cluster: Cluster): Feature {
       const isUnique = cluster.model.jobs.every((other) => other === job || other.label !== job.label);
       const original = isRunnable && isUnique && (await cluster.store.job(job.id));
       if (original) {
-        const { backoff = DEFAULT_BACKOFF } = runnable.get(job.stored.payload)!;
+        const copy = runnable.get(job.stored.payload)!;
+        const { backoff = DEFAULT_BACKOFF } = copy;
         assert.deepEqual(backoff, original.backoff ?? DEFAULT_BACKOFF, `${describe(job)} lost its backoff.`);
-        const retryForMs = runnable.get(job.stored.payload)!.meta?.retryForMs;
-        assert.equal(retryForMs, original.meta?.retryForMs, `${describe(job)} lost its retryForMs.`);
+        const [found, expected] = [copy, original].map(keptFacts);
+        assert.deepEqual(found, expected, `${describe(job)} was imported with the facts ${JSON.stringify(found)}.`);
       }
       if (job.status === 'suspended' || job.status === 'failed') {
         assert(!isRunnable, `After an import, ${describe(job)} would run without its dependencies.`);
@@ -47,4 +48,10 @@ export function jobFiles(cluster: Cluster): Feature {
   }
 
   return { operations: [{ weight: 1, run: exportAndImport }] };
+}
+
+/** An import counts the expiry from its own time. */
+function keptFacts(job: JobDetail): unknown[] {
+  const { expiresInMs: _, ...meta } = job.meta ?? {};
+  return [levelsOf(job), meta, job.headers];
 }

@@ -6,6 +6,7 @@ import type { Feature } from '../feature.js';
 import { debounceKeyOf, describe, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
 import { BY, JOB_NAMES, QUEUES } from '../scenario.js';
+import { lookAlikeStack } from './facts.js';
 
 const DEBOUNCES = [{ onConflict: 'debounce' }, { onConflict: 'debounce', delayMsMax: 200 }] as const;
 
@@ -17,6 +18,7 @@ export function jobs(cluster: Cluster): Feature {
   function work(process: Process): void {
     const { handlers } = process;
     const errors = [new Error('Failed.'), new UnrecoverableError('Failed for good.')];
+    for (const error of errors) error.stack = lookAlikeStack(scenario);
     for (let count = random.below(5); count > 0 && handlers.length > 0; count--) {
       const [end] = handlers.splice(random.below(handlers.length), 1);
       end!(
@@ -66,6 +68,7 @@ function enqueue({ random, scenario }: Cluster, process: Process): void {
   const options = {
     ...scenario.jobOptions(),
     ...(random.chance(0.3) && { delayMs: random.below(1000) }),
+    ...(random.chance(0.2) && { headers: { tenant: 'a' } }),
     ...(random.chance(0.5) && { dedupe: { key: random.pick(['k', 'l']), ...random.pick(DEBOUNCES) } }),
   };
   process.spawn(() => process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options));

@@ -7,7 +7,7 @@ import type { Process } from '../process.js';
 import { QUEUES } from '../scenario.js';
 import type { Call } from '../store-calls.js';
 
-const ERROR = { class: 'Returned', message: 'A client returned the job.' };
+const ERROR = { class: 'Returned', message: 'A client returned the job.', origin: 'client' } as const;
 const CLAIM = { queues: QUEUES, limit: 2, leaseMs: 2000, worker: 'sqs@client' };
 
 /** The clients of gateways compete with the workers. They settle jobs late, through another process, or never. */

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import type { FailItem, LeasedJob, LeaseToken, RetryLimit } from '@holdfast/contract';
-import { DEFAULT_MAX_ATTEMPTS } from '@holdfast/contract/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
-import { describe, type ModelJob, maxAttemptsOf } from '../model.js';
+import { describe, type ModelJob } from '../model.js';
 import { LEASE_MS, type Scenario } from '../scenario.js';
 
 /** A worker that waits this long for the store applies no limit. */
@@ -61,7 +60,11 @@ export function retryLimits(cluster: Cluster): Feature {
     onHandlerCall(jobs) {
       for (const { id, attempt, headers = {} } of jobs) {
         const job = model.job(id);
-        assert.deepEqual(Object.keys(headers), [], `The handler of ${describe(job)} sees Holdfast's headers.`);
+        assert.deepEqual(
+          { ...headers },
+          job.stored.headers ?? {},
+          `The handler of ${describe(job)} sees other headers.`,
+        );
         const claim = job.lease && claims.get(job.lease.token);
         if (claim?.attempt !== attempt || processTimeMs() - claim.processTimeMs >= READ_MS || job.usesSteps) continue;
         const isStale = claim.atMs > job.expiresAtMs && (rows.get(job)?.startedAtMs ?? claim.atMs) <= job.expiresAtMs;
@@ -91,9 +94,8 @@ function isLate(job: ModelJob, failures: number, scenario: Scenario): boolean {
   return hasDeadline && failures >= maxAttemptsWhenLate;
 }
 
-/** They apply only to a job that has the application's default attempts. */
-function rootLimits(job: ModelJob, { root }: Scenario): typeof DEFAULT_LIMITS {
-  if (root === undefined) return maxAttemptsOf(job) === DEFAULT_MAX_ATTEMPTS ? DEFAULT_LIMITS : NO_LIMITS;
-  const { defaults, maxAttemptsWhenLate } = root;
-  return maxAttemptsOf(job) === defaults.maxAttempts ? { ...NO_LIMITS, maxAttemptsWhenLate } : NO_LIMITS;
+/** They apply only to a job whose call has not set `maxAttempts`, whatever its value. */
+function rootLimits({ stored }: ModelJob, { root }: Scenario): typeof DEFAULT_LIMITS {
+  if (stored.maxAttempts !== undefined) return NO_LIMITS;
+  return root === undefined ? DEFAULT_LIMITS : { ...NO_LIMITS, maxAttemptsWhenLate: root.maxAttemptsWhenLate };
 }
