@@ -7,7 +7,7 @@ import { COMMIT_QUEUE, NAMESPACES } from './checks/entry-ledger.js';
 import type { SimProcess } from './sim-process.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 30, maxMs: 30, jitter: 'none' } as const;
-const SHAPE = { queue: COMMIT_QUEUE, name: 'tick', priority: 0, maxAttempts: null, backoff: BACKOFF };
+const SHAPE = { queue: COMMIT_QUEUE, name: 'tick', priority: 0, maxAttempts: null, backoff: BACKOFF, levels: 0 };
 /** The later keys are written rarely, so compaction has to move them. The first one has conflicts. */
 const KEYS = ['a', 'a', 'a', 'a', 'b', 'b', 'c', 'd', 'e'];
 

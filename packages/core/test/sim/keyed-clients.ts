@@ -10,6 +10,7 @@ import type { SimProcess } from './sim-process.js';
 const BACKOFF = { kind: 'fixed', baseMs: 30, maxMs: 30, jitter: 'none' } as const;
 const SHAPE = { queue: KEYED_QUEUE, name: 'sync', maxAttempts: null, backoff: BACKOFF };
 const ERROR = { class: 'Error', message: 'not now' };
+const NOTE = { progress: undefined, lines: [], droppedLines: 0, runMeta: { recoveredAttempt: 1 } };
 const WINDOW_MS = 365 * 24 * 3_600_000;
 const ACTIONS: readonly JobAction[] = [
   { kind: 'cancel' },
@@ -64,7 +65,8 @@ export class KeyedClients {
     const { keys } = process.ledger;
     const specs = Array.from({ length: random.pick([1, 1, 3]) }, () => keys.requested(this.#dedupe(), this.#payload()));
     const jobs = specs.map(({ key, onConflict, forMs, payload }) => ({
-      shape: { ...SHAPE, priority: random.below(2) },
+      shape: { ...SHAPE, priority: random.below(2), levels: random.below(256) },
+      extras: random.chance(0.3) ? { meta: { sqsDeduplicationId: key } } : undefined,
       payload,
       delayMs: random.chance(0.2) ? random.below(1000) : 0,
       dedupe: { key, onConflict, forMs },
@@ -114,6 +116,12 @@ export class KeyedClients {
     const done = process.callback<readonly SettleResult[]>(([result]) => {
       if (result === 'ok') confirm();
     });
+    // The comparison with a replay shows whether a later replacement clears it in both.
+    if (how === 'release')
+      engine.note(
+        [{ ...lease, note: NOTE }],
+        process.callback(() => {}),
+      );
     if (how === 'ack') engine.ack([lease], done);
     else if (how === 'release') engine.release([{ ...lease, delayMs: 0 }], done);
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited

@@ -34,8 +34,9 @@ export function inspectStore(engine: LogEngine, world: SimWorld, loss: Loss): Re
       checks.that('conservation', found === count, () => `${name} counts ${count} ${state} jobs, but lists ${found}`);
     }
   }
-  const payloadOf = (id: number) => String(engine.job(`${engine.storeTag}-${id.toString(36)}`)?.payload);
-  return { view, loss, latestWallMs, payloadOf };
+  const detailOf = (id: number) => engine.job(`${engine.storeTag}-${id.toString(36)}`);
+  const payloadOf = (id: number) => String(detailOf(id)?.payload);
+  return { view, loss, latestWallMs, payloadOf, detailOf, wasEarlierFormat: world.settings.upgradeAtMs !== undefined };
 }
 
 /** Opens a store with a planned crash. Returns whether the crash happened before the open finished. */

@@ -1,5 +1,6 @@
-import type { ActionOutcome, QueuePause, SettleResult } from '@holdfast/contract';
+import type { ActionOutcome, JobMeta, QueuePause, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/internal';
+import { BUILT_IN_LEVELS, metaOfClone } from '@holdfast/contract/rules';
 import type { SeededRandom } from '@holdfast/testing';
 import type {
   Cancellable,
@@ -13,6 +14,7 @@ import type {
 } from '../../src/log-store/engine/engine-calls.js';
 import { inColumns } from '../../src/log-store/engine/enqueue/engine-jobs.js';
 import { delivered } from './checks/delivery-check.js';
+import { ERROR } from './checks/facts-check.js';
 import type { JobSpec, KnownJob } from './checks/known-job.js';
 import type { KnownRequest, Ledger } from './checks/ledger.js';
 import { BACKOFF_MS, checkAction, type SettleCall, settled } from './checks/settle-check.js';
@@ -30,7 +32,7 @@ const REPEATED_MS = 20 * 3_600_000;
 const FINGERPRINT = '5a'.repeat(16);
 const BY = { actor: 'olga' };
 const BACKOFF = { kind: 'fixed', baseMs: BACKOFF_MS, maxMs: BACKOFF_MS, jitter: 'none' } as const;
-const ERROR = { class: 'Error', message: 'no such address', stack: 'at send (mail.js:7)' };
+const METAS: readonly JobMeta[] = [{ retryForMs: 5000, expiresInMs: 7 }, { schedule: { key: 'é', tickAtMs: 1 } }];
 
 interface Handle {
   readonly id: number;
@@ -173,7 +175,7 @@ export class SimClients {
   /** Settles a job with an active, stale or invalid token. */
   settle(
     process: SimProcess,
-    kind = this.random.pick(['ack', 'ack', 'fail', 'release', 'extend', 'note'] as const),
+    kind = this.random.pick(['ack', 'ack', 'fail', 'release', 'extend', 'note', 'note'] as const),
   ): void {
     const { random } = this;
     if (this.#handles.length === 0) return;
@@ -190,16 +192,19 @@ export class SimClients {
     // `extend` and `note` do not end a lease.
     const ending = call.kind === 'extend' || call.kind === 'note' ? undefined : call.kind;
     if (job !== undefined && ending !== undefined) ledger.begin(job, ending);
-    const end = () => {
+    const runMeta = call.kind === 'note' ? call.note.runMeta : undefined;
+    const write = runMeta && job?.runMeta.begin(Object.keys(runMeta).length === 0 ? undefined : runMeta);
+    const end = (isApplied: boolean) => {
       if (job !== undefined && ending !== undefined) ledger.end(job, ending);
+      if (write !== undefined) job?.runMeta.end(write, isApplied ? process.writtenSeq : undefined);
     };
     const done = process.callback<readonly SettleResult[]>(
       ([result]) => {
-        end();
+        end(result === 'ok');
         settled(ledger, id, token, call, result!, process.moment);
       },
       ({ outcome }) => {
-        if (outcome === 'rejected') end();
+        if (outcome === 'rejected') end(false);
       },
     );
     const lease = { id, token };
@@ -224,7 +229,13 @@ export class SimClients {
   #note(): CheckedNote {
     const { random } = this;
     const lines = Array.from({ length: random.pick([0, 1, 3]) }, (_, line) => ({ atMs: line, text: `line ${line}` }));
-    return { progress: random.pick([undefined, '0.5', '{"step":2}']), lines, droppedLines: random.pick([0, 0, 2]) };
+    const note = {
+      progress: random.pick([undefined, '0.5', '{"step":2}']),
+      lines,
+      droppedLines: random.pick([0, 0, 2]),
+    };
+    if (random.chance(0.2)) return note;
+    return { ...note, runMeta: random.chance(0.15) ? {} : { progressAttempt: random.below(1000) } };
   }
 
   /** Applies a random operator action to a job, occasionally one that has been removed. */
@@ -244,16 +255,20 @@ export class SimClients {
     ]);
     const { kind } = act;
     ledger.begin(job, kind);
+    const clearing = kind === 'redrive' ? job.runMeta.begin(undefined) : undefined;
     const text = `${process.engine.storeTag}-${job.id.toString(36)}`;
     const done = process.callback<ActionOutcome>(
       (outcome) => {
         // The next open checks the outcome.
         if (process.isClosing) return;
+        if (clearing !== undefined) job.runMeta.end(clearing, outcome.done > 0 ? ledger.durableSeq : undefined);
         const found = process.readJob(job.id);
         checkAction(ledger, job, kind, outcome.done, found, process.moment);
       },
       ({ outcome }) => {
-        if (outcome === 'rejected') ledger.end(job, kind);
+        if (outcome !== 'rejected') return;
+        ledger.end(job, kind);
+        if (clearing !== undefined) job.runMeta.end(clearing, undefined);
       },
     );
     process.engine.act(act, { ids: [text] }, BY, done);
@@ -325,6 +340,7 @@ export class SimClients {
       priority: original.priority,
       queue: original.queue,
       payload: this.#payload(),
+      meta: metaOfClone(spec.meta),
       runAtMs: world.clock.now(),
       expiresAtMs: undefined,
       isDelayed: false,
@@ -352,6 +368,8 @@ export class SimClients {
       priority: random.pick([0, 0, 0, 1, 2]),
       maxAttempts: random.pick([null, 1, 3, 3]),
       payload: this.#payload(),
+      levels: random.pick([BUILT_IN_LEVELS, 0, random.below(256)]),
+      meta: random.chance(0.25) ? random.pick(METAS) : undefined,
       isDelayed,
       runAtMs: nowMs + (isDelayed ? 1 + random.below(3000) : 0),
       expiresAtMs: random.chance(0.15) ? nowMs + 1 + random.below(5000) : undefined,
@@ -381,10 +399,10 @@ function jobsOf(specs: readonly JobSpec[], nowMs: number): EngineJob[] {
 }
 
 function jobOf(
-  { queue, name, priority, maxAttempts, payload, runAtMs, expiresAtMs, isDelayed }: JobSpec,
+  { queue, name, priority, maxAttempts, payload, levels, meta, runAtMs, expiresAtMs, isDelayed }: JobSpec,
   nowMs: number,
 ): EngineJob {
-  const shape: JobShape = { queue, name, priority, maxAttempts, backoff: BACKOFF };
+  const shape: JobShape = { queue, name, priority, maxAttempts, backoff: BACKOFF, levels };
   const expiresInMs = expiresAtMs === undefined ? undefined : expiresAtMs - nowMs;
-  return { shape, payload, delayMs: isDelayed ? runAtMs - nowMs : 0, expiresInMs };
+  return { shape, payload, delayMs: isDelayed ? runAtMs - nowMs : 0, expiresInMs, extras: meta && { meta } };
 }

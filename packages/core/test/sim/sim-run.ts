@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { SeededRandom } from '@holdfast/testing';
+import { SeededRandom, VirtualClock } from '@holdfast/testing';
 import { RESERVE_NAME } from '../../src/log-store/log/disk/disk-reserve.js';
 import { noteImplicitTransitions } from './checks/implicit-transitions.js';
 import { type Checks, InvariantViolation } from './checks/invariants.js';
@@ -320,6 +320,7 @@ function settingsOf(random: SeededRandom): WorldSettings {
     hasEntries: random.chance(0.5),
     reserveBytes: random.pick([0, 0, 8, 32]) * 1024,
     largeBytes: undefined,
+    ...(random.chance(0.25) && { upgradeAtMs: new VirtualClock().now() + random.below(20_000) }),
   };
   if (!random.chance(0.12)) return small;
   return { ...small, segmentBytes: random.pick([64, 512]) * 1024, largeBytes: random.pick(THRESHOLDS_KIB) * 1024 + 1 };

@@ -23,6 +23,8 @@ export interface WorldSettings {
   readonly hasEntries: boolean;
   /** The approximate size of occasional large payloads; `undefined` if all are small. */
   readonly largeBytes: number | undefined;
+  /** The wall time until which a process of the previous release is connected, so that the log keeps its format. */
+  readonly upgradeAtMs?: number;
 }
 
 /** A simulated machine with a disk, a clock and a random source, on which processes start and end. */
@@ -71,7 +73,7 @@ export class SimWorld {
 
   /** @throws any error from opening the store */
   open(files: SimFileSystem, onResult: Pick<EngineOptions, 'onFatal' | 'onLeasesDue'>): LogEngine {
-    const { segmentBytes, reserveBytes, compactionStepJobs, completedKept } = this.settings;
+    const { segmentBytes, reserveBytes, compactionStepJobs, completedKept, upgradeAtMs = 0 } = this.settings;
     return LogEngine.open({
       log: { directory: DIRECTORY, segmentBytes, reserveBytes },
       fileSystem: files,
@@ -79,6 +81,7 @@ export class SimWorld {
       random: this.random,
       retention: retainLast(completedKept),
       compactionStepJobs,
+      hasPreviousProcesses: () => this.latestWallMs < upgradeAtMs,
       ...onResult,
     });
   }

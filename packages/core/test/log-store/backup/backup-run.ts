@@ -1,4 +1,6 @@
 import { hash } from 'node:crypto';
+import type { LeasedJob } from '@holdfast/contract';
+import { BUILT_IN_LEVELS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { SimDisk } from '../../sim/sim-disk.js';
 import { DIRECTORY, HOUR_MS, jobsOn, MINUTE_MS, SimulatedBackup, type SimulatedProcess } from './simulated-backup.js';
@@ -89,14 +91,25 @@ export class BackupRun {
     const { clock, random } = this.backup;
     const { store } = this.#process;
     const done = await store.claim({ queues: ['mail'], limit: random.between(1, 6), leaseMs: 1000, worker: 'one' });
-    if (done.length > 0) await store.ack(done);
+    const noted = random.chance(0.2) ? done.slice(0, 1) : [];
+    const runMeta = { progressAttempt: random.between(1, 9) };
+    for (const job of noted) {
+      await store.note([{ ...job, runMeta }]);
+      await store.release([job]);
+    }
+    if (done.length > noted.length) await store.ack(done.slice(noted.length));
     const added = Array.from({ length: random.between(1, 4) }, () => {
       const queue = random.chance(0.05) ? 'kept' : 'mail';
       const repeats = random.between(1, queue === 'mail' && random.chance(0.4) ? 1500 : 20);
-      return { queue, name: 'send', payload: String(random.fraction()).repeat(repeats) };
+      const facts = random.chance(0.3) && {
+        levels: random.below(256),
+        meta: { retryForMs: random.between(2000, 9000) },
+      };
+      return { queue, name: 'send', payload: String(random.fraction()).repeat(repeats), ...facts };
     });
     const jobs = new Set(this.#jobsAt(clock.now()));
     for (const job of done) expect(jobs.delete(describeJob(job)), `job ${job.id} is waiting`).toBe(true);
+    for (const job of noted) jobs.add(describeJob({ ...job, runMeta }));
     for (const [index, { id }] of (await store.enqueue(added)).entries()) {
       expect(this.#ids.has(id), `id ${id} was used before`).toBe(false);
       this.#ids.add(id);
@@ -232,6 +245,7 @@ function timeOf(objectName: string): number {
   return Number.parseInt(objectName.split('/')[1]!, 10);
 }
 
-function describeJob({ id, queue, payload }: { id: string; queue: string; payload: string | Uint8Array }): string {
-  return `${id} ${queue} ${hash('sha256', payload).slice(0, 8)}`;
+function describeJob(job: Pick<LeasedJob, 'id' | 'queue' | 'payload' | 'levels' | 'meta' | 'runMeta'>): string {
+  const { id, queue, payload, levels = BUILT_IN_LEVELS, meta, runMeta } = job;
+  return `${id} ${queue} ${hash('sha256', payload).slice(0, 8)} ${JSON.stringify([levels, meta, runMeta])}`;
 }

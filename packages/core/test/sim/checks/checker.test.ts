@@ -4,6 +4,7 @@ import type { ClaimedJob } from '../../../src/log-store/engine/engine-calls.js';
 import type { Loss } from '../sim-world.js';
 import type { ViewedJob } from '../store-view.js';
 import { delivered } from './delivery-check.js';
+import { ERROR } from './facts-check.js';
 import { Checks, type Invariant, InvariantViolation } from './invariants.js';
 import type { JobSpec } from './known-job.js';
 import { Ledger } from './ledger.js';
@@ -17,6 +18,8 @@ const SPEC: JobSpec = {
   priority: 0,
   maxAttempts: 2,
   payload: '"1"',
+  levels: 0,
+  meta: undefined,
   runAtMs: WALL_MS,
   expiresAtMs: undefined,
   isDelayed: false,
@@ -26,6 +29,8 @@ const BACKOFF = { kind: 'fixed', baseMs: 700, maxMs: 700, jitter: 'none' } as co
 /** Builds a history step by step. The first step that violates an invariant throws. */
 class History {
   readonly ledger = new Ledger(new Checks());
+  /** What an open finds besides the rows. */
+  readonly details = new Map<number, Partial<JobDetail>>();
   seq = 1;
   monotonicMs = 0;
   wallMs = WALL_MS;
@@ -43,7 +48,7 @@ class History {
 
   deliver(id: number, token: number, attempt: number, job: Partial<ClaimedJob> = {}): this {
     const { queue, name, priority, maxAttempts } = SPEC;
-    const shape = { queue, name, priority, maxAttempts, backoff: BACKOFF };
+    const shape = { queue, name, priority, maxAttempts, backoff: BACKOFF, levels: SPEC.levels };
     const claimed = { id, token, attempt, shape, payload: `"${id}"`, enqueuedAtMs: WALL_MS, extras: undefined, ...job };
     this.seq++;
     delivered(this.ledger, claimed, 1000, this.at);
@@ -60,6 +65,17 @@ class History {
             { kind: 'fail' as const, then: 'dead' as const };
     this.seq++;
     settled(this.ledger, id, token, call, result, this.at);
+    return this;
+  }
+
+  note(id: number, progressAttempt: number): this {
+    const { runMeta } = this.ledger.jobs.get(id)!;
+    runMeta.end(runMeta.begin({ progressAttempt }), ++this.seq);
+    return this;
+  }
+
+  showing(id: number, detail: Partial<JobDetail>): this {
+    this.details.set(id, detail);
     return this;
   }
 
@@ -88,7 +104,8 @@ class History {
       isTorn: false,
       text: '',
     };
-    return { view, loss, latestWallMs: this.wallMs, payloadOf: (id) => `"${id}"` };
+    const detailOf = (id: number) => this.details.get(id) as JobDetail | undefined;
+    return { view, loss, latestWallMs: this.wallMs, payloadOf: (id) => `"${id}"`, detailOf, wasEarlierFormat: false };
   }
 
   reopen(
@@ -171,6 +188,38 @@ const WRONG: readonly (readonly [Invariant, string, (history: History) => unknow
         .deliver(1, 1, 1)
         .settle(1, 1, 'ack')
         .reopen([{ id: 1, attempts: 1 }]),
+  ],
+  [
+    'no phantom',
+    'a job is delivered without its meta',
+    (history) => history.enqueue(1, { meta: { retryForMs: 2000 } }).deliver(1, 1, 1),
+  ],
+  [
+    'facts persist',
+    'a job is delivered without its runMeta',
+    (history) => history.enqueue(1).deliver(1, 1, 1).note(1, 7).settle(1, 1, 'release').deliver(1, 2, 1),
+  ],
+  [
+    'facts persist',
+    'a kill restores an older runMeta',
+    (history) =>
+      history
+        .enqueue(1)
+        .deliver(1, 1, 1)
+        .note(1, 7)
+        .note(1, 8)
+        .showing(1, { runMeta: { progressAttempt: 7 } })
+        .reopen([{ id: 1, attempts: 1 }]),
+  ],
+  [
+    'facts persist',
+    'the error of a dead job has lost its details',
+    (history) => {
+      const error = { class: ERROR.class, message: ERROR.message };
+      const attemptLog = [{ attempt: 1, worker: 'one', startedAtMs: WALL_MS, outcome: 'failed', error }] as const;
+      history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'dead').showing(1, { state: 'dead', attemptLog });
+      history.reopen([{ id: 1, state: 'dead', attempts: 1 }]);
+    },
   ],
   ['fencing', 'a job has two leases', (history) => history.enqueue(1).deliver(1, 1, 1).deliver(1, 2, 2)],
   [

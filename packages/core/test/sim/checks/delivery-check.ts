@@ -26,6 +26,7 @@ export function delivered(ledger: Ledger, claimed: ClaimedJob, leaseMs: number, 
   checks.that('no phantom', job !== undefined, () => `job ${id} (${String(claimed.payload)}) was never enqueued`);
   if (job === undefined) return;
   checkContents(ledger, job, claimed);
+  job.runMeta.check(checks, id, claimed.runMeta, at.seq);
   if (job.uncertainUpToSeq < at.seq) {
     checkState(ledger, job, claimed, at);
     checkOrder(ledger, job, at);
@@ -41,7 +42,7 @@ export function delivered(ledger: Ledger, claimed: ClaimedJob, leaseMs: number, 
 function checkContents(
   { checks }: Ledger,
   { id, spec, priority, queue, openCalls }: KnownJob,
-  { payload, shape }: ClaimedJob,
+  { payload, shape, extras }: ClaimedJob,
 ): void {
   const found = [payload, shape.queue, shape.name, shape.maxAttempts];
   const wanted = [spec.payload, openCalls.includes('transfer') ? shape.queue : queue, spec.name, spec.maxAttempts];
@@ -50,6 +51,11 @@ function checkContents(
     String(found) === String(wanted),
     () => `job ${id} is ${String(found)}, not ${String(wanted)}`,
   );
+  const [facts, given] = [
+    JSON.stringify([shape.levels, extras?.meta, extras?.headers]),
+    JSON.stringify([spec.levels, spec.meta, null]),
+  ];
+  checks.that('no phantom', facts === given, () => `job ${id} has the facts ${facts}, not ${given}`);
   const isKnown = !openCalls.includes('reprioritise');
   checks.that(
     'no phantom',

@@ -24,6 +24,7 @@ export const INVARIANTS = [
   'poison',
   'liveness',
   'actions persist',
+  'facts persist',
   'atomic commit',
   'entry versions',
 ] as const;

@@ -1,4 +1,6 @@
+import type { JobMeta } from '@holdfast/contract';
 import type { CoarseState } from '../store-view.js';
+import { RunMetaWrites } from './facts-check.js';
 
 /** The error class of an attempt whose payload could not be read during a claim. */
 export const UNREADABLE = 'PayloadUnreadable';
@@ -10,6 +12,8 @@ export interface JobSpec {
   readonly priority: number;
   readonly maxAttempts: number | null;
   readonly payload: string;
+  readonly levels: number;
+  readonly meta: JobMeta | undefined;
   /** Wall clock, epoch milliseconds. */
   readonly runAtMs: number;
   readonly expiresAtMs: number | undefined;
@@ -59,6 +63,7 @@ export class KnownJob {
   wasOffered = false;
   /** Actions were in flight up to this commit, and it is unknown which commits contain them. */
   uncertainUpToSeq = 0;
+  runMeta = new RunMetaWrites();
 
   constructor(id: number, spec: JobSpec, seq: number) {
     this.id = id;
@@ -97,6 +102,7 @@ export class KnownJob {
 
   copy(): KnownJob {
     const copy = new KnownJob(this.id, this.spec, 0);
-    return Object.assign(copy, this, { versions: [...this.versions], openCalls: [...this.openCalls] });
+    const changing = { versions: [...this.versions], openCalls: [...this.openCalls], runMeta: this.runMeta.copy() };
+    return Object.assign(copy, this, changing);
   }
 }

@@ -145,6 +145,7 @@ export class Ledger {
       const kept = job.versions.filter((version, index) => index === 0 || version.seq <= lastSeq);
       if (kept.length < job.versions.length) job.repeat = 'rolled back';
       job.versions = kept;
+      job.runMeta.rollBackAfter(lastSeq);
       // The lost commits' sequence numbers will be reused, so this bound is meaningless.
       if (job.uncertainUpToSeq > lastSeq) job.uncertainUpToSeq = Number.POSITIVE_INFINITY;
     }

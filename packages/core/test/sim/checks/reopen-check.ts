@@ -1,6 +1,8 @@
+import type { JobDetail } from '@holdfast/contract';
 import type { Loss } from '../sim-world.js';
 import type { StoreView, ViewedJob } from '../store-view.js';
 import { COMMIT_QUEUE } from './entry-ledger.js';
+import { checkLastError, RunMetaWrites } from './facts-check.js';
 import { type FoundKeyed, KEYED_QUEUE } from './key-ledger.js';
 import type { JobSpec, JobVersion, KnownJob, OpenCall } from './known-job.js';
 import { UNREADABLE } from './known-job.js';
@@ -14,6 +16,9 @@ export interface Reopened {
   readonly latestWallMs: number;
   /** Reads the payload of a job that is not in the ledger. */
   payloadOf(id: number): string;
+  detailOf(id: number): JobDetail | undefined;
+  /** Whether the log began in the format of the previous release. */
+  readonly wasEarlierFormat: boolean;
 }
 
 /** Checks that an open found everything that was guaranteed, and nothing else. Does not update the ledger. */
@@ -32,6 +37,7 @@ export function checkReopened(ledger: Ledger, found: Reopened): Map<number, Open
       () => `job ${job.id} was rolled back to commit ${foundSeq} without a power failure`,
     );
     checkJob(ledger, job, found);
+    checkFacts(ledger, job, found);
   }
   for (const queue of new Set([...ledger.paused.keys(), ...view.pauses.keys()])) checkPause(ledger, queue, found);
   ledger.keys.checkReopened(liveKeyed(found));
@@ -104,6 +110,15 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   checks.that('dead only at max', version.state !== 'dead' || row.state === 'dead' || isMoved, describeFailure);
   checkDeath(ledger, job, version, row, describeFailure);
   checkAttempts(ledger, job, version, row, describeFailure);
+}
+
+/** A job's levels and meta are checked when it is delivered. */
+function checkFacts({ checks, durableSeq }: Ledger, { id, runMeta }: KnownJob, found: Reopened): void {
+  const row = found.view.jobs.get(id);
+  const detail = row !== undefined && (runMeta.wasNoted || row.state === 'dead') ? found.detailOf(id) : undefined;
+  if (detail === undefined) return;
+  runMeta.check(checks, id, detail.runMeta, Math.max(found.view.foundSeq, durableSeq));
+  if (detail.state === 'dead') checkLastError(checks, detail, found.wasEarlierFormat);
 }
 
 /** If only a part of a turn has survived, any version from that turn may be in it. */
@@ -209,7 +224,10 @@ export function adoptReopened(ledger: Ledger, found: Reopened): void {
     ledger.openEnqueues.delete(open);
     job.confirmed = false;
   }
-  for (const job of ledger.jobs.values()) adoptJob(job, view.jobs.get(job.id), seq);
+  for (const job of ledger.jobs.values()) {
+    adoptJob(job, view.jobs.get(job.id), seq);
+    job.runMeta = new RunMetaWrites(job.runMeta.wasNoted ? found.detailOf(job.id)?.runMeta : undefined);
+  }
   ledger.keys.adoptReopened(liveKeyed(found));
   ledger.entries.adoptReopened(view.commits);
   ledger.closeOpenEnqueues();

@@ -59,6 +59,8 @@ export class Consumer {
     const acks = [];
     for (const job of jobs) {
       const dice = random.fraction();
+      // Only a job that is not acked shows its runMeta again.
+      if (dice >= 0.65 && random.chance(0.5)) await this.#store.note([job]);
       if (dice < 0.65) acks.push(job);
       else if (dice < 0.8) await this.#fail(job, random.chance(0.3));
       else if (dice < 0.88) await this.#store.release([job]);

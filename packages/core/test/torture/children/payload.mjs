@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { BUILT_IN_LEVELS } from '@holdfast/contract/rules';
 
 /** @typedef {import('@holdfast/testing').SeededRandom} SeededRandom */
 /** @typedef {string | Uint8Array} Payload */
@@ -18,15 +19,15 @@ export function makePayload(key, random) {
 }
 
 /**
- * Returns the key and hash that the journal records for a payload.
- * @param {Payload} payload
+ * Returns the key and hash that the journal records for a job. The hash also covers its levels, meta and headers.
+ * @param {Pick<import('@holdfast/contract').NewJob, 'payload' | 'levels' | 'meta' | 'headers'>} job
  */
-export function seenPayload(payload) {
-  const kind = typeof payload === 'string' ? 'text' : 'bytes';
+export function seenPayload({ payload, levels = BUILT_IN_LEVELS, meta, headers }) {
+  const head = JSON.stringify([typeof payload === 'string' ? 'text' : 'bytes', levels, meta, headers]);
   const bytes = Buffer.from(payload);
   const end = bytes.indexOf(10);
   return {
     key: bytes.toString('utf8', 0, end === -1 ? 40 : end),
-    hash: createHash('sha1').update(kind).update(bytes).digest('base64'),
+    hash: createHash('sha1').update(head).update(bytes).digest('base64'),
   };
 }

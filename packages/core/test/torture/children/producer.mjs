@@ -55,6 +55,8 @@ export class Producer {
       priority: random.pick([0, 0, 0, 1, 4_294_967_295]),
       maxAttempts: random.pick([1, 3, 5, 8, 12, null]),
       backoff: { kind: 'fixed', baseMs: 1 + random.below(40), maxMs: 1000, jitter: 'none' },
+      levels: random.below(256),
+      ...(random.chance(0.3) ? { meta: { retryForMs: 2000 + random.below(1000), sqsTypes: `π${this.#made}` } } : {}),
       ...(queue === 'later' ? { delayMs: 1 + random.below(300) } : {}),
     };
   }

@@ -1,3 +1,4 @@
+import { levelsToStore } from '@holdfast/contract/rules';
 import { openLogStore } from '@holdfast/core';
 import { monotonicMs } from './journal.mjs';
 import { seenPayload } from './payload.mjs';
@@ -10,7 +11,8 @@ import { seenPayload } from './payload.mjs';
 /** @typedef {{ readonly id: string, readonly token: string }} LeaseRef */
 
 const RESERVE_BYTES = 256 * 1024;
-const ERROR = { class: 'Tortured', message: 'Failed on purpose.' };
+/** @type {import('@holdfast/contract').JobError} */
+const ERROR = { class: 'Tortured', message: 'Failed on purpose.', origin: 'handler', code: 'ETORTURE' };
 
 /** Wraps a store, recording each call before it is made and after it returns. Failed calls resolve to `undefined`. */
 export class RecordedStore {
@@ -72,8 +74,9 @@ export class RecordedStore {
   /** @param {readonly NewJob[]} jobs */
   async enqueue(jobs) {
     const call = ++this.#call;
-    const requested = jobs.map(({ queue, priority = 0, maxAttempts = 20, delayMs = 0, payload }) => {
-      return { queue, priority, maxAttempts, delayMs, ...seenPayload(payload) };
+    const requested = jobs.map((job) => {
+      const { queue, priority = 0, maxAttempts = 20, delayMs = 0 } = job;
+      return { queue, priority, maxAttempts, delayMs, ...seenPayload({ ...job, levels: levelsToStore(job) }) };
     });
     this.#journal.note({ event: 'enqueue', call, wallMs: Date.now(), jobs: requested, atMs: monotonicMs() });
     return this.#recordOutcome(call, this.#store.enqueue(jobs), (enqueued) => {
@@ -87,8 +90,9 @@ export class RecordedStore {
     const { queues, leaseMs } = request;
     this.#journal.note({ event: 'claim', call, queues, leaseMs, atMs: monotonicMs() });
     return this.#recordOutcome(call, this.#store.claim({ ...request, worker: `worker ${process.pid}` }), (leased) => {
-      const jobs = leased.map(({ id, token, attempt, queue, priority, maxAttempts, payload }) => {
-        return { id, token, attempt, queue, priority, maxAttempts, ...seenPayload(payload) };
+      const jobs = leased.map((job) => {
+        const { id, token, attempt, queue, priority, maxAttempts } = job;
+        return { id, token, attempt, queue, priority, maxAttempts, ...seenPayload(job), ...job.runMeta };
       });
       this.#journal.note({ event: 'claimed', call, wallMs: Date.now(), jobs, atMs: monotonicMs() });
     });
@@ -126,6 +130,15 @@ export class RecordedStore {
   }
 
   /**
+   * Gives each job a runMeta that names the lease under which it was written.
+   * @param {readonly LeaseRef[]} items
+   */
+  note(items) {
+    const notes = items.map(({ id, token }) => ({ id, token, runMeta: /** @type {object} */ ({ notedBy: token }) }));
+    return this.#settle('note', items, {}, () => this.#store.note(notes));
+  }
+
+  /**
    * @param {import('../history/history-event.js').ActionKind} kind
    * @param {string} id
    */
@@ -143,7 +156,7 @@ export class RecordedStore {
   }
 
   /**
-   * @param {'ack' | 'fail' | 'release' | 'extend'} kind
+   * @param {import('../history/history-event.js').SettleKind} kind
    * @param {readonly LeaseRef[]} items
    * @param {{ dead?: boolean, leaseMs?: number }} more
    * @param {() => Promise<string[]>} settle
@@ -220,10 +233,13 @@ export class RecordedStore {
     const attemptLog = job?.attemptLog ?? [];
     // Ignore the attempts before the last redrive.
     const from = attemptLog.findLastIndex(({ attempt }) => attempt === 1);
+    const last = attemptLog.at(-1)?.error;
     this.#journal.note({
       event: 'row',
       ...row,
-      payload: seenPayload(job?.payload ?? ''),
+      payload: seenPayload(job ?? { payload: '' }),
+      ...job?.runMeta,
+      ...(last && { lastError: { ...last, message: undefined } }),
       ...(state === 'dead' ? { outcomes: attemptLog.slice(from).map(({ outcome }) => outcome) } : {}),
     });
   }

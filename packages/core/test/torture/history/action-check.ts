@@ -20,6 +20,7 @@ export class ActionCheck {
       job.redriveRequested = true;
       job.highBeforeRedrive = Math.max(this.#ledger.highOf(job), job.highBeforeRedrive ?? 0);
       job.low = 0;
+      job.requestNote(undefined);
     }
   }
 
@@ -40,6 +41,7 @@ export class ActionCheck {
     // If the job has been delivered again since, that delivery already set the bounds.
     if (done && job.redriveRequested) {
       job.dead = 'no';
+      job.notedBy = new Set([undefined]);
       job.setAttempts(0, ledger.unknownClaimsOf(job.requested.queue));
     }
     if (done) return;

@@ -10,6 +10,7 @@ export type Invariant =
   | 'attempts'
   | 'dead only at max'
   | 'actions persist'
+  | 'facts persist'
   | 'conservation'
   | 'delay'
   | 'lease time'

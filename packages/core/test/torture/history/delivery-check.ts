@@ -44,7 +44,7 @@ export class DeliveryCheck {
 
   #deliver(
     job: JobHistory,
-    { token, attempt }: JobDelivered,
+    { token, attempt, notedBy }: JobDelivered,
     claim: ClaimCalled,
     { atMs, wallMs }: ClaimReturned,
   ): void {
@@ -53,6 +53,7 @@ export class DeliveryCheck {
     this.#checkAttempt(job, attempt);
     this.#checkPreviousLease(job, token, atMs);
     this.#checkStart(job, wallMs);
+    ledger.checkRunMeta(job, notedBy);
     job.lease = { token, attempt, run: ledger.run, endsAtMs: claim.atMs + claim.leaseMs, settled: false };
     job.setAttempts(attempt, ledger.unknownClaimsOf(job.requested.queue));
     job.deliveredAtMs.push(atMs);

@@ -389,6 +389,30 @@ describe('an invalid history', () => {
         return s.close();
       },
     ],
+    'a kill loses a confirmed runMeta': [
+      'facts persist',
+      () =>
+        delivered()
+          .settle('note', A, T1)
+          .end()
+          .open([{ ...ready, attempts: 1 }]),
+    ],
+    'a redrive keeps the runMeta': [
+      'facts persist',
+      () =>
+        delivered()
+          .settle('note', A, T1)
+          .settle('fail', A, T1, 'ok', { dead: true })
+          .act('redrive', A)
+          .claim({ id: A, token: T2, notedBy: T1 }),
+    ],
+    'an error loses its details': [
+      'facts persist',
+      () =>
+        delivered()
+          .end()
+          .open([{ ...ready, attempts: 1, lastError: { class: 'ProcessEnded' } }]),
+    ],
     'a job never finishes': ['liveness', () => newHistory().enqueue(A).end().open([ready])],
     'a job starts long after its time': [
       'liveness',
@@ -411,6 +435,6 @@ describe('an invalid history', () => {
 
   it('is tested for each invariant', () => {
     const reported = new Set(Object.values(bad).map(([invariant]) => invariant));
-    expect(reported.size).toBe(17);
+    expect(reported.size).toBe(18);
   });
 });

@@ -1,4 +1,4 @@
-import type { RecoveryReport } from '@holdfast/contract';
+import type { JobError, RecoveryReport } from '@holdfast/contract';
 /**
  * One line of the journal, stored as JSON outside the store's directory. The process under test writes a line before
  * each call and another after its result. A call without a result may or may not have been applied.
@@ -47,7 +47,7 @@ export interface StoreOpened extends Timed {
 }
 
 /** A job as listed right after an open, before any other call. The rows and counts describe the same moment. */
-export interface StoreRow {
+export interface StoreRow extends RunMetaSeen {
   readonly event: 'row';
   readonly id: string;
   readonly state: string;
@@ -59,6 +59,13 @@ export interface StoreRow {
   readonly payload?: PayloadSeen;
   /** Set for dead jobs: the outcome of each attempt since the last redrive. */
   readonly outcomes?: readonly string[];
+  /** The error of the latest attempt, if it has one. */
+  readonly lastError?: Omit<JobError, 'message'>;
+}
+
+interface RunMetaSeen {
+  /** The token of the lease that wrote the job's runMeta. Absent if it has none. */
+  readonly notedBy?: string;
 }
 
 export interface PayloadSeen {
@@ -100,7 +107,7 @@ export interface ClaimCalled extends Timed {
   readonly leaseMs: number;
 }
 
-export interface JobDelivered extends PayloadSeen {
+export interface JobDelivered extends PayloadSeen, RunMetaSeen {
   readonly id: string;
   readonly token: string;
   readonly attempt: number;
@@ -116,7 +123,7 @@ export interface ClaimReturned extends Timed {
   readonly jobs: readonly JobDelivered[];
 }
 
-export type SettleKind = 'ack' | 'fail' | 'release' | 'extend';
+export type SettleKind = 'ack' | 'fail' | 'release' | 'extend' | 'note';
 
 export interface SettleItem {
   readonly id: string;

@@ -53,6 +53,10 @@ export class JobHistory {
   /** The times of its deliveries since the last open. */
   deliveredAtMs: number[] = [];
   dueWallMs: number;
+  /** The values of `notedBy` that the job may have. */
+  notedBy = new Set<string | undefined>([undefined]);
+  /** All of those since the last open, to which a power failure may return it. */
+  notedSinceOpen = new Set(this.notedBy);
 
   constructor(
     readonly requested: RequestedJob,
@@ -84,6 +88,12 @@ export class JobHistory {
     const left = (this.acksRequested.get(token) ?? 0) - 1;
     if (left > 0) this.acksRequested.set(token, left);
     else this.acksRequested.delete(token);
+  }
+
+  /** Records a call that may write or clear the job's runMeta. */
+  requestNote(token: string | undefined): void {
+    this.notedBy.add(token);
+    this.notedSinceOpen.add(token);
   }
 
   setAttempts(attempts: number, unknownClaims: number): void {

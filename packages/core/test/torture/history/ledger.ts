@@ -104,6 +104,12 @@ export class Ledger {
     return true;
   }
 
+  checkRunMeta(job: JobHistory, notedBy: string | undefined): void {
+    if (job.notedBy.has(notedBy)) return;
+    const expected = Array.from(job.notedBy, (token) => token ?? 'none').join(' or ');
+    this.violated('facts persist', `${job} has the runMeta of ${notedBy ?? 'none'}, expected ${expected}`);
+  }
+
   give(job: JobHistory, id: string): void {
     const other = this.byId.get(id);
     if (other !== undefined && other !== job)

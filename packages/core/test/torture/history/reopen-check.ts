@@ -1,7 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { EnqueueCheck } from './enqueue-check.js';
 import type { ProcessEnded, StoreCounts, StoreRow } from './history-event.js';
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
+
+/** By the error's class. The consumers fail jobs with the first. */
+const ERROR_DETAILS: Readonly<Record<string, object>> = {
+  Tortured: { origin: 'handler', code: 'ETORTURE' },
+  LeaseExpired: { origin: 'leaseExpired' },
+  ProcessEnded: { origin: 'processEnded' },
+};
 
 /** Checks the contents after an open against earlier results, allowing for what a crash may roll back. */
 export class ReopenCheck {
@@ -35,6 +43,7 @@ export class ReopenCheck {
     job.high = Math.max(job.high, job.lease?.attempt ?? 0, job.highBeforeRedrive ?? 0);
     job.low = Math.max(0, job.low - attempts);
     if (job.dead === 'yes' || job.highBeforeRedrive !== undefined) job.dead = 'maybe';
+    job.notedBy = new Set(job.notedSinceOpen);
   }
 
   opened(): void {
@@ -87,6 +96,20 @@ export class ReopenCheck {
     // The recovered log shows that the pending acks were not applied.
     job.acksRequested.clear();
     this.#checkDead(job, row);
+    this.#checkFacts(job, row);
+  }
+
+  #checkFacts(job: JobHistory, { notedBy, lastError, state, attempts }: StoreRow): void {
+    this.#ledger.checkRunMeta(job, notedBy);
+    job.notedBy = new Set([notedBy]);
+    job.notedSinceOpen = new Set(job.notedBy);
+    const { class: name = '', ...details } = lastError ?? {};
+    const expected = ERROR_DETAILS[name];
+    if (expected === undefined) return;
+    // The error that ended a job remains its last one after a redrive.
+    const hasEnded = name !== 'Tortured' && (state === 'dead' || (attempts === 0 && 'endedBy' in details));
+    if (isDeepStrictEqual(details, hasEnded ? { ...expected, endedBy: 'maxAttempts' } : expected)) return;
+    this.#ledger.violated('facts persist', `${job} is ${state} with the error ${JSON.stringify(lastError)}`);
   }
 
   #checkDead(job: JobHistory, row: StoreRow): void {

@@ -2,7 +2,7 @@ import type { CallFailed, SettleCalled, SettleItem, SettleReturned } from './his
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
-/** Checks calls that end or extend leases: only the active lease's token has an effect, and the effect persists. */
+/** Checks calls that end, extend or use leases: only the active lease's token has an effect, and the effect persists. */
 export class SettleCheck {
   readonly #ledger: Ledger;
 
@@ -25,6 +25,10 @@ export class SettleCheck {
     if (lease?.token !== token || lease.run !== this.#ledger.run || lease.settled) return;
     if (kind === 'extend') {
       lease.endsAtMs = Math.min(lease.endsAtMs, atMs + (leaseMs ?? 0));
+      return;
+    }
+    if (kind === 'note') {
+      job.requestNote(token);
       return;
     }
     lease.requested ??= kind;
@@ -66,6 +70,7 @@ export class SettleCheck {
       );
     }
     if (call.kind === 'extend') live.endsAtMs = call.atMs + (call.leaseMs ?? 0);
+    else if (call.kind === 'note') job.notedBy = new Set(job.redriveRequested ? [token, undefined] : [token]);
     else this.#end(job, live.attempt, call, token, atMs);
   }
 
