@@ -7,6 +7,7 @@ import { DEBOUNCE_MUTANTS } from './debounce-mutants.js';
 import { DISK_MUTANTS } from './disk-mutants.js';
 import { ENGINE_MUTANTS } from './engine-mutants.js';
 import { ENTRY_MUTANTS } from './entry-mutants.js';
+import { FACTS_MUTANTS } from './facts-mutants.js';
 import { LEASE_MUTANTS } from './lease-mutants.js';
 import { LIMIT_MUTANTS } from './limit-mutants.js';
 import { LOG_MUTANTS } from './log-mutants.js';
@@ -24,6 +25,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ENTRY_MUTANTS,
   ...NOTICE_MUTANTS,
   ...DEBOUNCE_MUTANTS,
+  ...FACTS_MUTANTS,
   ...LIMIT_MUTANTS,
   ...COMPACTION_MUTANTS,
   ...CLIENT_MUTANTS,

@@ -126,9 +126,9 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'unrecoverable-retried',
     mistake: 'A job is retried after an UnrecoverableError.',
-    file: 'packages/core/src/worker/outcomes/outcome.ts',
-    text: "next: isUnrecoverable(thrown) ? 'dead' : 'backoff'",
-    replacement: "next: isUnrecoverable(thrown) ? 'backoff' : 'backoff'",
+    file: 'packages/core/src/worker/retries/decide-retry.ts',
+    text: 'requestedMs === undefined && isUnrecoverable(thrown)',
+    replacement: 'false',
     caughtBy: {
       file: 'packages/core/src/worker/worker.test.ts',
       title: 'is dead without retries when it throws UnrecoverableError',
