@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { JobStore } from '@holdfast/contract';
+import type { JobError, JobStore } from '@holdfast/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { DATABASES, move, type Schema, viewOf } from './move-harness.js';
 
@@ -13,7 +13,7 @@ const RUN_META = { progressAttempt: 1, ...ODD };
 const ERROR = { class: 'Error', message: 'failed', stack: 'Error: failed\nerror codes: status 503' };
 const DETAILS = { origin: 'handler', code: 'ECONNRESET', steps: ['charge'], endedBy: 'unrecoverable', ...ODD } as const;
 
-async function failNext(store: JobStore, error: typeof ERROR): Promise<string> {
+async function failNext(store: JobStore, error: JobError): Promise<string> {
   const [{ id, token }] = await store.claim(CLAIM);
   await store.note([{ id, token, runMeta: RUN_META }]);
   // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
@@ -25,9 +25,9 @@ async function failNext(store: JobStore, error: typeof ERROR): Promise<string> {
 async function populate(schema: Schema) {
   const store = await schema.open();
   await store.enqueue([{ ...JOB, meta: META }]);
-  await failNext(store, ERROR);
+  await failNext(store, { ...ERROR, stack: 'Error: failed', status: 503 });
   await schema.query(`update ${schema.name}.job set levels = null, meta = null, meta_of_ms = null, run_meta = null`);
-  await schema.query(`update ${schema.name}.attempt set error_details = null`);
+  await schema.query(`update ${schema.name}.attempt set error_details = null, error_stack = '${ERROR.stack}'`);
   await store.enqueue([{ ...JOB, levels: 0b1110_0110, meta: { ...META, ...ODD }, dedupe: { key: 'one' } }]);
   await store.redrive({ ids: [await failNext(store, ERROR)] }, { actor: 'ada' });
   await failNext(store, { ...ERROR, ...DETAILS });
