@@ -148,5 +148,8 @@ describe('redaction', () => {
     const job = await show(await enqueue({ meta: { ...SOURCES, retryForMs: 60_000 } }));
     expect([job.retryForMs, 'schedule' in job, Object.keys(job.gateway ?? {})]).toEqual([60_000, hasSchedule, sent]);
     expect((await jobs.list({ schedule: 'nightly' })).rows).toHaveLength(Number(hasSchedule));
+    const [line] = await Array.fromAsync(await jobs.export({}, 'jsonl', new AbortController().signal));
+    const isWhole = sent.includes('sqsDeduplicationId');
+    expect([line.includes(SECRET), JSON.parse(line).redacted]).toEqual(isWhole ? [true, undefined] : [false, true]);
   });
 });
