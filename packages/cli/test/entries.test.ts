@@ -24,7 +24,7 @@ async function dumped(directory: string, ...flags: string[]) {
 }
 
 async function hasFeatureBit(directory: string): Promise<boolean> {
-  return (await dumped(directory)).some(({ incompatibleFeatures }) => incompatibleFeatures === 1);
+  return (await dumped(directory)).some(({ incompatibleFeatures }) => (incompatibleFeatures & 1) === 1);
 }
 
 /** Damages the last record for a key. */

@@ -7,7 +7,7 @@ import { move, POSTGRES } from './move/move-harness.js';
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const AT = ['--at', '2200-01-01 09:00', '--tz', 'Asia/Tokyo'];
 /** The feature bits. The audit trail sets the first. */
-const [ENTRIES, RESCHEDULE] = [1, 32];
+const [ENTRIES, RESCHEDULE, ERROR_DETAILS] = [1, 32, 64];
 const RESCHEDULED = { state: 'scheduled', runAtMs: Date.UTC(2200, 0), acts: [{ act: 'reschedule' }] };
 
 async function sampleLog() {
@@ -39,7 +39,7 @@ it('does not set its feature bit until a job is rescheduled', async () => {
   expect((await holdfast(['reschedule', directory, '--all', '--dry-run', ...AT])).out).toContain('up to 3 jobs');
   const { code, out } = await holdfast(['reschedule', directory, ids[2], '--delay', '1h', '--json']);
   expect([code > 0, JSON.parse(out).reasons]).toEqual([true, { [ids[2]]: 'expiry' }]);
-  expect(await featuresOf(directory)).toBe(ENTRIES);
+  expect(await featuresOf(directory)).toBe(ENTRIES | ERROR_DETAILS);
 });
 
 it('keeps the time and its feature bit through repairs and moves', async (context) => {
@@ -52,7 +52,7 @@ it('keeps the time and its feature bit through repairs and moves', async (contex
   await move([url, moved, '--schema', name]);
   await holdfast(['repair', moved, '--to', both]);
   for (const log of [repaired, moved, both]) {
-    expect(await featuresOf(log)).toBe(ENTRIES | RESCHEDULE);
+    expect(await featuresOf(log)).toBe(ENTRIES | RESCHEDULE | ERROR_DETAILS);
     expect(await jobIn(log, ids[0])).toMatchObject(RESCHEDULED);
   }
 });

@@ -47,7 +47,7 @@ describe.each(DATABASES)('$kind', (database) => {
     await write(null);
     expect(await move([schema.url, target, '--schema', schema.name])).toMatchObject({ code: 0 });
     expect((await holdfast(['dump', target])).out.match(/"incompatibleFeatures":\d+/g)).toEqual([
-      '"incompatibleFeatures":0',
+      '"incompatibleFeatures":64',
     ]);
   });
 });
