@@ -136,8 +136,8 @@ export interface ShownJob
   readonly payload: PayloadText;
   readonly result?: PayloadText;
   /**
-   * Where each option was set. An option is absent if an operator has changed it, and can be absent if release 0.5.0 or
-   * an earlier one stored the job.
+   * Where each of the job's options was set. An option is absent if the job has no value for it or an operator has
+   * changed it, and can be absent if release 0.5.0 or an earlier one stored the job.
    */
   readonly optionLevels: OptionLevels;
   /** Present if the job is dead although it had attempts left, because a limit ended its retries. */

@@ -66,12 +66,11 @@ it('warns of a last chance only while that attempt runs', async () => {
   expect(await show(id)).not.toHaveProperty('isLastChance');
 });
 
-it('gives no level for a priority that an operator has set', async () => {
+it('gives no level for an option that the job lacks, or a priority that an operator has set', async () => {
   const { store, enqueue, show } = setUp();
   const id = await enqueue({ priority: 1, maxAttempts: 2 });
   await store.reprioritise({ ids: [id] }, 2, { actor: 'ada' });
-  const { priority, maxAttempts } = (await show(id)).optionLevels;
-  expect([priority, maxAttempts]).toEqual([undefined, 'call']);
+  expect((await show(id)).optionLevels).toEqual({ maxAttempts: 'call', backoff: 'builtIn' });
 });
 
 it('rejects the actor of steps from the application and from an operator', async () => {
