@@ -14,7 +14,7 @@ export const ERROR: JobError = {
 };
 
 /** A note or a redrive, with the `runMeta` that it leaves. */
-export interface RunMetaWrite {
+interface RunMetaWrite {
   readonly runMeta: RunMeta | undefined;
 }
 
