@@ -255,6 +255,8 @@ const FAILURES: Readonly<Record<string, Handler>> = {
   stepWithCause: (_, { step }) => step.run('fetch', () => fail(cause({ code: 'ENOTFOUND', responseCode: 550 }))),
   nestedSteps: (_, { step }) =>
     step.run('outer', () => step.run(`"ünï"\t${'x'.repeat(150)}`, () => fail({ status: 500 }))),
+  deepCause: (_, { step }) =>
+    step.run('outer', () => step.run('deep', () => fail(cause({ response: { status: 501 } })))),
   wrappedStep: (_, { step }) =>
     step.run('item-17', () => fail({ response: { status: 502 } })).catch((cause) => fail({ cause })),
   causeOfStep: (_, { step }) =>

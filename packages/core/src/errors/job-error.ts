@@ -41,6 +41,8 @@ export type RetryEnd = { readonly endedBy: EndReason } & Pick<ErrorDetails, 'dea
 
 /** The details of the errors that are copies of others. */
 const copies = new WeakMap<object, ErrorDetails>();
+/** The results of `fromJobError`, which lack the properties and causes of their originals. */
+const flatCopies = new WeakSet<Error>();
 const failedSteps = new WeakMap<object, readonly string[]>();
 const chunkSizes = new WeakMap<object, number>();
 
@@ -91,7 +93,7 @@ function detailsOfThrown(thrown: Error): ErrorDetails {
   const chunkSize = chunkSizes.get(thrown) ?? copy?.chunkSize ?? 1;
   return {
     origin: copy?.origin ?? (readOr(false, () => isTimeout(thrown)) ? 'timeout' : 'handler'),
-    ...propertyCodes(chain),
+    ...(flatCopies.has(thrown) ? propertyCodes([copy]) : codesOfChain(chain)),
     ...(steps.length > 0 && { steps }),
     ...(chunkSize > 1 && { chunkSize }),
   };
@@ -116,6 +118,7 @@ function isTimeout(error: unknown): boolean {
 export function fromJobError(error: JobError, codes?: Codes, copy = new Error(error.message)): Error {
   const { class: name, message, stack } = error;
   markAsCopy(copy, error);
+  flatCopies.add(copy);
   return Object.assign(copy, codes, { name, message, stack: stack ?? `${name}: ${message}` });
 }
 
@@ -148,12 +151,16 @@ function describeCause(cause: unknown): string {
   return isError(cause) ? readOr(UNREADABLE, () => String(cause.stack ?? cause.message)) : describeValue(cause);
 }
 
+/** Stored fingerprints include the codes of an original only if it was the last cause, and no property had one. */
+function codesOfChain(chain: readonly unknown[]): Pick<ErrorDetails, 'status' | 'code'> {
+  const codes = propertyCodes(chain);
+  return Object.keys(codes).length > 0 ? codes : propertyCodes([copies.get(chain.at(-1) as object)]);
+}
+
 /** The first status and the first error code among the properties of an error and its causes. Never throws. */
 function propertyCodes(chain: readonly unknown[]): Pick<ErrorDetails, 'status' | 'code'> {
   // Each of Holdfast's own errors has a class of its own, so its code adds nothing.
-  const errors = chain
-    .map((error) => copies.get(error as object) ?? error)
-    .filter((error) => readOr(false, () => !(error instanceof HoldfastError)));
+  const errors = chain.filter((error) => readOr(false, () => !(error instanceof HoldfastError)));
   const status = errors.flatMap((error) => STATUS_PATHS.map((path) => valueAt(error, path))).find(isStatus);
   const code = errors.map((error) => valueAt(error, ['code'])).find(isCode);
   return { ...(status !== undefined && { status }), ...(code !== undefined && { code: String(code) }) };
