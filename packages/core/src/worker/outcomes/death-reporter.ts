@@ -6,6 +6,7 @@ import {
   type DeathNotice,
   detailsOf,
   readDeathCopy,
+  retryLimitOf,
 } from '@holdfast/contract/internal';
 import { CLAIM_MS, claimDeaths, deleteDeaths, type StoredDeath } from '../../deaths/death-table.js';
 import { type DeathRecipient, DeathWatch } from '../../deaths/death-watch.js';
@@ -171,6 +172,7 @@ async function reportOf({ job, error }: DeathNotice, stored: DeathCopy | undefin
   const { headers, timeoutMs, meta } = stored ?? {};
   const payload = stored && (await readPayload({ ...job, ...stored }, plan));
   const failure = fromJobError(error);
+  const retryLimit = retryLimitOf(error, meta);
   const event = {
     job: toEventJob(
       { ...job, token: '', leaseMs: 0, ...(headers && { headers }), ...(timeoutMs && { timeoutMs }) },
@@ -181,6 +183,7 @@ async function reportOf({ job, error }: DeathNotice, stored: DeathCopy | undefin
     error: failure,
     failure,
     errorDetails: detailsOf(error),
+    ...(retryLimit && { retryLimit }),
     outsideHandler: true as const,
   };
   return { event, meta };
