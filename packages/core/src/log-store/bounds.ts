@@ -1,4 +1,4 @@
-import { STORE_LIMITS } from '@holdfast/contract/internal';
+import { type JobExtras, STORE_LIMITS } from '@holdfast/contract/internal';
 import { invariant } from '../runtime/invariant.js';
 
 /** The limits of the log store. Options can lower some of them, but never raise them. */
@@ -28,3 +28,10 @@ export const LIMITS = {
 invariant(LIMITS.enqueueBytesMax * 2 < LIMITS.frameBytesMax, 'one enqueue call fits into one frame');
 invariant(LIMITS.payloadBytesMax <= LIMITS.enqueueBytesMax, 'one payload fits into one enqueue call');
 invariant(LIMITS.lazySyncMs < LIMITS.idleFrameMs, 'an idle frame follows the lazy sync');
+
+/** The approximate size of a job's headers and meta. */
+export function extrasLength({ headers, meta }: JobExtras): number {
+  let length = meta === undefined ? 0 : JSON.stringify(meta).length;
+  for (const name in headers) length += name.length + headers[name]!.length;
+  return length;
+}

@@ -32,7 +32,7 @@ it("stores the payload as JSON, and lets job options override the queue's defaul
     delayMs: 5,
     levels: expect.any(Number),
   });
-  expect(levelsOf(harness.submitted[0])).toMatchObject({ maxAttempts: 'call', priority: 'queue' });
+  expect(levelsOf(harness.submitted[0]!)).toMatchObject({ maxAttempts: 'call', priority: 'queue' });
 });
 
 it('treats an undefined option as absent', async () => {

@@ -1,5 +1,6 @@
 import { type Enqueued, JOB_STATES, type Payload } from '@holdfast/contract';
 import { invariant } from '../../runtime/invariant.js';
+import { extrasLength } from '../bounds.js';
 import type {
   CheckedDedupe,
   EngineJobs,
@@ -10,7 +11,6 @@ import type {
   RequestColumn,
 } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
-import { extrasLength } from '../state/records/enqueue-options.js';
 import { toErrorData } from './error-data.js';
 import { SparseColumn, Uint32Column } from './number-columns.js';
 import { PayloadColumnWriter } from './payload-column.js';

@@ -1,8 +1,9 @@
 import type { Payload } from '@holdfast/contract';
+import { extrasLength } from '../../bounds.js';
 import type { RecordSource } from '../../log/log-record.js';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import { type CloneOrigin, extrasLength, type JobExtras } from '../../state/records/enqueue-options.js';
+import type { CloneOrigin, JobExtras } from '../../state/records/enqueue-options.js';
 import {
   decodeCloneOrigin,
   decodeDedupe,

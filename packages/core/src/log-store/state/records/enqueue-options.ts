@@ -151,13 +151,6 @@ export function writeOptions(writer: BodyWriter, options: RecordOptions): void {
   if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
 }
 
-/** The approximate size of a job's headers and meta. */
-export function extrasLength({ headers, meta }: JobExtras): number {
-  let length = meta === undefined ? 0 : JSON.stringify(meta).length;
-  for (const name in headers) length += name.length + headers[name]!.length;
-  return length;
-}
-
 export function encodeCloneOrigin(id: number, action: ActionBytes): Uint8Array {
   const valueBytes = 8 + 1 + action.actor.length + 2 + action.reason.length;
   const buffer = new Uint8Array(HEAD_BYTES + valueBytes);
