@@ -55,9 +55,8 @@ export function facts(cluster: Cluster): Feature {
 
   return {
     onWorker(worker) {
-      worker.on('dead', ({ job, errorDetails: { endedBy }, retryLimit, outsideHandler }) => {
-        // The event for a death notice need not have a `retryLimit`.
-        if (endedBy && (outsideHandler || LIMIT_OF[endedBy].includes(retryLimit?.option))) return;
+      worker.on('dead', ({ job, errorDetails: { endedBy }, retryLimit }) => {
+        if (endedBy && LIMIT_OF[endedBy].includes(retryLimit?.option)) return;
         problems.push(`${describe(model.job(job.id))} was ended by ${endedBy}, with the limit ${retryLimit?.option}.`);
       });
     },

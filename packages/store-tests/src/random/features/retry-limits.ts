@@ -39,7 +39,7 @@ export function retryLimits(cluster: Cluster): Feature {
     onWorker(worker) {
       worker.on('dead', ({ job: { id, token }, retryLimit }) => {
         const job = model.job(id);
-        if (retryLimit !== undefined && !applies(retryLimit, job, claims.get(token)!, scenario))
+        if (retryLimit !== undefined && !applies(retryLimit, job, claims.get(token || job.lease!.token)!, scenario))
           problems.push(`${describe(job)} was ended by ${retryLimit.option}, which does not apply to it.`);
       });
     },
