@@ -38,7 +38,7 @@ export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';
 export { DEBOUNCED } from './rows/debounced.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
-export { attemptsSinceSql, factColumnsSql } from './rows/job-facts.js';
+export { attemptsSinceSql, factColumnsSql, factExpressions } from './rows/job-facts.js';
 export type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';
 export type { IdlePollRow } from './statements.js';

@@ -15,7 +15,7 @@ import type {
   NewJobRow,
   NewRequestRow,
 } from './rows/enqueue-rows.js';
-import type { FactColumns } from './rows/job-facts.js';
+import type { FactColumns, RareFacts } from './rows/job-facts.js';
 import type { EndRow } from './rows/job-rows.js';
 import type {
   CompletedLease,
@@ -320,6 +320,8 @@ export interface BusyWorkerRow {
 }
 
 export interface ClaimRow extends FactColumns {
+  /** A store can return these columns as one, which is null if all of them are. */
+  readonly rare_facts?: RareFacts | null;
   readonly number: number;
   readonly queue_id: number;
   readonly priority: number;

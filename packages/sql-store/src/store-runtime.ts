@@ -442,7 +442,7 @@ function leasedJobOf(row: ClaimRow, queue: string, leaseMs: number, jobIds: JobI
     enqueuedAtMs: row.enqueued_at_ms,
     leaseMs,
     ...(crashes === 0 ? {} : { crashes }),
-    ...factsOf(row),
+    ...factsOf(row.rare_facts ? { ...row, ...row.rare_facts } : row),
     ...(row.backoff_name === null ? {} : { backoffName: row.backoff_name }),
     ...(typeof row.group_key === 'string' ? { group: row.group_key } : {}),
     ...(typeof row.notice_tag === 'string' ? { noticeTag: row.notice_tag } : {}),

@@ -25,11 +25,13 @@ export interface NewFactColumns {
 }
 
 /** What `factColumnsSql` selects, and `max_attempts`. */
-export interface FactColumns extends Omit<NewFactColumns, 'levels'> {
+export interface FactColumns extends Pick<NewFactColumns, 'max_attempts' | 'timeout_ms' | 'headers'>, RareFacts {
   /** Null unless the stamp `meta_of_ms` equals `enqueued_at_ms`. `meta` then does not count either. */
   readonly levels: number | null;
-  readonly run_meta: string | null;
 }
+
+/** The columns that are null for most jobs. */
+export type RareFacts = Partial<Pick<NewFactColumns, 'meta' | 'options_crc'> & { readonly run_meta: string | null }>;
 
 type JobFacts = Pick<LeasedJob, 'timeoutMs' | 'headers' | 'levels' | 'meta' | 'runMeta'>;
 
@@ -51,7 +53,7 @@ export function factColumns(job: FactsToStore, levels: number, hasKey: boolean):
 }
 
 export function factsOf(row: FactColumns): JobFacts {
-  const { timeout_ms, headers, meta, options_crc, run_meta } = row;
+  const { timeout_ms, headers, meta = null, options_crc = null, run_meta = null } = row;
   const isCurrent = row.levels !== null && (options_crc === null || options_crc === optionsCrc(row));
   const levels = isCurrent ? row.levels : UNRECORDED_LEVELS;
   if (levels === BUILT_IN_LEVELS && (timeout_ms ?? headers ?? meta ?? run_meta) === null) return NO_FACTS;
@@ -87,12 +89,22 @@ export function attemptsSinceSql(actTable: string): string {
     j.enqueued_at_ms)`;
 }
 
-/** The `FactColumns` of the job `j`, except for `max_attempts`. It reads `act` only for a job with a `run_meta`. */
-export function factColumnsSql(actTable: string): string[] {
+/** The expressions for the `FactColumns` of the job `j`, except for `max_attempts`. Only a `run_meta` reads `act`. */
+export function factExpressions(actTable: string): Record<Exclude<keyof FactColumns, 'max_attempts'>, string> {
   const current = `case when j.run_meta_of_ms = ${attemptsSinceSql(actTable)} then j.run_meta end`;
-  return [
-    ...['timeout_ms', 'headers', 'meta', 'options_crc'].map((column) => `j.${column}`),
-    'case when j.meta_of_ms = j.enqueued_at_ms then j.levels end as levels',
-    `case when j.run_meta is not null then ${current} end as run_meta`,
-  ];
+  return {
+    timeout_ms: 'j.timeout_ms',
+    headers: 'j.headers',
+    levels: 'case when j.meta_of_ms = j.enqueued_at_ms then j.levels end',
+    meta: 'j.meta',
+    options_crc: 'j.options_crc',
+    run_meta: `case when j.run_meta is not null then ${current} end`,
+  };
+}
+
+/** The select list of those expressions. */
+export function factColumnsSql(actTable: string): string {
+  return Object.entries(factExpressions(actTable))
+    .map(([column, expression]) => `${expression} as ${column}`)
+    .join(', ');
 }

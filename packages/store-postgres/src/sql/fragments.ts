@@ -45,7 +45,7 @@ export function fromAnyState(...columns: readonly string[]): string {
   return columns.map((name) => `coalesce(r.${name}, s.${name}, l.${name}, e.${name}) as ${name}`).join(', ');
 }
 
-/** The select list for the facts of job `j`, by column. */
+/** The select list for the facts of job `j`. */
 export const FACT_COLUMNS = factColumnsSql('hf.act');
 
 /** All jobs. Each is in exactly one state table, which supplies the queue id that starts its primary key in `job`. */

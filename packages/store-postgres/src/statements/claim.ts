@@ -1,5 +1,6 @@
 import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
-import { appendLedger, FACT_COLUMNS, LIVE_COLUMNS, liveColumns, MOMENT } from '../sql/fragments.js';
+import { factExpressions } from '@holdfast/sql-store/internal';
+import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from '../sql/fragments.js';
 import { QUEUE_BY_LANE } from '../sql/index-keys.js';
 import { firstOfNames } from '../sql/name-indexes.js';
 import { nextNumber } from './id-protection.js';
@@ -50,13 +51,20 @@ const CRASHES = `case when l.attempts > 1 then (
   select count(*) from hf.attempt where number = l.number and outcome <> 'released' and token > coalesce((
     select token from hf.attempt where number = l.number and outcome = 'failed' order by token desc limit 1), 0)) end`;
 
-/** The columns of a claimed job that follow its position. */
+const FACTS = factExpressions('hf.act');
+const RARE_FACTS = `case when num_nonnulls(j.meta, j.options_crc, j.run_meta) > 0 then
+  json_build_object('meta', ${FACTS.meta}, 'options_crc', ${FACTS.options_crc}, 'run_meta', ${FACTS.run_meta}) end`;
+
+/** The columns of a claimed job that follow its position. With over 19 in all, the driver's rows take twice as long. */
 const CLAIMED = [
   ...['attempts', 'token', 'group_key', 'notice_tag'].map((column) => `l.${column}`),
   ...['name', 'max_attempts', 'payload_text', 'payload_bytes', 'enqueued_at_ms', 'backoff_name'].map(
     (column) => `j.${column}`,
   ),
-  ...FACT_COLUMNS,
+  FACTS.timeout_ms,
+  FACTS.headers,
+  `${FACTS.levels} as levels`,
+  `${RARE_FACTS} as rare_facts`,
   `${CRASHES} as crashes`,
 ];
 
