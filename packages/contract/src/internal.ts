@@ -57,7 +57,14 @@ export { isRetryFingerprint, RETRY_FINGERPRINT_PREFIX } from './rules/filter-mat
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
 export { HISTORY_NAMESPACE } from './rules/history.js';
 export { type IdMatch, type IdRange, idRanges } from './rules/id-ranges.js';
-export { META_OPTION_NAMES, META_OPTIONS, metaOptionsOf, RETRY_FOR_MS_MIN, withoutMeta } from './rules/job-meta.js';
+export {
+  META_OPTION_NAMES,
+  META_OPTIONS,
+  metaOptionsOf,
+  metaText,
+  RETRY_FOR_MS_MIN,
+  withoutMeta,
+} from './rules/job-meta.js';
 export { JOB_NAMES } from './rules/job-names.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
 export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';

@@ -39,6 +39,14 @@ export function metaOfClone(meta: JobMeta | undefined): JobMeta | undefined {
   return kept.length === 0 ? undefined : Object.fromEntries(kept);
 }
 
+let lastEncoded: { readonly meta: JobMeta; readonly text: string } | undefined;
+
+/** The JSON of a meta that a store has validated, and that therefore never changes. */
+export function metaText(meta: JobMeta): string {
+  if (lastEncoded?.meta !== meta) lastEncoded = { meta, text: JSON.stringify(meta) };
+  return lastEncoded.text;
+}
+
 /** Returns those of the options in `MetaOptions` that are set, or `undefined` if none is. */
 export function metaOptionsOf(source: MetaOptions | undefined): MetaOptions | undefined {
   let options: MetaOptions | undefined;

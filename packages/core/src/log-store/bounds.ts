@@ -1,4 +1,4 @@
-import { type JobExtras, STORE_LIMITS } from '@holdfast/contract/internal';
+import { type JobExtras, metaText, STORE_LIMITS } from '@holdfast/contract/internal';
 import { invariant } from '../runtime/invariant.js';
 
 /** The limits of the log store. Options can lower some of them, but never raise them. */
@@ -31,7 +31,7 @@ invariant(LIMITS.lazySyncMs < LIMITS.idleFrameMs, 'an idle frame follows the laz
 
 /** The approximate size of a job's headers and meta. */
 export function extrasLength({ headers, meta }: JobExtras): number {
-  let length = meta === undefined ? 0 : JSON.stringify(meta).length;
+  let length = meta === undefined ? 0 : metaText(meta).length;
   for (const name in headers) length += name.length + headers[name]!.length;
   return length;
 }

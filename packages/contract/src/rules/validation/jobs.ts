@@ -6,7 +6,15 @@ import { integerRange, type JobLabel, jobLabel, mustBe, oneOf, unknownOption } f
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { RESERVED_HEADERS } from '../earlier-releases/meta-headers.js';
 import { LEVELS_MAX, levelsToStore } from '../option-levels.js';
-import { bytesBeyond, jsonObjectProblem, nameProblem, payloadProblem, textProblem, tooLarge } from './text.js';
+import {
+  bytesBeyond,
+  jsonObjectProblem,
+  nameProblem,
+  objectJson,
+  payloadProblem,
+  textProblem,
+  tooLarge,
+} from './text.js';
 
 /** Defaults for the options of `NewJob`. */
 export const DEFAULT_PRIORITY = 0;
@@ -41,6 +49,8 @@ const BACKOFF_NAMES: readonly string[] = ['kind', 'baseMs', 'maxMs', 'jitter', '
 const DEDUPE_TERMS = ['until', 'windowMs', 'forMs', 'delayMsMax'] as const;
 const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', ...DEDUPE_TERMS] satisfies (keyof Dedupe)[];
 const CONFLICTS: readonly CheckedDedupe['onConflict'][] = ['keep', 'replace', 'runOnceMore', 'debounce'];
+
+let lastMeta: { readonly text: string; readonly copy: JobMeta | undefined } | undefined;
 
 /** Optional job fields that are passed on to the worker with the payload. */
 export type JobExtras = Pick<NewJob, 'timeoutMs' | 'headers' | 'meta'>;
@@ -149,11 +159,14 @@ export function checkedExtras(job: JobExtras, index: number): JobExtras | undefi
   return { ...(timeoutMs !== undefined && { timeoutMs }), ...(headers && { headers }), ...(meta && { meta }) };
 }
 
+/** Jobs with a queue's defaults have equal metas. They share one copy, which later stages also encode only once. */
 function checkedMeta(meta: JobMeta, index: number): JobMeta | undefined {
+  const text = objectJson(meta);
+  if (text !== undefined && text === lastMeta?.text) return lastMeta.copy;
   const problem = jsonObjectProblem(meta, LIMITS.metaBytesMax);
   if (problem !== undefined) throw new InvalidJobError(index, 'meta', problem);
-  const text = JSON.stringify(meta);
-  return text === '{}' ? undefined : JSON.parse(text);
+  lastMeta = { text: text!, copy: text === '{}' ? undefined : JSON.parse(text!) };
+  return lastMeta.copy;
 }
 
 /** Returns the levels to store. @throws InvalidJobError */

@@ -61,13 +61,20 @@ export function payloadBytes(payloads: readonly (Payload | undefined)[]): number
   return bytes;
 }
 
-/** Returns what keeps a value from being stored as a JSON object, or `undefined` if nothing does. */
-export function jsonObjectProblem(value: unknown, bytesMax: number): string | undefined {
+/** Returns `undefined` if the value is circular, has a BigInt, or is not an object. */
+export function objectJson(value: unknown): string | undefined {
   try {
     const text = JSON.stringify(value);
-    if (text.startsWith('{')) return textProblem(text, bytesMax);
+    return text.startsWith('{') ? text : undefined;
   } catch {
-    // It is circular, has a BigInt, or is not JSON at all.
+    return undefined;
   }
-  return mustBe('an object that can be written as JSON', typeOnly(value));
+}
+
+/** Returns what keeps a value from being stored as a JSON object, or `undefined` if nothing does. */
+export function jsonObjectProblem(value: unknown, bytesMax: number): string | undefined {
+  const text = objectJson(value);
+  return text === undefined
+    ? mustBe('an object that can be written as JSON', typeOnly(value))
+    : textProblem(text, bytesMax);
 }

@@ -2,6 +2,7 @@ import type { JobHeaders } from '@holdfast/contract';
 import {
   type JobExtras as EnqueuedExtras,
   isFlowMemberTag,
+  metaText,
   readJobFacts,
   STORE_LIMITS,
 } from '@holdfast/contract/internal';
@@ -124,7 +125,7 @@ export function optionsBytes(options: RecordOptions): number {
   if (expiresAtMs !== 0) bytes += HEAD_BYTES + 8;
   if (extras?.timeoutMs !== undefined) bytes += HEAD_BYTES + 4;
   if (headers !== undefined) bytes += HEAD_BYTES + headersBytes(headers);
-  if (extras?.meta !== undefined) bytes += HEAD_BYTES + Buffer.byteLength(JSON.stringify(extras.meta));
+  if (extras?.meta !== undefined) bytes += HEAD_BYTES + Buffer.byteLength(metaText(extras.meta));
   if (extras?.noticeTag !== undefined) bytes += HEAD_BYTES + extras.noticeTag.length;
   if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
   if (dedupe?.until !== undefined) bytes += HEAD_BYTES + 1;
@@ -141,7 +142,7 @@ export function writeOptions(writer: BodyWriter, options: RecordOptions): void {
   if (expiresAtMs !== 0) writer.u8(OPTION.expiresAt).u16(8).u64(expiresAtMs);
   if (extras?.timeoutMs !== undefined) writer.u8(OPTION.timeout).u16(4).u32(extras.timeoutMs);
   if (headers !== undefined) writeHeaders(writer, headers);
-  if (extras?.meta !== undefined) writeMeta(writer, JSON.stringify(extras.meta));
+  if (extras?.meta !== undefined) writeMeta(writer, metaText(extras.meta));
   if (extras?.noticeTag !== undefined) writer.u8(OPTION.noticeTag).u16(extras.noticeTag.length).text(extras.noticeTag);
   if (dedupe !== undefined) writeDedupe(writer, dedupe);
   if (group !== undefined) writer.u8(OPTION.group).u16(Buffer.byteLength(group)).text(group);
