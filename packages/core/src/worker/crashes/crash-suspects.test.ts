@@ -446,12 +446,15 @@ describe('maxCrashes', () => {
     const note = vi.fn((items) => store.note(items)).mockRejectedValueOnce(new Error('No connection.'));
     const handler = (_, { step }) =>
       step.run('pages', async ({ checkpoint }) => {
+        await pause(clock, 100);
         for (const page of [1, 2, 3]) await checkpoint(page);
         await hang();
       });
     const worker = await start({ store: storeView(store, { note }), handler, maxCrashes: 5 });
-    worker.on('error', () => {});
+    const onError = vi.fn();
+    worker.on('error', onError);
     await clock.advance(1000);
+    expect(onError).toHaveBeenCalledOnce();
     expect([note.mock.calls.length, (await store.job(id)).runMeta]).toEqual([2, { progressAttempt: 2 }]);
   });
 
