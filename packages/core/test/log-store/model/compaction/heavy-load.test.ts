@@ -30,10 +30,11 @@ function startWithOldJobs(): EngineHarness {
   return harness;
 }
 
-// A segment fills in 40 or 20 ms, which corresponds to 1.6 or 3.2 GB/s with 64 MiB segments.
+// A segment fills in 40, 20 or 13 ms, which corresponds to 1.6, 3.2 or 4.8 GB/s with 64 MiB segments.
 it.each([
   [20, 2000],
   [40, 2000],
+  [60, 3000],
   [20, 10_000],
 ])(
   'keeps the log under twice the live bytes plus two segments at %i jobs per ms with a backlog of %i',
