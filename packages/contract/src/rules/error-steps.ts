@@ -13,8 +13,8 @@ const RANDOM_WORD = /^[\da-f]{8,}$|^(?=.{8}).*\d\D+\d|^(?=.{12})(?=.*[a-z\d])(?:
 const CAMEL_CASE = /^[a-z]{4,}[A-Z]|^[A-Z]?[a-z]{2,}(?:[A-Z][a-z]+)+$/;
 
 /**
- * The steps by which errors are grouped, outermost first and escaped and cut as in messages. Fingerprints are stored, so
- * this still includes those that the error's texts name.
+ * The steps by which errors are grouped, outermost first and escaped and cut as in messages. Fingerprints are stored,
+ * so this still includes those that the error's texts name.
  */
 export function stepsOfError(error: Pick<JobError, 'message' | 'stack' | 'steps'>): string[] {
   const { message, stack = '', steps = [] } = error;

@@ -18,7 +18,7 @@ import { tooLarge } from '../validation/text.js';
 import { LISTED_OPTIONS, META_HEADERS, metaHeaders, sourceHeaders } from './meta-headers.js';
 import { readEarlierError } from './read-earlier.js';
 
-/** The defaults of 0.5.0, with and without its edition. It takes such a value for a default unless a header lists it. */
+/** With and without its edition, 0.5.0 takes one of these values for a default unless a header lists the option. */
 const DEFAULT_ATTEMPTS: readonly unknown[] = [5, 20];
 const DEFAULT_BACKOFF_BASE_MS = 1000;
 

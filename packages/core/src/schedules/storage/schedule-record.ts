@@ -8,8 +8,8 @@ export interface ScheduleRecord
   extends ScheduleDraft,
     Pick<Schedule, 'declared' | 'createdAtMs' | 'counts' | 'outcomes' | 'actions'> {
   /**
-   * `job` as release 0.5.0 or an earlier one stored it. It is written back unchanged, because a process that declares the
-   * schedule recognizes it by its hash.
+   * `job` as release 0.5.0 or an earlier one stored it. It is written back unchanged, because a process that declares
+   * the schedule recognizes it by its hash.
    */
   readonly earlierJob?: StoredJob | undefined;
   /** Stored rather than recalculated, because time zone data differs between versions of Node. */

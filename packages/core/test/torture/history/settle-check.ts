@@ -2,7 +2,7 @@ import type { CallFailed, SettleCalled, SettleItem, SettleReturned } from './his
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
-/** Checks calls that end, extend or use leases: only the active lease's token has an effect, and the effect persists. */
+/** Checks calls that end, extend or use leases: only the active lease's token has an effect, which persists. */
 export class SettleCheck {
   readonly #ledger: Ledger;
 
