@@ -61,3 +61,22 @@ describe('errors', () => {
     expect(new PayloadNotJsonError('payload.at', 'is a BigInt').message).toContain('payload.at');
   });
 });
+
+describe('instanceof', () => {
+  it('recognizes the errors of a second copy of the package, by their classes', async () => {
+    const other = await import('./errors.js?copy');
+    expect(other.HoldfastError).not.toBe(HoldfastError);
+    class DiskFailed extends other.StoreFailedError {}
+    const error = new DiskFailed('unknown', 'The disk failed.');
+    const classes = [HoldfastError, StoreFailedError, StoreFullError, class Own extends StoreFailedError {}];
+    expect(classes.map((type) => error instanceof type)).toEqual([true, true, false, false]);
+  });
+
+  it('does not confuse classes that only share a name', () => {
+    const [One, Other] = [1, 2].map(() => class Declined extends StoreFailedError {});
+    expect(new One('unknown', '') instanceof Other).toBe(false);
+    const { StoreFailedError: LookAlike } = { StoreFailedError: class extends Error {} };
+    const values = [Object.assign(new LookAlike(), { code: 'STORE_FAILED' }), Object.create(null), 'text', null];
+    expect(values.filter((value) => value instanceof StoreFailedError)).toEqual([]);
+  });
+});

@@ -44,3 +44,17 @@ export class BatchSealedError extends HoldfastError {
     this.id = id;
   }
 }
+
+/** The batch was cancelled, so no job of the call was stored. A job or step that throws this is not retried. */
+export class BatchCancelledError extends HoldfastError {
+  readonly id: FlowId;
+
+  constructor(id: FlowId) {
+    super(
+      'BATCH_CANCELLED',
+      'rejected',
+      `The batch ${describedValue(id)} was cancelled, so it accepts no more jobs. To start over, open another batch.`,
+    );
+    this.id = id;
+  }
+}

@@ -1,3 +1,4 @@
+export type { CancelledBy } from './cancellation.js';
 export type { Clock, Random, TimerHandle } from './clock.js';
 export type { DeadGroup, DeadGroupFilter, DeadGroupPage, DeadGroupQuery, ShownDeadGroup } from './dead-group.js';
 export type {
@@ -57,7 +58,7 @@ export {
   type IfFailed,
   type JobFlow,
 } from './flow.js';
-export { BatchSealedError, FlowNotFoundError, FlowRunningError } from './flow-errors.js';
+export { BatchCancelledError, BatchSealedError, FlowNotFoundError, FlowRunningError } from './flow-errors.js';
 export {
   CancelJob,
   RateLimited,
@@ -115,11 +116,14 @@ export type {
   PlanRequest,
   Selection,
   SelectionPlan,
+  StaleCounts,
+  StaleReason,
 } from './job-selection.js';
 export type {
   AckItem,
   AckOptions,
   ClaimRequest,
+  EndedLease,
   EnqueueOptions,
   ExtendItem,
   FailItem,

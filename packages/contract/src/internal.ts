@@ -1,5 +1,6 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
+export { CANCELLING_ERRORS, cancellationByError, SCHEDULER_ACTOR, STEPS_ACTOR } from './cancellation.js';
 export { describedValue, escapedText, inWords, receivedValue, typeOnly } from './described-value.js';
 export { errorSummary } from './error-summary.js';
 export { didYouMean, hiddenDifference } from './filter/near-miss.js';
@@ -12,6 +13,7 @@ export { HEARTBEAT_NAMESPACES, HEARTBEATS, isAlive, isRenewed } from './rules/ba
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export { backoffDetail } from './rules/backoff.js';
 export { promiseApi, usesCallbacks } from './rules/callback-api.js';
+export { LISTENED_EVENTS, type ListenedEvent, listenerEntry, listenerPrefix } from './rules/cancel-notices.js';
 export { COMMON_CAPABILITIES, knownWorkers, knowsWorkers, logReport } from './rules/capabilities.js';
 export { groupMatcher, groupPosition, groupText, largestCounts, pageOfGroups } from './rules/dead-groups.js';
 export {
@@ -22,10 +24,14 @@ export {
   readDeathCopy,
 } from './rules/death-copies.js';
 export {
+  type CancelNotice,
   DEATH_NOTICE_KEPT_MS,
-  DEATHS_NAMESPACE,
+  type DeathEntry,
   type DeathNotice,
   deathValue,
+  eventOfCancellation,
+  eventOfNotice,
+  type JobNotice,
   lastDeathKey,
   parseDeath,
 } from './rules/death-notices.js';
@@ -37,6 +43,8 @@ export {
   readJobFacts,
 } from './rules/earlier-releases/read-earlier.js';
 export {
+  backoffForPrevious,
+  bulkActionForPrevious,
   errorForPrevious,
   headersForPrevious,
   scheduledJobForPrevious,
@@ -67,8 +75,26 @@ export {
 } from './rules/job-meta.js';
 export { JOB_NAMES } from './rules/job-names.js';
 export { matchesRelations, relationIn } from './rules/job-relations.js';
-export { isSingleJob, type KeyResolution, resolveKeyConflict } from './rules/key-conflicts.js';
+export {
+  type DebounceExemptions,
+  debounceExemptionsOf,
+  isAllDead,
+  isDuplicateInWindow,
+  isSameWork,
+  type KeyResolution,
+  resolveKeyConflict,
+} from './rules/key-conflicts.js';
 export { filtersByDuration, matchesDuration, summarizeAttempt } from './rules/last-attempts.js';
+export {
+  type CostPlace,
+  type CostRequest,
+  hasLapsed,
+  leaveCostLine,
+  type RateState,
+  waitInCostLine,
+  yieldsToCostLine,
+} from './rules/limiting/cost-line.js';
+export { holdEndMs } from './rules/limiting/hold-times.js';
 export { parseLimitKey } from './rules/limiting/limit-keys.js';
 export { LINE_PATIENCE_MS, LINE_RENEWAL_MS } from './rules/limiting/limiter-line.js';
 export { startedCost, startsEndMs } from './rules/limiting/rate-window.js';
@@ -98,7 +124,6 @@ export {
   hasRecordedSteps,
   identityOf,
   SPAWNS_NAMESPACE,
-  STEPS_ACTOR,
   STEPS_NAMESPACE,
   sortable,
   stepKeys,
@@ -107,6 +132,7 @@ export {
   wakeWrite,
 } from './rules/step-keys.js';
 export {
+  type Awaited,
   heldCallsOf,
   markUnderlyingStore,
   perStore,

@@ -39,8 +39,10 @@ export interface ErrorDetails {
  * - `leaseExpired`, `processEnded`: the store ended the attempt, because its worker had stopped.
  * - `client`: a gateway's client returned the job, or never deleted it.
  * - `flow`: the job's flow kept it from running, for example because a dependency is dead.
+ * - `expiry`: the job had not failed, but was released and then passed its `expiresInMs`.
  */
-export type ErrorOrigin = 'handler' | 'timeout' | 'payload' | 'leaseExpired' | 'processEnded' | 'client' | 'flow';
+export type ErrorOrigin =
+  'handler' | 'timeout' | 'payload' | 'leaseExpired' | 'processEnded' | 'client' | 'flow' | 'expiry';
 
 /**
  * Why a job was not retried. See docs/guides/retries.md.

@@ -43,12 +43,37 @@ export interface JobMeta extends MetaOptions {
  * the job is redriven, replaced or deleted. A clone starts without it.
  */
 export interface RunMeta {
+  /** Present if a worker applies another `maxAttempts` than the job's. It is the only key that stores interpret. */
+  readonly attemptLimit?: {
+    /** See `attemptLimitOf`. */
+    readonly maxAttempts: number | null;
+    readonly level: OptionLevel;
+    /** The job's own value, which an export keeps. */
+    readonly enqueued: number | null;
+  };
+  /** The latest attempt whose progress restored the built-in attempts, and how often that has happened. */
+  readonly restored?: { readonly attempt: number; readonly count: number };
+  /** The latest repeated delivery to a gateway's client. The built-in attempts count from there. */
+  readonly clientAttempt?: number;
+  /** With `retryForMs`: how many of the built-in attempts the job had used at its latest failure. */
+  readonly usedAttempts?: number;
   /** The latest attempt after a crash that saved a checkpoint or completed a step. */
   readonly progressAttempt?: number;
   /** The latest attempt after a crash that ran its handler and was released. */
   readonly recoveredAttempt?: number;
   /** The attempt whose crash can be blamed on the job, and so makes it dead by `maxCrashes`. */
   readonly lastChanceAttempt?: number;
+  /** Set if the job has an expiry and its handler has thrown `Snooze`. The expiry then no longer limits its retries. */
+  readonly hasSnoozed?: true;
+  /** An attempt that was running past the job's expiry when a shutdown released it. It may start again. */
+  readonly interruptedAttempt?: number;
+  /** The time from which a job that has failed in a chunk runs alone, because a deadline is near. */
+  readonly aloneFromMs?: number;
+  /**
+   * The only fact that a store writes itself. When it deletes a completed job, it sets this on each older dead job with
+   * the same queue and dedupe key.
+   */
+  readonly superseded?: true;
   /** Present while the job's flow keeps its handler from starting. */
   readonly postponed?: {
     readonly attempt: number;

@@ -63,6 +63,8 @@ export interface ExportedJob {
     readonly leasedAtMs: number;
     readonly leaseMs: number;
   };
+  /** Only for a leased job. See `JobStore.enqueue`. */
+  readonly correction?: ExportedCorrection;
   /** Present if the job has ended. */
   readonly end?: ExportedEnd;
   readonly clonedFrom?: number;
@@ -73,6 +75,26 @@ export interface ExportedJob {
   /** Whether older attempts or actions were dropped from the history. */
   readonly historyCut: boolean;
 }
+
+/** A job as it was given to `enqueue`, at the time `enqueuedAtMs`. */
+export type ExportedCorrection = Pick<
+  ExportedJob,
+  | 'name'
+  | 'priority'
+  | 'maxAttempts'
+  | 'backoff'
+  | 'payload'
+  | 'timeoutMs'
+  | 'headers'
+  | 'levels'
+  | 'meta'
+  | 'group'
+  | 'groupPosition'
+  | 'cost'
+  | 'enqueuedAtMs'
+  | 'runAtMs'
+  | 'expiresAtMs'
+> & { readonly keyForMs: number };
 
 export interface ExportedKey {
   readonly key: string;

@@ -7,7 +7,7 @@ export interface RetryForOption {
    * How long the job is retried, counted from its first failure in a row. It is then dead, even if it has attempts
    * left. `null` means no limit. See docs/guides/retries.md#giving-up-sooner.
    *
-   * It adds no attempts, so to retry for the whole time, also set `maxAttempts: null`.
+   * A `maxAttempts` that someone has set still counts every failure. Otherwise the whole row uses one of 20 attempts.
    * @defaultValue No limit
    * @range 2 s to 10 years
    */
@@ -16,8 +16,8 @@ export interface RetryForOption {
 
 /** Why a job or a step that had attempts left was not retried. */
 export interface RetryLimit {
-  /** The option that set the limit. */
-  readonly option: 'retryForMs' | 'maxAttemptsWhenLate' | 'maxCrashes';
+  /** The option that set the limit. `overlap` is that of the job's schedule, which would have lost a tick. */
+  readonly option: 'retryForMs' | 'expiresInMs' | 'overlap' | 'maxCrashes';
   /** For display. It completes the sentence "The job was not retried, because …". */
   readonly reason: string;
 }
@@ -32,16 +32,20 @@ const REASONS: Record<EndReason, (crashes: number | undefined) => string> = {
   maxCrashes: (crashes) => `${crashes ?? 'too many'} crashes in a row interrupted it`,
 };
 
+const OPTIONS: ReadonlyMap<EndReason | undefined, RetryLimit['option']> = new Map([
+  ['retryForMs', 'retryForMs'],
+  ['expiry', 'expiresInMs'],
+  ['nextTick', 'overlap'],
+  ['maxCrashes', 'maxCrashes'],
+]);
+
 /** Completes the sentence "The job was not retried, because …". Returns `undefined` if the error has no such fact. */
 export function endReasonText({ endedBy, crashes }: ErrorDetails): string | undefined {
   return endedBy !== undefined && Object.hasOwn(REASONS, endedBy) ? REASONS[endedBy](crashes) : undefined;
 }
 
-/** Returns the limit that ended a job or a step which had attempts left. @param job The options of that job. */
-export function retryLimitOf(error: ErrorDetails, job: RetryForOption | undefined): RetryLimit | undefined {
-  const { endedBy } = error;
-  const reason = endReasonText(error)!;
-  if (endedBy === 'maxCrashes' || endedBy === 'retryForMs') return { option: endedBy, reason };
-  if (endedBy === 'expiry' && job?.retryForMs) return { option: 'retryForMs', reason };
-  return endedBy === 'expiry' || endedBy === 'nextTick' ? { option: 'maxAttemptsWhenLate', reason } : undefined;
+/** Returns the limit that ended a job or a step which had attempts left. */
+export function retryLimitOf(error: ErrorDetails): RetryLimit | undefined {
+  const option = OPTIONS.get(error.endedBy);
+  return option && { option, reason: endReasonText(error)! };
 }

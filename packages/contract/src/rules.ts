@@ -1,9 +1,18 @@
 /** For store authors: the validation, defaults and calculations that all stores share. No I/O. */
 
+export { type Cancellation, cancellationByAction, cancellationOf } from './cancellation.js';
+export { attemptLimitOf } from './rules/attempt-limit.js';
 export { backoffMs } from './rules/backoff.js';
 export { STORE_LIMITS } from './rules/bounds.js';
+export {
+  cancelEntry,
+  expiryCountEntry,
+  expiryCountKey,
+  listenedUntilMs,
+  listenerKeys,
+} from './rules/cancel-notices.js';
 export { deathCopyEntries, needsDeathCopies } from './rules/death-copies.js';
-export { deathEntry } from './rules/death-notices.js';
+export { DEATHS_NAMESPACE, deathEntry } from './rules/death-notices.js';
 export { droppedIdsWarner, emitDroppedIdsWarning } from './rules/dropped-request-ids.js';
 export { checkEndWait, EndWaiters, endOfJob, type JobOutcome, MISSING } from './rules/end-waiters.js';
 export { compareKeys, matchesVersion, takeEntryPage } from './rules/entries.js';
@@ -24,6 +33,7 @@ export {
 export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './rules/identity.js';
 export { metaOfClone } from './rules/job-meta.js';
 export { leaseExpiredError, processEndedError } from './rules/lease-errors.js';
+export { type HoldTimes, moveHoldBack } from './rules/limiting/hold-times.js';
 export { LIMITS_NAMESPACE, limitKey } from './rules/limiting/limit-keys.js';
 export {
   askLimiters,
@@ -46,7 +56,7 @@ export {
   limitsOfGroup,
   pauseEndMs,
 } from './rules/limiting/limits-in-force.js';
-export { addStart, nextStartMs, pruneStarts } from './rules/limiting/rate-window.js';
+export { addStart, nextStartMs, pruneStarts, removeStart } from './rules/limiting/rate-window.js';
 export { Listeners } from './rules/listeners.js';
 export { isFlowMemberTag, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from './rules/notices.js';
 export { BUILT_IN_LEVELS, levelsField, levelsToStore } from './rules/option-levels.js';
@@ -128,5 +138,12 @@ export {
   checkedPlanned,
   checkedSelection,
 } from './rules/validation/selections.js';
-export { checkAck, checkedThen, checkLease, checkResult, shortened } from './rules/validation/settling.js';
+export {
+  checkAck,
+  checkedThen,
+  checkedUnstarted,
+  checkLease,
+  checkResult,
+  shortened,
+} from './rules/validation/settling.js';
 export { payloadBytes } from './rules/validation/text.js';

@@ -117,8 +117,8 @@ export class StepUsageError extends UnrecoverableError {
   readonly step: string;
 
   /** @param problem Follows the words "The step <name>". */
-  constructor(step: string, problem: string) {
-    super(`The step ${describedValue(step)} ${problem}`);
+  constructor(step: string, problem: string, options?: { cause?: unknown }) {
+    super(`The step ${describedValue(step)} ${problem}`, options);
     this.step = step;
   }
 }

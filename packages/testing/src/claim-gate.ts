@@ -1,9 +1,16 @@
 import { setMaxListeners } from 'node:events';
 import type { ClaimRequest, JobStore, LeasedJob } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/internal';
+import { STORE_LIMITS, underlyingStore } from '@holdfast/contract/internal';
 import { EndlessWorkError } from './endless-work-error.js';
 
-/** Passes claims to their stores only while `during` is running, and holds them back otherwise. */
+/** Stands for one job. A store cannot claim by id, so an earlier job with the same name may start instead. */
+export interface Admission {
+  readonly store: JobStore;
+  readonly queue: string;
+  readonly name: string;
+}
+
+/** Passes claims to their stores while `during` is running. Otherwise it passes only those that `admit` allows. */
 export class ClaimGate {
   #openers = 0;
   #closed = new AbortController();
@@ -12,6 +19,8 @@ export class ClaimGate {
   #attempts = 0;
   #attemptsMax = 0;
   #endless: EndlessWorkError | undefined;
+  #admissions: Admission[] = [];
+  #admittedJobs = 0;
 
   /**
    * Opens the gate while `work` runs. Overlapping calls share the first call's `attemptsMax`.
@@ -28,6 +37,16 @@ export class ClaimGate {
     }
   }
 
+  /** Lets these jobs pass the closed gate while `work` runs. @returns whether any of them was claimed */
+  async admit(jobs: readonly Admission[], work: () => Promise<void>): Promise<boolean> {
+    const before = this.#admittedJobs;
+    this.#admissions = [...jobs];
+    if (jobs.length > 0) for (const go of this.#waiting) go();
+    await work();
+    this.#admissions = [];
+    return this.#admittedJobs > before;
+  }
+
   /**
    * Resets the attempt count. Call it before advancing the clock.
    * @throws EndlessWorkError if the limit was already exceeded
@@ -41,25 +60,43 @@ export class ClaimGate {
   async claim(store: JobStore, request: ClaimRequest): Promise<LeasedJob[]> {
     if ((request.waitMs ?? 0) === 0) {
       if (request.signal === undefined) return store.claim(request);
-      return this.#isOpen ? this.#counted(await store.claim(request)) : [];
+      return this.isOpen
+        ? this.#counted(await store.claim(request))
+        : ((await this.#claimAdmitted(store, request)) ?? []);
     }
     while (!request.signal?.aborted) {
-      if (!this.#isOpen) await this.#opened(request.signal);
-      else {
-        const jobs = await this.#claimUntilClosed(store, request);
-        if (jobs.length > 0) return this.#counted(jobs);
-      }
+      const jobs = this.isOpen
+        ? this.#counted(await this.#claimUntilClosed(store, request))
+        : await (this.#claimAdmitted(store, request) ?? this.#opened(request.signal));
+      if (jobs?.length) return jobs;
     }
     return [];
   }
 
-  get #isOpen(): boolean {
+  get isOpen(): boolean {
     return this.#openers > 0 && this.#endless === undefined;
+  }
+
+  /** Returns `undefined` if no admission matches the request. */
+  #claimAdmitted(store: JobStore, request: ClaimRequest): Promise<LeasedJob[]> | undefined {
+    const { queues, names, exceptNames, ...rest } = request;
+    const index = this.#admissions.findIndex(
+      (job) =>
+        underlyingStore(job.store) === underlyingStore(store) &&
+        queues.includes(job.queue) &&
+        (names?.includes(job.name) ?? !exceptNames?.includes(job.name)),
+    );
+    if (index === -1) return undefined;
+    const { queue, name } = this.#admissions.splice(index, 1)[0]!;
+    return store.claim({ ...rest, queues: [queue], names: [name], limit: 1, waitMs: 0 }).then((jobs) => {
+      this.#admittedJobs += jobs.length;
+      return jobs;
+    });
   }
 
   #counted(jobs: LeasedJob[]): LeasedJob[] {
     this.#attempts += jobs.length;
-    if (this.#attempts > this.#attemptsMax) {
+    if (jobs.length > 0 && this.#attempts > this.#attemptsMax) {
       this.#endless ??= new EndlessWorkError(jobs.at(-1)!, this.#attemptsMax);
       this.#closed.abort();
     }
@@ -76,13 +113,13 @@ export class ClaimGate {
     for (const go of this.#waiting) go();
   }
 
-  /** Resolves when the gate opens, or when the signal aborts. */
-  #opened(signal: AbortSignal | undefined): Promise<void> {
+  /** Resolves when the gate opens or admits jobs, or when the signal aborts. */
+  #opened(signal: AbortSignal | undefined): Promise<undefined> {
     return new Promise((resolve) => {
       const go = () => {
         this.#waiting.delete(go);
         signal?.removeEventListener('abort', go);
-        resolve();
+        resolve(undefined);
       };
       signal?.addEventListener('abort', go);
       this.#waiting.add(go);

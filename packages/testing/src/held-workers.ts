@@ -7,7 +7,7 @@ import {
   testControlOf,
   waitingChunksOf,
 } from '@holdfast/contract/internal';
-import { ClaimGate } from './claim-gate.js';
+import { type Admission, ClaimGate } from './claim-gate.js';
 import { realTurn } from './real-time.js';
 import { StillWorkingError } from './still-working-error.js';
 import { settled, type VirtualClock } from './virtual-clock.js';
@@ -79,6 +79,14 @@ export class HeldWorkers {
     this.#clock = clock;
   }
 
+  /**
+   * Whether `drain` or `advance` is running.
+   * @internal
+   */
+  get isOpen(): boolean {
+    return this.#gate.isOpen;
+  }
+
   /** Wraps a store for use by workers. All other code should use the original store. */
   hold(store: JobStore): JobStore {
     const view = this.#views.get(store) ?? storeView(store, { claim: (request) => this.#gate.claim(store, request) });
@@ -140,6 +148,19 @@ export class HeldWorkers {
   }
 
   /**
+   * Lets the workers claim these ready jobs and no others, and does not wait for their handlers.
+   * @returns whether any of them was claimed
+   * @internal
+   */
+  startOnly(jobs: readonly Admission[]): Promise<boolean> {
+    return this.#gate.admit(jobs, async () => {
+      this.#checkWaits();
+      await realTurn();
+      this.#startChunks();
+    });
+  }
+
+  /**
    * Advances the clock until `ending` settles, and returns its result. Use it for operations that depend on timers,
    * such as closing a worker.
    */
@@ -165,12 +186,17 @@ export class HeldWorkers {
     for (const store of this.#views.keys()) for (const chunk of waitingChunksOf(store)) chunk.start();
   }
 
+  #checkWaits(): void {
+    for (const store of this.#views.keys()) testControlOf(store).checkWaits?.();
+  }
+
   /** Waits until nothing is running. Returns what is still running after `timeoutMs` of real time, if anything. */
   async #untilQuiet(timeoutMs: number, ignored: ReadonlySet<string>, onTurn?: () => void): Promise<Work[]> {
     const startedAtMs = realTime.monotonicMs();
     for (let turn = 0, quiet = 0; ; turn++) {
       await realTurn(turn);
       onTurn?.();
+      this.#checkWaits();
       const busy = await this.#busy(ignored);
       quiet = busy.length === 0 ? quiet + 1 : 0;
       if (quiet >= QUIET_TURNS) return [];

@@ -1,6 +1,7 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
 /** The filter language and the texts that the dashboard, the admin API and the CLI share. They run in browsers too. */
+export { cancellationOf, cancellationText, STEPS_ACTOR } from '../cancellation.js';
 export { formatDuration } from '../format-duration.js';
 export { detailTexts, endText, LAST_CHANCE_TEXT, LEVEL_TEXTS } from '../job-sentences.js';
 export { retryLimitOf } from '../retry-limits.js';

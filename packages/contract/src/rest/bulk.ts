@@ -1,5 +1,5 @@
 import type { JobId, JobState } from '../job.js';
-import type { JobFilter } from '../job-selection.js';
+import type { JobFilter, StaleReason } from '../job-selection.js';
 import type { AdminRole } from './shared.js';
 import type { RedriveOptions } from './steps.js';
 
@@ -23,14 +23,14 @@ export interface BulkOperation extends BulkTarget {
   readonly status: 'waiting' | 'running' | 'paused' | 'done' | 'aborted' | 'failed';
   /** The class and message pattern of the group that the filter's `errorFingerprint` names. */
   readonly errorLabel?: string;
-  /** The number of jobs in the plan. */
+  /** The number of eligible jobs in the plan. */
   readonly planned: number;
   readonly done: number;
   /**
-   * Skipped jobs by state. `changed` is set at the end and counts planned jobs that ran, were modified or were deleted
-   * in the meantime.
+   * Skipped jobs by state, and a retry's stale jobs by reason. `changed` is set at the end and counts planned jobs that
+   * ran, were modified or were deleted in the meantime.
    */
-  readonly skipped: Readonly<Partial<Record<JobState | 'missing' | 'changed', number>>>;
+  readonly skipped: Readonly<Partial<Record<JobState | 'missing' | 'changed' | StaleReason, number>>>;
   readonly ratePerSecond: number;
   readonly actor: string;
   readonly role: AdminRole;

@@ -8,7 +8,7 @@ import type { FlowId, JobFlow } from '../flow.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
 import type { Attempt, JobDetail, JobId, JobRow, JobState, LastAttempt, Total } from '../job.js';
 import type { JobMeta, MetaOptions, OptionLevels } from '../job-meta.js';
-import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
+import type { ActionOutcome, JobFilter, PageScan, SelectionPlan, StaleCounts } from '../job-selection.js';
 import type { GroupLimits } from '../limits.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
 import type { RetryLimit } from '../retry-limits.js';
@@ -378,10 +378,12 @@ export interface BulkPlanResponse extends ServerTime {
   /** Pass this to POST bulk/operations. It is opaque and self-contained: the server stores nothing for a plan. */
   readonly planId: string;
   /** `queues` and `samples` cover only the eligible jobs. `matched` and `states` cover the whole selection. */
-  readonly plan: Omit<SelectionPlan, 'asOf' | 'superseded'> &
+  readonly plan: Pick<SelectionPlan, 'matched' | 'states' | 'queues' | 'samples'> &
     RetryFindings & {
-      /** The number of jobs whose state allows the action, without skipped children. */
+      /** The number of jobs whose state allows the action, without the stale jobs that a retry skips. */
       readonly eligible: number;
+      /** For `redrive` of several jobs: the stale ones, with or without `includeStale`. Absent if there are none. */
+      readonly stale?: StaleCounts;
       /** For `runNow` and `reschedule`: at most this many eligible jobs are skipped as suspended. Absent if none is. */
       readonly suspendedMax?: number;
       /**
@@ -450,6 +452,8 @@ export interface ActivityEntry {
     readonly step?: string;
     /** A retry was asked to run failed steps again. */
     readonly resetFailedStep?: true;
+    /** A retry was asked to include stale jobs. */
+    readonly includeStale?: true;
     /** The key of an alert. */
     readonly alert?: string;
     readonly operation?: string;

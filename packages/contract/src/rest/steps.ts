@@ -73,10 +73,13 @@ export interface FinalFailures {
 /** The options of every retry. */
 export interface RedriveOptions {
   /**
-   * Does not retry a spawned job if its parent has continued without it.
+   * Also retries the stale jobs, which a retry of several jobs skips: those that have expired, those whose dedupe key a
+   * newer job has had, and spawned jobs whose parent has continued without them.
+   *
+   * A debounced job is still skipped while another job with its key is unfinished, or is newer and dead.
    * @defaultValue `false`
    */
-  readonly skipUnneededChildren?: boolean;
+  readonly includeStale?: boolean;
   /**
    * Gives new attempts to a step whose final failure the handler has rethrown. Later steps are neither repeated nor
    * undone, so check that none has compensated for the failure. See docs/guides/steps.md#final-failures.
@@ -102,11 +105,6 @@ export interface RedriveOutcome extends ActionOutcome {
    * step that has compensated for the failure, such as a refund.
    */
   readonly resettable?: { readonly total: number; readonly completedLater: readonly string[] };
-  /**
-   * The number of spawned jobs whose parent has continued without them. A plan always counts them. The response to a
-   * retry has it only if you set `resetFailedStep` or `skipUnneededChildren`.
-   */
-  readonly unneededChildren?: number;
 }
 
 export type RetryFindings = Omit<RedriveOutcome, keyof ActionOutcome>;

@@ -17,6 +17,8 @@ export interface FailingJob {
   readonly state: Extract<JobState, 'scheduled' | 'ready' | 'leased'>;
   /** When the retry is due. Present while the job is scheduled. */
   readonly retryAtMs?: number;
+  /** Only for a schedule: its job that waits for this one, having spawned it directly or through others. */
+  readonly ancestorId?: JobId;
 }
 
 export interface WaitsForFailingJob {

@@ -20,6 +20,7 @@ export function backoffMs(backoff: Backoff, attempt: number, random: Pick<Random
   if (backoff.jitter === 'decorrelated') return decorrelatedMs(backoff, attempt, random);
   const growth = backoff.kind !== 'fixed' ? 2 ** Math.min(attempt - 1, EXPONENT_MAX) : 1;
   const delayMs = Math.min(backoff.maxMs, backoff.baseMs * growth);
+  if (backoff.jitter === 'additive') return Math.round(delayMs * (1 + random.fraction() / 4));
   return backoff.jitter === 'full' ? Math.round(random.fraction() * delayMs) : delayMs;
 }
 

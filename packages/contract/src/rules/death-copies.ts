@@ -1,5 +1,5 @@
 /**
- * Retention can delete a dead job before its death notice is reported, so a store copies what the notice lacks. The
+ * Retention can delete a job before its notice is reported, so a store copies what the notice lacks. The
  * copy has entries of its own, which keeps notices cheap to list and to claim, even on a full disk. They share the
  * namespace of the notices, where every release skips a value that is not a notice, and deletes it when it is due.
  */

@@ -1,3 +1,6 @@
+import type { FlowId } from '../flow.js';
+import type { JobId } from '../job.js';
+
 /** Registered, so that two copies of this package recognize each other's views. */
 const UNDERLYING = Symbol.for('holdfast.underlyingStore');
 
@@ -41,8 +44,19 @@ export const heldCallsOf = perStore(() => new Set<() => void>());
 /** The chunks that wait for more jobs. A test with a virtual clock starts them without moving it. */
 export const waitingChunksOf = perStore(() => new Set<{ readonly tokens: readonly string[]; start(): void }>());
 
-/** Whether a test decides when the store's workers run. Their clock then stands still while the test waits for them. */
-export const testControlOf = perStore(() => ({ holdsWorkers: false }));
+/** What a wait is for. */
+export type Awaited = { readonly jobId: JobId } | { readonly flowId: FlowId };
+
+interface TestControl {
+  /** Whether a test decides when the store's workers run. Their clock then stands still while it waits for them. */
+  holdsWorkers: boolean;
+  /** Set by the workers. Looks for handlers that are deadlocked in their waits, which otherwise takes a timer. */
+  checkWaits?: () => void;
+  /** Set by the test, to receive every wait for a job or a flow. @returns a function to call when it has ended */
+  beginWait?: (awaited: Awaited) => () => void;
+}
+
+export const testControlOf = perStore((): TestControl => ({ holdsWorkers: false }));
 
 /** Call this first in `close`, which promises to finish every call that was made before it. */
 export function releaseHeldCalls(store: object): void {

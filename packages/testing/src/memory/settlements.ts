@@ -5,6 +5,7 @@ import {
   checkedMs,
   checkedNote,
   checkedThen,
+  checkedUnstarted,
   checkItems,
   checkLease,
   checkResult,
@@ -12,7 +13,7 @@ import {
   shortened,
 } from '@holdfast/contract/rules';
 import type { JobTable } from './jobs/job-table.js';
-import { ack, fail, note, release } from './jobs/leasing.js';
+import { ack, fail, note, release, returnStart } from './jobs/leasing.js';
 import type { StoreRun } from './store-run.js';
 
 /** Validates and applies the calls that workers make about their leases. */
@@ -38,22 +39,30 @@ export class Settlements {
 
   fail(items: readonly FailItem[]): SettleResult[] {
     const run = this.#openRun();
-    const checked = checkedItems('fail', items, (item, index) => checkedThen(item.then, index));
+    const checked = checkedItems('fail', items, (item, index) => ({
+      next: checkedThen(item.then, index),
+      isUnstarted: checkedUnstarted('fail', index, item),
+    }));
     return run.change((instant) =>
-      checked.map(([{ id, token, error }, then]) =>
-        fail(this.#table, { id, token, error: shortened(error), then }, instant),
-      ),
+      checked.map(([{ id, token, error }, { next: then, isUnstarted }]) => {
+        if (isUnstarted) returnStart(this.#table, { id, token });
+        return fail(this.#table, { id, token, error: shortened(error), then }, instant);
+      }),
     );
   }
 
   release(items: readonly ReleaseItem[]): SettleResult[] {
     const run = this.#openRun();
-    const checked = checkedItems('release', items, ({ delayMs = 0, hold }, index) => ({
-      delayMs: checkedMs(`release[${index}].delayMs`, delayMs, 0, STORE_LIMITS.delayMsMax),
-      ...(hold === undefined ? {} : { hold: checkedHold(index, hold) }),
+    const checked = checkedItems('release', items, (item, index) => ({
+      delayMs: checkedMs(`release[${index}].delayMs`, item.delayMs ?? 0, 0, STORE_LIMITS.delayMsMax),
+      ...(item.hold === undefined ? {} : { hold: checkedHold(index, item.hold) }),
+      isUnstarted: checkedUnstarted('release', index, item),
     }));
     return run.change((instant) =>
-      checked.map(([{ id, token }, how]) => release(this.#table, { id, token, ...how }, instant)),
+      checked.map(([{ id, token }, { isUnstarted, ...how }]) => {
+        if (isUnstarted) returnStart(this.#table, { id, token });
+        return release(this.#table, { id, token, ...how }, instant);
+      }),
     );
   }
 

@@ -2,10 +2,12 @@
  * What is written only so that processes of release 0.5.0 can run beside this one. Delete this file in the release
  * after 0.6.0. `read-earlier.ts` stays.
  */
+
 import { InvalidJobError } from '../../errors.js';
-import type { JobHeaders, NewJob } from '../../job.js';
+import type { BackoffOptions, JobHeaders, NewJob } from '../../job.js';
 import type { JobError } from '../../job-error.js';
 import type { PresetOption } from '../../job-meta.js';
+import type { BulkAction } from '../../rest/bulk.js';
 import { retryLimitOf } from '../../retry-limits.js';
 import type { JobSchedule } from '../../schedule.js';
 import { STORE_LIMITS } from '../bounds.js';
@@ -66,6 +68,11 @@ export function scheduledJobForPrevious(
   };
 }
 
+/** Release 0.5.0 rejects an additive jitter, and stores `'full'` for a fixed backoff that has none. */
+export function backoffForPrevious<Options extends BackoffOptions>(backoff: Options): Options {
+  return backoff.jitter === 'additive' ? { ...backoff, jitter: 'full' } : backoff;
+}
+
 function mayPassForDefault({ maxAttempts, backoff }: JobFacts, option: PresetOption): boolean {
   if (option === 'maxAttempts') return DEFAULT_ATTEMPTS.includes(maxAttempts);
   return option !== 'backoff' || (backoff?.kind === 'exponential' && backoff.baseMs === DEFAULT_BACKOFF_BASE_MS);
@@ -74,11 +81,12 @@ function mayPassForDefault({ maxAttempts, backoff }: JobFacts, option: PresetOpt
 /** Returns an error for a log that cannot hold details yet, with those that 0.5.0 knows as lines of its stack. */
 export function errorForPrevious(error: JobError): Pick<JobError, 'class' | 'message' | 'stack'> {
   const { class: name, message, stack = '', chunkSize, failingSinceMs } = error;
-  const limit = retryLimitOf(error, {});
+  const limit = retryLimitOf(error);
+  const option = limit?.option === 'expiresInMs' || limit?.option === 'overlap' ? 'maxAttemptsWhenLate' : limit?.option;
   const codes = listedCodes(errorCodesOf(error));
   const since = failingSinceMs === undefined ? '' : `\nfailing since ${new Date(failingSinceMs).toISOString()}`;
   const lines = [
-    limit === undefined ? since : `\nnot retried, because ${limit.reason} (${limit.option})`,
+    limit === undefined ? since : `\nnot retried, because ${limit.reason} (${option})`,
     chunkSize === undefined ? '' : `\nthrown for a whole chunk of ${chunkSize} jobs`,
     stepLines(error.steps ?? []),
     codes && `\nerror codes: ${codes}`,
@@ -87,4 +95,9 @@ export function errorForPrevious(error: JobError): Pick<JobError, 'class' | 'mes
   const end = readEarlierError({ class: name, message, stack }).stack === (stack || undefined) ? lines : `\n${lines}`;
   const whole = cutText(stack, STORE_LIMITS.errorStackBytesMax - Buffer.byteLength(end)) + end;
   return whole === '' ? { class: name, message } : { class: name, message, stack: whole };
+}
+
+/** The stored action of a bulk operation. If release 0.5.0 runs the operation, it skips at least the spawned jobs. */
+export function bulkActionForPrevious(action: BulkAction): BulkAction & { readonly skipUnneededChildren?: true } {
+  return action.kind === 'redrive' && !action.includeStale ? { ...action, skipUnneededChildren: true } : action;
 }

@@ -55,6 +55,20 @@ export function addStart(starts: number[], cost: number, nowMs: number): void {
   if (starts.length > 2 * ENTRIES_MAX) mergeClosest(starts);
 }
 
+/**
+ * Takes back a start, unless it has been dropped or moved to another time. Taking another could exceed the rate.
+ * @returns whether it was found
+ */
+export function removeStart(starts: number[], cost: number, atMs: number): boolean {
+  for (let index = starts.length - 2; index >= 0; index -= 2) {
+    if (starts[index] !== atMs) continue;
+    if (starts[index + 1]! > cost) starts[index + 1]! -= cost;
+    else starts.splice(index, 2);
+    return true;
+  }
+  return false;
+}
+
 /** The time from which all of the starts can be forgotten. */
 export function startsEndMs(starts: Starts, { perMs }: Rate): number {
   return starts.length === 0 ? 0 : starts[starts.length - 2]! + perMs;

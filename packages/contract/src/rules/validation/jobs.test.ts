@@ -8,7 +8,7 @@ const SHAPE = { queue: 'mail', name: 'send', priority: 0, maxAttempts: 5, backof
 describe('checkedShape', () => {
   it('applies backoff defaults', () => {
     const fixed = checkedShape({ ...SHAPE, backoff: { kind: 'fixed', baseMs: 200 } }, 0);
-    expect(fixed.backoff).toEqual({ kind: 'fixed', baseMs: 200, maxMs: 200, jitter: 'full' });
+    expect(fixed.backoff).toEqual({ kind: 'fixed', baseMs: 200, maxMs: 200, jitter: 'additive' });
     const growing = checkedShape({ ...SHAPE, backoff: { kind: 'exponential', baseMs: 200, jitter: 'none' } }, 0);
     expect(growing.backoff).toEqual({ kind: 'exponential', baseMs: 200, maxMs: DEFAULT_BACKOFF.maxMs, jitter: 'none' });
   });

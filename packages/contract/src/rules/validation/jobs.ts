@@ -44,7 +44,7 @@ export interface CheckedDedupe {
 export const UNTIL_DELETED_MS: number = LIMITS.runAtMsMax;
 
 const BACKOFF_KINDS: readonly Backoff['kind'][] = ['fixed', 'exponential', 'named'];
-const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated'];
+const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'additive', 'decorrelated'];
 const BACKOFF_NAMES: readonly string[] = ['kind', 'baseMs', 'maxMs', 'jitter', 'name'] satisfies (keyof Backoff)[];
 const DEDUPE_TERMS = ['until', 'windowMs', 'forMs', 'delayMsMax'] as const;
 const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', ...DEDUPE_TERMS] satisfies (keyof Dedupe)[];
@@ -261,7 +261,7 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
   checkJobObject(backoff, index, 'backoff');
   checkKnown(index, 'backoff', backoff, BACKOFF_NAMES);
   const given: Partial<Backoff> = backoff;
-  const { kind, jitter = DEFAULT_BACKOFF.jitter, name } = given;
+  const { kind, jitter = kind === 'fixed' ? 'additive' : DEFAULT_BACKOFF.jitter, name } = given;
   if (kind === undefined || !BACKOFF_KINDS.includes(kind)) {
     throw new InvalidJobError(index, 'backoff.kind', mustBe(oneOf(BACKOFF_KINDS), kind));
   }
@@ -269,7 +269,11 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
     throw new InvalidJobError(index, 'backoff.jitter', mustBe(oneOf(JITTERS), jitter));
   }
   if (kind === 'fixed' && jitter === 'decorrelated') {
-    throw new InvalidJobError(index, 'backoff.jitter', mustBe("'none' or 'full' for a fixed backoff", jitter));
+    throw new InvalidJobError(
+      index,
+      'backoff.jitter',
+      mustBe("'none', 'full' or 'additive' for a fixed backoff", jitter),
+    );
   }
   const baseMs = kind === 'named' ? (given.baseMs ?? DEFAULT_BACKOFF.baseMs) : (given.baseMs as number);
   const maxMs = given.maxMs ?? (kind === 'fixed' ? baseMs : DEFAULT_BACKOFF.maxMs);

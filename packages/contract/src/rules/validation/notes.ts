@@ -44,7 +44,10 @@ export function checkedNote(index: number, item: NoteItem): CheckedNote {
 function checkedRunMeta(argument: string, runMeta: RunMeta): RunMeta {
   const problem = jsonObjectProblem(runMeta, LIMITS.runMetaBytesMax);
   if (problem !== undefined) throw invalidArgument(argument, problem);
-  return JSON.parse(JSON.stringify(runMeta));
+  const copy: RunMeta = JSON.parse(JSON.stringify(runMeta));
+  if (copy.attemptLimit !== undefined && copy.attemptLimit?.maxAttempts !== null)
+    checkInteger(`${argument}.attemptLimit.maxAttempts`, copy.attemptLimit?.maxAttempts, 1, LIMITS.maxAttemptsMax);
+  return copy;
 }
 
 /** The budget of log lines and bytes for one job. Lines are taken from newest to oldest, until one does not fit. */

@@ -23,7 +23,9 @@ const REMOVED = new Map<string, { readonly harmless?: unknown; readonly advice: 
   ['edition', { harmless: 2027, advice: 'Remove it, because every application has the same defaults.' }],
   ['includeDeprecated', { harmless: false, advice: 'Remove it, and use the metrics that the upgrade guide lists.' }],
   ['lookEveryMs', { advice: 'Use pollIntervalMs.' }],
+  ['maxAttemptsWhenLate', { advice: 'Remove it. To retry a tick for longer, set maxAttempts on its schedule.' }],
   ['retryRefusedEveryMs', { advice: 'Use retryRejectedEveryMs.' }],
+  ['skipUnneededChildren', { advice: 'Remove it: a bulk retry skips such jobs unless you set includeStale.' }],
 ]);
 
 const TRUE = /^(true|t|1|yes|y|on)$/i;

@@ -104,7 +104,9 @@ function shapeTermsOf({ queue, name }: NewJob, passed: PassedJob, index: number)
   const recent = recentTerms.get(name);
   if (recent !== undefined && isSameShape(recent.shape, shape)) return recent;
   const { kind, baseMs, maxMs, jitter, name: backoffName } = checkedShape(shape, index).backoff;
-  const backoff = [kind, baseMs, maxMs, jitter, ...(backoffName === undefined ? [] : [backoffName])];
+  // A fixed backoff's default jitter used to be 'full'.
+  const hashedJitter = jitter === 'additive' ? 'full' : jitter;
+  const backoff = [kind, baseMs, maxMs, hashedJitter, ...(backoffName === undefined ? [] : [backoffName])];
   const text = JSON.stringify({ ...shape, backoff }).slice(0, -1);
   const terms = { shape: { ...shape, backoff: backoffFields(shape.backoff) }, text, bytes: Buffer.byteLength(text) };
   if (recentTerms.size === RECENT_NAMES_MAX) recentTerms.clear();

@@ -136,10 +136,13 @@ export function checkedSelection(selection: Selection): Selection {
   };
 }
 
-function checkedNamed({ ids, asOf }: NamedJobs): NamedJobs {
-  if (asOf === undefined) return { ids: checkedIds(ids) };
-  checkText('selection.asOf', asOf, LIMITS.searchTextBytesMax);
-  return { ids: checkedIds(ids), asOf };
+function checkedNamed({ ids, asOf, includeSuperseded }: NamedJobs): NamedJobs {
+  if (asOf !== undefined) checkText('selection.asOf', asOf, LIMITS.searchTextBytesMax);
+  return {
+    ids: checkedIds(ids),
+    ...(asOf !== undefined && { asOf }),
+    ...(includeSuperseded === true && { includeSuperseded }),
+  };
 }
 
 function checkedBatch({ all, asOf, limit, cursor }: PlannedBatch): PlannedBatch {

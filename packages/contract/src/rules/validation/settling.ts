@@ -1,7 +1,7 @@
 import { describedValue } from '../../described-value.js';
 import { InvalidArgumentError } from '../../errors.js';
 import type { ErrorDetails, JobError } from '../../job-error.js';
-import type { AckItem, FailItem, LeaseRef } from '../../job-store.js';
+import type { AckItem, EndedLease, FailItem, LeaseRef } from '../../job-store.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
 import { detailsOf } from '../error-details.js';
 import { cutText } from '../truncate.js';
@@ -28,6 +28,12 @@ export function checkLease(argument: string, index: number, item: LeaseRef): voi
   if (typeof item.token !== 'string') {
     throw new InvalidArgumentError(`${argument}[${index}].token`, item.token, 'a lease token');
   }
+}
+
+/** Returns whether the item is `unstarted`. */
+export function checkedUnstarted(argument: string, index: number, { unstarted }: EndedLease): boolean {
+  if (unstarted === undefined || unstarted === true) return unstarted === true;
+  throw new InvalidArgumentError(`${argument}[${index}].unstarted`, unstarted, 'true or omitted');
 }
 
 export function checkResult(index: number, { result, resultLost }: Omit<AckItem, keyof LeaseRef>): void {

@@ -5,6 +5,7 @@ import { planningRules } from './actions/plans.js';
 import { redrivingRules } from './actions/redrive.js';
 import { reschedulingRules } from './actions/reschedule.js';
 import { transferringRules } from './actions/transfer.js';
+import { correctionRules } from './enqueueing/corrections.js';
 import { dedupeRules } from './enqueueing/dedupe.js';
 import { enqueueRules } from './enqueueing/enqueue.js';
 import { headerRules } from './enqueueing/headers.js';
@@ -12,6 +13,7 @@ import { jobExpiryRules } from './enqueueing/job-expiry.js';
 import { lastingKeyRules } from './enqueueing/lasting-keys.js';
 import { releasedKeyRules } from './enqueueing/released-keys.js';
 import { requestRules } from './enqueueing/request-ids.js';
+import { staleJobRules } from './enqueueing/stale-jobs.js';
 import { waitForEndRules } from './enqueueing/wait-for-end.js';
 import { entryLimitRules } from './entries/bounds.js';
 import { commitJobRules } from './entries/commit-jobs.js';
@@ -29,6 +31,7 @@ import { noticeRules } from './flows/notices.js';
 import { flowReopeningRules } from './flows/reopen.js';
 import { suspendedJobRules } from './flows/suspended-jobs.js';
 import { concurrencyLimitRules } from './limits/concurrency.js';
+import { costlyJobRules } from './limits/costly-jobs.js';
 import { debounceRules, followerRules } from './limits/debounce.js';
 import { holdRules } from './limits/holds.js';
 import { debouncedRetryRules, endJobsRules, sqsLeaseRules } from './limits/late-ends.js';
@@ -70,6 +73,7 @@ import { validationRules } from './store/validation.js';
 export const groups: Readonly<Record<string, TestGroup>> = {
   enqueue: enqueueRules,
   dedupe: dedupeRules,
+  'dedupe: a correction': correctionRules,
   'lasting keys': lastingKeyRules,
   'released keys': releasedKeyRules,
   'request ids': requestRules,
@@ -91,6 +95,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'job expiry': jobExpiryRules,
   'headers and timeout': headerRules,
   retention: retentionRules,
+  'stale jobs': staleJobRules,
   events: eventRules,
   waitForEnd: waitForEndRules,
   browse: browsingRules,
@@ -120,6 +125,7 @@ export const groups: Readonly<Record<string, TestGroup>> = {
   'limits: an ordered group': orderedGroupRules,
   'limits: a hold': holdRules,
   'limits: a waiting claim': limitWakingRules,
+  'limits: a costly job': costlyJobRules,
   'limits: debounce': debounceRules,
   'limits: a follower': followerRules,
   'limits: limitUsage': limitUsageRules,

@@ -6,6 +6,7 @@ import {
   checkedEntryQuery,
   checkedJobIds,
   checkNamespace,
+  DEATHS_NAMESPACE,
   LIMITS_NAMESPACE,
   Listeners,
   RETENTION_NAMESPACE,
@@ -34,6 +35,7 @@ export class MemoryEntries {
     this.#jobs = jobs;
     this.#actions = actions;
     this.#openRun = openRun;
+    jobs.notices.read = (key) => this.#entries.read({ namespace: DEATHS_NAMESPACE, keys: [key] }, 0).entries[0];
     jobs.notices.write = (notice) => {
       this.#entries.write(notice, []);
       // A listener may call the store, so it must not run in the middle of the change that ends the job.

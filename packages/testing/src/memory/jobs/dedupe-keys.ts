@@ -1,4 +1,4 @@
-import { resolveKeyConflict, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
+import { isDuplicateInWindow, resolveKeyConflict, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
 import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
@@ -11,7 +11,7 @@ interface Window {
 /** How to handle an enqueue whose dedupe key is held. */
 export type Conflict =
   | { readonly kind: 'duplicate'; readonly id: string; readonly state: MemoryJob['state'] }
-  | { readonly kind: 'replace'; readonly job: MemoryJob }
+  | { readonly kind: 'replace' | 'correct'; readonly job: MemoryJob }
   | { readonly kind: 'create' | 'follow' };
 
 /** Tracks dedupe keys, which are held by unfinished jobs or by a window. */
@@ -24,44 +24,47 @@ export class DedupeKeys {
    */
   conflict(
     jobs: readonly MemoryJob[],
-    queue: string,
-    { key, onConflict, delayMsMax = Number.POSITIVE_INFINITY }: Omit<CheckedDedupe, 'forMs'>,
+    { queue, name }: { readonly queue: string; readonly name: string },
+    dedupe: CheckedDedupe,
     wallMs: number,
     orderedGroup?: string,
   ): Conflict | undefined {
+    const { key, onConflict, delayMsMax = Number.POSITIVE_INFINITY } = dedupe;
     const holders = holdersOf(jobs, queue, key);
     const holder = holders.findLast(({ state }) => state !== 'leased') ?? holders.at(-1);
     if (holder === undefined) {
       const window = this.#windows.get(nameOf(queue, key));
       if (window === undefined || window.untilMs <= wallMs) return undefined;
       const job = jobs.find(({ id }) => id === window.id);
-      if (job === undefined && window.untilMs === UNTIL_DELETED_MS) return undefined;
-      return { kind: 'duplicate', id: window.id, state: job?.state ?? 'completed' };
+      const state = job?.state ?? 'completed';
+      const isDuplicate = isDuplicateInWindow(name, dedupe, { state, name: job?.shape.name });
+      return isDuplicate ? { kind: 'duplicate', id: window.id, state } : undefined;
     }
     const { id, state, mark, group, suspended, debouncedSinceMs = wallMs } = holder;
     const isOverdueInGroup =
       group !== undefined && group === orderedGroup && !suspended && debouncedSinceMs + delayMsMax <= wallMs;
     const kind = resolveKeyConflict(onConflict, { isLeased: state === 'leased', mark, isOverdueInGroup });
     if (kind === 'duplicate') return { kind, id, state };
-    return kind === 'replace' ? { kind, job: holder } : { kind };
+    return kind === 'replace' || kind === 'correct' ? { kind, job: holder } : { kind };
   }
 
   holder(jobs: readonly MemoryJob[], queue: string, key: string, wallMs: number): string | undefined {
     const marked = holdersOf(jobs, queue, key).find(({ mark }) => mark !== undefined);
     if (marked !== undefined) return marked.id;
-    const conflict = this.conflict(jobs, queue, { key, onConflict: 'keep' }, wallMs);
+    const conflict = this.conflict(jobs, { queue, name: '' }, { key, onConflict: 'keep', forMs: 0 }, wallMs);
     return conflict?.kind === 'duplicate' ? conflict.id : undefined;
   }
 
-  /** Gives the job its key, which ends any earlier window for that key. */
+  /** Gives the job its key. An expired window ends for good, even if the clock is set back. */
   take(job: MemoryJob): void {
     if (job.dedupe === undefined) return;
     const { id, number, shape } = job;
     const { key, until, untilMs } = job.dedupe;
     const name = nameOf(shape.queue, key);
     job.holdsKey = until === undefined;
-    if (job.holdsKey) this.#windows.delete(name);
-    else this.#windows.set(name, { id, number, untilMs: until === 'deleted' ? UNTIL_DELETED_MS : untilMs });
+    if (!job.holdsKey)
+      this.#windows.set(name, { id, number, untilMs: until === 'deleted' ? UNTIL_DELETED_MS : untilMs });
+    else if ((this.#windows.get(name)?.untilMs ?? 0) <= job.enqueuedAtMs) this.#windows.delete(name);
   }
 
   /** Starts the window of a completed job. Of two windows for one key, the later end wins, then the newer job. */
@@ -77,6 +80,11 @@ export class DedupeKeys {
 
   forgetWindows(): void {
     this.#windows.clear();
+  }
+
+  /** Call when retention deletes a job. */
+  forgotten(job: MemoryJob): void {
+    if (job.dedupe?.until === 'deleted') this.free(job);
   }
 
   died(job: MemoryJob): void {
@@ -107,6 +115,18 @@ export function followersToResume(jobs: readonly MemoryJob[]): MemoryJob[] {
 
 export function holdersOf(jobs: readonly MemoryJob[], queue: string, key: string): MemoryJob[] {
   return jobs.filter((job) => job.holdsKey && job.shape.queue === queue && job.dedupe?.key === key);
+}
+
+export function supersedes(newer: MemoryJob, { number, shape, dedupe }: MemoryJob): boolean {
+  const hasKey = dedupe !== undefined && newer.dedupe?.key === dedupe.key && newer.shape.queue === shape.queue;
+  return hasKey && newer.number > number && newer.state !== 'cancelled';
+}
+
+/** Call when a job is deleted. See `RunMeta.superseded`. */
+export function recordSuperseded(jobs: readonly MemoryJob[], deleted: MemoryJob): void {
+  if (deleted.state !== 'completed' || deleted.dedupe === undefined) return;
+  for (const job of jobs)
+    if (job.state === 'dead' && supersedes(deleted, job)) job.runMeta = { ...job.runMeta, superseded: true };
 }
 
 function nameOf(queue: string, key: string): string {

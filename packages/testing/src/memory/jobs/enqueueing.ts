@@ -1,10 +1,11 @@
 /** The transitions that store new jobs. The jobs must already be validated. */
 import type { ActionOrigin, CommitJob, Enqueued, NewJob, Payload } from '@holdfast/contract';
-import { checkedNewJob } from '@holdfast/contract/internal';
+import { checkedNewJob, isSameWork } from '@holdfast/contract/internal';
 import { type CheckedDedupe, checkedDedupe, DEFAULT_COST, metaOfClone } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
+import { holdersOf } from './dedupe-keys.js';
 import type { JobTable } from './job-table.js';
-import type { Instant, MemoryJob } from './memory-job.js';
+import type { Correction, Instant, MemoryJob } from './memory-job.js';
 
 const SUSPENDED = { state: 'scheduled', suspended: true } as const;
 
@@ -12,11 +13,37 @@ export function enqueue(table: JobTable, newJobs: readonly NewJob[], { wallMs }:
   return newJobs.map((newJob) => {
     const dedupe = dedupeOf(newJob);
     const orderedGroup = dedupe && table.settings.groupDefaults(newJob.queue).ordered ? newJob.group : undefined;
-    const conflict = dedupe && table.keys.conflict(table.jobs, newJob.queue, dedupe, wallMs, orderedGroup);
+    const conflict = dedupe && table.keys.conflict(table.jobs, newJob, dedupe, wallMs, orderedGroup);
     if (conflict?.kind === 'duplicate') return { id: conflict.id, state: conflict.state, outcome: 'duplicate' };
+    if (conflict?.kind === 'correct') return keepCorrection(table, conflict.job, newJob, wallMs);
     if (conflict?.kind === 'replace') return replace(table, conflict.job, newJob, wallMs);
     return add(table, { ...createJob(table, newJob, wallMs), ...(conflict?.kind === 'follow' && SUSPENDED) }, wallMs);
   });
+}
+
+function keepCorrection(table: JobTable, holder: MemoryJob, newJob: NewJob, calledAtMs: number): Enqueued {
+  const { id, shape, payload, lease } = holder;
+  const position = newJob.group === undefined ? undefined : table.nextNumber();
+  const isRepeat = isSameWork(newJob, { name: shape.name, payload });
+  lease!.correction = isRepeat ? undefined : { job: structuredClone(newJob), calledAtMs, position };
+  return { id, state: 'leased', outcome: 'duplicate' };
+}
+
+/** Call when the lease of `job` has ended, and the job is waiting again or dead. */
+export function applyCorrection(
+  table: JobTable,
+  job: MemoryJob,
+  correction: Correction | undefined,
+  wallMs: number,
+): void {
+  if (correction === undefined) return;
+  const { job: given, calledAtMs, position } = correction;
+  if (holdersOf(table.jobs, given.queue, given.dedupe!.key).some((holder) => holder !== job)) return;
+  const isDead = job.state === 'dead';
+  const corrected = createJob(table, given, wallMs, isDead ? undefined : job, calledAtMs);
+  corrected.position = position ?? corrected.position;
+  if (isDead) add(table, corrected, wallMs);
+  else overwrite(table, job, corrected);
 }
 
 /** Enqueues the jobs of a commit, which have no dedupe keys. */
@@ -63,17 +90,27 @@ function add(table: JobTable, job: MemoryJob, wallMs: number): Enqueued {
 
 /** Overwrites the job, keeping its id, number and suspension. It moves to the back of its group. */
 function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number): Enqueued {
-  const job = { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) };
+  return overwrite(table, old, { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) });
+}
+
+function overwrite(table: JobTable, old: MemoryJob, job: MemoryJob): Enqueued {
   table.jobs = table.jobs.map((other) => (other === old ? job : other));
   table.keys.take(job);
   return { id: job.id, state: job.state, outcome: 'replaced' };
 }
 
-function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: MemoryJob): MemoryJob {
+/** @param calledAtMs the time from which the job's delay and expiry count */
+function createJob(
+  table: JobTable,
+  newJob: NewJob,
+  wallMs: number,
+  replaced?: MemoryJob,
+  calledAtMs = wallMs,
+): MemoryJob {
   const { shape, levels, extras = {}, dedupe, group, cost = DEFAULT_COST, expiresInMs } = checkedNewJob(newJob);
   const number = replaced?.number ?? table.nextNumber();
   const sinceMs = replaced?.debouncedSinceMs ?? wallMs;
-  const requestedMs = startOf(newJob, wallMs);
+  const requestedMs = Math.max(startOf(newJob, calledAtMs), wallMs);
   const runAtMs = Math.min(requestedMs, sinceMs + (dedupe?.delayMsMax ?? Number.POSITIVE_INFINITY));
   const waits = runAtMs > wallMs;
   return {
@@ -101,7 +138,7 @@ function createJob(table: JobTable, newJob: NewJob, wallMs: number, replaced?: M
     changeNumber: ++table.changes,
     recordedAtMs: wallMs,
     waits,
-    ...(expiresInMs === undefined ? {} : { expiresAtMs: wallMs + expiresInMs }),
+    ...(expiresInMs === undefined ? {} : { expiresAtMs: calledAtMs + expiresInMs }),
     attemptLog: [],
     acts: [],
   };

@@ -1,8 +1,8 @@
 import type { AttemptOutcome, CancelCause, JobError, Random, Retention, StoreEventData } from '@holdfast/contract';
-import { boundsOf, isFlowMemberTag, RetentionSettings, retentionOf } from '@holdfast/contract/rules';
+import { boundsOf, cancellationOf, isFlowMemberTag, RetentionSettings, retentionOf } from '@holdfast/contract/rules';
 import { SettingsTable } from '../limits/settings-table.js';
 import { UsageTable } from '../limits/usage-table.js';
-import { DedupeKeys } from './dedupe-keys.js';
+import { DedupeKeys, recordSuperseded } from './dedupe-keys.js';
 import { digits, eventFields } from './job-fields.js';
 import { type Instant, isLeased, type LiveJob, type MemoryJob } from './memory-job.js';
 import { NoticeWriter } from './notice-writer.js';
@@ -78,6 +78,8 @@ export class JobTable {
   forget({ wallMs }: Instant): number {
     const deletable = this.jobs.filter((job) => !this.#isSpared(job));
     const { forgotten, nextMs } = applyRetention(deletable, this.retention.current, wallMs);
+    for (const job of forgotten) this.keys.forgotten(job);
+    for (const job of forgotten) recordSuperseded(this.jobs, job);
     if (forgotten.size > 0) this.jobs = this.jobs.filter((job) => !forgotten.has(job));
     return nextMs;
   }
@@ -144,6 +146,7 @@ export class JobTable {
     delete job.mark;
     delete job.suspended;
     if (isLeased(job)) this.endLease(job, 'cancelled', wallMs, error);
+    else this.notices.addCancellation(job, wallMs, cancellationOf(job)!);
     this.record(job, wallMs);
     this.notices.add(job, wallMs, { event: 'cancelled' });
     this.forgetOldest(job);
@@ -171,7 +174,11 @@ export class JobTable {
     const ended = this.jobs.filter((other) => other.state === state && other.shape.queue === shape.queue);
     if (ended.length <= kept) return;
     ended.sort((one, other) => (one.endedNumber ?? 0) - (other.endedNumber ?? 0));
-    for (const old of ended.slice(0, ended.length - kept)) this.jobs = this.jobs.toSpliced(this.jobs.indexOf(old), 1);
+    for (const old of ended.slice(0, ended.length - kept)) {
+      this.keys.forgotten(old);
+      recordSuperseded(this.jobs, old);
+      this.jobs = this.jobs.toSpliced(this.jobs.indexOf(old), 1);
+    }
   }
 
   /** Ranks never decrease, even if the wall clock is set back. */

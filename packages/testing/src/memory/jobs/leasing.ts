@@ -14,6 +14,7 @@ import type {
 } from '@holdfast/contract';
 import { isGatewayClient } from '@holdfast/contract/internal';
 import {
+  attemptLimitOf,
   backoffMs,
   type CheckedClaim,
   type CheckedNote,
@@ -22,6 +23,7 @@ import {
   ofLastAttempt,
 } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
+import { applyCorrection } from './enqueueing.js';
 import { eventFields } from './job-fields.js';
 import type { JobTable } from './job-table.js';
 import { type Instant, isLeased, type LiveJob, type MemoryJob } from './memory-job.js';
@@ -96,12 +98,22 @@ export function fail(table: JobTable, { error, then, ...ref }: FailItem, instant
 export function release(table: JobTable, item: ReleaseItem, { wallMs }: Instant): SettleResult {
   const { delayMs = 0, hold } = item;
   return settle(table, item, (job) => {
+    const { correction } = job.lease;
     job.attempts--;
     job.runAtMs = wallMs + delayMs;
     job.waits = delayMs > 0;
     job.state = job.waits ? 'scheduled' : 'ready';
     table.endLease(job, 'released', wallMs);
-    if (hold !== undefined) table.usage.hold(table.settings.scopeToHold(job, hold.limiter), wallMs + hold.forMs);
+    if (hold !== undefined)
+      table.usage.hold(table.settings.scopeToHold(job, hold.limiter), wallMs, wallMs + hold.forMs);
+    applyCorrection(table, job, correction, wallMs);
+  });
+}
+
+/** Call before the lease ends. */
+export function returnStart(table: JobTable, ref: LeaseRef): void {
+  settle(table, ref, (job) => {
+    for (const scope of table.settings.scopesOf(job)) table.usage.removeStart(scope, job.cost, job.lease.leasedAtMs);
   });
 }
 
@@ -125,6 +137,7 @@ export function note(table: JobTable, ref: LeaseRef, checked: CheckedNote): Sett
 export function mark(table: JobTable, { state, ...ref }: JobMark): void {
   settle(table, ref, (job) => {
     if (job.holdsKey || job.group !== undefined) job.mark = state;
+    if (state === 'working') job.lease.correction = undefined;
   });
 }
 
@@ -137,7 +150,9 @@ export function endAttempt(
   then: Retried,
   { wallMs }: Instant,
 ): void {
-  const { maxAttempts, backoff, queue } = job.shape;
+  const { backoff, queue } = job.shape;
+  const maxAttempts = attemptLimitOf(job.shape.maxAttempts, job.runMeta);
+  const { correction } = job.lease;
   if (ending !== 'failed' && job.holdsKey && isGatewayClient(job.lease.worker)) job.mark = 'waiting';
   table.totals.failed++;
   table.throughputOf(queue).count('failed', wallMs);
@@ -161,6 +176,7 @@ export function endAttempt(
     job.waits = true;
   }
   table.endLease(job, ending, wallMs, error);
+  applyCorrection(table, job, correction, wallMs);
 }
 
 function complete(table: JobTable, job: LiveJob, { result, resultLost }: AckItem, atMs: number): void {

@@ -6,6 +6,7 @@ import type {
   JobMark,
   JobState,
   LeaseToken,
+  NewJob,
   OperatorAction,
   Payload,
   RunMeta,
@@ -26,6 +27,15 @@ export interface MemoryLease {
   /** Monotonic time. */
   deadlineMs: number;
   extensions: number;
+  correction?: Correction | undefined;
+}
+
+/** A job that a `replace` call gave while the holder of its key was leased. See `JobStore.enqueue`. */
+export interface Correction {
+  readonly job: NewJob;
+  readonly calledAtMs: number;
+  /** Present if the job has a group. */
+  readonly position: number | undefined;
 }
 
 /** The complete state of a job. */

@@ -1,10 +1,12 @@
 import type { LeasedJob, LimitScope } from '@holdfast/contract';
+import { LINE_RENEWAL_MS } from '@holdfast/contract/internal';
 import { askLimiters, type CheckedClaim, type LimiterWait, namesKeyOf } from '@holdfast/contract/rules';
 import { inOrder } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
 import { lease } from '../jobs/leasing.js';
 import type { Instant, MemoryJob } from '../jobs/memory-job.js';
 import { Admission, isOfGroup } from './admission.js';
+import type { CostLines, Level } from './cost-lines.js';
 import { type JobsByGroup, startableJobs } from './group-members.js';
 import type { GroupTurns } from './group-turns.js';
 import type { LimiterLines } from './limiter-lines.js';
@@ -30,6 +32,7 @@ export class Claim {
   readonly #table: JobTable;
   readonly #turns: GroupTurns;
   readonly #lines: LimiterLines;
+  readonly #costLines: CostLines;
   readonly #request: CheckedClaim;
   readonly #namesKey: string | undefined;
   readonly #instant: Instant;
@@ -37,10 +40,18 @@ export class Claim {
   /** The jobs that the claim has yet to consider, by queue. */
   readonly #backlogs: ReadonlyMap<string, JobsByGroup>;
 
-  constructor(table: JobTable, turns: GroupTurns, lines: LimiterLines, request: CheckedClaim, instant: Instant) {
+  constructor(
+    table: JobTable,
+    turns: GroupTurns,
+    lines: LimiterLines,
+    costLines: CostLines,
+    request: CheckedClaim,
+    instant: Instant,
+  ) {
     this.#table = table;
     this.#turns = turns;
     this.#lines = lines;
+    this.#costLines = costLines;
     this.#request = request;
     this.#namesKey = namesKeyOf(request.names, request.exceptNames);
     this.#instant = instant;
@@ -76,6 +87,7 @@ export class Claim {
     this.#backlogs.get(job.shape.queue)!.get(job.group)!.shift();
     this.#admission.count(job);
     this.#turns.count(job);
+    this.#costLines.started(job, this.#namesKey);
     return lease(this.#table, job, this.#request, this.#instant);
   }
 
@@ -85,13 +97,14 @@ export class Claim {
     const runnable: MemoryJob[] = [];
     const refusals: Refusal[] = [];
     // Limiters are asked last, so a job that its own queue or group stops takes no place in a line.
-    for (const first of firsts.filter((job) => this.#ownScopeAllows(job, 'group'))) {
+    for (const first of firsts.filter((job) => this.#mayAskLimiters(job, 'group'))) {
       const refusal = this.#askLimiters(first, this.#limitersOf(first).filter(isOfGroup));
       if (refusal === undefined) runnable.push(first);
       else if (this.#ownScopeAllows(first, 'queue')) refusals.push(refusal);
     }
     const chosen = this.#turns.choose(queue, runnable);
-    const next = chosen && this.#ownScopeAllows(chosen, 'queue') ? chosen : undefined;
+    if (chosen === undefined) this.#costLines.leave(queue, this.#namesKey);
+    const next = chosen && this.#mayAskLimiters(chosen, 'queue') ? chosen : undefined;
     const refusal =
       next &&
       this.#askLimiters(
@@ -106,7 +119,18 @@ export class Claim {
     return { ...(job && { job }), refusals };
   }
 
-  #ownScopeAllows(job: MemoryJob, kind: 'queue' | 'group'): boolean {
+  #mayAskLimiters(job: MemoryJob, level: Level): boolean {
+    const { wallMs } = this.#instant;
+    if (!this.#ownScopeAllows(job, level)) {
+      this.#costLines.wait(job, level, this.#namesKey, wallMs);
+      return false;
+    }
+    if (!this.#costLines.mustYield(job, level, this.#namesKey, wallMs)) return true;
+    this.retryAtMs = Math.min(this.retryAtMs, wallMs + LINE_RENEWAL_MS);
+    return false;
+  }
+
+  #ownScopeAllows(job: MemoryJob, kind: Level): boolean {
     const scope = this.#table.settings.scopesOf(job).find((each) => each.kind === kind);
     const atMs = scope === undefined ? this.#instant.wallMs : this.#admission.allowsAtMs(scope, job.cost);
     if (atMs <= this.#instant.wallMs) return true;
@@ -128,6 +152,7 @@ export class Claim {
     const wait = askLimiters(limiters, job.shape.queue, wallMs);
     if (wait === undefined) return undefined;
     this.retryAtMs = Math.min(this.retryAtMs, wait.retryAtMs);
+    this.#costLines.wait(job, scopes.some(isOfGroup) ? 'group' : 'queue', this.#namesKey, wallMs);
     return { job, scopes, wait };
   }
 

@@ -1,12 +1,11 @@
 import type { LimitScope, Starts } from '@holdfast/contract';
-import { addStart, limitKey, pruneStarts } from '@holdfast/contract/rules';
+import { addStart, type HoldTimes, limitKey, moveHoldBack, pruneStarts, removeStart } from '@holdfast/contract/rules';
 import type { SettingsTable } from './settings-table.js';
 
 /** The recent starts and the holds of all scopes. Call `prune` before reading them at a new time. */
 export class UsageTable {
   readonly #starts = new Map<string, { readonly scope: LimitScope; readonly starts: number[] }>();
-  /** The time at which each hold ends. */
-  readonly #holds = new Map<string, number>();
+  readonly #holds = new Map<string, HoldTimes>();
   readonly #settings: SettingsTable;
 
   constructor(settings: SettingsTable) {
@@ -20,7 +19,10 @@ export class UsageTable {
       if (rate) pruneStarts(starts, rate, wallMs);
       if (!rate || starts.length === 0) this.#starts.delete(key);
     }
-    for (const [key, untilMs] of this.#holds) if (untilMs <= wallMs) this.#holds.delete(key);
+    for (const [key, hold] of this.#holds) {
+      moveHoldBack(hold, wallMs);
+      if (hold.heldUntilMs <= wallMs) this.#holds.delete(key);
+    }
   }
 
   starts(scope: LimitScope): Starts {
@@ -35,13 +37,17 @@ export class UsageTable {
     this.#starts.set(limitKey(scope), { scope, starts });
   }
 
+  removeStart(scope: LimitScope, cost: number, atMs: number): void {
+    removeStart(this.#starts.get(limitKey(scope))?.starts ?? [], cost, atMs);
+  }
+
   heldUntilMs(scope: LimitScope): number | undefined {
-    return this.#holds.get(limitKey(scope));
+    return this.#holds.get(limitKey(scope))?.heldUntilMs;
   }
 
   /** Never shortens an earlier hold. */
-  hold(scope: LimitScope, untilMs: number): void {
-    this.#holds.set(limitKey(scope), Math.max(untilMs, this.heldUntilMs(scope) ?? 0));
+  hold(scope: LimitScope, heldAtMs: number, heldUntilMs: number): void {
+    if (heldUntilMs > (this.heldUntilMs(scope) ?? 0)) this.#holds.set(limitKey(scope), { heldAtMs, heldUntilMs });
   }
 
   /** @returns whether the scope was held */

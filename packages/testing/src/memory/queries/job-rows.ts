@@ -1,6 +1,6 @@
 import type { JobDetail, JobRow, LeaseFacts, LeaseRow, Payload } from '@holdfast/contract';
 import { backoffDetail, errorSummary } from '@holdfast/contract/internal';
-import { DEFAULT_COST, levelsField, payloadBytes } from '@holdfast/contract/rules';
+import { attemptLimitOf, DEFAULT_COST, levelsField, payloadBytes } from '@holdfast/contract/rules';
 import { followedJob } from '../jobs/dedupe-keys.js';
 import { jobsAhead } from '../jobs/job-fields.js';
 import type { JobTable } from '../jobs/job-table.js';
@@ -9,7 +9,7 @@ import { lastErrorOf } from './job-matches.js';
 
 export function toRow(table: JobTable, job: MemoryJob, monotonicMs: number): JobRow {
   const { id, state, attempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
-  const { queue, name, priority, maxAttempts } = job.shape;
+  const { queue, name, priority } = job.shape;
   const lastError = listedError(job);
   const until = table.keptUntilMs(job);
   return {
@@ -21,7 +21,7 @@ export function toRow(table: JobTable, job: MemoryJob, monotonicMs: number): Job
     ...(job.group === undefined ? {} : { group: job.group }),
     priority,
     attempts,
-    maxAttempts,
+    maxAttempts: attemptLimitOf(job.shape.maxAttempts, job.runMeta),
     enqueuedAtMs,
     runAtMs,
     updatedAtMs,
@@ -62,7 +62,7 @@ export function toDetail(table: JobTable, job: MemoryJob, monotonicMs: number): 
 
 export function toLeaseRow(job: LiveJob, monotonicMs: number): LeaseRow {
   const { id, attempts, lease } = job;
-  const { queue, name, maxAttempts } = job.shape;
+  const { queue, name } = job.shape;
   const { extensions } = lease;
   const progress = progressOf(job);
   return {
@@ -70,7 +70,7 @@ export function toLeaseRow(job: LiveJob, monotonicMs: number): LeaseRow {
     queue,
     name,
     attempt: attempts,
-    maxAttempts,
+    maxAttempts: attemptLimitOf(job.shape.maxAttempts, job.runMeta),
     ...toLeaseFacts(lease, monotonicMs),
     extensions,
     ...progress,

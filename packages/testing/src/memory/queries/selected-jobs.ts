@@ -7,8 +7,8 @@ import {
   type Selection,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { isSingleJob, largestCounts } from '@holdfast/contract/internal';
-import { isBlockedByKey } from '../jobs/blocked-by-key.js';
+import { type DebounceExemptions, debounceExemptionsOf, isAllDead, largestCounts } from '@holdfast/contract/internal';
+import { supersedes } from '../jobs/dedupe-keys.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 import { findJobs } from './browse-page.js';
@@ -21,7 +21,7 @@ const SAMPLES_MAX = 5;
 export interface SelectedJobs {
   /** `undefined` stands for an unknown id. */
   readonly jobs: readonly (MemoryJob | undefined)[];
-  readonly isSingleJob?: boolean;
+  readonly exemptions?: DebounceExemptions;
   /** Jobs with a greater `changeNumber` are skipped. */
   readonly changeMax?: number;
   /** The cursor of the next batch, if there is one. */
@@ -35,8 +35,9 @@ export interface SelectedJobs {
 export function selectedJobs(table: JobTable, selection: Selection, tag: string): SelectedJobs {
   if ('ids' in selection) {
     const jobs = [...new Set(selection.ids)].map((id) => table.find(id));
-    if (selection.asOf === undefined) return { jobs, isSingleJob: isSingleJob(selection) };
-    return { jobs, changeMax: changeAt(table, selection.asOf) };
+    const exemptions = debounceExemptionsOf(selection);
+    if (selection.asOf === undefined) return { jobs, exemptions };
+    return { jobs, exemptions, changeMax: changeAt(table, selection.asOf) };
   }
   if ('asOf' in selection) return plannedBatch(table, selection, tag);
   return { jobs: table.jobs.filter((job) => jobMatches(job, selection.all)) };
@@ -51,15 +52,35 @@ export function planOf(table: JobTable, planned: PlanRequest, scanMax = Number.P
   const known = jobs.filter((job) => job !== undefined);
   const queues = known.map(({ shape }) => ({ queue: shape.queue, count: 1 }));
   const isComplete = 'ids' in planned || scanned.length === newest.length;
-  const blocked = 'ids' in planned ? known.filter((job) => job.state === 'dead' && isBlockedByKey(table, job)) : [];
   return {
     asOf: `change-${table.changes}`,
     matched: { value: jobs.length, relation: isComplete ? 'exact' : 'atLeast' },
     states: Object.fromEntries(states) as Partial<Record<JobState | 'missing', number>>,
     queues: largestCounts(queues, 'queue'),
     samples: known.slice(0, SAMPLES_MAX).map(({ id }) => id),
-    ...(blocked.length > 0 && { superseded: blocked.map(({ id }) => id) }),
+    ...('ids' in planned ? staleAmong(table, known) : mayBeStale(table, planned.all) && { mayBeStale: true }),
   };
+}
+
+function staleAmong(table: JobTable, jobs: readonly MemoryJob[]): Pick<SelectionPlan, 'superseded' | 'expiring'> {
+  const dead = jobs.filter(({ state }) => state === 'dead');
+  const superseded = dead
+    .filter((job) => job.dedupe !== undefined && !table.settings.isHoldingGroup(job))
+    .filter((job) => job.runMeta?.superseded || table.jobs.some((newer) => supersedes(newer, job)));
+  const expiring = dead.filter(hasExpiry);
+  return {
+    ...(superseded.length > 0 && { superseded: superseded.map(({ id }) => id) }),
+    ...(expiring.length > 0 && { expiring: expiring.map(({ id }) => id) }),
+  };
+}
+
+function mayBeStale({ jobs }: JobTable, filter: JobFilter): boolean {
+  const isCandidate = (job: MemoryJob) => job.dedupe !== undefined || hasExpiry(job);
+  return isAllDead(filter) && jobs.some((job) => isCandidate(job) && jobMatches(job, filter));
+}
+
+function hasExpiry({ extras }: MemoryJob): boolean {
+  return extras.meta?.expiresInMs !== undefined;
 }
 
 function plannedBatch(table: JobTable, { all, asOf, limit, cursor }: PlannedBatch, tag: string): SelectedJobs {

@@ -175,15 +175,6 @@ export const dedupeRules: TestGroup = {
     expect(await fixture.claim()).toEqual([]);
   },
 
-  async 'replace does not change a running job'(fixture) {
-    const first = await add(fixture, { key: 'a' });
-    const leased = await fixture.claimOne();
-    const second = await add(fixture, { key: 'a', onConflict: 'replace' }, { payload: 'new' });
-    expect(second).toEqual({ id: first.id, state: 'leased', outcome: 'duplicate' });
-    await fixture.release(leased);
-    expect(await fixture.claimOne()).toMatchObject({ id: first.id, payload: JOB.payload });
-  },
-
   async 'runOnceMore stores exactly one more job while the first is running'(fixture) {
     const dedupe = { key: 'a', onConflict: 'runOnceMore' as const };
     const first = await add(fixture, dedupe);

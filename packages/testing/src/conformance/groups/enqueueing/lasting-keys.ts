@@ -1,3 +1,4 @@
+import type { Dedupe } from '@holdfast/contract';
 import { expect } from 'vitest';
 import { type Fixture, JOB, type TestGroup, untyped } from '../../fixture.js';
 
@@ -15,8 +16,12 @@ async function expectFree(fixture: Fixture, queue = 'mail'): Promise<void> {
 }
 
 /** Every kind of enqueue must be a duplicate of the job. */
-async function expectHeld(fixture: Fixture, id: string, state: string): Promise<void> {
-  const conflicts = ['keep', 'replace', 'runOnceMore'] as const;
+async function expectHeld(
+  fixture: Fixture,
+  id: string,
+  state: string,
+  conflicts: readonly NonNullable<Dedupe['onConflict']>[] = ['keep', 'replace', 'runOnceMore'],
+): Promise<void> {
   const jobs = [UNTIL_DELETED, FOR_AN_HOUR, ...conflicts.map((onConflict) => ({ dedupe: { key: KEY, onConflict } }))];
   expect(await fixture.enqueue(...jobs)).toEqual(jobs.map(() => ({ id, state, outcome: 'duplicate' })));
   expect(await holder(fixture)).toBe(id);
@@ -36,6 +41,41 @@ async function expectHeldUntilCompleted(fixture: Fixture, id: string): Promise<v
 }
 
 export const lastingKeyRules: TestGroup = {
+  async 'replace and debounce pass a finished job of another name, which keeps its key for other calls'(fixture) {
+    const terms = [{ until: 'deleted' }, { windowMs: 3_600_000 }, { forMs: 3_600_000 }] as const;
+    const holders = new Map<string, string>();
+    for (const term of terms) {
+      const key = JSON.stringify(term);
+      const digest = await fixture.leased({ name: 'digest', dedupe: { key, ...term } });
+      holders.set(key, digest.id);
+      await fixture.ack(digest);
+      for (const onConflict of ['replace', 'debounce'] as const) {
+        const save = { name: 'save', dedupe: { key, onConflict } };
+        const results = await fixture.enqueue({ ...save, name: 'digest' }, save, save);
+        expect(results.map(({ outcome }) => outcome)).toEqual(['duplicate', 'created', 'replaced']);
+        await fixture.ack(await fixture.claimOne());
+      }
+    }
+    await fixture.afterEachRestart(async () => {
+      for (const [key, id] of holders) {
+        const others = [{ key }, { key, onConflict: 'runOnceMore' } as const].map((dedupe) => ({
+          name: 'save',
+          dedupe,
+        }));
+        expect(await fixture.enqueue(...others)).toEqual(
+          others.map(() => ({ id, state: 'completed', outcome: 'duplicate' })),
+        );
+      }
+    });
+  },
+
+  async 'replace passes a deleted job, unless it asks for a window itself'(fixture) {
+    await fixture.store.remove({ ids: [await fixture.add(FOR_AN_HOUR)] }, BY);
+    const dedupe = { key: KEY, onConflict: 'replace' } as const;
+    const results = await fixture.enqueue({ dedupe: { ...dedupe, forMs: 1000 } }, { dedupe });
+    expect(results.map(({ outcome }) => outcome)).toEqual(['duplicate', 'created']);
+  },
+
   async 'keyHolder finds the waiting job before the running one, and only in its queue'(fixture) {
     await expectFree(fixture);
     const job = { dedupe: { key: KEY, onConflict: 'runOnceMore' } } as const;
@@ -92,7 +132,7 @@ export const lastingKeyRules: TestGroup = {
     await expectHeldUntilCompleted(fixture, id);
     await fixture.store.remove({ ids: [id] }, BY);
     await fixture.reopen('killed');
-    await expectHeld(fixture, id, 'completed');
+    await expectHeld(fixture, id, 'completed', ['keep', 'runOnceMore']);
   },
 
   async 'windowMs ends while its job waits, but not with a cancellation'(fixture) {

@@ -3,10 +3,13 @@ import {
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
   type DeathCopy,
-  type DeathNotice,
+  type JobNotice,
+  type ListenedEvent,
+  listenerEntry,
   parseDeath,
   readDeathCopy,
   STORE_LIMITS,
+  storeTime,
 } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { type Fixture, present, SWEEP_MS, type TestGroup } from '../../fixture.js';
@@ -14,7 +17,7 @@ import { jsonOfSize, UNKNOWN_KEYS } from '../facts/odd-json.js';
 import { BY, DEPENDENCY_DEAD, FlowFixture } from '../flows/flow-fixture.js';
 import { EntryFixture } from './entry-fixture.js';
 
-async function deaths(fixture: Fixture): Promise<(DeathNotice & { dueAtMs: number | undefined })[]> {
+async function deaths(fixture: Fixture): Promise<(JobNotice & { dueAtMs: number | undefined })[]> {
   const { entries } = await new EntryFixture(fixture).list({ namespace: DEATHS_NAMESPACE, after: AFTER_DEATH_COPIES });
   return entries.map(({ value, dueAtMs }) => ({ ...present(parseDeath(value)), dueAtMs }));
 }
@@ -23,6 +26,14 @@ async function copies(fixture: Fixture): Promise<(DeathCopy | undefined)[]> {
   const entries = new EntryFixture(fixture);
   const notices = await entries.list({ namespace: DEATHS_NAMESPACE, after: AFTER_DEATH_COPIES });
   return Promise.all(notices.entries.map(({ key }) => readDeathCopy(entries.store, key)));
+}
+
+/** Records a listener as a worker does. @returns the time at which it lapses */
+async function listen(fixture: Fixture, event: ListenedEvent, name = '', agoMs = 0): Promise<number> {
+  const { store } = new EntryFixture(fixture);
+  const entry = listenerEntry(event, 'mail', name, (await storeTime(store)) - agoMs);
+  await store.commit({ writes: [entry] });
+  return entry.dueAtMs;
 }
 
 export const deathNoticeRules: TestGroup = {
@@ -91,5 +102,63 @@ export const deathNoticeRules: TestGroup = {
     await fixture.eventually(async () => expect(await fixture.state(id)).toBeUndefined(), leaseMs + 2000 + SWEEP_MS);
     await fixture.reopen('killed');
     expect(await copies(fixture)).toEqual([{ payload, meta }]);
+  },
+
+  async 'is written with a copy when a waiting job is cancelled, if a listener is recorded'(fixture) {
+    const flows = new FlowFixture(fixture);
+    const { store } = flows.entries;
+    let calls = 0;
+    store.onEntriesChanged(DEATHS_NAMESPACE, () => calls++);
+    const dueAtMs = await listen(fixture, 'cancelled');
+    await fixture.eventually(async () => expect(calls).toBe(1));
+    const running = await fixture.leased();
+    const ready = await fixture.add({ name: 'a', payload: '"é"', headers: { tenant: 'ü' } });
+    const by = { actor: 'ölga', reason: 'Sent "twice"' };
+    await store.cancel({ ids: [running.id, ready] }, by);
+    await fixture.eventually(async () => expect(calls).toBeGreaterThan(1));
+    const delayed = await fixture.add({ name: 'b', delayMs: 3_600_000 });
+    await flows.entries.write([{ key: 'tick' }], { cancel: { ids: [delayed], by: { actor: 'holdfast' } } });
+    const dependant = await flows.suspended({ name: 'c' });
+    await flows.decide('cancel', dependant);
+    const ended = await fixture.add({ name: 'd' });
+    await store.endJobs({ ids: [ended] }, { state: 'cancelled' }, { actor: 'holdfast.steps' });
+    await fixture.reopen('killed');
+    expect(await deaths(fixture)).toMatchObject([
+      { job: { id: ready, attempt: 0 }, cancellation: { by: 'operator', ...by }, dueAtMs },
+      { job: { id: delayed }, cancellation: { by: 'schedule' } },
+      { job: { id: dependant }, cancellation: { by: 'dependency' } },
+      { job: { id: ended }, cancellation: { by: 'parent' } },
+    ]);
+    const stored = await copies(fixture);
+    expect(stored[0]).toEqual({ payload: '"é"', headers: { tenant: 'ü' } });
+    expect(stored).not.toContain(undefined);
+  },
+
+  async 'is not written for a listener of another event, queue or name, or one that has lapsed'(fixture) {
+    await listen(fixture, 'expired');
+    await listen(fixture, 'cancelled', 'heard');
+    await listen(fixture, 'cancelled', 'lapsed', 9 * DEATH_NOTICE_KEPT_MS);
+    const jobs = [{ name: 'heard' }, { name: 'other' }, { name: 'lapsed' }, { name: 'heard', queue: 'other' }];
+    const ids = await Promise.all(jobs.map((job) => fixture.add(job)));
+    await fixture.store.cancel({ ids }, BY);
+    expect(await deaths(fixture)).toMatchObject([{ job: { id: ids[0] } }]);
+  },
+
+  async 'is written for an expired job that has a listener, and counts the others by name'(fixture) {
+    await listen(fixture, 'expired', 'heard');
+    const ids: string[] = [];
+    for (const names of [
+      ['heard', 'a', 'b'],
+      ['a', 'a'],
+    ]) {
+      for (const name of names) ids.push(await fixture.add({ name, expiresInMs: 100 }));
+      await fixture.eventually(async () => expect(await fixture.state(ids.at(-1)!)).toBe('cancelled'));
+    }
+    expect(await deaths(fixture)).toMatchObject([
+      { job: { id: ids[4] }, count: 3 },
+      { job: { id: ids[2] }, count: 1 },
+      { job: { id: ids[0] }, cancellation: { by: 'expiry' } },
+    ]);
+    expect((await copies(fixture)).map(Boolean)).toEqual([false, false, true]);
   },
 };

@@ -20,6 +20,10 @@ async function noted(fixture: Fixture, job: Partial<NewJob> = {}, leaseMs = HOUR
   return leased;
 }
 
+function limit(maxAttempts: number | null, enqueued: number | null): Pick<NoteItem, 'runMeta'> {
+  return { runMeta: { attemptLimit: { maxAttempts, enqueued, level: 'application' } } };
+}
+
 function runMetas(fixture: Fixture, ...jobs: readonly { readonly id: string }[]) {
   return Promise.all(jobs.map(async ({ id }) => (await fixture.job(id)).runMeta));
 }
@@ -157,6 +161,51 @@ export const runMetaRules: TestGroup = {
       expect(await runMetas(fixture, job)).toEqual([undefined]);
       expect(await fixture.claimOne()).not.toHaveProperty('runMeta');
     }
+  },
+
+  async 'replaces maxAttempts with its attemptLimit, for failures and in lists'(fixture) {
+    for (const [enqueued, maxAttempts, state] of [
+      [1, 2, 'scheduled'],
+      [1, null, 'scheduled'],
+      [null, 1, 'dead'],
+    ] as const) {
+      const job = await fixture.leased({ maxAttempts: enqueued });
+      await note(fixture, job, limit(maxAttempts, enqueued));
+      expect(await fixture.store.leases(10)).toMatchObject([{ maxAttempts }]);
+      await fixture.fail(job, HOUR_MS);
+      expect(await fixture.job(job.id)).toMatchObject({ state, maxAttempts });
+      const { rows } = await fixture.store.browse({ queue: job.queue, state }, { limit: 10 });
+      expect(rows.find(({ id }) => id === job.id)).toMatchObject({ maxAttempts });
+    }
+  },
+
+  async 'applies its attemptLimit after a crash, and leaves the maxAttempts of claims alone'(fixture) {
+    const leaseMs = 1000;
+    const lifted = await fixture.leased({ maxAttempts: 1 }, { leaseMs });
+    const lowered = await fixture.leased({ maxAttempts: 5 }, { leaseMs });
+    await note(fixture, lifted, limit(null, 1));
+    await note(fixture, lowered, limit(1, 5));
+    await fixture.reopen('killed');
+    expect(await claimed(fixture, lifted.id, 2 * leaseMs + SWEEP_MS)).toMatchObject({ attempt: 2, maxAttempts: 1 });
+    const death = { state: 'dead', maxAttempts: 1, attemptLog: [{ error: { endedBy: 'maxAttempts' } }] };
+    await fixture.eventually(async () => expect(await fixture.job(lowered.id)).toMatchObject(death));
+  },
+
+  async 'takes its attemptLimit with it when it is removed, and does not pass it to a clone'(fixture) {
+    const [redriven, reset] = [await fixture.leased({ maxAttempts: 3 }), await fixture.leased({ maxAttempts: 3 })];
+    for (const job of [redriven, reset]) await note(fixture, job, limit(null, 3));
+    await note(fixture, reset, { runMeta: LATER });
+    await fixture.fail(redriven, 'dead');
+    const clone = present(await fixture.store.clone(redriven.id, BY));
+    await fixture.store.redrive({ ids: [redriven.id] }, BY);
+    for (const { id } of [redriven, reset, clone]) expect(await fixture.job(id)).toMatchObject({ maxAttempts: 3 });
+  },
+
+  async 'is rejected if its attemptLimit is invalid'(fixture) {
+    const job = await fixture.leased();
+    const rejection = { code: 'INVALID_ARGUMENT', argument: 'note[0].runMeta.attemptLimit.maxAttempts' };
+    for (const attemptLimit of [null, {}, { maxAttempts: 0 }, { maxAttempts: 1.5 }, { maxAttempts: '2' }])
+      await expect(note(fixture, job, { runMeta: untyped({ attemptLimit }) })).rejects.toMatchObject(rejection);
   },
 
   async 'is returned by the claim after a crash'(fixture) {

@@ -215,4 +215,21 @@ export const followerRules = limitTests({
     await limits.add('A2');
     expect(await limits.next({}, () => limits.ack('holder'))).toBe('follower');
   },
+
+  async 'is not redriven together with an earlier job that holds its group'(limits, fixture) {
+    await limits.limitGroups({ ordered: true });
+    await limits.add('holder', { dedupe: DEBOUNCE, group: 'A' });
+    await limits.add('other');
+    expect(await limits.claim()).toBe('holder other');
+    await limits.add('follower', { dedupe: DEBOUNCE });
+    for (const label of ['holder', 'other']) await fixture.fail(limits.lease(label), 'dead');
+    expect(await limits.next()).toBe('follower');
+    await fixture.fail(limits.lease('follower'), 'dead');
+
+    const outcome = await limits.store.redrive(limits.select('holder follower other'), BY);
+    expect(outcome).toEqual({ matched: 3, done: 2, skipped: { dead: 1 } });
+    expect(await fixture.state(limits.id('follower'))).toBe('dead');
+    expect(await limits.drain()).toBe('holder other');
+    expect(await limits.store.redrive(limits.select('follower'), BY)).toMatchObject({ done: 1 });
+  },
 });

@@ -30,6 +30,26 @@ export const holdRules = limitTests({
     expect(await limits.claim()).toBe('j1 j2 A1');
   },
 
+  async 'moves back with the clock, across restarts'(limits, fixture) {
+    for (const [label, scope] of [
+      ['A1', groupScope('A')],
+      ['j1', MAIL],
+    ] as const) {
+      await limits.add(label);
+      await limits.claim();
+      await limits.hold(limits.lease(label), { forMs: 1500 });
+      await fixture.reopen('closed');
+      await fixture.setWall(-HOUR_MS);
+      const setBackMs = fixture.clock.now();
+      expect(await limits.usage(scope)).toMatchObject({ heldUntilMs: setBackMs + 1500 });
+      expect(await limits.claim()).toBe('');
+      await fixture.time.advance(1000);
+      await fixture.reopen('closed');
+      await limits.expectStarts(await limits.start(1), [1500], setBackMs);
+      await limits.store.ack([refOf(limits.lease(label))]);
+    }
+  },
+
   async 'can only grow'(limits, fixture) {
     await limits.add('A1 A2 A3');
     await limits.claim();

@@ -1,6 +1,7 @@
 import { startedCost } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import { groupScope, HOUR_MS, limitTests, MAIL, numbered, ONE_AN_HOUR } from './limit-fixture.js';
+import { refOf, untyped } from '../../fixture.js';
+import { CRM, groupScope, HOUR_MS, limitTests, MAIL, numbered, ONE_AN_HOUR, PRINT } from './limit-fixture.js';
 
 const times = (count: number, atMs: number) => Array<number>(count).fill(atMs);
 
@@ -30,7 +31,7 @@ export const rateLimitRules = limitTests({
     await limits.expectStarts(['j1', 'j2', 'j3', 'j4'], [0, 1000, 1000, 2000]);
   },
 
-  async 'counts every attempt, and refunds nothing'(limits, fixture) {
+  async 'counts every attempt that has started, however it ends'(limits, fixture) {
     await limits.limitQueue({ rate: { max: 3, perMs: HOUR_MS } });
     await limits.add('j1');
     await limits.claim();
@@ -41,6 +42,63 @@ export const rateLimitRules = limitTests({
     await limits.ack('j1');
     await limits.add('j2');
     expect(await limits.claim()).toBe('');
+  },
+
+  async 'takes back the start of an unstarted job in all its scopes, once'(limits, fixture) {
+    const rate = { max: 10, perMs: HOUR_MS };
+    const perGroup = { kind: 'limiter', limiter: 'erp' } as const;
+    await limits.set(CRM, { declared: { rate } });
+    await limits.set(perGroup, { declared: { rate, perGroup: true } });
+    await limits.limitQueue({ rate, limiters: ['crm', 'erp'] });
+    await limits.limitGroup('A', { rate });
+    await limits.add('A1');
+    await limits.add('A2 A3 A4', { cost: 3 });
+    expect(await limits.claim()).toBe('A1 A2 A3 A4');
+    await fixture.time.advance(5);
+    const unstarted = (label: string) => ({ ...refOf(limits.lease(label)), unstarted: true }) as const;
+    const released = [{ ...unstarted('A2'), delayMs: HOUR_MS }, refOf(limits.lease('A1')), unstarted('A2')];
+    expect(await limits.store.release(released)).toEqual(['ok', 'ok', 'stale']);
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
+    const failed = { ...unstarted('A3'), error: { class: 'Error', message: 'Expired.' }, then: 'dead' } as const;
+    expect([await limits.store.fail([failed]), await limits.store.fail([failed])]).toEqual([['ok'], ['stale']]);
+    const { usage } = await limits.store.limitUsage([MAIL, groupScope('A'), CRM, { ...perGroup, group: 'A' }]);
+    expect(usage.map(({ starts }) => startedCost(starts))).toEqual([4, 4, 4, 4]);
+  },
+
+  async 'gives a start that was taken back to a waiting claim of another queue'(limits) {
+    await limits.share({ rate: ONE_AN_HOUR });
+    await limits.add('j1');
+    await limits.add('p1', { queue: 'print' });
+    await limits.claim();
+    const handBack = () => limits.store.release([{ ...refOf(limits.lease('j1')), delayMs: HOUR_MS, unstarted: true }]);
+    expect(await limits.next(PRINT, handBack)).toBe('p1');
+  },
+
+  async 'gives a start that was taken back to the next job of its group'(limits) {
+    await limits.limitGroups({ rate: ONE_AN_HOUR });
+    await limits.add('A1 A2');
+    await limits.claim();
+    const handBack = () => limits.store.release([{ ...refOf(limits.lease('A1')), delayMs: HOUR_MS, unstarted: true }]);
+    expect(await limits.next({}, handBack)).toBe('A2');
+  },
+
+  async 'takes back no other start for an unstarted job that it has not counted'(limits, fixture) {
+    await limits.add('j1 j2 j3');
+    await limits.claim({ limit: 1 });
+    const claimedAtMs = await limits.startedAt('j1');
+    await fixture.time.advance(5);
+    await fixture.eventually(async () => expect(await limits.now()).toBeGreaterThan(claimedAtMs));
+    await limits.limitQueue({ rate: ONE_AN_HOUR });
+    expect(await limits.claim()).toBe('j2');
+    await limits.store.release([{ ...refOf(limits.lease('j1')), unstarted: true }]);
+    expect(await limits.claim()).toBe('');
+  },
+
+  async 'rejects an unstarted that is not true'(limits) {
+    await limits.add('j1');
+    await limits.claim();
+    const item = { ...refOf(limits.lease('j1')), unstarted: untyped<true>('yes') };
+    await expect(limits.store.release([item])).rejects.toMatchObject({ argument: 'release[0].unstarted' });
   },
 
   async 'is not exceeded by simultaneous claims'(limits) {

@@ -1,6 +1,6 @@
 import { StoreClosedError } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { Fixture } from '../../fixture.js';
+import { type Fixture, refOf } from '../../fixture.js';
 import { DEBOUNCE, follow } from './debounce.js';
 import { BY, CRM, groupScope, HOUR_MS, initials, limitTests, MAIL, numbered, ONE_AN_HOUR } from './limit-fixture.js';
 
@@ -35,6 +35,16 @@ export const limitReopeningRules = limitTests({
     await restartBothWays(fixture);
     await limits.next();
     await limits.expectStarts(['j1', 'j6'], [0, 1500]);
+  },
+
+  async 'do not count a start that was taken back'(limits, fixture) {
+    await limits.limitQueue({ rate: { max: 2, perMs: HOUR_MS } });
+    await limits.add('j1 j2 j3');
+    await limits.claim();
+    await limits.ack('j1');
+    await limits.store.release([{ ...refOf(limits.lease('j2')), unstarted: true }]);
+    await restartBothWays(fixture);
+    expect(await limits.claim()).toMatch(/^j\d$/);
   },
 
   async 'keep the starts of every kind of scope, also of jobs that were removed'(limits, fixture) {

@@ -1,10 +1,10 @@
-import type { Backoff } from '@holdfast/contract';
+import type { BackoffOptions } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
 import { FAILURE, type Fixture, refOf, type TestGroup } from '../../fixture.js';
 
 /** Fails a job `attempts` times and returns the delay before each retry. */
-async function delaysOf(fixture: Fixture, backoff: Backoff, attempts: number): Promise<number[]> {
+async function delaysOf(fixture: Fixture, backoff: BackoffOptions, attempts: number): Promise<number[]> {
   const delays: number[] = [];
   let job = await fixture.leased({ backoff, maxAttempts: null });
   for (let attempt = 1; attempt <= attempts; attempt++) {
@@ -28,6 +28,13 @@ export const failingRules: TestGroup = {
       70, 70, 70,
     ]);
     expect(await delaysOf(fixture, { kind: 'fixed', baseMs: 70, maxMs: 30, jitter: 'none' }, 2)).toEqual([30, 30]);
+  },
+
+  async 'adds up to a quarter to a fixed backoff by default'(fixture) {
+    const delays = await delaysOf(fixture, { kind: 'fixed', baseMs: 80 }, 8);
+    expect(Math.min(...delays)).toBeGreaterThanOrEqual(80);
+    expect(Math.max(...delays)).toBeGreaterThan(80);
+    expect(Math.max(...delays)).toBeLessThanOrEqual(100);
   },
 
   async 'doubles an exponential backoff up to its maximum'(fixture) {
