@@ -106,9 +106,11 @@ export class KeyedClients {
     process.engine.claim({ queues: [KEYED_QUEUE], names: undefined, limit, leaseMs, waitMs, worker: 'keyed' }, done);
   }
 
-  #settle(process: SimProcess, how: 'ack' | 'release' | 'backoff' | 'dead'): void {
+  #settle(process: SimProcess, ending: 'ack' | 'release' | 'backoff' | 'dead'): void {
     const { engine, ledger } = process;
     const lease = this.#leases.splice(this.#random.below(this.#leases.length), 1)[0]!;
+    // The correction of a dead job becomes a new job, whose id no result would give to the ledger.
+    const how = ending === 'dead' && ledger.keys.mayHaveCorrection(lease.id) ? 'backoff' : ending;
     const confirm =
       how === 'release' || how === 'backoff'
         ? () => ledger.keys.waitsAgain(lease.id)

@@ -6,6 +6,7 @@ import type { LogEngine } from '../../src/log-store/engine/log-engine.js';
 import { formatId, parseId } from '../../src/log-store/identity.js';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/log-store/log/format/segment-header.js';
 import { COMMIT_QUEUE, type FoundEntries, NAMESPACES } from './checks/entry-ledger.js';
+import { KEYED_QUEUE } from './checks/key-ledger.js';
 import type { SimDisk } from './sim-disk.js';
 
 /** `waiting` covers both scheduled and ready, which differ only by the clock. */
@@ -102,9 +103,13 @@ function* allRows(engine: LogEngine): Generator<JobRow> {
   } while (cursor !== undefined);
 }
 
-/** Omits the retry time of a job whose lease was ended by recovery, because it depends on when recovery ran. */
+/**
+ * Omits the start time of a job whose lease was ended by recovery, because it depends on when recovery ran. An
+ * unstarted job with a key may be the correction of such a job.
+ */
 function lineOf(job: ViewedJob): string {
   const { id, queue, name, state, priority, attempts, maxAttempts, runAtMs, expiresAtMs, payloadBytes } = job;
-  const time = job.lastError?.class === PROCESS_ENDED ? 'after its process' : runAtMs;
+  const mayBeRecovered = job.lastError?.class === PROCESS_ENDED || (queue === KEYED_QUEUE && attempts === 0);
+  const time = mayBeRecovered ? 'after its process' : runAtMs;
   return [id, queue, name, state, priority, attempts, maxAttempts, time, expiresAtMs, payloadBytes].join(' ');
 }

@@ -162,7 +162,8 @@ export class ClaimCalls {
 
   /** Releases the jobs of a claim that was aborted too late. Errors are ignored: a lost engine has no leases. */
   async #releaseAborted(jobs: readonly LeasedJob[]): Promise<never[]> {
-    if (jobs.length > 0) await this.#releases.add(jobs.map(({ id, token }) => ({ id, token }))).catch(() => {});
+    const items = jobs.map(({ id, token }): ReleaseItem => ({ id, token, unstarted: true }));
+    if (items.length > 0) await this.#releases.add(items).catch(() => {});
     return [];
   }
 }

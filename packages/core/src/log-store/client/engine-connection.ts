@@ -114,7 +114,7 @@ export class EngineConnection {
 function unreportedLine(ids: readonly string[]): string {
   const others = ids.length > 1 ? ` and ${ids.length - 1} more` : '';
   return (
-    `Job ${ids[0]}${others} died outside a handler. No dead event will be emitted, because the disk is too full to ` +
-    'store it. Free some space, and check the dead jobs.'
+    `Job ${ids[0]}${others} ended outside a handler. No event will be emitted, because the disk is too full to ` +
+    'store it. Free some space, and check the dead and cancelled jobs.'
   );
 }

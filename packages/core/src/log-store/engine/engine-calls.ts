@@ -179,12 +179,17 @@ export interface EngineAck extends EngineLeaseRef {
   readonly resultLost?: true;
 }
 
-export interface EngineFail extends EngineLeaseRef {
+/** See `EndedLease`. */
+export interface EngineEndedLease extends EngineLeaseRef {
+  readonly unstarted?: true;
+}
+
+export interface EngineFail extends EngineEndedLease {
   readonly error: JobError;
   readonly then: FailItem['then'];
 }
 
-export interface EngineRelease extends EngineLeaseRef {
+export interface EngineRelease extends EngineEndedLease {
   readonly delayMs?: number | undefined;
   readonly hold?: Hold | undefined;
 }
@@ -259,7 +264,7 @@ export interface EnginePlan {
   readonly jobsMax: number;
 }
 
-export interface PlanPart extends Pick<SelectionPlan, 'asOf' | 'states' | 'queues' | 'samples' | 'superseded'> {
+export interface PlanPart extends Omit<SelectionPlan, 'matched'> {
   readonly scanned: number;
   /** Absent on the last slice. */
   readonly next?: string | undefined;

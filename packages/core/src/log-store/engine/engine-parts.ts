@@ -61,20 +61,21 @@ export function makeEngineParts(
   const shapes = new ShapeCache(table.shapes, checkNames);
   const workers = new WorkerRegistry(clock, table.leases);
   const diskBudget = new DiskBudget(table, log);
-  const { usageWriter, admission, holds } = makeLimitParts({ table, commits, diskBudget, clock });
+  const { usageWriter, admission, holds } = makeLimitParts({ table, log, commits, diskBudget, clock });
   const { onLeasesDue, onLeasesCancelled, ...entryListeners } = listenersOf(options);
   const entryParts = { table, log, commits, versions: new Tokens(log.epoch), ...entryListeners };
   const ending = makeEndingParts({ ...entryParts, payloads, diskBudget, clock, storeTag: tag }, log.epoch, metrics);
   const { events } = ending;
   const postponed = new PostponedJobs({ table, payloads, diskBudget, clock, storeTag: tag });
-  const settling = new Settling({ ...ending, log, diskBudget, postponed, holds, workers, random });
+  const enqueues = new Enqueues({ table, log, commits, payloads, events, shapes, metrics, clock, diskBudget });
+  const settlingParts = { ...ending, log, diskBudget, postponed, enqueues, holds, usageWriter, workers, random };
+  const settling = new Settling(settlingParts);
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
   const pauses = new Pauses({ table, commits, diskBudget, events, clock });
   const receipts = new Receipts({ table, sessions, commits });
   const expired = new ExpiredJobs(ending);
   const leasing = { tokens: new Tokens(log.epoch), pauses, expired, postponed, workers, admission, usageWriter };
-  const enqueues = new Enqueues({ table, log, commits, payloads, events, shapes, metrics, clock, diskBudget });
   const actionWriter = new ActionWriter({ ...ending, onLeasesCancelled });
   const writing = { ...ending, log, diskBudget, actionWriter };
   return {
@@ -96,7 +97,7 @@ export function makeEngineParts(
     actions: new Actions({ ...writing, search, endWriter: new EndWriter({ ...writing, ...leasing, settling }) }),
     claims: new Claims({ table, commits, payloads, shapes, settling, metrics, clock, diskBudget, ...leasing }),
     expiries: new LeaseExpirer({ ...ending, settling, onLeasesDue, renewedAgoMs: options.renewedAgoMs }),
-    retained: new RetainedJobs({ table, commits, clock }),
+    retained: new RetainedJobs({ table, commits, clock, diskBudget }),
     reads,
     compaction: new Compaction({ table, log, commits, diskBudget, receipts, usageWriter, postponed, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, diskBudget, clock }),

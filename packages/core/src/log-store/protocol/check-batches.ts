@@ -28,6 +28,7 @@ import type { EngineCommit, FlowOptions, PayloadColumn, RequestColumn, ShapeColu
 import { isConsistent, PayloadColumnReader } from './payload-column.js';
 import type {
   AckBatch,
+  EndedLeaseColumns,
   EnqueueBatch,
   ExtendBatch,
   FailBatch,
@@ -93,9 +94,7 @@ function checkedFlowOptions(options: readonly FlowOptions[], count: number): Flo
 export function checkedAckBatch(batch: AckBatch): AckBatch {
   const leases = checkedLeases(batch);
   const { results, lost } = batch;
-  const isLost = new Set(lost);
-  const isIndex = (index: number) => Number.isInteger(index) && index >= 0 && index < leases.ids.length;
-  must([...isLost].every(isIndex), 'ack.lost', 'a list of indexes');
+  const isLost = checkedIndexes(lost, leases, 'ack.lost');
   if (results === undefined) return { ...leases, lost: [...isLost] };
   checkPayloadColumn(results, leases.ids.length, (result, index) => {
     if (result !== undefined) checkResult(index, isLost.has(index) ? { result, resultLost: true } : { result });
@@ -104,13 +103,13 @@ export function checkedAckBatch(batch: AckBatch): AckBatch {
 }
 
 export function checkedFailBatch(batch: FailBatch): FailBatch {
-  const leases = checkedLeases(batch);
+  const leases = checkedEndedLeases(batch, 'fail');
   const errors = listOf(batch.errors, leases, 'fail.errors').map(shortened);
   return { ...leases, errors, thens: listOf(batch.thens, leases, 'fail.thens').map(checkedThen) };
 }
 
 export function checkedReleaseBatch(batch: ReleaseBatch): ReleaseBatch {
-  const leases = checkedLeases(batch);
+  const leases = checkedEndedLeases(batch, 'release');
   const { delaysMs, holds } = batch;
   if (delaysMs !== undefined) checkNumbers(delaysMs, leases.ids.length, 'release.delaysMs');
   return {
@@ -122,6 +121,19 @@ export function checkedReleaseBatch(batch: ReleaseBatch): ReleaseBatch {
       ),
     }),
   };
+}
+
+function checkedEndedLeases(batch: EndedLeaseColumns, method: string): EndedLeaseColumns {
+  const leases = checkedLeases(batch);
+  const unstarted = checkedIndexes(batch.unstarted, leases, `${method}.unstarted`);
+  return unstarted.size === 0 ? leases : { ...leases, unstarted: [...unstarted] };
+}
+
+function checkedIndexes(given: readonly number[] | undefined, { ids }: LeaseColumns, argument: string): Set<number> {
+  const indexes = new Set(given);
+  const isIndex = (index: number) => Number.isInteger(index) && index >= 0 && index < ids.length;
+  must(indexes.values().every(isIndex), argument, 'a list of indexes');
+  return indexes;
 }
 
 export function checkedExtendBatch(batch: ExtendBatch): ExtendBatch {

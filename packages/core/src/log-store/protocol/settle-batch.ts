@@ -3,6 +3,7 @@ import type { CheckedNote } from '@holdfast/contract/internal';
 import { invariant } from '../../runtime/invariant.js';
 import type {
   EngineAck,
+  EngineEndedLease,
   EngineExtend,
   EngineFail,
   EngineLeaseRef,
@@ -14,6 +15,7 @@ import { Float64Column } from './number-columns.js';
 import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
 import type {
   AckBatch,
+  EndedLeaseColumns,
   ExtendBatch,
   FailBatch,
   LeaseColumns,
@@ -92,7 +94,26 @@ export class AckBatchWriter extends LeaseBatchWriter {
   }
 }
 
-export class FailBatchWriter extends LeaseBatchWriter {
+abstract class EndedLeaseBatchWriter extends LeaseBatchWriter {
+  #unstarted: number[] = [];
+
+  /** Applies to the item that was added last. */
+  markUnstarted(): void {
+    this.#unstarted.push(this.count - 1);
+  }
+
+  override truncate(count: number, weight: number): void {
+    super.truncate(count, weight);
+    this.#unstarted = this.#unstarted.filter((index) => index < count);
+  }
+
+  protected override takeLeases(): EndedLeaseColumns {
+    const leases = super.takeLeases();
+    return this.#unstarted.length === 0 ? leases : { ...leases, unstarted: this.#unstarted.splice(0) };
+  }
+}
+
+export class FailBatchWriter extends EndedLeaseBatchWriter {
   #errors: JobError[] = [];
   #thens: EngineFail['then'][] = [];
 
@@ -116,7 +137,7 @@ export class FailBatchWriter extends LeaseBatchWriter {
   }
 }
 
-export class ReleaseBatchWriter extends LeaseBatchWriter {
+export class ReleaseBatchWriter extends EndedLeaseBatchWriter {
   #delaysMs: number[] = [];
   #holds: (Hold | undefined)[] = [];
 
@@ -194,7 +215,7 @@ export function readAckBatch(batch: AckBatch): EngineAck[] {
 }
 
 export function readFailBatch(batch: FailBatch): EngineFail[] {
-  return eachLease(batch, (id, token, index) => {
+  return eachEndedLease<EngineFail>(batch, (id, token, index) => {
     const error = batch.errors[index];
     const next = batch.thens[index];
     invariant(error !== undefined && next !== undefined, 'every failed attempt has an error and a next step');
@@ -204,7 +225,7 @@ export function readFailBatch(batch: FailBatch): EngineFail[] {
 }
 
 export function readReleaseBatch(batch: ReleaseBatch): EngineRelease[] {
-  return eachLease(batch, (id, token, index) => ({
+  return eachEndedLease<EngineRelease>(batch, (id, token, index) => ({
     id,
     token,
     delayMs: batch.delaysMs?.[index],
@@ -218,6 +239,15 @@ export function readExtendBatch(batch: ExtendBatch): EngineExtend[] {
 
 export function readNoteBatch(batch: NoteBatch): EngineNote[] {
   return eachLease(batch, (id, token, index) => ({ id, token, note: batch.notes[index]! }));
+}
+
+function eachEndedLease<Item extends EngineEndedLease>(
+  batch: EndedLeaseColumns,
+  read: (id: number, token: number, index: number) => Item,
+): Item[] {
+  const items = eachLease(batch, read);
+  for (const index of batch.unstarted ?? []) items[index] = { ...items[index]!, unstarted: true };
+  return items;
 }
 
 function eachLease<Item>(batch: LeaseColumns, read: (id: number, token: number, index: number) => Item): Item[] {

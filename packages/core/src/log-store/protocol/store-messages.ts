@@ -89,12 +89,17 @@ export interface AckBatch extends LeaseColumns {
   readonly lost?: readonly number[];
 }
 
-export interface FailBatch extends LeaseColumns {
+export interface EndedLeaseColumns extends LeaseColumns {
+  /** The indexes of the `unstarted` items. Absent if there are none. */
+  readonly unstarted?: readonly number[];
+}
+
+export interface FailBatch extends EndedLeaseColumns {
   readonly errors: readonly JobError[];
   readonly thens: readonly EngineFail['then'][];
 }
 
-export interface ReleaseBatch extends LeaseColumns {
+export interface ReleaseBatch extends EndedLeaseColumns {
   /** Absent if no release has a delay. */
   readonly delaysMs?: Float64Array;
   /** Absent if no release has a hold. */

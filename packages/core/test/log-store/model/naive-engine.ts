@@ -59,10 +59,14 @@ export class NaiveEngine {
       const holders = this.jobs.filter((job) => job.takesKey && job.queue === queue && job.key === dedupe?.key);
       const holder = holders.findLast(({ state }) => state !== 'leased') ?? holders.at(-1);
       const window = dedupe === undefined ? undefined : this.#windows.get(`${queue} ${dedupe.key}`);
-      if (holder === undefined && window !== undefined && window.untilMs > wallMs) {
-        return { id: window.id, state: 'completed', outcome: 'duplicate' };
-      }
       const mode = dedupe?.onConflict;
+      if (holder === undefined && window !== undefined && window.untilMs > wallMs) {
+        const name = this.#find(window.id)?.name;
+        const isSameName = name === undefined ? dedupe!.forMs > 0 : name === spec.name;
+        if (isSameName || (mode !== 'replace' && mode !== 'debounce')) {
+          return { id: window.id, state: 'completed', outcome: 'duplicate' };
+        }
+      }
       const hasStarted =
         holder?.state === 'leased' || (mode === 'debounce' ? holder?.mark === 'working' : holder?.mark);
       if (holder === undefined || (hasStarted && (mode === 'runOnceMore' || mode === 'debounce'))) {
@@ -72,6 +76,10 @@ export class NaiveEngine {
       if ((mode === 'replace' || mode === 'debounce') && holder.state !== 'leased') {
         return { id: holder.id, state: this.#put(holder.id, spec, wallMs, holder), outcome: 'replaced' };
       }
+      if (mode === 'replace' && holder.mark !== 'working') {
+        const isRepeat = spec.name === holder.name && (spec.payload ?? '') === holder.payload;
+        holder.correction = isRepeat ? undefined : { spec, atMs: wallMs };
+      }
       return { id: holder.id, state: holder.state, outcome: 'duplicate' };
     });
   }
@@ -80,8 +88,23 @@ export class NaiveEngine {
   #put(id: number, spec: NaiveSpec, wallMs: number, holder: NaiveJob | undefined): JobState {
     const job = newNaiveJob(id, spec, wallMs, holder, () => this.#rank(wallMs));
     this.jobs = [...this.jobs.filter((other) => other.id !== id), job].sort((one, other) => one.id - other.id);
-    if (job.key !== undefined) this.#windows.delete(`${spec.queue} ${job.key}`);
+    const name = `${spec.queue} ${job.key}`;
+    if ((this.#windows.get(name)?.untilMs ?? 0) <= wallMs) this.#windows.delete(name);
     return job.state;
+  }
+
+  /** Call when an attempt has failed or was released. */
+  #applyCorrection(job: NaiveJob, wallMs: number): void {
+    const { correction, queue, key } = job;
+    const isRival = (other: NaiveJob) => other !== job && other.takesKey && other.queue === queue && other.key === key;
+    if (correction === undefined || this.jobs.some(isRival)) return;
+    const { spec, atMs } = correction;
+    const late = {
+      ...spec,
+      delayMs: Math.max(0, atMs + spec.delayMs - wallMs),
+      expiresInMs: spec.expiresInMs === undefined ? undefined : atMs + spec.expiresInMs - wallMs,
+    };
+    this.#put(job.state === 'dead' ? this.#nextId++ : job.id, late, wallMs, undefined);
   }
 
   /** The newest earlier job that holds the same key as this one. */
@@ -108,6 +131,7 @@ export class NaiveEngine {
   lease(job: NaiveJob, token: number, deadlineMs: number): void {
     job.state = 'leased';
     job.attempts++;
+    job.correction = undefined;
     job.debouncedSinceMs = undefined;
     job.notes.begin();
     job.expiresAtMs = 0;
@@ -145,6 +169,7 @@ export class NaiveEngine {
     job.runAtMs = wallMs + delayMs;
     job.waits = delayMs > 0;
     job.state = delayMs > 0 ? 'scheduled' : 'ready';
+    this.#applyCorrection(job, wallMs);
     return result;
   }
 
@@ -336,11 +361,12 @@ export class NaiveEngine {
       job.endedOrder = ++this.#ends;
       job.endedAtMs = wallMs;
       this.#freeKey(job);
-      return;
+    } else {
+      job.state = 'scheduled';
+      job.waits = true;
+      job.runAtMs = wallMs + (ending === 'backoff' ? BACKOFF_MS : ending);
     }
-    job.state = 'scheduled';
-    job.waits = true;
-    job.runAtMs = wallMs + (ending === 'backoff' ? BACKOFF_MS : ending);
+    this.#applyCorrection(job, wallMs);
   }
 
   #freeKey(job: NaiveJob): void {

@@ -19,6 +19,8 @@ export interface NaiveJob {
   debouncedSinceMs: number | undefined;
   suspended: boolean;
   mark?: JobMark['state'] | undefined;
+  /** The last `replace` call during the current lease. */
+  correction?: { readonly spec: NaiveSpec; readonly atMs: number } | undefined;
   /** 0 if the job never expires or has been leased. */
   expiresAtMs: number;
   state: JobState;

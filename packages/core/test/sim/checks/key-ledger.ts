@@ -22,6 +22,8 @@ interface Holder {
   readonly id: number;
   /** The job's latest known contents: from a confirmed enqueue, or as found after reopening the store. */
   spec: KeyedSpec;
+  /** The `replace` calls since then that found it leased. The end of a lease may have applied one. */
+  corrections: readonly KeyedSpec[];
   /** Whether runOnceMore may have created it alongside a leased job. */
   readonly isSecond: boolean;
   /** Enqueues called after this logical time cannot have found the job leased. */
@@ -77,6 +79,8 @@ export class KeyLedger {
 
   delivered(id: number, payload: string): void {
     const holder = this.holders.get(id);
+    const correction = holder?.corrections.find((spec) => spec.payload === payload);
+    if (correction !== undefined) overwrite(holder!, correction);
     const isEarly = this.#open.some((spec) => spec.payload === payload);
     this.#checks.that(
       'durable before visible',
@@ -89,6 +93,13 @@ export class KeyLedger {
       () => `job ${id} runs as ${payload}, not as ${holder?.spec.payload}`,
     );
     holder!.leasedUntil = NEVER;
+  }
+
+  mayHaveCorrection(id: number): boolean {
+    const { spec, corrections } = this.holders.get(id)!;
+    return (
+      corrections.length > 0 || this.#open.some(({ key, onConflict }) => key === spec.key && onConflict === 'replace')
+    );
   }
 
   waitsAgain(id: number): void {
@@ -158,13 +169,14 @@ export class KeyLedger {
     const replaces = spec.onConflict === 'replace';
     const fits = outcome === 'replaced' ? replaces : !replaces || holder!.leasedUntil > spec.requestedAt;
     this.#checks.that('one job per key', fits, () => `${spec.onConflict} of job ${id} returned ${outcome}`);
-    if (outcome === 'replaced') holder!.spec = spec;
+    if (outcome === 'replaced') overwrite(holder!, spec);
+    else if (replaces) holder!.corrections = [...holder!.corrections, spec];
   }
 
-  /** A live job must match its last confirmed spec or that of an unconfirmed enqueue. */
+  /** A live job must match its last confirmed spec, a later correction, or the spec of an unconfirmed enqueue. */
   #asFound({ id, payload }: FoundKeyed): Holder {
     const known = this.holders.get(id);
-    const spec = [known?.spec, ...this.#open].find((one) => one?.payload === payload);
+    const spec = [known?.spec, ...(known?.corrections ?? []), ...this.#open].find((one) => one?.payload === payload);
     if (known === undefined) {
       this.#checks.that(
         'no phantom',
@@ -184,6 +196,20 @@ export class KeyLedger {
   }
 }
 
+function overwrite(holder: Holder, spec: KeyedSpec): void {
+  holder.spec = spec;
+  holder.corrections = holder.corrections.filter(({ requestedAt }) => requestedAt > spec.requestedAt);
+}
+
 function waitingHolder(id: number, spec: KeyedSpec, isSecond: boolean): Holder {
-  return { id, spec, isSecond, leasedUntil: 0, mayHaveEnded: false, mayHaveFreedKey: false, freedAt: NEVER };
+  return {
+    id,
+    spec,
+    corrections: [],
+    isSecond,
+    leasedUntil: 0,
+    mayHaveEnded: false,
+    mayHaveFreedKey: false,
+    freedAt: NEVER,
+  };
 }

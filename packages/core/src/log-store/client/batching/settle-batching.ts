@@ -5,6 +5,7 @@ import {
   checkedMs,
   checkedNote,
   checkedThen,
+  checkedUnstarted,
   checkItems,
   checkLease,
   checkResult,
@@ -117,6 +118,7 @@ export class FailBatching extends SettleBatching<FailItem, FailBatchWriter, Fail
 
   protected write(id: number, token: number, item: FailItem, index: number): void {
     this.writer.add(id, token, shortened(item.error), checkedThen(item.then, index));
+    if (checkedUnstarted('fail', index, item)) this.writer.markUnstarted();
   }
 }
 
@@ -132,6 +134,7 @@ export class ReleaseBatching extends SettleBatching<ReleaseItem, ReleaseBatchWri
   protected write(id: number, token: number, item: ReleaseItem, index: number): void {
     const delayMs = checkedMs(`release[${index}].delayMs`, item.delayMs ?? 0, 0, LIMITS.delayMsMax);
     this.writer.add(id, token, delayMs, item.hold === undefined ? undefined : checkedHold(index, item.hold));
+    if (checkedUnstarted('release', index, item)) this.writer.markUnstarted();
   }
 }
 

@@ -41,5 +41,7 @@ export async function collectPlan(
       .slice(0, STORE_LIMITS.planQueuesMax),
     samples,
     ...(part.superseded && { superseded: part.superseded }),
+    ...(part.expiring && { expiring: part.expiring }),
+    ...(part.mayBeStale && { mayBeStale: true }),
   };
 }

@@ -1,4 +1,5 @@
 import type { Clock } from '@holdfast/contract';
+import { type Cancellation, cancellationByAction } from '@holdfast/contract/internal';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import { NO_GROUP } from '../../state/groups/group-table.js';
 import { STATE } from '../../state/jobs/job-state.js';
@@ -44,7 +45,7 @@ export class ActionWriter {
     this.#parts = parts;
   }
 
-  /** The lifecycle must allow the action for all of the jobs. */
+  /** The lifecycle must allow the action for all of the jobs. After a cancellation, call `Notices.copyJobs`. */
   apply(action: RecordedAction, by: ActionBytes, slots: Uint32Array): void {
     if (action.kind === 'transfer') this.#transfer(action.queue, by, slots);
     else if (action.kind !== 'redrive') this.#applyTogether(action, by, slots);
@@ -147,6 +148,7 @@ export class ActionWriter {
     const bodyBytes = actionBodyBytes(parts, by, count);
     const event = action.kind === 'cancel' ? 'cancelled' : 'removed';
     for (const slot of this.#noticed(action, slots)) notices.prepare(slot, { event });
+    if (action.kind === 'cancel') notices.prepareCancellation(slots, cancellationOf(by), atMs);
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD[action.kind], bodyBytes);
     const { location } = record;
@@ -172,4 +174,8 @@ export class ActionWriter {
     notices.append(atMs);
     if (leases.length > 0) this.#notifyCancelled(leases);
   }
+}
+
+function cancellationOf({ actor, reason }: ActionBytes): Cancellation {
+  return cancellationByAction({ actor: Buffer.from(actor).toString(), reason: Buffer.from(reason).toString() });
 }

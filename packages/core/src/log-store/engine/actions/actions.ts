@@ -8,7 +8,7 @@ import {
   type PlannedBatch,
   type Selection,
 } from '@holdfast/contract';
-import { isSingleJob } from '@holdfast/contract/internal';
+import { type DebounceExemptions, debounceExemptionsOf } from '@holdfast/contract/internal';
 import { parseId } from '../../identity.js';
 import { LOG_FEATURE } from '../../log/log-record.js';
 import { unchangedSince } from '../../state/jobs/as-of.js';
@@ -21,6 +21,7 @@ import type { Call, Commits, DurableCall } from '../commit/commits.js';
 import { enableFeatures, type FeatureParts, featuresAwaitSync } from '../commit/log-features.js';
 import { type DiskBudget, truncateForSpace } from '../disk-space/disk-budget.js';
 import type { Applied, Done, JobAction } from '../engine-calls.js';
+import type { Notices } from '../entries/notices.js';
 import { blockedByKeyTest } from '../queries/blocked-by-key.js';
 import type { JobSearch } from '../queries/job-search.js';
 import { ACTION_SLICE_JOBS, type ActionWriter } from './action-writer.js';
@@ -32,6 +33,7 @@ export interface ActionParts extends FeatureParts {
   readonly commits: Commits;
   readonly diskBudget: DiskBudget;
   readonly actionWriter: ActionWriter;
+  readonly notices: Notices;
   readonly endWriter: EndWriter;
   readonly search: JobSearch;
   readonly clock: Clock;
@@ -62,7 +64,7 @@ class ActionCall implements DurableCall {
   /** Set if the disk had no space for any part of the action. */
   rejection: HoldfastError | undefined;
   applied: Applied<ActionOutcome> | undefined;
-  isSingleJob = false;
+  exemptions: DebounceExemptions = {};
   next = 0;
   done = 0;
   readonly skipped: Partial<Record<JobState | 'missing', number>> = {};
@@ -137,7 +139,7 @@ export class Actions {
     }, done);
     if (call !== undefined) {
       call.applied = applied;
-      call.isSingleJob = isSingleJob(selection);
+      call.exemptions = debounceExemptionsOf(selection);
       this.#pending.push(call);
     }
     this.#work();
@@ -235,7 +237,7 @@ export class Actions {
 
   #slice(call: ActionCall): void {
     const { table, clock } = this.#parts;
-    const isBlocked = blockedByKeyTest(table, clock.now(), call.isSingleJob);
+    const isBlocked = blockedByKeyTest(table, clock.now(), call.exemptions);
     const end = Math.min(call.ids.length, call.next + this.#left);
     this.#left -= end - call.next;
     let count = 0;
@@ -259,6 +261,7 @@ export class Actions {
     call.done += count;
     if (call.action.kind === 'end') this.#parts.endWriter.apply(call.action.ending, by, slots);
     else this.#parts.actionWriter.apply(call.action, by, slots);
+    this.#parts.notices.copyJobs(clock.now());
   }
 
   /** Returns the actor and reason to record for this slice, shortened if necessary; `undefined` if nothing fits. */

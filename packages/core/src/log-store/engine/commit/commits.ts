@@ -101,11 +101,12 @@ export class Commits {
   }
 
   /** Keeps the `bytes` of records that `append` adds in one frame, even if it calls `ensureFits` for some of them. */
-  inOneFrame(bytes: number, append: () => void): void {
+  inOneFrame<Result>(bytes: number, append: () => Result): Result {
     this.ensureFits(bytes);
     this.#isFrameHeld = true;
-    append();
+    const result = append();
     this.#isFrameHeld = false;
+    return result;
   }
 
   /** Appends a record to the frame being built. The caller must fill it immediately. */
@@ -177,8 +178,10 @@ export class Commits {
   /** Writes and syncs synchronously. Used for the first commit after an open. */
   commitNow(): void {
     this.write();
-    this.#log.syncNow();
+    const startedMs = this.#clock.monotonicMs();
+    const durableSeq = this.#log.syncNow();
     this.#unsyncedSinceMs = undefined;
+    if (this.hasUndurableCalls) this.becameDurable(durableSeq, this.#clock.monotonicMs() - startedMs);
   }
 
   /**

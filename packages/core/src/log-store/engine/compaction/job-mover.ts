@@ -15,6 +15,7 @@ import {
 import { RecordError, readU64 } from '../../state/records/record-body.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from '../commit/commits.js';
+import { appendCorrection, correctionRecordBytes } from '../enqueue/correction-writer.js';
 import { type CollectedHistory, collectHistory } from '../history/collect-history.js';
 import { RecordCache } from '../history/record-cache.js';
 import { appendRunMeta, runMetaRecordBytes } from '../leases/run-meta-writer.js';
@@ -26,7 +27,7 @@ const NO_LEASE = { leasedAtMs: 0, leaseMs: 0, worker: '' };
 
 /** The size of what `JobMover.write` appends, without the header of the MOVE. */
 export function movedBytes(contents: MoveContents): number {
-  return moveBodyBytes(contents) + runMetaRecordBytes(contents.runMeta);
+  return moveBodyBytes(contents) + runMetaRecordBytes(contents.runMeta) + correctionRecordBytes(contents.correction);
 }
 
 /** Copies a job and its history into a MOVE record, which makes its old records obsolete. */
@@ -67,17 +68,18 @@ export class JobMover {
     const history = collectHistory(records, id, columns.history[slot]!);
     const fields = this.#fields(slot, history);
     const worker = cutBytes(fields.worker, LIMITS.workerNameBytesMax);
-    return { fields, worker, enqueue, history: history.entries, runMeta: this.#table.runMetas.at(slot) };
+    const correction = this.#table.corrections.at(slot);
+    return { fields, worker, enqueue, history: history.entries, runMeta: this.#table.runMetas.at(slot), correction };
   }
 
   /**
-   * Appends the MOVE record and any RUN_META. The job must not change between `read` and this call.
+   * Appends the MOVE record, and any RUN_META and CORRECTION. The job must not change between `read` and this call.
    * @returns the size of the MOVE
    */
   write(slot: number, contents: MoveContents): number {
     const bodyBytes = moveBodyBytes(contents);
-    const { runMeta } = contents;
-    this.#commits.ensureFits(bodyBytes + runMetaRecordBytes(runMeta));
+    const { runMeta, correction } = contents;
+    this.#commits.ensureFits(movedBytes(contents));
     const record = this.#commits.reserve(RECORD.move, bodyBytes);
     encodeMove(record, contents);
     const { location, recordBytes } = record;
@@ -85,6 +87,9 @@ export class JobMover {
     if (runMeta !== undefined) {
       const fields = { id: this.#table.columns.id[slot]!, runMeta };
       this.#table.runMeta(fields, appendRunMeta(this.#commits, fields));
+    }
+    if (correction !== undefined) {
+      this.#table.corrections.set(slot, correction, appendCorrection(this.#commits, correction));
     }
     return recordBytes;
   }

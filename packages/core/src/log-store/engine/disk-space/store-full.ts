@@ -58,7 +58,8 @@ function bytesForStarts({ limits, shapes, groups }: JobTable): number {
 
 /** The space set aside for ending the current leases. */
 export function bytesForLeases(table: JobTable): number {
-  return table.leases.size * bytesPerLease(table);
+  // A correction is written again when its lease ends.
+  return table.leases.size * bytesPerLease(table) + table.corrections.bytes;
 }
 
 /** The end of any lease may need a death notice and, while there are jobs with tags, an end notice of similar size. */

@@ -49,6 +49,11 @@ export class EnqueueCall implements DurableCall {
   }
 }
 
+/** The job that a correction has become. No caller waits for it. */
+export function appliedCorrection(bytes: number, durable: () => void): DurableCall {
+  return { seq: 0, bytes, durable, finish: () => {} };
+}
+
 /** An enqueue that was rejected as a whole. Nothing was applied. */
 export class RejectedEnqueue implements Call {
   readonly #rejection: HoldfastError;

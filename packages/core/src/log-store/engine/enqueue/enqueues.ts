@@ -1,21 +1,34 @@
 import { type Clock, HoldfastError } from '@holdfast/contract';
+import { backoffForPrevious, isSameWork } from '@holdfast/contract/internal';
 import type { Writable } from '../../../runtime/writable.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
 import type { Taken } from '../../state/dedupe/key-table.js';
 import type { RecordSource } from '../../state/dedupe/request-table.js';
+import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { Shape } from '../../state/jobs/shape.js';
+import { decodeTemplate, type Shape } from '../../state/jobs/shape.js';
+import {
+  decodeCorrection,
+  encodeCorrection,
+  readCorrection,
+  withdrawalBody,
+} from '../../state/records/correction-record.js';
 import { type RecordOptions, SUSPENDED_OPTION_BYTES } from '../../state/records/enqueue-options.js';
 import {
+  decodePayload,
   type EnqueueFields,
   emptyEnqueueFields,
   encodeEnqueueHead,
   enqueueBodyBytes,
+  readEnqueue,
   setTableOptions,
+  templateOf,
+  writeIdAndTimes,
 } from '../../state/records/enqueue-record.js';
 import { OUTCOME } from '../../state/records/enqueue-result.js';
+import { bodyOf, newBody } from '../../state/records/record-body.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { type Call, type Commits, oversizedCallError } from '../commit/commits.js';
 import {
@@ -30,8 +43,9 @@ import type { Applied, Done, EngineJobs, EnqueueResult, FlowOptions } from '../e
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { EncodedPayloads } from '../payloads/encoded-payloads.js';
-import type { Payloads } from '../payloads/payloads.js';
+import { type Payloads, payloadIn } from '../payloads/payloads.js';
 import { BatchResults } from './batch-results.js';
+import { appendCorrection } from './correction-writer.js';
 import {
   countOf,
   encodingOf,
@@ -43,8 +57,8 @@ import {
   withFlowOptions,
   withHeadersForPrevious,
 } from './engine-jobs.js';
-import { EnqueueCall, type NewCall, type NewEnqueue, RejectedEnqueue } from './enqueue-calls.js';
-import { moveToBack, POSITION_RECORD_BYTES } from './group-positions.js';
+import { appliedCorrection, EnqueueCall, type NewCall, type NewEnqueue, RejectedEnqueue } from './enqueue-calls.js';
+import { moveTo, moveToBack, POSITION_RECORD_BYTES } from './group-positions.js';
 import {
   featuresOfConflicts,
   type JobTerms,
@@ -134,6 +148,44 @@ export class Enqueues {
     this.#hiddenCount -= count;
     for (const slot of replaced) table.waiting.admit(slot, () => table.shapeOf(slot).lane);
     this.#parts.metrics.totals.enqueued += count;
+  }
+
+  /**
+   * Call when a lease that had a correction has ended, in the same frame.
+   * @param slot of the job if it is waiting again. NONE if it has died, and the correction becomes a new job.
+   */
+  applyCorrection(slot: number, correction: Uint8Array): void {
+    const { table, commits, payloads, clock } = this.#parts;
+    const { enqueue, groupPosition } = readCorrection(correction);
+    const [body, nowMs, startedMs] = [bodyOf(enqueue), clock.now(), clock.monotonicMs()];
+    const given = readEnqueue(body);
+    const spec = decodeTemplate(templateOf(body));
+    const holders = table.keys.holders(spec.queue, given.dedupe!.key);
+    if (holders.some((holder) => holder !== slot && !table.isOver(holder, nowMs))) return;
+    const id = slot === NONE ? table.nextId : given.id;
+    const fields = { ...given, id, enqueuedAtMs: nowMs, runAtMs: Math.max(given.runAtMs, nowMs) };
+    const shape = table.shapes.intern(spec);
+    const record = commits.reserve(slot === NONE ? RECORD.enqueue : RECORD.replace, enqueue.length);
+    record.buffer.set(enqueue, record.offset);
+    writeIdAndTimes(record, fields);
+    const { location, recordBytes } = record;
+    if (slot === NONE) {
+      const created = table.enqueue(fields, shape, location, recordBytes);
+      this.#hide(created);
+      if (groupPosition !== undefined) moveTo(table, commits, created, groupPosition);
+      // The job is hidden until it is durable, and the later jobs of its group must not overtake it meanwhile.
+      const withheld = table.withholdHead(table.groups.of(created));
+      commits.completeWhenDurable(appliedCorrection(recordBytes, () => this.publish(1, withheld, startedMs)));
+      return;
+    }
+    // Once the CORRECTION is durable, a power failure cannot bring back the old payload, because recovery applies it.
+    if (commits.hasUndurableCalls) {
+      table.waiting.withhold(slot);
+      commits.completeWhenDurable(appliedCorrection(recordBytes, () => this.publish(0, [slot], startedMs)));
+    }
+    table.replace(slot, fields, shape, location, recordBytes);
+    if (groupPosition !== undefined) moveTo(table, commits, slot, groupPosition);
+    payloads.forget(id);
   }
 
   /** Encodes the payloads, collects the options and returns an upper bound for the size of the records. */
@@ -275,15 +327,17 @@ export class Enqueues {
   #acceptJob(jobs: EngineJobs, index: number, nowMs: number, { ids, states, outcomes, replaced }: BatchResults): void {
     const { table } = this.#parts;
     const dedupe = jobs.dedupes?.[index];
-    const { queue } = shapeOf(jobs, index);
+    const { queue, name } = shapeOf(jobs, index);
     const isOver = (slot: number) => table.isOver(slot, nowMs);
     const taken = dedupe && table.keys.taken(queue, dedupe.key, nowMs, isOver, (id) => this.#slotOf(id));
-    const resolution = dedupe && taken ? resolutionOf(table, taken, dedupe, jobs.groups?.[index], nowMs) : 'create';
+    const resolution =
+      dedupe && taken ? resolutionOf(table, taken, dedupe, name, jobs.groups?.[index], nowMs) : 'create';
     const outcome = OUTCOME_OF[resolution];
     outcomes[index] = outcome;
     ids[index] = taken === undefined || outcome === OUTCOME.created ? table.nextId : taken.id;
     if (taken !== undefined && outcome === OUTCOME.duplicate) {
       states[index] = reportedState(table, taken, nowMs);
+      if (resolution === 'correct') this.#keepCorrection(taken, jobs, index, nowMs);
       return;
     }
     const asked = this.#termsOf(jobs, index, nowMs);
@@ -307,9 +361,9 @@ export class Enqueues {
   }
 
   #append(jobs: EngineJobs, index: number, nowMs: number, terms: JobTerms): void {
-    const { table, payloads, shapes } = this.#parts;
+    const { table, payloads } = this.#parts;
     const fields = this.#fieldsOf(jobs, index, nowMs, table.nextId, terms);
-    const shape = shapes.intern(shapeOf(jobs, index));
+    const shape = this.#storedShape(jobs, index);
     const { location, recordBytes } = this.#write(RECORD.enqueue, fields, shape, jobs, index, terms);
     this.#hide(table.enqueue(fields, shape, location, recordBytes));
     payloads.put(fields.id, index, encodingOf(jobs, index), terms.options?.extras);
@@ -317,13 +371,50 @@ export class Enqueues {
 
   /** Replaces the job in `slot`, keeping its id but not its position in a group. */
   #replace({ slot, id }: Taken, jobs: EngineJobs, index: number, nowMs: number, terms: JobTerms): void {
-    const { table, payloads, shapes } = this.#parts;
+    const { table, payloads } = this.#parts;
     const fields = this.#fieldsOf(jobs, index, nowMs, id, terms);
-    const shape = shapes.intern(shapeOf(jobs, index));
+    const shape = this.#storedShape(jobs, index);
     const { location, recordBytes } = this.#write(RECORD.replace, fields, shape, jobs, index, terms);
     table.replace(slot, fields, shape, location, recordBytes);
     moveToBack(table, this.#parts.commits, slot);
     payloads.forget(id);
+  }
+
+  #storedShape(jobs: EngineJobs, index: number): Shape {
+    const { shapes, log } = this.#parts;
+    const shape = shapeOf(jobs, index);
+    const backoff = backoffForPrevious(shape.backoff);
+    return shapes.intern(backoff === shape.backoff || storesDetails(log) ? shape : { ...shape, backoff });
+  }
+
+  #keepCorrection({ slot, id }: Taken, jobs: EngineJobs, index: number, nowMs: number): void {
+    const { table, commits } = this.#parts;
+    const terms = this.#termsOf(jobs, index, nowMs);
+    const fields = this.#fieldsOf(jobs, index, nowMs, id, terms);
+    const { template, name } = this.#storedShape(jobs, index);
+    const enqueue = newBody(enqueueBodyBytes(template, fields.payloadBytes, terms.options), (body) => {
+      const payloadAt = encodeEnqueueHead(body, fields, template, terms.options, encodingOf(jobs, index));
+      this.#encoded.copy(index, body, payloadAt);
+    });
+    const isRepeat = this.#isRepeatOf(slot, name, enqueue);
+    if (isRepeat && table.corrections.at(slot) === undefined) return;
+    const groupPosition = isRepeat || jobs.groups?.[index] === undefined ? undefined : table.nextId++;
+    const record = appendCorrection(
+      commits,
+      isRepeat ? withdrawalBody(id) : encodeCorrection({ groupPosition, enqueue }),
+    );
+    table.correction(decodeCorrection(record), record);
+  }
+
+  #isRepeatOf(slot: number, name: string, enqueue: Uint8Array): boolean {
+    const { table, payloads } = this.#parts;
+    const correction = { name, payload: decodePayload(bodyOf(enqueue)) };
+    try {
+      return isSameWork(correction, { name: table.shapeOf(slot).name, payload: payloadIn(payloads.of(slot)) });
+    } catch {
+      // The job's retry could not read its payload either.
+      return false;
+    }
   }
 
   #fieldsOf(jobs: EngineJobs, index: number, nowMs: number, id: number, terms: JobTerms): EnqueueFields {

@@ -17,8 +17,12 @@ export function isMovable({ groups, columns }: JobTable, slot: number): boolean 
 
 /** Moves a job to the back of its group, if it is movable. The record must fit into the current frame. */
 export function moveToBack(table: JobTable, commits: Pick<Commits, 'reserve'>, slot: number): void {
-  if (!isMovable(table, slot)) return;
-  const fields = { id: table.columns.id[slot]!, groupPosition: table.nextId++ };
+  if (isMovable(table, slot)) moveTo(table, commits, slot, table.nextId++);
+}
+
+/** Gives a job of a group a position that has been drawn. The record must fit into the current frame. */
+export function moveTo(table: JobTable, commits: Pick<Commits, 'reserve'>, slot: number, groupPosition: number): void {
+  const fields = { id: table.columns.id[slot]!, groupPosition };
   encodePosition(commits.reserve(RECORD.position, POSITION_BODY_BYTES, SKIPPABLE), fields);
-  table.position(slot, fields.groupPosition);
+  table.position(slot, groupPosition);
 }

@@ -1,7 +1,8 @@
-import { type KeyResolution, resolveKeyConflict } from '@holdfast/contract/internal';
+import { isDuplicateInWindow, type KeyResolution, resolveKeyConflict } from '@holdfast/contract/internal';
 import { LOG_FEATURE } from '../../log/log-record.js';
 import type { Taken } from '../../state/dedupe/key-table.js';
-import { STATE } from '../../state/jobs/job-state.js';
+import { NONE } from '../../state/jobs/job-columns.js';
+import { STATE, stateName } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { OUTCOME } from '../../state/records/enqueue-result.js';
@@ -17,18 +18,25 @@ export const OUTCOME_OF: Readonly<Record<KeyResolution, number>> = {
   create: OUTCOME.created,
   follow: OUTCOME.created,
   replace: OUTCOME.replaced,
+  correct: OUTCOME.duplicate,
   duplicate: OUTCOME.duplicate,
 };
 
-/** @param group that of the new job */
+/** `name` and `group` are those of the new job. */
 export function resolutionOf(
   table: JobTable,
   { slot, state, isWindow }: Taken,
-  { onConflict, delayMsMax = Number.POSITIVE_INFINITY }: CheckedDedupe,
+  dedupe: CheckedDedupe,
+  name: string,
   group: string | undefined,
   nowMs: number,
 ): KeyResolution {
-  if (isWindow || state === STATE.completed) return 'duplicate';
+  if (state === STATE.hidden && isWindow) return 'duplicate';
+  if (isWindow || state === STATE.completed) {
+    const job = { state: stateName(state), name: slot === NONE ? undefined : table.shapeOf(slot).name };
+    return isDuplicateInWindow(name, dedupe, job) ? 'duplicate' : 'create';
+  }
+  const { onConflict, delayMsMax = Number.POSITIVE_INFINITY } = dedupe;
   const { marks, suspensions } = table.columns;
   const isOverdueInGroup =
     group !== undefined &&

@@ -3,6 +3,7 @@ import {
   DEATH_COPIES_BYTES_MAX,
   DEATHS_NAMESPACE,
   DEFAULT_RETENTION,
+  listenerEntry,
   parseDeath,
   readDeathCopy,
 } from '@holdfast/contract/internal';
@@ -29,7 +30,7 @@ function consumeCauses(harness: EngineHarness) {
     for (const next of [value, null]) {
       commit(harness, { writes: [put(key, next, { namespace: DEATHS_NAMESPACE })], essential: true });
     }
-    return parseDeath(value)?.error.class;
+    return parseDeath(value)?.error?.class;
   });
 }
 
@@ -111,7 +112,7 @@ it('is replaced by a log line if too little of the reserve is left', async () =>
   disk.capacityBytes = 1024 * KIB;
   const reopened = await harness.reopen('killed');
   expect(await reopened.job(job!.id)).toMatchObject({ state: 'dead' });
-  expect(warnings.mock.calls).toEqual([[expect.stringContaining('and 2 more died'), expect.anything()]]);
+  expect(warnings.mock.calls).toEqual([[expect.stringContaining('and 2 more ended'), expect.anything()]]);
 });
 
 it('fits into the space that each lease reserves, beside two copies of the failure, with long names', () => {
@@ -126,4 +127,25 @@ it('fits into the space that each lease reserves, beside two copies of the failu
   const noticeBytes = 12 + stored.readUInt32LE(failureAt + failureBytes);
   expect(stored.toString('latin1', failureAt + failureBytes).slice(0, noticeBytes)).toContain('"maxAttempts"]');
   expect(2 * failureBytes + noticeBytes).toBeLessThanOrEqual(bytesPerLease(new JobTable(DEFAULT_RETENTION)));
+});
+
+it('is written with a copy for a cancelled job that retention deletes at once, unless the disk is full', () => {
+  const retention = { cancelled: { count: 0 } };
+  const harness = new EngineHarness({ segmentBytes: 64 * KIB, reserveBytes: 64 * KIB, retention });
+  harness.disk.capacityBytes = 512 * KIB;
+  harness.advance(100);
+  const { key, ...listener } = listenerEntry('cancelled', SHAPE.queue, '', Date.UTC(2200, 0));
+  commit(harness, { writes: [put(key, '', listener)] });
+  harness.act('cancel', harness.ids(...harness.enqueue({ payload: '"kept"' })));
+  const [copy] = read(harness, { ...NOTICES, prefix: '+', after: '' }).entries;
+  expect(copy.value).toContain(btoa('"kept"'));
+
+  const ids: number[] = [];
+  expect(() => {
+    for (;;) ids.push(...harness.enqueue(...Array(10).fill({})));
+  }).toThrow(expect.objectContaining({ code: 'STORE_FULL' }));
+  expect(harness.act('cancel', { all: { queue: SHAPE.queue, state: 'ready' } }).done).toBe(ids.length);
+  harness.reopen('killed');
+  expect(consumeCauses(harness).length).toBeLessThan(ids.length);
+  expect(harness.fatal).toEqual([]);
 });

@@ -1,25 +1,24 @@
-import { type JobError, LogCorruptError } from '@holdfast/contract';
+import { LogCorruptError } from '@holdfast/contract';
 import { BUILT_IN_LEVELS, type DeathCopy, type DeathNotice, headersForPrevious } from '@holdfast/contract/internal';
 import { formatId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { extrasIn, type Payloads, payloadIn } from '../payloads/payloads.js';
 
-/** Reads only the table, so it works for a corrupt job. Call it before the job dies: retention may then delete it. */
-export function deathNoticeOf(table: JobTable, slot: number, storeTag: string, error: JobError): DeathNotice {
+/** Reads only the table, so it works for a corrupt job. Call it before the job ends: retention may then delete it. */
+export function noticedJob(table: JobTable, slot: number, storeTag: string): DeathNotice['job'] {
   const { columns } = table;
-  const { queue, name, maxAttempts } = table.shapeOf(slot);
+  const { queue, name } = table.shapeOf(slot);
   const group = table.groups.keyOfJob(slot);
-  const job = {
+  return {
     id: formatId(storeTag, columns.id[slot]!),
     queue,
     name,
     priority: columns.priority[slot]!,
     attempt: columns.attemptsOf(slot),
-    maxAttempts,
+    maxAttempts: table.maxAttemptsOf(slot),
     enqueuedAtMs: columns.enqueuedAtMs[slot]!,
     ...(group && { group }),
   };
-  return { job, error };
 }
 
 /** Returns `undefined` for a corrupt job. */

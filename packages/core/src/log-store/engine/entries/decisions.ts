@@ -64,7 +64,7 @@ export class Decisions {
     const { table, log, commits, notices } = this.#parts;
     const withDetails = storesDetails(log);
     const { columns } = table;
-    this.#report(slot, decided);
+    this.#report(slot, decided, atMs);
     const fields = { ...decided, atMs, id: columns.id[slot]!, previous: columns.history[slot]! };
     const record = commits.reserve(RECORD.decide, decideBodyBytes(fields, withDetails));
     encodeDecide(record, fields, withDetails);
@@ -76,7 +76,7 @@ export class Decisions {
     notices.append(atMs);
   }
 
-  #report(slot: number, decided: DecidedOutcome): void {
+  #report(slot: number, decided: DecidedOutcome, atMs: number): void {
     const { table, notices, events, ends, metrics } = this.#parts;
     if (decided.outcome === 'dead') {
       notices.prepare(slot, { event: 'dead', error: decided.error });
@@ -86,6 +86,7 @@ export class Decisions {
       metrics.totals.dead++;
     } else if (decided.outcome === 'cancelled') {
       notices.prepare(slot, { event: 'cancelled' });
+      notices.prepareCancellation([slot], { by: 'dependency' }, atMs);
       if (events.isOn) events.job('cancelled', slot);
       ends.failed(slot, 'cancelled');
     } else if (table.hasFailed(slot)) {

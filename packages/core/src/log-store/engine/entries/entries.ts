@@ -109,7 +109,7 @@ export class Entries {
       applied?.(outcome);
       this.#completeWhenDurable(change, plan, bytes, (error) => done(error, error === undefined ? outcome : undefined));
     });
-    this.#parts.notices.copyDeadJobs(nowMs);
+    this.#parts.notices.copyJobs(nowMs);
     return true;
   }
 

@@ -1,9 +1,16 @@
-import { type JobError, type JobId, LogCorruptError } from '@holdfast/contract';
+import { type Clock, type JobError, type JobId, LogCorruptError } from '@holdfast/contract';
 import {
+  type Cancellation,
+  cancelEntry,
   DEATH_COPIES_BYTES_MAX,
+  DEATHS_NAMESPACE,
+  type DeathCopy,
+  type DeathEntry,
   type DeathNotice,
   deathCopyEntries,
   deathEntry,
+  expiryCountEntry,
+  expiryCountKey,
   LOST_NOTICE_TAG,
   NOTICES_NAMESPACE,
   type Notice,
@@ -11,7 +18,7 @@ import {
   noticeKey,
   noticeValue,
 } from '@holdfast/contract/internal';
-import { RECORD_HEADER_BYTES } from '../../log/log-record.js';
+import { RECORD_HEADER_BYTES, type RecordSource } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type EntryFields, encodeEntry, entryBodyBytes } from '../../state/records/entry-record.js';
@@ -21,11 +28,14 @@ import { entryFlags } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Tokens } from '../leases/tokens.js';
 import type { Payloads } from '../payloads/payloads.js';
-import { deathCopyOf, deathNoticeOf } from './death-notice.js';
+import { type CancelPlan, planCancelNotices } from './cancel-plan.js';
+import { deathCopyOf, noticedJob } from './death-notice.js';
+import { readEntries } from './entry-page.js';
 
 export interface NoticeParts {
   readonly table: JobTable;
-  readonly log: Pick<SegmentedLog, 'nextLocation'>;
+  readonly log: Pick<SegmentedLog, 'nextLocation'> & RecordSource;
+  readonly clock: Clock;
   readonly commits: Commits;
   readonly payloads: Payloads;
   readonly diskBudget: DiskBudget;
@@ -51,14 +61,17 @@ type WithoutHead<Each> = Each extends unknown ? Omit<Each, 'tag' | 'atMs'> : nev
 export type NoticeEvent = WithoutHead<Notice>;
 
 /**
- * Writes end notices and death notices. Whatever ends or revives a job calls `prepare` before it reserves
- * its own record, and `append` after it has filled it. Both records are then in one frame, so no crash keeps only one.
+ * Writes end notices and the notices that workers report. Whatever ends or revives a job calls `prepare` before it
+ * reserves its own record, and `append` after it has filled it. Both records are then in one frame, so no crash keeps
+ * only one.
  */
 export class Notices {
   readonly #parts: NoticeParts;
   #prepared: { readonly tag: string; readonly event: NoticeEvent }[] = [];
   #death: Death | undefined;
-  #uncopied: { readonly slot: number; readonly noticeKey: string }[] = [];
+  #cancelled: CancelPlan | undefined;
+  /** A dead job is read when it is copied. A cancelled one has been read, because retention may delete it at once. */
+  #uncopied: { readonly source: number | DeathCopy; readonly noticeKey: string }[] = [];
   /** The size of the payloads that were copied since notices were last synced. */
   #copiedBytes = 0;
   #lastNumber: number;
@@ -89,18 +102,24 @@ export class Notices {
 
   /** For a job that is about to die other than by a call of `fail`. */
   prepareDeath(slot: number, error: JobError): void {
-    this.#death = { slot, notice: deathNoticeOf(this.#parts.table, slot, this.#parts.storeTag, error) };
+    this.#death = { slot, notice: { job: noticedJob(this.#parts.table, slot, this.#parts.storeTag), error } };
+  }
+
+  /** For jobs that are about to be cancelled other than by a call of `fail`. Running jobs are skipped. */
+  prepareCancellation(slots: Iterable<number>, cancellation: Cancellation, atMs: number): void {
+    this.#cancelled = planCancelNotices(this.#parts, slots, cancellation, atMs, (slot) => this.#readCopy(slot));
   }
 
   /** An upper bound for what `prepareDeath` adds to the log. */
   deathBytes(slot: number, error: JobError): number {
-    const notice = deathNoticeOf(this.#parts.table, slot, this.#parts.storeTag, error);
+    const notice = { job: noticedJob(this.#parts.table, slot, this.#parts.storeTag), error };
     return RECORD_HEADER_BYTES + entryBodyBytes(deathEntry(notice, 0, Number.MAX_SAFE_INTEGER), 0);
   }
 
   /** Appends the prepared notices to the current frame, however full it is. */
   append(atMs: number): void {
     if (this.#death !== undefined) this.#appendDeath(this.#death, atMs);
+    if (this.#cancelled !== undefined) this.#appendCancelled(this.#cancelled, atMs);
     if (this.#prepared.length === 0) return;
     const { log, versions } = this.#parts;
     for (const { tag, event } of this.#prepared) {
@@ -113,22 +132,16 @@ export class Notices {
   }
 
   /**
-   * Writes the copies for the death notices just appended, as far as the disk has space to spare. Call it in the same
+   * Writes the copies for the notices just appended, as far as the disk has space to spare. Call it in the same
    * turn, before retention runs, but outside `inOneFrame`, because the copies of one commit can exceed a frame.
    */
-  copyDeadJobs(atMs: number): void {
-    const { table, payloads, commits, diskBudget, versions } = this.#parts;
-    for (const { slot, noticeKey } of this.#uncopied.splice(0)) {
-      const copiedBytes = this.#copiedBytes + table.columns.payloadBytes.at(slot);
-      const copy = copiedBytes <= DEATH_COPIES_BYTES_MAX ? deathCopyOf(payloads, slot) : undefined;
+  copyJobs(atMs: number): void {
+    for (const { source, noticeKey } of this.#uncopied.splice(0)) {
+      const copy = typeof source === 'number' ? this.#readCopy(source) : source;
       if (copy === undefined) continue;
-      this.#copiedBytes = copiedBytes;
-      const entries = deathCopyEntries(noticeKey, copy, atMs);
-      const bytes = entries.reduce((sum, entry) => sum + RECORD_HEADER_BYTES + entryBodyBytes(entry, 0), 0);
-      if (!diskBudget.admitsRecords(bytes)) continue;
       // The copy shares the frame of its notice, unless that is full already.
-      commits.ensureFits(0);
-      for (const entry of entries) this.#write({ ...entry, version: versions.next(), jobIds: [] });
+      this.#parts.commits.ensureFits(0);
+      this.#writeIfSpare(deathCopyEntries(noticeKey, copy, atMs));
     }
   }
 
@@ -143,7 +156,41 @@ export class Notices {
       return;
     }
     this.#write(entry);
-    if (needsDeathCopies(table.shapes.retention, notice.job.queue)) this.#uncopied.push({ slot, noticeKey: entry.key });
+    if (needsDeathCopies(table.shapes.retention, notice.job.queue))
+      this.#uncopied.push({ source: slot, noticeKey: entry.key });
+  }
+
+  /** No space is set aside for these notices, and a full store must still be able to cancel jobs. */
+  #appendCancelled({ notices, counts }: CancelPlan, atMs: number): void {
+    const { versions, onDeathUnreported } = this.#parts;
+    this.#cancelled = undefined;
+    for (const { notice, untilMs, copy } of notices) {
+      const entry = cancelEntry(notice, untilMs, versions.next());
+      if (!this.#writeIfSpare([entry])) onDeathUnreported(notice.job.id);
+      else if (copy !== undefined) this.#uncopied.push({ source: copy, noticeKey: entry.key });
+    }
+    for (const { latest, count } of counts) {
+      const [, page] = readEntries(this.#parts, { namespace: DEATHS_NAMESPACE, keys: [expiryCountKey(latest)] });
+      this.#writeIfSpare([expiryCountEntry(latest, count, page?.entries[0]?.value, atMs)]);
+    }
+  }
+
+  /** Returns `undefined` if the job is corrupt, or too much has been copied since the last sync. */
+  #readCopy(slot: number): DeathCopy | undefined {
+    const { table, payloads } = this.#parts;
+    const copiedBytes = this.#copiedBytes + table.columns.payloadBytes.at(slot);
+    const copy = copiedBytes <= DEATH_COPIES_BYTES_MAX ? deathCopyOf(payloads, slot) : undefined;
+    if (copy !== undefined) this.#copiedBytes = copiedBytes;
+    return copy;
+  }
+
+  /** Writes all of the entries to the current frame, or none if the disk has no space to spare. */
+  #writeIfSpare(entries: readonly DeathEntry[]): boolean {
+    const { diskBudget, versions } = this.#parts;
+    const bytes = entries.reduce((sum, entry) => sum + RECORD_HEADER_BYTES + entryBodyBytes(entry, 0), 0);
+    if (!diskBudget.admitsRecords(bytes)) return false;
+    for (const entry of entries) this.#write({ ...entry, version: versions.next(), jobIds: [] });
+    return true;
   }
 
   #write(entry: EntryFields): void {

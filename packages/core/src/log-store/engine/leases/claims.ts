@@ -131,7 +131,7 @@ export class Claims {
   cancel(call: ClaimCall): void {
     if (call.state === 'waiting' && this.#waiting.has(call)) this.#complete(call);
     else if (call.state === 'leased') {
-      for (const { id, token } of call.jobs) this.#parts.settling.releaseUndelivered(id, token);
+      this.#parts.settling.releaseUndelivered(call.jobs);
       call.jobs = [];
       call.state = 'completed';
     }
@@ -349,7 +349,7 @@ export class Claims {
   }
 
   #claimedJob(slot: number): ClaimedJob | undefined {
-    const { table, payloads, shapes, settling } = this.#parts;
+    const { table, payloads, shapes, settling, usageWriter } = this.#parts;
     const { columns } = table;
     const token = table.tokenOf(slot);
     let kept: Payload | PayloadWithExtras;
@@ -359,6 +359,8 @@ export class Claims {
       const message = error instanceof Error ? error.message : String(error);
       const isDamaged = error instanceof LogCorruptError;
       if (!isDamaged) this.#readFailures++;
+      usageWriter.returnStart(slot);
+      usageWriter.writeCorrected();
       // Corruption is permanent. An I/O error (a failing disk, too many open files) may go away.
       const failure = { class: 'PayloadUnreadable', message, origin: 'payload' } as const;
       if (isDamaged) settling.endAttempt(slot, token, CAUSE.failed, { ...failure, endedBy: 'unrecoverable' }, 'dead');

@@ -41,11 +41,21 @@ import type { Call, Commits } from '../commit/commits.js';
 import { type FeatureParts, storesDetails } from '../commit/log-features.js';
 import type { DiskBudget, FittingAck } from '../disk-space/disk-budget.js';
 import type { PostponedJobs } from '../disk-space/postponed-jobs.js';
-import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleApplied, SettleDone } from '../engine-calls.js';
+import type {
+  EngineAck,
+  EngineExtend,
+  EngineFail,
+  EngineLeaseRef,
+  EngineRelease,
+  SettleApplied,
+  SettleDone,
+} from '../engine-calls.js';
+import type { Enqueues } from '../enqueue/enqueues.js';
 import type { Notices } from '../entries/notices.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 import type { Holds } from '../limits/holds.js';
+import type { UsageWriter } from '../limits/usage-writer.js';
 import type { Metrics } from '../metrics/metrics.js';
 import type { WorkerRegistry } from './worker-registry.js';
 
@@ -55,7 +65,9 @@ export interface SettlingParts {
   readonly commits: Commits;
   readonly diskBudget: DiskBudget;
   readonly postponed: PostponedJobs;
+  readonly enqueues: Pick<Enqueues, 'applyCorrection'>;
   readonly holds: Holds;
+  readonly usageWriter: UsageWriter;
   readonly events: Events;
   readonly ends: EndWaits;
   readonly notices: Notices;
@@ -107,25 +119,24 @@ export class Settling {
   }
 
   fail(items: readonly EngineFail[], done: SettleDone, applied?: SettleApplied): void {
-    const { table, diskBudget } = this.#parts;
-    const results = diskBudget.fittingFails(items).map(({ id, token, error, then }) => {
+    const { table, diskBudget, usageWriter } = this.#parts;
+    const results = diskBudget.fittingFails(items).map(({ id, token, error, then, unstarted }) => {
       const result = this.check(id, token);
       if (result !== 'ok') return result;
       const slot = table.ids.find(id);
+      if (unstarted) usageWriter.returnStart(slot);
       if (then === 'cancel') this.#withdraw(slot, token, error);
       else this.endAttempt(slot, token, CAUSE.failed, error, then, 'worker');
       return result;
     });
+    usageWriter.writeCorrected();
     applied?.(results);
     this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
 
   release(items: readonly EngineRelease[], done: SettleDone, applied?: SettleApplied): void {
-    const results = items.map(({ id, token, delayMs, hold }) => {
-      const result = this.check(id, token);
-      if (result === 'ok') this.#release(id, token, delayMs ?? 0, hold);
-      return result;
-    });
+    const results = items.map((item) => this.#releaseIfCurrent(item));
+    this.#parts.usageWriter.writeCorrected();
     applied?.(results);
     this.#parts.commits.completeWhenWritten(new SettleCall(results, done));
   }
@@ -157,9 +168,19 @@ export class Settling {
     encodeExtend(commits.reserve(RECORD.extend, EXTEND_BODY_BYTES, SKIPPABLE), fields);
   }
 
-  /** Releases a job whose claim was cancelled before it completed. */
-  releaseUndelivered(id: number, token: number): void {
-    if (this.check(id, token) === 'ok') this.#release(id, token, 0);
+  /** Releases the jobs of a claim that was cancelled before it completed. */
+  releaseUndelivered(leases: readonly EngineLeaseRef[]): void {
+    for (const { id, token } of leases) this.#releaseIfCurrent({ id, token, unstarted: true });
+    this.#parts.usageWriter.writeCorrected();
+  }
+
+  #releaseIfCurrent({ id, token, delayMs = 0, hold, unstarted }: EngineRelease): SettleResult {
+    const { table, usageWriter } = this.#parts;
+    const result = this.check(id, token);
+    if (result !== 'ok') return result;
+    if (unstarted) usageWriter.returnStart(table.ids.find(id));
+    this.#release(id, token, delayMs, hold);
+    return result;
   }
 
   /** Releases all leases of a process that closes its store, so that the jobs do not lose an attempt. */
@@ -201,9 +222,28 @@ export class Settling {
     then: Exclude<EngineFail['then'], 'cancel'>,
     endedBy: 'worker' | 'store' = 'store',
   ): 'scheduled' | 'dead' {
+    const correction = this.#parts.table.corrections.at(slot);
+    if (correction === undefined) return this.#endAttempt(slot, token, cause, given, then, endedBy);
+    const { commits, enqueues } = this.#parts;
+    return commits.inOneFrame(correction.length, () => {
+      const state = this.#endAttempt(slot, token, cause, given, then, endedBy);
+      enqueues.applyCorrection(state === 'dead' ? NONE : slot, correction);
+      return state;
+    });
+  }
+
+  #endAttempt(
+    slot: number,
+    token: number,
+    cause: Cause,
+    given: JobError,
+    then: Exclude<EngineFail['then'], 'cancel'>,
+    endedBy: 'worker' | 'store',
+  ): 'scheduled' | 'dead' {
     const { table, log, commits, events, ends, notices, metrics, clock, random } = this.#parts;
     const { columns } = table;
-    const { maxAttempts, backoff } = table.shapeOf(slot);
+    const { backoff } = table.shapeOf(slot);
+    const maxAttempts = table.maxAttemptsOf(slot);
     const attempt = columns.attemptsOf(slot);
     const isLastAttempt = maxAttempts !== null && attempt >= maxAttempts;
     const isDead = then === 'dead' || isLastAttempt;
@@ -228,7 +268,7 @@ export class Settling {
       table.kept.addError(slot, record.recordBytes, columns);
       table.dead(slot, token, atMs, record.location, errorAsStored(error, storesDetails(log)));
       notices.append(atMs);
-      notices.copyDeadJobs(atMs);
+      notices.copyJobs(atMs);
       metrics.totals.dead++;
       return 'dead';
     }
@@ -294,16 +334,18 @@ export class Settling {
   }
 
   #release(id: number, token: number, delayMs: number, hold?: Hold): void {
-    const { table, commits, holds, clock } = this.#parts;
+    const { table, commits, holds, enqueues, clock } = this.#parts;
     const slot = table.ids.find(id);
     const atMs = clock.now();
     const runAtMs = atMs + Math.ceil(delayMs);
     // The hold comes first, so that no replay finds the job released without it.
     if (hold !== undefined) holds.hold(slot, hold, atMs);
-    commits.ensureFits(RELEASE_BODY_BYTES);
+    const correction = table.corrections.at(slot);
+    commits.ensureFits(RELEASE_BODY_BYTES + (correction?.length ?? 0));
     const record = commits.reserve(RECORD.release, RELEASE_BODY_BYTES);
     encodeRelease(record, { atMs, id, token, previous: table.columns.history[slot]!, runAtMs });
     table.release(slot, token, runAtMs, atMs, record.location);
+    if (correction !== undefined) enqueues.applyCorrection(slot, correction);
   }
 
   /** Releases the jobs that must not complete without their results. Returns the indexes of their acks. */

@@ -1,5 +1,5 @@
 import type { Clock, Hold, LimitScope } from '@holdfast/contract';
-import { holdScope } from '@holdfast/contract/internal';
+import { holdEndMs, holdScope } from '@holdfast/contract/internal';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Usage } from '../../state/limits/scope-rules.js';
 import { scopeGroup, usageItemBytes } from '../../state/records/usage-record.js';
@@ -35,8 +35,9 @@ export class Holds {
       listed.find(({ name }) => name === limiter),
     );
     const untilMs = nowMs + Math.ceil(forMs);
-    if (untilMs <= Math.max(nowMs, table.usage.find(scope)?.heldUntilMs ?? 0)) return;
-    this.#set(table.usage.usageFor(table.limits.rulesFor(scope), scopeGroup(scope)), untilMs);
+    const known = table.usage.find(scope);
+    if (untilMs <= Math.max(nowMs, known === undefined ? 0 : holdEndMs(known, nowMs))) return;
+    this.#set(table.usage.usageFor(table.limits.rulesFor(scope), scopeGroup(scope)), nowMs, untilMs);
   }
 
   clear(scope: LimitScope, done: Done<boolean>, applied?: Applied<boolean>): void {
@@ -48,7 +49,7 @@ export class Holds {
       commits.completeWhenWritten({ finish: (failure) => done(failure ?? rejection, undefined) });
       return;
     }
-    if (isHeld) this.#set(usage, 0);
+    if (isHeld) this.#set(usage, 0, 0);
     applied?.(isHeld);
     commits.completeWhenAllDurable({
       seq: 0,
@@ -58,8 +59,8 @@ export class Holds {
     });
   }
 
-  #set(usage: Usage, heldUntilMs: number): void {
-    this.#parts.usageWriter.hold(usage, heldUntilMs);
+  #set(usage: Usage, heldAtMs: number, heldUntilMs: number): void {
+    this.#parts.usageWriter.hold(usage, heldAtMs, heldUntilMs);
     this.#parts.table.recheckScope(usage.rules, usage.key);
   }
 }

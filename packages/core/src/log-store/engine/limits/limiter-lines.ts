@@ -12,6 +12,12 @@ export interface Claimant {
   seenAtMs(nowMs: number): number;
 }
 
+/** A claim in progress. */
+export interface ClaimContext {
+  readonly claimant: Claimant;
+  readonly nowMs: number;
+}
+
 interface Place extends LinePlace {
   /** Whose claim was turned down. A claim with other names sees other jobs, and so cannot give up the place. */
   claimant: Claimant;

@@ -5,7 +5,8 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import { ranksBefore } from '../../state/scheduling/job-heaps.js';
 import type { QueueLanes } from '../../state/scheduling/lane.js';
 import type { Subscription } from '../leases/subscription.js';
-import type { Admission, ClaimContext } from './admission.js';
+import type { Admission } from './admission.js';
+import type { ClaimContext } from './limiter-lines.js';
 
 interface Offer {
   readonly queue: QueueLanes;

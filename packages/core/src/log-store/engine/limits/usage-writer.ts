@@ -1,15 +1,25 @@
 import type { Clock, Rate } from '@holdfast/contract';
+import { removeStart } from '@holdfast/contract/internal';
 import { SKIPPABLE } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { ScopeRules, Usage } from '../../state/limits/scope-rules.js';
+import { type ScopeRules, type Usage, WHOLE } from '../../state/limits/scope-rules.js';
 import { addStartTo, scopeOfUsage } from '../../state/limits/usage-table.js';
 import { RECORD } from '../../state/records/record-kinds.js';
-import { encodeUsage, startItemBytes, type UsageItem, usageBodyBytes } from '../../state/records/usage-record.js';
+import {
+  encodeUsage,
+  type StoredHold,
+  startItemBytes,
+  type UsageItem,
+  usageBodyBytes,
+} from '../../state/records/usage-record.js';
 import type { Commits } from '../commit/commits.js';
+import { type FeatureParts, storesDetails } from '../commit/log-features.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
+import { limitersOf } from './limiter-lines.js';
 
 export interface UsageWriterParts {
   readonly table: JobTable;
+  readonly log: FeatureParts['log'];
   readonly commits: Commits;
   readonly diskBudget: DiskBudget;
   readonly clock: Clock;
@@ -25,7 +35,7 @@ export class UsageWriter {
   /** The scopes in which the claim in progress has started jobs. */
   #started: { readonly usage: Usage; readonly atMs: number; readonly perMs: number }[] = [];
   #startedBytes = 0;
-  /** The scopes whose starts the claim in progress has moved from the future to now. */
+  /** The scopes in which the call in progress has taken back starts, or moved times from the future to now. */
   readonly #corrected = new Set<Usage>();
 
   constructor(parts: UsageWriterParts) {
@@ -48,29 +58,50 @@ export class UsageWriter {
     usage.claimedCost += cost;
   }
 
-  /** Call when `pruneStarts` has found starts in the future. `writeClaimed` must follow. */
+  /** Call when `pruneStarts` or `moveHoldBack` has found a time in the future. `writeClaimed` must follow. */
   corrected(usage: Usage): void {
     this.#corrected.add(usage);
+  }
+
+  /** Takes back the start of a leased job in all its scopes. `writeCorrected` must follow. */
+  returnStart(slot: number): void {
+    const { table } = this.#parts;
+    const rules = table.shapeOf(slot).lane.queue.limits;
+    if (rules === undefined) return;
+    const [cost, atMs] = [table.columns.costOf(slot), table.leases.leasedAtMs[table.columns.position[slot]!]!];
+    for (const key of new Set([WHOLE, table.groups.keyOfJob(slot) ?? WHOLE])) {
+      for (const scope of [rules, ...limitersOf(rules, key)]) {
+        const usage = scope.usage.get(key);
+        if (usage === undefined || !removeStart(usage.starts, cost, atMs)) continue;
+        this.#corrected.add(usage);
+        table.recheckScope(scope, key);
+      }
+    }
   }
 
   /** Call before the ATTEMPT is written, so that no replay finds a lease without its starts. */
   writeClaimed(): void {
     if (this.#started.length > 0) this.#writeStarts();
+    this.writeCorrected();
+  }
+
+  writeCorrected(): void {
     if (this.#corrected.size === 0) return;
     const corrected = [...this.#corrected];
     this.#corrected.clear();
     for (let from = 0; from < corrected.length; from += SCOPES_PER_CHUNK) {
       const chunk = corrected.slice(from, from + SCOPES_PER_CHUNK);
-      const items = chunk.map(stateOf);
+      const items = this.#statesOf(chunk);
       // Without this record, a restart can only delay the scope's jobs.
       if (usageBodyBytes(items) <= this.#parts.diskBudget.bytesFor('change')) this.#write(chunk, items);
     }
   }
 
-  /** Sets the end of a scope's hold. 0 clears it. */
-  hold(usage: Usage, heldUntilMs: number): void {
+  /** Sets a scope's hold. Times of 0 clear it. */
+  hold(usage: Usage, heldAtMs: number, heldUntilMs: number): void {
+    usage.heldAtMs = heldAtMs;
     usage.heldUntilMs = heldUntilMs;
-    this.#write([usage], [{ scope: scopeOfUsage(usage), change: 'hold', heldUntilMs }]);
+    this.#write([usage], [{ scope: scopeOfUsage(usage), change: 'hold', ...this.#holdOf(usage) }]);
   }
 
   /** Rewrites the scopes that a replay could not restore without this segment. Yields between chunks. */
@@ -82,11 +113,11 @@ export class UsageWriter {
     for (const usage of table.usage.all()) {
       if (usage.location < end && !table.usage.deleteIfExpired(usage, clock.now())) chunk.push(usage);
       if (++visited % SCOPES_PER_CHUNK !== 0) continue;
-      this.#write(chunk, chunk.map(stateOf));
+      this.#write(chunk, this.#statesOf(chunk));
       chunk.length = 0;
       yield;
     }
-    this.#write(chunk, chunk.map(stateOf));
+    this.#write(chunk, this.#statesOf(chunk));
   }
 
   #writeStarts(): void {
@@ -111,8 +142,18 @@ export class UsageWriter {
     for (let index = 0; index < items.length; index++)
       table.usage.written(usages[index]!, items[index]!, record.location);
   }
-}
 
-function stateOf(usage: Usage): UsageItem {
-  return { scope: scopeOfUsage(usage), change: 'state', heldUntilMs: usage.heldUntilMs, starts: usage.starts };
+  #statesOf(usages: readonly Usage[]): UsageItem[] {
+    return usages.map((one) => ({
+      scope: scopeOfUsage(one),
+      change: 'state',
+      ...this.#holdOf(one),
+      starts: one.starts,
+    }));
+  }
+
+  /** Release 0.5.0 cannot read when a hold was placed. */
+  #holdOf({ heldAtMs, heldUntilMs }: Usage): StoredHold {
+    return storesDetails(this.#parts.log) ? { heldAtMs, heldUntilMs } : { heldUntilMs };
+  }
 }

@@ -175,14 +175,14 @@ export class JobReader {
   #leaseRow(lease: number): LeaseRow {
     const { table, storeTag } = this.#parts;
     const slot = table.leases.job[lease]!;
-    const { queue, name, maxAttempts } = table.shapeOf(slot);
+    const { queue, name } = table.shapeOf(slot);
     const progress = table.leases.notes(lease)?.progress ?? '';
     return {
       id: formatId(storeTag, table.columns.id[slot]!),
       queue,
       name,
       attempt: table.columns.attemptsOf(slot),
-      maxAttempts,
+      maxAttempts: table.maxAttemptsOf(slot),
       ...this.#leaseFacts(lease),
       extensions: table.leases.extensions[lease]!,
       ...(progress === '' ? {} : { progress }),
@@ -204,7 +204,7 @@ export class JobReader {
   row(slot: number): JobRow {
     const { table, storeTag } = this.#parts;
     const { columns } = table;
-    const { queue, name, maxAttempts } = table.shapeOf(slot);
+    const { queue, name } = table.shapeOf(slot);
     const state = columns.state[slot]!;
     const group = table.groups.keyOfJob(slot);
     const lastError = this.lastError(slot);
@@ -218,7 +218,7 @@ export class JobReader {
       ...(group === undefined ? {} : { group }),
       priority: columns.priority[slot]!,
       attempts: columns.attemptsOf(slot),
-      maxAttempts,
+      maxAttempts: table.maxAttemptsOf(slot),
       enqueuedAtMs: columns.enqueuedAtMs[slot]!,
       runAtMs: columns.runAtMs[slot]!,
       updatedAtMs: columns.updatedAtMsOf(slot),

@@ -12,7 +12,7 @@ import {
   type PlannedBatch,
   type Total,
 } from '@holdfast/contract';
-import { isSearch, JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
+import { isAllDead, isSearch, JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { formatId, parseId } from '../../identity.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
@@ -26,12 +26,12 @@ import {
   type ScanPage,
   scanJobs,
 } from '../../state/jobs/job-scan.js';
-import { STATE, STATES, stateName } from '../../state/jobs/job-state.js';
+import { STATES, stateName } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { EnginePlan, PlanPart } from '../engine-calls.js';
-import { blockedByKeyTest } from './blocked-by-key.js';
 import { JobMatcher } from './job-matcher.js';
 import type { JobReader } from './job-reader.js';
+import { mayBeStale, staleAmong } from './stale-jobs.js';
 
 export interface SearchParts {
   readonly table: JobTable;
@@ -122,7 +122,8 @@ export class JobSearch {
     const wanted = this.#matcher.scanFilter(planned.all, { asOf });
     if (text === undefined && !isSearch(planned.all)) {
       const samples = this.#ids(scanJobs(table, wanted, table.nextId, PLAN_SAMPLES));
-      return { ...this.#counted(wanted), asOf: asOfText(asOf), samples };
+      const stale = isAllDead(planned.all) && mayBeStale(table, planned.all.queue) && ({ mayBeStale: true } as const);
+      return { ...this.#counted(wanted), asOf: asOfText(asOf), samples, ...stale };
     }
     const part = scanJobs(table, wanted, this.#belowId(cursor), PLAN_SLICE_JOBS, this.#slice(jobsMax));
     return {
@@ -230,14 +231,14 @@ export class JobSearch {
       else slots.push(slot);
     }
     const { states, queues } = this.#tally(slots);
-    const isBlocked = blockedByKeyTest(table, asOf.atMs);
-    const blocked = slots.filter((slot) => table.columns.state[slot] === STATE.dead && isBlocked(slot));
+    const { superseded, expiring } = staleAmong(table, slots);
     return {
       asOf: asOfText(asOf),
       states: missing === 0 ? states : { ...states, missing },
       queues,
       samples: this.#ids({ slots: slots.slice(0, PLAN_SAMPLES) }),
-      ...(blocked.length > 0 && { superseded: this.#ids({ slots: blocked }) }),
+      ...(superseded.length > 0 && { superseded: this.#ids({ slots: superseded }) }),
+      ...(expiring.length > 0 && { expiring: this.#ids({ slots: expiring }) }),
       scanned: slots.length,
     };
   }

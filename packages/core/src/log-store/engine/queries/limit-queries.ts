@@ -1,5 +1,5 @@
 import type { GroupHead, GroupPage, GroupsRequest, LimitScope, ScopeUsage, UsageReport } from '@holdfast/contract';
-import { compareKeys, limiterScope, limitKey, pruneStarts } from '@holdfast/contract/internal';
+import { compareKeys, holdEndMs, limiterScope, limitKey, pruneStarts } from '@holdfast/contract/internal';
 import { formatId } from '../../identity.js';
 import { NO_GROUP } from '../../state/groups/group-table.js';
 import { NONE } from '../../state/jobs/job-columns.js';
@@ -33,7 +33,7 @@ export function readUsage(sources: LimitSources, scopes: readonly LimitScope[], 
       leased: count,
       ...(oldest !== NONE && { oldestLease: formatId(storeTag, table.columns.id[table.leases.job[oldest]!]!) }),
       starts,
-      ...(kept !== undefined && kept.heldUntilMs > nowMs && { heldUntilMs: kept.heldUntilMs }),
+      ...(kept !== undefined && kept.heldUntilMs > nowMs && { heldUntilMs: holdEndMs(kept, nowMs) }),
       ...(head !== NONE && { head: toGroupHead(sources, head) }),
     };
   });

@@ -11,6 +11,7 @@ import {
   decodeActionHead,
   decodeActionItem,
 } from '../../state/records/action-records.js';
+import { decodeCorrection } from '../../state/records/correction-record.js';
 import { decodeDecide } from '../../state/records/decide-record.js';
 import { decodeEnqueue, emptyEnqueueFields, namesEnd, SHAPE_AT } from '../../state/records/enqueue-record.js';
 import { DELETED, decodeEntry, decodeEntryHead } from '../../state/records/entry-record.js';
@@ -200,6 +201,7 @@ export class Replay implements LogReplay {
     [RECORD.mark]: (record) => this.#table.mark(decodeMark(record)),
     [RECORD.extend]: (record) => this.#table.extend(decodeExtend(record)),
     [RECORD.runMeta]: (record) => this.#table.runMeta(decodeRunMeta(record), record),
+    [RECORD.correction]: (record) => this.#table.correction(decodeCorrection(record), record),
     [RECORD.decide]: (record) => {
       const decided = decodeDecide(record);
       const slot = decided.outcome === 'dead' ? this.#failedSlot(decided.id, record) : this.#slot(decided.id);
@@ -347,7 +349,6 @@ export class Replay implements LogReplay {
     // A finished job may already be gone if retention was lowered since.
     const mayBeForgotten = move.state === STATE.completed || move.state === STATE.cancelled;
     if (!mayBeForgotten || id >= Math.max(table.nextId, this.#idFloor)) this.#slot(id);
-    if (!move.mayExpire) this.#enqueue.expiresAtMs = 0;
     const shapeAt = move.enqueue.offset + SHAPE_AT;
     const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
     table.recreate(this.#enqueue, shape, move, record.location, record.recordBytes, movedFacts(record, move));

@@ -9,6 +9,7 @@ import {
 } from '../../state/records/action-records.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from '../commit/commits.js';
+import { hasListeners } from '../entries/cancel-plan.js';
 import type { Notices } from '../entries/notices.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
@@ -24,6 +25,8 @@ export interface ExpiredJobParts {
 
 /** Expired jobs cancelled per turn. If more remain, the next turn follows immediately. */
 const EXPIRED_BATCH = 10_000;
+/** With a listener, each job can need a notice and a copy. */
+const LISTENED_BATCH = 1000;
 
 /** Cancels jobs that were not started within their `expiresInMs`. */
 export class ExpiredJobs {
@@ -39,7 +42,8 @@ export class ExpiredJobs {
     const { expiries } = table;
     if (expiries.size === 0) return;
     const atMs = clock.now();
-    if (expiries.nextMs <= atMs) this.#write(atMs, expiries.firstDue(atMs, EXPIRED_BATCH));
+    if (expiries.nextMs > atMs) return;
+    this.#write(atMs, expiries.firstDue(atMs, hasListeners(table, 'expired') ? LISTENED_BATCH : EXPIRED_BATCH));
   }
 
   #write(atMs: number, slots: readonly number[]): void {
@@ -48,6 +52,7 @@ export class ExpiredJobs {
     const parts = ACTION_PARTS.expire;
     const bodyBytes = actionBodyBytes(parts, NO_ACTOR, slots.length);
     for (const slot of slots) notices.prepare(slot, { event: 'cancelled' });
+    notices.prepareCancellation(slots, { by: 'expiry' }, atMs);
     commits.ensureFits(bodyBytes);
     const record = commits.reserve(RECORD.expire, bodyBytes);
     const writer = encodeActionHead(record, parts, { atMs, priority: 0, count: slots.length }, NO_ACTOR);
@@ -61,5 +66,6 @@ export class ExpiredJobs {
       table.expire(slot, atMs, record.location);
     }
     notices.append(atMs);
+    notices.copyJobs(atMs);
   }
 }

@@ -17,11 +17,14 @@ import {
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { RetentionRing } from '../../state/retention/retention-ring.js';
 import type { Commits } from '../commit/commits.js';
+import type { DiskBudget } from '../disk-space/disk-budget.js';
+import { appendRunMeta, runMetaRecordBytes } from '../leases/run-meta-writer.js';
 
 export interface RetainedJobParts {
   readonly table: JobTable;
   readonly commits: Commits;
   readonly clock: Clock;
+  readonly diskBudget: DiskBudget;
 }
 
 /** Jobs deleted per turn, which takes about a millisecond. If more remain, the next turn follows immediately. */
@@ -41,8 +44,6 @@ export class RetainedJobs {
   /** Does this turn's share of the work. */
   forgetDue(): void {
     const { table, clock } = this.#parts;
-    const { columns } = table;
-    const { dues } = table.ended;
     if (table.keys.nextSweepMs !== Number.POSITIVE_INFINITY) table.keys.sweep(clock.now(), SWEEP_SLICE_KEYS);
     const requestsDueMs = table.requests.nextSweepMs;
     if (requestsDueMs !== Number.POSITIVE_INFINITY && requestsDueMs <= clock.now()) {
@@ -52,7 +53,14 @@ export class RetainedJobs {
     if (usageDueMs !== Number.POSITIVE_INFINITY && usageDueMs <= clock.now()) {
       table.usage.sweep(clock.now(), SWEEP_SLICE_KEYS, ({ rules, key }) => table.recheckScope(rules, key));
     }
-    if (dues.size === 0) return;
+    if (table.ended.dues.size > 0) this.#forgetEnded();
+    if (table.keyHistory.unrecorded.size > 0) this.#recordSuperseded();
+  }
+
+  #forgetEnded(): void {
+    const { table, clock } = this.#parts;
+    const { columns } = table;
+    const { dues } = table.ended;
     const nowMs = clock.now();
     const wantedLive = columns.live - FORGET_SLICE_JOBS;
     while (dues.nextMs <= nowMs && columns.live > wantedLive) {
@@ -60,6 +68,24 @@ export class RetainedJobs {
       const { below, nextMs } = ring.belowDue(nowMs, columns.live - wantedLive, columns.updatedAtMs);
       if (below > 0) this.#forget(ring, below);
       dues.setFor(ring, nextMs);
+    }
+  }
+
+  /** Compaction discards the records of the deleted jobs, from which a replay could otherwise derive this fact. */
+  #recordSuperseded(): void {
+    const { table, commits, diskBudget } = this.#parts;
+    const { unrecorded } = table.keyHistory;
+    for (const slot of unrecorded) {
+      const before = table.runMetas.at(slot);
+      if (!before?.superseded) {
+        const runMeta = { ...before, superseded: true } as const;
+        const bytes = runMetaRecordBytes(runMeta);
+        if (!diskBudget.admitsRecords(bytes)) return;
+        const fields = { id: table.columns.id[slot]!, runMeta };
+        commits.ensureFits(bytes);
+        table.runMeta(fields, appendRunMeta(commits, fields));
+      }
+      unrecorded.delete(slot);
     }
   }
 

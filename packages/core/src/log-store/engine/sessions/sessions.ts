@@ -109,7 +109,7 @@ export class Sessions {
   #dropSettledReceipts(session: Session, unanswered: ReadonlySet<number>): void {
     for (const { call, leases } of session.receipts()) {
       const isLost = unanswered.has(call);
-      if (isLost) for (const { id, token } of leases) this.#parts.settling.releaseUndelivered(id, token);
+      if (isLost) this.#parts.settling.releaseUndelivered(leases);
       if (!isLost || leases.length > 0) session.forget(call);
     }
   }

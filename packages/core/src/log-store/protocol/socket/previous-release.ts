@@ -4,6 +4,7 @@
 import type { JobDetail, JobEnd, JobError } from '@holdfast/contract';
 import {
   BUILT_IN_LEVELS,
+  backoffForPrevious,
   DEFAULT_BACKOFF,
   errorForPrevious,
   headersForPrevious,
@@ -71,7 +72,14 @@ function convertedJobs<Jobs extends Pick<EngineJobs, 'shapes' | 'payloads' | 'ex
   jobs: Jobs,
   to: Conversion,
 ): Jobs {
-  const shapes = { ...jobs.shapes, shapes: jobs.shapes.shapes.map((one) => ({ ...one, levels: UNRECORDED_LEVELS })) };
+  const shapes = {
+    ...jobs.shapes,
+    shapes: jobs.shapes.shapes.map((one) => ({
+      ...one,
+      backoff: backoffForPrevious(one.backoff),
+      levels: UNRECORDED_LEVELS,
+    })),
+  };
   const hasLevels = jobs.shapes.shapes.some(({ levels = BUILT_IN_LEVELS }) => levels !== BUILT_IN_LEVELS);
   const length = hasLevels ? jobs.payloads.lengths.length : (jobs.extras?.length ?? 0);
   const extras = Array.from({ length }, (_, index) => {
@@ -94,6 +102,7 @@ function convertedDetail(job: JobDetail, to: Conversion): JobDetail {
   return {
     ...kept,
     ...to.facts({ backoff: DEFAULT_BACKOFF, ...job }, levels),
+    ...(job.backoff && { backoff: backoffForPrevious(job.backoff) }),
     ...(to === FROM_PREVIOUS && { levels: UNRECORDED_LEVELS }),
     attemptLog: job.attemptLog.map((one) => (one.error === undefined ? one : { ...one, error: to.error(one.error) })),
   };

@@ -48,17 +48,18 @@ export class Debounces {
   retakeKey(slot: number, queue: string): void {
     const key = this.#keyTexts.get(slot);
     if (key !== undefined)
-      this.#keys.hold(slot, { id: this.#jobs.id[slot]!, enqueuedAtMs: 0, dedupe: { key, forMs: 0 } }, queue);
+      this.#keys.take(slot, { id: this.#jobs.id[slot]!, enqueuedAtMs: 0, dedupe: { key, forMs: 0 } }, queue);
   }
 
-  /** Returns a test for superseded debounced jobs (see `JobStore.redrive`), valid until the table changes. */
-  supersededTest(queueOf: (slot: number) => string): (slot: number) => boolean {
+  /** Returns a test for whether a newer debounced job has had a job's key, valid until the table changes. */
+  supersededTest(queueOf: (slot: number) => string, ignoresCompleted = false): (slot: number) => boolean {
     const { id, state } = this.#jobs;
     const nameOf = (slot: number): string => `${queueOf(slot)}\0${this.#keyTexts.get(slot)}`;
     const newestIds = new Map<string, number>();
     return (slot) => {
       for (const other of newestIds.size === 0 ? this.#keyTexts.keys() : []) {
         const name = nameOf(other);
+        if (ignoresCompleted && state[other] === STATE.completed) continue;
         if (state[other] !== STATE.cancelled) newestIds.set(name, Math.max(id[other]!, newestIds.get(name) ?? 0));
       }
       return newestIds.get(nameOf(slot)) !== id[slot];

@@ -146,23 +146,23 @@ export class KeyTable {
     return NONE;
   }
 
-  /** Gives an unfinished job its key and ends the key's window. @throws RecordError if the job has no key */
+  /** Gives an unfinished job its key, and ends an expired window for good. @throws RecordError if the job has no key */
   take(slot: number, fields: KeyedFields, queue: string): void {
-    this.hold(slot, fields, queue);
-    this.#endWindow(this.#keys.at(slot));
-  }
-
-  /** Like `take`, for a job that held the key before. Keeps the window, which an older job may have started since. */
-  hold(slot: number, fields: KeyedFields, queue: string): void {
     const window = windowOf(fields, queue);
-    this.#hold(slot, window.id, this.#index.use(queue, window.key), window.untilMs);
+    const key = this.#index.use(queue, window.key);
+    this.#hold(slot, window.id, key, window.untilMs);
+    this.#endIfExpired(key, fields.enqueuedAtMs);
   }
 
   /** Like `take`, reading the key directly from the record's bytes. */
   takeWritten(slot: number, enqueuedAtMs: number, queue: string, { buffer, from, to, forMs }: WrittenKey): void {
     const key = this.#index.useBytes(queue, buffer, from, to);
     this.#hold(slot, this.#jobs.id[slot]!, key, windowEndMs(enqueuedAtMs, forMs));
-    this.#endWindow(key);
+    this.#endIfExpired(key, enqueuedAtMs);
+  }
+
+  #endIfExpired(key: number, atMs: number): void {
+    if (this.#windowUntilMs.at(key) <= atMs) this.#endWindow(key);
   }
 
   #hold(slot: number, id: number, key: number, untilMs: number): void {

@@ -1,5 +1,6 @@
 import type { LimitTarget, Retention } from '@holdfast/contract';
 import {
+  attemptLimitOf,
   deadJobsHold,
   LIMITS_NAMESPACE,
   RETENTION_NAMESPACE,
@@ -9,7 +10,9 @@ import {
 } from '@holdfast/contract/internal';
 import { LruMap } from '../../../runtime/lru-map.js';
 import { SparseColumn } from '../collections/sparse-column.js';
+import { Corrections } from '../dedupe/corrections.js';
 import { Debounces } from '../dedupe/debounces.js';
+import { KeyHistory } from '../dedupe/key-history.js';
 import { KeyTable } from '../dedupe/key-table.js';
 import { RequestTable } from '../dedupe/request-table.js';
 import { EntryTable } from '../entries/entry-table.js';
@@ -94,11 +97,15 @@ export abstract class JobIndexes {
   readonly ended = new EndedJobs(this.columns, this.kept.facts, (slot) => this.#forgetEnded(slot));
   readonly entries = new EntryTable(this.kept.facts);
   readonly runMetas = new RunMetas(this.kept.facts);
+  readonly corrections = new Corrections(this.kept.facts);
   /** Every id in the table is below this. */
   nextId = 1;
   readonly requests: RequestTable;
   readonly keys: KeyTable;
   readonly debounces: Debounces;
+  readonly keyHistory: KeyHistory;
+  /** The dead jobs that have a dedupe key or an expiry. See `SelectionPlan.mayBeStale`. */
+  readonly staleCandidates = new Set<number>();
   readonly groups: GroupTable;
   readonly members = new GroupMembers(this.columns);
   readonly limits = new LimitTable((rules, target) => this.#limitsChanged(rules, target));
@@ -120,6 +127,7 @@ export abstract class JobIndexes {
     this.storedRetention = new RetentionSettings(retention);
     this.keys = new KeyTable(this.columns, this.kept.facts, keySeed);
     this.debounces = new Debounces(this.columns, this.keys, (slot) => this.resume(slot));
+    this.keyHistory = new KeyHistory(this.columns, this.keys, (slot) => this.shapeOf(slot).queue);
     this.groups = new GroupTable(keySeed);
     this.waiting = new WaitingJobs(this.columns, this.groups, new GroupTurns(this.columns, this.members));
     this.requests = new RequestTable(requestIdBoundsOf(retention), this.kept.facts, keySeed);
@@ -230,6 +238,11 @@ export abstract class JobIndexes {
     return this.shapes.at(this.columns.shape[slot]!);
   }
 
+  /** The limit that applies, which a worker may have replaced. */
+  maxAttemptsOf(slot: number): number | null {
+    return attemptLimitOf(this.shapeOf(slot).maxAttempts, this.runMetas.at(slot));
+  }
+
   /** The job's position in the order in which jobs finished, or 0 if it is unfinished. */
   endedOrderOf(slot: number): number {
     return this.ringOf(slot)?.orderAt(this.columns.position[slot]!) ?? 0;
@@ -263,6 +276,7 @@ export abstract class JobIndexes {
     const previousShape = this.shapeOf(slot);
     this.kept.leaveHome(slot, this.columns);
     this.runMetas.clear(slot);
+    this.expiries.forget(slot);
     this.#fill(slot, fields, shape, location, recordBytes);
     this.shapes.removeJob(previousShape);
   }
@@ -302,6 +316,18 @@ export abstract class JobIndexes {
     if (group === NO_GROUP) change();
     else this.members.reorder(group, slot, change);
     this.waiting.recheckGroup(group);
+  }
+
+  /** Withholds the first unfinished job of a group at once. @returns its slot, if there is one, for `waiting.admit` */
+  withholdHead(group: number): number[] {
+    const slot = group === NO_GROUP ? NONE : this.members.head(group, false);
+    if (slot === NONE || this.columns.state[slot] === STATE.leased) return [];
+    const state = this.columns.state[slot]!;
+    const { lane } = this.shapeOf(slot);
+    this.waiting.leave(slot, state, lane);
+    this.waiting.withhold(slot);
+    this.waiting.enter(slot, state, lane);
+    return [slot];
   }
 
   /** Ends a job's suspension. It stays scheduled until it is due, and keeps its rank. */
@@ -391,14 +417,20 @@ export abstract class JobIndexes {
     if (state < STATE.completed) return;
     const position = this.columns.position[slot]!;
     const ring = this.ringOf(slot);
-    if (state === STATE.dead) this.deaths.leave(ring!.tokenAt(position), this.columns.id[slot]!);
+    if (state === STATE.dead) this.#leaveDead(slot, ring!);
     this.ended.leave(ring, position);
   }
 
   #forgetEnded(slot: number): number {
-    const { id, state, position } = this.columns;
-    if (state[slot] === STATE.dead) this.deaths.leave(this.ringOf(slot)!.tokenAt(position[slot]!), id[slot]!);
+    if (this.columns.state[slot] === STATE.dead) this.#leaveDead(slot, this.ringOf(slot)!);
     return this.forget(slot);
+  }
+
+  #leaveDead(slot: number, ring: RetentionRing): void {
+    const { id, position } = this.columns;
+    this.deaths.leave(ring.tokenAt(position[slot]!), id[slot]!);
+    this.keyHistory.leftDead(slot);
+    this.staleCandidates.delete(slot);
   }
 
   /** Deletes a job that has left the structure for its state. @returns its id */
@@ -408,7 +440,9 @@ export abstract class JobIndexes {
     const state = columns.state[slot]!;
     const shape = this.shapeOf(slot);
     this.expiries.drop(slot);
+    this.expiries.forget(slot);
     this.debounces.forget(slot);
+    this.keyHistory.forget(slot);
     this.keys.forgotten(slot, columns.enqueueLocation[slot]!);
     this.#count(slot, shape.lane, state, STATE.free);
     this.shapes.removeJob(shape);

@@ -1,5 +1,6 @@
 import type { JobError } from '@holdfast/contract';
 import { NO_GROUP } from '../groups/group-table.js';
+import { type CorrectionFields, readCorrection } from '../records/correction-record.js';
 import { type DecideFields, stateAfter } from '../records/decide-record.js';
 import type { EnqueueFields } from '../records/enqueue-record.js';
 import type { ExtendFields } from '../records/extend-record.js';
@@ -74,7 +75,8 @@ export class JobTable extends JobIndexes {
     this.columns.rankAtMs[slot] = ranksByStart ? runAtMs : this.ranks.next(enqueuedAtMs);
     if (fields.dedupe === undefined) return;
     this.debounces.add(slot, fields);
-    const { until } = fields.dedupe;
+    const { key, until } = fields.dedupe;
+    if (until !== undefined) this.keyHistory.remember(slot, key);
     if (until === 'windowEnd') this.keys.restoreFrom(fields, shape.queue, this.columns.enqueueLocation[slot]!, NONE);
     else if (until === 'deleted') this.keys.restoreFrom(fields, shape.queue, 0, slot);
     else this.keys.take(slot, fields, shape.queue);
@@ -93,6 +95,16 @@ export class JobTable extends JobIndexes {
     const slot = this.ids.find(id);
     if (slot === NONE || this.columns.state[slot]! > STATE.leased) return;
     this.reorderInGroup(slot, () => this.columns.marks.set(slot, mark));
+    if (mark === 'working') this.corrections.clear(slot);
+  }
+
+  /** Applies CORRECTION. It is skipped unless the job is leased, which compaction or a repair can cause. */
+  correction({ id, body }: CorrectionFields, place: RecordPlace): void {
+    this.#lastPosition = Math.max(this.#lastPosition, (body && readCorrection(body).groupPosition) ?? 0);
+    const slot = this.ids.find(id);
+    if (slot === NONE || this.columns.state[slot] !== STATE.leased) return;
+    if (body === undefined) this.corrections.clear(slot);
+    else this.corrections.set(slot, body, place);
   }
 
   /** Applies RUN_META. It is skipped if the job is unknown, which compaction or retention can cause. */
@@ -101,11 +113,12 @@ export class JobTable extends JobIndexes {
     if (slot !== NONE) this.runMetas.set(slot, runMeta, place);
   }
 
-  /** Applies MOVE to a known job, whose record is now at `location`. Its earlier RUN_META no longer counts. */
+  /** Applies MOVE to a known job, whose record is now at `location`. Its RUN_META and CORRECTION no longer count. */
   relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
     const { columns } = this;
     this.kept.leaveHome(slot, columns);
     this.runMetas.clear(slot);
+    this.corrections.clear(slot);
     columns.relocate(slot, location, recordBytes, actedAtMs);
     this.homes.add(location, recordBytes);
     if (columns.state[slot] === STATE.leased) this.leases.moved(columns.position[slot]!, location);
@@ -133,12 +146,15 @@ export class JobTable extends JobIndexes {
     const { id } = enqueued;
     this.nextId = Math.max(this.nextId, (moved.groupPosition ?? id) + 1);
     const slot = this.add(enqueued, shape, location, recordBytes);
+    if (!moved.mayExpire) this.expiries.takeBack(slot);
     columns.restore(slot, moved, location, actedAtMs);
     columns.crashes.set(slot, crashes);
     if (moved.takesKey) {
       if (moved.state === STATE.completed || isUntilDeleted) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
-      else this.keys.hold(slot, enqueued, shape.queue);
+      else this.keys.take(slot, enqueued, shape.queue);
     }
+    const isHolder = moved.takesKey && moved.state <= STATE.leased && enqueued.dedupe?.until === undefined;
+    if (!isHolder) this.keyHistory.remember(slot, enqueued.dedupe?.key);
     this.debounces.add(slot, enqueued);
     if (moved.isDebouncing) this.debounces.setSince(slot, enqueued.debounce?.sinceMs);
     this.ranks.noteLead(moved.rankAtMs - moved.runAtMs);
@@ -220,6 +236,7 @@ export class JobTable extends JobIndexes {
     const { queue } = this.shapeOf(slot).lane;
     queue.throughput.countCompleted(atMs);
     this.debounces.releasingKey(slot);
+    this.keyHistory.remember(slot);
     this.keys.completed(slot, atMs);
     if (resultBytes > 0) this.kept.addResult(slot, resultBytes);
     return this.ended.keep(queue.completed, slot, token, this.ends.next(location), resultBytes);
@@ -301,7 +318,7 @@ export class JobTable extends JobIndexes {
   /** Applies one item of CANCEL, ending the job's lease if it has one. */
   cancel(slot: number, atMs: number, location: number): void {
     this.requireAllowed(slot, EVENT.cancel);
-    if (this.columns.state[slot] === STATE.leased) this.leases.close(this.columns.position[slot]!);
+    if (this.columns.state[slot] === STATE.leased) this.#closeLease(slot);
     this.#cancelled(slot, EVENT.cancel, atMs, location);
   }
 
@@ -371,11 +388,16 @@ export class JobTable extends JobIndexes {
   #leaseEnds(slot: number, token: number, event: number, delayed: boolean, runAtMs?: number): void {
     const { columns } = this;
     this.#requireLease(slot, token, event);
-    this.leases.close(columns.position[slot]!);
+    this.#closeLease(slot);
     if (event === EVENT.release) columns.setAttempts(slot, columns.attemptsOf(slot) - 1);
     if (runAtMs !== undefined) columns.runAtMs[slot] = runAtMs;
     this.ranks.noteLead(columns.rankAtMs[slot]! - columns.runAtMs[slot]!);
     this.change(slot, event, delayed);
+  }
+
+  #closeLease(slot: number): void {
+    this.leases.close(this.columns.position[slot]!);
+    this.corrections.clear(slot);
   }
 
   #requireLease(slot: number, token: number, event?: number): void {
@@ -387,6 +409,7 @@ export class JobTable extends JobIndexes {
 
   #freeKey(slot: number): void {
     this.debounces.releasingKey(slot);
+    this.keyHistory.remember(slot);
     this.keys.free(slot);
   }
 
@@ -409,6 +432,8 @@ export class JobTable extends JobIndexes {
   }
 
   #death(slot: number, error: JobError | undefined, order: number): number {
+    this.keyHistory.died(slot);
+    if (this.keyHistory.has(slot) || this.expiries.had(slot)) this.staleCandidates.add(slot);
     if (error === undefined) return 0;
     const { queue, name } = this.shapeOf(slot);
     return this.deaths.enter(queue, name, error, this.columns.id[slot]!, this.columns.updatedAtMs[slot]!, order);

@@ -22,7 +22,7 @@ const WITHOUT_ENCODING = ~(0xff << (8 * (ENCODING - BACKOFF_KIND)));
 
 /** Indexed by the value stored in the record. */
 const BACKOFF_KINDS: readonly Backoff['kind'][] = ['fixed', 'exponential', 'named'];
-const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated'];
+const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated', 'additive'];
 const POLICY_WORDS = (OPTIONS_BYTES - POLICY_AT) / 4;
 /** 2^32 divided by the golden ratio. */
 const HASH_FACTOR = 0x9e3779b1;

@@ -9,6 +9,8 @@ export interface Usage {
   readonly rules: ScopeRules;
   readonly key: string;
   starts: number[];
+  /** 0 if that is unknown, or the scope is not held. */
+  heldAtMs: number;
   /** 0 if the scope is not held. The hold may have ended. */
   heldUntilMs: number;
   /** The oldest record that a replay needs, and the size of a rewrite. Both are 0 until the first record. */

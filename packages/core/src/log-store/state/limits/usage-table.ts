@@ -49,6 +49,7 @@ export class UsageTable {
       pruneStarts(usage.starts, { max: item.cost, perMs: item.perMs }, item.atMs);
       addStartTo(usage, item.cost, item.atMs);
     } else {
+      usage.heldAtMs = item.heldAtMs ?? 0;
       usage.heldUntilMs = item.heldUntilMs;
       if (item.change === 'state') usage.starts = [...item.starts];
     }
@@ -59,7 +60,7 @@ export class UsageTable {
   usageFor(rules: ScopeRules, key: string): Usage {
     let usage = rules.usage.get(key);
     if (usage === undefined) {
-      usage = { rules, key, starts: [], heldUntilMs: 0, location: 0, bytes: 0, claimedCost: 0 };
+      usage = { rules, key, starts: [], heldAtMs: 0, heldUntilMs: 0, location: 0, bytes: 0, claimedCost: 0 };
       rules.usage.set(key, usage);
     }
     return usage;
@@ -69,7 +70,7 @@ export class UsageTable {
   written(usage: Usage, { change }: UsageItem, location: number): void {
     this.#liveBytes.remove(usage.location, usage.bytes);
     if (usage.location === 0 || change === 'state') usage.location = location;
-    usage.bytes = stateItemBytes(usage.rules.name.length + usage.key.length, usage.starts);
+    usage.bytes = stateItemBytes(usage.rules.name.length + usage.key.length, usage);
     this.#liveBytes.add(usage.location, usage.bytes);
     this.#firstEndMs = Math.min(this.#firstEndMs, endOf(usage));
   }

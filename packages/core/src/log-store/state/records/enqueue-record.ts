@@ -94,9 +94,7 @@ export function encodeEnqueueHead(
   encoding: number,
 ): number {
   const { view, buffer, offset } = body;
-  writeU64(view, offset, fields.id);
-  writeU64(view, offset + 8, fields.enqueuedAtMs);
-  writeU64(view, offset + 16, fields.runAtMs);
+  writeIdAndTimes(body, fields);
   buffer.set(template, offset + SHAPE_AT);
   view.setUint32(offset + PRIORITY_AT, fields.priority, true);
   view.setUint8(offset + ENCODING_AT, encoding);
@@ -106,6 +104,13 @@ export function encodeEnqueueHead(
   writeOptions(writer, options);
   view.setUint16(offset + OPTIONS_BYTES_AT, writer.at - optionsAt, true);
   return writer.at;
+}
+
+/** Overwrites the id and the times of an encoded job. */
+export function writeIdAndTimes({ view, offset }: RecordBody, { id, enqueuedAtMs, runAtMs }: EnqueueFields): void {
+  writeU64(view, offset, id);
+  writeU64(view, offset + 8, enqueuedAtMs);
+  writeU64(view, offset + 16, runAtMs);
 }
 
 export function encodeEnqueue(

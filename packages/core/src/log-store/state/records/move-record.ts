@@ -74,6 +74,8 @@ export interface MoveContents {
   readonly history: readonly HistoryEntry[];
   /** Not part of the MOVE. A RUN_META with it must follow in the same frame. */
   readonly runMeta?: RunMeta | undefined;
+  /** Likewise, the body of a CORRECTION. */
+  readonly correction?: Uint8Array | undefined;
 }
 
 export interface DecodedMove extends MoveFields {

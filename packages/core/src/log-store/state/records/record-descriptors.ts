@@ -10,6 +10,7 @@ import {
   decodeActionHead,
   encodeSingleAction,
 } from './action-records.js';
+import { decodeCorrection } from './correction-record.js';
 import { type DecidedOutcome, decideBodyBytes, decidedJob, decodeDecide, encodeDecide } from './decide-record.js';
 import { readEnqueue } from './enqueue-record.js';
 import { decodeEntry } from './entry-record.js';
@@ -142,6 +143,7 @@ const TABLE = {
   mark: metadataRecord(decodeMark),
   extend: metadataRecord(decodeExtend),
   runMeta: metadataRecord(decodeRunMeta),
+  correction: metadataRecord(decodeCorrection),
   remembered: {
     // A request that compaction has not rewritten decodes with order 0, which stands for the record's location.
     ...metadataRecord((body) => decodeRemembered(body, 0)),

@@ -31,6 +31,7 @@ export const RECORD = {
   extend: 29,
   reschedule: 30,
   runMeta: 31,
+  correction: 34,
 } as const;
 
 export type RecordName = keyof typeof RECORD;

@@ -6,18 +6,27 @@ import { BodyReader, BodyWriter, type RecordBody, RecordError } from './record-b
  *   1 start  atMs u64 · cost u64 · perMs u64
  *   2 hold   heldUntilMs u64
  *   3 state  heldUntilMs u64 · count u16 · count × (atMs u64 · cost u64)
+ * With the flag HAS_HELD_AT in `change`, heldAtMs u64 follows heldUntilMs.
  */
 const CHANGE = { start: 1, hold: 2, state: 3 } as const;
+/** The log must have `LOG_FEATURE.errorDetails` before it gets an item with this flag. */
+const HAS_HELD_AT = 0x80;
 const ITEM_HEAD_BYTES = 4;
 const START_BYTES = 24;
 
-/** A change to the recent starts or the hold of one scope. A `heldUntilMs` of 0 means no hold. */
+export interface StoredHold {
+  /** 0 means no hold. */
+  readonly heldUntilMs: number;
+  readonly heldAtMs?: number;
+}
+
+/** A change to the recent starts or the hold of one scope. */
 export type UsageItem = { readonly scope: LimitScope } & (
   | /** Adds a start, after dropping those that are `perMs` or more older. */
   { readonly change: 'start'; readonly atMs: number; readonly cost: number; readonly perMs: number }
-  | { readonly change: 'hold'; readonly heldUntilMs: number }
+  | ({ readonly change: 'hold' } & StoredHold)
   /** Makes all earlier items of the scope obsolete. */
-  | { readonly change: 'state'; readonly heldUntilMs: number; readonly starts: Starts }
+  | ({ readonly change: 'state'; readonly starts: Starts } & StoredHold)
 );
 
 /** @param nameBytes the length of the scope's name and group */
@@ -25,14 +34,18 @@ export function startItemBytes(nameBytes: number): number {
   return ITEM_HEAD_BYTES + nameBytes + START_BYTES;
 }
 
-export function stateItemBytes(nameBytes: number, starts: Starts): number {
-  return ITEM_HEAD_BYTES + nameBytes + 8 + 2 + 8 * starts.length;
+export function stateItemBytes(nameBytes: number, state: StoredHold & { readonly starts: Starts }): number {
+  return ITEM_HEAD_BYTES + nameBytes + holdBytes(state) + 2 + 8 * state.starts.length;
+}
+
+function holdBytes({ heldAtMs }: StoredHold): number {
+  return heldAtMs ? 16 : 8;
 }
 
 export function usageItemBytes(item: UsageItem): number {
   const nameBytes = Buffer.byteLength(scopeName(item.scope)) + Buffer.byteLength(scopeGroup(item.scope));
-  if (item.change === 'hold') return ITEM_HEAD_BYTES + nameBytes + 8;
-  return item.change === 'start' ? startItemBytes(nameBytes) : stateItemBytes(nameBytes, item.starts);
+  if (item.change === 'hold') return ITEM_HEAD_BYTES + nameBytes + holdBytes(item);
+  return item.change === 'start' ? startItemBytes(nameBytes) : stateItemBytes(nameBytes, item);
 }
 
 export function usageBodyBytes(items: readonly UsageItem[]): number {
@@ -43,10 +56,12 @@ export function usageBodyBytes(items: readonly UsageItem[]): number {
 export function encodeUsage(body: RecordBody, items: readonly UsageItem[]): void {
   const writer = new BodyWriter(body);
   for (const item of items) {
-    writer.u8(CHANGE[item.change]).u8(item.scope.kind === 'limiter' ? 1 : 0);
+    const heldAtMs = item.change === 'start' ? undefined : item.heldAtMs;
+    writer.u8(CHANGE[item.change] | (heldAtMs ? HAS_HELD_AT : 0)).u8(item.scope.kind === 'limiter' ? 1 : 0);
     writer.text8(scopeName(item.scope)).text8(scopeGroup(item.scope));
     if (item.change === 'start') writer.u64(item.atMs).u64(item.cost).u64(item.perMs);
     else writer.u64(item.heldUntilMs);
+    if (heldAtMs) writer.u64(heldAtMs);
     if (item.change !== 'state') continue;
     writer.u16(item.starts.length / 2);
     for (const number of item.starts) writer.u64(number);
@@ -79,15 +94,18 @@ export function scopeOf(isLimiter: boolean, name: string, group: string): LimitS
 function readItem(reader: BodyReader): UsageItem {
   const change = reader.u8();
   const scope = scopeOf(reader.u8() !== 0, reader.str8(), reader.str8());
+  const readHold = () => ({ heldUntilMs: reader.u64(), ...(change & HAS_HELD_AT && { heldAtMs: reader.u64() }) });
   switch (change) {
     case CHANGE.start:
       return { scope, change: 'start', atMs: reader.u64(), cost: reader.u64(), perMs: reader.u64() };
     case CHANGE.hold:
-      return { scope, change: 'hold', heldUntilMs: reader.u64() };
-    case CHANGE.state: {
-      const heldUntilMs = reader.u64();
+    case CHANGE.hold | HAS_HELD_AT:
+      return { scope, change: 'hold', ...readHold() };
+    case CHANGE.state:
+    case CHANGE.state | HAS_HELD_AT: {
+      const hold = readHold();
       const starts = Array.from({ length: 2 * reader.u16() }, () => reader.u64());
-      return { scope, change: 'state', heldUntilMs, starts };
+      return { scope, change: 'state', ...hold, starts };
     }
     default:
       throw new RecordError(`has the unknown kind of change ${change}`);

@@ -1,4 +1,5 @@
 import { IndexedHeap } from '../collections/indexed-heap.js';
+import { SparseColumn } from '../collections/sparse-column.js';
 import type { JobColumns } from '../jobs/job-columns.js';
 
 /** The ready jobs of one lane, ordered by priority, then rank time, then id. */
@@ -43,6 +44,7 @@ export class ScheduleHeap extends IndexedHeap {
 /** The jobs of all queues that have an expiry, ordered by expiry time, then id. */
 export class ExpiryHeap extends IndexedHeap {
   readonly #columns: JobColumns;
+  readonly #wasNoted = new SparseColumn('words');
 
   constructor(columns: JobColumns) {
     super();
@@ -52,6 +54,17 @@ export class ExpiryHeap extends IndexedHeap {
   /** Stores the expiry of a hidden job. It takes effect with `enter`. */
   note(slot: number, expiresAtMs: number): void {
     this.#columns.setExpiry(slot, expiresAtMs);
+    this.#wasNoted.set(slot, 1);
+  }
+
+  /** Whether the job was enqueued with an expiry, even if it has started since. */
+  had(slot: number): boolean {
+    return this.#wasNoted.at(slot) !== 0;
+  }
+
+  /** Call when a job is deleted or replaced. */
+  forget(slot: number): void {
+    this.#wasNoted.set(slot, 0);
   }
 
   /** Undoes `note` for a job that is still hidden. */

@@ -26,9 +26,9 @@ export function listedNames(names: NameFilter): ReadonlySet<string> {
 }
 
 export function areSameNames(one: NameFilter | undefined, other: NameFilter | undefined): boolean {
-  return one === other || keyOf(one) === keyOf(other);
+  return one === other || keyOfNames(one) === keyOfNames(other);
 }
 
-function keyOf(names: NameFilter | undefined): string | undefined {
+export function keyOfNames(names: NameFilter | undefined): string | undefined {
   return names instanceof AllNamesExcept ? namesKeyOf(undefined, names.exceptions) : namesKeyOf(names);
 }

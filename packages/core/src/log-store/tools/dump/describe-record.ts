@@ -6,6 +6,7 @@ import { locationOffset } from '../../log/format/segment-name.js';
 import { type LogRecord, SKIPPABLE } from '../../log/log-record.js';
 import { STATE, stateName } from '../../state/jobs/job-state.js';
 import { decodeTemplate } from '../../state/jobs/shape.js';
+import { readCorrection } from '../../state/records/correction-record.js';
 import {
   decodeCloneOrigin,
   decodeExtras,
@@ -19,7 +20,7 @@ import { DELETED } from '../../state/records/entry-record.js';
 import { decodeAck, isResultLost } from '../../state/records/lease-records.js';
 import { type DecodedMove, moveHistory } from '../../state/records/move-record.js';
 import type { NoteFields } from '../../state/records/note-record.js';
-import { bytesOf, type RecordBody, RecordError } from '../../state/records/record-body.js';
+import { bodyOf, bytesOf, type RecordBody, RecordError } from '../../state/records/record-body.js';
 import { RECORD_DESCRIPTORS, type RecordFields, recordName } from '../../state/records/record-descriptors.js';
 import { RECORD, type RecordName } from '../../state/records/record-kinds.js';
 import type { Remembered } from '../../state/records/remembered-record.js';
@@ -73,6 +74,12 @@ const DESCRIBERS: Describers = {
   mark: (view, { id, mark }) => ({ id, job: formatId(view.tag, id), mark }),
   extend: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   runMeta: (view, { id, runMeta }) => ({ id, job: formatId(view.tag, id), runMeta }),
+  correction(view, { id, body }, record) {
+    if (body === undefined) return { id, job: formatId(view.tag, id) };
+    const { groupPosition, enqueue } = readCorrection(body);
+    const inner = { ...record, ...bodyOf(enqueue) };
+    return { ...describeEnqueue(view, RECORD_DESCRIPTORS.enqueue.decode(inner), inner), groupPosition };
+  },
   decide: (view, { id, ...rest }) => ({ id, job: formatId(view.tag, id), ...rest }),
   cancel: describeAction,
   runNow: describeAction,

@@ -1,8 +1,15 @@
 import { levelsField, UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
+import type {
+  ExportedAttempt,
+  ExportedCorrection,
+  ExportedEnd,
+  ExportedJob,
+  ExportedKey,
+} from '@holdfast/contract/moving';
 import { HistoryWalk } from '../../engine/history/history.js';
 import { STATE, stateName } from '../../state/jobs/job-state.js';
 import { decodeTemplate } from '../../state/jobs/shape.js';
+import { type Correction, readCorrection } from '../../state/records/correction-record.js';
 import {
   decodeCloneOrigin,
   decodeExtras,
@@ -16,7 +23,8 @@ import { bodyOf } from '../../state/records/record-body.js';
 import { descriptorOf } from '../../state/records/record-descriptors.js';
 
 /** Converts the contents of a MOVE to the store-independent job format. @throws RecordError */
-export function toExportedJob({ fields, enqueue, history, runMeta }: MoveContents, takesKey: boolean): ExportedJob {
+export function toExportedJob(contents: MoveContents, takesKey: boolean): ExportedJob {
+  const { fields, enqueue, history, runMeta, correction } = contents;
   const body = bodyOf(enqueue);
   const enqueued = readEnqueue(body);
   const origin = decodeCloneOrigin(body);
@@ -61,11 +69,34 @@ export function toExportedJob({ fields, enqueue, history, runMeta }: MoveContent
     ...(fields.mayExpire ? { expiresAtMs: enqueued.expiresAtMs } : {}),
     ...keyOf(enqueued, takesKey, fields.isDebouncing),
     ...(state === STATE.leased ? { lease: leaseOf(fields) } : {}),
+    ...(correction && { correction: correctionOf(readCorrection(correction)) }),
     ...(state > STATE.leased ? { end: endOf(fields, ending) } : {}),
     ...(origin === undefined ? {} : { clonedFrom: origin.id }),
     attemptLog: attempts.map((attempt, index): ExportedAttempt => ({ ...attempt, token: tokens[index] ?? 0 })),
     acts: cloned === undefined ? actions : [cloned, ...actions],
     historyCut: fields.historyCut,
+  };
+}
+
+function correctionOf({ groupPosition, enqueue }: Correction): ExportedCorrection {
+  const body = bodyOf(enqueue);
+  const { priority, enqueuedAtMs, runAtMs, expiresAtMs, group, cost, dedupe } = readEnqueue(body);
+  const { name, maxAttempts, backoff, levels } = decodeTemplate(templateOf(body));
+  return {
+    name,
+    priority,
+    maxAttempts,
+    backoff,
+    payload: decodePayload(body),
+    ...levelsField(levels),
+    ...decodeExtras(body),
+    ...(group === undefined ? {} : { group }),
+    ...(groupPosition === undefined ? {} : { groupPosition }),
+    ...(cost === undefined ? {} : { cost }),
+    enqueuedAtMs,
+    runAtMs,
+    ...(expiresAtMs === 0 ? {} : { expiresAtMs }),
+    keyForMs: dedupe?.forMs ?? 0,
   };
 }
 

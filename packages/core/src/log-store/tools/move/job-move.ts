@@ -3,6 +3,7 @@ import type { ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { actionBytes } from '../../state/records/action-records.js';
+import type { Correction } from '../../state/records/correction-record.js';
 import { encodeCloneOrigin, type KeyFields, type RecordOptions } from '../../state/records/enqueue-options.js';
 import {
   type EnqueueFields,
@@ -41,6 +42,16 @@ export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveConte
   return { fields, worker: Buffer.from(lease.worker, 'utf8'), enqueue: enqueueBody(job, shapes), history: entries };
 }
 
+export function correctionOf(job: ExportedJob, shapes: JobTable['shapes']): Correction | undefined {
+  const { number, queue, dedupe, correction } = job;
+  if (correction === undefined || dedupe === undefined) return undefined;
+  const { enqueuedAtMs, keyForMs, groupPosition } = correction;
+  const key = { key: dedupe.key, takenUntilMs: enqueuedAtMs + keyForMs };
+  const unstarted = { attempts: 0, updatedAtMs: enqueuedAtMs, attemptLog: [], acts: [], historyCut: false };
+  const enqueue = enqueueBody({ ...correction, ...unstarted, number, queue, state: 'ready', dedupe: key }, shapes);
+  return { groupPosition, enqueue };
+}
+
 function enqueueBody(job: ExportedJob, shapes: JobTable['shapes']): Uint8Array {
   const { queue, name, maxAttempts, backoff, payload, levels = BUILT_IN_LEVELS } = job;
   const { template } = shapes.intern({ queue, name, maxAttempts, backoff, levels });
@@ -69,7 +80,8 @@ function optionsOf(job: ExportedJob): RecordOptions {
   const clonedBy = actionBytes(clone?.actor ?? '', clone?.reason);
   const sinceMs = dedupe?.debouncedSinceMs ?? (dedupe?.isDebounced && enqueuedAtMs);
   return {
-    expiresAtMs,
+    // As in the ENQUEUE of a job that has started. The MOVE says whether the job can still expire.
+    expiresAtMs: expiresAtMs ?? (meta?.expiresInMs && Math.ceil(enqueuedAtMs + meta.expiresInMs)),
     extras,
     group,
     cost,

@@ -8,11 +8,13 @@ import type {
   StoreContents,
 } from '@holdfast/contract/moving';
 import { featuresOfHistory, featuresOfJob } from '../../engine/commit/log-features.js';
+import { appendCorrection } from '../../engine/enqueue/correction-writer.js';
 import { appendRunMeta } from '../../engine/leases/run-meta-writer.js';
 import { parseId, storeTag } from '../../identity.js';
 import { SKIPPABLE } from '../../log/log-record.js';
 import { stateNumber } from '../../state/jobs/job-state.js';
 import { actionBytes } from '../../state/records/action-records.js';
+import { encodeCorrection } from '../../state/records/correction-record.js';
 import { readEnqueue } from '../../state/records/enqueue-record.js';
 import { OUTCOMES } from '../../state/records/enqueue-result.js';
 import { encodeEntry, entryBodyBytes } from '../../state/records/entry-record.js';
@@ -31,7 +33,7 @@ import {
 import { encodeUsage, usageBodyBytes } from '../../state/records/usage-record.js';
 import { newJobTable } from '../job-tables.js';
 import type { RecordSink } from '../target/record-sink.js';
-import { jobMove } from './job-move.js';
+import { correctionOf, jobMove } from './job-move.js';
 
 const KEYS_PER_RECORD = 500;
 /** Lower than every version that the store will assign. */
@@ -47,8 +49,11 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
       const move = jobMove(job, shapes);
       const history = move.history.map(({ kind, body }) => ({ kind, ...bodyOf(body) }));
       sink.enable(featuresOfJob(readEnqueue(bodyOf(move.enqueue))) | featuresOfHistory(history));
+      const correction = correctionOf(job, shapes);
+      if (correction !== undefined) sink.enable(featuresOfJob(readEnqueue(bodyOf(correction.enqueue))));
       encodeMove(sink.reserve(RECORD.move, moveBodyBytes(move), 0), move);
       if (job.runMeta !== undefined) appendRunMeta(sink, { id: job.number, runMeta: job.runMeta });
+      if (correction !== undefined) appendCorrection(sink, encodeCorrection(correction));
     }
     sink.endFrame();
   }

@@ -175,6 +175,11 @@ export class AppliedRecords {
     if (this.#table.ids.find(fields.id) !== NONE) this.#table.runMeta(fields, copyRecord(this.#sink, record));
   }
 
+  correction(record: LogRecord): void {
+    const fields = RECORD_DESCRIPTORS.correction.decode(record);
+    if (this.#table.ids.find(fields.id) !== NONE) this.#table.correction(fields, copyRecord(this.#sink, record));
+  }
+
   /** For ENTRY and USAGE. No other record depends on them, so they are not applied to the table. */
   unchanged(record: LogRecord): void {
     copyRecord(this.#sink, record);

@@ -2,7 +2,7 @@ import type { FlowId } from '@holdfast/contract';
 import { deathEntry, LOST_NOTICE_TAG, NOTICES_NAMESPACE, noticeKey, noticeValue } from '@holdfast/contract/internal';
 import { FlowInventory } from '../../../flows/storage/flow-inventory.js';
 import { FLOWS_NAMESPACE } from '../../../flows/storage/flow-keys.js';
-import { deathNoticeOf } from '../../engine/entries/death-notice.js';
+import { noticedJob } from '../../engine/entries/death-notice.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
@@ -87,7 +87,7 @@ export function writeFlowRecovery(
     });
     for (const id of jobsFailed) {
       const slot = table.ids.find(id);
-      const notice = deathNoticeOf(table, slot, flows.storeTag, decided.error);
+      const notice = { job: noticedJob(table, slot, flows.storeTag), error: decided.error };
       write.newDecision(slot, decided, atMs);
       write.newEntry({ ...deathEntry(notice, atMs, 'repair'), version: 1, jobIds: [] });
     }

@@ -91,7 +91,8 @@ export class GapAnalyzer {
   after(record: LogRecord): void {
     const { nextNumber } = this.#table;
     // A new position in a group uses up an id.
-    const mayDraw = record.kind === RECORD.redrive || record.kind === RECORD.position;
+    const mayDraw =
+      record.kind === RECORD.redrive || record.kind === RECORD.position || record.kind === RECORD.correction;
     if (record.kind !== RECORD.enqueue && !(mayDraw && nextNumber > this.#nextIdBeforeRecord)) return;
     this.#idsUpTo(nextNumber - 1);
     this.#expectedId = Math.max(this.#expectedId, nextNumber);

@@ -152,6 +152,7 @@ export class HistoryWriter {
     extend: (record) => this.#write.extend(record),
     mark: (record) => this.#write.mark(record),
     runMeta: (record) => this.#write.runMeta(record),
+    correction: (record) => this.#write.correction(record),
     decide: (record) => this.#decide(record),
     cancel: (record) => this.#advanceTo(this.#actions.action(record, 'cancel')),
     runNow: (record) => this.#advanceTo(this.#actions.action(record, 'runNow')),
@@ -193,7 +194,6 @@ export class HistoryWriter {
     const fields = readEnqueue(move.enqueue);
     const slot = table.ids.find(fields.id);
     if (slot === NONE) {
-      if (!move.mayExpire) fields.expiresAtMs = 0;
       const shape = table.shapes.internRecord(move.enqueue);
       this.#write.move(record, fields, shape, move);
       this.#loss.foundJob(fields.id);

@@ -39,6 +39,9 @@ export class LimitOracle {
   readonly positions = new Map<number, number>();
   readonly starts: (Effect & { readonly atMs: number; readonly cost: number })[] = [];
   holds: (Effect & { readonly untilMs: number })[] = [];
+  /** The claims since the last restart, and the queues that have had a costly job. */
+  claims: { readonly queues: readonly string[]; readonly names?: readonly string[] | undefined }[] = [];
+  readonly costlyQueues = new Set<string>();
   readonly #settings = new Map<string, LimitSettings>();
 
   set(target: LimitTarget, settings: LimitSettings | null): void {
@@ -89,7 +92,8 @@ export class LimitOracle {
 
   /**
    * Whether a claim must get a job from this queue. It need not if the group whose turn it is may have a job that is
-   * too costly for the queue, or if another queue may be first in a limiter's line.
+   * too costly for the queue, if another queue may be first in a limiter's line, or if a claim for other names may
+   * have reserved a rate for a costly job.
    */
   mustOffer(queue: string, names: readonly string[] | undefined, nowMs: number): boolean {
     const others = QUEUES.filter((other) => other !== queue).flatMap((other) => this.#limiters(other));
@@ -102,12 +106,19 @@ export class LimitOracle {
     const next = ready.filter(
       (job) => !ready.some(({ group, priority }) => group === job.group && priority < job.priority),
     );
+    const hasRate = (job: SeenJob) => this.#scopes(job).some((scope) => this.#bounds(scope).rate);
+    if (this.#hasCostLine(queue, names) && next.some(hasRate)) return false;
     const fits = (job: SeenJob) => this.#scopes(job).every((scope) => this.#allows(scope, job, nowMs, true));
     const wholeScopes = (job: SeenJob) => this.#scopes({ ...job, group: undefined });
     return (
       next.some(({ group }) => next.every((job) => job.group !== group || fits(job))) &&
       next.every((job) => wholeScopes(job).every((scope) => this.#allows(scope, job, nowMs, true)))
     );
+  }
+
+  #hasCostLine(queue: string, names: readonly string[] | undefined): boolean {
+    const hasRival = this.claims.some((claim) => claim.queues.includes(queue) && String(claim.names) !== String(names));
+    return hasRival && this.costlyQueues.has(queue);
   }
 
   #isInOrder({ id, queue, group }: SeenJob): boolean {

@@ -79,7 +79,12 @@ export class LimitRun {
     this.#set({ kind: 'group', queue, group }, { paused: { actor: 'olga', sinceMs, untilMs: sinceMs + forMs } });
   }
 
-  #enqueue({ jobs }: Of<'enqueue'>): void {
+  #enqueue(operation: Of<'enqueue'>): void {
+    // The oracle does not know when a correction takes effect, so no call has the key of a running job.
+    const running = this.#oracle.jobs.filter(({ state }) => state === 'leased');
+    const keys = running.map(({ id, queue }) => `${queue} ${this.harness.job(id)!.dedupeKey ?? ''}`);
+    const jobs = operation.jobs.filter(({ queue, dedupeKey }) => !keys.includes(`${queue} ${dedupeKey}`));
+    if (jobs.length === 0) return;
     const ids = this.harness.enqueue(
       ...jobs.map(({ queue, name, priority, dedupeKey, ...job }) => ({
         ...job,
@@ -89,9 +94,8 @@ export class LimitRun {
     );
     for (const id of ids) this.#costs.set(id, this.harness.job(id)!.cost ?? 1);
     for (const [index, id] of ids.entries()) {
-      const isDuplicate = this.#oracle.jobs.some((job) => job.id === id && job.state === 'leased');
       if (id > this.#lastId) this.#lastId = id;
-      else if (!isDuplicate && jobs[index]!.group !== undefined) this.#oracle.positions.set(id, ++this.#lastId);
+      else if (jobs[index]!.group !== undefined) this.#oracle.positions.set(id, ++this.#lastId);
     }
   }
 
@@ -100,6 +104,7 @@ export class LimitRun {
     const claim = { ...request };
     const { starts } = this.seen;
     this.#waiting.add(claim);
+    this.#oracle.claims.push(claim);
     engine.claim({ ...claim, leaseMs: 3_600_000, worker: 'worker' }, (_, jobs = []) => {
       this.#waiting.delete(claim);
       this.#started.push(...jobs.map((job) => ({ job, atMs: clock.now() })));
@@ -155,6 +160,7 @@ export class LimitRun {
     const before = oracle.jobs;
     harness.reopen(how);
     this.#waiting.clear();
+    oracle.claims = [];
     if (how !== 'crashed') {
       const dead = this.#listJobs().filter(({ state }) => state === 'dead');
       expect(
@@ -176,6 +182,7 @@ export class LimitRun {
   #check(): void {
     const oracle = this.#oracle;
     oracle.jobs = this.#listJobs();
+    for (const { queue, cost } of oracle.jobs) if (cost > 1) oracle.costlyQueues.add(queue);
     for (const { job, atMs } of this.#started.splice(0)) {
       this.seen.starts++;
       this.#tokens.set(job.id, job.token);
