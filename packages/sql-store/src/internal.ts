@@ -1,5 +1,6 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
+export { HAS_EXPIRY_SQL, isSupersededSql, withSupersededSql } from './actions/stale-statements.js';
 export { isRetried, isServerFull, LockTimeoutError } from './connection/call-failure.js';
 export { CallProgress, idleTimeoutMs } from './connection/call-progress.js';
 export { ConnectionGate, type GateOptions } from './connection/connection-gate.js';
@@ -28,7 +29,7 @@ export {
   type SizedRow,
   SMALL_PAYLOAD_BYTES_MAX,
 } from './queries/batch-reads.js';
-export type { DeadJobRow, DeathsPage, WholeGroupRow } from './queries/query-statements.js';
+export type { DeathsPage, EndedJobRow, WholeGroupRow } from './queries/query-statements.js';
 export { OLDEST_SEARCH, RARE_NAME_JOBS_MAX } from './queries/query-statements.js';
 export type { Sieve, TextSieve } from './queries/sieve.js';
 export { LOST_QUEUE } from './queue-registry.js';
@@ -38,7 +39,7 @@ export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';
 export { DEBOUNCED } from './rows/debounced.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
-export { attemptsSinceSql, factColumnsSql, factExpressions } from './rows/job-facts.js';
+export { attemptLimitSql, attemptsSinceSql, factColumnsSql, factExpressions } from './rows/job-facts.js';
 export type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';
 export type { IdlePollRow } from './statements.js';

@@ -1,4 +1,6 @@
 import type { JobState } from '@holdfast/contract';
+import type { StaleJobStatements } from './actions/stale-statements.js';
+import type { CorrectionStatements } from './corrections/correction-statements.js';
 import type { DecisionStatements } from './decisions/decision-statements.js';
 import type { EntryStatements, EntrySwap } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
@@ -40,12 +42,14 @@ import type { StatementSignature } from './statement-signature.js';
  * revives a job with a `notice_tag`, or removes it unfinished, also writes its end notice.
  */
 export interface Statements
-  extends DecisionStatements,
+  extends CorrectionStatements,
+    DecisionStatements,
     EntryStatements,
     FollowerStatements,
     LimitStatements,
     MaintenanceStatements,
-    QueryStatements {
+    QueryStatements,
+    StaleJobStatements {
   /** Inserts jobs and returns them in input order, with increasing numbers. */
   enqueue: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
   /** Like `enqueue`, for jobs with dedupe keys. The keys are already locked. */
@@ -59,9 +63,15 @@ export interface Statements
   holdWaiting: StatementSignature<[numbers: readonly number[]], EnqueuedRow>;
   /**
    * Moves distinct jobs to the back of their groups, in order. Returns those that are unfinished or dead, with or
-   * without a group. It may miss a job that moves to another table meanwhile.
+   * without a group. It may miss a job that moves to another table meanwhile. `positions` are those that have
+   * already been drawn for the jobs.
    */
-  moveToBack: StatementSignature<[numbers: readonly number[]], Pick<EnqueuedRow, 'number' | 'queue_id'>>;
+  moveToBack: StatementSignature<
+    [numbers: readonly number[], positions?: readonly number[] | undefined],
+    Pick<EnqueuedRow, 'number' | 'queue_id'>
+  >;
+  /** Returns ascending positions behind all existing jobs. */
+  drawPositions: StatementSignature<[count: number], { readonly position: number }>;
   /** What distinguishes a job from its replacement. It runs in the application's transaction. */
   jobIdentity: StatementSignature<
     [number: number],
@@ -108,8 +118,12 @@ export interface Statements
   readyNames: StatementSignature<[queueId: number, limit: number], { readonly name: string }>;
   /** `ack`, `fail` and `release` receive each lease once, and return those that were live. */
   ack: StatementSignature<[leases: readonly CompletedLease[]], SettledRow>;
-  fail: StatementSignature<[leases: readonly FailedLease[], outcome: 'failed' | 'leaseExpired'], SettledRow>;
-  release: StatementSignature<[leases: readonly ReleasedLease[]], SettledRow>;
+  /** With `unlessCorrected`, this and `release` change nothing if one of the jobs has a correction. */
+  fail: StatementSignature<
+    [leases: readonly FailedLease[], outcome: 'failed' | 'leaseExpired', unlessCorrected?: boolean],
+    SettledRow
+  >;
+  release: StatementSignature<[leases: readonly ReleasedLease[], unlessCorrected: boolean], SettledRow>;
   /** Must not wait for row locks. */
   extend: StatementSignature<[leases: readonly ExtendedLease[]], LeaseLockRow & { readonly worker: string }>;
   /** Returns the live leases, and locks those that no other transaction has locked. */

@@ -159,7 +159,7 @@ export class StoreRuntime<Transaction> {
     this.planner = new SelectionPlanner({ ...common, browser, rules, prefix: asOfPrefix(meta) });
     const noticed = (namespace = NOTICES_NAMESPACE) => this.#entriesChanged([namespace]);
     this.actions = new ActionRunner(
-      { ...common, browser, planner: this.planner, rules },
+      { ...common, browser, planner: this.planner, rules, retention },
       {
         changed: (queueIds) => this.#waker.ready(queueIds),
         delayed: (jobs) => this.#waker.starting(jobs),
@@ -225,9 +225,10 @@ export class StoreRuntime<Transaction> {
     return deadGroupList({ database, queues: this.#queues, jobIds: this.#jobIds }, query);
   }
 
-  /** Releases jobs whose claim was abandoned. The attempt is not counted. */
+  /** Releases jobs whose claim was abandoned. Neither the attempt nor the start is counted. */
   async handBack(jobs: readonly LeasedJob[]): Promise<void> {
-    if (jobs.length > 0) await this.settle(this.checks.release(jobs));
+    const items = jobs.map(({ id, token }) => ({ id, token, unstarted: true }) as const);
+    if (items.length > 0) await this.settle(this.checks.release(items));
   }
 
   async settle(call: SettleCall): Promise<SettleResult[]> {

@@ -7,14 +7,21 @@ import {
   LIFECYCLE,
   type Selection,
 } from '@holdfast/contract';
-import { isSingleJob } from '@holdfast/contract/internal';
+import {
+  cancellationByAction,
+  DEATHS_NAMESPACE,
+  type DebounceExemptions,
+  debounceExemptionsOf,
+  NOTICES_NAMESPACE,
+} from '@holdfast/contract/internal';
+import { type DeathNoticeParts, hasCancelListeners, writeDeathNotices } from '../entries/death-notices.js';
 import { transferAndResume } from '../followers/followers.js';
 import type { Start } from '../leases/claim-waker.js';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
 import type { QueueRegistry } from '../queue-registry.js';
-import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
+import { NO_MATCH } from '../rows/job-ids.js';
 import { hasNotices, type LeaseKey } from '../rows/lease-rows.js';
 import { hasFailed, isSuspended } from '../rows/suspension.js';
 import type { ActionValues, AffectedRow, LocatedRow, Queries, SqlDatabase } from '../statements.js';
@@ -55,8 +62,8 @@ export interface ActionListeners {
   readonly delayed: (jobs: readonly Start[]) => void;
   /** Called with the leases that the action ended. */
   readonly ended: (leases: readonly LeaseKey[]) => void;
-  /** Called after a statement that wrote end notices. */
-  readonly noticed: () => void;
+  /** Called after a statement that wrote notices. */
+  readonly noticed: (namespace: string) => void;
   /** Called after an action that may have released dedupe keys. */
   readonly keysReleased: () => Promise<void>;
 }
@@ -64,13 +71,13 @@ export interface ActionListeners {
 export interface Cancellation {
   /** The leases that ended. */
   readonly leases: LeaseKey[];
-  hasNotices: boolean;
+  /** The namespaces in which it wrote notices. */
+  readonly noticed: Set<string>;
 }
 
-export interface ActionRunnerParts {
+export interface ActionRunnerParts extends DeathNoticeParts {
   readonly database: SqlDatabase;
   readonly queues: QueueRegistry;
-  readonly jobIds: JobIds;
   readonly browser: JobBrowser;
   readonly planner: SelectionPlanner;
   readonly rules: RulesCache;
@@ -92,7 +99,7 @@ export class ActionRunner {
     const skipped: Skipped = known.length < numbers.length ? { missing: numbers.length - known.length } : {};
     let done = 0;
     for (let from = 0; from < known.length; from += SLICE) {
-      const slice = { numbers: known.slice(from, from + SLICE), snapshot, isSingle: isSingleJob(selection) };
+      const slice = { numbers: known.slice(from, from + SLICE), snapshot, exemptions: debounceExemptionsOf(selection) };
       done += await this.#runSlice(action, slice, by, skipped);
     }
     if (done > 0 && RELEASING_KEYS.includes(action.kind)) await this.#listeners.keysReleased();
@@ -101,14 +108,12 @@ export class ActionRunner {
 
   /** Cancels jobs inside a transaction. Report the result after the commit. */
   async cancelIn(queries: Queries, ids: readonly JobId[], by: ActionOrigin): Promise<Cancellation> {
-    const cancellation: Cancellation = { leases: [], hasNotices: false };
+    const cancellation: Cancellation = { leases: [], noticed: new Set() };
     const listeners: ActionListeners = {
       changed: () => {},
       delayed: () => {},
       ended: (leases) => cancellation.leases.push(...leases),
-      noticed: () => {
-        cancellation.hasNotices = true;
-      },
+      noticed: (namespace) => cancellation.noticed.add(namespace),
       keysReleased: async () => {},
     };
     const { batchReads } = this.#parts.database;
@@ -120,7 +125,7 @@ export class ActionRunner {
   /** Applies the action to one slice, retrying the jobs that changed state in the meantime. */
   async #runSlice(
     action: Action,
-    { numbers, snapshot, isSingle }: Selected & { readonly isSingle: boolean },
+    { numbers, snapshot, exemptions }: Selected & { readonly exemptions: DebounceExemptions },
     by: ActionOrigin,
     skipped: Skipped,
   ): Promise<number> {
@@ -132,13 +137,13 @@ export class ActionRunner {
       const values: ActionValues = [left, snapshot, by.actor, by.reason ?? null];
       const { rows, blocked } =
         action.kind === 'redrive'
-          ? await this.#redrive(values, isSingle)
+          ? await this.#redrive(values, exemptions)
           : { rows: await this.#run(action, values, queueId) };
       this.#listeners.changed(rows.map(({ queue_id }) => queue_id));
       this.#listeners.ended(
         rows.flatMap(({ number, token }) => (typeof token === 'number' ? [{ number, token }] : [])),
       );
-      if (hasNotices(rows)) this.#listeners.noticed();
+      if (hasNotices(rows)) this.#listeners.noticed(NOTICES_NAMESPACE);
       const changed = new Set(rows.map(({ number }) => number));
       done += changed.size;
       left = left.filter((number) => !changed.has(number));
@@ -157,9 +162,9 @@ export class ActionRunner {
     return done;
   }
 
-  async #redrive(values: ActionValues, isSingle: boolean): ReturnType<typeof redrive> {
+  async #redrive(values: ActionValues, exemptions: DebounceExemptions): ReturnType<typeof redrive> {
     const rules = await this.#parts.rules.current();
-    return this.#parts.database.transaction((queries) => redrive(queries, values, rules, isSingle));
+    return this.#parts.database.transaction((queries) => redrive(queries, values, rules, exemptions));
   }
 
   async #reschedule(values: ActionValues, runAtMs: number): Promise<readonly AffectedRow[]> {
@@ -173,14 +178,35 @@ export class ActionRunner {
     values: ActionValues,
     queueId: number,
   ): Promise<readonly AffectedRow[]> {
-    const { database } = this.#parts;
+    const { database, jobIds } = this.#parts;
     const [numbers, snapshot] = values;
-    if (action.kind === 'remove') return database.run('remove', [numbers, snapshot]);
+    if (action.kind === 'remove') {
+      await database.run('recordSuperseded', [numbers]);
+      return database.run('remove', [numbers, snapshot]);
+    }
     if (action.kind === 'reschedule') return this.#reschedule(values, action.runAtMs);
     if (action.kind === 'reprioritise') return database.run('reprioritise', [...values, action.priority]);
     if (action.kind === 'transfer') return transferAndResume(database, [...values, queueId]);
-    if (action.kind !== 'end') return database.run(action.kind, values);
-    return database.transaction((queries) => endJobs(queries, values, action.ending, this.#parts.jobIds));
+    if (action.kind === 'runNow') return database.run('runNow', values);
+    const end = (queries: Queries) =>
+      action.kind === 'end' ? endJobs(queries, values, action.ending, jobIds) : queries.run('cancel', values);
+    const cancels = action.kind !== 'end' || action.ending.state === 'cancelled';
+    if (cancels && (await hasCancelListeners(database, jobIds))) return this.#cancelWithNotices(values, end);
+    return action.kind === 'end' ? database.transaction(end) : end(database);
+  }
+
+  async #cancelWithNotices(
+    [, , actor, reason]: ActionValues,
+    cancel: (queries: Queries) => Promise<readonly AffectedRow[]>,
+  ): Promise<readonly AffectedRow[]> {
+    const cancellation = cancellationByAction({ actor, ...(reason !== null && { reason }) });
+    const { rows, isNoticed } = await this.#parts.database.transaction(async (queries) => {
+      const cancelled = await cancel(queries);
+      const waiting = cancelled.filter(({ token }) => typeof token !== 'number');
+      return { rows: cancelled, isNoticed: await writeDeathNotices(queries, this.#parts, waiting, cancellation) };
+    });
+    if (isNoticed) this.#listeners.noticed(DEATHS_NAMESPACE);
+    return rows;
   }
 
   /** Returns the id of the target queue. Creates the queue only if at least one job can be transferred. */

@@ -1,4 +1,4 @@
-import { deadJobsHold } from '@holdfast/contract/internal';
+import { type DebounceExemptions, deadJobsHold } from '@holdfast/contract/internal';
 import { keyName } from '../enqueue/dedupe-plan.js';
 import type { LimitRules } from '../limits/limit-rules.js';
 import { markOf } from '../rows/marks.js';
@@ -11,40 +11,72 @@ export async function redrive(
   queries: Queries,
   [numbers, ...rest]: ActionValues,
   rules: LimitRules,
-  isSingle: boolean,
+  exemptions: DebounceExemptions,
 ): Promise<{ rows: readonly AffectedRow[]; blocked: ReadonlySet<number> }> {
   const debounced = await queries.run('deadDebounced', [numbers]);
   const names = new Set(debounced.map(({ queue_id, key }) => keyName(queue_id, key)));
   if (names.size > 0) await queries.run('lockNames', ['key', [...names]]);
-  const blocked = await blockedByKey(queries, debounced, rules, isSingle);
-  const wanted = numbers.filter((number) => !blocked.has(number));
-  const rows = wanted.length === 0 ? [] : await queries.run('redrive', [wanted, ...rest, rules.continuingQueues]);
-  const retried = new Set(rows.map(({ number }) => number));
-  const retaking = debounced.map(({ number }) => number).filter((number) => retried.has(number));
-  if (retaking.length > 0) await queries.run('retakeKeys', [retaking]);
+  const byNumber = new Map(debounced.map((job) => [job.number, job]));
+  const rows: AffectedRow[] = [];
+  const blocked = new Set<number>();
+  for (const run of independentRuns(numbers, byNumber, rules)) {
+    const jobs = run.flatMap((number) => byNumber.get(number) ?? []);
+    for (const number of await blockedByKey(queries, jobs, rules, exemptions)) blocked.add(number);
+    const wanted = run.filter((number) => !blocked.has(number));
+    const retried = wanted.length === 0 ? [] : await queries.run('redrive', [wanted, ...rest, rules.continuingQueues]);
+    const retaking = retried.map(({ number }) => number).filter((number) => byNumber.has(number));
+    if (retaking.length > 0) await queries.run('retakeKeys', [retaking]);
+    rows.push(...retried);
+  }
   return { rows, blocked };
 }
 
+/** Splits the jobs where one could be blocked by the retry of an earlier one that holds its group. */
+function* independentRuns(
+  numbers: readonly number[],
+  debounced: ReadonlyMap<number, DebouncedRow>,
+  rules: LimitRules,
+): Generator<number[]> {
+  const run: number[] = [];
+  const takenByGroups = new Set<string>();
+  for (const number of numbers) {
+    const job = debounced.get(number);
+    if (job !== undefined) {
+      const name = keyName(job.queue_id, job.key);
+      if (holdsGroup(job, rules)) takenByGroups.add(name);
+      else if (takenByGroups.has(name)) {
+        yield run.splice(0);
+        takenByGroups.clear();
+      }
+    }
+    run.push(number);
+  }
+  yield run;
+}
+
+function holdsGroup({ queue, group_key }: DebouncedRow, rules: LimitRules): boolean {
+  return group_key !== null && deadJobsHold(rules.groups(queue));
+}
+
 /** The numbers of the jobs that another job with their key keeps from being retried. See `JobStore.redrive`. */
-export async function blockedByKey(
+async function blockedByKey(
   queries: Queries,
   debounced: readonly DebouncedRow[],
   rules: LimitRules,
-  isSingle = false,
+  { isSingleJob, includeSuperseded = false }: DebounceExemptions,
 ): Promise<Set<number>> {
   const blocked = new Set<number>();
-  const unordered = debounced.filter(
-    ({ queue, group_key }) => group_key === null || !deadJobsHold(rules.groups(queue)),
-  );
+  const unordered = debounced.filter((job) => !holdsGroup(job, rules));
   for (const queueId of new Set(unordered.map(({ queue_id }) => queue_id))) {
     const jobs = unordered.filter(({ queue_id }) => queue_id === queueId);
     const holders = await queries.run('keyHolders', [jobs]);
     const held = new Set(holders.filter(({ is_expired }) => !is_expired).map(({ key }) => key));
     const oldest = Math.min(...jobs.map(({ number }) => number));
-    const found = await queries.run('newestDebounced', [queueId, oldest, jobs.map(({ key }) => key)]);
+    const keys = jobs.map(({ key }) => key);
+    const found = await queries.run('newestDebounced', [queueId, oldest, keys, includeSuperseded]);
     const newest = new Map(found.map(({ key, number }) => [key, number]));
     for (const { key, number, group_position } of jobs) {
-      const mayFinish = isSingle && markOf(group_position) !== undefined;
+      const mayFinish = isSingleJob && markOf(group_position) !== undefined;
       if (held.has(key) || (!mayFinish && (newest.get(key) ?? 0) > number)) blocked.add(number);
     }
   }

@@ -8,7 +8,7 @@ import {
   type PlanRequest,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { isSearch, largestCounts } from '@holdfast/contract/internal';
+import { deadJobsHold, isAllDead, isSearch, largestCounts } from '@holdfast/contract/internal';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
@@ -16,7 +16,6 @@ import type { QueueRegistry } from '../queue-registry.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
 import { decodeAsOf, encodeAsOf } from './as-of.js';
-import { blockedByKey } from './redrive.js';
 
 const SAMPLES_MAX = 5;
 /** A slice that has searched this long returns its cursor, even if it has found no jobs. */
@@ -67,7 +66,9 @@ export class SelectionPlanner {
     const counts = (row?.counts ?? [])
       .map(([queue, state, count]) => ({ queue, state, count }))
       .filter(({ state }) => filter.state === undefined || filter.state === state);
-    return this.#planOf(filter, row?.snapshot ?? '', counts);
+    const plan = await this.#planOf(filter, row?.snapshot ?? '', counts);
+    const candidates = counts.length > 0 && isAllDead(filter) ? await database.run('anyStaleCandidate', [queueId]) : [];
+    return candidates.length > 0 ? { ...plan, mayBeStale: true } : plan;
   }
 
   /** A database that has lost commits reuses their transaction numbers, so older snapshots can see newer changes. */
@@ -124,16 +125,26 @@ export class SelectionPlanner {
       return { state: job.state, queue: job.queue, count: 1 };
     });
     const samples = numbers.filter((number) => number !== NO_MATCH && located.has(number)).slice(0, SAMPLES_MAX);
-    const superseded = await this.#superseded(numbers.filter((number) => located.get(number)?.state === 'dead'));
-    return { ...this.#toPlan(snapshot, counts, samples, true), ...(superseded.length > 0 && { superseded }) };
+    const stale = await this.#staleAmong(numbers.filter((number) => located.get(number)?.state === 'dead'));
+    return { ...this.#toPlan(snapshot, counts, samples, true), ...stale };
   }
 
-  async #superseded(dead: readonly number[]): Promise<JobId[]> {
-    const { database, jobIds, rules } = this.#parts;
-    const debounced = dead.length === 0 ? [] : await database.run('deadDebounced', [dead]);
-    if (debounced.length === 0) return [];
-    const blocked = await blockedByKey(database, debounced, await rules.current());
-    return dead.filter((number) => blocked.has(number)).map((number) => jobIds.id(number));
+  async #staleAmong(dead: readonly number[]): Promise<Pick<SelectionPlan, 'superseded' | 'expiring'>> {
+    const { database, jobIds } = this.#parts;
+    const found = dead.length === 0 ? [] : await database.run('staleCandidates', [dead]);
+    if (found.length === 0) return {};
+    const rules = await this.#parts.rules.current();
+    const rows = new Map(found.map((row) => [row.number, row]));
+    const candidates = dead.flatMap((number) => rows.get(number) ?? []);
+    const superseded = candidates.filter(
+      ({ is_superseded, queue, group_key }) =>
+        is_superseded && (group_key === null || !deadJobsHold(rules.groups(queue))),
+    );
+    const expiring = candidates.filter(({ has_expiry }) => has_expiry);
+    return {
+      ...(superseded.length > 0 && { superseded: superseded.map(({ number }) => jobIds.id(number)) }),
+      ...(expiring.length > 0 && { expiring: expiring.map(({ number }) => jobIds.id(number)) }),
+    };
   }
 
   async #planSearch(filter: JobFilter, scanMax: number): Promise<SelectionPlan> {

@@ -1,5 +1,5 @@
 import type { Enqueued, JobMark, JobState } from '@holdfast/contract';
-import { type CheckedDedupe, resolveKeyConflict } from '@holdfast/contract/internal';
+import { type CheckedDedupe, isDuplicateInWindow, resolveKeyConflict } from '@holdfast/contract/internal';
 import type { LimitRules } from '../limits/limit-rules.js';
 import type { KeyHolderRow, KeyWindowRow, NewJobRow } from '../rows/enqueue-rows.js';
 import { markOf } from '../rows/marks.js';
@@ -10,6 +10,7 @@ import type { CheckedJob } from './new-jobs.js';
 interface Holder {
   readonly number?: number;
   readonly insertIndex?: number;
+  readonly token?: number | null | undefined;
   readonly suspended: boolean;
   state: JobState;
   group?: string | null | undefined;
@@ -19,7 +20,7 @@ interface Holder {
 }
 
 /** The result for one input job: the number of an existing job, or the index of the insert that will assign one. */
-export interface PlannedResult extends Pick<Enqueued, 'state' | 'outcome'> {
+interface PlannedResult extends Pick<Enqueued, 'state' | 'outcome'> {
   readonly number?: number;
   readonly insertIndex?: number;
 }
@@ -34,11 +35,13 @@ export interface Replacement {
 export class DedupePlan {
   readonly inserts: NewJobRow[] = [];
   readonly replaces = new Map<number, Replacement>();
+  /** By the number of the leased job. `index` is that of the correction among the jobs. */
+  readonly corrections = new Map<number, { readonly index: number; readonly token: number }>();
   /** Waiting jobs that satisfy a `runOnceMore` request. */
   readonly standIns = new Set<number>();
   readonly results: PlannedResult[] = [];
   readonly #holders = new Map<string, Holder[]>();
-  readonly #windows = new Map<string, Omit<PlannedResult, 'outcome'>>();
+  readonly #windows = new Map<string, Omit<PlannedResult, 'outcome'> & { readonly name: string | undefined }>();
   readonly #nowMs: number;
   readonly #rules: LimitRules | undefined;
 
@@ -52,14 +55,15 @@ export class DedupePlan {
       this.#holdersOf(keyName(row.queue_id, row.key)).push({
         number,
         state,
+        token: row.token,
         group: row.group_key,
         mark: markOf(row.group_position),
         suspended: isSuspended(row),
         sinceMs,
       });
     }
-    for (const { queue_id, key, number, state } of windows) {
-      this.#windows.set(keyName(queue_id, key), { number, state: state ?? 'completed' });
+    for (const { queue_id, key, number, state, name } of windows) {
+      this.#windows.set(keyName(queue_id, key), { number, state: state ?? 'completed', name: name ?? undefined });
     }
     this.#nowMs = nowMs;
     this.#rules = rules;
@@ -75,8 +79,10 @@ export class DedupePlan {
     const holder = currentHolder(holders);
     const window = this.#windows.get(name);
     if (holder !== undefined) this.#conflict(job, job.dedupe.onConflict, holder, holders);
-    else if (window !== undefined) this.results.push({ ...window, outcome: 'duplicate' });
-    else if (job.dedupe.until !== undefined) this.#windows.set(name, this.#create(job, false));
+    else if (window && isDuplicateInWindow(job.row.name, job.dedupe, window)) {
+      this.results.push({ ...window, outcome: 'duplicate' });
+    } else if (job.dedupe.until !== undefined)
+      this.#windows.set(name, { ...this.#create(job, false), name: job.row.name });
     else holders.push(this.#create(job, false));
   }
 
@@ -86,6 +92,7 @@ export class DedupePlan {
     const isOverdueInGroup = isOrdered && !suspended && this.#isOverdue(job.row, sinceMs);
     const resolution = resolveKeyConflict(onConflict, { isLeased: state === 'leased', mark, isOverdueInGroup });
     if (resolution === 'replace') this.#replace(job, holder);
+    else if (resolution === 'correct') this.#correct(holder);
     else if (resolution !== 'duplicate') holders.push(this.#create(job, resolution === 'follow'));
     else {
       if (onConflict === 'runOnceMore' && holder.number !== undefined) this.standIns.add(holder.number);
@@ -98,6 +105,11 @@ export class DedupePlan {
     const state = this.#stateOf(row, suspended, null);
     this.results.push({ insertIndex, state, outcome: 'created' });
     return { insertIndex, state, suspended, sinceMs: null };
+  }
+
+  #correct(holder: Holder): void {
+    this.corrections.set(holder.number!, { index: this.results.length, token: holder.token! });
+    this.results.push({ ...holder, outcome: 'duplicate' });
   }
 
   #replace(job: CheckedJob, holder: Holder): void {

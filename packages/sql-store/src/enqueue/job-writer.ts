@@ -1,9 +1,10 @@
 import type { Enqueued } from '@holdfast/contract';
-import { together } from '../connection/pipeline.js';
+import { runDeferred, together } from '../connection/pipeline.js';
+import { correctionText } from '../rows/correction-rows.js';
 import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
-import { DedupePlan, needsRules, needsTime, type PlannedResult } from './dedupe-plan.js';
+import { DedupePlan, needsRules, needsTime } from './dedupe-plan.js';
 import type { HeldKeys } from './held-keys.js';
 import type { CheckedJob } from './new-jobs.js';
 
@@ -57,12 +58,34 @@ export class JobWriter {
     const results = plan.results.map(({ state, outcome }, index): Enqueued => {
       return { id: this.#jobIds.id(numbers[index]!), state, outcome };
     });
-    const moving = jobsToMoveBack(jobs, plan.results, numbers);
-    const moved = moving.length === 0 ? [] : await this.#queries.run('moveToBack', [moving]);
+    const toMove = jobsToMoveBack(jobs, plan, numbers);
+    const [moving, positions] = plan.corrections.size === 0 ? [toMove] : await this.#correct(jobs, plan, toMove);
+    const moved = moving.length === 0 ? [] : await this.#queries.run('moveToBack', [moving, positions]);
     // Even if a moved job is delayed, the next one of its group can start now.
     const unblocked = moved.map((row) => ({ ...row, waits_ms: 0 }));
     // Inserted jobs go last, because the commit check may look for the last job.
     return { results, starts: [...unblocked, ...taken, ...inserted] };
+  }
+
+  /**
+   * Stores the corrections. Each keeps the position of its job, which must not move while it runs.
+   * @returns the other jobs that move, and their positions
+   */
+  async #correct(
+    jobs: readonly CheckedJob[],
+    { corrections }: DedupePlan,
+    toMove: readonly number[],
+  ): Promise<[numbers: number[], positions: number[]]> {
+    const drawn = toMove.length === 0 ? [] : await this.#queries.run('drawPositions', [toMove.length]);
+    const positions = new Map(toMove.map((number, index) => [number, drawn[index]!.position]));
+    const rows = Array.from(corrections, ([number, { index, token }]) => {
+      const { row } = jobs[index]!;
+      const correction = correctionText({ ...row, group_position: positions.get(number) });
+      return { queue_id: row.queue_id, key: row.dedupe_key!, number, token, correction };
+    });
+    await runDeferred(this.#queries, 'addCorrections', [rows]);
+    const others = toMove.filter((number) => !corrections.has(number));
+    return [others, others.map((number) => positions.get(number)!)];
   }
 
   /**
@@ -108,20 +131,21 @@ export class JobWriter {
 }
 
 /**
- * A replaced job moves to the back of its group. The jobs that follow it in the input already have their positions by
- * then, so those of the same group move as well.
+ * A replaced or corrected job moves to the back of its group. The jobs that follow it in the input already have their
+ * positions by then, so those of the same group move as well.
  */
 function jobsToMoveBack(
   jobs: readonly CheckedJob[],
-  results: readonly PlannedResult[],
+  { results, corrections }: DedupePlan,
   numbers: readonly number[],
 ): number[] {
   const groups = new Set<string>();
   const moving = new Set<number>();
   for (const [index, { outcome }] of results.entries()) {
     const group = jobs[index]!.row.group_key;
-    if (group === null || outcome === 'duplicate') continue;
-    if (outcome === 'replaced') groups.add(group);
+    const isReplacement = outcome === 'replaced' || corrections.get(numbers[index]!)?.index === index;
+    if (group === null || (outcome === 'duplicate' && !isReplacement)) continue;
+    if (isReplacement) groups.add(group);
     moving.delete(numbers[index]!);
     if (groups.has(group)) moving.add(numbers[index]!);
   }

@@ -212,8 +212,9 @@ export class EntryWriter {
     if (!puts.some(({ is_new }) => is_new)) await runDeferred(queries, 'writeEntries', [puts, deletes, counted]);
     else if ((await queries.run('writeEntries', [puts, deletes, counted]))[0]?.is_conflict) throw new Conflict();
     if (writes.some(isLimitWrite)) await noteSettingsChange(queries, writes);
-    if (cancelled?.hasNotices || hasNotices(decided)) namespaces.add(NOTICES_NAMESPACE);
-    if (await writeDeathNotices(queries, this.#parts, decided)) namespaces.add(DEATHS_NAMESPACE);
+    for (const namespace of cancelled?.noticed ?? []) namespaces.add(namespace);
+    if (hasNotices(decided)) namespaces.add(NOTICES_NAMESPACE);
+    if (await writeDeathNotices(queries, this.#parts, decided, { by: 'dependency' })) namespaces.add(DEATHS_NAMESPACE);
     // A job that ends or moves can unblock the next one in its ordered group.
     return { written, starts: [...enqueued, ...decided, ...moved], cancelled: cancelled?.leases ?? [], namespaces };
   }

@@ -13,9 +13,9 @@ export interface FollowerStatements {
     [numbers: readonly number[]],
     KeyRow & Pick<KeyHolderRow, 'number' | 'group_key' | 'group_position'> & { readonly queue: string }
   >;
-  /** For each key, the newest debounced job after the job `after` that is not cancelled. It reads all newer jobs. */
+  /** For each key, the newest debounced job after the job `after` that is not cancelled. It may read all newer jobs. */
   newestDebounced: StatementSignature<
-    [queueId: number, after: number, keys: readonly string[]],
+    [queueId: number, after: number, keys: readonly string[], ignoresCompleted: boolean],
     { readonly key: string; readonly number: number }
   >;
   /** Makes these jobs, which this transaction has made ready, holders of their dedupe keys. */

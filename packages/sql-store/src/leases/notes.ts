@@ -1,6 +1,6 @@
 import type { NoteItem, SettleResult } from '@holdfast/contract';
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/internal';
-import { runMetaText } from '../rows/job-facts.js';
+import { runMetaColumns } from '../rows/job-facts.js';
 import { type JobIds, tokenNumber } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import { type NotesOfAttempt, notesOf } from '../rows/note-rows.js';
@@ -56,7 +56,7 @@ async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, not
   const notesFor = (lease: LeaseKey) => byLease.get(leaseName(lease)) ?? [];
   const runMetas = live.flatMap(({ number, token }) => {
     const runMeta = notesFor({ number, token }).findLast((note) => note.runMeta !== undefined)?.runMeta;
-    return runMeta === undefined ? [] : [{ number, token, run_meta: runMetaText(runMeta) }];
+    return runMeta === undefined ? [] : [{ number, token, ...runMetaColumns(runMeta) }];
   });
   if (runMetas.length > 0) await queries.run('keepRunMeta', [runMetas]);
   const logging = live.filter((lease) => notesFor(lease).some(changesAttempt));

@@ -1,15 +1,26 @@
-import type { AckItem, ExtendItem, FailItem, Hold, LeaseRef, ReleaseItem, SettleResult } from '@holdfast/contract';
+import type {
+  AckItem,
+  EndedLease,
+  ExtendItem,
+  FailItem,
+  Hold,
+  LeaseRef,
+  ReleaseItem,
+  SettleResult,
+} from '@holdfast/contract';
 import {
   checkAck,
   checkedHold,
   checkedMs,
   checkedThen,
+  checkedUnstarted,
   checkItems,
   checkLease,
   checkResult,
   STORE_LIMITS as LIMITS,
   shortened,
 } from '@holdfast/contract/internal';
+import { endLeases } from '../corrections/corrections.js';
 import { resultColumns } from '../rows/columns.js';
 import { errorColumns } from '../rows/error-columns.js';
 import { type JobIds, NO_MATCH, tokenNumber } from '../rows/job-ids.js';
@@ -46,6 +57,8 @@ export interface SettleCall {
   readonly isAck: boolean;
   /** The hold that each item asks for. Absent if none does. */
   readonly holds?: readonly (Hold | undefined)[];
+  /** Whether each item is `unstarted`. Absent if none is. */
+  readonly unstarted?: readonly boolean[];
   readonly run: (
     queries: Queries,
     positions: readonly number[],
@@ -91,10 +104,13 @@ export class SettleChecks {
     const leases = this.#leases(items);
     return {
       leases,
+      ...unstartedOf('fail', items),
       isEachOk: false,
       isAck: false,
-      run: (queries, positions) =>
-        queries.run('fail', [positions.map((position) => ({ ...leases[position]!, ...ends[position]! })), 'failed']),
+      run(queries, positions) {
+        const failed = positions.map((position) => ({ ...leases[position]!, ...ends[position]! }));
+        return endLeases(queries, (within, unlessCorrected) => within.run('fail', [failed, 'failed', unlessCorrected]));
+      },
     };
   }
 
@@ -109,10 +125,13 @@ export class SettleChecks {
     return {
       leases,
       ...(holds.some((hold) => hold !== undefined) && { holds }),
+      ...unstartedOf('release', items),
       isEachOk: false,
       isAck: false,
-      run: (queries, positions) =>
-        queries.run('release', [positions.map((position) => ({ ...leases[position]!, delay_ms: delays[position]! }))]),
+      run(queries, positions) {
+        const released = positions.map((position) => ({ ...leases[position]!, delay_ms: delays[position]! }));
+        return endLeases(queries, (within, unlessCorrected) => within.run('release', [released, unlessCorrected]));
+      },
     };
   }
 
@@ -145,6 +164,11 @@ export class SettleChecks {
   }
 }
 
+function unstartedOf(method: string, items: readonly EndedLease[]): Pick<SettleCall, 'unstarted'> {
+  const unstarted = items.map((item, index) => checkedUnstarted(method, index, item));
+  return unstarted.includes(true) ? { unstarted } : {};
+}
+
 const GRACE_MS_MAX = 1000;
 /** On a busy server even a brief lock can last this long. */
 const WAIT_MS_MIN = 3000;
@@ -170,7 +194,7 @@ export async function settle(queries: Queries, call: SettleCall): Promise<Settle
   const workers = new Set(rows.map(({ worker }) => worker).filter((worker) => worker !== undefined));
   return {
     results,
-    starts: rows.filter(isStart),
+    starts: [...rows.filter(isStart), ...(rows[0]?.corrected ?? [])],
     queueIds: rows[0]?.queue_ids ?? [...new Set(rows.map(({ queue_id }) => queue_id))].filter((id) => id !== undefined),
     workers: [...workers],
     isFollowed: rows.some((row) => row.is_followed),

@@ -7,7 +7,7 @@ import type {
   LanePageRequest,
   LaneRow,
   LaneStateRow,
-  LeasesRequest,
+  LeaseGroupRow,
   LimitChanges,
   LimitFactsRequest,
   LimitFactsRow,
@@ -46,8 +46,8 @@ export interface LimitStatements {
   saveLimits: StatementSignature<[changes: LimitChanges], object>;
   /** The queues that have wake-ups. */
   wokenQueues: StatementSignature<[], { readonly name: string }>;
-  /** The queue and group of each live lease. */
-  leaseGroups: StatementSignature<[leases: readonly LeaseKey[]], LeaseKey & LeasesRequest>;
+  /** Leaves out the leases that have ended. */
+  leaseGroups: StatementSignature<[leases: readonly LeaseKey[]], LeaseKey & LeaseGroupRow>;
   /** The groups of a queue that have members, by descending `waiting` and then by key. */
   groupCounts: StatementSignature<
     [queueId: number, prefix: string, withDead: boolean, onlyDeadHeads: boolean, limit: number],

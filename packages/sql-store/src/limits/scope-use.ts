@@ -1,15 +1,19 @@
 import type { GroupLimits, LimitScope, Starts } from '@holdfast/contract';
 import {
   addStart,
+  type CostPlace,
   dropLapsedPlaces,
+  type HoldTimes,
   holdsPlace,
   LINE_PATIENCE_MS,
   type LimiterState,
   type LinePlace,
   leaveLine,
   limitKey,
+  moveHoldBack,
   nextStartMs,
   pruneStarts,
+  removeStart,
   startedCost,
   startsEndMs,
 } from '@holdfast/contract/internal';
@@ -33,11 +37,14 @@ export class ScopeUse {
   /** The queues that were in line when the scope was read. */
   readonly formerLine: readonly string[];
   leased: number;
+  /** Set when a place has left the cost line, which may let another claim go. */
+  hasMovedCostLine = false;
   readonly #facts: ScopeFacts;
   readonly #starts: number[];
   readonly #line: LinePlace[];
-  #heldUntilMs: number;
-  #isChanged = false;
+  readonly #costLine: CostPlace[];
+  #hold: HoldTimes;
+  #isChanged: boolean;
 
   constructor(facts: ScopeFacts) {
     const { scope, limits, leases, row, nowMs } = facts;
@@ -48,12 +55,15 @@ export class ScopeUse {
     const [oldest] = leases.filter(({ leased }) => leased > 0).sort((one, other) => one.token! - other.token!);
     this.oldestLease = oldest?.number ?? undefined;
     this.#starts = JSON.parse(row?.starts ?? '[]');
-    this.#line = JSON.parse(row?.line ?? '[]');
-    this.#heldUntilMs = row?.held_until_ms ?? 0;
+    const places: (LinePlace | CostPlace)[] = JSON.parse(row?.line ?? '[]');
+    this.#line = places.filter((place): place is LinePlace => !isCostPlace(place));
+    this.#costLine = places.filter(isCostPlace);
+    this.#hold = { heldAtMs: row?.held_at_ms ?? 0, heldUntilMs: row?.held_until_ms ?? 0 };
+    this.#isChanged = moveHoldBack(this.#hold, nowMs);
     this.formerLine = this.line;
     if (!limits.rate || row === undefined) return;
     const wasInFuture = pruneStarts(this.#starts, limits.rate, nowMs);
-    this.#isChanged = wasInFuture || startsEndMs(this.#starts, limits.rate) > row.expires_at_ms;
+    this.#isChanged ||= wasInFuture || startsEndMs(this.#starts, limits.rate) > row.expires_at_ms;
   }
 
   get starts(): Starts {
@@ -61,7 +71,7 @@ export class ScopeUse {
   }
 
   get heldUntilMs(): number | undefined {
-    return this.#heldUntilMs > this.#facts.nowMs ? this.#heldUntilMs : undefined;
+    return this.#hold.heldUntilMs > this.#facts.nowMs ? this.#hold.heldUntilMs : undefined;
   }
 
   get line(): string[] {
@@ -85,7 +95,7 @@ export class ScopeUse {
     const { nowMs, pauseEndMs } = this.#facts;
     const { concurrency, rate } = this.limits;
     if (concurrency && this.leased >= concurrency) return Number.POSITIVE_INFINITY;
-    return Math.max(rate ? nextStartMs(this.#starts, rate, cost, nowMs) : nowMs, this.#heldUntilMs, pauseEndMs);
+    return Math.max(rate ? nextStartMs(this.#starts, rate, cost, nowMs) : nowMs, this.#hold.heldUntilMs, pauseEndMs);
   }
 
   limiterState(queue: string, cost: number): LimiterState {
@@ -100,13 +110,17 @@ export class ScopeUse {
     this.#isChanged = true;
   }
 
+  returnStart(cost: number, atMs: number): void {
+    if (removeStart(this.#starts, cost, atMs)) this.#isChanged = true;
+  }
+
   hold(untilMs: number): void {
-    this.#heldUntilMs = Math.max(this.#heldUntilMs, untilMs);
+    if (untilMs > this.#hold.heldUntilMs) this.#hold = { heldAtMs: this.#facts.nowMs, heldUntilMs: untilMs };
     this.#isChanged = true;
   }
 
   clearHold(): void {
-    this.#heldUntilMs = 0;
+    this.#hold = { heldAtMs: 0, heldUntilMs: 0 };
     this.#isChanged = true;
   }
 
@@ -114,6 +128,16 @@ export class ScopeUse {
   editLine(): LinePlace[] {
     this.#isChanged = true;
     return this.#line;
+  }
+
+  get hasCostLine(): boolean {
+    return this.#costLine.length > 0;
+  }
+
+  /** The places of costly jobs in this queue or group, for a caller that changes them. */
+  editCostLine(): CostPlace[] {
+    this.#isChanged = true;
+    return this.#costLine;
   }
 
   /** Returns whether the queue was in line. */
@@ -135,13 +159,19 @@ export class ScopeUse {
     const starts = this.#starts.at(-2) === this.#facts.nowMs ? this.#starts.with(-2, startsAtMs) : this.#starts;
     // Without a rate, starts are kept for as long as they would have been.
     const keptUntilMs = starts.length === 0 ? 0 : (this.#facts.row?.expires_at_ms ?? 0);
-    const placesEndMs = this.#line.reduce((last, { seenAtMs }) => Math.max(last, seenAtMs + LINE_PATIENCE_MS), 0);
+    const places = [...this.#line, ...this.#costLine];
+    const placesEndMs = places.reduce((last, { seenAtMs }) => Math.max(last, seenAtMs + LINE_PATIENCE_MS), 0);
     return {
       scope_key: limitKey(this.scope),
       starts: JSON.stringify(starts),
-      line: JSON.stringify(this.#line),
-      held_until_ms: this.#heldUntilMs,
-      expires_at_ms: Math.max(rate ? startsEndMs(starts, rate) : keptUntilMs, this.#heldUntilMs, placesEndMs),
+      line: JSON.stringify(places),
+      held_at_ms: this.#hold.heldAtMs,
+      held_until_ms: this.#hold.heldUntilMs,
+      expires_at_ms: Math.max(rate ? startsEndMs(starts, rate) : keptUntilMs, this.#hold.heldUntilMs, placesEndMs),
     };
   }
+}
+
+function isCostPlace(place: LinePlace | CostPlace): place is CostPlace {
+  return 'cost' in place;
 }

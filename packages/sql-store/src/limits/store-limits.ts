@@ -5,9 +5,9 @@ import type { QueueRegistry } from '../queue-registry.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { SqlDatabase } from '../statements.js';
 import { LimitedClaimer } from './claims/limited-claimer.js';
-import { Holds } from './holds.js';
 import { LimitReader } from './limit-reader.js';
 import { RulesCache } from './rules-cache.js';
+import { UsageChanges } from './usage-changes.js';
 
 export interface StoreLimitsParts {
   readonly database: SqlDatabase;
@@ -23,7 +23,7 @@ export class StoreLimits {
   readonly claimer: LimitedClaimer;
   readonly #database: SqlDatabase;
   readonly #waker: () => ClaimWaker;
-  readonly #holds: Holds;
+  readonly #usage: UsageChanges;
 
   constructor(parts: StoreLimitsParts, waker: () => ClaimWaker) {
     const { database, jobIds, isContested } = parts;
@@ -39,12 +39,12 @@ export class StoreLimits {
     });
     this.#database = database;
     this.#waker = waker;
-    this.#holds = new Holds(database, rules);
+    this.#usage = new UsageChanges(database, rules);
   }
 
-  /** Settles leases, and places the holds that they ask for. */
+  /** Settles leases, places the holds that they ask for, and takes back the starts of unstarted jobs. */
   settle(call: SettleCall): Promise<Settled> {
-    return call.holds === undefined ? settle(this.#database, call) : this.#holds.release(call, call.holds);
+    return call.holds || call.unstarted ? this.#usage.settle(call) : settle(this.#database, call);
   }
 
   /** The queues in which these settlements may have freed a slot. Plain queues cause no notifications. */
@@ -53,7 +53,7 @@ export class StoreLimits {
   }
 
   async clearHold(scope: LimitScope): Promise<boolean> {
-    const wasHeld = await this.#holds.clear(scope);
+    const wasHeld = await this.#usage.clearHold(scope);
     if (wasHeld) this.#waker().ready();
     return wasHeld;
   }

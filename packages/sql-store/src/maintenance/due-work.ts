@@ -6,6 +6,7 @@ import {
   ofLastAttempt,
   realTime,
 } from '@holdfast/contract/internal';
+import { applyCorrections, correct } from '../corrections/corrections.js';
 import { type DeathNoticeParts, writeDeathNotices } from '../entries/death-notices.js';
 import { processKeyChecks } from '../followers/followers.js';
 import { BATCH_ROWS } from '../rows/counts.js';
@@ -31,8 +32,8 @@ export interface DueWorkOptions extends DeathNoticeParts {
 type DueStage = () => Promise<number>;
 
 /**
- * Ends overdue leases, expires jobs, resumes followers and promotes scheduled jobs. Each batch skips rows that others
- * have locked.
+ * Ends overdue leases, expires jobs, applies corrections, resumes followers and promotes scheduled jobs. Each batch
+ * skips rows that others have locked.
  */
 export class DueWork {
   /** Milliseconds until the next item is due, as of the last check. */
@@ -74,6 +75,7 @@ export class DueWork {
     const all: readonly (readonly [StageName, boolean, DueStage])[] = [
       ['lease expiry', endsLeases, () => this.#endLeases()],
       ['job expiry', expiresJobs, () => this.#expireJobs()],
+      ['replacement of corrected jobs', due.has_corrections === true, () => this.#applyCorrections()],
       // The first two stages can release keys.
       ['release of deduplicated jobs', due.has_key_checks || endsLeases || expiresJobs, () => this.#resumeFollowers()],
       ['release of delayed jobs', isOver(due.due_in_ms), () => this.#promote()],
@@ -96,7 +98,9 @@ export class DueWork {
         .map((lease) => ({ ...lease, is_waiting: 1 as const }));
       if (marks.length > 0) await queries.run('mark', [marks]);
       const ended = overdue.length === 0 ? [] : await queries.run('fail', [overdue.map(endOf), 'leaseExpired']);
-      return { rows: ended, hasDeaths: await writeDeathNotices(queries, this.#options, ended) };
+      const hasDeaths = await writeDeathNotices(queries, this.#options, ended);
+      if (overdue.some(({ keyed }) => keyed)) await correct(queries, ended);
+      return { rows: ended, hasDeaths };
     });
     // Even a job that is not ready again frees its slot.
     this.#options.ready(rows.map(({ queue_id }) => queue_id));
@@ -106,9 +110,18 @@ export class DueWork {
   }
 
   async #expireJobs(): Promise<number> {
-    const rows = await this.#options.database.run('expireJobs', [BATCH_ROWS]);
+    const { rows, hasExpiries } = await this.#options.database.transaction(async (queries) => {
+      const ended = await queries.run('expireJobs', [BATCH_ROWS]);
+      return { rows: ended, hasExpiries: await writeDeathNotices(queries, this.#options, ended, { by: 'expiry' }) };
+    });
+    if (hasExpiries) this.#options.noticed(DEATHS_NAMESPACE);
     if (hasNotices(rows)) this.#options.noticed(NOTICES_NAMESPACE);
     return rows.length;
+  }
+
+  #applyCorrections(): Promise<number> {
+    const { database, ready } = this.#options;
+    return applyCorrections(database, (jobs) => ready(jobs.map(({ queue_id }) => queue_id)));
   }
 
   async #resumeFollowers(): Promise<number> {
@@ -148,8 +161,8 @@ function nextOf({ job_expires_in_ms, due_in_ms, lease_ends_in_ms }: DueWorkRow):
   return Math.min(...next.map(Number));
 }
 
-function endOf({ number, token, worker, lease_ms, late_ms, attempts, max_attempts }: OverdueRow): FailedLease {
+function endOf({ number, token, worker, lease_ms, late_ms, attempts, attempt_limit }: OverdueRow): FailedLease {
   const expired = leaseExpiredError(worker, lease_ms, late_ms);
-  const error = errorColumns(max_attempts !== null && attempts >= max_attempts ? ofLastAttempt(expired) : expired);
+  const error = errorColumns(attempt_limit !== null && attempts >= attempt_limit ? ofLastAttempt(expired) : expired);
   return { number, token, ending: 'backoff', retry_ms: 0, late_ms, ...error };
 }

@@ -63,6 +63,8 @@ export interface DueWorkRow {
   /** Requests `catchUp` even if there is nothing to fold. */
   readonly to_catch_up?: boolean;
   readonly has_key_checks?: boolean;
+  /** Whether a job that is not leased has a correction. */
+  readonly has_corrections?: boolean;
 }
 
 export interface OverdueRow extends LeaseKey {
@@ -72,7 +74,7 @@ export interface OverdueRow extends LeaseKey {
   readonly lease_ms: number;
   readonly late_ms: number;
   readonly attempts: number;
-  readonly max_attempts: number | null;
+  readonly attempt_limit: number | null;
 }
 
 export interface OldestEndedRow {

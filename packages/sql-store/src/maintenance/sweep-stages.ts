@@ -5,6 +5,7 @@ const IS_CRITICAL = {
   maintenance: true,
   'lease expiry': true,
   'job expiry': true,
+  'replacement of corrected jobs': true,
   'release of deduplicated jobs': true,
   'release of delayed jobs': true,
   'release of limited jobs': true,

@@ -114,7 +114,8 @@ export class Sweep {
     this.#retainAtMs = Number.NEGATIVE_INFINITY;
     let nextMs = Number.POSITIVE_INFINITY;
     const heads = await database.run('endedHeads', []);
-    const rules = heads.some(({ state }) => state === 'dead') ? await this.#options.rules.current() : undefined;
+    const withDeadJobs = new Set(heads.filter(({ state }) => state === 'dead').map(({ queue_id }) => queue_id));
+    const rules = withDeadJobs.size > 0 ? await this.#options.rules.current() : undefined;
     const countsDead = minAgeMs === null || realTime.monotonicMs() - this.#countedDeadAtMs >= SLOW_MS;
     if (countsDead) this.#countedDeadAtMs = realTime.monotonicMs();
     const withinBounds = new Set<string>();
@@ -130,7 +131,7 @@ export class Sweep {
         oldest,
         this.#withinBounds.has(state) ? { ...applied, ...UNLIMITED } : applied,
         minAgeMs,
-        sparesGroups,
+        { sparesGroups, maySupersede: oldest.state === 'completed' && withDeadJobs.has(oldest.queue_id) },
       );
       if (isComplete && oldest.last_end !== undefined) withinBounds.add(state);
       // The next sweep tries again if a job was skipped, or is spared by a setting that can change at any time.
@@ -146,7 +147,7 @@ export class Sweep {
     oldest: OldestEndedRow,
     { count, ageMs, bytes }: RetentionBounds,
     minAgeMs: number | null,
-    sparesGroups: boolean,
+    { sparesGroups, maySupersede }: { readonly sparesGroups: boolean; readonly maySupersede: boolean },
   ): Promise<boolean> {
     const { database } = this.#options;
     const of = [oldest.queue_id, oldest.state] as const;
@@ -155,6 +156,7 @@ export class Sweep {
       this.#inBatches(async () => {
         const numbers = (await find()).map(({ number }) => number);
         if (numbers.length === 0) return false;
+        if (maySupersede) await database.run('recordSuperseded', [numbers]);
         const [{ count: deleted } = { count: 0 }] = await database.run('forget', [numbers, oldest.state, minAgeMs]);
         if (deleted < numbers.length) isComplete = false;
         // Skipped jobs would be found again and again.

@@ -4,9 +4,10 @@ import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
 import { DEBOUNCED } from '../rows/debounced.js';
 import { storedErrorColumns } from '../rows/error-columns.js';
-import { attemptsSinceMs, factColumns, runMetaText } from '../rows/job-facts.js';
+import { attemptsSinceMs, factColumns, runMetaColumns } from '../rows/job-facts.js';
 import { withMark } from '../rows/marks.js';
 import { NO_ATTEMPT, startColumns } from '../rows/suspension.js';
+import { correctionRows } from './correction-transfer.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
 export type RowsByTable = Partial<Record<TableName, TableRow[]>>;
@@ -36,6 +37,7 @@ export function addJobRows(
   add('attempt', ...endedAttempts(job).map((attempt) => attemptRow(job.number, attempt)));
   add('note', ...job.attemptLog.flatMap((attempt) => noteRow(job.number, attempt)));
   add('act', ...job.acts.map((action) => actionRow(job.number, action, queueId)));
+  add('key_check', ...correctionRows(job, queue_id));
   const { key, takenUntilMs } = job.dedupe ?? {};
   if (key === undefined || takenUntilMs === undefined) return;
   add(isKeyHolder(job) ? 'key_holder' : 'key_window', {
@@ -70,7 +72,7 @@ function jobRow(job: ExportedJob, queue_id: number): TableRow {
     payload_size: payloadBytes([payload]),
     ...factColumns(job, job.levels ?? BUILT_IN_LEVELS, job.dedupe !== undefined),
     meta_of_ms: job.enqueuedAtMs,
-    run_meta: runMetaText(job.runMeta),
+    ...runMetaColumns(job.runMeta),
     run_meta_of_ms: job.runMeta === undefined ? null : attemptsSinceMs(job.enqueuedAtMs, job.acts),
     dedupe_key: job.dedupe?.key ?? null,
     enqueued_at_ms: job.enqueuedAtMs,

@@ -62,6 +62,7 @@ export class LimitImport {
         scope_key: limitKey(scope),
         starts: JSON.stringify(starts),
         line: '[]',
+        held_at_ms: 0,
         held_until_ms: heldUntilMs,
         expires_at_ms: Math.max(heldUntilMs, startsEndMs(starts, { max: 1, perMs: this.#perMsMax })),
       }));

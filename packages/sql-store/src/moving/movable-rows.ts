@@ -1,5 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import type { StoreIdentity } from '@holdfast/contract/moving';
+import type { CorrectionRow } from '../rows/correction-rows.js';
 import type { EntryKeyRow, EntryRow } from '../rows/entry-rows.js';
 import type { ActionRow, AttemptRow, JobDetailRow } from '../rows/job-rows.js';
 import type { ScopeRow } from '../rows/limit-rows.js';
@@ -22,6 +23,8 @@ export interface NumberedRow {
   readonly number: number;
 }
 
+export type ExportedCorrectionRow = NumberedRow & Pick<CorrectionRow, 'correction' | 'called_at_ms'>;
+
 export interface WindowRow extends NumberedRow {
   readonly queue: string;
   readonly queue_id: number;
@@ -42,11 +45,12 @@ export interface TableReader {
   queues(): Promise<readonly (Partial<PauseRow> & { readonly name: string })[]>;
   /** The payload sizes of the jobs numbered above `after`, in order. */
   sizes(after: number, limit: number): Promise<readonly (NumberedRow & { readonly payload_size: number })[]>;
-  /** This and the next three methods return the rows of jobs `first` to `last`, in job order. */
+  /** This and the next four methods return the rows of jobs `first` to `last`, in job order. */
   jobs(first: number, last: number): Promise<readonly ExportRow[]>;
   attempts(first: number, last: number): Promise<readonly (AttemptRow & NumberedRow)[]>;
   notes(first: number, last: number): Promise<readonly (AttemptNoteRow & NumberedRow)[]>;
   acts(first: number, last: number): Promise<readonly (ActionRow & NumberedRow)[]>;
+  corrections(first: number, last: number): Promise<readonly ExportedCorrectionRow[]>;
   /** The dedupe windows of deleted jobs, ordered by queue and key. */
   windows(after: Pick<WindowRow, 'queue_id' | 'key'>, limit: number): Promise<readonly WindowRow[]>;
   /** The next requests in the order of their times and ids, after this position. */
@@ -81,6 +85,7 @@ export type TableName =
   | 'attempt'
   | 'note'
   | 'act'
+  | 'key_check'
   | 'key_holder'
   | 'key_window'
   | 'request'

@@ -15,6 +15,7 @@ import { pauseOf } from '../queries/store-reader.js';
 import { byNumber } from '../rows/by-number.js';
 import { JobIds } from '../rows/job-ids.js';
 import type { PauseRow } from '../rows/queue-rows.js';
+import { withCorrection } from './correction-transfer.js';
 import { exportEntries } from './entry-transfer.js';
 import { toExportedJob } from './job-export.js';
 import { exportLimitUsage } from './limit-transfer.js';
@@ -118,9 +119,16 @@ export class StoreExport implements StoreContents {
     const attempts = byNumber(await this.#rows.attempts(first, last));
     const notes = byNumber(await this.#rows.notes(first, last));
     const actions = byNumber(await this.#rows.acts(first, last));
+    const corrections = byNumber(await this.#rows.corrections(first, last));
     return jobs.map((job) => {
       const { number } = job;
-      return toExportedJob(job, attempts.get(number) ?? [], notes.get(number) ?? [], actions.get(number) ?? []);
+      const exported = toExportedJob(
+        job,
+        attempts.get(number) ?? [],
+        notes.get(number) ?? [],
+        actions.get(number) ?? [],
+      );
+      return withCorrection(exported, corrections.get(number));
     });
   }
 }

@@ -10,8 +10,8 @@ import type { StatementSignature } from '../statement-signature.js';
 /** The part of `Statements` that lists and counts jobs, leases and queues. None of these statements writes. */
 export interface QueryStatements {
   detail: StatementSignature<[number: number], JobDetailRow & { readonly queue_id: number }>;
-  /** Those of the jobs that are dead. */
-  deadJobs: StatementSignature<[numbers: readonly number[]], DeadJobRow>;
+  /** Those of the jobs that have finished. */
+  endedJobs: StatementSignature<[numbers: readonly number[]], EndedJobRow>;
   /** The payloads and facts of finished jobs. */
   endedContents: StatementSignature<[numbers: readonly number[]], ContentRow>;
   /**
@@ -103,7 +103,7 @@ export const OLDEST_SEARCH = { jobs: 10_000, priorities: 32, jobsPerPriority: 10
 /** If at most this many jobs have a name, a page looks up all of them instead of scanning for them. */
 export const RARE_NAME_JOBS_MAX = 5000;
 
-export type DeadJobRow = StoredJobRow & Pick<StoredErrorColumns, 'error_details'>;
+export type EndedJobRow = StoredJobRow & Pick<StoredErrorColumns, 'error_details'>;
 
 /** A row of the `page` statement. */
 export interface SearchRow extends StoredJobRow, Partial<Omit<FactColumns, keyof StoredJobRow>> {

@@ -49,6 +49,8 @@ export interface KeyRow {
 export interface KeyHolderRow extends KeyRow, SuspensionColumns {
   readonly number: number;
   readonly state: JobState;
+  /** Null unless the job is leased. */
+  readonly token?: number | null;
   /** Null for a leased job. */
   readonly group_key?: string | null;
   /** Holds the job's mark. */
@@ -67,6 +69,8 @@ export interface KeyWindowRow extends KeyRow, Partial<EndedHolderColumns> {
   readonly number: number;
   /** Null if the job was deleted. A job that is past its expiry counts as cancelled. */
   readonly state?: JobState | null;
+  /** Null or absent if the job was deleted. */
+  readonly name?: string | null;
   readonly is_until_deleted?: boolean;
 }
 

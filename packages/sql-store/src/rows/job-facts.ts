@@ -74,8 +74,18 @@ function optionsCrc(row: Pick<NewFactColumns, 'max_attempts' | 'timeout_ms' | 'h
   return crc32(`${row.max_attempts} ${row.timeout_ms} ${row.headers}`);
 }
 
-export function runMetaText(runMeta: RunMeta = {}): string | null {
-  return Object.keys(runMeta).length === 0 ? null : JSON.stringify(runMeta);
+export interface RunMetaColumns {
+  readonly run_meta: string | null;
+  /** Repeats the `attemptLimit` of `run_meta` for statements. 0 means no limit. */
+  readonly run_max_attempts: number | null;
+}
+
+export function runMetaColumns(runMeta: RunMeta = {}): RunMetaColumns {
+  const { attemptLimit } = runMeta;
+  return {
+    run_meta: Object.keys(runMeta).length === 0 ? null : JSON.stringify(runMeta),
+    run_max_attempts: attemptLimit === undefined ? null : (attemptLimit.maxAttempts ?? 0),
+  };
 }
 
 /** The stamp `run_meta_of_ms`: when the job's attempts last started from 0. */
@@ -87,6 +97,12 @@ export function attemptsSinceMs(enqueuedAtMs: number, acts: readonly OperatorAct
 export function attemptsSinceSql(actTable: string): string {
   return `coalesce((select at_ms from ${actTable} where number = j.number and act = 'redrive' order by id desc limit 1),
     j.enqueued_at_ms)`;
+}
+
+/** `attemptLimitOf` for the job `j`. Only a job with an `attemptLimit` reads `act`. */
+export function attemptLimitSql(actTable: string): string {
+  return `case when j.run_max_attempts is null or j.run_meta is null then j.max_attempts
+    when j.run_meta_of_ms = ${attemptsSinceSql(actTable)} then nullif(j.run_max_attempts, 0) else j.max_attempts end`;
 }
 
 /** The expressions for the `FactColumns` of the job `j`, except for `max_attempts`. Only a `run_meta` reads `act`. */

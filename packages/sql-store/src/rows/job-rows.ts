@@ -33,7 +33,8 @@ export interface StoredJobRow extends SuspensionColumns {
   readonly notice_tag?: string | null;
   readonly priority: number;
   readonly attempts: number;
-  readonly max_attempts: number | null;
+  /** See `attemptLimitSql`. */
+  readonly attempt_limit: number | null;
   readonly enqueued_at_ms: number;
   readonly run_at_ms: number;
   readonly updated_at_ms: number;
@@ -97,7 +98,7 @@ export interface StoredLeaseRow {
   readonly name: string;
   readonly worker: string;
   readonly attempts: number;
-  readonly max_attempts: number | null;
+  readonly attempt_limit: number | null;
   readonly token: number;
   readonly leased_at_ms: number;
   readonly lease_ms: number;
@@ -154,7 +155,7 @@ export class RowReader {
       ...given('group', row.group_key ?? null, same),
       priority: row.priority,
       attempts: row.attempts,
-      maxAttempts: row.max_attempts,
+      maxAttempts: row.attempt_limit,
       enqueuedAtMs: row.enqueued_at_ms,
       runAtMs: runAtOf(row),
       updatedAtMs: row.updated_at_ms,
@@ -200,13 +201,13 @@ export class RowReader {
   }
 
   lease(row: StoredLeaseRow): LeaseRow {
-    const { number, queue, name, attempts, max_attempts, extensions } = row;
+    const { number, queue, name, attempts, attempt_limit, extensions } = row;
     return {
       id: this.#jobIds.id(number),
       queue: queue,
       name: name,
       attempt: attempts,
-      maxAttempts: max_attempts,
+      maxAttempts: attempt_limit,
       ...leaseFacts(row),
       extensions,
       ...given('progress', row.progress, same),

@@ -1,3 +1,4 @@
+import type { EnqueuedRow } from './enqueue-rows.js';
 import type { ErrorColumns } from './error-columns.js';
 
 export interface LeaseKey {
@@ -47,6 +48,8 @@ export interface SettledRow extends LeaseKey, NoticeFlag {
   readonly waits_ms: number | null;
   /** Set on at least one row if a job that ended has a follower. Only a hint to resume it early. */
   readonly is_followed?: boolean;
+  /** On the first row, added by `endLeases`: the jobs that corrections have stored. */
+  readonly corrected?: readonly EnqueuedRow[];
 }
 
 export interface LeaseLockRow extends LeaseKey {

@@ -127,8 +127,10 @@ export interface ScopeRow {
   readonly scope_key: string;
   /** `Starts` as JSON. */
   readonly starts: string;
-  /** `LinePlace[]` as JSON. */
+  /** `LinePlace[]`, followed by any `CostPlace[]`, as one JSON array. */
   readonly line: string;
+  /** 0 if that is unknown. Release 0.5.0 leaves it unchanged, which can only make a hold seem longer. */
+  readonly held_at_ms: number;
   readonly held_until_ms: number;
   /** From this time on, the row can be deleted. */
   readonly expires_at_ms: number;
@@ -143,6 +145,12 @@ export interface NamedGroup {
 export interface LeasesRequest {
   readonly queue: string;
   readonly group_key: string | null;
+}
+
+/** What the scopes of a leased job have counted. */
+export interface LeaseGroupRow extends LeasesRequest {
+  readonly cost: number | null;
+  readonly leased_at_ms: number;
 }
 
 export interface LeaseCountRow {

@@ -16,6 +16,7 @@ export interface RunMetaRow {
   readonly number: number;
   readonly token: number;
   readonly run_meta: string | null;
+  readonly run_max_attempts: number | null;
 }
 
 export interface NotesOfAttempt {

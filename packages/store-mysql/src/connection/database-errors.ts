@@ -4,10 +4,11 @@ import { connectionFailure, type DriverErrors } from '@holdfast/sql-store';
 const DISK_FULL: readonly unknown[] = [1021, 1114];
 const LOCK_TIMEOUT = 1205;
 /**
- * Deadlock, lock wait timeout, and a row that changed since the snapshot (MariaDB 11.6 and later). The server rolls
- * back after the first and the store after the others, so the call can be retried.
+ * Deadlock, lock wait timeout, a row that changed since the snapshot (MariaDB 11.6 and later), and a table that a
+ * migration has changed since then (MySQL). The server rolls back after the first and the store after the others, so
+ * the call can be retried.
  */
-const REPEATABLE: readonly unknown[] = [1213, LOCK_TIMEOUT, 1020];
+const REPEATABLE: readonly unknown[] = [1213, LOCK_TIMEOUT, 1020, 1412];
 /** Access denied: to a database, to a table, or for a specific privilege. */
 const DENIED: readonly unknown[] = [1044, 1142, 1227];
 /** Errors that end the connection: a shutdown, a network error, KILL (1927 on MariaDB) or an idle timeout (4031). */

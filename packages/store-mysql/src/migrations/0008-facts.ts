@@ -1,9 +1,16 @@
 /**
- * The columns of sql-store/src/rows/job-facts.ts, and the details of errors. The server adds them without copying
- * tables.
+ * The columns of sql-store/src/rows/job-facts.ts, the details of errors, the start of a hold, corrections, and the
+ * dedupe keys of dead jobs. The server adds them without copying tables.
  */
 export const FACTS: readonly string[] = [
   `alter table hf.job add column meta_of_ms bigint, add column levels smallint, add column meta text,
-  add column options_crc bigint, add column run_meta_of_ms bigint, add column run_meta text`,
+  add column options_crc bigint, add column run_meta_of_ms bigint, add column run_meta text,
+  add column run_max_attempts bigint`,
   'alter table hf.attempt add column error_details text',
+  'alter table hf.limit_scope add column held_at_ms bigint not null default 0',
+  `alter table hf.key_check add column number bigint, add column token bigint, add column called_at_ms bigint,
+  add column correction mediumtext`,
+  'alter table hf.key_check add key key_check_of_job (number)',
+  'alter table hf.death add column dedupe_key varchar(255)',
+  'alter table hf.death add key death_dedupe_key (dedupe_key, queue_id)',
 ];

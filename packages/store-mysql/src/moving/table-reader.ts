@@ -88,6 +88,9 @@ export function tableReader(runSql: StatementContext['rows']): TableReader {
         select a.*, f.name as from_queue, t.name as to_queue from hf.act a force index (act_of_job)
           left join hf.queue f on f.id = a.from_queue_id left join hf.queue t on t.id = a.to_queue_id
         where a.number between ${first} and ${last} order by a.number, a.id`),
+    corrections: (first, last) =>
+      runSql(sql`select number, correction, called_at_ms from hf.key_check force index (key_check_of_job)
+        where number between ${first} and ${last} order by number, id`),
     windows: ({ queue_id, key }, limit) =>
       runSql<WindowRow>(sql`
         select straight_join q.name as queue, w.queue_id, w.dedupe_key as ${KEY}, w.number, w.until_ms

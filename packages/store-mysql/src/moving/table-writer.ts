@@ -1,7 +1,7 @@
 import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { TableName, TableRow, TableWriter } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from '../sql/inserts.js';
-import { NO_END } from '../sql/job-ends.js';
+import { insertDeaths, NO_END } from '../sql/job-ends.js';
 import { NO_JOB, NO_LEASE } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
@@ -19,9 +19,8 @@ const INSERTS: Partial<Record<TableName, (db: StatementContext, rows: Rows) => P
       'hf.ended',
       rows.map(({ error_kind: _, ...row }) => placed(row)),
     );
-    await insertRows(
+    await insertDeaths(
       db,
-      'hf.death',
       rows
         .filter(({ error_kind }) => error_kind !== null)
         .map(placed)
@@ -29,6 +28,7 @@ const INSERTS: Partial<Record<TableName, (db: StatementContext, rows: Rows) => P
     );
   },
   death_count: (db, rows) => insertRows(db, 'hf.death_kind', deathKinds(rows)),
+  key_check: (db, rows) => insertRows(db, 'hf.key_check', rows.map(keyed)),
   key_holder: (db, rows) => insertRows(db, 'hf.key_holder', rows.map(keyed)),
   key_window: (db, rows) => insertRows(db, 'hf.key_window', rows.map(keyed)),
   note: (db, rows) =>

@@ -1,7 +1,8 @@
 import type { JobDetail } from '@holdfast/contract';
 import { type CompletedLease, type FailedLease, runAtOf } from '@holdfast/sql-store';
 import { insertNumbered, insertRows, type NewRow } from './inserts.js';
-import { BY_END, commonColumns, deleteRows, type EndedRow, type LeaseRow, type LiveRow } from './job-tables.js';
+import { BY_END, commonColumns, deleteRows, type EndedRow, type LeaseRow, type LiveRow, slices } from './job-tables.js';
+import { sql } from './sql-text.js';
 import type { Change, StatementContext } from './statement-context.js';
 
 export type Failure = Pick<FailedLease, 'error_class' | 'error_message' | 'kind' | 'kind_message' | 'kind_frame'>;
@@ -78,7 +79,19 @@ async function joinDeadGroups(
     end_number: endNumber,
     died_at_ms: atMs,
   }));
-  await insertRows(db, 'hf.death', deaths);
+  await insertDeaths(db, deaths);
+}
+
+/** Adds each job's dedupe key, or '' if it has none. In the rows of earlier releases, that column is null. */
+export async function insertDeaths(db: StatementContext, deaths: readonly NewRow[]): Promise<void> {
+  for (const slice of slices(deaths)) {
+    const numbers = slice.map(({ number }) => Number(number));
+    const keyed = await db.rows<{ number: number; dedupe_key: string }>(sql`
+      select number, dedupe_key from hf.job force index (primary) where number in (${numbers}) and dedupe_key is not null`);
+    const keys = new Map(keyed.map(({ number, dedupe_key }) => [number, dedupe_key]));
+    const rows = slice.map((row, index) => ({ ...row, dedupe_key: keys.get(numbers[index]!) ?? '' }));
+    await insertRows(db, 'hf.death', rows);
+  }
 }
 
 /** Deletes jobs from `ended` and from their dead groups. */

@@ -183,13 +183,16 @@ async function openWindows(db: StatementContext, rows: readonly NumberedRow[], {
 }
 
 /**
- * Deletes the dedupe windows of keys that a live job now holds. A locked window is being written by an uncommitted ack,
- * or deleted by the sweep, so it is skipped.
+ * Deletes the expired windows of keys that a live job now holds. A locked window is being written by an uncommitted
+ * ack, or deleted by the sweep, so it is skipped.
  */
 function endWindows(db: StatementContext, keys: readonly WindowKey[]): Promise<void> {
   return deleteWindows(
     db,
-    keys.map(({ queue_id, dedupe_key }) => sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key})`),
+    keys.map(
+      ({ queue_id, dedupe_key }) =>
+        sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and until_ms <= ${db.now})`,
+    ),
   );
 }
 

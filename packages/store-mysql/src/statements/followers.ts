@@ -49,7 +49,8 @@ export const takeKeyChecks: Statement<'takeKeyChecks'> = {
   scope: 'transaction',
   async run(db, [limit]) {
     const rows = await db.rows<WindowKey & { readonly id: number }>(
-      sql`select * from hf.key_check order by id limit ${new SqlText(String(limit))} for update skip locked`,
+      sql`select id, queue_id, dedupe_key from hf.key_check force index (primary) where number is null
+        order by id limit ${new SqlText(String(limit))} for update skip locked`,
     );
     await deleteRows(
       db,
@@ -84,11 +85,11 @@ export const deadDebounced: Statement<'deadDebounced'> = {
 
 export const newestDebounced: Statement<'newestDebounced'> = {
   scope: 'transaction',
-  run: (db, [queueId, after, keys]) =>
+  run: (db, [queueId, after, keys, ignoresCompleted]) =>
     db.rows(sql`
       select j.dedupe_key as \`key\`, max(j.number) as number from hf.job j force index (job_of_queue)
       where j.queue_id = ${queueId} and j.number > ${after} and j.cloned_from = ${DEBOUNCED} and j.dedupe_key in (${keys})
-        and not ((select state from hf.ended where number = j.number) <=> 'cancelled')
+        and ((select state from hf.ended where number = j.number) in (${ignoresCompleted ? ['cancelled', 'completed'] : ['cancelled']})) is not true
       group by j.dedupe_key`),
 };
 

@@ -15,6 +15,7 @@ import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { execute, notRolledBack, type StatementContext } from '../sql/statement-context.js';
 import { wakeGroups } from '../sql/wakeups.js';
+import { withdrawCorrections } from './corrections.js';
 
 /** Rows are updated by their full primary key, which locks no gap in an application's transaction. */
 const PRIMARY_KEYS = {
@@ -31,10 +32,11 @@ type FoundJob = (LiveRow | EndedRow) & { readonly table: Table };
 
 export const moveToBack: Statement<'moveToBack'> = {
   scope: 'transaction',
-  async run(db, [numbers]) {
+  async run(db, [numbers, given]) {
     const found = await findJobs(db, numbers);
     const jobs = inOrderOf(numbers, found).filter(({ group_key }) => group_key !== null);
-    const positions = await drawPositions(db, jobs);
+    const drawn = given && new Map(numbers.map((number, index) => [number, given[index]!]));
+    const positions = await positionsOf(db, jobs, drawn && jobs.map(({ number }) => drawn.get(number)!));
     const moved = jobs.map((job) => ({ ...job, group_position: positions.get(job.number)! }));
     for (const table of Object.keys(PRIMARY_KEYS) as Table[]) {
       const rows = moved.filter((job) => job.table === (table === 'death' ? 'ended' : table));
@@ -64,6 +66,10 @@ export const mark: Statement<'mark'> = {
         );
       }
     }
+    await withdrawCorrections(
+      db,
+      leases.filter(({ is_waiting }) => is_waiting === 0),
+    );
     return [];
   },
 };
@@ -112,20 +118,27 @@ export async function newPositions(
   const rows = await db.rows<{ id: number }>(sql`select id from hf.queue where name in (${queues})`);
   const queueIds = new Set(rows.map(({ id }) => id));
   const moved = grouped.filter(({ queue_id }) => queueIds.has(queue_id));
-  return drawPositions(db, moved);
+  return positionsOf(db, moved);
 }
 
-/** Returns positions behind all existing jobs, by job number. Each includes the job's mark. */
-async function drawPositions(
+export const drawPositions: Statement<'drawPositions'> = {
+  scope: 'transaction',
+  run: async (db, [count]) => (await drawNumbers(db, count)).map((position) => ({ position })),
+};
+
+/** Only an insert advances the counter of job numbers. */
+async function drawNumbers(db: StatementContext, count: number): Promise<readonly number[]> {
+  const numbers = await insertNumbered(db, 'hf.job', Array(count).fill(NO_JOB));
+  await deleteRows(db, 'job', numbers);
+  return numbers;
+}
+
+/** Returns the drawn positions, or else new ones, by job number. Each includes the job's mark. */
+async function positionsOf(
   db: StatementContext,
   moved: readonly Pick<LiveRow, 'number' | 'group_position'>[],
+  drawn?: readonly number[],
 ): Promise<ReadonlyMap<number, number>> {
-  // Only an insert advances the counter of job numbers.
-  const positions = await insertNumbered(
-    db,
-    'hf.job',
-    moved.map(() => NO_JOB),
-  );
-  await deleteRows(db, 'job', positions);
+  const positions = drawn ?? (await drawNumbers(db, moved.length));
   return new Map(moved.map((job, index) => [job.number, withMark(positions[index]!, markOf(job.group_position))]));
 }

@@ -3,13 +3,14 @@ import type { Statement } from '../sql/statement.js';
 import * as actions from './actions.js';
 import * as awaited from './awaited-jobs.js';
 import { claim, leaseJobs, nextNames, queueHeads, readyNames } from './claim.js';
+import * as corrections from './corrections.js';
 import * as deadGroups from './dead-groups.js';
 import { decide } from './decisions.js';
 import * as enqueue from './enqueue.js';
 import * as entries from './entries.js';
 import * as events from './events.js';
 import * as followers from './followers.js';
-import { mark, moveToBack } from './group-positions.js';
+import { drawPositions, mark, moveToBack } from './group-positions.js';
 import * as jobs from './job-queries.js';
 import * as keys from './keys-and-requests.js';
 import * as lanes from './lanes.js';
@@ -20,6 +21,7 @@ import * as plans from './plans.js';
 import * as queues from './queues.js';
 import * as session from './session.js';
 import * as settle from './settlement.js';
+import * as stale from './stale-jobs.js';
 import * as sweep from './sweep.js';
 import * as workers from './workers.js';
 
@@ -36,10 +38,17 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   keyWindows: keys.keyWindows,
   takeKeyChecks: followers.takeKeyChecks,
   addKeyChecks: followers.addKeyChecks,
+  addCorrections: corrections.addCorrections,
+  correctedJobs: corrections.correctedJobs,
+  latestCorrection: corrections.latestCorrection,
+  deleteCorrections: corrections.deleteCorrections,
   resumeJobs: followers.resumeJobs,
   deadDebounced: followers.deadDebounced,
   newestDebounced: followers.newestDebounced,
   retakeKeys: followers.retakeKeys,
+  staleCandidates: stale.staleCandidates,
+  anyStaleCandidate: stale.anyStaleCandidate,
+  recordSuperseded: stale.recordSuperseded,
   findRequests: keys.findRequests,
   keepRequests: keys.keepRequests,
   claim,
@@ -69,6 +78,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   jobIdentity: keys.jobIdentity,
   mark,
   moveToBack,
+  drawPositions,
   holdAwaited: awaited.holdAwaited,
   releaseAwaited: awaited.releaseAwaited,
   forgetAwaited: awaited.forgetAwaited,
@@ -89,7 +99,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   countByQueue: jobs.countByQueue,
   numbers: jobs.numbers,
   leases: jobs.leases,
-  deadJobs: jobs.deadJobs,
+  endedJobs: jobs.endedJobs,
   endedContents: jobs.endedContents,
   leaseExpiries: jobs.leaseExpiries,
   queues: queues.queues,

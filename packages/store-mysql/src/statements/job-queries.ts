@@ -13,14 +13,14 @@ import type {
 import {
   type BatchReads,
   byNumber,
-  type DeadJobRow,
   type DueRow,
+  type EndedJobRow,
   type LastAttemptRow,
   type SizedRow,
   SMALL_PAYLOAD_BYTES_MAX,
 } from '@holdfast/sql-store/internal';
 import { unchangedSince } from '../sql/change-snapshot.js';
-import { FACT_COLUMNS, STATE_ROWS } from '../sql/job-tables.js';
+import { ATTEMPT_LIMIT, FACT_COLUMNS, STATE_ROWS } from '../sql/job-tables.js';
 import { isRareName } from '../sql/name-indexes.js';
 import { priorityFronts } from '../sql/priority-fronts.js';
 import { atMost, joined, SqlText, sql } from '../sql/sql-text.js';
@@ -118,7 +118,7 @@ function rowColumns({ now }: Environment, state: JobState | undefined): SqlText 
   const error = (column: string) => errorText(column, aliases);
   const texts = [...common, ...others, ...lease, error('error_class'), error('error_message')];
   const remaining = isLeased ? sql`l.deadline_ms - ${now} as remaining_ms` : sql`null as remaining_ms`;
-  return sql`j.number, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
+  return sql`j.number, q.name as queue, j.name, j.max_attempts, ${ATTEMPT_LIMIT}, j.enqueued_at_ms, j.payload_size,
     ${stateText(state)} as state, ${new SqlText(texts.join(', '))}, ${remaining}`;
 }
 
@@ -178,13 +178,13 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers, flow }
   );
 }
 
-export const deadJobs: Statement<'deadJobs'> = {
+export const endedJobs: Statement<'endedJobs'> = {
   scope: 'autocommit',
   run(db, [numbers]) {
     const details = new SqlText(errorText('error_details', ['e']));
-    return db.rows<DeadJobRow>(sql`
-      select straight_join ${rowColumns(db, 'dead')}, ${details} from ${joins({})}
-      where j.number in (${numbers}) and e.state = 'dead'`);
+    return db.rows<EndedJobRow>(sql`
+      select straight_join ${rowColumns(db, undefined)}, ${details} from ${joins({})}
+      where j.number in (${numbers}) and e.number is not null`);
   },
 };
 
@@ -396,8 +396,8 @@ export const leases: Statement<'leases'> = {
   scope: 'autocommit',
   run(db, [limit]) {
     return db.rows<StoredLeaseRow>(sql`
-      select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
-        l.deadline_ms - ${db.now} as remaining_ms, l.extensions, n.progress
+      select l.number, q.name as queue, l.name, l.worker, l.attempts, ${ATTEMPT_LIMIT}, l.token, l.leased_at_ms,
+        l.lease_ms, l.deadline_ms - ${db.now} as remaining_ms, l.extensions, n.progress
       from hf.lease l join hf.job j on j.number = l.number join hf.queue q on q.id = l.queue_id
         left join hf.note n on n.number = l.number and n.token = l.token
       order by l.deadline_ms, l.token limit ${new SqlText(String(limit))}`);

@@ -102,7 +102,8 @@ export async function holdersOf(db: StatementContext, keys: readonly KeyRow[]): 
     const pairs = slice.map(({ queue_id, key }) => sql`(k.queue_id = ${queue_id} and k.dedupe_key = ${key})`);
     rows.push(
       ...(await db.rows<KeyHolderRow>(sql`
-        select k.queue_id, k.dedupe_key as ${KEY}, k.number, s.suspended_run_at_ms, ${isExpired(db)} as is_expired,
+        select k.queue_id, k.dedupe_key as ${KEY}, k.number, l.token, s.suspended_run_at_ms,
+          ${isExpired(db)} as is_expired,
           coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
           coalesce(r.group_key, s.group_key) as group_key,
           coalesce(r.group_position, s.group_position, l.group_position) as group_position, k.until_ms,
@@ -142,6 +143,7 @@ interface WindowRow extends KeyRow {
 interface WindowJob extends EndedHolderColumns {
   readonly number: number;
   readonly queue_id: number;
+  readonly name: string;
   readonly state: JobState;
 }
 
@@ -177,7 +179,7 @@ async function jobsOf(db: StatementContext, windows: readonly WindowRow[]): Prom
   for (const slice of slices(windows.map(({ number }) => number))) {
     jobs.push(
       ...(await db.rows<WindowJob>(sql`
-        select j.number, j.queue_id, (select name from hf.queue where id = j.queue_id) as queue, e.group_key,
+        select j.number, j.queue_id, j.name, (select name from hf.queue where id = j.queue_id) as queue, e.group_key,
           e.result_size + j.payload_size as size, e.ended_at_ms, ${db.now} as at_ms,
           case when ${isExpired(db)} then 'cancelled'
           when r.number is not null then 'ready' when s.number is not null then 'scheduled'

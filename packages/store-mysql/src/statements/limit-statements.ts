@@ -93,11 +93,11 @@ async function readKeys(db: StatementContext, scopeKeys: readonly string[], entr
   // No key is empty, and `in` needs at least one.
   const keys = ['', ...entryKeys].map((key) => Buffer.from(key));
   const rows = await db.rows<ScopeRow & { readonly kind: number }>(sql`
-    select 1 as kind, scope_key, starts, line, held_until_ms, expires_at_ms from hf.limit_scope force index (primary)
-    where scope_key in (${['', ...scopeKeys]})
-    union all select 2, null, value, hex(entry_key), null, null from hf.entry force index (primary)
+    select 1 as kind, scope_key, starts, line, held_at_ms, held_until_ms, expires_at_ms
+    from hf.limit_scope force index (primary) where scope_key in (${['', ...scopeKeys]})
+    union all select 2, null, value, hex(entry_key), null, null, null from hf.entry force index (primary)
     where namespace = ${Buffer.from(LIMITS_NAMESPACE)} and entry_key in (${keys})
-    union all select 3, null, null, null, null, ${db.now}`);
+    union all select 3, null, null, null, null, null, ${db.now}`);
   const ofKind = (wanted: number) => rows.filter(({ kind }) => kind === wanted);
   return {
     scopes: ofKind(1),
@@ -156,7 +156,7 @@ export const leaseGroups: Statement<'leaseGroups'> = {
   scope: 'autocommit',
   run: (db, [leases]) =>
     db.rows(sql`
-      select l.number, l.token, q.name as queue, l.group_key
+      select l.number, l.token, q.name as queue, l.group_key, l.cost, l.leased_at_ms
       from hf.lease l force index (primary) straight_join hf.queue q on q.id = l.queue_id
       where l.token in (${leases.map(({ token }) => token)})`),
 };

@@ -6,6 +6,7 @@ import { jobEvent, type NewEvent, writeEvents } from '../sql/event-writer.js';
 import { insertRows } from '../sql/inserts.js';
 import type { JobEnd } from '../sql/job-ends.js';
 import {
+  ATTEMPT_LIMIT,
   BY_TOKEN,
   deleteRows,
   entryColumns,
@@ -24,6 +25,7 @@ import { endJobs } from '../sql/notices.js';
 import { sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { type Change, changeOf, type Moment, momentOf, type StatementContext } from '../sql/statement-context.js';
+import { isCorrected } from './corrections.js';
 import { isFollowed } from './followers.js';
 import { tryLeases } from './lease-locks.js';
 
@@ -111,7 +113,7 @@ async function keepWindows(db: StatementContext, freed: readonly FreedRow[], { a
 interface RulesRow {
   readonly number: number;
   readonly cloned_from: number | null;
-  readonly max_attempts: number | null;
+  readonly attempt_limit: number | null;
   readonly backoff_base_ms: number;
   readonly backoff_max_ms: number;
   readonly backoff_doubles: number;
@@ -126,9 +128,9 @@ type ResolvedFailure = Settling<FailedLease> & {
 /** Ends unsuccessful attempts. */
 export const fail: Statement<'fail'> = {
   scope: 'transaction',
-  async run(db, [items, outcome]) {
+  async run(db, [items, outcome, unlessCorrected]) {
     const rows = await liveLeases(db, items);
-    if (rows.length === 0) return [];
+    if (rows.length === 0 || (unlessCorrected && (await isCorrected(db, rows)))) return [];
     const change = await changeOf(db);
     const failures = await resolveFailures(db, rows, change);
     await recordFailures(db, failures, change, outcome);
@@ -178,8 +180,8 @@ async function resolveFailures(
   const rules = new Map<number, RulesRow>();
   for (const slice of slices(rows.map(({ number }) => number))) {
     const found = await db.rows<RulesRow>(sql`
-      select number, cloned_from, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter
-      from hf.job force index (primary) where number in (${slice})`);
+      select number, cloned_from, ${ATTEMPT_LIMIT}, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter
+      from hf.job j force index (primary) where number in (${slice})`);
     for (const row of found) rules.set(row.number, row);
   }
   return rows.flatMap((row) => {
@@ -195,7 +197,7 @@ function resolveFailure(
   atMs: number,
 ): ResolvedFailure {
   const { ending, retry_ms } = row.item;
-  const isLast = rule.max_attempts !== null && row.attempts >= rule.max_attempts;
+  const isLast = rule.attempt_limit !== null && row.attempts >= rule.attempt_limit;
   const backoff: Backoff = {
     kind: rule.backoff_doubles === 1 ? 'exponential' : 'fixed',
     baseMs: rule.backoff_base_ms,
@@ -282,9 +284,9 @@ function failure(row: ResolvedFailure, kind: string): NewEvent {
 /** Returns jobs to their queue without counting the attempt. */
 export const release: Statement<'release'> = {
   scope: 'transaction',
-  async run(db, [items]) {
+  async run(db, [items, unlessCorrected]) {
     const rows = await liveLeases(db, items);
-    if (rows.length === 0) return [];
+    if (rows.length === 0 || (unlessCorrected && (await isCorrected(db, rows)))) return [];
     const change = await changeOf(db);
     await recordAttempts(db, rows, change.atMs, () => ({ outcome: 'released' }));
     await deleteRows(db, 'lease', tokensOf(rows), BY_TOKEN);

@@ -2,11 +2,12 @@ import type { JobState } from '@holdfast/contract';
 import { FLOW_ID_LENGTH, keptUntilMs } from '@holdfast/contract/internal';
 import { NEVER_MS, type OldestEndedRow, type OverdueRow } from '@holdfast/sql-store';
 import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
-import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
+import { ATTEMPT_LIMIT, deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { atMost, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { changeOf, momentOf, type StatementContext } from '../sql/statement-context.js';
+import { DUE_CORRECTIONS } from './corrections.js';
 
 interface FirstTimes {
   readonly at_ms: number;
@@ -17,6 +18,7 @@ interface FirstTimes {
   readonly to_fold: number;
   readonly to_catch_up: number;
   readonly has_key_checks: number;
+  readonly has_corrections: number;
 }
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
@@ -29,7 +31,9 @@ export const look: Statement<'look'> = {
         (select min(expires_at_ms) from hf.ready where expires_at_ms is not null) as ready_expires_at_ms,
         (select min(expires_at_ms) from hf.scheduled where expires_at_ms is not null) as scheduled_expires_at_ms,
         exists (select 1 from hf.ledger) or exists (select 1 from hf.entry_ledger) as to_fold,
-        exists (select 1 from hf.job_change) as to_catch_up, exists (select 1 from hf.key_check) as has_key_checks`);
+        exists (select 1 from hf.job_change) as to_catch_up,
+        exists (select 1 from hf.key_check force index (key_check_of_job) where number is null) as has_key_checks,
+        exists (select 1 from ${DUE_CORRECTIONS}) as has_corrections`);
     return rows.map((row) => {
       const inMs = (...times: readonly (number | null)[]) => {
         const known = times.filter((time) => time !== null);
@@ -43,6 +47,7 @@ export const look: Statement<'look'> = {
         to_fold: Number(row.to_fold) === 1,
         to_catch_up: Number(row.to_catch_up) === 1,
         has_key_checks: Number(row.has_key_checks) === 1,
+        has_corrections: Number(row.has_corrections) === 1,
       };
     });
   },
@@ -82,14 +87,14 @@ export const overdueLeases: Statement<'overdueLeases'> = {
   scope: 'transaction',
   async run(db, [limit]) {
     const { atMs } = await momentOf(db);
-    const found = await db.rows<Pick<OverdueRow, 'token' | 'attempts' | 'max_attempts'>>(sql`
-      select l.token, l.attempts, j.max_attempts from (
+    const found = await db.rows<Pick<OverdueRow, 'token' | 'attempts' | 'attempt_limit'>>(sql`
+      select l.token, l.attempts, ${ATTEMPT_LIMIT} from (
         select token, number, attempts, deadline_ms from hf.lease where deadline_ms <= ${atMs}
         order by deadline_ms, token ${atMost(limit)}) l
       left join hf.job j force index (primary) on j.number = l.number order by l.deadline_ms, l.token`);
     if (found.length === 0) return [];
     const tokens = found.map(({ token }) => token);
-    const rows = await db.rows<Omit<OverdueRow, 'attempts' | 'max_attempts'>>(sql`
+    const rows = await db.rows<Omit<OverdueRow, 'attempts' | 'attempt_limit'>>(sql`
       select l.number, l.token, l.worker, l.keyed, l.lease_ms, ${atMs} - l.deadline_ms as late_ms
       from hf.lease l force index (primary)
       where l.token in (${tokens}) and l.deadline_ms <= ${atMs} order by l.token for update skip locked`);

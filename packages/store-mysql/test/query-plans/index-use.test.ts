@@ -61,8 +61,8 @@ databaseTest('a page reads jobs through an index without sorting, even if some t
     }
   });
   expect(explained.filter(({ type }) => type === 'ALL')).toEqual([]);
-  // MySQL sorts the attempts of a single job to find its last error, which is fine.
-  const ofJobs = explained.filter(({ table, type }) => !(table === 'a' && type === 'ref'));
+  // MySQL sorts the attempts of a single job to find its last error, and its actions to find its last redrive.
+  const ofJobs = explained.filter(({ table, type }) => !(['a', 'act'].includes(table) && type === 'ref'));
   expect(ofJobs.filter(({ Extra }) => /filesort|temporary|join buffer/.test(Extra))).toEqual([]);
   expect(explained.length).toBeGreaterThan(0);
 });

@@ -65,14 +65,16 @@ upgradeTest('a migration, and a process that waits for it, outlast callTimeoutMs
   expect(options.logger.log).toHaveBeenCalledWith(`Migrating schema ${schema} to version 5 (limits).`);
 });
 
-upgradeTest('migration 8 is required, can be instant, and is recorded as additive', async (harness) => {
+upgradeTest('migration 8 is required, blocks no writes, and is recorded as additive', async (harness) => {
   const { url: connectionString, schema } = harness;
   const script = await migrateMysqlStore({ connectionString, schema, dryRun: true });
   const [earlier, facts] = script.split(';\n\n-- 8:');
   await harness.connected(async (runSql) => {
     for (const text of earlier.split(';')) await runSql(text);
     await runSql(`insert into ${schema}.migration values (6, '', 0)`);
-    for (const text of facts.match(/^alter table [^;]+/gm)) await runSql(`${text}, algorithm = instant`);
+    for (const text of facts.match(/^alter table [^;]+/gm)) {
+      await runSql(`${text}, algorithm = ${text.includes('add key') ? 'inplace, lock = none' : 'instant'}`);
+    }
   });
   await expect(harness.open({ migrate: false })).rejects.toThrow(/lacks migrations \(.*8\)/);
   await harness.open();

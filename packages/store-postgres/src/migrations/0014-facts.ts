@@ -142,18 +142,46 @@ begin
   return next;
 end $$;`;
 
+/** Like the function of migration 1, with the additive jitter. */
+const BACKOFF_MS = `
+create or replace function hf.backoff_ms(base_ms int8, max_ms int8, doubles boolean, jitter text, attempt int8)
+  returns int8 language plpgsql volatile as $$
+declare
+  delay_ms float8 := base_ms;
+begin
+  if jitter = 'decorrelated' then
+    for step in 1..least(attempt, 1000) loop
+      delay_ms := least(max_ms::float8, base_ms + hf.fraction() * (3 * delay_ms - base_ms));
+    end loop;
+  else
+    if doubles then delay_ms := delay_ms * power(2::float8, least(attempt - 1, 53)::float8); end if;
+    delay_ms := least(max_ms::float8, delay_ms);
+    if jitter = 'full' then delay_ms := delay_ms * hf.fraction(); end if;
+    if jitter = 'additive' then delay_ms := delay_ms * (1 + hf.fraction() / 4); end if;
+  end if;
+  return floor(delay_ms + 0.5)::int8;
+end $$;`;
+
 /**
- * The columns of sql-store/src/rows/job-facts.ts, and the details of errors. Adding them rewrites no table.
+ * The columns of sql-store/src/rows/job-facts.ts, the details of errors, the start of a hold, and corrections. Adding
+ * them rewrites no table.
  *
  * Earlier releases still call the functions that these succeed. The new ones may exist already, because restoring a
  * dump of such a release does not drop them.
  */
 export const FACTS = `
 alter table hf.job add column meta_of_ms int8, add column levels int2, add column meta text,
-  add column options_crc int8, add column run_meta_of_ms int8, add column run_meta text;
+  add column options_crc int8, add column run_meta_of_ms int8, add column run_meta text,
+  add column run_max_attempts int8;
 alter table hf.attempt add column error_details text;
+alter table hf.limit_scope add column held_at_ms int8 not null default 0;
+alter table hf.key_check add column number int8, add column token int8, add column called_at_ms int8,
+  add column correction text;
+create index key_check_of_job on hf.key_check (number, id) where number is not null;
+create index job_key on hf.job ((dedupe_key collate "C"), (queue_id + 0), number) where dedupe_key is not null;
 ${ENQUEUE_ONE}
 ${ENQUEUE_WITH_OPTIONS}
+${BACKOFF_MS}
 
 grant execute on function hf.enqueue_one_v2, hf.enqueue_with_options_v2 to public;
 `;

@@ -90,6 +90,9 @@ left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.
 where a.number between $1 and $2 order by a.number, a.id`;
 
 /** Only the windows of deleted jobs. The others are exported with their job. */
+export const CORRECTIONS = `
+select number, correction, called_at_ms from hf.key_check where number between $1 and $2 order by number, id`;
+
 export const WINDOWS = `
 select q.name as queue, w.queue_id, w.key, w.number, w.until_ms from hf.key_window w join hf.queue q on q.id = w.queue_id
 where (w.queue_id, w.key) > ($1, $2) and not exists (

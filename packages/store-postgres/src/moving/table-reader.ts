@@ -47,6 +47,7 @@ export function tableReader(runSql: RunSql): TableReader {
     attempts: (first, last) => runSql(text.ATTEMPTS, [first, last]),
     notes: (first, last) => runSql(text.NOTES, [first, last]),
     acts: (first, last) => runSql(text.ACTIONS, [first, last]),
+    corrections: (first, last) => runSql(text.CORRECTIONS, [first, last]),
     windows: ({ queue_id, key }, limit) => runSql<WindowRow>(text.WINDOWS, [queue_id, key, limit]),
     requests: (atMs, id, limit) => runSql(text.REQUESTS, [atMs, id, limit]),
     requestsOf: (ids) => runSql<RequestRow>(text.REQUESTS_OF, [ids]),

@@ -1,5 +1,5 @@
 import { type Count, DELETE_BATCH_ROWS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
-import { factColumnsSql } from '@holdfast/sql-store/internal';
+import { attemptLimitSql, factColumnsSql } from '@holdfast/sql-store/internal';
 
 /** One clock reading for the whole statement, however long it waits for locks. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
@@ -47,6 +47,7 @@ export function fromAnyState(...columns: readonly string[]): string {
 
 /** The select list for the facts of job `j`. */
 export const FACT_COLUMNS = factColumnsSql('hf.act');
+export const ATTEMPT_LIMIT = attemptLimitSql('hf.act');
 
 /** All jobs. Each is in exactly one state table, which supplies the queue id that starts its primary key in `job`. */
 export const ALL_JOBS = `(

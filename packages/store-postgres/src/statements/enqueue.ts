@@ -120,11 +120,15 @@ const TO_SCHEDULED = `
     select ${NEW_LIVE_COLUMNS}, n.at_ms, n.expires_at_ms, n.debounced_since_ms, n.suspended_run_at_ms
     from numbered n where n.run_at_ms > n.at_ms)`;
 
-/** A locked window is being written by an uncommitted ack, or deleted by the sweep, so it is skipped. */
+/**
+ * Ends expired windows for good, even if the clock is set back. A locked window is being written by an uncommitted ack,
+ * or deleted by the sweep, so it is skipped.
+ */
 const END_WINDOWS = `over as (
   delete from hf.key_window where ctid = any(array(
     select w.ctid from numbered n cross join lateral (
-      select ctid from hf.key_window where queue_id = n.queue_id and key = n.dedupe_key for update skip locked) w
+      select ctid from hf.key_window where queue_id = n.queue_id and key = n.dedupe_key and until_ms - n.at_ms <= 0
+      for update skip locked) w
     where ${IS_HOLDER})))`;
 
 const HELD = `

@@ -1,6 +1,7 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
 import { DEBOUNCED } from '@holdfast/sql-store/internal';
 import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT, wakeGroups } from '../sql/fragments.js';
+import { hasKeySql } from './stale-jobs.js';
 
 /** $1 job numbers. */
 export const RESUME_JOBS = `
@@ -27,7 +28,8 @@ select number, queue_id, waits_ms from resumed`;
 
 export const TAKE_KEY_CHECKS = `
 delete from hf.key_check
-where id = any(array(select id from hf.key_check order by id limit ${BATCH_ROWS} for update skip locked))
+where id = any(array(
+  select id from hf.key_check where number is null order by id limit ${BATCH_ROWS} for update skip locked))
 returning queue_id, key`;
 
 /** $1 queues, $2 keys. */
@@ -53,12 +55,13 @@ cross join lateral (select queue_id, state, group_key, group_position from hf.en
 cross join lateral (select * from hf.job where queue_id = e.queue_id and number = g.number offset 0) j
 where e.state = 'dead' and j.cloned_from = ${DEBOUNCED}`;
 
-/** $1 queue, $2 the job after which to search, $3 keys. */
+/** $1 queue, $2 the job after which to search, $3 keys, $4 whether to ignore completed jobs. */
 export const NEWEST_DEBOUNCED = `
-select dedupe_key as key, max(number) as number from hf.job j
-where queue_id = $1::int4 and number > $2::int8 and cloned_from = ${DEBOUNCED} and dedupe_key = any($3::text[])
-  and (select state from hf.ended where number = j.number) is distinct from 'cancelled'
-group by dedupe_key`;
+select g.key, n.number from (select distinct unnest($3::text[])) as g(key) cross join lateral (
+  select j.number from hf.job j
+  where ${hasKeySql('j', '$1::int4', 'g.key')} and j.number > $2::int8 and j.cloned_from = ${DEBOUNCED}
+    and (select state = 'cancelled' or (state = 'completed' and $4::boolean) from hf.ended where number = j.number) is not true
+  order by j.number desc limit 1) n`;
 
 /** $1 job numbers. */
 export const RETAKE_KEYS = `

@@ -3,6 +3,7 @@ import type { JobScope as SharedScope } from '@holdfast/sql-store';
 import { type Sieve, SMALL_PAYLOAD_BYTES_MAX, type TextSieve } from '@holdfast/sql-store/internal';
 import {
   ALL_JOBS,
+  ATTEMPT_LIMIT,
   FACT_COLUMNS,
   fromAnyState,
   GIVEN_JOB,
@@ -58,7 +59,8 @@ const DURATION = `coalesce(
 const CHANGED_IN = `(select changed_in from ${ALL_JOBS} o where number = j.number)`;
 
 const ROW = `
-  j.number, j.queue_id, q.name as queue, j.name, j.max_attempts, j.enqueued_at_ms, j.payload_size,
+  j.number, j.queue_id, q.name as queue, j.name, j.max_attempts, ${ATTEMPT_LIMIT} as attempt_limit,
+  j.enqueued_at_ms, j.payload_size,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
     when l.number is not null then 'leased' else e.state end as state,
   ${fromAnyState('priority', 'attempts', 'run_at_ms', 'group_key', 'notice_tag')}, s.suspended_run_at_ms,
@@ -102,11 +104,11 @@ select p.number, ${DURATION} as duration_ms, n.progress from unnest($1::int8[]) 
   left ${lookUp('hf.note', 'n', 'number = p.number and token = l.token')}`;
 
 /** $1 job numbers. `offset 0` forces a lookup for each. */
-export const DEAD_JOBS = `
+export const ENDED_JOBS = `
 with ${MOMENT}
 select ${ROW}, f.error_details from unnest($1::int8[]) as g(number)
   cross join lateral (select number, queue_id, state from hf.ended where number = g.number offset 0) p
-  ${EACH_OF} ${LAST_ERROR} cross join moment m where p.state = 'dead'`;
+  ${EACH_OF} ${LAST_ERROR} cross join moment m`;
 
 /** $1 job numbers. */
 export const ENDED_CONTENTS = `
@@ -340,8 +342,8 @@ function wanted(scope: JobScope, avoidsQueueIndex = false) {
 
 export const LEASES = `
 with ${MOMENT}
-select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
-  l.deadline_ms - m.at_ms as remaining_ms, l.extensions, n.progress
+select l.number, q.name as queue, l.name, l.worker, l.attempts, ${ATTEMPT_LIMIT} as attempt_limit, l.token,
+  l.leased_at_ms, l.lease_ms, l.deadline_ms - m.at_ms as remaining_ms, l.extensions, n.progress
 from (select * from hf.lease order by deadline_ms, token limit $1) l ${jobOf('l')} ${lookUp('hf.queue', 'q', 'id = l.queue_id')}
 left ${lookUp('hf.note', 'n', 'number = l.number and token = l.token')} cross join moment m
 order by l.deadline_ms, l.token`;

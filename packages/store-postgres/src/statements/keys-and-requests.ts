@@ -36,7 +36,7 @@ where not pg_try_advisory_xact_lock(hashtextextended(name, $1::int8))`;
 
 /** The live jobs that hold these dedupe keys, with their states. $1 queues, $2 keys. */
 export const KEY_HOLDERS = `
-select k.queue_id, k.key, k.number, s.suspended_run_at_ms,
+select k.queue_id, k.key, k.number, l.token, s.suspended_run_at_ms,
   coalesce(r.debounced_since_ms, s.debounced_since_ms) as debounced_since_ms,
   coalesce(r.group_key, s.group_key) as group_key,
   coalesce(r.group_position, s.group_position, l.group_position) as group_position,
@@ -61,16 +61,16 @@ function unlessExpired(state: 'ready' | 'scheduled'): string {
 
 export const KEY_WINDOWS = `
 with ${MOMENT}
-select w.queue_id, w.key, abs(w.number) as number, j.state, w.until_ms = ${UNTIL_DELETED_MS} as is_until_deleted,
+select w.queue_id, w.key, abs(w.number) as number, j.state, j.name, w.until_ms = ${UNTIL_DELETED_MS} as is_until_deleted,
   (select name from hf.queue where id = w.queue_id) as queue, j.group_key, j.size, j.ended_at_ms, m.at_ms
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
 ${lookUp('hf.key_window', 'w', 'queue_id = g.queue_id and key = g.key')} cross join moment m
 left join lateral (
-  select queue_id, ${unlessExpired('ready')} as state, null::text as group_key, 0 as size, 0 as ended_at_ms
+  select queue_id, name, ${unlessExpired('ready')} as state, null::text as group_key, 0 as size, 0 as ended_at_ms
   from hf.ready where number = abs(w.number)
-  union all select queue_id, ${unlessExpired('scheduled')}, null, 0, 0 from hf.scheduled where number = abs(w.number)
-  union all select queue_id, 'leased', null, 0, 0 from hf.lease where number = abs(w.number)
-  union all select queue_id, state, group_key,
+  union all select queue_id, name, ${unlessExpired('scheduled')}, null, 0, 0 from hf.scheduled where number = abs(w.number)
+  union all select queue_id, name, 'leased', null, 0, 0 from hf.lease where number = abs(w.number)
+  union all select queue_id, name, state, group_key,
     result_size + (select payload_size from hf.job where queue_id = e.queue_id and number = e.number), ended_at_ms
   from hf.ended e where number = abs(w.number) limit 1) j on true
 where w.until_ms > m.at_ms and (w.until_ms < ${UNTIL_DELETED_MS} or (j.queue_id = w.queue_id and j.state <> 'cancelled'))`;

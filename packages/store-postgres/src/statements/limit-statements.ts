@@ -46,7 +46,7 @@ select hf.now_ms() as at_ms, ${listOf(LEASE_COUNTS, 'order by ord')} as leases, 
 
 export const LANE_COLUMNS = ['group_key', 'queue_id', 'priority', 'turn', 'started', 'due_at_ms'] as const;
 export const TURNS_COLUMNS = ['queue_id', 'next_turn', 'ungrouped_turn', 'rules_version', 'saved_at_ms'] as const;
-export const SCOPE_COLUMNS = ['scope_key', 'starts', 'line', 'held_until_ms', 'expires_at_ms'] as const;
+export const SCOPE_COLUMNS = ['scope_key', 'starts', 'line', 'held_at_ms', 'held_until_ms', 'expires_at_ms'] as const;
 
 /** @param keys the number of leading columns that form the primary key */
 function upsert(table: string, columns: readonly string[], keys: number, arrays: string): string {
@@ -63,15 +63,15 @@ empty as (
     select l.ctid from unnest($7::int4[], $8::text[]) as g(queue_id, group_key)
     cross join lateral (select ctid from hf.lane where ${isLaneOf('g')} offset 0) l))),
 turns as (${upsert('hf.lane_turns', TURNS_COLUMNS, 1, '$9::int4[], $10::int8[], $11::int8[], $12::text[], $13::int8[]')}),
-scopes as (${upsert('hf.limit_scope', SCOPE_COLUMNS, 1, '$14::text[], $15::text[], $16::text[], $17::int8[], $18::int8[]')}),
+scopes as (${upsert('hf.limit_scope', SCOPE_COLUMNS, 1, '$14::text[], $15::text[], $16::text[], $17::int8[], $18::int8[], $19::int8[]')}),
 handled as (
   delete from hf.wakeup where ctid = any(array(
-    select w.ctid from unnest($19::int4[], $20::int8[]) as g(queue_id, id)
+    select w.ctid from unnest($20::int4[], $21::int8[]) as g(queue_id, id)
     cross join lateral (select ctid from hf.wakeup where queue_id = g.queue_id and id = g.id offset 0) w))),
 woken as (
   insert into hf.wakeup (queue_id, group_key)
-  select q.id, g.group_key from unnest($21::text[], $22::text[]) as g(queue, group_key) ${QUEUE_OF} where q.id is not null)
-insert into hf.limit_revision (one, revision) select true, $23::text where $23::text is not null
+  select q.id, g.group_key from unnest($22::text[], $23::text[]) as g(queue, group_key) ${QUEUE_OF} where q.id is not null)
+insert into hf.limit_revision (one, revision) select true, $24::text where $24::text is not null
 on conflict (one) do update set revision = excluded.revision`;
 
 export const LIMIT_REVISION = 'select revision from hf.limit_revision where one';
@@ -80,7 +80,7 @@ export const FORGET_SCOPES = deleteBatch('hf.limit_scope', 'expires_at_ms <= (se
 
 /** $1 job numbers, $2 tokens. */
 export const LEASE_GROUPS = `
-select l.number, l.token, (select name from hf.queue where id = l.queue_id) as queue, l.group_key
+select l.number, l.token, (select name from hf.queue where id = l.queue_id) as queue, l.group_key, l.cost, l.leased_at_ms
 from unnest($1::int8[], $2::int8[]) as g(number, token)
 cross join lateral (select * from hf.lease where number = g.number and token = g.token offset 0) l`;
 

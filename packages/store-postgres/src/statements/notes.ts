@@ -33,8 +33,10 @@ on conflict (number, token) do update set progress = excluded.progress, lines = 
 
 export const KEEP_RUN_META = `
 with noted as materialized (
-  select l.number, l.queue_id, g.run_meta
-  from unnest($1::int8[], $2::int8[], $3::text[]) as g(number, token, run_meta) ${leaseOfGiven()})
-update hf.job j set run_meta = (select n.run_meta from noted n where n.number = j.number),
+  select l.number, l.queue_id, g.run_meta, g.run_max_attempts
+  from unnest($1::int8[], $2::int8[], $3::text[], $4::int8[]) as g(number, token, run_meta, run_max_attempts)
+  ${leaseOfGiven()})
+update hf.job j
+set (run_meta, run_max_attempts) = (select n.run_meta, n.run_max_attempts from noted n where n.number = j.number),
   run_meta_of_ms = ${attemptsSinceSql('hf.act')}
 where ${isJobAmong('noted')}`;

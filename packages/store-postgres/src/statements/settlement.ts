@@ -1,5 +1,6 @@
 import { ATTEMPTS_KEPT, DEBOUNCED, withoutMarkSql } from '@holdfast/sql-store/internal';
 import {
+  ATTEMPT_LIMIT,
   appendLedger,
   CARRIED_COLUMNS,
   EVENT_COLUMNS,
@@ -16,6 +17,7 @@ import {
   writeEvents,
 } from '../sql/fragments.js';
 import { DEAD_NOTICE, plainNotice, RESULT_NOTICE, writeNotices } from '../sql/notices.js';
+import { unlessCorrected } from './corrections.js';
 import { IS_FOLLOWED } from './followers.js';
 
 const UNLEASED = `unleased as (delete from hf.lease where ${isAmong('gone')})`;
@@ -87,13 +89,14 @@ gone as materialized (
     $10::text[], $11::text[], $12::text[], $13::text[]) with ordinality
     as g(number, token, ending, retry_ms, late_ms, error_class, error_message, error_stack, error_details,
       kind, kind_message, kind_frame, ord)
-  ${leaseOfGiven('for update')}),
+  ${leaseOfGiven('for update')}
+  where ${unlessCorrected('$14')}),
 ${UNLEASED},
 ${TRIM_HISTORY},
 judged as materialized (
   select g.*, m.at_ms, j.cloned_from,
     case when g.ending = 'cancel' then 'cancelled'
-      when g.ending = 'dead' or g.attempts >= j.max_attempts then 'dead' else 'scheduled' end as state,
+      when g.ending = 'dead' or g.attempts >= ${ATTEMPT_LIMIT} then 'dead' else 'scheduled' end as state,
     m.at_ms + case when g.ending = 'delay' then g.retry_ms
       else hf.backoff_ms(j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, g.attempts)
       end as retry_at_ms
@@ -153,14 +156,15 @@ told as ${writeEvents(
 )}
 select number, token, queue_id, case when state = 'scheduled' then retry_at_ms - at_ms end as waits_ms,
   ${IS_FOLLOWED} as is_followed, ${writeNotices('over', FAIL_NOTICE, 'x.ord')}
-from judged`;
+from judged x`;
 
 /** Returns jobs to their queue without counting the attempt. */
 export const RELEASE = `
 with ${MOMENT},
 gone as materialized (
   select l.*, g.delay_ms from unnest($1::int8[], $2::int8[], $3::int8[]) as g(number, token, delay_ms)
-  ${leaseOfGiven('for update')}),
+  ${leaseOfGiven('for update')}
+  where ${unlessCorrected('$4')}),
 ${UNLEASED},
 ${TRIM_HISTORY},
 history as (
@@ -181,7 +185,7 @@ ${appendLedger('gone', {
   scheduled: 'count(*) filter (where x.delay_ms > 0)',
   retrying: 'count(*) filter (where x.delay_ms > 0 and x.attempts > 1)',
 })}
-select number, token, queue_id, delay_ms as waits_ms, at_ms from gone cross join moment`;
+select number, token, queue_id, delay_ms as waits_ms, at_ms from gone x cross join moment`;
 
 const TO_EXTEND = `unnest($1::int8[], $2::int8[], $3::int8[], $4::int4[]) as g(number, token, lease_ms, times)`;
 

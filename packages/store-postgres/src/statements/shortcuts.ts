@@ -1,6 +1,6 @@
 import { STILL_OPEN } from '../sql/fragments.js';
 import { UNIFORM } from './enqueue.js';
-import { markText, NEEDS_MARK } from './group-positions.js';
+import { DROP_IF_WORKING, markText, NEEDS_MARK } from './group-positions.js';
 import { LOST_QUEUE_ARGUMENT } from './id-protection.js';
 
 /** Calls of the functions of migrations 11 and 14, which a role may be unable to execute. See `readFeatures`. */
@@ -23,5 +23,7 @@ export const SWAP_ENTRY = `
 with swap as materialized (select hf.swap_entry($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) as is_written),
 marked as (
   update hf.lease l set ${markText('$13::int4')}
-  where (select is_written from swap) and number = $11::int8 and token = $12::int8 and ${NEEDS_MARK})
+  where (select is_written from swap) and number = $11::int8 and token = $12::int8 and ${NEEDS_MARK}
+  returning number, keyed, $13::int4 as is_waiting),
+${DROP_IF_WORKING}
 select is_written from swap`;

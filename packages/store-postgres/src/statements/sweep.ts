@@ -1,6 +1,7 @@
 import { FLOW_ID_LENGTH } from '@holdfast/contract/internal';
 import { BATCH_ROWS, NEVER_MS } from '@holdfast/sql-store';
 import {
+  ATTEMPT_LIMIT,
   appendLedger,
   deleteBatch,
   isAmong,
@@ -11,6 +12,7 @@ import {
   NOW,
   wakeGroups,
 } from '../sql/fragments.js';
+import { DUE_CORRECTIONS } from './corrections.js';
 import { SUMS } from './queues.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
@@ -23,7 +25,8 @@ select m.at_ms,
     (select min(expires_at_ms) from hf.scheduled where expires_at_ms is not null)) - m.at_ms as job_expires_in_ms,
   exists (select from hf.ledger) as to_fold,
   exists (select from hf.death_ledger) or exists (select from hf.entry_ledger) as to_catch_up,
-  exists (select from hf.key_check) as has_key_checks
+  exists (select from hf.key_check where number is null) as has_key_checks,
+  exists (select from ${DUE_CORRECTIONS}) as has_corrections
 from moment m`;
 
 /** Makes a batch of due jobs ready. Expired jobs are left to `EXPIRE_JOBS`. */
@@ -51,7 +54,7 @@ export const ENDING_OVERDUE = "'hf.lease'::regclass::oid::int4, 0";
 /** Locks a batch of overdue leases, which the same transaction then ends. */
 export const OVERDUE_LEASES = `
 select l.number, l.token, l.worker, l.keyed, l.lease_ms, m.at_ms - l.deadline_ms as late_ms, l.attempts,
-  (select max_attempts from hf.job where queue_id = l.queue_id and number = l.number)
+  (select ${ATTEMPT_LIMIT} from hf.job j where j.queue_id = l.queue_id and j.number = l.number) as attempt_limit
 from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
 where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${BATCH_ROWS} for update of l skip locked`;
 

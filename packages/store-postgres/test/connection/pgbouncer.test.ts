@@ -4,7 +4,7 @@ import net from 'node:net';
 import { join } from 'node:path';
 import process from 'node:process';
 import type { LeasedJob } from '@holdfast/contract';
-import { Limits, startWorker } from '@holdfast/core';
+import { Limits, pgOutbox, pgOutboxTable, startWorker } from '@holdfast/core';
 import { freePort } from '@holdfast/store-tests';
 import { COMPUTING_TIMEOUT_MS, checkComputingKeepsLeases } from '@holdfast/store-tests/leases';
 import pg from 'pg';
@@ -311,5 +311,28 @@ it('rejects a provided pool of one connection unless session is false', async (c
   } finally {
     await harness.close();
     await pool.end();
+  }
+});
+
+it('lets the relays of an outbox take turns through PgBouncer, and leaves no setting behind', async (context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const bouncer = await startBouncer(new URL(database.url));
+  if (bouncer === undefined) return context.skip(NO_BOUNCER);
+  const pool = new pg.Pool({ connectionString: bouncer.url });
+  const table = `hf_outbox_${process.pid}`;
+  try {
+    await pool.query(`${pgOutboxTable(table)} insert into ${table} (name, payload) values ('a', '1'), ('b', '2')`);
+    const outbox = pgOutbox(pool, { table });
+    const seen: unknown[] = [];
+    await outbox.carry(1, async () => {
+      seen.push(await outbox.carry(1, async () => new Map()));
+      return new Map();
+    });
+    seen.push(await outbox.carry(2, async () => new Map()));
+    const changed = "select name from pg_settings where source = 'session' and name like '%timeout'";
+    expect([seen, (await pool.query(changed)).rows]).toEqual([[{ lockedId: '1' }, 1], []]);
+  } finally {
+    await pool.query(`drop table if exists ${table}`).finally(() => pool.end());
+    await bouncer.end();
   }
 });

@@ -29,7 +29,7 @@ interface QueueOutcome {
 export interface RoundOutcome {
   readonly rows: readonly ClaimRow[];
   readonly queues: readonly QueueOutcome[];
-  /** A limiter's line has moved, so a queue that waits in it may be able to run. */
+  /** A line has moved, so a queue or claim that waits in it may be able to run. */
   readonly hasMovedLines: boolean;
 }
 
@@ -86,7 +86,8 @@ export class ClaimRound {
     const queues = this.#queues.map(({ lanes, name, isInLine, hasLimitedGroup, retryAtMs }) => {
       return { id: lanes.queue.id, name, isInLine, hasLimitedGroup, retryAtMs: readAtMs + retryAtMs - nowMs };
     });
-    return { rows, queues, hasMovedLines: moved.length > 0 };
+    const hasMovedLines = moved.length > 0 || this.#scopes.all.some(({ hasMovedCostLine }) => hasMovedCostLine);
+    return { rows, queues, hasMovedLines };
   }
 
   /** @returns the numbers of the jobs to lease, in order */

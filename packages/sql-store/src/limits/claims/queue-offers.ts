@@ -3,6 +3,7 @@ import { inClaimOrder } from '../../leases/queue-heads.js';
 import type { GroupFactsRow, LaneJobRow, LaneJobsRequest } from '../../rows/limit-rows.js';
 import type { LimitRules } from '../limit-rules.js';
 import type { ScopeTable } from '../scope-table.js';
+import { CostPlaces } from './cost-places.js';
 import { NameTurn, offerSlot } from './name-turn.js';
 import type { Lane, QueueLanes } from './queue-lanes.js';
 import { QueuePlaces, type Scopes } from './queue-places.js';
@@ -44,13 +45,14 @@ export class QueueOffers {
   readonly #rules: LimitRules;
   readonly #table: ScopeTable;
   readonly #names: ClaimNames;
+  readonly #costPlaces: CostPlaces;
   /** Present if the whole queue has a limit, and its processes handle different job names. */
   #turn: NameTurn | undefined;
   /** The queue's own scope, then those of the limiters that count it as a whole. */
   #scopes: Scopes = [];
   readonly #views = new Map<Lane, LaneView>();
   #blockedUntilMs = Number.POSITIVE_INFINITY;
-  /** The earliest end of an offer that has kept a job from this claim. */
+  /** When to ask again for a job that this claim has left to claims with other names. */
   #offerEndMs = Number.POSITIVE_INFINITY;
 
   constructor(lanes: QueueLanes, rules: LimitRules, table: ScopeTable, names: ClaimNames) {
@@ -61,6 +63,7 @@ export class QueueOffers {
     this.#table = table;
     this.#names = names;
     this.places = new QueuePlaces(this.name, names.key);
+    this.#costPlaces = new CostPlaces(names.key);
   }
 
   /** Whether `addJobs` needs the first jobs of each group, whatever their names. */
@@ -109,8 +112,15 @@ export class QueueOffers {
         this.lanes.skip(lane);
         this.hasPassedLane ||= view.taken.size === 0;
       } else if (job.priority !== lane.claimPriority) this.lanes.setClaimPriority(lane, job.priority);
-      else if (!this.#closeIfBlocked(lane, view, job)) {
-        if (this.#isStopped(job)) return this.#stop(view.scopes);
+      else if (this.#yields(view.scopes, job)) {
+        this.#offerEndMs = Math.min(this.#offerEndMs, this.#table.nowMs + LINE_RENEWAL_MS);
+        this.places.giveUp(view.scopes);
+        this.lanes.skip(lane);
+      } else if (!this.#closeIfBlocked(lane, view, job)) {
+        if (this.#isStopped(job)) {
+          this.places.giveUp(view.scopes);
+          return undefined;
+        }
         if (!this.#skipIfOffered(lane, view, job)) return job;
       }
     }
@@ -125,6 +135,7 @@ export class QueueOffers {
     for (const scopes of [this.#scopes, view.scopes]) {
       for (const use of scopes) use.start(job.cost ?? DEFAULT_COST);
       this.places.serve(scopes);
+      this.#costPlaces.leave(scopes, job);
     }
     this.#turn?.leave();
     this.lanes.countStart(lane, weightOf(view));
@@ -222,6 +233,7 @@ export class QueueOffers {
   #closeIfBlocked(lane: Lane, { scopes }: LaneView, job: LaneJobRow | undefined): boolean {
     const untilMs = this.#askScopes(scopes, job);
     if (untilMs === undefined) return false;
+    if (job !== undefined) this.#costPlaces.wait(scopes, job, this.#table.nowMs);
     // A place is only worth renewing while another queue wants it. That queue wakes this lane when it joins.
     const isContested = scopes.some(({ line }) => line.length > 1 && line.includes(this.name));
     this.lanes.close(lane, isContested ? Math.min(untilMs, this.#table.nowMs + LINE_RENEWAL_MS) : untilMs);
@@ -229,10 +241,34 @@ export class QueueOffers {
   }
 
   #isStopped(job: LaneJobRow | undefined): boolean {
-    const untilMs = this.#turn?.mustYield ? Number.POSITIVE_INFINITY : this.#askScopes(this.#scopes, job);
-    if (untilMs !== undefined) this.#turn?.wait();
+    const untilMs = this.#turn === undefined ? this.#askQueue(job) : this.#askInTurn(this.#turn, job);
     this.#blockedUntilMs = untilMs ?? Number.POSITIVE_INFINITY;
     return untilMs !== undefined;
+  }
+
+  #askQueue(job: LaneJobRow | undefined): number | undefined {
+    const { nowMs } = this.#table;
+    if (job !== undefined && this.#yields(this.#scopes, job)) {
+      this.places.giveUp(this.#scopes);
+      return nowMs + LINE_RENEWAL_MS;
+    }
+    const untilMs = this.#askScopes(this.#scopes, job);
+    if (job !== undefined && untilMs !== undefined) this.#costPlaces.wait(this.#scopes, job, nowMs);
+    return untilMs;
+  }
+
+  /** A costly job needs no other place than its turn. With both, two claims could wait for each other. */
+  #askInTurn(turn: NameTurn, job: LaneJobRow | undefined): number | undefined {
+    const untilMs = turn.mustYield ? Number.POSITIVE_INFINITY : this.#askScopes(this.#scopes, job);
+    if (untilMs !== undefined) turn.wait();
+    return untilMs;
+  }
+
+  /** Whether the job fits its own scope, but must leave the rate to a costly job of another claim. */
+  #yields(scopes: Scopes, job: LaneJobRow): boolean {
+    const { nowMs } = this.#table;
+    if (!scopes[0]?.hasCostLine || scopes[0].freeMs(job.cost ?? DEFAULT_COST) > nowMs) return false;
+    return this.#costPlaces.mustYield(scopes, job, nowMs);
   }
 
   /**
@@ -250,6 +286,7 @@ export class QueueOffers {
 
   #stop(scopes: Scopes): undefined {
     if (scopes === this.#scopes) this.#turn?.leave();
+    this.#costPlaces.leave(scopes);
     this.places.giveUp(scopes);
     return undefined;
   }
