@@ -9,7 +9,7 @@ import type { JobDefaults, JobOptions } from '../src/job-options/job-options.js'
 import { Operator } from '../src/operator/start-operator.js';
 import { Queue } from '../src/producer/queue.js';
 import { type StartWorkerOptions, startWorker } from '../src/start-worker.js';
-import { planWorker } from '../src/worker/worker-options.js';
+import { planWorker, ROOT_DEFAULTS } from '../src/worker/worker-options.js';
 
 const START_MS = Date.parse('2027-01-01T00:00:00Z');
 const BACKOFF = { kind: 'fixed', baseMs: 10_000, jitter: 'none' } as const;
@@ -64,8 +64,8 @@ const PRODUCERS: Record<string, (fixture: Fixture, options: JobOptions) => Promi
 describe.each(Object.entries(PRODUCERS))('a job from %s', (_, produce) => {
   it.each([
     ['has 20 attempts', { backoff: BACKOFF }, 20],
-    ['stops after five failures if it has expired', EXPIRING, 5],
-    ['keeps 20 attempts of its own although it has expired', { ...EXPIRING, maxAttempts: 20 }, 20],
+    ['is not retried after its expiry', EXPIRING, 1],
+    ['is not retried after its expiry, whatever its attempts', { ...EXPIRING, maxAttempts: 20 }, 1],
   ])('%s', async (_, options, attempts) => {
     const fixture = setUp();
     await produce(fixture, options);
@@ -80,24 +80,17 @@ describe.each(Object.entries(PRODUCERS))('a job from %s', (_, produce) => {
   });
 });
 
-it("keeps the 20 attempts that an expired job has from its queue's defaults", async () => {
-  const { queue, run } = setUp({ maxAttempts: 20 });
-  await queue.enqueue('x', null, EXPIRING);
-  expect(await run(fail)).toMatchObject({ state: 'dead', attempts: 20 });
-});
-
 it.each([
   [{}, {}, 5],
-  [{ maxAttempts: 20 }, {}, Number.POSITIVE_INFINITY],
-  [{ maxAttempts: 8 }, {}, Number.POSITIVE_INFINITY],
-  [{ maxAttempts: 8 }, { maxCrashes: 3 }, 3],
+  [{}, { defaults: { maxAttempts: 8 } }, 5],
+  [{}, { maxCrashes: 2 }, 2],
   [{}, { maxCrashes: null }, Number.POSITIVE_INFINITY],
-])('lets a job with %j, on a worker with %j, crash %d times', async (options, ofWorker, crashes) => {
-  const { store, clock, queue } = setUp();
-  await queue.enqueue('x', null, options);
-  const [job] = await store.claim({ queues: ['q'], limit: 1, leaseMs: 1000, worker: 'w' });
-  const plan = planWorker({ store, clock, queue: 'q', name: 'w', handler() {}, ...ofWorker });
-  expect(plan.maxCrashesOf(job!)).toBe(crashes);
+  [{ maxCrashes: 3 }, { maxCrashes: 2 }, 3],
+  [{ maxCrashes: null }, { maxCrashes: 2 }, Number.POSITIVE_INFINITY],
+])('lets the jobs of a worker with %j, in an application with %j, crash %d times', (ofWorker, root, crashes) => {
+  const { store, clock } = setUp();
+  const plan = planWorker({ store, clock, queue: 'q', name: 'w', handler() {}, ...ofWorker, [ROOT_DEFAULTS]: root });
+  expect(plan.maxCrashes).toBe(crashes);
 });
 
 it('retries a step on its own, so that a catch sees only the final failure', async () => {
@@ -127,15 +120,19 @@ describe('a schedule that release 0.5.0 stored', () => {
     await queue.schedule('x', { everyMs: 86_400_000, ...EXPIRING });
     await ageSchedule();
     await queue.runScheduleNow('x');
-    expect(await run(fail)).toMatchObject({ state: 'dead', attempts: 5 });
+    expect(await run(fail)).toMatchObject({ state: 'dead', attempts: 1 });
   });
 
-  it('keeps the 20 attempts that its application chose', async () => {
+  it.each([
+    [undefined, 'nextTick'],
+    [20, 'maxAttempts'],
+    [30, 'maxAttempts'],
+  ])('ends a failing job whose application chose %j attempts by %s', async (maxAttempts, endedBy) => {
     const { queue, run, ageSchedule } = setUp();
-    await queue.schedule('x', { everyMs: 86_400_000, ...EXPIRING });
-    await ageSchedule({ maxAttempts: 20 });
+    await queue.schedule('x', { everyMs: 60_000, expiresInMs: 86_400_000, backoff: BACKOFF });
+    await ageSchedule({ maxAttempts });
     await queue.runScheduleNow('x');
-    expect(await run(fail)).toMatchObject({ state: 'dead', attempts: 20 });
+    expect((await run(fail))?.attemptLog.at(-1)?.error).toMatchObject({ endedBy });
   });
 
   it('recognizes a repeated backfill after it has been defined again', async () => {

@@ -1,6 +1,7 @@
-/** Reads and changes the death notices of a store. */
+/** Reads and changes the notices that workers report. */
 import type { Entry, EntryWrite, JobDetail, JobError, JobStore } from '@holdfast/contract';
 import {
+  type CancelNotice,
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
   type DeathNotice,
@@ -8,6 +9,7 @@ import {
   deathCopyKeys,
   deathEntry,
   deathValue,
+  type JobNotice,
   parseDeath,
   STORE_LIMITS,
   storeTime,
@@ -18,10 +20,12 @@ export const CLAIM_MS = 60_000;
 /** Deleting a notice with its copy takes three writes. */
 const EXPIRY_BATCH = Math.floor(STORE_LIMITS.entriesMax / 3);
 
-export type StoredDeath = DeathNotice & Pick<Entry, 'key' | 'version'>;
+type EntryHead = Pick<Entry, 'key' | 'version' | 'dueAtMs'>;
+export type StoredDeath = JobNotice & EntryHead;
+export type StoredCount = CancelNotice & EntryHead & { readonly count: number };
 
 /** The time until a notice can be claimed. A clock that was set far back ends the claim instead of prolonging it. */
-export function claimedForMs({ claim }: DeathNotice, nowMs: number): number {
+export function claimedForMs({ claim }: JobNotice, nowMs: number): number {
   return claim === undefined || Math.abs(nowMs - claim.atMs) >= CLAIM_MS ? 0 : claim.atMs + CLAIM_MS - nowMs;
 }
 
@@ -41,6 +45,20 @@ export async function claimDeaths(store: JobStore, deaths: readonly StoredDeath[
   return (await store.commit({ writes, essential: true })).outcome === 'committed';
 }
 
+/**
+ * Resets counts of expiries, or none if one has changed since it was read. Each stays claimed, so that all processes
+ * together log it at most once a minute, and is deleted if no job has expired by then.
+ */
+export async function resetCounts(store: JobStore, counts: readonly StoredCount[], nowMs: number): Promise<boolean> {
+  const claim = { count: 1, atMs: nowMs };
+  const writes = counts.map((stored) =>
+    stored.count === 0
+      ? { ...deletion(stored), ifVersion: stored.version }
+      : renewal(stored, deathValue({ ...stored, count: 0, claim }), nowMs),
+  );
+  return (await store.commit({ writes, essential: true })).outcome === 'committed';
+}
+
 export async function deleteDeaths(store: JobStore, deaths: readonly StoredDeath[]): Promise<void> {
   await store.commit({
     writes: deaths.flatMap((death) => [deletion(death), ...copyDeletions(death)]),
@@ -49,13 +67,13 @@ export async function deleteDeaths(store: JobStore, deaths: readonly StoredDeath
 }
 
 /**
- * Deletes a batch of the due notices whose jobs are no longer dead, and keeps the others for another period. The
- * retention of dead jobs therefore bounds the notices that no worker handles.
+ * Deletes a batch of the due entries, but keeps the notices of jobs that are still dead for another period. The
+ * retention of dead jobs therefore bounds the notices that no worker handles. Returns the deaths that it has dropped.
  * @param isHandled whether a worker is going to report the notice, which is then kept
  */
 export async function expireDeaths(
   store: JobStore,
-  isHandled: (notice: DeathNotice) => boolean,
+  isHandled: (notice: JobNotice) => boolean,
 ): Promise<{ expired: DeathNotice[]; more: boolean }> {
   const query = { namespace: DEATHS_NAMESPACE, due: true, limit: EXPIRY_BATCH } as const;
   const { entries, more, nowMs } = await store.entries(query);
@@ -63,7 +81,7 @@ export async function expireDeaths(
   const notices = entries.map(({ value }) => parseDeath(value));
   const readable = notices.filter((notice) => notice !== undefined);
   const states = await store.jobStates(readable.map(({ job }) => job.id));
-  const kept = new Set<DeathNotice | undefined>(
+  const kept = new Set<JobNotice | undefined>(
     readable.filter((notice, index) => states[index] === 'dead' || isHandled(notice)),
   );
   const writes = entries.map((entry, index) =>
@@ -75,11 +93,11 @@ export async function expireDeaths(
   // Renewals recur, so they must not use up the reserve of a full disk.
   const { outcome } = await store.commit({ writes, essential: kept.size < entries.length });
   if (outcome === 'conflict') return { expired: [], more: true };
-  return { expired: readable.filter((notice) => !kept.has(notice)), more };
+  return { expired: readable.filter((notice) => 'error' in notice).filter((notice) => !kept.has(notice)), more };
 }
 
-function renewal({ key, version }: Pick<Entry, 'key' | 'version'>, value: string, nowMs: number): EntryWrite {
-  const dueAtMs = Math.ceil(nowMs) + DEATH_NOTICE_KEPT_MS;
+function renewal({ key, version, dueAtMs: earliestMs = 0 }: EntryHead, value: string, nowMs: number): EntryWrite {
+  const dueAtMs = Math.max(earliestMs, Math.ceil(nowMs) + DEATH_NOTICE_KEPT_MS);
   return { namespace: DEATHS_NAMESPACE, key, value, dueAtMs, ifVersion: version };
 }
 

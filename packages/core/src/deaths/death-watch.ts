@@ -4,7 +4,7 @@ import {
   backgroundTasksOf,
   DEATH_NOTICE_KEPT_MS,
   DEATHS_NAMESPACE,
-  type DeathNotice,
+  type JobNotice,
   lastDeathKey,
   parseDeath,
 } from '@holdfast/contract/internal';
@@ -15,7 +15,7 @@ export interface DeathRecipient {
   readonly isBusy: boolean;
   /** Takes only the deaths that no recipient in this process handles, and that other processes have left. */
   readonly isFallback: boolean;
-  handles(job: DeathNotice['job']): boolean;
+  handles(notice: JobNotice): boolean;
   /** Reports the first few of these deaths, and is busy until it is done. Never rejects. */
   report(deaths: readonly StoredDeath[], nowMs: number): Promise<void>;
 }
@@ -25,7 +25,7 @@ const FALLBACK_DELAY_MS = 60_000;
 /** The longest sleep, and the interval at which notices expire. New notices end the sleep. */
 const MAINTENANCE_MS = 3_600_000;
 
-/** Finds the death notices of a store and hands them to this process's workers, which share one watch. */
+/** Finds the notices of a store and hands them to this process's workers, which share one watch. */
 export class DeathWatch {
   readonly #store: JobStore;
   readonly #clock: Clock;
@@ -89,13 +89,13 @@ export class DeathWatch {
       const ageMs = nowMs - (dueAtMs - DEATH_NOTICE_KEPT_MS);
       const waitMs = Math.max(claimedForMs(notice, nowMs), recipient.isFallback ? FALLBACK_DELAY_MS - ageMs : 0);
       if (waitMs > 0) sleepMs = Math.min(sleepMs, waitMs);
-      else batches.set(recipient, [...(batches.get(recipient) ?? []), { ...notice, key, version }]);
+      else batches.set(recipient, [...(batches.get(recipient) ?? []), { ...notice, key, version, dueAtMs }]);
     }
     for (const [recipient, deaths] of batches) void recipient.report(deaths, nowMs).then(() => this.#loop.wake());
     return sleepMs;
   }
 
-  /** Skips the rest of a job name that no worker here can take now, so that its backlog costs one page. */
+  /** Skips the rest of a kind and job name that no worker here can take now, so that its backlog costs one page. */
   #cursorAfter({ entries }: EntryPage): string {
     const { key, value } = entries.at(-1)!;
     const notice = parseDeath(value);
@@ -106,15 +106,15 @@ export class DeathWatch {
     return [...this.#recipients].every(({ isBusy }) => isBusy);
   }
 
-  #recipientOf({ job }: DeathNotice): DeathRecipient | undefined {
-    const able = [...this.#recipients].filter((recipient) => recipient.handles(job));
+  #recipientOf(notice: JobNotice): DeathRecipient | undefined {
+    const able = [...this.#recipients].filter((recipient) => recipient.handles(notice));
     const needsFallback = able.every(({ isFallback }) => isFallback);
     return able.find(({ isBusy, isFallback }) => !isBusy && isFallback === needsFallback);
   }
 
   async #expire(): Promise<void> {
-    const isHandled = ({ job }: DeathNotice) =>
-      this.#loop.isStopped || [...this.#recipients].some((one) => one.handles(job));
+    const isHandled = (notice: JobNotice) =>
+      this.#loop.isStopped || [...this.#recipients].some((one) => one.handles(notice));
     const { expired, more } = await expireDeaths(this.#store, isHandled);
     if (more) this.#loop.wake();
     else this.#nextExpiryMs = this.#clock.monotonicMs() + MAINTENANCE_MS;

@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import {
   CancelJob,
   type JobAbortedError,
@@ -6,17 +7,43 @@ import {
   Snooze,
   UnrecoverableError,
 } from '@holdfast/contract';
+import { CANCELLING_ERRORS } from '@holdfast/contract/internal';
 import { causesOf, firstError, isError, readOr } from './error-cause.js';
+import { withoutFrames } from './job-error.js';
 
 const CAUSES_MAX = 3;
+const UNRECOVERABLE_NAMES: readonly unknown[] = ['UnrecoverableError', 'BatchCancelledError'];
 
-/** Also matches by name, which covers BullMQ's class of that name and a second copy of this package. */
+const unrecoverable = new WeakSet<object>();
+
+/** Makes one error of another class count as an `UnrecoverableError`. */
+export function asUnrecoverable(error: Error): Error {
+  unrecoverable.add(error);
+  return error;
+}
+
+/** Also matches by name, which covers BullMQ's class of that name. */
 export function isUnrecoverable(thrown: unknown): boolean {
   const error = firstError(thrown);
   if (typeof error !== 'object' || error === null) return false;
+  if (unrecoverable.has(error)) return true;
   return readOr(
     false,
-    () => error instanceof UnrecoverableError || ('name' in error && error.name === 'UnrecoverableError'),
+    () => error instanceof UnrecoverableError || ('name' in error && UNRECOVERABLE_NAMES.includes(error.name)),
+  );
+}
+
+/** Tests the returned value instead of the function, because wrappers hide the function's kind. */
+export function isGenerator(returned: unknown): boolean {
+  return typeof returned === 'object' && types.isGeneratorObject(returned);
+}
+
+export function generatorError(): UnrecoverableError {
+  return withoutFrames(
+    new UnrecoverableError(
+      'The handler returned a generator, whose code never runs. Make it an ordinary async function that calls ' +
+        'context.stream() instead of yield, and retry the job.',
+    ),
   );
 }
 
@@ -47,4 +74,9 @@ export function isCausedByAbort(thrown: unknown, aborted: JobAbortedError | unde
     if (aborted.reason === 'shutdown') return !(thrown instanceof Snooze || thrown instanceof RateLimited);
     return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isAbortError(error, aborted));
   });
+}
+
+/** Cancels a job of a flow that must not start. The name is stored, and distinguishes this from a handler's choice. */
+export function cancelledBy(cause: keyof typeof CANCELLING_ERRORS, message: string): CancelJob {
+  return Object.assign(new CancelJob(message), { name: CANCELLING_ERRORS[cause] });
 }

@@ -60,9 +60,10 @@ export async function cancelFlow(batches: BatchWriter, id: FlowId, by: ActionOri
   // Dependants go first. Otherwise the end of a dependency could release one that has `ifFailed: 'run'`.
   const { order = [] } = sortByDependencies(members.map(({ after }) => after));
   await action.apply(order.reverse().map((index) => members[index]!.jobId));
-  if (flow.head.kind === 'batch' && (flow.head.end === undefined || flow.intake.sealByMs !== undefined)) {
+  if (flow.head.kind === 'batch') {
     // Sealed first, so that no job is added behind the scan.
-    await batches.seal(id, { cancelled: true });
+    if (flow.head.end === undefined || flow.intake.sealByMs !== undefined) await batches.seal(id, { cancelled: true });
+    // A batch that has ended by missing its deadline can have jobs that no coordinator has counted yet.
     await action.applyToAdded(id);
   }
   // Otherwise a retry of all dead jobs would continue the flow. The coordinator then cancels their dependants.

@@ -1,8 +1,14 @@
-import type { DependencyOutcome, FlowCounts, FlowId, JobStore } from '@holdfast/contract';
+import {
+  type DependencyOutcome,
+  type FlowCounts,
+  type FlowId,
+  type JobStore,
+  ResultLostError,
+} from '@holdfast/contract';
 import type { Notice } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
+import { asUnrecoverable } from '../errors/handler-errors.js';
 import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
-import { warnOnce } from '../runtime/warn-once.js';
 import { countsOf } from './flow-view.js';
 import { checkAncestors, mayBeSpawned } from './spawned-members.js';
 import { type CheckedRun, checkStart, recordingPostponement } from './start-check.js';
@@ -30,6 +36,9 @@ export interface FlowMethods {
    *
    * The flow keeps its own copy of each result, so it is available even if retention has deleted that job. Results are
    * decoded with the codec of their own queue.
+   *
+   * Once the handler has started a step after this call, its replays get the same outcomes, even if a dead dependency
+   * has been retried since. To read them again, retry the job from that step or an earlier one.
    * @typeParam Results Maps keys to result types. It is not checked.
    */
   dependencies<Results extends object = Record<string, unknown>>(): Promise<{
@@ -45,6 +54,8 @@ export interface FlowMethods {
   /**
    * Resolves with the counts `{ total, completed, dead, cancelled }` of the jobs in this job's batch, without the
    * callback. It resolves with `undefined` if the job is not in a batch, which includes the jobs of a flow.
+   *
+   * A callback that has steps gets the same counts in a replay, as with `dependencies`.
    */
   batch(): Promise<FlowCounts | undefined>;
 }
@@ -52,6 +63,8 @@ export interface FlowMethods {
 export interface DependencyPage {
   readonly outcomes: readonly (readonly [string, DependencyOutcome])[];
   readonly more: boolean;
+  /** Whether the job also runs after dependencies that are dead, which an operator can retry. */
+  readonly mayChange?: boolean;
 }
 
 /** The reads behind `FlowMethods`. An isolate forwards them to its worker. */
@@ -69,7 +82,7 @@ export function flowMethods(reads: FlowReads): FlowMethods {
   async function* eachDependency(): AsyncGenerator<readonly [string, DependencyOutcome]> {
     for (let from = 0, more = true; more;) {
       const page = await reads.dependencyPage(from);
-      yield* page.outcomes;
+      for (const [key, outcome] of page.outcomes) yield [key, guardLostResult(outcome)];
       from += page.outcomes.length;
       more = page.more;
     }
@@ -80,6 +93,15 @@ export function flowMethods(reads: FlowReads): FlowMethods {
     return Object.fromEntries(outcomes);
   }
   return { dependencies, eachDependency, batch: () => reads.batchCounts() } as FlowMethods;
+}
+
+/** Keeps a handler from taking a lost result for an empty one. Apply it last, because no copy keeps the getter. */
+export function guardLostResult(outcome: DependencyOutcome): DependencyOutcome {
+  if (outcome.state !== 'completed' || !outcome.resultLost) return outcome;
+  const get = (): never => {
+    throw asUnrecoverable(new ResultLostError(outcome.jobId, 'outcome'));
+  };
+  return Object.defineProperty({ ...outcome }, 'result', { get, enumerable: false });
 }
 
 /** Reads the flow of one job from the store. The reads throw FlowNotFoundError if the flow is no longer kept. */
@@ -97,6 +119,11 @@ export class MemberReads implements FlowReads {
   get flow(): JobFlowRef {
     const { id, key } = this.#tag;
     return key === undefined ? { id } : { id, key };
+  }
+
+  /** False for a job that was added to a batch. */
+  get isMember(): boolean {
+    return this.#tag.index !== undefined;
   }
 
   /** Whether `prepare` must resolve before the handler is called. */
@@ -125,7 +152,7 @@ export class MemberReads implements FlowReads {
     if (index === undefined) return NO_FLOW.dependencyPage(from);
     const flow = await StoredFlow.require(new EntryLoader(this.#store), id);
     await flow.load([index]);
-    const { after } = flow.member(index);
+    const { after, ifFailed } = flow.member(index);
     const indexes = after.slice(from, from + PAGE_DEPENDENCIES);
     const rulesOf = ruleReader(this.#store);
     const outcomes: [string, DependencyOutcome][] = [];
@@ -133,7 +160,7 @@ export class MemberReads implements FlowReads {
       const member = flow.member(indexes[position]!);
       outcomes.push([member.key, await this.#outcomeOf(member, ending, rulesOf)]);
     }
-    return { outcomes, more: from + indexes.length < after.length };
+    return { outcomes, more: from + indexes.length < after.length, mayChange: ifFailed === 'run' };
   }
 
   async batchCounts(): Promise<FlowCounts | undefined> {
@@ -142,17 +169,13 @@ export class MemberReads implements FlowReads {
   }
 
   async #outcomeOf(
-    { jobId, queue, name }: Member,
+    { jobId, queue }: Member,
     ending: Notice | undefined,
     rulesOf: RuleReader,
   ): Promise<DependencyOutcome> {
     if (ending?.event === 'dead') return { jobId, state: 'dead', error: ending.error };
     if (ending?.event !== 'completed') return { jobId, state: 'cancelled' };
-    if (ending.resultLost) {
-      const problem = `A job is running without the result of its dependency ${queue}/${name}, which was not stored.`;
-      warnOnce(this.#store, 'lost result', `${problem} Check resultLost before you use a dependency's result.`);
-      return { jobId, state: 'completed', resultLost: true };
-    }
+    if (ending.resultLost) return { jobId, state: 'completed', resultLost: true };
     return {
       jobId,
       state: 'completed',

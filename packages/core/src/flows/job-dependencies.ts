@@ -95,6 +95,11 @@ export class JobDependencies {
     return children;
   }
 
+  /** Whether any of `FEW_JOBS` may be among `deadChildren`. It reads only their own flows. */
+  async hasDeadChildren(ids: readonly JobId[]): Promise<boolean> {
+    return (await this.deadChildren(await this.#flowsOfDead(ids))).size > 0;
+  }
+
   /** Whether any job could start before its dependencies, if dead jobs were retried in the store's order. */
   async needsRetryOrder(): Promise<boolean> {
     return (await this.#runningInAnyCase(await this.#flowsWithDeadJobs())).length > 0;

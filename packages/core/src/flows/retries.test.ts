@@ -1,6 +1,5 @@
 import { BatchSealedError, RequestMismatchError, Snooze, StoreFailedError } from '@holdfast/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { expectWarnings } from '../../test/expect-warnings.js';
 import { BY, FlowFixture, numbered } from '../../test/flows/flow-fixture.js';
 import { startWorker } from '../start-worker.js';
 import { JobDependencies } from './job-dependencies.js';
@@ -131,7 +130,6 @@ describe('the expiry of a dependant', () => {
   }
 
   it.each(['stop', 'run'] as const)('outlasts the retry of its dependency, with ifFailed: %s', async (ifFailed) => {
-    expectWarnings(...(ifFailed === 'stop' ? ['(work/b) died of DependencyDead'] : []));
     const { fixture, id } = await retried(ifFailed);
     const seen = workOn(fixture, 'b');
     await fixture.advance(3000);
@@ -152,7 +150,6 @@ describe('the expiry of a dependant', () => {
   });
 
   it('is not ended by a claim that was released before the check', async () => {
-    expectWarnings('(work/b) died of DependencyDead');
     const { fixture, id } = await retried('stop');
     await fixture.advance(3000);
     await fixture.complete('a');
@@ -164,7 +161,6 @@ describe('the expiry of a dependant', () => {
   });
 
   it('ends with its first start', async () => {
-    expectWarnings('(work/b) died of DependencyDead');
     const { fixture, id } = await retried('stop');
     await fixture.complete('a');
     workOn(fixture, 'b', (runs) => {

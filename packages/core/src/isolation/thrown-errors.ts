@@ -9,6 +9,7 @@ import {
 import { readOr } from '../errors/error-cause.js';
 import { isCausedByAbort, isUnrecoverable, requestedDelayMs } from '../errors/handler-errors.js';
 import { codesOf, fromJobError, toJobError } from '../errors/job-error.js';
+import { errorProperties, keepProperties } from '../steps/handler/error-copies.js';
 import { holdOf } from '../worker/outcomes/outcome.js';
 import type { Thrown, ThrownClass } from './isolate-messages.js';
 
@@ -16,7 +17,7 @@ import type { Thrown, ThrownClass } from './isolate-messages.js';
 export function toThrown(thrown: unknown, aborted?: JobAbortedError): Thrown {
   if (isCausedByAbort(thrown, aborted)) return { kind: 'aborted' };
   const thrownClass = readOr<ThrownClass>({ kind: 'error' }, () => classOf(thrown));
-  return { ...thrownClass, error: toJobError(thrown), codes: codesOf(thrown) };
+  return { ...thrownClass, error: toJobError(thrown), codes: codesOf(thrown), properties: errorProperties(thrown) };
 }
 
 function classOf(thrown: unknown): ThrownClass {
@@ -30,7 +31,9 @@ function classOf(thrown: unknown): ThrownClass {
 
 /** Rebuilds an error that the worker treats like the original. */
 export function fromThrown(thrown: Thrown, aborted: unknown): unknown {
-  return thrown.kind === 'aborted' ? aborted : fromJobError(thrown.error, thrown.codes, instanceOf(thrown));
+  if (thrown.kind === 'aborted') return aborted;
+  const { error, codes, properties } = thrown;
+  return keepProperties(fromJobError(error, codes, instanceOf(thrown)), error, properties);
 }
 
 function instanceOf(thrown: ThrownClass): Error {

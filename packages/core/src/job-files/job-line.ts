@@ -54,7 +54,9 @@ export interface JobLineFields extends MetaOptions {
 
 /** Describes a job so that its payload survives any JSON tool byte for byte. */
 export function exportedJob(job: JobDetail, isRedacted = false, isDependant = false): JobLineFields {
-  const { id, queue, name, state, priority, attempts, maxAttempts, expiresAtMs, timeoutMs, headers, lastError } = job;
+  const { id, queue, name, state, priority, attempts, expiresAtMs, timeoutMs, headers, lastError } = job;
+  // A worker's limit does not belong with the job's levels.
+  const { enqueued: maxAttempts = job.maxAttempts } = job.runMeta?.attemptLimit ?? {};
   const { levels, ...meta } = job.meta ?? {};
   const facts = Object.entries(meta).filter(([key]) => !Object.hasOwn(META_OPTIONS, key));
   return {

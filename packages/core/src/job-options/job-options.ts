@@ -167,10 +167,17 @@ function checkRunAt({ runAt, runAtMs, delayMs }: JobOptions, index: number): voi
   throw new InvalidJobError(index, 'runAt', mustBe('a valid Date or epoch milliseconds', runAt));
 }
 
-/** Copies defaults into a plain object. They may be an instance of a class with getters, which a spread would miss. */
+/**
+ * Copies the defaults that set a value into a plain object. They may be an instance of a class with getters, which a
+ * spread would miss.
+ */
 export function plainDefaults(defaults: JobDefaults | undefined): JobDefaults {
-  const given = PRESET_OPTIONS.map((name) => [name, defaults?.[name]]).filter(([, value]) => value !== undefined);
-  return { ...defaults, ...Object.fromEntries(given) };
+  const given: Record<string, unknown> = { ...defaults };
+  for (const name of PRESET_OPTIONS) {
+    given[name] = name === 'priority' || name === 'backoff' ? (defaults?.[name] ?? undefined) : defaults?.[name];
+    if (given[name] === undefined) delete given[name];
+  }
+  return given;
 }
 
 /**

@@ -1,7 +1,15 @@
 import { promiseApi, usesCallbacks } from '@holdfast/contract/internal';
 import type { JobMap } from '../job-options/job-options.js';
+import { LOCK_SILENCE_MS } from './outbox.js';
 import { quotedTable } from './table-name.js';
 import { type ColumnValue, type OutboxSession, TableOutbox, type TableOutboxOptions } from './table-outbox.js';
+
+/** How long the server waits for the next statement, and for the client to read a result. */
+const TIMEOUTS = ['wait_timeout', 'net_write_timeout'];
+const SET_TIMEOUTS = `SET ${TIMEOUTS.map(
+  (name) => `@holdfast_${name} = @@session.${name}, SESSION ${name} = ${LOCK_SILENCE_MS / 1000}`,
+).join(', ')}`;
+const RESET_TIMEOUTS = `SET ${TIMEOUTS.map((name) => `SESSION ${name} = @holdfast_${name}`).join(', ')}`;
 
 /** A `mysql2/promise` connection on which `beginTransaction` was called. */
 export interface MysqlOutboxConnection {
@@ -45,7 +53,8 @@ export function mysqlOutbox<Jobs extends object = JobMap>(
         values: [`[${ids.join(',')}]`],
       }),
       // REPEATABLE READ would also lock the gap after the selected rows, which blocks inserts into the outbox.
-      begin: ['SET TRANSACTION ISOLATION LEVEL READ COMMITTED', 'START TRANSACTION'],
+      begin: [SET_TIMEOUTS, 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED', 'START TRANSACTION'],
+      reset: RESET_TIMEOUTS,
       placeholder: () => '?',
       connect: async () => sessionOf(await promiseApi<MysqlOutboxPool>(pool).getConnection()),
       run: (connection, { text, values }) => promiseApi<MysqlOutboxConnection>(connection).query(text, values),

@@ -1,5 +1,6 @@
 import type { JobStore } from '@holdfast/contract';
 import { InvalidArgumentError, InvalidJobError, StoreFailedError, StoreFullError } from '@holdfast/contract';
+import { storeView } from '@holdfast/contract/internal';
 import { VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
@@ -7,7 +8,7 @@ import { StoreHarness } from '../../test/store-harness.js';
 import { jsonCodec } from '../codecs/json-codec.js';
 import { Queue } from '../producer/queue.js';
 import { newRow } from './new-row.js';
-import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
+import type { LockedRow, Outbox, OutboxRow, StoreRows } from './outbox.js';
 import { OutboxFailedError, type OutboxRowRejectedError } from './outbox-errors.js';
 import { OutboxRelay, type OutboxRelayOptions } from './outbox-relay.js';
 
@@ -20,15 +21,18 @@ class MemoryOutbox implements Outbox {
   retries = 0;
   pending = 0;
   pendingMax = 0;
+  renewals = 0;
+  lockedId: string | undefined;
   /** Called in each transaction before the read and before the delete. Throw from it to simulate a database error. */
   onStep: (step: 'read' | 'remove') => Promise<void> | void = () => {};
 
-  async carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<OutboxRejections>): Promise<number> {
+  async carry(rowsMax: number, store: StoreRows): Promise<number | LockedRow> {
+    if (this.lockedId !== undefined) return { lockedId: this.lockedId };
     this.pendingMax = Math.max(this.pendingMax, ++this.pending);
     try {
       await this.onStep('read');
       const found = this.rows.filter((row) => !this.refused.has(row)).slice(0, rowsMax);
-      const rejections = found.length === 0 ? new Map() : await store(found);
+      const rejections = found.length === 0 ? new Map() : await store(found, async () => void this.renewals++);
       await this.onStep('remove');
       this.rows = this.rows.filter((row) => !found.includes(row) || rejections.has(row));
       for (const [row, { because }] of rejections) this.refused.set(row, because);
@@ -383,5 +387,122 @@ describe('OutboxRelay', () => {
   ])('rejects %s: %s', (option, value) => {
     expect(() => start({ [option]: value })).toThrow(InvalidArgumentError);
     expect(() => start({ [option]: value })).toThrow(option);
+  });
+});
+
+describe('the order of a group', () => {
+  const NAMES = ['a', 'b', 'c', 'd'];
+  const putGroup = (options: object = { group: 'account' }) => {
+    for (const name of NAMES) outbox.add({ name, options: JSON.stringify(options) });
+  };
+  const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve));
+
+  /** A queue whose store awaits `before` for each job. */
+  function queueWith(before: (name: string) => unknown, kind = 'memory'): Queue {
+    const enqueue: JobStore['enqueue'] = async (jobs, options) => {
+      await before(jobs[0]!.name);
+      return store.enqueue(jobs, options);
+    };
+    const view = Object.create(storeView(store, { enqueue }), {
+      capabilities: { value: { ...store.capabilities, kind } },
+    });
+    return new Queue('receipts', { store: view });
+  }
+
+  it('is kept although its rows share a sync', async () => {
+    const gate = new Gate();
+    const sent: string[] = [];
+    putGroup();
+    const relay = start({ queue: queueWith((name) => sent.push(name) && gate.opened) });
+    await clock.advance(0);
+    expect(sent).toEqual(NAMES);
+    gate.open();
+    await relay.close();
+    expect(await namesStored()).toEqual(NAMES);
+  });
+
+  it('is kept if the schema of an earlier row takes longer', async () => {
+    const validate = (value: unknown) => sleep(50).then(() => ({ value }));
+    const schemas = { a: { '~standard': { version: 1, vendor: 'test', validate } } } as const;
+    putGroup();
+    const relay = start({ queue: new Queue('receipts', { store, schemas }) });
+    await clock.advance(50);
+    expect(await namesStored()).toEqual(NAMES);
+    await relay.close();
+  });
+
+  it.each([
+    ['at once', 'memory', 0],
+    ['later, as a database can', 'postgres', 20],
+  ])('is kept if the store fails one row %s', async (_, kind, delayMs) => {
+    const failures = [new StoreFailedError('rejected', 'The store is overloaded.')];
+    const before = async (name: string) => {
+      if (name !== 'b' || failures.length === 0) return;
+      if (delayMs > 0) await sleep(delayMs);
+      throw failures.pop();
+    };
+    putGroup();
+    const relay = start({ queue: queueWith(before, kind) });
+    await clock.advance(1000);
+    expect([await namesStored(), outbox.rows, reported.length]).toEqual([NAMES, [], 1]);
+    await relay.close();
+  });
+
+  it('is kept among the other rows if the queue rejects one', async () => {
+    putGroup();
+    outbox.rows[1] = { ...outbox.rows[1]!, options: '{"group":"account","priority":-1}' };
+    const relay = start();
+    await clock.advance(0);
+    expect([await namesStored(), reported]).toMatchObject([['a', 'c', 'd'], [{ jobName: 'b' }]]);
+    await relay.close();
+  });
+
+  it.each([{ group: 'account' }, { dedupe: { key: 'price', onConflict: 'replace' } }])(
+    'is kept by a custom queue, without delaying other rows: %o',
+    async (options) => {
+      const stored: string[] = [];
+      const enqueue = (name: string) => sleep(name === 'a' ? 50 : 10).then(() => stored.push(name));
+      putGroup(options);
+      outbox.put('other');
+      const relay = start({ queue: { name: 'receipts', enqueue } });
+      await clock.advance(100);
+      expect(stored).toEqual(['other', ...NAMES]);
+      await relay.close();
+    },
+  );
+
+  it('renews the lock while a slow batch advances, but not while the store hangs', async () => {
+    putGroup();
+    const relay = start({ queue: queueWith((name) => sleep(name === 'a' ? 60_000 : 10_000), 'postgres') });
+    await clock.advance(59_000);
+    expect(outbox.renewals).toBe(0);
+    await clock.advance(31_000);
+    expect([outbox.renewals, outbox.rows]).toEqual([4, []]);
+    await relay.close();
+  });
+
+  it('makes a relay wait for another, without losing its wake call', async () => {
+    const relay = start({ pollIntervalMs: 3_600_000 });
+    await clock.advance(0);
+    outbox.lockedId = '1';
+    outbox.put('a');
+    relay.wake();
+    await clock.advance(10_000);
+    outbox.lockedId = undefined;
+    await clock.advance(200);
+    expect([await namesStored(), reported]).toEqual([['a'], []]);
+    await relay.close();
+  });
+
+  it('reports a row that stays locked, but not a busy table', async () => {
+    const relay = start();
+    for (const lockedId of ['1', '101', '201']) {
+      outbox.lockedId = lockedId;
+      await clock.advance(120_000 - 400);
+    }
+    expect(reported).toEqual([]);
+    await clock.advance(600);
+    expect(reported).toMatchObject([{ message: expect.stringContaining('locked row 201 for more than 120 s') }]);
+    await relay.close();
   });
 });

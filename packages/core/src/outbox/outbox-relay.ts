@@ -1,27 +1,11 @@
-import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
-import {
-  checkedMs,
-  checkInteger,
-  metaOptionsOf,
-  type OptionKinds,
-  optionsOf,
-  readJobFacts,
-  readOptions,
-  typeOnly,
-  UNRECORDED_LEVELS,
-} from '@holdfast/contract/internal';
-import type { JobOptions } from '../job-options/job-options.js';
+import { type Clock, InvalidArgumentError } from '@holdfast/contract';
+import { checkedMs, checkInteger, type OptionKinds, optionsOf, readOptions } from '@holdfast/contract/internal';
 import { Queue } from '../producer/queue.js';
 import { warn } from '../runtime/emitter.js';
 import { idleFor, PassLoop, type PassResult } from '../runtime/pass-loop.js';
-import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
-import { OutboxFailedError, OutboxRowRejectedError } from './outbox-errors.js';
-
-/** The part of `Queue` that a relay uses. */
-export interface OutboxQueue {
-  readonly name: string;
-  enqueue(name: string, payload: unknown, options: JobOptions & { readonly requestId: string }): Promise<unknown>;
-}
+import { enqueueRows, type OutboxQueue } from './enqueue-rows.js';
+import { LOCK_SILENCE_MS, type LockedRow, type Outbox, type OutboxRejections } from './outbox.js';
+import { OutboxFailedError, type OutboxRowRejectedError } from './outbox-errors.js';
 
 export interface OutboxRelayOptions {
   /** The queue to which the relay moves the rows. */
@@ -70,15 +54,14 @@ const ROWS = 100;
 const ROWS_MAX = 1000;
 const RETRY_REJECTED_EVERY_MS = 3_600_000;
 const EVERY_MS_MAX = 86_400_000;
-/**
- * Limits the payloads that are enqueued concurrently. The log store rejects enqueues while its backlog is too large,
- * and would do so on every retry of the same rows.
- */
-const CHUNK_CHARACTERS = 8 * 1024 * 1024;
+/** The pause while another relay is carrying rows. Waiting for the next poll instead would lose a `wake`. */
+const LOCKED_RETRY_MS = 200;
+/** A row that stays locked for this long is reported, because it stops the whole table. */
+const LOCKED_MS_MAX = 4 * LOCK_SILENCE_MS;
 
 /**
  * Moves jobs from an outbox into a queue, one batch at a time. Any number of relays, in any number of processes, can
- * share one table.
+ * share one table. They take turns, so that the jobs of a group keep their order.
  */
 export class OutboxRelay {
   readonly #queue: OutboxQueue;
@@ -90,6 +73,7 @@ export class OutboxRelay {
   readonly #clock: Clock;
   readonly #loop: PassLoop;
   #retryRejectedAtMs = 0;
+  #locked: (LockedRow & { readonly sinceMs: number }) | undefined;
 
   /** @throws InvalidArgumentError if an option is invalid */
   static start(options: OutboxRelayOptions): OutboxRelay {
@@ -150,47 +134,41 @@ export class OutboxRelay {
       await this.#outbox.retryRefused();
       this.#retryRejectedAtMs = this.#clock.monotonicMs() + this.#retryRejectedEveryMs;
     }
-    while (!this.#loop.isStopped && (await this.#carry()) === this.#rowsMax);
+    while (!this.#loop.isStopped) {
+      const carried = await this.#carry();
+      if (typeof carried !== 'number') return this.#waitForLock(carried);
+      this.#locked = undefined;
+      if (carried < this.#rowsMax) break;
+    }
     return idleFor(this.#pollIntervalMs);
   }
 
-  async #carry(): Promise<number> {
+  async #carry(): Promise<number | LockedRow> {
     let rejections: OutboxRejections = new Map();
-    const rows = await this.#outbox.carry(this.#rowsMax, async (batch) => {
-      rejections = await this.#store(batch);
+    const carried = await this.#outbox.carry(this.#rowsMax, async (rows, renewLock) => {
+      let renewedAtMs = this.#clock.monotonicMs();
+      // Only progress renews the lock, so a relay whose store hangs gives way to the others.
+      const onProgress = (): Promise<void> | undefined => {
+        if (this.#clock.monotonicMs() - renewedAtMs < LOCK_SILENCE_MS / 6) return undefined;
+        renewedAtMs = this.#clock.monotonicMs();
+        return renewLock?.();
+      };
+      rejections = await enqueueRows(rows, { queue: this.#queue, codec: this.#outbox.codec, onProgress });
       return rejections;
     });
     // Report only after the marks are committed, so that each rejection is reported once.
     for (const rejection of rejections.values()) this.#report(rejection);
-    return rows;
+    return carried;
   }
 
-  /** @throws if the store fails */
-  async #store(rows: readonly OutboxRow[]): Promise<OutboxRejections> {
-    const rejections = new Map<OutboxRow, OutboxRowRejectedError>();
-    for (const chunk of chunksOf(rows)) {
-      for (const [row, rejection] of await this.#storeChunk(chunk)) rejections.set(row, rejection);
-    }
-    return rejections;
-  }
-
-  /** Enqueues rows concurrently, so that they share one sync of the log. */
-  async #storeChunk(rows: readonly OutboxRow[]): Promise<OutboxRejections> {
-    const rejections = new Map<OutboxRow, OutboxRowRejectedError>();
-    // Every enqueue must finish before the transaction ends, even if one fails.
-    const results = await Promise.allSettled(rows.map((row) => this.#enqueue(row)));
-    for (const [index, result] of results.entries()) {
-      if (result.status === 'fulfilled') continue;
-      if (isFailureOfStore(result.reason)) throw result.reason;
-      const row = rows[index]!;
-      rejections.set(row, new OutboxRowRejectedError(this.#queue.name, row, result.reason));
-    }
-    return rejections;
-  }
-
-  async #enqueue({ requestId, name, payload, options }: OutboxRow): Promise<void> {
-    const value = this.#outbox.codec.decode(payload);
-    await this.#queue.enqueue(name, value, { ...parseJobOptions(options), requestId });
+  #waitForLock({ lockedId }: LockedRow): PassResult {
+    const nowMs = this.#clock.monotonicMs();
+    if (this.#locked?.lockedId !== lockedId) this.#locked = { lockedId, sinceMs: nowMs };
+    if (nowMs - this.#locked.sinceMs < LOCKED_MS_MAX) return idleFor(Math.min(LOCKED_RETRY_MS, this.#pollIntervalMs));
+    throw new Error(
+      `Another transaction has locked row ${lockedId} for more than ${LOCKED_MS_MAX / 1000} s, and later rows must ` +
+        'not overtake it. End that transaction.',
+    );
   }
 
   #report(error: OutboxFailedError | OutboxRowRejectedError): void {
@@ -200,40 +178,4 @@ export class OutboxRelay {
       warn(thrown);
     }
   }
-}
-
-/** Splits rows into chunks of limited payload size, in order. */
-function* chunksOf(rows: readonly OutboxRow[]): Generator<readonly OutboxRow[]> {
-  let from = 0;
-  let characters = 0;
-  for (const [index, { payload }] of rows.entries()) {
-    // A custom table may hold something other than text. That row is rejected later, like any invalid one.
-    characters += typeof payload === 'string' ? payload.length : 0;
-    if (characters < CHUNK_CHARACTERS && index < rows.length - 1) continue;
-    yield rows.slice(from, index + 1);
-    from = index + 1;
-    characters = 0;
-  }
-}
-
-/** @throws InvalidArgumentError */
-function parseJobOptions(text: string | undefined): object {
-  if (text === undefined) return {};
-  const options: unknown = JSON.parse(text);
-  if (!isRecord(options))
-    throw new InvalidArgumentError('the options column', typeOnly(options), 'a JSON object of job options');
-  const { headers: stored }: JobOptions = options;
-  if (!isRecord(stored)) return options;
-  // Release 0.5.0 wrote an option as a header. Its other reserved headers can only have been copied from another job.
-  const { headers, meta } = readJobFacts(UNRECORDED_LEVELS, stored);
-  return { ...metaOptionsOf(meta), ...options, headers };
-}
-
-function isRecord(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-/** Distinguishes errors that would affect every row from those caused by one job's name, size, options or payload. */
-function isFailureOfStore(error: unknown): boolean {
-  return error instanceof HoldfastError && (error.outcome === 'unknown' || /^(STORE|LOG)_/.test(error.code));
 }

@@ -1,6 +1,12 @@
 import type { JobMap } from '../job-options/job-options.js';
+import { LOCK_SILENCE_MS } from './outbox.js';
 import { quotedTable } from './table-name.js';
 import { type ColumnValue, type OutboxSession, TableOutbox, type TableOutboxOptions } from './table-outbox.js';
+
+/** Local to the transaction, as PgBouncer requires. The second one ends a relay that freezes while it reads rows. */
+const SET_TIMEOUTS =
+  `SELECT set_config('idle_in_transaction_session_timeout', '${LOCK_SILENCE_MS}', true), ` +
+  `set_config('tcp_user_timeout', '${LOCK_SILENCE_MS}', true)`;
 
 /** A `pg` client on which `BEGIN` was run. */
 export interface PgOutboxClient {
@@ -41,7 +47,7 @@ export function pgOutbox<Jobs extends object = JobMap>(
       },
       // Explicit, because under a stricter default level concurrent relays would cause each other's transactions to
       // fail.
-      begin: ['BEGIN ISOLATION LEVEL READ COMMITTED'],
+      begin: ['BEGIN ISOLATION LEVEL READ COMMITTED', SET_TIMEOUTS],
       placeholder: (number) => `$${number}`,
       connect: async () => sessionOf(await pool.connect()),
       run: (client, { text, values }) => client.query(text, values),

@@ -18,7 +18,7 @@ const pool = {
 const outbox = pgOutbox<ReceiptJobs>(pool, { table: 'outbox' });
 
 /** An outbox with three rows, of which the second is rejected. Statements that match `failing` throw. */
-function scripted(failing = /^nothing/) {
+function scripted(failing = /^nothing/, lockedId = '') {
   const calls: [string, unknown[]][] = [];
   const released: (boolean | undefined)[] = [];
   const listeners: unknown[] = [];
@@ -33,7 +33,8 @@ function scripted(failing = /^nothing/) {
     async query(text: string, values: unknown[]) {
       calls.push([text, values]);
       if (failing.test(text)) throw new Error(`${text.split(' ')[0]} failed`);
-      return { rows: text.startsWith('SELECT') ? rows : [] };
+      if (!text.endsWith('SKIP LOCKED')) return { rows: text.startsWith('SELECT') ? rows : [] };
+      return { rows: rows.filter(({ id_text }) => values.includes(id_text) && id_text !== lockedId) };
     },
     on: (_event: 'error', listener: unknown) => listeners.push(listener),
     removeListener: (_event: 'error', listener: unknown) => listeners.splice(listeners.indexOf(listener), 1),
@@ -145,12 +146,21 @@ describe('a table outbox', () => {
     expect(await carry()).toBe(3);
     expect(calls).toEqual([
       ['BEGIN ISOLATION LEVEL READ COMMITTED', []],
-      [expect.stringMatching(/^SELECT .* FROM "outbox" WHERE refused IS NULL ORDER BY id .* SKIP LOCKED$/), [10]],
+      [expect.stringContaining("set_config('idle_in_transaction_session_timeout', '30000', true)"), []],
+      [expect.stringMatching(/^SELECT .* FROM "outbox" WHERE refused IS NULL ORDER BY id LIMIT \$1$/), [10]],
+      [expect.stringMatching(/FOR UPDATE SKIP LOCKED$/), ['1']],
+      [expect.stringMatching(/FOR UPDATE SKIP LOCKED$/), ['2', '3']],
       ['DELETE FROM "outbox" WHERE id IN ($1, $2)', ['1', '3']],
       ['UPDATE "outbox" SET refused = $1 WHERE id = $2', ['The payload is a \uFFFD.', '2']],
       ['COMMIT', []],
     ]);
     expect(released).toEqual([false]);
+  });
+
+  it.each(['1', '2', '3'])('carries nothing while row %s is locked', async (lockedId) => {
+    const { asked: calls, carry } = scripted(undefined, lockedId);
+    expect(await carry()).toEqual({ lockedId });
+    expect(calls.filter(([text]) => /^(DELETE|UPDATE)/.test(text))).toEqual([]);
   });
 
   it('rolls back on failure and throws the first error', async () => {

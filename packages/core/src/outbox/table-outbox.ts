@@ -11,7 +11,7 @@ import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { JobMap, JobName, JobOptions } from '../job-options/job-options.js';
 import { newRow } from './new-row.js';
-import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
+import type { LockedRow, Outbox, OutboxRow, StoreRows } from './outbox.js';
 
 export interface TableOutboxOptions {
   /**
@@ -44,8 +44,10 @@ export interface OutboxDatabase<Client> {
   readonly byId: string;
   /** Deletes rows by id without scanning any others. `ids` is never empty. */
   removal(ids: readonly string[]): OutboxStatement;
-  /** The statements that start a transaction. */
+  /** The statements that start a transaction, which the server ends after `LOCK_SILENCE_MS` of silence. */
   readonly begin: readonly string[];
+  /** Restores the settings that `begin` has changed, if they outlast the transaction. */
+  readonly reset?: string;
   /** Returns the placeholder for a parameter. The first one is number 1. */
   placeholder(number: number): string;
   connect(): Promise<OutboxSession>;
@@ -115,12 +117,13 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     return { text, values: [...newRow(this.codec, name, payload, options)] };
   }
 
-  carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<OutboxRejections>): Promise<number> {
+  carry(rowsMax: number, store: StoreRows): Promise<number | LockedRow> {
     return this.#inTransaction(async (session) => {
-      const found = readSqlRows<TableRow>(await session.rows(this.#select, [rowsMax]), COLUMNS, bytesAsText);
+      const found = await this.#lockOldest(session, rowsMax);
+      if ('lockedId' in found) return found;
       if (found.length === 0) return 0;
       const ids = new Map(found.map((row) => [toOutboxRow(row), row.id_text]));
-      const rejections = await store([...ids.keys()]);
+      const rejections = await store([...ids.keys()], async () => void (await session.rows('SELECT 1', [])));
       // After a crash at this point the rows are relayed again, and their request ids prevent duplicates.
       const stored = [...ids].filter(([row]) => !rejections.has(row)).map(([, id]) => id);
       if (stored.length > 0) {
@@ -144,11 +147,28 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     } while (ids.length === UNMARKED_MAX);
   }
 
-  get #select(): string {
+  /**
+   * Locks all of the oldest rows or none, so that one relay carries the table at a time. Skipping locked rows would
+   * reorder them, and on MySQL, `NOWAIT` would also fail on rows that the application has not committed yet. So the ids
+   * are read without a lock.
+   */
+  async #lockOldest(session: OutboxSession, rowsMax: number): Promise<readonly TableRow[] | LockedRow> {
     const { byId } = this.#database;
+    const oldest = `SELECT ${ID} FROM ${byId} WHERE refused IS NULL ORDER BY id LIMIT ${this.#placeholders(1)}`;
+    const ids = idsOf(await session.rows(oldest, [rowsMax]));
     // The request id is selected as text too, because the application may have its own parser for UUIDs.
-    const columns = `${ID}, concat(request_id) AS request_id, name, payload, options`;
-    return `SELECT ${columns} FROM ${byId} WHERE refused IS NULL ORDER BY id LIMIT ${this.#placeholders(1)} FOR UPDATE SKIP LOCKED`;
+    const select = `SELECT ${ID}, concat(request_id) AS request_id, name, payload, options FROM ${byId}`;
+    const rows: TableRow[] = [];
+    // Relays compete for the first row alone. Otherwise each could lock a part of the batch, and all would give up.
+    for (const part of [ids.slice(0, 1), ids.slice(1)].filter(({ length }) => length > 0)) {
+      const where = `id IN (${this.#placeholders(part.length)}) AND refused IS NULL`;
+      const result = await session.rows(`${select} WHERE ${where} ORDER BY id FOR UPDATE SKIP LOCKED`, part);
+      const locked = readSqlRows<TableRow>(result, COLUMNS, bytesAsText);
+      const lockedId = part.find((id, index) => locked[index]?.id_text !== id);
+      if (lockedId !== undefined) return { lockedId };
+      rows.push(...locked);
+    }
+    return rows;
   }
 
   async #mark(session: OutboxSession, id: string, because: string): Promise<void> {
@@ -165,29 +185,30 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   async #unmark(session: OutboxSession, afterId: string): Promise<string[]> {
     const { table, byId, placeholder } = this.#database;
     const marked = `SELECT ${ID} FROM ${table} WHERE refused IS NOT NULL AND id > ${placeholder(1)} ORDER BY id LIMIT ${placeholder(2)}`;
-    const result = await session.rows(marked, [afterId, UNMARKED_MAX]);
-    const found = readSqlRows<Pick<TableRow, 'id_text'>>(result, ['id_text'], bytesAsText);
-    if (found.length === 0) return [];
-    const ids = found.map(({ id_text }) => id_text);
+    const ids = idsOf(await session.rows(marked, [afterId, UNMARKED_MAX]));
+    if (ids.length === 0) return [];
     await session.rows(`UPDATE ${byId} SET refused = NULL WHERE id IN (${this.#placeholders(ids.length)})`, ids);
     return ids;
   }
 
   async #inTransaction<Result>(work: (session: OutboxSession) => Promise<Result>): Promise<Result> {
     const session = await this.#database.connect();
+    const { begin, reset } = this.#database;
     let broken = false;
+    const discard = (): void => {
+      broken = true;
+    };
     try {
-      for (const text of this.#database.begin) await session.rows(text, []);
+      for (const text of begin) await session.rows(text, []);
       const result = await work(session);
       await session.rows('COMMIT', []);
       return result;
     } catch (error) {
       // If the rollback fails too, report the original error.
-      await session.rows('ROLLBACK', []).catch(() => {
-        broken = true;
-      });
+      await session.rows('ROLLBACK', []).catch(discard);
       throw error;
     } finally {
+      if (reset !== undefined && !broken) await session.rows(reset, []).catch(discard);
       session.release(broken);
     }
   }
@@ -195,6 +216,10 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   #placeholders(count: number): string {
     return Array.from({ length: count }, (_, index) => this.#database.placeholder(index + 1)).join(', ');
   }
+}
+
+function idsOf(result: readonly unknown[]): string[] {
+  return readSqlRows<Pick<TableRow, 'id_text'>>(result, ['id_text'], bytesAsText).map(({ id_text }) => id_text);
 }
 
 function toOutboxRow({ request_id, name, payload, options }: TableRow): OutboxRow {

@@ -9,8 +9,9 @@ import {
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { type JobDefaults, type JobOptions, jobWith } from '../job-options/job-options.js';
-import { completeJob, withDefaults } from '../queue-settings/rules/job-defaults.js';
+import { completeJob, followedDefaults, withDefaults } from '../queue-settings/rules/job-defaults.js';
 import { comparablePayload, draftedForms } from '../queue-settings/rules/passed-jobs.js';
+import type { QueueRules } from '../queue-settings/rules/queue-rules.js';
 import type { RuleFollower } from '../queue-settings/rules/rule-table.js';
 import { followRules } from '../queue-settings/rules/start-rule-follower.js';
 import { encodePayload } from './payload-encoder.js';
@@ -23,6 +24,8 @@ export class JobWriter<Transaction> {
   readonly #queue: string;
   readonly #store: JobStore<Transaction>;
   readonly #ownDefaults: JobDefaults | undefined;
+  /** Combined again only when the rules change. */
+  #combined: { readonly rules: QueueRules; readonly defaults: JobDefaults | undefined } | undefined;
 
   constructor(queue: string, { store, codec, defaults }: Omit<QueueOptions<object, Transaction>, 'schemas'>) {
     this.rules = followRules(store, queue, codec);
@@ -85,7 +88,12 @@ export class JobWriter<Transaction> {
     const payload = isEncoded
       ? job.payload
       : encodePayload(followedCodec, defaultCodec.decode(job.payload), index, path);
-    return completeJob(job, payload, rules, { defaults: this.#ownDefaults, codec: this.ownCodec ?? followedCodec });
+    if (this.#combined?.rules !== rules)
+      this.#combined = { rules, defaults: followedDefaults(this.#ownDefaults, rules.defaults) };
+    return completeJob(job, payload, rules, {
+      defaults: this.#combined.defaults,
+      codec: this.ownCodec ?? followedCodec,
+    });
   }
 
   #allPassed(jobs: NewJob[], values: unknown[]): NewJob[] {

@@ -53,8 +53,8 @@ export abstract class QueueControls<Transaction> {
    * priority. Takes the ids of jobs in any queue, or `'allDead'` for all dead jobs of this queue. `finalFailures`
    * reports the jobs that ended at a step which a retry does not run again.
    *
-   * A debounced job is skipped if a newer job holds or has had its key, unless the dead job stops its ordered group.
-   * See docs/guides/deduplication.md#retrying-a-debounced-job.
+   * Unless you pass a single id or `includeStale`, stale jobs stay dead, and `skipped` counts them by reason. A job
+   * that stops its ordered group is never skipped.
    * @example
    * await orders.redrive('allDead', { resetFailedStep: true, reason: 'The carrier is back.' });
    */

@@ -18,9 +18,9 @@ export interface QueueOptions<Jobs extends object = JobMap, Transaction = never>
   /**
    * Default job options, which the options of an `enqueue` call override. See docs/guides/retries.md#precedence.
    *
-   * Without this option, the queue uses the defaults that an application has published in the store. It waits up to 2
-   * seconds to read them before it enqueues its first job. Later calls refresh them in the background once they are 10
-   * seconds old.
+   * For the options that these do not set, the queue uses the defaults that an application has published in the store.
+   * It waits up to 2 seconds to read them before it enqueues its first job. Later calls refresh them in the background
+   * once they are 10 seconds old.
    * @defaultValue The published ones
    */
   readonly defaults?: JobDefaults;

@@ -1,9 +1,7 @@
 /** Records which handler call the running code belongs to, so that a call such as `waitFor` can report to it. */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { FlowId, JobId } from '@holdfast/contract';
-
-export type Awaited = { readonly jobId: JobId } | { readonly flowId: FlowId };
+import { type Awaited, testControlOf } from '@holdfast/contract/internal';
 
 export interface Caller {
   /** @returns a function to call when the wait has ended */
@@ -19,7 +17,16 @@ export function runAsCaller<Result>(caller: Caller, work: () => Result): Result 
   return work();
 }
 
-/** Reports a wait to the calling handler's worker. Returns `undefined` if no running handler is the caller. */
+/**
+ * Reports a wait to the calling handler's worker, and to a test that holds the workers.
+ * @returns a function to call when the wait has ended, or `undefined` if there is neither
+ */
 export function beginWait(store: object, awaited: Awaited): (() => void) | undefined {
-  return storage.getStore()?.beginWait(store, awaited);
+  const endInWorker = storage.getStore()?.beginWait(store, awaited);
+  const endInTest = testControlOf(store).beginWait?.(awaited);
+  if (endInTest === undefined) return endInWorker;
+  return () => {
+    endInWorker?.();
+    endInTest();
+  };
 }

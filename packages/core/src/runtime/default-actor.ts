@@ -19,4 +19,4 @@ export function checkUserActor(actor: string | undefined): void {
 }
 
 /** The keys of `RedriveOptions`, which a retry takes beside the actor. */
-export const REDRIVE_OPTIONS = ['skipUnneededChildren', 'resetFailedStep'];
+export const REDRIVE_OPTIONS = ['includeStale', 'resetFailedStep'];

@@ -3,6 +3,11 @@ import { realTime } from '@holdfast/contract/internal';
 
 /** How long a handler or a step's callback has to react to an abort before the worker continues without it. */
 export const ABORT_MS = 500;
+/**
+ * How long the error of an Observable that Holdfast has unsubscribed from is delayed. It may wrap a promise that is
+ * still working, whose writes must not follow the rollback that the error causes.
+ */
+export const UNSUBSCRIBED_MS = 4000;
 const FIRST_MS = 100;
 const LONGEST_MS = 5000;
 

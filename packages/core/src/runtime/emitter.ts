@@ -6,6 +6,7 @@ import { type ContextRunner, runInCurrentContext } from './context-runner.js';
  */
 export class Emitter<Events extends object> {
   readonly #listeners = new Map<keyof Events, Set<(event: never) => void>>();
+  readonly #defaults = new Map<keyof Events, (event: never) => void>();
   readonly #runInContext: ContextRunner;
 
   constructor(runInContext = runInCurrentContext) {
@@ -21,6 +22,11 @@ export class Emitter<Events extends object> {
     return () => void listeners.delete(own);
   }
 
+  /** Sets the function that receives an event while that has no listeners. */
+  setDefault<Name extends keyof Events>(name: Name, receive: (event: Events[Name]) => void): void {
+    this.#defaults.set(name, receive);
+  }
+
   hasListeners(name: keyof Events): boolean {
     return Boolean(this.#listeners.get(name)?.size);
   }
@@ -31,7 +37,10 @@ export class Emitter<Events extends object> {
    */
   emit<Name extends keyof Events>(name: Name, event: Events[Name], pending?: Promise<unknown>[]): boolean {
     const listeners = this.#listeners.get(name);
-    if (listeners === undefined || listeners.size === 0) return false;
+    if (listeners === undefined || listeners.size === 0) {
+      this.#emitDefault(name, event);
+      return false;
+    }
     // Iterates over a copy, or a listener that re-adds itself would be called forever.
     for (const listener of [...listeners] as ((event: Events[Name]) => unknown)[]) {
       try {
@@ -44,6 +53,14 @@ export class Emitter<Events extends object> {
       }
     }
     return true;
+  }
+
+  #emitDefault<Name extends keyof Events>(name: Name, event: Events[Name]): void {
+    try {
+      this.#defaults.get(name)?.(event as never);
+    } catch (error) {
+      warn(error);
+    }
   }
 }
 

@@ -1,11 +1,11 @@
 /** Turns stored schedules into what callers and operators see. */
 import type { Schedule, ScheduleDetail, ScheduleStatus, ScheduleWarning } from '@holdfast/contract';
 import { withoutMeta } from '@holdfast/contract/internal';
-import { calendarOf, canEvaluate, firstTicks } from './calendar/calendar.js';
+import { canEvaluate, firstTicks } from './calendar/calendar.js';
 import { timingWarnings } from './calendar/timing-warnings.js';
 import { withoutUndefined } from './schedule-options.js';
 import type { ScheduleRecord } from './storage/schedule-record.js';
-import { runsLeft } from './ticks.js';
+import { openTicksOf, runsLeft } from './ticks.js';
 
 const OVERDUE_MS = 60_000;
 const SKIPPED_TICKS_MIN = 3;
@@ -34,7 +34,7 @@ export function toDetail(record: ScheduleRecord, nowMs: number, isUndeclared: bo
   const { timing } = record;
   const schedule = toSchedule(record, nowMs, isUndeclared);
   if (!canEvaluate(timing)) return { ...schedule, nextTicks: [] };
-  const nextTicks = firstTicks(calendarOf(timing), afterMs, Number.POSITIVE_INFINITY, count);
+  const nextTicks = firstTicks(openTicksOf(record), afterMs, Number.POSITIVE_INFINITY, count);
   const warnings = timingWarnings(timing);
   return { ...schedule, nextTicks, ...(warnings.length > 0 && { timingWarnings: warnings }) };
 }

@@ -127,7 +127,7 @@ export class Schedules {
    */
   async runNow(queue: string, key: string, by: ActionOrigin): Promise<Enqueued> {
     const { jobIds } = await this.#act(queue, key, by, async (record, origin) =>
-      runNow(record, origin, (await this.#table.liveJobsOf([record]))[0]),
+      runNow(record, origin, (await this.#table.previousJobs([record]))[0]!),
     );
     return { id: jobIds[0]!, state: 'ready', outcome: 'created' };
   }

@@ -85,7 +85,7 @@ describe('a step that a deployment adds', () => {
     deploy({ before: check });
     await advance(afterMs);
     expect(await queue.counts()).toMatchObject({ dead: 2 });
-    const outcome = await queue.redrive('allDead', { skipUnneededChildren: true });
+    const outcome = await queue.redrive('allDead');
     expect(outcome).toEqual({ matched: 2, done: 2, skipped: {} });
     await advance(10_000);
     expect(await queue.counts()).toMatchObject({ completed: 2 });

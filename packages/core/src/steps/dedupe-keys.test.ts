@@ -104,3 +104,45 @@ it('replaces a debounced job that sleeps after a spawn', async () => {
   await f.advance(5000);
   expect(await f.queue.enqueue('main', null, DEBOUNCED)).toMatchObject({ outcome: 'replaced' });
 });
+
+const REPLACE = { dedupe: { key: 'k', onConflict: 'replace' } } as const;
+
+it('uses a correction that arrives during a failing step', async () => {
+  const tried: unknown[] = [];
+  const script: Script = ({ run }, { payload }) =>
+    run('send', async () => {
+      tried.push(payload);
+      if (payload === 'right') return;
+      await f.queue.enqueue('main', 'right', REPLACE);
+      fail();
+    });
+  const f = stepFixture(script, { steps: TWICE });
+  const id = await f.start(REPLACE, 'wrong');
+  await f.advance(1000);
+  expect(tried).toEqual(['wrong', 'right']);
+  expect(await f.queue.job(id)).toMatchObject({ state: 'completed', payload: 'right' });
+});
+
+it.each([
+  ['an equal payload while the charge fails', 'a', 'charge'],
+  ['another payload before a later step fails', 'b', 'ship'],
+  ['another payload before a sleep', 'b', 'none'],
+])('charges under one idempotency key after a call with %s', async (_, note, failing) => {
+  const keys = new Set<string>();
+  const failOnce = vi.fn().mockImplementationOnce(fail);
+  const script: Script = async ({ run, sleep }) => {
+    await run('charge', async ({ key }) => {
+      const isFirst = keys.size === 0;
+      keys.add(key);
+      if (isFirst) await f.queue.enqueue('main', note, REPLACE);
+      if (failing === 'charge') failOnce();
+    });
+    if (failing === 'ship') await run('ship', () => failOnce());
+    await sleep('settle', 60_000);
+  };
+  const f = stepFixture(script, { steps: TWICE });
+  const id = await f.start(REPLACE, 'a');
+  await f.advance(200_000);
+  expect(keys.size).toBe(1);
+  expect(await f.queue.job(id)).toMatchObject({ state: 'completed', payload: 'a' });
+});

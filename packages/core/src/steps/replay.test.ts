@@ -1,7 +1,8 @@
-import { CancelJob, RateLimited, Snooze, StepFailedError } from '@holdfast/contract';
+import { CancelJob, RateLimited, Snooze, StepFailedError, UnrecoverableError } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { fail, stepFixture } from '../../test/steps/step-fixture.js';
+import { Queue } from '../producer/queue.js';
 
 const RETRIES = { maxAttempts: 3, backoff: { kind: 'fixed', baseMs: 1000, jitter: 'none' } } as const;
 const ONCE = { maxAttempts: 1 };
@@ -111,6 +112,27 @@ describe('parallel steps', () => {
     expect(seen).toEqual([winner, winner]);
   });
 
+  it.each([
+    ['completes', () => 'second'],
+    ['fails', fail],
+  ])('keep the winner of a race after a crash, if the other step %s while progress is saved', async (_, second) => {
+    const seen = [];
+    const f = stepFixture(async ({ run, sleep }) => {
+      const quotes = [run('a', () => 'first'), run('b', () => f.slowly(10)().then(second), ONCE)];
+      seen.push(await Promise.race(quotes).catch(() => 'failure'));
+      await Promise.allSettled(quotes);
+      await sleep('nap', 100);
+    });
+    // The lease expires in a queue that the fixture's worker does not claim from.
+    const { id } = await new Queue('other', { store: f.store }).enqueue('main', null, RETRIES);
+    await f.store.claim({ queues: ['other'], limit: 1, leaseMs: 1000, worker: 'crashing' });
+    await f.advance(5000);
+    f.faults.delay('note', 100, f.clock);
+    await f.store.transfer({ ids: [id] }, 'work', { actor: 'ada' });
+    await f.advance(60_000);
+    expect(seen).toEqual(['first', 'first']);
+  });
+
   it('keep the failures that Promise.any has passed over', async () => {
     const [first, mail] = [failsOnce(), failsOnce()];
     const f = stepFixture(({ run }) =>
@@ -142,11 +164,6 @@ describe('parallel steps', () => {
     });
     expect(await finish(f)).toMatchObject({ state: 'completed', attempts: 1, warnings: [] });
     expect(book).toHaveBeenCalledTimes(2);
-  });
-
-  it('log a failure that is never awaited', async () => {
-    const f = stepFixture(({ run }) => void run('mail', fail));
-    expect((await finish(f)).warnings).toEqual([expect.stringContaining('"mail" of work/main failed')]);
   });
 });
 
@@ -188,4 +205,13 @@ describe('the steps option', () => {
   ])('rejects %j', (steps, message) => {
     expect(() => stepFixture(fail, { steps })).toThrow(message);
   });
+});
+
+it('does not blame the end of a retried job on an earlier failure that its run has not reached', async () => {
+  const f = stepFixture(({ run }) => run('pay', fail));
+  const id = await f.start();
+  f.script = ({ run }) => run('check', () => {}).then(() => Promise.reject(new UnrecoverableError('No order.')));
+  await f.redrive(id);
+  const { attemptLog } = await f.store.job(id);
+  expect(attemptLog.map(({ error }) => error.endedBy)).toEqual(['maxAttempts', 'unrecoverable']);
 });

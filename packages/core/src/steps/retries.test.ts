@@ -171,3 +171,20 @@ describe('a callback that outlives its timeout', () => {
     expect(f.worker.runaways()).toEqual([]);
   });
 });
+
+it('holds no slot during a backoff, and does not wake the branches beside it', async () => {
+  const [crm, read] = [vi.fn().mockImplementationOnce(fail), vi.fn()];
+  const copy = async ({ run }) => {
+    for (let page = 0; page < 10; page++)
+      await f
+        .slowly(100)()
+        .then(() => run(`page-${page}`, () => 1, read()));
+  };
+  const main = (step) => Promise.all([step.run('crm', crm), copy(step)]);
+  const f = stepFixture((step, { payload }) => payload ?? main(step), { concurrency: 1, timeoutMs: 5000 });
+  const id = await f.start({ maxAttempts: 2, backoff: fixed(60_000) });
+  expect(await f.queue.job(await f.start({}, 'other'))).toMatchObject({ state: 'completed' });
+  await f.advance(70_000);
+  expect(await f.queue.job(id)).toMatchObject({ state: 'completed', attempts: 1 });
+  expect(read.mock.calls.length).toBeLessThanOrEqual(11);
+});

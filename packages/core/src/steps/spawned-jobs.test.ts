@@ -47,7 +47,7 @@ describe('the end of a parent', () => {
   it.each([1, 3])('by cancellation starts no descendant that is retried at once (%i levels)', async (levels) => {
     const { f, id, charge } = await family(levels);
     await f.queue.cancel([id]);
-    await f.queue.redrive('allDead');
+    await f.queue.redrive('allDead', { includeStale: true });
     await f.advance(6000);
     expect(charge).toHaveBeenCalledOnce();
   });
@@ -55,7 +55,7 @@ describe('the end of a parent', () => {
   it.each([{}, { completed: { count: 0 } }])('by completion keeps its dead children (retention %j)', async (kept) => {
     const { f, charge } = await family(1, kept);
     await f.advance(100_000);
-    await f.queue.redrive('allDead');
+    await f.queue.redrive('allDead', { includeStale: true });
     await f.advance();
     expect(charge).toHaveBeenCalledTimes(2);
   });

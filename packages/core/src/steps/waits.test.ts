@@ -145,6 +145,27 @@ describe('messages', () => {
     expect(await f.queue.waitFor(id)).toEqual({ b: { name: 'yes', payload: 1 } });
   });
 
+  it('to a key reach the next job, if they come after a timeout and before its enqueue', async () => {
+    const f = stepFixture(({ receive }) => receive('paid', { key: 'order', messages: ['paid'], timeoutMs: 1000 }));
+    const first = await f.start();
+    await f.advance(2000);
+    await f.queue.send({ key: 'order' }, 'paid', 1);
+    const results = await Promise.all([first, await f.start()].map(async (id) => (await f.queue.job(id))?.result));
+    expect(results).toEqual([undefined, { name: 'paid', payload: 1 }]);
+  });
+
+  it('to a key reach the next wait of a job, if they come between two', async () => {
+    const f = stepFixture(async ({ receive, sleep }) => {
+      const options = { key: 'review', messages: ['approved'], timeoutMs: 1000 };
+      return (await receive('first', options)) ?? sleep('remind', 1000).then(() => receive('second', options));
+    });
+    const id = await f.start();
+    await f.advance(1500);
+    await f.queue.send({ key: 'review' }, 'approved', 1);
+    await f.advance(1000);
+    expect(await f.queue.job(id)).toMatchObject({ result: { name: 'approved' } });
+  });
+
   it('do not start a delayed replacement early', async () => {
     const f = stepFixture(receiveByKey);
     const dedupe = { key: 'k', onConflict: 'replace' } as const;

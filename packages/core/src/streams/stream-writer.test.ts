@@ -206,7 +206,7 @@ describe('a worker that has lost its lease without knowing it', () => {
   });
 
   it('writes nothing after its lease has expired', async () => {
-    expectWarnings('died of LeaseExpired', '"lease renewal" has failed');
+    expectWarnings('"lease renewal" has failed');
     const f = streamFixture(
       ({ stream }) =>
         f

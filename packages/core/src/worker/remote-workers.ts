@@ -1,6 +1,7 @@
 import type {
   ClaimRequest,
   Clock,
+  EndedLease,
   ExtendItem,
   FailItem,
   JobDetail,
@@ -13,20 +14,32 @@ import type {
   RunMeta,
   SettleResult,
 } from '@holdfast/contract';
-import { isGatewayClient, ofLastAttempt, retryLimitOf, STORE_LIMITS } from '@holdfast/contract/internal';
+import {
+  backgroundTasksOf,
+  isGatewayClient,
+  ofLastAttempt,
+  retryLimitOf,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { addDeath } from '../deaths/death-table.js';
 import type { CheckedRun } from '../flows/start-check.js';
 import { batched } from '../runtime/batched.js';
+import { runInCurrentContext } from '../runtime/context-runner.js';
 import { endsWithin } from '../runtime/delays.js';
 import { Emitter } from '../runtime/emitter.js';
+import { logLine } from '../runtime/log-text.js';
 import { LruMap } from '../runtime/lru-map.js';
 import { ResultRecorder } from '../schedules/result-recorder.js';
 import { joinSharedScheduler } from '../schedules/scheduler/shared-scheduler.js';
 import { endedAttemptsOf } from './attempts/ended-attempts.js';
+import { enqueuedLimitOf } from './effective-job.js';
+import { JobLog } from './logging/job-log.js';
+import { RepeatLog } from './logging/repeat-log.js';
 import { DeathReporter } from './outcomes/death-reporter.js';
 import { endingOfThrow, errorOf, isDeath, type Outcome } from './outcomes/outcome.js';
 import { RetryLimits } from './retries/retry-limits.js';
+import { liftLimitsForClients } from './retries/stored-limit.js';
 import type { WorkerEmitter } from './worker-events.js';
 import { WorkerFlows } from './worker-flows.js';
 
@@ -64,9 +77,10 @@ export class RemoteWorkers {
   readonly #flows: WorkerFlows;
   readonly #retryLimits: RetryLimits;
   readonly #scheduleResults: ResultRecorder;
+  readonly #repeats: RepeatLog;
   readonly #leaveScheduler: (() => void) | undefined;
   /** The queues that clients have processed most recently. */
-  readonly #queues = new LruMap<string, { readonly names: readonly string[] | undefined }>(QUEUES_MAX);
+  readonly #queues = new LruMap<string, { readonly includes: (name: string) => boolean }>(QUEUES_MAX);
   readonly #leases = new LruMap<LeaseToken, { readonly job: LeasedJob; readonly startedAtMs: number }>(LEASES_MAX);
   readonly #ack = batched((items: LeaseRef[]) => this.#options.store.ack(items));
   readonly #fail = batched((items: FailItem[]) => this.#options.store.fail(items));
@@ -78,11 +92,12 @@ export class RemoteWorkers {
     const { store, clock, scheduler, onError } = options;
     this.#options = options;
     this.#scheduleResults = new ResultRecorder(store, clock);
+    this.#repeats = new RepeatLog(clock, runInCurrentContext);
     this.#leaveScheduler = scheduler ? joinSharedScheduler(store, clock, onError) : undefined;
     this.#flows = new WorkerFlows({ store, clock, codec: defaultCodec }, onError);
     this.#flows.start();
-    const noLimit = (): number => Number.POSITIVE_INFINITY;
-    this.#retryLimits = new RetryLimits({ store, clock, maxCrashesOf: noLimit, maxAttemptsWhenLateOf: noLimit });
+    // A lost lease is how a client fails, not a crash.
+    this.#retryLimits = new RetryLimits({ store, clock, maxCrashes: Number.POSITIVE_INFINITY });
   }
 
   /**
@@ -93,16 +108,17 @@ export class RemoteWorkers {
     const { store, clock } = this.#options;
     const endMs = clock.monotonicMs() + (request.waitMs ?? 0);
     const claimed = await store.claim({ ...request, leaseMs: validLeaseMs(request.leaseMs) });
-    const jobs = claimed.some(({ noticeTag }) => noticeTag) ? await this.#startable(claimed) : claimed;
+    const lifted = claimed.some(({ attempt }) => attempt > 1)
+      ? await liftLimitsForClients(this.#options, claimed)
+      : claimed;
+    const jobs = lifted.some(({ noticeTag }) => noticeTag) ? await this.#startable(lifted) : lifted;
     const startedAtMs = clock.monotonicMs();
     if (claimed.length > 0 && request.signal?.aborted) return this.release(jobs).then(() => []);
     for (const job of jobs) {
       this.#leases.set(job.token, { job: { ...job, payload: '' }, startedAtMs }, 1);
-      if (this.#queues.get(job.queue) === undefined && !this.#isClosed) this.#reportDeaths(job.queue, request.names);
+      if (this.#queues.get(job.queue) === undefined && !this.#isClosed) this.#reportDeaths(job.queue, request);
     }
-    const mayBeExhausted = jobs.filter(
-      (job) => job.attempt > maxReceiveCount || (job.attempt > 1 && job.meta?.retryForMs),
-    );
+    const mayBeExhausted = jobs.filter((job) => job.attempt > maxReceiveCount || this.#mayBeLate(job));
     const exhausted = await Promise.all(mayBeExhausted.map((job) => this.#endIfExhausted(job, maxReceiveCount)));
     const delivered = jobs.filter((job) => !exhausted.includes(job));
     if (delivered.length > 0 || claimed.length === 0) return delivered;
@@ -115,21 +131,21 @@ export class RemoteWorkers {
 
   /** @param then Must be valid, because an invalid item fails its whole batch. */
   async fail(
-    { id, token }: LeaseRef,
+    { id, token, unstarted }: EndedLease,
     given: FailItem['error'],
     then: Exclude<FailItem['then'], 'cancel'>,
   ): Promise<SettleResult> {
     const { store, onError } = this.#options;
     const known = this.#leases.get(token)?.job;
-    const mayDie = then === 'dead' || known === undefined || known.attempt === known.maxAttempts;
+    const mayDie = then === 'dead' || known === undefined || known.attempt >= (enqueuedLimitOf(known) ?? Infinity);
     // Read first, because retention can delete a dead job immediately.
     const job = mayDie ? await store.job(id) : undefined;
-    const isLast = job !== undefined && job.attempts === job.maxAttempts;
+    const isLast = job !== undefined && job.attempts >= (job.maxAttempts ?? Infinity);
     const endedBy = then === 'dead' ? 'unrecoverable' : isLast && 'maxAttempts';
     const error = { ...(endedBy && ({ endedBy } as const)), ...given };
-    const result = await this.#fail({ id, token, error, then });
+    const result = await this.#fail({ id, token, error, then, ...(unstarted && { unstarted }) });
     if (result === 'ok' && job !== undefined && endedBy) {
-      const limit = retryLimitOf(error, job.meta);
+      const limit = retryLimitOf(error);
       const why = limit === undefined ? '' : ` It was not retried, because ${limit.reason} (${limit.option}).`;
       onError(new Error(`Job ${id} (${job.queue}/${job.name}) died of ${error.class}: ${error.message}${why}`));
       await addDeath(store, job, error).catch(onError);
@@ -184,8 +200,13 @@ export class RemoteWorkers {
     return this.#extend({ id, token, leaseMs: validLeaseMs(leaseMs) });
   }
 
-  /** Returns jobs that no client has seen, without counting their attempts. */
+  /** Returns jobs that no client has seen, without counting their attempts or their starts. */
   async release(leases: readonly LeaseRef[]): Promise<void> {
+    if (leases.length > 0) await this.#options.store.release(leases.map(asUnstarted));
+  }
+
+  /** Returns jobs that clients are processing, without counting their attempts. */
+  async interrupt(leases: readonly LeaseRef[]): Promise<void> {
     if (leases.length > 0) await this.#options.store.release(leases.map(({ id, token }) => ({ id, token })));
   }
 
@@ -197,6 +218,7 @@ export class RemoteWorkers {
     const closing = [this.#flows.finish(), this.#scheduleResults.close(), this.#deaths?.close()];
     await endsWithin(this.#options.clock, CLOSE_MS, Promise.allSettled(closing));
     for (const service of [this.#flows, this.#deaths]) service?.stop();
+    this.#repeats.close();
   }
 
   async #complete(job: JobDetail, actor: string, asOf: string): Promise<boolean> {
@@ -209,7 +231,13 @@ export class RemoteWorkers {
     return true;
   }
 
-  /** Clients choose their own delays, so `retryForMs` applies at the next delivery. @returns the job, if it is dead */
+  /** Clients choose their own delays, so every deadline applies at the next delivery. */
+  #mayBeLate(job: LeasedJob): boolean {
+    const limits = this.#retryLimits;
+    return limits.mayRejectStart(job) || (job.attempt > 1 && limits.mayLimit(job, job.attempt - 1));
+  }
+
+  /** @returns the job, if it is dead */
   async #endIfExhausted(job: LeasedJob, maxReceiveCount: number): Promise<LeasedJob | undefined> {
     let error = receivedTooOften(maxReceiveCount);
     if (job.attempt <= maxReceiveCount) {
@@ -217,7 +245,7 @@ export class RemoteWorkers {
       if (rejected === undefined) return undefined;
       error = { ...rejected.error, ...rejected.end };
     }
-    await this.fail(job, error, 'dead').catch(this.#options.onError);
+    await this.fail(asUnstarted(job), error, 'dead').catch(this.#options.onError);
     return job;
   }
 
@@ -247,9 +275,9 @@ export class RemoteWorkers {
       const ending = endingOfThrow(thrown, undefined, { job, timeoutMs: Number.POSITIVE_INFINITY });
       const error = errorOf({ kind: ending.kind, thrown, origin: 'flow' });
       const then = ending.kind === 'cancelled' ? 'cancel' : 'backoff';
-      const isLast = then === 'backoff' && attempt === maxAttempts;
-      if (ending.kind === 'released') await store.release([{ id, token, delayMs: ending.delayMs ?? 0 }]);
-      else await this.#fail({ id, token, error: isLast ? ofLastAttempt(error) : error, then });
+      const isLast = then === 'backoff' && attempt >= (maxAttempts ?? Infinity);
+      if (ending.kind === 'released') await store.release([{ ...asUnstarted(job), delayMs: ending.delayMs ?? 0 }]);
+      else await this.#fail({ ...asUnstarted(job), error: isLast ? ofLastAttempt(error) : error, then });
       return false;
     }
   }
@@ -267,16 +295,18 @@ export class RemoteWorkers {
   }
 
   /** Only for queues that clients process. Other deaths belong to the `dead` listeners of their workers. */
-  #reportDeaths(queue: string, names: readonly string[] | undefined): void {
+  #reportDeaths(queue: string, { names, exceptNames }: ClaimRequest): void {
     const { store, clock } = this.#options;
-    this.#queues.set(queue, { names }, 1);
-    const fallbackFor = (job: Pick<LeasedJob, 'queue' | 'name'>): boolean => {
-      const processed = this.#queues.get(job.queue);
-      return processed !== undefined && (processed.names?.includes(job.name) ?? true);
-    };
+    this.#queues.set(queue, { includes: (name) => names?.includes(name) ?? !exceptNames?.includes(name) }, 1);
+    const fallbackFor = (job: Pick<LeasedJob, 'queue' | 'name'>): boolean =>
+      this.#queues.get(job.queue)?.includes(job.name) ?? false;
     const plan = { store, clock, queues: ['the gateway'], names, concurrency: DEATHS_AT_ONCE, reportsDeaths: true };
     const events: WorkerEmitter = new Emitter();
-    const recipients = { events, scheduleResults: this.#scheduleResults };
+    const write = (line: string): void => backgroundTasksOf(store).logger.error(logLine(line));
+    const warn = (line: string): void => backgroundTasksOf(store).logger.warn?.(logLine(line));
+    const log = new JobLog('the gateway', { debug() {}, log() {}, warn, error: write }, this.#repeats);
+    log.followFailures((event, receive) => events.setDefault(event, receive));
+    const recipients = { events, scheduleResults: this.#scheduleResults, log, listensTo: () => false };
     this.#deaths ??= DeathReporter.start({ ...plan, codec: defaultCodec, fallbackFor }, recipients);
     this.#deaths?.rescan();
   }
@@ -292,6 +322,10 @@ function receivedTooOften(maxReceiveCount: number): FailItem['error'] {
   const problem = `No client deleted the message within the queue's maxReceiveCount of ${maxReceiveCount}.`;
   const message = `${problem} Check the clients' logs, and then retry the job.`;
   return { class: 'MaxReceiveCountExceeded', message, origin: 'client', endedBy: 'maxAttempts' };
+}
+
+function asUnstarted({ id, token }: LeaseRef): EndedLease {
+  return { id, token, unstarted: true };
 }
 
 function validLeaseMs(leaseMs: number): number {

@@ -238,4 +238,25 @@ describe('what waits for a failing job', STORY_OPTIONS, () => {
     expect(blocked).toMatchObject({ summary: { error: { message: ERROR } }, partOf: failing.id });
     for (const each of [skipping, blocked]) expect(await linked(each)).toEqual([failing.jobId]);
   });
+
+  it.each([
+    ['child', 'skip', 'charge', ['skippingSchedules', 'blockedSchedule']],
+    ['grandchild', 'wait', 'tenant', ['overdueSchedules']],
+  ])('names the failing %s that makes a schedule lose ticks', async (_, overlap, child, kinds) => {
+    const { app, operator, problem, linked } = setUp();
+    const spawn =
+      (name) =>
+      (_, { step }) =>
+        step.spawn('all', [app.queue.draft('other', 0), app.queue.draft(name, 0, GROWING_BACKOFF)]);
+    app.work({ billing: spawn(child), tenant: spawn('charge'), charge: app.call, other: succeed });
+    await app.queue.schedule('billing', { everyMs: MINUTE, overlap });
+    await app.clock.advance(20 * MINUTE);
+    const { failing, outcomes } = await operator.views.schedules.show({ queue: QUEUE, key: 'billing' });
+    expect(failing).toMatchObject({ name: 'charge', error: { message: ERROR }, ancestorId: outcomes.at(-1).jobId });
+    for (const kind of kinds) {
+      const item = await problem(kind);
+      expect(item.text).toContain(`waits for the spawned job ${failing.id} (charge), which keeps failing`);
+      expect(await linked(item)).toEqual([failing.id]);
+    }
+  });
 });

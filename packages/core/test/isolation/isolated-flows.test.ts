@@ -27,3 +27,13 @@ it('gives an isolated handler its flow, its dependencies and its batch', { timeo
     batch: { total: 1, completed: 1, dead: 0, cancelled: 0 },
   });
 });
+
+it('gives a spare slot to the job that an isolated handler waits for', { timeout: 60_000 }, async () => {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory, shared: true });
+  const queue = new Queue('work', { store });
+  const file = new URL('handlers/waiting.mjs', import.meta.url);
+  const worker = startWorker({ store, queue: 'work', isolation: 'process', file, concurrency: 1 });
+  onTestFinished(() => worker.close().then(() => store.close()));
+  expect(await queue.waitFor((await queue.enqueue('order', directory)).id)).toBe('pdf');
+});

@@ -61,11 +61,11 @@ export const CHUNK_MUTANTS: readonly Mutant[] = [
     caughtBy: { file: TESTS, title: 'aborts the signal of a running chunk only if it is the last one' },
   },
   {
-    name: 'last-attempt-shares-chunk',
-    mistake: 'A bad job uses up the last attempts of its whole chunk.',
+    name: 'one-attempt-alone',
+    mistake: 'A bad job leaves the others in its chunk only one attempt.',
     file: `${WORKER}/claiming/lanes.ts`,
-    text: 'attempt >= (maxAttempts',
-    replacement: 'attempt > (maxAttempts',
+    text: 'attemptsLeft <= LAST_ATTEMPTS_ALONE',
+    replacement: 'false',
     caughtBy: { file: TESTS, title: 'dies alone' },
   },
 ];

@@ -337,9 +337,9 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
   {
     name: 'younger-ends-window',
     mistake: 'Replaying a MOVE record ends the dedupe window of an older job with the same key.',
-    file: 'packages/core/src/log-store/state/jobs/job-table.ts',
-    text: 'this.keys.hold(slot, enqueued, shape.queue);',
-    replacement: 'this.keys.take(slot, enqueued, shape.queue);',
+    file: 'packages/core/src/log-store/state/dedupe/key-table.ts',
+    text: 'if (this.#windowUntilMs.at(key) <= atMs) this.#endWindow(key);',
+    replacement: 'this.#endWindow(key);',
     caughtBy: {
       file: 'packages/core/src/log-store/engine/enqueue/dedupe.test.ts',
       title: 'a dedupe window outlasts a newer job with the same key, after the records of both were retired',
@@ -415,7 +415,7 @@ export const COMPACTION_MUTANTS: readonly Mutant[] = [
     name: 'replaced-expiry-misplaced',
     mistake: "Replacing a job before it is durable removes another job's expiry.",
     file: 'packages/core/src/log-store/state/jobs/job-table.ts',
-    text: 'this.expiries.takeBack(slot);',
+    text: '  this.expiries.takeBack(slot);',
     replacement: 'this.expiries.drop(slot);',
     caughtBy: {
       file: 'packages/core/src/log-store/engine/enqueue/dedupe.test.ts',

@@ -29,8 +29,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'visible-before-durable',
     mistake: 'A job can be claimed before it is durable.',
     file: 'packages/core/src/log-store/engine/enqueue/enqueues.ts',
-    text: 'this.#hide(table.enqueue(fields, shape, location, recordBytes));',
-    replacement: 'table.publish(table.enqueue(fields, shape, location, recordBytes));',
+    text: 'this.#hide(table.enqueue(fields, shape, location, recordBytes));\n    payloads.put(',
+    replacement: 'table.publish(table.enqueue(fields, shape, location, recordBytes));\n    payloads.put(',
     caughtBy: {
       file: 'packages/core/src/log-store/engine/enqueue/enqueues.test.ts',
       title: 'hides a job from queries and claims until it is durable',
@@ -107,7 +107,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'cancelled-claim-keeps-jobs',
     mistake: 'A claim that is cancelled after being served keeps its jobs.',
     file: 'packages/core/src/log-store/engine/leases/claims.ts',
-    text: 'for (const { id, token } of call.jobs) this.#parts.settling.releaseUndelivered(id, token);',
+    text: 'this.#parts.settling.releaseUndelivered(call.jobs);',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log-store/engine/leases/claims.test.ts',
@@ -512,7 +512,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'cancelled-but-leased',
     mistake: 'Cancelling a job does not end its lease.',
     file: 'packages/core/src/log-store/state/jobs/job-table.ts',
-    text: 'if (this.columns.state[slot] === STATE.leased) this.leases.close(this.columns.position[slot]!);',
+    text: 'if (this.columns.state[slot] === STATE.leased) this.#closeLease(slot);',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log-store/engine/actions/actions.test.ts',

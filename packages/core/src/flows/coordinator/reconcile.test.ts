@@ -1,7 +1,6 @@
 import type { Commit, JobId } from '@holdfast/contract';
 import { LOST_NOTICE_TAG, NOTICES_NAMESPACE, type Notice, noticeKey, noticeValue } from '@holdfast/contract/internal';
 import { expect, it, vi } from 'vitest';
-import { expectWarnings } from '../../../test/expect-warnings.js';
 import { BY, DAY_MS, FlowFixture, numbered } from '../../../test/flows/flow-fixture.js';
 
 async function addNotice(f: FlowFixture, number: number, notice: Notice): Promise<void> {
@@ -73,7 +72,6 @@ it('changes nothing about intact flows and batches', async () => {
 });
 
 it('records a lost completion without its result', async () => {
-  expectWarnings('died of DependencyDead', 'without the result of its dependency work/a', '2 more died');
   const f = new FlowFixture();
   const { id, jobs } = await f.flows.enqueue(f.diamond());
   await f.kill('a');

@@ -1,5 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import {
+  BatchCancelledError,
   BatchSealedError,
   type CommitResult,
   type EntryWrite,
@@ -118,8 +119,8 @@ export class BatchWriter {
       const { sealByMs, cancelled, callbackGroup } = stored.intake;
       // An empty call leaves no entry by which its repetition could be recognized.
       if (jobs.length === 0 && requestId !== undefined && sealByMs === undefined) return [];
-      if (cancelled || (sealByMs === undefined && !(await this.#isRunningMember(id, from))))
-        throw new BatchSealedError(id);
+      if (cancelled) throw new BatchCancelledError(id);
+      if (sealByMs === undefined && !(await this.#isRunningMember(id, from))) throw new BatchSealedError(id);
       const writes = [intakeWrite(id, stored, jobs), ...additions];
       const movesCallback = callbackGroup !== undefined && jobs.length > 0;
       const result = await (movesCallback ? this.#commitAheadOfCallback(id, writes) : this.store.commit({ writes }));

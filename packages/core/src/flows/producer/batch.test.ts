@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DAY_MS, FlowFixture, HOUR_MS } from '../../../test/flows/flow-fixture.js';
+import { BY, DAY_MS, FlowFixture, HOUR_MS } from '../../../test/flows/flow-fixture.js';
 import { withCommit } from '../../../test/schedules/schedule-fixture.js';
 import { createCoordinator } from '../../coordinator/start-coordinator.js';
 import { Queue } from '../../producer/queue.js';
@@ -86,9 +86,25 @@ it('neither accepts jobs nor revives the callback after it was cancelled', async
   await batch.add(rows(1));
   await f.advance(HOUR_MS);
   expect(await f.flows.cancel(batch.id)).toMatchObject({ done: 1 });
-  await expect(batch.add(rows(1))).rejects.toMatchObject({ code: 'BATCH_SEALED' });
+  await expect(batch.add(rows(1))).rejects.toMatchObject({ code: 'BATCH_CANCELLED' });
   await seal();
   expect(await f.states(batch.id)).toBe('cancelled: cancelled');
+});
+
+it.each([
+  ['a job', (add) => add()],
+  ['a step', (add, step) => step.run('add', add)],
+])('does not retry %s that adds to it after it was cancelled', async (_, through) => {
+  const { f, batch, rows } = await setUp();
+  await f.flows.cancel(batch.id);
+  const flow = await f.flows.enqueue({ split: f.queue.draft('split', null) });
+  await f.work(flow.id, (_, { step }) => through(() => batch.add(rows(1)), step));
+  const [job] = (await f.store.browse({ name: 'split' }, { limit: 1 })).rows;
+  expect(job).toMatchObject({
+    state: 'dead',
+    attempts: 1,
+    lastError: { message: expect.stringContaining('was cancelled') },
+  });
 });
 
 it('accepts jobs after sealing only from a running job of the batch', async () => {
@@ -160,4 +176,14 @@ it('lets a second attempt finish after one of several concurrent additions faile
   }
   expect(await attempt()).toEqual(['fulfilled', 'rejected', 'rejected']);
   expect(await attempt()).toEqual(['fulfilled', 'fulfilled', 'fulfilled']);
+});
+
+it('cancels the jobs that were added after a missed deadline, before a coordinator has seen them', async () => {
+  const f = new FlowFixture();
+  const batch = await f.flows.openBatch({ callback: f.queue.draft('done', null), sealWithinMs: 1000 });
+  await f.advance(2000);
+  await batch.add([f.queue.draft('row', null)]);
+  await batch.seal();
+  await f.flows.cancel(batch.id, BY);
+  expect((await f.store.browse({ name: 'row' }, { limit: 10 })).rows).toMatchObject([{ state: 'cancelled' }]);
 });

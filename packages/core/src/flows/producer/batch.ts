@@ -18,7 +18,7 @@ export class Batch {
   /**
    * Adds up to 10,000 jobs atomically, and returns their ids in input order. They can start at once.
    * @throws BatchSealedError if the batch is sealed and `from` is not one of its running jobs
-   * @throws FlowNotFoundError, or the errors of `Queue.enqueueMany`
+   * @throws BatchCancelledError, FlowNotFoundError, or the errors of `Queue.enqueueMany`
    */
   async add(drafts: readonly JobDraft[], options: BatchAddOptions = {}): Promise<JobId[]> {
     checkOptions(optionsOf('add'), options, ['requestId', 'from']);

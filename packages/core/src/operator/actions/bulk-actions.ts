@@ -74,10 +74,17 @@ export class BulkActions {
       ...(await affectedJobs(store, target, counted, limit)),
       ...(await countNeverFailed(store, target)),
     };
-    const { selection, skipped: _skipped, ...eligibility } = counted;
-    const { asOf, superseded: _superseded, ...counts } = selection;
-    const plan = { target, asOf, planned: eligibility.eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
-    return { plan, summary: { ...counts, ...affected, ...eligibility, asOfMs: nowMs, expiresAtMs: plan.expiresAtMs } };
+    const { selection, skipped, ...eligibility } = counted;
+    const { asOf, matched, states } = selection;
+    const expiresAtMs = nowMs + PLAN_VALID_MS;
+    const plan = {
+      target,
+      asOf,
+      planned: eligibility.eligible,
+      ...(skipped?.size && { plannedStale: skipped.size }),
+      expiresAtMs,
+    };
+    return { plan, summary: { matched, states, ...affected, ...eligibility, asOfMs: nowMs, expiresAtMs } };
   }
 
   /** @throws OperatorError */

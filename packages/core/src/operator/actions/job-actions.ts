@@ -70,7 +70,6 @@ export class JobActions {
     const run = () => this.#apply(ids, change, actionOrigin(by));
     const outcome = await this.#activity.record(by, kind, target, run, countsOf);
     const { matched: _matched, skipped: _skipped, done, reasons, ...found } = outcome;
-    if (done === 0 && found.unneededChildren) throw stateConflict(kind, 'not needed by its parent');
     const reason = reasons?.[job.id];
     if (reason !== undefined) {
       const omitted = kind === 'runNow' ? 'run' : 'rescheduled';
@@ -143,7 +142,7 @@ function neverStarted(): OperatorError {
 function superseded(): OperatorError {
   const detail =
     'Another job with the same debounce key is unfinished or newer. If this job is the newest or has completed a ' +
-    'step, retry it when the other has ended. Otherwise its data is outdated, so delete it or clone it.';
+    'step, retry it when the other has ended. Otherwise its data is outdated: delete it, or pass includeStale.';
   return new OperatorError('JOB_STATE', `${detail} Nothing was changed.`);
 }
 

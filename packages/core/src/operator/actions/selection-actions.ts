@@ -11,10 +11,11 @@ import type {
   SelectionPlan,
   Total,
 } from '@holdfast/contract';
-import type { RetryFindings } from '@holdfast/contract/internal';
+import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
 import { matchingPages } from '../../job-files/matching-jobs.js';
 import { type RescheduleOutcome, rescheduleJobs } from '../../producer/reschedule-jobs.js';
-import { JobRetry } from '../../steps/retry/job-retry.js';
+import { JobRetry, type RetryPreview } from '../../steps/retry/job-retry.js';
+import { staleCountsIn } from '../../steps/retry/stale-jobs.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { countsOf, selectionTarget } from '../audit/entry-parts.js';
@@ -25,12 +26,11 @@ import { REDACTED } from '../redaction/redact-json.js';
 type Selected = BulkTarget['selection'];
 
 /** The jobs that matched at one moment. */
-export interface PlannedSelection extends SelectionPlan, RetryFindings {
+export interface PlannedSelection extends SelectionPlan, Omit<RetryPreview, 'skipped'> {
   readonly action: BulkAction;
   readonly selection: Selected;
   /** The states that allow the action and have matching jobs. */
   readonly eligibleStates: readonly JobState[];
-  readonly eligible: number;
   readonly halfDone?: Total;
 }
 
@@ -44,7 +44,7 @@ export class SelectionActions {
     this.#activity = activity;
   }
 
-  /** Retries the jobs with these ids, or all dead jobs. It works on stores that cannot plan. */
+  /** Retries the jobs with these ids, or all dead jobs. */
   async redrive(
     jobs: { readonly ids: readonly JobId[] } | { readonly allDead: { readonly queue?: string } },
     by: ActingPerson,
@@ -63,12 +63,10 @@ export class SelectionActions {
   async plan(
     change: 'redrive' | 'cancel' | { readonly runAtMs: number },
     selection: Selected,
-    { skipUnneededChildren = false, resetFailedStep = false }: RedriveOptions = {},
+    { includeStale = false, resetFailedStep = false }: RedriveOptions = {},
   ): Promise<PlannedSelection> {
     const action: BulkAction =
-      typeof change === 'string'
-        ? { kind: change, skipUnneededChildren, resetFailedStep }
-        : { kind: 'reschedule', ...change };
+      typeof change === 'string' ? { kind: change, includeStale, resetFailedStep } : { kind: 'reschedule', ...change };
     const target = { act: action, selection };
     await rejectInternalTarget(this.#store, target);
     const { selection: plan, skipped: _skipped, ...counts } = await countTarget(this.#store, target);
@@ -83,18 +81,22 @@ export class SelectionActions {
     onBatch?: (outcome: RescheduleOutcome) => void,
   ): Promise<number> {
     if (plan.eligible === 0) return 0;
-    let done = 0;
+    let sum = NO_OUTCOME;
     const run = async () => {
       for await (const outcome of changeAll(this.#store, plan, actionOrigin(by))) {
-        done += outcome.done;
+        sum = sumOfOutcomes(sum, outcome);
         onBatch?.(outcome);
       }
-      return done;
+      return sum.done;
     };
-    const details = () => ({ outcome: { matched: plan.eligible, done, skipped: {} } });
+    const details = () => {
+      const skipped = staleCountsIn(sum.skipped);
+      const matched = Object.values(skipped).reduce((total, count) => total + count, plan.eligible);
+      return { outcome: { matched, done: sum.done, skipped } };
+    };
     const target = { ...selectionTarget(withoutSearchTerms(plan.selection)), ...actionTarget(plan.action) };
     const begun = await this.#activity.begin(by, plan.action.kind, target);
-    return this.#activity.execute(begun, run, details, () => (done > 0 ? details() : undefined));
+    return this.#activity.execute(begun, run, details, () => (sum.done > 0 ? details() : undefined));
   }
 }
 

@@ -78,7 +78,10 @@ export async function resumedRecord(store: JobStore, stored: OperationRecord): P
   const changed: JobId[] = [];
   // One at a time, because each job comes with its payload.
   for (const id of inFlight) if (wasChangedBy(record, await store.job(id))) changed.push(id);
-  return { ...record, done: record.done + changed.length, recovered: [...(record.recovered ?? []), ...changed] };
+  // A retry by filter lists the stale jobs again, because they are still dead.
+  const skipped = eventOf(record) === 'redrive' && 'filter' in record.selection ? {} : record.skipped;
+  const recovered = [...(record.recovered ?? []), ...changed];
+  return { ...record, done: record.done + changed.length, skipped, recovered };
 }
 
 /** A job that has disappeared since the batch began was deleted by it, or has finished and was not retained. */

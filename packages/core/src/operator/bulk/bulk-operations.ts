@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ActivityEntry, BulkOperation, BulkTarget, Clock, JobId, JobStore } from '@holdfast/contract';
-import { isRetryFingerprint, SerialQueue } from '@holdfast/contract/internal';
+import { bulkActionForPrevious, isRetryFingerprint, SerialQueue } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
@@ -18,6 +18,7 @@ import {
   type OperationRecord,
   RECORD_FORMAT,
   type RequestedState,
+  requestedAction,
   type StoredOperation,
   toResponse,
 } from './operation-record.js';
@@ -119,6 +120,8 @@ export class BulkOperations {
     const skipped = missing.length === 0 ? {} : { missing: new Set(missing).size };
     const created = await storage.create({
       ...start,
+      act: bulkActionForPrevious(target.act),
+      plannedStale: plan.plannedStale,
       selection: await this.#orderedSelection(plan),
       ...label,
       ...{ format: RECORD_FORMAT, key, activity, missing, done: 0, skipped, at: { step: 0 } },
@@ -240,13 +243,14 @@ export class BulkOperations {
   /** Stores the final status, in the operation's record and in the activity log. */
   async end(record: OperationRecord, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
     const counted = Object.values(record.skipped).reduce((sum, count) => sum + count, record.done);
-    const changed = status === 'done' ? Math.max(0, record.planned - counted) : 0;
+    const matched = record.planned + (record.plannedStale ?? 0);
+    const changed = status === 'done' ? Math.max(0, matched - counted) : 0;
     const skipped = changed === 0 ? record.skipped : { ...record.skipped, changed };
     const ended = { ...record, status, skipped, endedAtMs: this.#clock.now() };
     const { changed: _changed, ...byState } = skipped;
     await this.#activity.end(
       record.activity,
-      { matched: record.planned, done: record.done, skipped: byState },
+      { matched, done: record.done, skipped: byState },
       status === 'failed' ? 'OPERATION_FAILED' : undefined,
     );
     // Saved last, because no runner returns to an operation that is over to complete its audit entry.
@@ -278,7 +282,7 @@ function activityTarget({ target: { act, selection } }: Plan): ActivityEntry['ta
 
 function isSameStart(one: Start, other: Start): boolean {
   const started = ({ act, selection, asOf, planned, ratePerSecond, reason }: Start) => ({
-    ...{ act, asOf, planned, ratePerSecond, reason },
+    ...{ act: requestedAction(act), asOf, planned, ratePerSecond, reason },
     selection: 'ids' in selection ? new Set(selection.ids) : selection,
   });
   return isDeepStrictEqual(started(one), started(other));

@@ -13,8 +13,8 @@ import {
   type SelectionPlan,
   type Total,
 } from '@holdfast/contract';
-import { type RetryFindings, STORE_LIMITS } from '@holdfast/contract/internal';
-import { JobRetry } from '../../steps/retry/job-retry.js';
+import { STORE_LIMITS } from '@holdfast/contract/internal';
+import { JobRetry, type RetryPreview } from '../../steps/retry/job-retry.js';
 import { countHalfDone } from '../steps/step-counts.js';
 
 export const PLAN_VALID_MS = 15 * 60_000;
@@ -25,15 +25,14 @@ export interface Plan {
   readonly target: BulkTarget;
   readonly asOf: string;
   readonly planned: number;
+  /** The stale jobs that a retry skips, which `planned` does not count. */
+  readonly plannedStale?: number | undefined;
   readonly expiresAtMs: number;
 }
 
-export interface TargetCounts extends RetryFindings {
+export interface TargetCounts extends RetryPreview {
   readonly selection: SelectionPlan;
-  readonly eligible: number;
   readonly ineligible: SelectionPlan['states'];
-  /** The jobs in an eligible state that `eligible` does not count. */
-  readonly skipped?: ReadonlySet<JobId>;
   readonly suspendedMax?: number;
   readonly halfDone?: Total;
 }
@@ -54,7 +53,7 @@ export async function countTarget(
   }
   if (target.act.kind === 'redrive') {
     const retry = new JobRetry(store, target.act);
-    return { selection, ineligible, ...(await retry.preview(planRequest(target), eligible)), skipped: retry.skipped };
+    return { selection, ineligible, ...(await retry.preview(planRequest(target), eligible)) };
   }
   const changesTime = target.act.kind === 'runNow' || target.act.kind === 'reschedule';
   const suspendedMax = changesTime ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
@@ -65,7 +64,10 @@ export async function countTarget(
 
 /** The parameters of an action that the audit trail records. */
 export function actionTarget(action: BulkAction): ActivityEntry['target'] {
-  if (action.kind === 'redrive' && action.resetFailedStep) return { resetFailedStep: true };
+  if (action.kind === 'redrive') {
+    const { resetFailedStep, includeStale } = action;
+    return { ...(resetFailedStep && { resetFailedStep }), ...(includeStale && { includeStale }) };
+  }
   if (action.kind === 'reschedule') return { runAtMs: action.runAtMs };
   return action.kind === 'transfer' ? { toQueue: action.queue } : {};
 }

@@ -1,7 +1,7 @@
 import {
   type ActionOrigin,
   type ActionOutcome,
-  type BulkAction,
+  type BulkTarget,
   type Clock,
   HoldfastError,
   InvalidArgumentError,
@@ -18,13 +18,14 @@ import { runJobsNow } from '../../producer/run-jobs-now.js';
 import { pause } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
-import { JobRetry } from '../../steps/retry/job-retry.js';
+import { isOneJob, JobRetry } from '../../steps/retry/job-retry.js';
+import { staleCountsIn } from '../../steps/retry/stale-jobs.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import type { JobContext } from '../../worker/handlers/handler.js';
 import { actionOrigin } from '../audit/acting-person.js';
 import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
-import { eventOf } from './bulk-plan.js';
+import { eventOf, planRequest } from './bulk-plan.js';
 import { isOver, type OperationRecord } from './operation-record.js';
 
 /** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
@@ -99,11 +100,14 @@ export class BulkRunner {
       queue: RUNS_QUEUE,
       concurrency: CONCURRENCY,
       scheduler: false,
+      // An operation saves its progress in its own record, and must outlast any number of restarts.
+      maxCrashes: null,
       // Releases up to 0.5.0 stored jobs with the other names.
       handlers: { run, runEntry: run, runExtended: run, runTimed: run, runRetries: run },
     });
     const { warn } = this.#options;
     worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));
+    worker.on('dead', ({ error }) => warn(`A bulk operation has stopped: ${String(error)}`, 'dead'));
     worker.on('failed', ({ error }) => this.#task.failed(error));
     for (const event of ['completed', 'released'] as const) worker.on(event, () => this.#task.succeeded());
     return worker as unknown as Worker; // the job types are private to this method
@@ -128,7 +132,7 @@ export class BulkRunner {
     let record = await this.#operations.save({ ...resumed, status: 'running', runner: token });
     const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
     const nextBatch = await batchSource(this.#store, record, limit, signal);
-    const change = changeOf(this.#store, record.act);
+    const change = changeOf(this.#store, record);
     const { clock } = this.#options;
     let dueAtMs = clock.monotonicMs();
     for (;;) {
@@ -180,18 +184,20 @@ export class BulkRunner {
     await this.#operations.save({ ...record, inFlight: ids });
     const by = actionOrigin(record);
     const outcome = await change({ ids, asOf: record.asOf }, by).finally(this.#options.onChange);
-    // A filter also finds jobs outside the plan, so what was skipped of the plan is counted at the end.
-    const { skipped } = 'ids' in record.selection ? sumOfOutcomes({ ...record, matched: 0 }, outcome) : record;
+    // A filter also finds jobs outside the plan, so those that the store has skipped are counted at the end.
+    const counted = 'ids' in record.selection ? outcome : { ...outcome, skipped: staleCountsIn(outcome.skipped) };
+    const { skipped } = sumOfOutcomes({ ...record, matched: 0 }, counted);
     return { ...record, at: next, done: record.done + outcome.done, skipped };
   }
 }
 
 /** Returns the function that applies an action to each batch of one run. */
-function changeOf(store: JobStore, action: BulkAction): Change {
+function changeOf(store: JobStore, target: BulkTarget): Change {
+  const { act: action } = target;
   switch (action.kind) {
     case 'redrive': {
       const retry = new JobRetry(store, action);
-      return (jobs, by) => retry.runBatch(jobs, by);
+      return (jobs, by) => retry.runBatch(jobs, by, isOneJob(planRequest(target)));
     }
     case 'transfer':
       return (jobs, by) => transferJobs(store, jobs, action.queue, by);

@@ -1,4 +1,4 @@
-import type { BulkOperation, JobId } from '@holdfast/contract';
+import type { BulkAction, BulkOperation, JobId } from '@holdfast/contract';
 import type { PendingEntry } from '../audit/activity-log.js';
 
 /**
@@ -16,6 +16,8 @@ export interface OperationRecord extends Omit<BulkOperation, 'id'> {
   readonly format?: number;
   readonly key: string;
   readonly asOf: string;
+  /** See `Plan.plannedStale`. */
+  readonly plannedStale?: number | undefined;
   /** Ids that matched no job when the operation was created. Jobs that later get these ids are not touched. */
   readonly missing?: readonly JobId[];
   /** In a record that is stored as an entry: what an operator last requested. */
@@ -50,6 +52,7 @@ export function toResponse({ id, record, requested }: StoredOperation): BulkOper
     format: _format,
     key: _key,
     asOf: _asOf,
+    plannedStale: _plannedStale,
     missing: _missing,
     requested: _requested,
     wishKey: _wishKey,
@@ -61,11 +64,18 @@ export function toResponse({ id, record, requested }: StoredOperation): BulkOper
     recovered: _recovered,
     fingerprints: _fingerprints,
     resumed: _resumed,
-    ...rest
+    ...stored
   } = record;
+  const rest = { ...stored, act: requestedAction(record.act) };
   if (record.status !== 'waiting' && record.status !== 'paused') return { id, ...rest };
   const wanted = { run: record.status, pause: 'paused', abort: 'aborted' } as const;
   return { id, ...rest, status: wanted[requested] };
+}
+
+/** Drops the option that earlier releases stored. A retry that they started skips stale jobs like any other. */
+export function requestedAction(stored: BulkAction & { readonly skipUnneededChildren?: boolean }): BulkAction {
+  const { skipUnneededChildren: _, ...action } = stored;
+  return action;
 }
 
 export function isOver({ status }: Pick<BulkOperation, 'status'>): boolean {

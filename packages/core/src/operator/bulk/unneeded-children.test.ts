@@ -41,30 +41,30 @@ async function afterOutage(...reactions: string[]) {
 it('completes whole families in a slow bulk retry, and counts every job', async () => {
   const { f, retryAll } = await afterOutage('died', 'died');
   const result = await retryAll({}, 9);
-  expect([result.done, result.unneededChildren]).toEqual([6, undefined]);
+  expect([result.done, result.stale]).toEqual([6, undefined]);
   expect(await f.queue.counts()).toMatchObject({ completed: 6 });
 });
 
 it.each([
-  [{}, 10, ['completed', 'died', 'refunded', 'removed']],
-  [{ skipUnneededChildren: true }, 4, ['died']],
+  [{ includeStale: true }, 10, ['completed', 'died', 'refunded', 'removed']],
+  [{}, 4, ['died']],
 ])('counts the descendants of parents that have moved on (%j)', async (options, eligible, expected) => {
   const { f, ids, shipped, retryAll } = await afterOutage('removed', 'died', 'refunded', 'completed');
   // Like retention, the store leaves the children.
   await f.store.remove({ ids: [ids[0]] }, { actor: 'ada' });
-  expect(await retryAll(options)).toMatchObject({ unneededChildren: 6, eligible, done: eligible });
+  expect(await retryAll(options)).toMatchObject({ stale: { unneeded: 6 }, eligible, done: eligible });
   expect(shipped.sort()).toEqual(expected);
 });
 
 it('skips the descendants of a debounced parent that a newer job has superseded', async () => {
   const { shipped, retryAll } = await afterOutage('debounced, old', 'debounced, new');
-  expect(await retryAll({ skipUnneededChildren: true })).toMatchObject({ unneededChildren: 2, done: 3 });
+  expect(await retryAll()).toMatchObject({ stale: { superseded: 1, unneeded: 2 }, done: 3 });
   expect(shipped).toEqual(['debounced, new']);
 });
 
 it('leaves the skipped children out of the examples and counts of a preview', async () => {
   const { f, bulk } = await afterOutage('died', 'refunded');
-  const act = { kind: 'redrive', skipUnneededChildren: true } as const;
+  const act = { kind: 'redrive' } as const;
   const { summary } = await bulk.plan({ act, selection: { filter: { name: 'parcel' } } });
   expect(summary.queues).toEqual([{ queue: 'work', count: 1 }]);
   expect(await Promise.all(summary.samples.map((id) => f.store.job(id)))).toMatchObject([{ payload: '"died"' }]);
@@ -77,26 +77,39 @@ it('deletes the descendants of the dead parents in a bulk deletion', async () =>
   await expect.poll(() => f.advance(1000).then(() => f.queue.counts())).toMatchObject({ dead: 2 });
 });
 
-it('counts only selected jobs, and can skip them while the caller waits', async () => {
+it('counts only selected jobs, and skips them while the caller waits', async () => {
   const { f, ids, shipped, selection } = await afterOutage('died', 'refunded');
-  expect(await selection.plan('redrive', { ids })).not.toHaveProperty('unneededChildren');
-  const plan = await selection.plan('redrive', { filter: { name: 'parcel' } }, { skipUnneededChildren: true });
-  expect([plan.unneededChildren, plan.eligible, await selection.apply(plan, BY)]).toEqual([1, 1, 1]);
+  expect(await selection.plan('redrive', { ids })).not.toHaveProperty('stale');
+  const plan = await selection.plan('redrive', { filter: { name: 'parcel' } });
+  expect([plan.stale?.unneeded, plan.eligible, await selection.apply(plan, BY)]).toEqual([1, 1, 1]);
   await f.advance();
   expect(shipped).toEqual(['died']);
 });
 
-it('skips them in queue.redrive on request', async () => {
+it('skips them in queue.redrive', async () => {
   const { f, shipped } = await afterOutage('died', 'refunded');
-  expect(await f.queue.redrive('allDead', { skipUnneededChildren: true })).toMatchObject({
+  expect(await f.queue.redrive('allDead')).toMatchObject({
     done: 4,
-    unneededChildren: 2,
+    skipped: { unneeded: 2 },
   });
   await f.advance(5000);
   expect(shipped).toEqual(['died']);
 });
 
-it('reports them when it resets failed steps', async () => {
+it('skips them when it resets failed steps', async () => {
   const { f } = await afterOutage('refunded');
-  expect(await f.queue.redrive('allDead', { resetFailedStep: true })).toMatchObject({ done: 3, unneededChildren: 2 });
+  expect(await f.queue.redrive('allDead', { resetFailedStep: true })).toMatchObject({
+    done: 1,
+    skipped: { unneeded: 2 },
+  });
+});
+
+it('skips them in a short list of ids, but retries one id', async () => {
+  const { f, shipped } = await afterOutage('refunded');
+  const dead = (await f.store.browse({ state: 'dead' }, { limit: 3 })).rows.map(({ id }) => id);
+  const [parcel, delivery] = dead;
+  expect(await f.queue.redrive([parcel, delivery])).toEqual({ matched: 2, done: 0, skipped: { unneeded: 2 } });
+  await f.queue.redrive([parcel]);
+  await f.advance();
+  expect(shipped).toEqual(['refunded']);
 });

@@ -63,7 +63,7 @@ export async function retryFromStep(
         essential: true,
       });
     for (const { flowId } of repeated) if (flowId !== undefined) await endSpawned(store, flowId, job.id);
-    const outcome = await new JobRetry(store).runBatch({ ids }, actionOrigin(by));
+    const outcome = await new JobRetry(store).runBatch({ ids }, actionOrigin(by), true);
     if (outcome.done > 0 || !(await undo())) return outcome;
     throw rejection('Another job with the same debounce key is unfinished or newer, so this one cannot be retried.');
   };
@@ -76,7 +76,8 @@ function resetFrom(all: readonly StepRecord[], first: StepRecord): Reset {
   const repeated = withOuterSteps(all, all.slice(all.indexOf(first)));
   const remembered = isOutcomeUnknown(first) ? withOuterSteps(all, [first]) : [];
   const remaining = all.filter((step) => remembered.includes(step) || !repeated.includes(step));
-  return { repeated, records: remaining.map((step) => (remembered.includes(step) ? restarted(step) : step)) };
+  const afresh = (step: StepRecord): StepRecord => ({ ...restarted(step), seenFlow: undefined });
+  return { repeated, records: remaining.map((step) => (remembered.includes(step) ? afresh(step) : step)) };
 }
 
 /** Gives new attempts to a failed step, and to the steps inside it that made it fail. */

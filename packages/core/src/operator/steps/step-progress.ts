@@ -2,7 +2,7 @@ import type { CurrentStep, JobId, JobRow, JobStep, JobStore, JobsResponse } from
 import { errorSummary, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { readHeads } from '../../steps/read-heads.js';
-import { type FailingStep, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
+import { FAILING_KEPT_MS, type FailingStep, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 
 /** Reads how far many jobs have come, from the heads of their steps alone. */
@@ -47,10 +47,12 @@ export function isAtStep(progress: StepProgress | undefined, name: string): bool
 
 /** Defines `state:retrying`. A step's retry uses no attempt of its job, so stores do not know of it. */
 export function isRetrying(
-  { state, attempts }: Pick<JobRow, 'state' | 'attempts'>,
+  { state, attempts, runAtMs }: Pick<JobRow, 'state' | 'attempts' | 'runAtMs'>,
   steps: readonly JobStep[] = [],
 ): boolean {
-  return state === 'scheduled' && (attempts > 0 || steps.some(awaitsRetry));
+  // The job has left behind a step whose retry is due long before it wakes, and the list of failing steps drops that.
+  const isAwaited = (step: JobStep): boolean => awaitsRetry(step) && runAtMs < (step.untilMs ?? 0) + FAILING_KEPT_MS;
+  return state === 'scheduled' && (attempts > 0 || steps.some(isAwaited));
 }
 
 export function awaitsRetry({ state, failures = 0 }: JobStep): boolean {

@@ -16,12 +16,15 @@ import { Flows } from '../../producer/start-flows.js';
 import { monitoringView } from '../../runtime/monitoring-view.js';
 import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
+import { readProgress } from '../steps/step-progress.js';
 import { FailingJobs, retryingFlag } from './failing-jobs.js';
 
 /** Reading the states of a larger batch takes too long, so its failing jobs are searched for. */
 const READ_JOBS_MAX = 10_000;
 /** For each row of a list, this many unfinished jobs are checked before the search. */
 const ROW_JOBS_MAX = 1000;
+/** The search for a failing descendant goes through this many generations, and this many jobs of each spawn. */
+const DESCENT_MAX = 3;
 const COUNTED_JOBS_MAX = 1000;
 /** Redacting an error reads its job again. The OpenAPI description of a member's `failing` states this number. */
 const MEMBER_ERRORS_MAX = 50;
@@ -89,6 +92,21 @@ export class FlowReader {
     if (flow === undefined) return {};
     if (flow.kind === 'batch') return this.#firstFailure(flow, READ_JOBS_MAX);
     return this.#failing.first((key === undefined ? flow.members : ancestorsOf(flow.members, key)).map(candidateOf));
+  }
+
+  /** A failing job that this one has spawned and waits for, directly or through others. */
+  async failingDescendant(id: JobId, generations = DESCENT_MAX): Promise<FailingJob | undefined> {
+    const progress = await readProgress(this.#monitored, [{ id, state: 'scheduled' }]);
+    for (const { flowId, state } of progress.get(id)?.unfinished ?? []) {
+      const flow = flowId && state === 'waiting' && (await new Flows({ store: this.#monitored }).get(flowId));
+      if (!flow) continue;
+      let { failing } = await this.#firstFailure(flow, ROW_JOBS_MAX);
+      const waiting = generations > 1 ? flow.members.map(candidateOf).filter((job) => job.state === 'scheduled') : [];
+      for (const job of waiting.slice(0, DESCENT_MAX))
+        failing ??= await this.failingDescendant(job.id, generations - 1);
+      if (failing !== undefined) return failing;
+    }
+    return undefined;
   }
 
   async #firstFailure(flow: FlowRow, readMax: number): Promise<{ failing?: FailingJob }> {

@@ -16,7 +16,8 @@ import { ScheduleTable } from '../../schedules/storage/schedule-table.js';
 import { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { FailingJobs } from './failing-jobs.js';
-import { scheduleRows, shownSchedule, withFailingJobs } from './shown-schedule.js';
+import { FlowReader } from './flow-reader.js';
+import { type FailureReaders, scheduleRows, shownSchedule, withFailingJobs } from './shown-schedule.js';
 
 const PAGE_ROWS_DEFAULT = 50;
 
@@ -46,30 +47,31 @@ export interface FailingSchedule extends ScheduleQuery {
 export class ScheduleReader {
   readonly #store: JobStore;
   readonly #redaction: Redaction;
-  readonly #failingJobs: FailingJobs;
+  readonly #failures: FailureReaders;
 
   constructor(store: JobStore, redaction: Redaction) {
     this.#store = store;
     this.#redaction = redaction;
-    this.#failingJobs = new FailingJobs(store, new RedactedJobs(store, redaction));
+    const redacted = new RedactedJobs(store, redaction);
+    this.#failures = { failing: new FailingJobs(store, redacted), flows: new FlowReader(store, redacted) };
   }
 
   /** @throws CursorInvalidError */
   async list({ warnings, ...query }: SchedulesQuery): Promise<Omit<SchedulesResponse, 'serverTimeMs'>> {
     const store = this.#store;
     const page = warnings === true ? pageOf(await this.warnings(), query) : await storedPage(store, query);
-    return { ...page, schedules: await scheduleRows(store, this.#failingJobs, page.schedules) };
+    return { ...page, schedules: await scheduleRows(store, this.#failures, page.schedules) };
   }
 
   /** @throws ScheduleNotFoundError */
   async show({ queue, key }: ScheduleQuery): Promise<ShownSchedule> {
     const store = this.#store;
-    return shownSchedule(store, this.#redaction, this.#failingJobs, await new Schedules(store).getOrThrow(queue, key));
+    return shownSchedule(store, this.#redaction, this.#failures, await new Schedules(store).getOrThrow(queue, key));
   }
 
   /** For the CLI, which shows schedules as they are stored. */
   withFailingJobs<Row extends Schedule>(schedules: readonly Row[]): Promise<(Row & { failing?: FailingJob })[]> {
-    return withFailingJobs(this.#store, this.#failingJobs, schedules);
+    return withFailingJobs(this.#store, this.#failures, schedules);
   }
 
   /** Lists up to 1,000 failing schedules, except those that are paused or finished. */

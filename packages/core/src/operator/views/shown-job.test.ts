@@ -114,8 +114,8 @@ describe('redaction', () => {
 
   it('still names the limit if a function removes the attempts', async () => {
     const { die, show } = setUp({ redact: (job) => ({ ...job, attemptLog: [] }) });
-    const id = await die({ endedBy: 'expiry' }, { meta: { retryForMs: 60_000 } });
-    expect((await show(id)).retryLimit).toMatchObject({ option: 'retryForMs' });
+    const id = await die({ endedBy: 'expiry' });
+    expect((await show(id)).retryLimit).toMatchObject({ option: 'expiresInMs' });
   });
 
   it('passes a function no stored facts, and ignores those that it returns', async () => {

@@ -8,9 +8,9 @@ import { isLastChance } from './why-not-running.js';
 export function shownJob(stored: JobDetail, { job, payloadRedacted, resultRedacted }: RedactedJob): ShownJob {
   const { payload, result, ...rest } = withoutMeta(job);
   const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
-  const { state, attempts, attemptLog, meta } = stored;
+  const { state, attempts, attemptLog } = stored;
   // The limit is no secret, and a `redact` function may remove the error that has it.
-  const retryLimit = state === 'dead' && attempts > 0 && retryLimitOf(attemptLog.at(-1)?.error ?? {}, meta);
+  const retryLimit = state === 'dead' && attempts > 0 && retryLimitOf(attemptLog.at(-1)?.error ?? {});
   return {
     ...rest,
     optionLevels: optionLevelsOf(stored),
@@ -32,7 +32,9 @@ function optionLevelsOf(job: JobDetail): OptionLevels {
   const isReprioritised = job.acts.some(({ act }) => act === 'reprioritise');
   const values: Record<string, unknown> = { ...withoutMeta(job), backoff: true };
   const has = (option: string) => values[option] !== undefined && !(option === 'priority' && isReprioritised);
-  return Object.fromEntries(Object.entries(levelsOf(job)).filter(([option]) => has(option)));
+  const { attemptLimit } = job.runMeta ?? {};
+  const levels = { ...levelsOf(job), ...(attemptLimit && { maxAttempts: attemptLimit.level }) };
+  return Object.fromEntries(Object.entries(levels).filter(([option]) => has(option)));
 }
 
 function scheduleOf({ meta, acts, queue }: JobDetail): Pick<ShownJob, 'schedule'> {

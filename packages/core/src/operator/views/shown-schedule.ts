@@ -16,37 +16,48 @@ import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withStates } from '../steps/step-progress.js';
 import { type FailingJobs, retryingFlag } from './failing-jobs.js';
+import type { FlowReader } from './flow-reader.js';
 import { payloadText } from './payload-text.js';
 
-/** Adds to each schedule its previous job, if that is failing. */
+export interface FailureReaders {
+  readonly failing: FailingJobs;
+  readonly flows: FlowReader;
+}
+
+/** Adds to each schedule its previous job if that is failing, or else a failing job that it waits for. */
 export async function withFailingJobs<Row extends Schedule>(
   store: JobStore,
-  failing: FailingJobs,
+  { failing, flows }: FailureReaders,
   schedules: readonly Row[],
 ): Promise<(Row & { failing?: FailingJob })[]> {
   const previousJobOf = ({ waitingFor, outcomes }: Schedule): JobId | undefined =>
     waitingFor ?? outcomes.map(jobOf).find((id) => id !== undefined);
   const ids = schedules.flatMap((schedule) => previousJobOf(schedule) ?? []);
-  const found = await failing.among(await withStates(store, ids));
-  return mapInBatches(schedules, async (schedule) => ({
-    ...schedule,
-    ...(await failing.shown(found.get(previousJobOf(schedule) ?? ''))),
-  }));
+  const jobs = await withStates(store, ids);
+  const found = await failing.among(jobs);
+  const waiting = new Set(jobs.filter(({ state }) => state === 'scheduled').map(({ id }) => id));
+  return mapInBatches(schedules, async (schedule) => {
+    const id = previousJobOf(schedule) ?? '';
+    // A flow that cannot be read must not hide the schedule.
+    const descendant = waiting.has(id) && !found.has(id) && (await flows.failingDescendant(id).catch(() => undefined));
+    const field = descendant ? { failing: { ...descendant, ancestorId: id } } : await failing.shown(found.get(id));
+    return { ...schedule, ...field };
+  });
 }
 
 /** Rows have no payload and no headers, so they need no redaction. */
 export async function scheduleRows(
   store: JobStore,
-  failing: FailingJobs,
+  readers: FailureReaders,
   schedules: readonly Schedule[],
 ): Promise<ScheduleRow[]> {
   const withState = await stateAdder(
     store,
-    failing,
+    readers.failing,
     schedules,
     schedules.flatMap(({ outcomes }) => outcomes.slice(0, 1)),
   );
-  return (await withFailingJobs(store, failing, schedules)).map(
+  return (await withFailingJobs(store, readers, schedules)).map(
     ({ job, outcomes: [last], actions: _actions, ...row }) => ({
       ...row,
       jobName: job.name,
@@ -58,7 +69,7 @@ export async function scheduleRows(
 export async function shownSchedule(
   store: JobStore,
   redaction: Redaction,
-  failing: FailingJobs,
+  readers: FailureReaders,
   schedule: ScheduleDetail,
 ): Promise<ShownSchedule> {
   const example = exampleJob({ ...schedule.job, queue: schedule.queue }, schedule.createdAtMs);
@@ -70,8 +81,8 @@ export async function shownSchedule(
     ...(redacted.headers === undefined ? {} : { headers: redacted.headers }),
     ...(redacted.group === undefined ? {} : { group: redacted.group }),
   };
-  const outcomes = schedule.outcomes.map(await stateAdder(store, failing, [schedule], schedule.outcomes));
-  return { ...(await withFailingJobs(store, failing, [schedule]))[0]!, job, outcomes };
+  const outcomes = schedule.outcomes.map(await stateAdder(store, readers.failing, [schedule], schedule.outcomes));
+  return { ...(await withFailingJobs(store, readers, [schedule]))[0]!, job, outcomes };
 }
 
 /** Returns a function that adds to an outcome the state of its job, or the result if the job has been deleted. */

@@ -22,6 +22,7 @@ import { isPresent } from '../../worker/present-workers.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
+import type { FlowReader } from '../views/flow-reader.js';
 import type { LimitReader } from '../views/limit-reader.js';
 import type { QueueSnapshots } from '../views/queue-snapshots.js';
 import type { FailingSchedule, ScheduleReader, ScheduleWarnings } from '../views/schedule-reader.js';
@@ -41,6 +42,7 @@ export interface Sources {
   readonly views: {
     readonly queues: QueueSnapshots;
     readonly errors: ErrorGroups;
+    readonly flows: FlowReader;
     readonly limits: LimitReader;
     readonly schedules: ScheduleReader;
   };

@@ -1,4 +1,4 @@
-import type { ScheduleWarning } from '@holdfast/contract';
+import type { JobId, ScheduleWarning } from '@holdfast/contract';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { HOUR_MS } from '../../history/slots.js';
 import type { Facts } from './facts.js';
@@ -47,7 +47,8 @@ export async function blockedSchedules(facts: Facts): Promise<Finding[]> {
     const oldAtMs = oldAtMsOf(facts, queue);
     const waiting = await explain(facts, skipping.jobId);
     if (waiting === undefined || !isUnfinished(waiting.job) || waiting.job.enqueuedAtMs > oldAtMs) continue;
-    if (await hasWaited(store, skipping.jobId, oldAtMs)) continue;
+    const waitsForFailure = waiting.blocker !== undefined && waiting.blocker.job.id !== skipping.jobId;
+    if (!waitsForFailure && (await hasWaited(store, skipping.jobId, oldAtMs))) continue;
     const finding: Finding = {
       ...stalled(queue, [waiting], waiting.job.name),
       ...scheduleFields(queue, key),
@@ -68,16 +69,26 @@ export async function skippingSchedules(facts: Facts): Promise<Finding[]> {
   const [only, other] = facts.scheduleWarnings.schedules
     .flatMap(({ warnings }) => warnings)
     .filter((warning) => warning.kind === 'skipping');
-  const waiting = only && !other ? await explain(facts, only.jobId) : undefined;
-  return [waiting?.blocker ? withBlocker({ ...finding, text: `${finding.text} ${waiting.cause}` }, waiting) : finding];
+  return [await withCause(facts, finding, other ? undefined : only?.jobId)];
+}
+
+/** Names the failing job that keeps the job `id` from ending, if there is one. */
+async function withCause(facts: Facts, finding: Finding, id: JobId | undefined): Promise<Finding> {
+  const waiting = id === undefined ? undefined : await explain(facts, id);
+  return waiting?.blocker ? withBlocker({ ...finding, text: `${finding.text} ${waiting.cause}` }, waiting) : finding;
 }
 
 /** A deployment stops the scheduler together with the workers, so this begins with an early warning too. */
-export function overdueSchedules(facts: Facts): Finding[] {
+export async function overdueSchedules(facts: Facts): Promise<Finding[]> {
+  const [finding] = schedulesThatAre(facts, 'overdue', 'overdue');
+  if (finding === undefined) return [];
+  const [only, other] = facts.scheduleWarnings.schedules.filter(({ warnings }) =>
+    warnings.some(({ kind }) => kind === 'overdue'),
+  );
   const isLasting = facts.scheduleWarnings.schedules.some(({ warnings }) =>
     warnings.some((warning) => warning.kind === 'overdue' && facts.nowMs - warning.dueAtMs >= LASTING_MS),
   );
-  return schedulesThatAre(facts, 'overdue', 'overdue').map((finding) => ({ ...finding, isEarly: !isLasting }));
+  return [await withCause(facts, { ...finding, isEarly: !isLasting }, other ? undefined : only?.waitingFor)];
 }
 
 /** One finding for all of them, because a stopped scheduler makes every schedule overdue. */

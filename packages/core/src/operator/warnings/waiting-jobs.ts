@@ -26,7 +26,7 @@ const CAUSES: Partial<Record<WhyReason['kind'], string>> = {
 export interface Waiting {
   readonly job: JobDetail;
   readonly cause: string;
-  /** The failing job that it waits for: the first of its ordered group, or else itself during a backoff. */
+  /** The failing job that it waits for: the first of its ordered group, itself during a backoff, or a descendant. */
   readonly blocker: JobFailure | undefined;
   reason<Kind extends WhyReason['kind']>(kind: Kind): Extract<WhyReason, { kind: Kind }> | undefined;
 }
@@ -94,16 +94,22 @@ export async function explain(facts: Facts, id: string): Promise<Waiting | undef
   const cause = first && CAUSES[first.kind === 'noHandler' && first.pausedWorkers ? 'workersPaused' : first.kind];
   const headId = reason('behindInGroup')?.jobId;
   const awaited = headId === undefined ? (job.state === 'scheduled' ? job : undefined) : await store.job(headId);
-  const blocker = await failureOf(facts, awaited);
-  const predicate = blocker ? describeBlocker(job, blocker) : (cause ?? 'is still waiting');
+  const ofAwaited = await failureOf(facts, awaited);
+  const blocker = ofAwaited ?? (awaited === job ? await failureBelow(facts, id) : undefined);
+  const predicate = blocker ? describeBlocker(job, blocker, ofAwaited === undefined) : (cause ?? 'is still waiting');
   return { job, cause: `${nameOf(job)} ${predicate}.`, blocker, reason };
 }
 
-function describeBlocker(waiting: JobDetail, { job, step }: JobFailure): string {
+async function failureBelow(facts: Facts, id: string): Promise<JobFailure | undefined> {
+  // A flow that cannot be read must not hide the finding.
+  const descendant = await facts.views.flows.failingDescendant(id).catch(() => undefined);
+  return descendant && failureOf(facts, await facts.store.job(descendant.id));
+}
+
+function describeBlocker(waiting: JobDetail, { job, step }: JobFailure, isSpawned: boolean): string {
   const failure = job.state === 'dead' ? 'died' : `keeps failing${inStep(step)}`;
-  return job.id === waiting.id
-    ? failure
-    : `waits in its ordered group for job ${job.id} (${job.name}), which ${failure}`;
+  const relation = isSpawned ? 'for the spawned' : 'in its ordered group for';
+  return job.id === waiting.id ? failure : `waits ${relation} job ${job.id} (${job.name}), which ${failure}`;
 }
 
 /** Whether the queue has workers, but none for this name. */

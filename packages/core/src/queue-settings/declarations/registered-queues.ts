@@ -1,12 +1,8 @@
 /** Decides which of the applications that register a queue publishes its codec and defaults. */
 
-import { isDeepStrictEqual } from 'node:util';
 import type { JobStore } from '@holdfast/contract';
-import { describedValue } from '@holdfast/contract/internal';
 import { profileOf } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
-import { warnOnce } from '../../runtime/warn-once.js';
-import { queuePartOf } from '../rules/job-defaults.js';
 import type { PublishedRules } from '../rules/published-rules.js';
 import { declaredRules, syncRules } from '../rules/rule-table.js';
 import { type Announcement, latestFirst } from './announcements.js';
@@ -45,27 +41,12 @@ export function publishRegistrations(
     });
     const setsCodec = codec && (isProcessed || stored.isProducerCodec !== false);
     const change = yields ? {} : defaultsChange(registration, stored);
-    if (!('defaults' in change)) warnOfIgnoredRoot(store, queue, stored.defaults);
     return {
       isRegistered: true,
       ...(setsCodec && { codec: profileOf(codec), isProducerCodec: !isProcessed }),
       ...change,
     };
   });
-}
-
-/** The published `forRoot` of another application takes precedence over that of one that only names the queue. */
-function warnOfIgnoredRoot(store: JobStore, queue: string, published: JobDefaults = {}): void {
-  const { defaults, rootDefaults = {} } = declaredRules(store, queue);
-  if (defaults !== undefined) return;
-  for (const option of Object.keys(published) as (keyof JobDefaults)[]) {
-    const own = JSON.stringify(rootDefaults[option]);
-    if (!own || option in queuePartOf(published)! || isDeepStrictEqual(JSON.parse(own), published[option])) continue;
-    const message =
-      `forRoot sets defaults.${option} to ${own}, but jobs of the queue ${describedValue(queue)} get ` +
-      `${JSON.stringify(published[option])}, which another application has published. Set the option in registerQueue.`;
-    warnOnce(store, 'defaults', message);
-  }
 }
 
 function precedenceOf({ hasOwnDefaults, isProcessed }: QueueRegistration): number {

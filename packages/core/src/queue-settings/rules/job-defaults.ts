@@ -23,6 +23,21 @@ export function mergedDefaults(root: JobDefaults | undefined, ...ofQueue: (JobDe
   return Object.defineProperty(merged, QUEUE_PART, { value });
 }
 
+/**
+ * Combines a producer's defaults with those that it follows, option by option. Those of either queue come first.
+ * @param isOwnRootFirst Set if the followed ones are not from a worker, whose root outranks that of a producer.
+ */
+export function followedDefaults(
+  own: JobDefaults | undefined,
+  followed: JobDefaults | undefined,
+  isOwnRootFirst = false,
+): JobDefaults | undefined {
+  if (own === undefined || followed === undefined) return own ?? followed;
+  const roots = [plainDefaults(own), plainDefaults(followed)];
+  const root = Object.assign({}, ...(isOwnRootFirst ? roots.reverse() : roots));
+  return mergedDefaults(root, queuePartOf(followed), queuePartOf(own));
+}
+
 /** Returns the defaults without those that `mergedDefaults` took from a root. */
 export function queuePartOf(
   defaults: (JobDefaults & { [QUEUE_PART]?: JobDefaults }) | undefined,
@@ -70,7 +85,6 @@ export function withDefaults(job: NewJob, payload: Payload, defaults: JobDefault
     complete.priority = priority;
     recordLevel(complete, 'priority', ofQueue.priority != null);
   }
-  // Only here is `null` a value. For the other defaults it means the same as none.
   if (complete.maxAttempts === undefined && maxAttempts !== undefined) {
     complete.maxAttempts = maxAttempts;
     recordLevel(complete, 'maxAttempts', ofQueue.maxAttempts !== undefined);
@@ -84,9 +98,11 @@ export function withDefaults(job: NewJob, payload: Payload, defaults: JobDefault
     recordLevel(complete, 'timeoutMs', ofQueue.timeoutMs != null);
   }
   for (const option of META_OPTION_NAMES) {
-    if (defaults[option] == null || complete.meta?.[option] !== undefined) continue;
+    const isOfQueue = ofQueue[option] !== undefined;
+    // A queue's `null` is stored, because it outranks the default of a worker.
+    if ((!isOfQueue && defaults[option] == null) || complete.meta?.[option] !== undefined) continue;
     const meta = { ...complete.meta, [option]: defaults[option] } as JobMeta;
-    complete.meta = withMetaLevel(meta, option, ofQueue[option] == null ? 'application' : 'queue');
+    complete.meta = withMetaLevel(meta, option, isOfQueue ? 'queue' : 'application');
   }
   return complete;
 }
@@ -97,6 +113,6 @@ function recordLevel(job: Writable<NewJob>, option: (typeof PACKED_OPTIONS)[numb
   else job.levels = withLevel(levelsToStore(job), option, level);
 }
 
-function withMetaLevel(meta: JobMeta | undefined, option: PresetOption, level: OptionLevel): JobMeta {
+export function withMetaLevel(meta: JobMeta | undefined, option: PresetOption, level: OptionLevel): JobMeta {
   return { ...meta, levels: { ...meta?.levels, [option]: level } };
 }

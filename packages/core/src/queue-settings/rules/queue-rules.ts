@@ -6,7 +6,7 @@ import { isJson, mayHaveEncoded, readsDifferently } from '../../codecs/payload-c
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
-import { completeJob, mergedDefaults } from './job-defaults.js';
+import { completeJob, followedDefaults, mergedDefaults } from './job-defaults.js';
 import type { PublishedRules } from './published-rules.js';
 
 const USE_CODEC = 'Use an application that gives the queue its codec, or defaultCodec if the codec was removed.';
@@ -18,8 +18,10 @@ export interface DeclaredRules {
   readonly schemas?: AnySchemas | undefined;
   /** A producer's codec. It applies to other writers unless a different one is published. */
   readonly offeredCodec?: PayloadCodec | undefined;
-  /** The application's defaults for all queues. Published defaults take precedence. */
+  /** The application's defaults for all queues, if the queue has none of its own. */
   readonly rootDefaults?: JobDefaults | undefined;
+  /** Set if the application has the queue's processor. It then ignores the published defaults. */
+  readonly isProcessed?: boolean;
 }
 
 /** What the route of a payload says about its form. It matters only for JSON, because anything else is encoded. */
@@ -64,8 +66,10 @@ export class QueueRules {
     this.profile = profile;
     this.localCodec = codec ?? (profile && BUILT_IN_CODECS[profile.format]);
     this.followedCodec = profile && convertsJson(profile) ? (this.localCodec ?? this.#substitute()) : defaultCodec;
-    this.defaults =
-      declared.defaults ?? (rootDefaults ? mergedDefaults(rootDefaults, published.defaults) : published.defaults);
+    const own = declared.defaults ?? (rootDefaults && mergedDefaults(rootDefaults));
+    this.defaults = declared.isProcessed
+      ? own
+      : followedDefaults(own, published.defaults, published.isProducerDefaults);
     this.isRegistered = published.isRegistered ?? false;
     this.declared = declared;
     this.#ownCodec = codec;

@@ -78,8 +78,8 @@ export function publishRules(store: JobStore, queue: string, { codec, defaults }
 export async function readRules(store: JobStore, queue: string): Promise<QueueRules> {
   // An invalid name is reported when its job is validated.
   const isValid = typeof queue === 'string' && queue !== '' && !textProblem(queue, STORE_LIMITS.queueNameBytesMax);
-  const { codec, defaults } = declaredRules(store, queue);
-  if (isValid && !(codec && defaults)) await syncRules(store, [queue]);
+  const { codec, isProcessed } = declaredRules(store, queue);
+  if (isValid && !(codec && isProcessed)) await syncRules(store, [queue]);
   return rulesOf(store, queue, knownOn(store).get(queue)?.published);
 }
 

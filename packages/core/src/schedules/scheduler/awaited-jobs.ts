@@ -3,9 +3,7 @@ import type { JobId, JobStore } from '@holdfast/contract';
 /** Further schedules rely on their recheck time. */
 const WAITS_MAX = 1000;
 
-/**
- * Watches the jobs that ticks are waiting for (`overlap: 'wait'`), so that a tick is handled as soon as its job ends.
- */
+/** Watches the jobs that ticks are waiting for, so that a tick is handled as soon as its job ends. */
 export class AwaitedJobs {
   /** The ids of the schedules whose job has ended. The scheduler removes those that it has handled. */
   readonly ended = new Set<string>();

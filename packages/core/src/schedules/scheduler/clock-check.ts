@@ -1,39 +1,55 @@
+import { canEvaluate } from '../calendar/calendar.js';
 import { DAY_MS } from '../calendar/zone.js';
-import { replanned } from '../changes.js';
-import { HOUR_MS } from '../storage/schedule-notes.js';
+import { replanned, rewound } from '../changes.js';
+import { periodOf } from '../storage/schedule-notes.js';
 import type { ScheduleRecord } from '../storage/schedule-record.js';
-import type { ScheduleTable, StoredSchedule } from '../storage/schedule-table.js';
+import type { PendingChange, ScheduleTable, StoredSchedule } from '../storage/schedule-table.js';
+import { RECHECK_MS } from '../ticks.js';
 
 const PAGE_SCHEDULES = 250;
-const REPLANNED_BY = { actor: 'holdfast', reason: 'The clock was set back by more than a day.' } as const;
+const REPLANNED_BY = { actor: 'holdfast', reason: 'The clock was set back.' } as const;
 
 /**
- * Plans again the schedules that were last planned or handled over a day in the future. They would otherwise wait until
- * the wrong time came round. The scan runs only if a write was recorded for an hour that far ahead.
+ * Plans again the schedules that would wait until a time that the clock has already shown. The scan runs only if a
+ * write was recorded for a time in the future, so it does not matter which processes ran when the clock was set back.
  * @returns the number of schedules that were planned again
  */
 export async function replanAfterClockReset(table: ScheduleTable, nowMs: number): Promise<number> {
-  const hours = await table.notes.hours();
-  const future = hours.filter((hourMs) => hourMs + HOUR_MS > nowMs + DAY_MS);
+  const periods = await table.notes.periods();
+  const newestMs = periods.at(-1) ?? 0;
   let count = 0;
-  if (future.length > 0) {
+  if (newestMs > nowMs) {
     for await (const page of table.all(PAGE_SCHEDULES)) count += await replan(table, page.schedules, page.nowMs);
   }
-  // The newest of the other notes stays: the clock may yet turn out to be wrong now.
-  const superseded = hours.slice(0, hours.length - future.length).slice(0, -1);
-  await table.notes.deleteHours([...superseded, ...future]);
+  // One note stays, because the clock may yet turn out to be wrong now.
+  await table.notes.replacePeriods(periods, Math.min(newestMs, periodOf(nowMs)));
   return count;
 }
 
 async function replan(table: ScheduleTable, schedules: readonly StoredSchedule[], atMs: number): Promise<number> {
-  const ahead = schedules.filter(({ record }) => isAhead(record, atMs));
-  if (ahead.length === 0) return 0;
-  const changes = ahead.map((before) => ({ before, ...replanned(before.record, { ...REPLANNED_BY, atMs }) }));
-  if ((await table.save(changes, atMs)) !== undefined) return ahead.length;
-  const again = await table.get(ahead.map(({ id }) => id));
+  const changes: PendingChange[] = [];
+  for (const before of schedules) {
+    const record = canEvaluate(before.record.timing) ? await corrected(table, before.record, atMs) : undefined;
+    if (record !== undefined) changes.push({ before, record });
+  }
+  if (changes.length === 0 || (await table.save(changes, atMs)) !== undefined) return changes.length;
+  const again = await table.get(changes.map(({ before }) => before!.id));
   return replan(table, again.schedules, again.nowMs);
 }
 
-function isAhead({ lastTickAtMs = 0, plannedAtMs }: ScheduleRecord, nowMs: number): boolean {
-  return Math.max(lastTickAtMs, plannedAtMs) > nowMs + DAY_MS;
+/** @returns `undefined` if the schedule needs no change */
+async function corrected(
+  table: ScheduleTable,
+  record: ScheduleRecord,
+  atMs: number,
+): Promise<ScheduleRecord | undefined> {
+  const { lastTickAtMs = 0, plannedAtMs, delayed, lastJobId, dormantJobIds = [] } = record;
+  const origin = { ...REPLANNED_BY, atMs };
+  const aheadMs = Math.max(lastTickAtMs, plannedAtMs) - atMs;
+  const next = aheadMs > DAY_MS ? replanned(record, origin).record : aheadMs > 0 ? rewound(record, origin) : undefined;
+  if (next === undefined)
+    return delayed && delayed.untilMs > atMs + RECHECK_MS.max ? { ...record, delayed: undefined } : undefined;
+  // A delay does not move with the clock, so a job that waits for its jitter or backoff would block all these ticks.
+  if (lastJobId === undefined || (await table.hasSteps(lastJobId))) return next;
+  return { ...next, lastJobId: undefined, dormantJobIds: [lastJobId, ...dormantJobIds] };
 }

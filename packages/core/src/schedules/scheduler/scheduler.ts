@@ -62,7 +62,7 @@ export interface SchedulerOptions {
 export interface SchedulerEvents {
   /** This scheduler has handled a tick, or counted missed ones. The outcome is durable. */
   readonly tick: { readonly queue: string; readonly key: string; readonly outcome: TickOutcome };
-  /** The store's clock was set back by more than a day, so this many schedules were planned again. */
+  /** The store's clock was set back, so this many schedules were planned again. */
   readonly clockReset: { readonly schedules: number };
   /**
    * Ticks could not be handled. They stay due, and the scheduler keeps trying. A failure of the store is emitted once
@@ -243,7 +243,7 @@ export class Scheduler {
   async #handle(schedules: readonly DueSchedule[], nowMs: number, ended: ReadonlySet<string>): Promise<void> {
     const changes = planBatch(schedules, {
       nowMs,
-      liveJobs: await this.#table.liveJobsOf(schedules.map(({ record }) => record)),
+      previous: await this.#table.previousJobs(schedules.map(({ record }) => record)),
       clock: this.#clock,
       onError: (error, { record: { queue, key } }) => this.#report({ error, schedule: { queue, key } }),
     });

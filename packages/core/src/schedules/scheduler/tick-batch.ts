@@ -1,7 +1,7 @@
 import type { Clock, NewJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { PendingChange, StoredSchedule } from '../storage/schedule-table.js';
-import { type DueRecord, handleDueTicks, type LiveJob, type ScheduleChange } from '../ticks.js';
+import { type DueRecord, handleDueTicks, type PreviousJobs, type ScheduleChange } from '../ticks.js';
 
 export type DueSchedule = StoredSchedule & { readonly record: DueRecord };
 
@@ -15,8 +15,8 @@ const RETRY_MS = 60_000;
 
 export interface TickOptions {
   readonly nowMs: number;
-  /** For each schedule, its previous job if that has not ended. */
-  readonly liveJobs: readonly (LiveJob | undefined)[];
+  /** In the order of the schedules. */
+  readonly previous: readonly PreviousJobs[];
   readonly clock: Clock;
   /** Called for a schedule that this process cannot evaluate, such as one in a time zone that it does not know. */
   readonly onError: (error: unknown, schedule: DueSchedule) => void;
@@ -47,9 +47,9 @@ export function planBatch(schedules: readonly DueSchedule[], options: TickOption
   return changes;
 }
 
-function changeOf(schedule: DueSchedule, index: number, { nowMs, liveJobs, onError }: TickOptions): ScheduleChange {
+function changeOf(schedule: DueSchedule, index: number, { nowMs, previous, onError }: TickOptions): ScheduleChange {
   try {
-    return handleDueTicks(schedule.record, nowMs, liveJobs[index]);
+    return handleDueTicks(schedule.record, nowMs, previous[index]!);
   } catch (error) {
     onError(error, schedule);
     // The tick stays due, but steps aside so that it does not hold up other schedules.

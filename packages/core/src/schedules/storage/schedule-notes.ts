@@ -28,14 +28,15 @@ const PROCESS = 'process/';
 const REMOVED = 'removed/';
 /** Marks a schedule that may need attention but is not in the due list, so that finding those needs no scan. */
 const WATCHED = 'watched/';
-/** An hour in which schedules were written, by its time. One in the future reveals that the clock was wrong. */
-const HOUR = 'hour/';
+/** A period in which schedules were written, by its start. One in the future reveals that the clock was set back. */
+const PERIOD = 'hour/';
 /** A schedule's `ScheduleResults`, which a worker writes after its ack. They are kept for 400 days. */
 const RESULTS = 'results/';
 /** Marks a schedule whose results have `failing`. */
 const FAILING = 'failing/';
 
-export const HOUR_MS = 3_600_000;
+/** A clock that is set back by less than this may go unnoticed. Earlier releases recorded whole hours. */
+const PERIOD_MS = 5 * 60_000;
 /** Each scheduler chooses its own timeout. This accepts every expiry within the next day. */
 const LONGEST_HEARTBEAT = { timeoutMs: DAY_MS / 2 };
 const REMOVAL_KEPT_MS = 30 * DAY_MS;
@@ -119,13 +120,16 @@ export class ScheduleNotes {
     });
   }
 
-  /** Returns the starts of the recorded hours, oldest first. */
-  async hours(): Promise<number[]> {
-    return (await this.#namesAfter(HOUR)).map(Number).sort((one, other) => one - other);
+  /** Returns the starts of the recorded periods, oldest first. */
+  async periods(): Promise<number[]> {
+    return (await this.#namesAfter(PERIOD)).map(Number).sort((one, other) => one - other);
   }
 
-  async deleteHours(hours: readonly number[]): Promise<void> {
-    if (hours.length > 0) await this.#store.commit({ writes: hours.map((hourMs) => note(HOUR + hourMs, null)) });
+  /** Replaces the notes of these periods with that of `keptMs`. */
+  async replacePeriods(periods: readonly number[], keptMs: number): Promise<void> {
+    const others = periods.filter((periodMs) => periodMs !== keptMs).slice(1 - STORE_LIMITS.entriesMax);
+    if (others.length === 0) return;
+    await this.#store.commit({ writes: [periodNote(keptMs), ...others.map((one) => note(PERIOD + one, null))] });
   }
 
   deleteExpired(): Promise<void> {
@@ -155,8 +159,12 @@ export function watchNote(id: string, isWatched: boolean): EntryWrite {
   return note(WATCHED + id, isWatched ? '' : null);
 }
 
-export function hourNote(hourMs: number): EntryWrite {
-  return note(HOUR + hourMs, '');
+export function periodOf(atMs: number): number {
+  return atMs - (atMs % PERIOD_MS);
+}
+
+export function periodNote(periodMs: number): EntryWrite {
+  return note(PERIOD + periodMs, '');
 }
 
 function note(key: string, value: string | null): EntryWrite {

@@ -1,6 +1,7 @@
 /** The stored form of a schedule. Its field names are part of the storage format: add to them, but never rename one. */
 import { hash } from 'node:crypto';
 import type { Entry, JobId, Schedule, TickOutcome } from '@holdfast/contract';
+import type { TimeRange } from '../calendar/time-ranges.js';
 import type { ScheduleDraft } from '../schedule-options.js';
 import { readJob, type StoredJob, type StoredJobFields, storedJob } from './stored-job.js';
 
@@ -18,12 +19,21 @@ export interface ScheduleRecord
   readonly carriedTicks?: readonly number[] | undefined;
   /** When `timing` last began to apply. Its ticks count only if they are later than this. */
   readonly plannedAtMs: number;
-  /** The newest tick that was handled. No earlier one is handled after it, even if the clock is set back. */
+  /** The tick that was handled last. The next one is later, unless the schedule is planned again. */
   readonly lastTickAtMs?: number | undefined;
+  /** The longest ranges of the last day whose ticks were counted as missed, unless they are in `handledRanges`. */
+  readonly missedRanges?: readonly TimeRange[] | undefined;
+  /** The ranges whose ticks had been handled when the clock was set back. They are not handled again. */
+  readonly handledRanges?: readonly TimeRange[] | undefined;
   /** The previous job, whose state the overlap policy checks. */
   readonly lastJobId?: JobId | undefined;
   /** The jobs that had not ended at the last manual run, newest first. The overlap policy checks them too. */
   readonly earlierJobIds?: readonly JobId[] | undefined;
+  /**
+   * Jobs that the overlap policy no longer checks, but that may run again, newest first. Most have died, and can be
+   * retried. A due tick waits while one of them is ready or running.
+   */
+  readonly dormantJobIds?: readonly JobId[] | undefined;
   /** The job that was the previous one when the schedule's job name last changed, and its tick. */
   readonly renamedAfter?: { readonly jobId: JobId; readonly tickAtMs: number } | undefined;
   readonly skippedInRow: number;
@@ -49,6 +59,11 @@ export function dueAtMsOf({ nextAtMs, delayed }: ScheduleRecord): number | undef
 export function definitionHash(schedule: ScheduleDraft & Pick<ScheduleRecord, 'earlierJob'>): string {
   const { timing, policy, earlierJob } = schedule;
   return hash('sha256', JSON.stringify([timing, policy, earlierJob ?? storedJob(schedule).job]), 'base64url');
+}
+
+/** An empty list is not stored. */
+export function unlessEmpty<Item>(items: readonly Item[]): readonly Item[] | undefined {
+  return items.length === 0 ? undefined : items;
 }
 
 export function encodeRecord({ earlierJob, ...record }: ScheduleRecord): string {

@@ -1,14 +1,14 @@
-import type { Entry, EntryPage, EntryWrite, JobId, JobState, JobStore } from '@holdfast/contract';
-import { hasRecordedSteps, readKeys, readPrefix, STORE_LIMITS } from '@holdfast/contract/internal';
-import { chunksOf } from '../../runtime/chunks.js';
+import type { Entry, EntryPage, EntryWrite, JobId, JobStore } from '@holdfast/contract';
+import { hasRecordedSteps, readKeys, readPrefix, SCHEDULER_ACTOR } from '@holdfast/contract/internal';
 import { created, type Definition, hasDefinition, type Origin, redefined } from '../changes.js';
 import { mayNeedAttention } from '../schedule-view.js';
-import { type LiveJob, previousJobsOf, type ScheduleChange } from '../ticks.js';
-import { HOUR_MS, hourNote, removalNotes, ScheduleNotes, watchNote } from './schedule-notes.js';
+import type { PreviousJobs, ScheduleChange } from '../ticks.js';
+import { readPreviousJobs } from './previous-jobs.js';
+import { periodNote, periodOf, removalNotes, ScheduleNotes, watchNote } from './schedule-notes.js';
 import { decodeRecord, dueAtMsOf, encodeRecord, type ScheduleRecord, scheduleId } from './schedule-record.js';
 
 export const SCHEDULES_NAMESPACE = 'holdfast.schedules';
-export const CANCELLED_BY = { actor: 'holdfast', reason: 'The next tick of its schedule replaced it.' } as const;
+export const CANCELLED_BY = { actor: SCHEDULER_ACTOR, reason: 'The next tick of its schedule replaced it.' } as const;
 
 /** A schedule as it was read. */
 export interface StoredSchedule {
@@ -45,7 +45,7 @@ type Decide = (stored: ScheduleRecord | undefined, nowMs: number) => Promise<Sch
 export class ScheduleTable {
   readonly notes: ScheduleNotes;
   readonly #store: JobStore;
-  #notedHourMs: number | undefined;
+  #notedPeriodMs: number | undefined;
 
   constructor(store: JobStore) {
     this.#store = store;
@@ -71,28 +71,12 @@ export class ScheduleTable {
     for await (const page of readPrefix(this.#store, SCHEDULES_NAMESPACE, '', limit)) yield toPage(page);
   }
 
-  /** Returns, for each schedule, its previous job if that has not ended and the overlap policy needs to know. */
-  async liveJobsOf(records: readonly ScheduleRecord[]): Promise<(LiveJob | undefined)[]> {
-    const previous = records.map(previousJobsOf);
-    const stateOf = new Map<JobId, JobState | 'missing'>();
-    for (const ids of chunksOf(previous.flat(), STORE_LIMITS.entriesMax)) {
-      for (const [index, state] of (await this.#store.jobStates(ids)).entries()) stateOf.set(ids[index]!, state);
-    }
-    const live = previous.map(async (ids, index) => {
-      const [id, ...others] = ids.filter((one) => ['scheduled', 'ready', 'leased'].includes(stateOf.get(one)!));
-      if (id === undefined) return undefined;
-      const hasOldName = records[index]?.renamedAfter?.jobId === id;
-      return {
-        id,
-        others,
-        isStranded:
-          hasOldName &&
-          others.length === 0 &&
-          stateOf.get(id) !== 'leased' &&
-          !(await hasRecordedSteps(this.#store, id)),
-      };
-    });
-    return Promise.all(live);
+  previousJobs(records: readonly ScheduleRecord[]): Promise<PreviousJobs[]> {
+    return readPreviousJobs(this.#store, records);
+  }
+
+  hasSteps(jobId: JobId): Promise<boolean> {
+    return hasRecordedSteps(this.#store, jobId);
   }
 
   /**
@@ -100,8 +84,11 @@ export class ScheduleTable {
    * @returns the ids of each change's jobs, or `undefined` if a schedule has changed and nothing was saved
    */
   async save(changes: readonly PendingChange[], nowMs: number, essential = false): Promise<JobId[][] | undefined> {
-    const hourMs = nowMs - (nowMs % HOUR_MS);
-    const notes = [...changes.flatMap(changedWatchNote), ...(hourMs === this.#notedHourMs ? [] : [hourNote(hourMs)])];
+    const periodMs = periodOf(nowMs);
+    const notes = [
+      ...changes.flatMap(changedWatchNote),
+      ...(periodMs === this.#notedPeriodMs ? [] : [periodNote(periodMs)]),
+    ];
     const ids = changes.flatMap(({ cancel }) => cancel ?? []);
     const result = await this.#store.commit({
       writes: [...changes.map(toWrite), ...notes],
@@ -109,7 +96,7 @@ export class ScheduleTable {
       essential,
     });
     if (result.outcome === 'conflict') return undefined;
-    this.#notedHourMs = hourMs;
+    this.#notedPeriodMs = periodMs;
     return changes.map((_, index) => [...result.written[index]!.jobIds]);
   }
 
@@ -138,8 +125,8 @@ export class ScheduleTable {
     return this.update(scheduleId(definition.queue, definition.key), async (record, atMs) => {
       if (record === undefined) return created(definition, { ...by, atMs });
       if (hasDefinition(record, definition) || !(await mayReplace(record))) return { record };
-      const [liveJob] = await this.liveJobsOf([record]);
-      return redefined(record, definition, { ...by, atMs }, liveJob);
+      const [previous] = await this.previousJobs([record]);
+      return redefined(record, definition, { ...by, atMs }, previous!);
     });
   }
 

@@ -49,6 +49,17 @@ describe('release 0.5.0', () => {
     expect(definitionHash(decodeRecord(await entry()))).toBe(JOB_HASH);
   });
 
+  it('finds the full jitter that it gives to a fixed backoff, until the schedule is next defined', async () => {
+    const options = { ...hourly, backoff: { kind: 'fixed', baseMs: 5000 } };
+    const { entry, rewrite, queue, runNow } = await scheduled(options);
+    expect(JSON.parse((await entry()).value).job.backoff).toEqual({ ...options.backoff, maxMs: 5000, jitter: 'full' });
+    await rewrite({ jobFacts: undefined });
+    expect((await runNow()).backoff.jitter).toBe('full');
+    const outcomes = [(await queue.schedule('a', options)).outcome, (await queue.schedule('a', options)).outcome];
+    expect(outcomes).toEqual(['updated', 'unchanged']);
+    expect((await runNow()).backoff.jitter).toBe('additive');
+  });
+
   it('has space for the header that it adds to a tick', async () => {
     const headers = { a: 'x'.repeat(STORE_LIMITS.headersBytesMax - 40) };
     const { entry, queue, runNow } = await scheduled({ ...OPTIONS, headers });

@@ -36,6 +36,8 @@ const CLASSES_BY_CODE = new Map<unknown, { readonly prototype: Error }>([
 /** Marks an error that only shares its code with one of those classes. */
 const IS_FOREIGN = '$foreign';
 
+const detailedCopies = new WeakMap<object, () => Error>();
+
 /** Returns the primitive properties that fit into about `lengthMax` characters, as JSON. Never throws. */
 export function errorProperties(error: unknown, lengthMax = LENGTH_MAX): string {
   const thrown = firstError(error);
@@ -80,6 +82,21 @@ export function replayedError(step: StepRecord, properties: unknown, original?: 
   const failure = withoutFrames(new StepFailedError(name, cause, isOutcomeUnknown(step)));
   // The first run caught the original error, so this one must pass the same tests.
   return pin === undefined ? failure : Object.assign(failure, kept, { cause, step: name });
+}
+
+/** Lets `withProperties` restore those of an isolate's error. On the copy itself, they would change what is stored. */
+export function keepProperties(copy: Error, original: JobError, properties: string | undefined): Error {
+  detailedCopies.set(copy, () => detailedCopy(original, properties));
+  return copy;
+}
+
+export function withProperties(thrown: unknown): unknown {
+  return detailedCopies.get(thrown as object)?.() ?? thrown;
+}
+
+/** Stands in for an error that was thrown in an isolate. @param properties The result of `errorProperties`. */
+export function detailedCopy({ class: name, message, stack }: JobError, properties = '{}'): Error {
+  return toError({ message, ...JSON.parse(properties), name }, stack);
 }
 
 function toError({ cause, message = '', [IS_FOREIGN]: isForeign, ...properties }: Properties, stack?: string): Error {

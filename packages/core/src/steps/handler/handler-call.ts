@@ -1,3 +1,4 @@
+import { generatorError, isGenerator } from '../../errors/handler-errors.js';
 import type { AbortOfResult } from './aborted-results.js';
 import type { AroundStep } from './step-backend.js';
 
@@ -9,7 +10,7 @@ export class HandlerCall {
   /** Decides the attempt, even if the handler, an interceptor or a filter catches it. */
   interruption: { readonly error: unknown } | undefined;
   /** Set by the first step. Resolves when no step is running. */
-  awaitSteps: ((hasThrown: boolean, value: unknown) => Promise<void>) | undefined;
+  awaitSteps: ((hasThrown: boolean, value: unknown, isOutermost: boolean) => Promise<void>) | undefined;
   aroundStep: AroundStep | undefined;
   /** Set if the worker has `discardAbortedResults`. */
   abortOfResult: AbortOfResult | undefined;
@@ -39,10 +40,11 @@ export class HandlerCall {
       if (hasEnded) return;
       hasEnded = true;
       if (this.awaitSteps === undefined) settle(hasThrown, value);
-      else void this.awaitSteps(hasThrown, value).then(() => settle(hasThrown, value));
+      else void this.awaitSteps(hasThrown, value, outer === undefined).then(() => settle(hasThrown, value));
     };
     const fail = (error: unknown): void => end(true, error);
     const succeed = (value: unknown): void => {
+      if (isGenerator(value)) this.interruption ??= { error: generatorError() };
       const aborted = this.abortOfResult?.(false);
       end(aborted !== undefined, aborted ?? value);
     };

@@ -1,6 +1,6 @@
-import { type Clock, type JobStep, Snooze, StepUsageError, type TimerHandle } from '@holdfast/contract';
+import { CancelJob, type Clock, type JobStep, Snooze, StepUsageError, type TimerHandle } from '@holdfast/contract';
 import { describedValue, realTime, STORE_LIMITS } from '@holdfast/contract/internal';
-import { toJobError } from '../../errors/job-error.js';
+import { toJobError, withoutFrames } from '../../errors/job-error.js';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { afterMicrotasks } from '../../runtime/delays.js';
 import { hasCallback } from '../storage/step-records.js';
@@ -71,7 +71,8 @@ export class StepTracker {
     this.#call = call;
     this.#clock = clock;
     this.#context = context;
-    call.awaitSteps = (hasThrown, value) => (hasThrown ? this.#afterThrow(value) : this.#afterReturn());
+    call.awaitSteps = (hasThrown, value, isOutermost) =>
+      hasThrown ? this.#afterThrow(value) : this.#afterReturn(isOutermost);
   }
 
   get hasParallelSteps(): boolean {
@@ -136,13 +137,23 @@ export class StepTracker {
     if (this.#hasReceive) this.#backend.warnOfUnread();
   }
 
-  async #afterReturn(): Promise<void> {
+  /** Until the outermost call has returned, an interceptor or the subscriber of an Observable may yet await a step. */
+  async #afterReturn(isOutermost: boolean): Promise<void> {
     await this.#untilIdle(this.#handler);
-    for (const { name, failure, isAwaited } of this.#called.values()) {
-      if (failure !== undefined && !isAwaited())
-        this.#backend.warn(name, 'failed, but was never awaited. Await every step.');
-    }
+    if (isOutermost) this.#call.interruption ??= unawaitedFailure(this.#called.values());
     if (this.#hasReceive) this.#backend.warnOfUnread();
+  }
+
+  /**
+   * Keeps a callback that has returned from being recorded before the steps that it did not await, because a replay
+   * would never reach them again. Returns `undefined` if there are none.
+   */
+  awaitInnerSteps(scope: StepScope): Promise<void> | undefined {
+    if (scope.steps.every(({ isAwaited }) => isAwaited())) return undefined;
+    return this.#untilIdle(scope).then(() => {
+      this.#call.interruption ??= unawaitedFailure(scope.steps);
+      this.throwIfInterrupted();
+    });
   }
 
   /** Makes an error the outcome of the attempt, unless an earlier one is, and throws it. Running steps still finish. */
@@ -275,6 +286,18 @@ export class StepTracker {
 /** The error of a callback that the step is nested in. Nothing waits for the step's next attempt then. */
 function failureAround(step: CalledStep): StepScope['thrown'] {
   return scopesAround(step).find(({ owner, thrown }) => owner !== undefined && thrown !== undefined)?.thrown;
+}
+
+/** No `catch` has seen such a failure, so it decides the attempt. The dead jobs of a `spawn` are not an error. */
+function unawaitedFailure(steps: Iterable<CalledStep>): HandlerCall['interruption'] {
+  for (const { name, failure, isAwaited } of steps) {
+    const cause = failure?.error;
+    if (cause === undefined || isAwaited()) continue;
+    if (cause instanceof CancelJob) return { error: cause };
+    const problem = 'failed, but was never awaited. Await every step, and retry the job to run this one again.';
+    return { error: withoutFrames(new StepUsageError(name, problem, { cause })) };
+  }
+  return undefined;
 }
 
 function namesOf(failures: readonly SeenFailure[]): string[] {

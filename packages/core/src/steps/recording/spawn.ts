@@ -25,6 +25,7 @@ import { type Member, StoredFlow } from '../../flows/storage/stored-flow.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
 import { JobRetry } from '../retry/job-retry.js';
+import { StaleJobs } from '../retry/stale-jobs.js';
 import { SpawnCycles } from '../spawn-cycles.js';
 import { needsChildren } from '../spawn-records.js';
 import type { StepChange } from '../storage/journal.js';
@@ -74,11 +75,16 @@ export async function planSpawn(
 }
 
 /** Passes each retry of the job on to its children, once. */
-async function retryChildren(step: StepRecord, { store, job, lastRetry }: WaitContext): Promise<StepRecord> {
+async function retryChildren(
+  step: StepRecord,
+  { store, job, lastRetry, skipsStale }: WaitContext,
+): Promise<StepRecord> {
   const retry = await lastRetry();
   const ids = await childrenToRetry(step, retry, store);
   const by = { actor: STEPS_ACTOR, reason: `Job ${job.id} spawned this job, and was retried.` };
-  if (ids.length > 0) await new JobRetry(store).runBatch({ ids }, by);
+  // The job needs its children, so none of them is unneeded.
+  const stale = new StaleJobs(store, new Map());
+  if (ids.length > 0) await new JobRetry(store, { includeStale: !skipsStale }, stale).runBatch({ ids }, by);
   return { ...step, ...retry };
 }
 

@@ -34,40 +34,47 @@ export class StepRetries {
   async resume(name: string, failing: Failing, nowMs: number): Promise<RetryEnd | undefined> {
     if (failing.redrive !== (await this.#lastRedrive())) return undefined;
     this.#rows.set(name, failing);
-    const limit = await this.#limits.checkStepStart(this.#attempt.leased, failing, nowMs);
+    const limit = await this.#limits.checkStepStart(this.#attempt.leased, nowMs);
     if (limit !== undefined) this.#log(name, limit);
     return limit;
   }
 
-  endRow(name: string): void {
-    this.#rows.delete(name);
+  /** Call before a change that removes the row from the step's record. */
+  keepRow({ name, failing }: StepRecord): void {
+    if (failing !== undefined) this.#rows.set(name, failing);
+  }
+
+  /** The row that a failure of the step would continue. */
+  rowOf({ name, failing, hasAdvanced }: StepRecord): Failing | undefined {
+    return hasAdvanced ? undefined : (failing ?? this.#rows.get(name));
   }
 
   /** Decides the retry that the step's policy has asked for. `failing` is for the step's record. */
   async limit(
     step: StepRecord,
-    { failures, hasOwnAttempts, next }: StepFailure,
+    { retries, next }: StepFailure,
     call: FailedCall,
     delayMs: number,
   ): Promise<LimitedRetry & { readonly failing?: Failing }> {
     const { leased } = this.#attempt;
+    const [failures, attemptsSetBy] = [(step.failures ?? 0) + 1, retries?.attemptsSetBy];
     // The row is recorded from the first failure on, although a limit may apply only to later ones.
-    if (!this.#limits.mayLimit(leased, hasOwnAttempts ? undefined : Number.MAX_SAFE_INTEGER))
-      return { retryInMs: delayMs };
+    if (!this.#limits.mayLimit(leased, Number.MAX_SAFE_INTEGER)) return { retryInMs: delayMs };
     const redrive = await this.#lastRedrive();
-    const earlier = step.failing ?? this.#rows.get(step.name);
+    const earlier = this.rowOf(step);
     const { startedAtMs, failedAtMs } = earlier !== undefined && earlier.redrive === redrive ? earlier : call;
-    const failing = { startedAtMs, failedAtMs, failures: hasOwnAttempts ? undefined : failures, redrive };
-    if (!this.#limits.mayLimit(leased, failing.failures)) return { retryInMs: delayMs, failing };
+    const failing = { startedAtMs, failedAtMs, redrive };
+    if (!this.#limits.mayLimit(leased, failures)) return { retryInMs: delayMs, failing };
     const isRequested = typeof next === 'object' && 'retryInMs' in next;
-    const retry = { nowMs: call.failedAtMs, delayMs, isRequested, runMs: call.failedAtMs - call.startedAtMs };
+    const runMs = call.failedAtMs - call.startedAtMs;
+    const retry = { nowMs: call.failedAtMs, delayMs, isRequested, failures, attemptsSetBy, runMs };
     const decision = await this.#limits.limitStepRetry(leased, failing, retry);
     if (decision.end !== undefined) this.#log(step.name, decision.end);
     return { ...decision, failing };
   }
 
   #log(name: string, end: RetryEnd): void {
-    const { option, reason } = retryLimitOf(end, this.#attempt.leased.meta)!;
+    const { option, reason } = retryLimitOf(end)!;
     this.#attempt.log(`The job did not retry the step ${describedValue(name)}, because ${reason} (${option}).`);
   }
 }

@@ -15,6 +15,8 @@ export interface WaitContext {
   /** The store's time, read before anything else. */
   readonly nowMs: number;
   readonly lastRetry: () => Promise<LastRetry>;
+  /** See `Head.skipsStale`. */
+  readonly skipsStale: boolean;
   waiter(): Promise<Waiter>;
   /** Reports the names of the messages that a `receive` leaves unread as it times out. */
   noteUnread(names: readonly string[]): void;

@@ -9,7 +9,7 @@ import { type Head, recordWrite } from '../storage/step-records.js';
  * Records a retry in the heads of those jobs that are dead. It precedes the redrive and is never undone, because a
  * dead job can only run again through some retry. After a conflict, the job's history still shows the redrive.
  */
-export async function countRetries(store: JobStore, all: readonly JobId[]): Promise<void> {
+export async function countRetries(store: JobStore, all: readonly JobId[], skipsStale: boolean): Promise<void> {
   // The reserve of a full disk is kept for the steps of running jobs.
   if (store.health().status === 'full') return;
   for (const ids of chunksOf([...new Set(all)], STORE_LIMITS.pageRowsMax)) {
@@ -21,7 +21,8 @@ export async function countRetries(store: JobStore, all: readonly JobId[]): Prom
       heads.map(({ jobId }) => jobId),
     );
     const changes = entries.flatMap(({ key, version }, index) => {
-      const head = { ...heads[index]!, retries: (heads[index]!.retries ?? 0) + 1 };
+      const retries = (heads[index]!.retries ?? 0) + 1;
+      const head: Head = { ...heads[index]!, retries, skipsStale: skipsStale || undefined };
       const write = { ...recordWrite(key, head, nowMs), ifVersion: version };
       return states[index] === 'dead' ? [{ writes: [write], decide: [] }] : [];
     });

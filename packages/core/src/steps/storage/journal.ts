@@ -12,7 +12,7 @@ import { stateOf } from '../../flows/storage/current-states.js';
 import { pageDeletions, readStored } from './read-steps.js';
 import {
   CHECK_MS_MIN,
-  DAY_MS,
+  FAILING_KEPT_MS,
   type FailingStep,
   type Head,
   hasCallback,
@@ -58,6 +58,8 @@ export class Journal {
   firstQueue: string;
   /** See `Head.workId`. */
   workId: string | undefined;
+  /** See `Head.skipsStale`. */
+  skipsStale: true | undefined;
   /** See `Head.retries`. */
   retries: number | undefined;
   /** How long this attempt ran under earlier leases. */
@@ -131,6 +133,7 @@ export class Journal {
     }
     this.workId = head.workId;
     this.retries = head.retries;
+    this.skipsStale = head.skipsStale;
     this.firstQueue = head.queue ?? this.firstQueue;
     if (head.token !== token && head.run?.[0] === this.#job.attempt) this.earlierRunMs = head.run[1];
     this.#inHead = byName(head.steps);
@@ -253,7 +256,7 @@ export class Journal {
       const key = stepKeys.failure(hashOf(jobId, this.identity, name));
       if (hasEnded(step)) return [{ namespace: STEPS_NAMESPACE, key, value: null }];
       if (state !== 'waiting' || error === undefined) return [];
-      const lifetime = { jobId, identity: this.identity, atMs: this.nowMs, expiresAtMs: untilMs + DAY_MS };
+      const lifetime = { jobId, identity: this.identity, atMs: this.nowMs, expiresAtMs: untilMs + FAILING_KEPT_MS };
       return [recordWrite<FailingStep>(key, { ...lifetime, queue, step: name, failures, error, startedAtMs })];
     });
   }
@@ -279,6 +282,7 @@ export class Journal {
       token,
       resets: this.#resets || undefined,
       retries: this.retries,
+      skipsStale: this.skipsStale,
       atMs: this.nowMs,
       pages,
       steps,
@@ -304,7 +308,8 @@ export async function replaceSteps(
   records: readonly StepRecord[],
 ): Promise<Head | undefined> {
   const { head: stored, version } = await readStored(store, head.jobId, head.identity);
-  const contentOf = ({ retries: _, ...content }: Head): string => JSON.stringify(content);
+  const contentOf = ({ retries: _retries, skipsStale: _skipsStale, ...content }: Head): string =>
+    JSON.stringify(content);
   if (stored === undefined || contentOf(stored) !== contentOf(head)) return undefined;
   const { run: _run, resets = 0, ...before } = stored;
   const steps = byName(records);

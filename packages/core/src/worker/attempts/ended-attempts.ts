@@ -1,5 +1,6 @@
 import type { LeasedJob } from '@holdfast/contract';
 import { Listeners, perStore } from '@holdfast/contract/internal';
+import type { FullSlots } from '../claiming/slots.js';
 import type { Outcome } from '../outcomes/outcome.js';
 import type { RunningJob } from './running-job.js';
 
@@ -28,6 +29,9 @@ export interface LocalWorker {
   readonly runs: Iterable<RunningJob>;
   state(): 'claiming' | 'paused' | 'closing';
   fullNames(): FullName[];
+  fullSlots(): FullSlots[];
+  /** See `ClaimLoop.claimSpare`. */
+  claimSpare(like: Pick<LeasedJob, 'queue' | 'name'>): Promise<boolean>;
 }
 
 /** What those workers are running now. */

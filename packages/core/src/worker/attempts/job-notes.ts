@@ -85,7 +85,7 @@ export class JobNotes {
     if (!run.working || (!hasFailed && isDeepStrictEqual(value, current))) return undefined;
     this.#runMeta.set(run, { value });
     this.#pendingOf(run).runMeta = value;
-    return this.flush([run]);
+    return this.flush(run.chunk?.runs ?? [run]);
   }
 
   countDroppedLines(run: RunningJob, count: number): void {

@@ -1,6 +1,6 @@
-import { CancelJob, type Clock } from '@holdfast/contract';
+import { CancelJob, type Clock, JobTimeoutError } from '@holdfast/contract';
 import { SerialQueue } from '@holdfast/contract/internal';
-import { isError } from '../../errors/error-cause.js';
+import { isError, readOr } from '../../errors/error-cause.js';
 import { isCausedByAbort, isUnrecoverable } from '../../errors/handler-errors.js';
 import { attributeToChunk, toJobError } from '../../errors/job-error.js';
 import { orAborted } from '../../runtime/abort-listener.js';
@@ -28,6 +28,8 @@ export class ChunkCall {
   readonly #reports = new SerialQueue();
   #begin!: () => void;
   #context: CallContext | undefined;
+  /** What the handler has thrown for several jobs. */
+  #shared: { readonly error: unknown } | undefined;
 
   constructor(runs: readonly RunningJob[], handler: ChunkHandler, parts: RunParts) {
     this.runs = runs;
@@ -40,6 +42,12 @@ export class ChunkCall {
 
   get isCutShort(): boolean {
     return this.#context?.isCutShort ?? false;
+  }
+
+  /** Whether another job of the chunk may have caused this failure. */
+  isShared(thrown: unknown): boolean {
+    if (this.#shared !== undefined && this.#shared.error === thrown) return true;
+    return this.#jobs.size > 1 && readOr(false, () => thrown instanceof JobTimeoutError);
   }
 
   /** Resolves with the result of this job, or rejects with its error. */
@@ -88,6 +96,7 @@ export class ChunkCall {
       const { length } = context.jobsInOrder();
       const error = sharedError(thrown, length);
       attributeToChunk(error, length);
+      if (length > 1) this.#shared = { error };
       throw error;
     }
     const jobs = context.jobsInOrder();

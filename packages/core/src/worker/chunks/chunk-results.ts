@@ -1,6 +1,7 @@
 import { UnrecoverableError } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/internal';
 import { isError } from '../../errors/error-cause.js';
+import { generatorError, isGenerator } from '../../errors/handler-errors.js';
 
 /** The result of each job of a chunk, in order. A job that has failed has a rejected promise. Empty without results. */
 export type ChunkItems = readonly Promise<unknown>[];
@@ -30,6 +31,7 @@ export function finalItems(returned: unknown, own: ChunkItems | undefined, count
   const lost = (result: unknown): unknown => (result === undefined ? undefined : WRAPPED);
   if (own?.length) return own.map((item, index) => item.then(items ? () => items[index] : lost));
   if (own !== undefined || items !== undefined) return items ?? [];
+  if (isGenerator(returned)) throw generatorError();
   const given = Array.isArray(returned) ? `an array of length ${returned.length}` : describedValue(returned);
   // A retry would only repeat the work.
   throw new UnrecoverableError(

@@ -273,14 +273,14 @@ describe('a bad job', () => {
     await start(poisoned, { concurrency });
     const ids = await add([1, 'bad', 3]);
     await clock.advance(2000);
-    expect(calls).toEqual([[1, 'bad', 3], [1, 'bad', 3], [1], ['bad'], [3]]);
+    expect(calls).toEqual([[1, 'bad', 3], [1], ['bad'], [3], ['bad']]);
     expect(await states(ids)).toEqual(['completed', 'dead', 'completed']);
   });
 
   it('does not keep jobs with unlimited attempts from completing', async () => {
     await start(poisoned);
     const ids = await add([1, 'bad', 3], { maxAttempts: null });
-    await clock.advance(4000);
+    await clock.advance(19_000);
     expect(await states(ids)).toEqual(['completed', 'scheduled', 'completed']);
   });
 

@@ -2,6 +2,7 @@ import { type LeasedJob, StoreClosedError } from '@holdfast/contract';
 import { type BackgroundTask, CLAIM_REPLACED, realTime } from '@holdfast/contract/internal';
 import { endsWithin, pause, retryPauseMs } from '../../runtime/delays.js';
 import type { CrashSuspects } from '../crashes/crash-suspects.js';
+import { needsLimitBeforeStart, storeLimits } from '../retries/stored-limit.js';
 import { usesParallelClaims, type WorkerPlan } from '../worker-options.js';
 import type { HandlerStarts } from './handler-starts.js';
 import type { Demand, Lanes } from './lanes.js';
@@ -39,6 +40,7 @@ export class ClaimLoop {
   #requested = 0;
   #servingSinceMs: number | undefined;
   #secondClaim: Promise<void> | undefined;
+  #spareClaim: Promise<unknown> | undefined;
   /** Aborts the long-polling claim. */
   #waiting = new AbortController();
 
@@ -62,6 +64,7 @@ export class ClaimLoop {
     } finally {
       unsubscribe();
       await this.#secondClaim;
+      await this.#spareClaim;
       this.#parts.task.reset();
     }
   }
@@ -77,6 +80,20 @@ export class ClaimLoop {
   startDueChunks(): void {
     if (this.#servingSinceMs !== undefined) this.restart();
     else this.#parts.lanes.scheduleChunks();
+  }
+
+  /** Claims for one slot beyond the concurrency. Never rejects. @returns whether it got a job */
+  async claimSpare(like: Pick<LeasedJob, 'queue' | 'name'>): Promise<boolean> {
+    const { lanes, slots, onError } = this.#parts;
+    const demand = lanes.spareDemand(like);
+    if (demand.limit <= 0) return false;
+    const claim = this.#claim(demand).catch((error: unknown) => void onError(error));
+    this.#spareClaim = claim;
+    const { length } = (await claim) ?? [];
+    if (length > 0) lanes.scheduleChunks();
+    // The claim has changed what the loop may ask for.
+    slots.wake();
+    return length > 0;
   }
 
   async #claimUntilStopped(): Promise<void> {
@@ -215,14 +232,14 @@ export class ClaimLoop {
   async #claim(demand: Demand, waitMs = 0, signal = this.#parts.stopped): Promise<readonly LeasedJob[]> {
     const { plan, lanes, suspects, release, handBack, stopped } = this.#parts;
     const { store, queues, leaseMs, name: worker } = plan;
-    const { limit } = demand;
+    const { limit, spareFor } = demand;
     this.#requested += limit;
     let jobs: readonly LeasedJob[];
     let startable: readonly LeasedJob[];
     try {
       const concurrency = lanes.capacity;
-      jobs = await store.claim({
-        queues,
+      const claimed = await store.claim({
+        queues: spareFor === undefined ? queues : [spareFor.queue],
         limit,
         leaseMs,
         waitMs,
@@ -231,13 +248,15 @@ export class ClaimLoop {
         signal,
         ...lanes.namesOf(demand),
       });
+      jobs = plan.effectiveOptions.resolve(claimed);
+      if (jobs.some(needsLimitBeforeStart)) jobs = await storeLimits(plan, jobs);
       startable = jobs.some(suspects.needsScreening) && !stopped.aborted ? await suspects.screen(jobs, handBack) : jobs;
     } finally {
       this.#requested -= limit;
     }
     if (stopped.aborted) await release(startable);
     else {
-      const excess = lanes.admit(startable);
+      const excess = lanes.admit(startable, spareFor !== undefined);
       // Chunks start afterwards, so that a job that crashes the process cannot use up the attempts of these jobs.
       if (excess.length > 0) await Promise.all(excess.map((job) => handBack(job)));
     }

@@ -8,8 +8,10 @@ import type { WorkerPlan } from '../worker-options.js';
 import { Slot } from './slot.js';
 import type { Slots } from './slots.js';
 
-/** Limits spare a job that has failed in a chunk, so it must run alone by the time that they apply by default. */
-const ALONE_FROM_ATTEMPT = 5;
+/** One attempt alone is too few, because that one can fail for another reason. */
+const LAST_ATTEMPTS_ALONE = 3;
+/** A job with many attempts, or with no limit, must not fail beside a bad one for ever. */
+const ALONE_FROM_ATTEMPT = 20;
 
 /** A worker's leases must fit into one renewal call, including those that a pending claim may add. */
 const RUNS_MAX = STORE_LIMITS.settleItemsMax - STORE_LIMITS.claimJobsMax;
@@ -29,6 +31,8 @@ export interface Lane {
 export interface Demand {
   readonly lanes: readonly Lane[];
   readonly limit: number;
+  /** Set if the claim is for one spare slot, which only jobs of this queue and name may take. */
+  readonly spareFor?: Pick<LeasedJob, 'queue' | 'name'>;
 }
 
 interface LaneParts extends ChunkParts {
@@ -70,7 +74,7 @@ export class Lanes {
     return concurrency + Math.max(...inChunks);
   }
 
-  of({ name }: LeasedJob): Lane {
+  of({ name }: Pick<LeasedJob, 'name'>): Lane {
     return this.#named.get(name) ?? this.#others;
   }
 
@@ -83,6 +87,13 @@ export class Lanes {
     const renewable = RUNS_MAX - this.#slots.runs.size;
     const spaces = lanes.map((lane) => this.#space(lane, free));
     return { lanes, limit: Math.min(this.#plan.store.capabilities.claimJobsMax, renewable, ...mixed, ...spaces) };
+  }
+
+  spareDemand(spareFor: Pick<LeasedJob, 'queue' | 'name'>): Demand {
+    const lane = this.of(spareFor);
+    const size = lane.claimsSingly ? 1 : (lane.chunk?.size ?? 1);
+    const limit = Math.min(this.#plan.store.capabilities.claimJobsMax, RUNS_MAX - this.#slots.runs.size, size);
+    return { lanes: [lane], limit, spareFor };
   }
 
   /** Whether a pending claim still asks for the right lanes, and for no more jobs than can start. */
@@ -103,7 +114,8 @@ export class Lanes {
     return [...served.map((lane) => [lane]), hidden.filter((lane) => !served.includes(lane))];
   }
 
-  namesOf({ lanes }: Demand): ClaimNames {
+  namesOf({ lanes, spareFor }: Demand): ClaimNames {
+    if (spareFor !== undefined) return { names: [spareFor.name] };
     const { names } = this.#plan;
     if (lanes.length === this.all.length) return names === undefined ? {} : { names };
     if (!lanes.includes(this.#others)) return { names: lanes.map(({ name }) => name!) };
@@ -113,11 +125,12 @@ export class Lanes {
 
   /**
    * Queues the jobs to start, or adds them to chunks. Call `scheduleChunks` afterwards.
+   * @param isSpare Whether they get one slot, whatever is free.
    * @returns the jobs for which there is no slot
    */
-  admit(jobs: readonly LeasedJob[]): LeasedJob[] {
+  admit(jobs: readonly LeasedJob[], isSpare = false): LeasedJob[] {
     const excess: LeasedJob[] = [];
-    let { free } = this.#slots;
+    let free = isSpare ? 1 : this.#slots.free;
     const nowMs = this.#plan.clock.monotonicMs();
     if (!this.isUniform) for (const job of jobs) this.of(job).claimsSingly = false;
     for (const job of jobs) {
@@ -127,10 +140,10 @@ export class Lanes {
       // The worker may have been paused during the claim.
       if (this.#slots.concurrency === 0) excess.push(job);
       else if (!isAlone && lane.filling?.space) lane.filling.add(this.#parts.createRun(job, nowMs));
-      else if (this.#freeSlots(lane, free) <= 0) excess.push(job);
+      else if ((isSpare ? free : this.#freeSlots(lane, free)) <= 0) excess.push(job);
       else {
         free--;
-        this.#takeSlot(lane, this.#parts.createRun(job, nowMs), isAlone);
+        this.#takeSlot(lane, new Slot(lane.name, isSpare), this.#parts.createRun(job, nowMs), isAlone);
       }
     }
     return excess;
@@ -147,21 +160,19 @@ export class Lanes {
     return [...this.#parts.starts.withdraw(matches), ...ofChunks];
   }
 
-  /**
-   * Another job in the chunk may have caused the earlier failures, so a job makes its last attempt alone. If its last
-   * attempt is not known in advance, it runs alone from `ALONE_FROM_ATTEMPT` on.
-   */
+  /** Another job in the chunk may have caused the earlier failures, so a job runs alone when its end is near. */
   #runsAlone(job: LeasedJob): boolean {
-    const { attempt, maxAttempts } = job;
-    const { suspects, retryLimits } = this.#parts.runParts;
+    const { attempt, maxAttempts, runMeta } = job;
+    const { suspects } = this.#parts.runParts;
     if (attempt === 1) return false;
-    if (attempt >= (maxAttempts ?? Number.POSITIVE_INFINITY) || suspects.isSuspect(job)) return true;
-    if (attempt < ALONE_FROM_ATTEMPT || suspects.hasRecovered(job)) return false;
-    return maxAttempts === null || retryLimits.mayLimit(job, attempt);
+    const attemptsLeft = (maxAttempts ?? Number.POSITIVE_INFINITY) - attempt + 1;
+    if (attemptsLeft <= 1 || suspects.isSuspect(job)) return true;
+    if (runMeta?.aloneFromMs !== undefined && this.#plan.clock.now() >= runMeta.aloneFromMs) return true;
+    // Crashes also raise the attempt number, but say nothing about a chunk whose jobs have run since.
+    return (attemptsLeft <= LAST_ATTEMPTS_ALONE || attempt >= ALONE_FROM_ATTEMPT) && !suspects.hasRecovered(job);
   }
 
-  #takeSlot(lane: Lane, run: RunningJob, isAlone: boolean): void {
-    const slot = new Slot(lane.name);
+  #takeSlot(lane: Lane, slot: Slot, run: RunningJob, isAlone: boolean): void {
     if (lane.chunk === undefined) {
       this.#slots.begin(run, slot);
       this.#parts.runParts.leases.watch();

@@ -3,6 +3,12 @@ import type { Ending } from '../outcomes/outcome.js';
 import { RunList } from './run-list.js';
 import type { Slot, SlotWaits } from './slot.js';
 
+/** All slots of a worker, or all that one job name may have. */
+export interface FullSlots {
+  readonly name: string | undefined;
+  readonly slots: readonly Slot[];
+}
+
 /** Tracks a worker's runs and its free capacity. */
 export class Slots {
   /** Each run stays here from its claim until the handler has finished and the outcome is stored. */
@@ -53,6 +59,18 @@ export class Slots {
     return [this, ...this.#predecessors].reduce((sum, slots) => sum + (slots.#takenByName.get(name) ?? 0), 0);
   }
 
+  /** The names come first, because a job of a full name needs one of that name's slots, whatever else is free. */
+  full(concurrencyByName: ReadonlyMap<string, number>): FullSlots[] {
+    const all = [this, ...this.#predecessors].flatMap(({ runs }) => Array.from(runs, ({ slot }) => slot));
+    const taken = [...new Set(all)].filter(({ holders }) => holders > 0);
+    const ofNames = [...concurrencyByName].flatMap(([name, limit]) => {
+      const slots = taken.filter((slot) => slot.name === name);
+      return slots.length >= limit ? { name, slots } : [];
+    });
+    const isFull = taken.length >= Math.min(this.concurrency, this.limit);
+    return isFull ? [...ofNames, { name: undefined, slots: taken }] : ofNames;
+  }
+
   /** Makes these runs also take up the slots of `successor`, and no longer those of an earlier one. */
   countToward(successor: Slots | undefined): void {
     if (this.#successor !== undefined) this.#successor.#predecessors.delete(this);
@@ -79,6 +97,7 @@ export class Slots {
     this.runs.delete(run);
     this.#vacate(run);
     if (--run.slot.unsettled === 0) this.#unsettled--;
+    if (run.slot.isSpare) this.waits?.checkNow();
     this.wake();
   }
 

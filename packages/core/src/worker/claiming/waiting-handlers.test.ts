@@ -5,7 +5,10 @@ import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Queue } from '../../producer/queue.js';
 import { Flows } from '../../producer/start-flows.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { startWorker } from '../../start-worker.js';
+import type { Job } from '../handlers/handler.js';
+import { RETIRE } from '../worker.js';
 
 let clock: VirtualClock;
 let store: MemoryStore;
@@ -27,6 +30,7 @@ beforeEach(() => {
 const forever = () => new Promise(() => {});
 const enqueueAndWait = async (target: Queue, name = 'page', options = {}) =>
   target.waitFor((await target.enqueue(name, null, options)).id);
+const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve));
 const lastOf = async (updates: AsyncIterable<unknown>) => {
   for await (const _ of updates);
 };
@@ -38,7 +42,7 @@ function start(options: object) {
 }
 
 /** Lets `count` handlers run `report` for ten seconds. */
-async function run(report: () => unknown, { count = 2, handlers = {}, ...options } = {}) {
+async function run(report: (job: Job) => unknown, { count = 2, handlers = {}, ...options } = {}) {
   await queue.enqueueMany(Array(count).fill({ name: 'report', payload: null }));
   const worker = start({ handlers: { report, page: () => {}, ...handlers }, ...options });
   await settled();
@@ -46,7 +50,29 @@ async function run(report: () => unknown, { count = 2, handlers = {}, ...options
   return worker;
 }
 
-describe('warns once if all slots wait for jobs that need one', () => {
+/** Counts the calls of a handler that are running at once. */
+function counted(handler: (job: Job) => unknown) {
+  const calls = { running: 0, most: 0, ended: 0 };
+  const call = async (job: Job) => {
+    calls.most = Math.max(calls.most, ++calls.running);
+    await handler(job);
+    calls.running--;
+    calls.ended++;
+  };
+  return { calls, call };
+}
+
+async function expectResolved(): Promise<void> {
+  expect([warnings, await queue.counts()]).toMatchObject([[], { scheduled: 0, ready: 0, leased: 0, dead: 0 }]);
+}
+
+/** Stands for a worker in another process, which is busy with one job and could run any other. */
+async function occupyRemoteWorker(name: string): Promise<void> {
+  await queue.enqueue(name, null);
+  await store.claim({ queues: ['reports'], limit: 1, leaseMs: 3_600_000, worker: 'remote' });
+}
+
+describe('gives a spare slot if all slots wait for jobs that need one', () => {
   const chain = () => ({ first: queue.draft('page', null), last: queue.draft('page', null, { after: ['first'] }) });
   const batch = async () => {
     const opened = await flows.openBatch({ callback: new Queue('mail', { store }).draft('send', null) });
@@ -60,66 +86,139 @@ describe('warns once if all slots wait for jobs that need one', () => {
     ['on another Queue object', () => enqueueAndWait(new Queue('reports', { store: storeView(store, {}) }))],
     ['after a timer', () => setImmediate().then(() => enqueueAndWait(queue))],
     ['with watch', async () => lastOf(queue.watch((await queue.enqueue('page', null)).id))],
-    ['among other jobs', () => Promise.all([enqueueAndWait(queue, 'unhandled'), enqueueAndWait(queue)])],
+    ['among other jobs', () => Promise.race([enqueueAndWait(new Queue('idle', { store })), enqueueAndWait(queue)])],
     ['for the last job of a flow', async () => queue.waitFor((await flows.enqueue(chain())).jobs.last)],
     ['for a flow', async () => lastOf(flows.watch((await flows.enqueue(chain())).id))],
     ['for a batch', async () => lastOf(flows.watch((await batch()).id))],
     ["for a batch's callback", async () => new Queue('mail', { store }).waitFor((await batch()).callbackId)],
   ])('%s', async (_, report) => {
+    start({ queue: 'mail', handlers: { send: () => {} } });
     await run(report);
-    expect(warnings).toEqual([
-      expect.stringMatching(/^Every slot of the worker of "reports" \(concurrency 2\).*reports\/page.*step\.spawn/),
+    // Watches poll in real time.
+    await vi.waitFor(() => clock.advance(1000).then(expectResolved));
+  });
+
+  it('for a whole backlog, without delay and within the concurrency', async () => {
+    const [reports, pages] = [counted(() => enqueueAndWait(queue)), counted(() => sleep(10))];
+    await run(reports.call, { count: 300, concurrency: 10, handlers: { page: pages.call } });
+    expect(reports.calls).toMatchObject({ ended: 300, most: 10 });
+    await expectResolved();
+  });
+
+  it('with a concurrency of 1, and to one job at a time', async () => {
+    await queue.enqueueMany(Array(5).fill({ name: 'page', payload: null, priority: 1 }));
+    const [reports, pages] = [counted(() => enqueueAndWait(queue, 'page', { priority: 2 })), counted(() => sleep(10))];
+    await run(reports.call, { count: 3, concurrency: 1, handlers: { page: pages.call } });
+    expect([reports.calls, pages.calls]).toMatchObject([
+      { ended: 3, most: 1 },
+      { ended: 8, most: 1 },
     ]);
   });
 
-  it('with a concurrency of 1', async () => {
-    await run(() => enqueueAndWait(queue), { count: 1, concurrency: 1 });
-    expect(warnings).toEqual([expect.stringContaining('(concurrency 1)')]);
-  });
-
   it("of a name's concurrency, although the worker has free slots", async () => {
-    await run(() => enqueueAndWait(queue, 'report'), { concurrency: 10, concurrencyByName: { report: 2 } });
-    expect(warnings).toEqual([expect.stringContaining('has for "report" jobs (concurrency 2)')]);
+    const report = ({ priority }: Job) => priority === 0 && enqueueAndWait(queue, 'report', { priority: 1 });
+    await run(report, { count: 4, concurrency: 10, concurrencyByName: { report: 2 } });
+    await expectResolved();
   });
 
-  it('through a job that is running and waits too', async () => {
-    const handlers = { chapter: () => enqueueAndWait(queue) };
-    await run(() => enqueueAndWait(queue, 'chapter'), { count: 1, handlers });
-    expect(warnings).toEqual([expect.stringContaining('reports/page')]);
+  it('for nested waits, to the innermost job first', async () => {
+    const chapters = counted(() => enqueueAndWait(queue));
+    await run(() => enqueueAndWait(queue, 'chapter'), {
+      count: 20,
+      concurrency: 5,
+      handlers: { chapter: chapters.call },
+    });
+    await expectResolved();
+    expect(chapters.calls.most).toBeLessThanOrEqual(5);
   });
 
-  it('through a worker of another queue', async () => {
-    start({ queue: 'mail', concurrency: 10, handlers: { send: () => enqueueAndWait(queue) } });
-    await run(() => enqueueAndWait(new Queue('mail', { store }), 'send'));
-    expect(warnings).toEqual([expect.stringMatching(/worker of "reports".*reports\/page/)]);
+  it('for a job that the awaited one has spawned', async () => {
+    await queue.enqueue('chapter', null, { priority: 0 });
+    const [{ id }] = await Array.fromAsync(queue.jobs());
+    const chapter = (_: Job, { step }) => step.spawn('pages', [queue.draft('page', null)]).then(() => {});
+    await run(() => queue.waitFor(id), { concurrency: 1, handlers: { chapter }, steps: {} });
+    await expectResolved();
   });
 
-  it('after a longer time if another worker could run those jobs, but does not', async () => {
-    await queue.enqueue('slow', null);
-    start({ name: 'other', concurrency: 1, handlers: { slow: forever, page: () => {} } });
-    await settled();
+  it('for the head of the ordered group of the awaited job', async () => {
+    await new Limits(store).declare({ queues: { reports: { groups: { ordered: true } } } });
+    const report = () =>
+      queue.enqueue('cover', null, { group: 'a' }).then(() => enqueueAndWait(queue, 'page', { group: 'a' }));
+    await run(report, { handlers: { cover: () => {} } });
+    await expectResolved();
+  });
+
+  it('across queues, where it adds no waiting handler', async () => {
+    const sends = counted(() => enqueueAndWait(queue));
+    start({ queue: 'mail', concurrency: 1, handlers: { send: sends.call } });
+    await run(() => enqueueAndWait(new Queue('mail', { store }), 'send'), { count: 10 });
+    expect(sends.calls).toMatchObject({ ended: 10, most: 1 });
+    await expectResolved();
+  });
+
+  it('in two workers of one queue', async () => {
+    start({ name: 'other', handlers: { report: () => enqueueAndWait(queue), page: () => {} } });
+    await run(() => enqueueAndWait(queue), { count: 10 });
+    await expectResolved();
+  });
+
+  it.each([
+    ['a replica that may be deadlocked too', 'report', 30_000],
+    ['a worker that is busy with another job', 'slow', 600_000],
+  ])('after a longer time beside %s', async (_, name, patienceMs) => {
+    await occupyRemoteWorker(name);
     await run(() => enqueueAndWait(queue));
-    expect(warnings).toEqual([]);
-    await clock.advance(30_000);
-    expect(warnings).toHaveLength(1);
+    await clock.advance(patienceMs - 10_000);
+    expect((await queue.counts()).completed).toBe(0);
+    await clock.advance(40_000);
+    expect([warnings, (await queue.counts()).completed]).toEqual([[], 4]);
   });
 
-  it('in a chunk', async () => {
-    const chunks = { index: { size: 2, waitMs: 0, handler: () => enqueueAndWait(queue) } };
-    await queue.enqueueMany(Array(2).fill({ name: 'index', payload: null }));
+  it('in and for a chunk', async () => {
+    const chunks = {
+      index: { size: 2, waitMs: 0, handler: () => enqueueAndWait(queue, 'word').then(() => {}) },
+      word: { size: 2, waitMs: 100, handler: () => {} },
+    };
+    await queue.enqueueMany(Array(6).fill({ name: 'index', payload: null }));
     await run(forever, { count: 0, concurrency: 1, chunks });
-    expect(warnings).toHaveLength(1);
+    await expectResolved();
   });
 
-  it('only when their delay has passed', async () => {
-    await run(() => enqueueAndWait(queue, 'page', { delayMs: 20_000 }));
-    expect(warnings).toEqual([]);
-    await clock.advance(45_000);
-    expect(warnings).toHaveLength(1);
+  it('whose handlers belong to a retired worker', async () => {
+    const retired = await run(() => enqueueAndWait(queue, 'page', { delayMs: 20_000 }));
+    const successor = start({ handlers: { page: () => {} } });
+    void retired[RETIRE](successor);
+    await clock.advance(60_000);
+    await expectResolved();
   });
 });
 
-describe('does not warn', () => {
+describe('warns once if a spare slot does not help', () => {
+  it('because the awaited job is behind its handler in an ordered group', async () => {
+    await new Limits(store).declare({ queues: { reports: { groups: { ordered: true } } } });
+    await queue.enqueue('report', null, { group: 'a' });
+    await run(() => enqueueAndWait(queue, 'page', { group: 'a' }), { count: 0, concurrency: 1 });
+    await clock.advance(300_000);
+    expect(warnings).toEqual([expect.stringMatching(/reports\/page.*ordered group.*step\.spawn/)]);
+  });
+
+  it('because every job in one waits too', async () => {
+    const reports = counted(() => enqueueAndWait(queue, 'report'));
+    await run(reports.call);
+    await clock.advance(300_000);
+    expect([reports.calls.most, warnings]).toEqual([102, [expect.stringContaining('100 spare slots')]]);
+  });
+});
+
+describe('gives no spare slot', () => {
+  it('for a long wait, because a concurrency can be a lock', async () => {
+    start({ queue: 'pdf', handler: () => sleep(180_000) });
+    const reports = counted(() => enqueueAndWait(new Queue('pdf', { store })));
+    await run(reports.call, { count: 3, concurrency: 1 });
+    await clock.advance(600_000);
+    expect(reports.calls).toMatchObject({ ended: 3, most: 1 });
+  });
+
   it('if one slot is left, and reads no job', async () => {
     const read = vi.spyOn(store, 'job');
     await run(() => enqueueAndWait(queue), { count: 9, concurrency: 10 });
@@ -155,6 +254,7 @@ describe('does not warn', () => {
     ['is in a paused queue', () => queue.pause().then(() => enqueueAndWait(queue))],
   ])('if the awaited job %s', async (_, report) => {
     await run(report);
+    await clock.advance(120_000);
     expect([warnings, (await queue.counts()).leased]).toEqual([[], 2]);
   });
 
@@ -170,12 +270,12 @@ describe('does not warn', () => {
 
   it('if another worker runs the awaited jobs after its own', async () => {
     await queue.enqueue('slow', null);
-    const slow = () => new Promise<void>((resolve) => clock.setTimer(15_000, resolve));
-    start({ name: 'other', concurrency: 1, handlers: { slow, page: () => {} } });
+    start({ name: 'other', concurrency: 1, handlers: { slow: () => sleep(900_000), page: () => {} } });
     await settled();
-    await run(() => enqueueAndWait(queue));
-    await clock.advance(60_000);
-    expect([warnings, (await queue.counts()).completed]).toEqual([[], 5]);
+    const page = vi.fn();
+    await run(() => enqueueAndWait(queue), { handlers: { page } });
+    await clock.advance(900_000);
+    expect([warnings, (await queue.counts()).completed, page.mock.calls]).toEqual([[], 5, []]);
   });
 
   it('if the worker is paused', async () => {

@@ -1,21 +1,34 @@
-import type { JobDetail } from '@holdfast/contract';
-import { describedValue, perStore, underlyingStore } from '@holdfast/contract/internal';
+import type { Clock, JobDetail, JobStore } from '@holdfast/contract';
+import type { Awaited } from '@holdfast/contract/internal';
+import { perStore, testControlOf, underlyingStore } from '@holdfast/contract/internal';
 import { Alarm } from '../../runtime/alarm.js';
 import type { ContextRunner } from '../../runtime/context-runner.js';
-import type { Awaited } from '../../runtime/current-caller.js';
 import { warnOnce } from '../../runtime/warn-once.js';
+import { localWorkersOf } from '../attempts/ended-attempts.js';
 import { handlesName, presentWorkers } from '../present-workers.js';
 import type { WorkerPlan } from '../worker-options.js';
-import { awaitedJobs } from './awaited-jobs.js';
+import { readyGroupHead } from './awaited-jobs.js';
+import { type Deadlock, DeadlockSearch, workersFor } from './deadlock-search.js';
 import type { Slot, SlotWaits } from './slot.js';
-import type { Slots } from './slots.js';
 
 /** Shorter waits cause no reads. */
 const LONG_WAIT_MS = 2000;
-/** The pause between checks. It doubles while they read the store and find nothing. */
+/** The pause between checks. It doubles while they read the store and change nothing. */
 const CHECK_MS_MIN = 1000;
 const CHECK_MS_MAX = 30_000;
-const READS_PER_SLOT_MAX = 20;
+/**
+ * How long a deadlock must last. Reads are not atomic, so it takes at least two checks. The waits of another process
+ * are not visible: a replica that runs only jobs like the waiting ones is probably deadlocked too, whereas any other
+ * worker is probably just busy.
+ */
+const PATIENCE_MS = { alone: CHECK_MS_MIN, replica: 30_000, otherWorker: 600_000 };
+/** The next handlers of a backlog repeat a deadlock. For this long, its job name gets a spare slot without delay. */
+const RECURRENCE_MS = 60_000;
+/** A job in a spare slot may wait too. This bounds the handlers of one deadlock, in case that never ends. */
+const SPARE_SLOTS_MAX = 100;
+/** A deadlock is reported if no spare slot could be filled for this long. A rate limit needs some time. */
+const UNRESOLVED_MS = 60_000;
+const LEASES_MAX = 1000;
 
 interface Wait {
   readonly awaited: Awaited;
@@ -23,173 +36,166 @@ interface Wait {
   readonly sinceMs: number;
 }
 
-/** All slots of a worker, or all that one job name may have. */
-interface FullSlots {
-  readonly plan: WorkerPlan;
-  readonly name: string | undefined;
-  readonly slots: readonly Slot[];
-}
-
-interface Deadlock extends FullSlots {
-  readonly job: JobDetail;
-  /** Whether another worker would run the job if it had a free slot. */
-  readonly hasOtherWorker: boolean;
-}
-
-/** A job that a slot waits for, and that cannot end until one of `behind` has finished. */
-interface Blocked {
-  readonly job: JobDetail;
-  readonly behind: readonly Slot[];
-}
-
-/** The workers of this process that have waiting handlers. A chain of waits can pass through several of them. */
-const waitingWorkersOf = perStore(() => new Set<WaitingHandlers>());
+const sharedOf = perStore((): { instance?: WaitingHandlers } => ({}));
 
 /**
- * Warns once if a worker's handlers wait for jobs that cannot start until one of those handlers finishes. It has a
- * timer only while a handler waits, and reads the store only while long waits hold every slot of the worker or a name.
+ * Resolves deadlocks of handlers that wait for jobs, by claiming an awaited job's name into a spare slot. A mere long
+ * wait gets none, because a concurrency can be a lock. One instance serves all workers of a store in this process. It
+ * has a timer only while a handler waits, and reads the store only while waits hold every slot of a worker or a name.
  */
 export class WaitingHandlers implements SlotWaits {
-  readonly #plan: WorkerPlan;
-  readonly #slots: Slots;
-  readonly #stopped: AbortSignal;
+  readonly #store: JobStore;
+  readonly #clock: Clock;
   readonly #runInContext: ContextRunner;
   readonly #alarm: Alarm;
+  /** In the order in which the handlers began to wait. */
   readonly #waits = new Map<Slot, Set<Wait>>();
-  readonly #workers: Set<WaitingHandlers>;
-  #hasWarned = false;
+  /** When each job name last got a spare slot. */
+  readonly #recurring = new Map<string, number>();
+  /** When each deadlock of the latest check was first found, by the attempt of the job that would resolve it. */
+  #foundAtMs = new Map<string, number>();
+  #isChecking = false;
 
-  constructor(plan: WorkerPlan, slots: Slots, stopped: AbortSignal, runInContext: ContextRunner) {
-    this.#plan = plan;
-    this.#slots = slots;
-    this.#stopped = stopped;
+  static of(plan: WorkerPlan, runInContext: ContextRunner): WaitingHandlers {
+    const shared = sharedOf(plan.store);
+    shared.instance ??= new WaitingHandlers(plan, runInContext);
+    return shared.instance;
+  }
+
+  private constructor({ store, clock }: WorkerPlan, runInContext: ContextRunner) {
+    this.#store = store;
+    this.#clock = clock;
     this.#runInContext = runInContext;
-    this.#alarm = new Alarm(plan.clock, true);
-    this.#workers = waitingWorkersOf(plan.store);
-    stopped.addEventListener('abort', () => this.#alarm.ring());
+    this.#alarm = new Alarm(clock, true);
+    testControlOf(store).checkWaits = () => this.checkNow();
   }
 
   begin(slot: Slot, store: object, awaited: Awaited): (() => void) | undefined {
-    if (this.#hasWarned || underlyingStore(store) !== underlyingStore(this.#plan.store)) return undefined;
-    const wait = { awaited, sinceMs: this.#plan.clock.monotonicMs() };
+    if (underlyingStore(store) !== underlyingStore(this.#store)) return undefined;
+    const wait = { awaited, sinceMs: this.#clock.monotonicMs() };
     const waits = this.#waits.getOrInsertComputed(slot, () => new Set());
     waits.add(wait);
-    // The checks must not run in the handler's context, such as its transaction or span.
-    if (!this.#workers.has(this)) void this.#runInContext(() => this.#checkWhileWaiting());
+    if (this.#recurring.size > 0) this.#alarm.ring();
+    this.#startChecks();
     return () => {
       waits.delete(wait);
       if (waits.size === 0) this.#waits.delete(slot);
     };
   }
 
-  /** Reads are not atomic, and a job can be ready for a moment, so two checks in a row must find the same attempt. */
+  checkNow(): void {
+    if (this.#isChecking) this.#alarm.ring();
+    else this.#startChecks();
+  }
+
+  /** A test's clock stands still while the test waits for its workers. */
+  get #isHeldByTest(): boolean {
+    return testControlOf(this.#store).holdsWorkers;
+  }
+
+  get #hasWork(): boolean {
+    return this.#waits.size > 0 && [...localWorkersOf(this.#store)].some((worker) => worker.state() !== 'closing');
+  }
+
+  #startChecks(): void {
+    // The checks must not run in the handler's context, such as its transaction or span.
+    if (!this.#isChecking && this.#hasWork) void this.#runInContext(() => this.#checkWhileWaiting());
+  }
+
   async #checkWhileWaiting(): Promise<void> {
-    this.#workers.add(this);
-    let suspect: JobDetail | undefined;
-    for (let pauseMs = CHECK_MS_MIN; this.#waits.size > 0 && !this.#hasWarned;) {
+    this.#isChecking = true;
+    for (let pauseMs = CHECK_MS_MIN; this.#hasWork;) {
       await this.#alarm.sleep(pauseMs);
-      if (this.#stopped.aborted) break;
-      const own = this.#fullSlots();
-      const waiting = own.filter(({ slots }) => slots.every((slot) => this.#longWaits(slot).length > 0));
-      // Claims and renewals report an unavailable store.
-      const found = await this.#findDeadlock(waiting, own).catch(() => undefined);
-      if (found && found.job.id === suspect?.id && found.job.attempts === suspect.attempts) this.#warn(found);
-      suspect = found?.job;
-      // Another worker gets time to finish its jobs. It may also be in the same deadlock.
-      if (found) pauseMs = found.hasOtherWorker ? CHECK_MS_MAX : CHECK_MS_MIN;
-      else pauseMs = waiting.length === 0 ? CHECK_MS_MIN : Math.min(2 * pauseMs, CHECK_MS_MAX);
       for (const slot of this.#waits.keys()) if (slot.holders === 0) this.#waits.delete(slot);
+      // Claims and renewals report an unavailable store.
+      const mayBackOff = await this.#check().catch(() => true);
+      pauseMs = mayBackOff ? Math.min(2 * pauseMs, CHECK_MS_MAX) : CHECK_MS_MIN;
     }
-    this.#workers.delete(this);
+    this.#isChecking = false;
   }
 
-  /** The names come first, because a job of a full name needs one of that name's slots, whatever else is free. */
-  #fullSlots(): FullSlots[] {
-    const { runs, concurrency } = this.#slots;
-    if (concurrency === 0) return [];
-    const plan = this.#plan;
-    const taken = [...new Set(Array.from(runs, ({ slot }) => slot))].filter(({ holders }) => holders > 0);
-    const ofNames = [...plan.concurrencyByName].flatMap(([name, limit]) => {
-      const slots = taken.filter((slot) => slot.name === name);
-      return slots.length >= limit ? { plan, name, slots } : [];
-    });
-    return taken.length >= concurrency ? [...ofNames, { plan, name: undefined, slots: taken }] : ofNames;
-  }
-
-  #longWaits(slot: Slot): Wait[] {
-    return [...this.#workers].flatMap((worker) => {
-      const beforeMs = worker.#plan.clock.monotonicMs() - LONG_WAIT_MS;
-      return [...(worker.#waits.get(slot) ?? [])].filter(({ sinceMs }) => sinceMs <= beforeMs);
-    });
-  }
-
-  async #findDeadlock(waiting: readonly FullSlots[], own: readonly FullSlots[]): Promise<Deadlock | undefined> {
-    const full = [...own, ...[...this.#workers].flatMap((worker) => (worker === this ? [] : worker.#fullSlots()))];
-    for (const { plan, name, slots } of waiting) {
-      const blocked = (await this.#follow(slots, full)) ?? [];
-      const job = blocked.find(({ behind }) => behind === slots)?.job;
-      if (job === undefined) continue;
-      const queues = await plan.store.queues([...new Set(blocked.map((each) => each.job.queue))]);
-      if (queues.some(({ paused }) => paused !== undefined)) continue;
-      return { plan, name, slots, job, hasOtherWorker: await this.#hasOtherWorker(job) };
+  /** @returns whether it has read the store and found nothing new */
+  async #check(): Promise<boolean> {
+    const nowMs = this.#clock.monotonicMs();
+    for (const [key, atMs] of this.#recurring) if (nowMs - atMs > RECURRENCE_MS) this.#recurring.delete(key);
+    const beforeMs = this.#recurring.size > 0 || this.#isHeldByTest ? Number.POSITIVE_INFINITY : nowMs - LONG_WAIT_MS;
+    const search = new DeadlockSearch(this.#store, (slot) =>
+      [...(this.#waits.get(slot) ?? [])].filter(({ sinceMs }) => sinceMs <= beforeMs).map(({ awaited }) => awaited),
+    );
+    const earlier = this.#foundAtMs;
+    this.#foundAtMs = new Map();
+    let mayBackOff = search.suspects.length > 0;
+    for (const deadlock of await search.find()) {
+      const jobs = this.#jobsToClaim(deadlock);
+      if (jobs.length === 0) continue;
+      const key = `${jobs[0]!.id} ${jobs[0]!.attempts}`;
+      const foundAtMs = earlier.get(key) ?? nowMs;
+      if (await this.#resolve(deadlock, jobs, nowMs - foundAtMs)) mayBackOff = false;
+      else this.#foundAtMs.set(key, foundAtMs);
+      if (!earlier.has(key)) mayBackOff = false;
     }
-    return undefined;
+    return mayBackOff;
   }
 
-  async #hasOtherWorker(job: JobDetail): Promise<boolean> {
-    const { store, clock, name } = this.#plan;
-    const workers = presentWorkers(await store.workers(), job.queue, clock.now());
-    return workers.some((worker) => worker.name !== name && handlesName(worker, job.name));
+  /** One ready job of each name, latest wait first. A name whose handlers wait would probably add another of those. */
+  #jobsToClaim({ awaited, waiting }: Deadlock): JobDetail[] {
+    const jobs = [...this.#waits.keys()].flatMap((slot) => awaited.get(slot) ?? []).reverse();
+    // A wait has ended during the search.
+    if (jobs.length < awaited.size) return [];
+    const ready = Map.groupBy(
+      jobs.filter(({ state }) => state === 'ready'),
+      nameKey,
+    );
+    const waitingNames = new Set(waiting.map(nameKey));
+    const others = [...ready].filter(([key]) => !waitingNames.has(key));
+    return (others.length > 0 ? others : [...ready]).map(([, [first]]) => first!);
   }
 
-  /** Follows the waits from these slots to all that they depend on. Returns `undefined` if one of them can finish. */
-  async #follow(from: readonly Slot[], full: readonly FullSlots[]): Promise<Blocked[] | undefined> {
-    const reached = new Set(from);
-    const all: Blocked[] = [];
-    // The loop also visits the slots that it adds.
-    for (const slot of reached) {
-      const blocked = await this.#findBlocked(slot, full);
-      if (blocked === undefined) return undefined;
-      all.push(blocked);
-      for (const other of blocked.behind) reached.add(other);
+  /** @returns whether a spare slot has got a job */
+  async #resolve(deadlock: Deadlock, jobs: readonly JobDetail[], lastedMs: number): Promise<boolean> {
+    const job = jobs[0]!;
+    const isUrgent = this.#isHeldByTest || this.#recurring.has(nameKey(job));
+    const overdueMs = lastedMs - (isUrgent ? 0 : await this.#patienceMs(deadlock, job));
+    if (overdueMs < 0) return false;
+    const isAtLimit = [...deadlock.awaited.keys()].filter(({ isSpare }) => isSpare).length >= SPARE_SLOTS_MAX;
+    for (const each of isAtLimit ? [] : jobs) {
+      // An ordered group holds a job back until its head has run.
+      if (!(await this.#claim(each)) && !(await this.#claim(await readyGroupHead(this.#store, each)))) continue;
+      this.#recurring.set(nameKey(each), this.#clock.monotonicMs());
+      return true;
     }
-    return all;
+    if (overdueMs >= UNRESOLVED_MS) await this.#warn(job, isAtLimit);
+    return false;
   }
 
-  async #findBlocked(slot: Slot, full: readonly FullSlots[]): Promise<Blocked | undefined> {
-    let reads = 0;
-    for (const { awaited } of this.#longWaits(slot)) {
-      for await (const job of awaitedJobs(this.#plan.store, awaited)) {
-        const behind = this.#slotsAhead(job, full);
-        if (behind !== undefined) return { job, behind };
-        if (++reads === READS_PER_SLOT_MAX) return undefined;
-      }
-    }
-    return undefined;
+  async #claim(job: JobDetail | undefined): Promise<boolean> {
+    return job !== undefined && ((await workersFor(this.#store, job)[0]?.claimSpare(job)) ?? false);
   }
 
-  /** The slot in which a job runs, or the slots of which a ready job needs one. */
-  #slotsAhead({ state, queue, name, lease }: JobDetail, full: readonly FullSlots[]): readonly Slot[] | undefined {
-    if (state === 'leased') {
-      const runs = [...this.#workers].flatMap((worker) => [...worker.#slots.runs]);
-      const run = runs.find(({ token }) => token === lease?.token);
-      return run && [run.slot];
-    }
-    if (state !== 'ready') return undefined;
-    const handling = full.filter(({ plan }) => plan.queues.includes(queue) && handlesName(plan, name));
-    return handling.find((slots) => slots.name === name || slots.name === undefined)?.slots;
+  async #patienceMs({ waiting }: Deadlock, job: JobDetail): Promise<number> {
+    const local = new Set(Array.from(localWorkersOf(this.#store), ({ name }) => name));
+    const remote = presentWorkers(await this.#store.workers(), job.queue, this.#clock.now())
+      .filter((worker) => !local.has(worker.name) && handlesName(worker, job.name))
+      .map(({ name }) => name);
+    if (remote.length === 0) return PATIENCE_MS.alone;
+    const waitingNames = new Set(waiting.map(nameKey));
+    const leases = (await this.#store.leases(LEASES_MAX)).filter(({ worker }) => remote.includes(worker));
+    return leases.every((lease) => waitingNames.has(nameKey(lease))) ? PATIENCE_MS.replica : PATIENCE_MS.otherWorker;
   }
 
-  #warn({ name, slots, job }: Deadlock): void {
-    this.#hasWarned = true;
-    const { store, queues } = this.#plan;
-    const owner = `the worker of ${queues.map((queue) => describedValue(queue)).join(', ')}`;
-    const subject = name === undefined ? `of ${owner}` : `that ${owner} has for ${describedValue(name)} jobs`;
+  async #warn(job: JobDetail, isAtLimit: boolean): Promise<void> {
+    if ((await this.#store.queues([job.queue])).some(({ paused }) => paused !== undefined)) return;
+    const obstacle = isAtLimit
+      ? `${SPARE_SLOTS_MAX} spare slots are already held by handlers that wait too`
+      : 'a limit or an ordered group keeps it from starting in a spare slot';
     const message =
-      `Every slot ${subject} (concurrency ${slots.length}) is held by a handler whose waitFor() or watch() ` +
-      `depends on a job that needs one of those slots, such as job ${job.id} (${job.queue}/${job.name}). If the ` +
-      'handlers await those calls, they cannot finish until another worker runs such a job. Use step.spawn(), which ' +
-      'frees the slot while it waits, or give those jobs a queue of their own.';
-    warnOnce(store, 'waiting handlers', message, subject);
+      `Handlers that wait in waitFor() or watch() hold every slot that job ${job.id} (${job.queue}/${job.name}) ` +
+      `could use. They depend on that job, and ${obstacle}. Use step.spawn(), which frees the slot while it waits, ` +
+      'or give the awaited jobs a queue of their own.';
+    warnOnce(this.#store, 'waiting handlers', message, nameKey(job));
   }
+}
+
+function nameKey({ queue, name }: Pick<JobDetail, 'queue' | 'name'>): string {
+  return JSON.stringify([queue, name]);
 }

@@ -3,6 +3,7 @@ import { backgroundTasksOf, storeView } from '@holdfast/contract/internal';
 import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { pause } from '../../runtime/delays.js';
 import { Worker } from '../worker.js';
 
@@ -45,7 +46,8 @@ async function add(count, endings, fields = {}) {
 const handler = ({ id }) => new Promise((finish) => running.set(id, finish)).finally(() => running.delete(id));
 
 async function start(options = {}) {
-  const worker = new Worker({ store, queue: 'pdf', name: 'w', clock, handler, graceMs: 0, ...options }).start();
+  const common = { store, queue: 'pdf', name: 'w', clock, handler, graceMs: 0, maxCrashes: null };
+  const worker = new Worker({ ...common, ...options }).start();
   onTestFinished(() => Promise.all([worker.close(), clock.advance(3000)]));
   await settled();
   return worker;
@@ -104,6 +106,14 @@ it('starts a suspect with attempts left in a chunk of its own, without waiting f
   const [first] = await add(3, FOUR_CRASHES, { maxAttempts: 10 });
   await start({ chunks: { render: { size: 3, waitMs: 60_000, handler: (jobs) => jobs.map(handler) } } });
   expect([...running.keys()]).toEqual([first]);
+});
+
+it('does not count the waits of suspects against a rate', async () => {
+  await new Limits(store).declare({ queues: { pdf: { limits: { rate: { max: 20, perMs: 3_600_000 } } } } });
+  const ids = await add(10, ['crash'], { maxAttempts: 2 });
+  await start({ handler: () => pause(clock, 200) });
+  await clock.advance(60_000);
+  expect((await stored(ids)).map(({ state }) => state)).toEqual(Array(10).fill('completed'));
 });
 
 it('lets suspects wait in the store without using an attempt, while other jobs go on', async () => {
@@ -389,10 +399,13 @@ describe('maxCrashes', () => {
     deaths = [];
   });
 
-  it.each([2, 5])('makes a job dead that has crashed its process %i times', async (maxCrashes) => {
-    const [id] = await add(1, [], { maxAttempts: null });
+  it.each([
+    [2, { maxCrashes: 2 }],
+    [5, { maxCrashes: undefined }],
+  ])('makes a job dead that has crashed its process %i times, whatever its attempts', async (maxCrashes, options) => {
+    const [id] = await add(1, [], { maxAttempts: 100 });
     let crashes = 0;
-    while (crashes < 10 && (await runProcess(60_000, (crash) => crash(), { maxCrashes }))) crashes++;
+    while (crashes < 10 && (await runProcess(60_000, (crash) => crash(), options))) crashes++;
     expect([crashes, await store.job(id)]).toMatchObject([
       maxCrashes,
       { state: 'dead', lastError: { class: 'LeaseExpired' } },

@@ -3,7 +3,6 @@ import { Listeners, perStore, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { listenForAbort } from '../../runtime/abort-listener.js';
 import { endsWithin, pause } from '../../runtime/delays.js';
 import { warnOnce } from '../../runtime/warn-once.js';
-import type { RunningJob } from '../attempts/running-job.js';
 import type { WorkerPlan } from '../worker-options.js';
 import { crashRowOf, durationMsOf, LONG_RUN_MS, reachesCrashLimit } from './crash-rows.js';
 
@@ -140,12 +139,12 @@ export class CrashSuspects {
   }
 
   #mayBeSuspect(job: LeasedJob): boolean {
-    return isLastAttemptAfterCrash(job) || (job.crashes !== undefined && job.crashes >= this.#crashLoopMinOf(job));
+    return isLastAttemptAfterCrash(job) || (job.crashes !== undefined && job.crashes >= this.#crashLoopMin);
   }
 
   /** A job is a suspect before it can reach its `maxCrashes`. */
-  #crashLoopMinOf(job: LeasedJob): number {
-    return Math.min(CRASH_LOOP_MIN, this.#plan.maxCrashesOf(job) - 1);
+  get #crashLoopMin(): number {
+    return Math.min(CRASH_LOOP_MIN, this.#plan.maxCrashes - 1);
   }
 
   /** If a history cannot be read in time, or the lease has ended, the number of crashes decides. */
@@ -166,11 +165,11 @@ export class CrashSuspects {
     const row = crashRowOf(job, attempts);
     if (row.length === 0) return { kind: 'recovered' };
     if (attempts === undefined) return { kind: isLastAttemptAfterCrash(job) ? 'lastAttempt' : 'crashLoop' };
-    const maxCrashes = this.#plan.maxCrashesOf(job);
+    const { maxCrashes } = this.#plan;
     // Its handler will not be called.
     if (reachesCrashLimit(job, row, maxCrashes)) return { kind: 'cleared' };
     if (isLastAttemptAfterCrash(job)) return { kind: 'lastAttempt' };
-    if (row.length < this.#crashLoopMinOf(job)) return { kind: 'cleared' };
+    if (row.length < this.#crashLoopMin) return { kind: 'cleared' };
     const firstWait = attempts[attempts.indexOf(row.runs[0]!) + 1];
     const waitedMs = firstWait === undefined ? 0 : attempts.at(-1)!.startedAtMs - firstWait.startedAtMs;
     if (row.counted < maxCrashes - 1 || waitedMs >= PROOF_WAIT_MS_MAX) return { kind: 'crashLoop' };
@@ -291,12 +290,6 @@ export class CrashSuspects {
     const outcome = await store.runNow({ ids: [id], asOf: plan.asOf }, { actor: STEPS_ACTOR });
     return outcome.done === 1;
   }
-}
-
-/** Call this before a job is released whose handler has run. It ends the job's row of crashes. */
-export function recordRecovery(run: RunningJob): void {
-  if (run.leased.crashes === undefined) return;
-  void run.saveRunMeta({ recoveredAttempt: run.attempt, lastChanceAttempt: undefined });
 }
 
 function crashesOf(job: LeasedJob): number {

@@ -3,28 +3,9 @@ import { BULL_PROPERTIES, warnOfBullProperty } from '../../job-options/bull-left
 import { watchedType } from '../../runtime/watched-objects.js';
 import type { Writable } from '../../runtime/writable.js';
 import type { Job } from './handler.js';
+import { FieldsOf, WithGroup, WithHeaders, WithTimeout } from './job-fields.js';
 
 const WatchedJob = watchedType(BULL_PROPERTIES, (job) => HandlerJob.warn(job));
-
-/** A subclass defines its fields on the given object. Adding them by assignment would take the proxy's slow path. */
-class FieldsOf {
-  constructor(object: object) {
-    // biome-ignore lint/correctness/noConstructorReturn: the object must not inherit from a class
-    return object;
-  }
-}
-
-class WithTimeout extends FieldsOf {
-  timeoutMs: Job['timeoutMs'];
-}
-
-class WithGroup extends FieldsOf {
-  group: Job['group'];
-}
-
-class WithHeaders extends FieldsOf {
-  headers: Job['headers'];
-}
 
 class HandlerJob extends FieldsOf {
   readonly id: Job['id'];

@@ -106,11 +106,11 @@ export function planHandlers<Jobs extends object>(
  * @param maxAttempts the queue's default
  */
 export function planWarnings(
-  plan: HandlerPlan & { readonly concurrency: number; readonly retryOnError: boolean },
+  plan: HandlerPlan & { readonly concurrency: number; readonly retryOnError: unknown },
   queue: string,
   maxAttempts: number | null | undefined,
 ): string[] {
-  const noRetries = plan.retryOnError ? maxAttempts === 1 && 'maxAttempts: 1' : 'retryOnError: false';
+  const noRetries = plan.retryOnError === false ? 'retryOnError: false' : maxAttempts === 1 && 'maxAttempts: 1';
   const warnings: string[] = [];
   for (const [name, { size }] of plan.chunks) {
     if (!noRetries || size === 1) continue;

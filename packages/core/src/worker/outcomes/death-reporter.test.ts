@@ -276,19 +276,6 @@ it('does not poll while it is idle', async () => {
   expect(view.callsTo('entries')).toHaveLength(2);
 });
 
-it('logs the deaths that have no listener, and summarizes a flood', async () => {
-  const { clock, store, logged, die } = setUp();
-  const [id] = await die(35);
-  backgroundTasksOf(store).logger = { log() {}, error: (line) => logged.push(line) };
-  const worker = startWorker({ store, clock, queue: 'mail', handler() {} });
-  await clock.advance(10_000);
-  await worker.close();
-  expect(logged).toEqual([
-    expect.stringContaining(`Job ${id} (mail/send) died of LeaseExpired`),
-    expect.stringContaining('34 more'),
-  ]);
-});
-
 it('leaves deaths to other workers with reportDeaths: false', async () => {
   const { clock, store, die, notices } = setUp();
   await die();

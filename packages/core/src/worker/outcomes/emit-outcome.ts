@@ -1,20 +1,17 @@
-import { type Clock, HoldfastError, ResultLostError, type SettleResult } from '@holdfast/contract';
-import { detailsOf, retryLimitOf } from '@holdfast/contract/internal';
+import { HoldfastError, ResultLostError, type SettleResult } from '@holdfast/contract';
+import { cancellationByError, detailsOf, retryLimitOf } from '@holdfast/contract/internal';
 import { asError } from '../../errors/error-cause.js';
 import type { ResultRecorder } from '../../schedules/result-recorder.js';
 import type { CancelledRuns } from '../attempts/cancelled-runs.js';
 import type { RunningJob } from '../attempts/running-job.js';
-import type { EventJob, WorkerActivity, WorkerEmitter } from '../worker-events.js';
-import { isDeath, type Outcome } from './outcome.js';
+import type { EventJob, WorkerActivity } from '../worker-events.js';
+import { type CancelParts, emitCancellation, emitCancelledLease } from './emit-cancellation.js';
+import { errorOf, isDeath, type Outcome } from './outcome.js';
 import type { SettleListener } from './settle-batch.js';
 
 /** The parts of the worker that RunEnd uses. */
-export interface EndParts {
-  readonly clock: Clock;
+export interface EndParts extends CancelParts {
   readonly cancelledRuns: CancelledRuns;
-  readonly events: WorkerEmitter;
-  /** The `dead` listeners that are still running. A closing worker waits for them. */
-  readonly deadListeners: Set<Promise<unknown>>;
   readonly scheduleResults: ResultRecorder;
   readonly reportError: (error: unknown, during: WorkerActivity, job: EventJob) => void;
   /** Called if the store accepted the outcome. `runMs` excludes the wait for that. */
@@ -65,16 +62,12 @@ function postponedError({ id }: EventJob): HoldfastError {
   );
 }
 
-function report(
-  { eventJob: job, leased, returned, startedAtMs }: RunningJob,
-  outcome: Outcome,
-  result: SettleResult,
-  { clock, events, scheduleResults, deadListeners }: EndParts,
-): void {
+function report(run: RunningJob, outcome: Outcome, result: SettleResult, parts: EndParts): void {
+  const { eventJob: job, leased, returned, startedAtMs } = run;
+  const { clock, events, scheduleResults, pendingReports } = parts;
   if (result !== 'ok') {
-    // If a handler's cancel is retried after a lost response, the store reports the job as already cancelled.
-    if (result === 'cancelled')
-      events.emit('cancelled', { job, by: outcome.kind === 'cancelled' ? 'handler' : 'operator' });
+    // That may be the handler's own cancellation, if the call was repeated after a lost response.
+    if (result === 'cancelled') emitCancelledLease(run, parts);
     else if (result === 'postponed') events.emit('released', { job });
     else events.emit('stale', { job, outcome: outcome.kind, answer: result });
     return;
@@ -91,7 +84,7 @@ function report(
       break;
     case 'cancelled':
       scheduleResults.add(leased, 'cancelled');
-      events.emit('cancelled', { job, by: 'handler' });
+      emitCancellation(events, job, cancellationByError(errorOf(outcome)), !run.wasHandlerCalled);
       break;
     case 'released': {
       const { hold, delayMs = hold?.forMs } = outcome;
@@ -104,12 +97,12 @@ function report(
       const listeners: Promise<unknown>[] = [];
       const durationMs = clock.monotonicMs() - startedAtMs;
       const { thrown, error } = outcome;
-      const retryLimit = retryLimitOf(error, leased.meta);
+      const retryLimit = retryLimitOf(error);
       const event = { job, durationMs, error: thrown, failure: asError(thrown), errorDetails: detailsOf(error) };
       events.emit(last ? 'dead' : 'failed', { ...event, ...(retryLimit && { retryLimit }) }, listeners);
       for (const listener of last ? listeners : []) {
-        deadListeners.add(listener);
-        void listener.then(() => deadListeners.delete(listener));
+        pendingReports.add(listener);
+        void listener.then(() => pendingReports.delete(listener));
       }
     }
   }

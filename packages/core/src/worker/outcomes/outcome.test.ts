@@ -47,7 +47,8 @@ function endOf(thrown: unknown, aborted?: JobAbortedError) {
   const ending = endingOfThrow(thrown, aborted, { job, timeoutMs: 1000 });
   if (ending.kind !== 'failed') return ending;
   const run = { leased: job, eventJob: job, stepEndBehind() {} };
-  const parts = { retryOnError: true, retryLimits: { mayLimit() {} }, throttle: { retry: (_, decision) => decision } };
+  const throttle = { retry: (_, decision) => decision };
+  const parts = { retryOnError: true, retriesError: () => true, retryLimits: { mayLimit() {} }, throttle };
   const { endedBy, retryInMs } = decideRetry(run, ending, parts);
   return { ...ending, next: endedBy ? 'dead' : retryInMs === undefined ? 'backoff' : { retryInMs } };
 }

@@ -1,3 +1,5 @@
+import { createRequire } from 'node:module';
+import { Snooze as OwnSnooze } from '@holdfast/contract';
 import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { settled } from '@holdfast/testing/internal';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -78,4 +80,18 @@ describe('results', () => {
       ['completed', '😀'],
     ]);
   });
+});
+
+it('acts on the Snooze and the CancelJob of a second copy of the package', async () => {
+  // The CommonJS build, which Node itself would not choose.
+  const require = createRequire(import.meta.url);
+  const { CancelJob, Snooze } = require(require.resolve('@holdfast/contract').replace(/index\.js$/, 'cjs/index.cjs'));
+  const queue = new Queue('mail', { store });
+  const thrown = [new Snooze(1000), new CancelJob()];
+  expect(Object.getPrototypeOf(thrown[0])).not.toBe(OwnSnooze.prototype);
+  startWorker(() => Promise.reject(thrown.shift()));
+  const { id } = await queue.enqueue('poll', null, { maxAttempts: 1 });
+  await settled();
+  await clock.advance(2000);
+  expect(await queue.job(id)).toMatchObject({ state: 'cancelled' });
 });

@@ -1,4 +1,4 @@
-import type { AckItem, Clock, FailItem, JobStore, ReleaseItem, SettleResult } from '@holdfast/contract';
+import type { AckItem, Clock, EndedLease, FailItem, JobStore, ReleaseItem, SettleResult } from '@holdfast/contract';
 import { backgroundTasksOf } from '@holdfast/contract/internal';
 import type { JobFacts } from '../worker-events.js';
 import { type DecidedFailure, errorOf, isDeath, type Outcome } from './outcome.js';
@@ -29,19 +29,23 @@ export class Settlement {
     this.#releases = new SettleBatch({ ...shared, settle: (items) => store.release(items) });
   }
 
-  settle({ id, token }: JobFacts, outcome: Outcome, listener: SettleListener): void {
+  /** @param hasStarted Whether the handler was called. Otherwise the claim does not count against a rate. */
+  settle({ id, token }: JobFacts, outcome: Outcome, listener: SettleListener, hasStarted: boolean): void {
     if (outcome.kind === 'completed') {
       const { result, resultLost } = outcome;
       if (resultLost) this.#acks.settle({ id, token, resultLost }, listener);
       else this.#acks.settle(result === undefined ? { id, token } : { id, token, result }, listener);
-    } else if (outcome.kind === 'released') {
+      return;
+    }
+    const lease: EndedLease = hasStarted ? { id, token } : { id, token, unstarted: true };
+    if (outcome.kind === 'released') {
       const { hold, delayMs } = outcome;
-      if (hold !== undefined) this.#releases.settle({ id, token, hold }, listener);
-      else this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);
+      if (hold !== undefined) this.#releases.settle({ ...lease, hold }, listener);
+      else this.#releases.settle(delayMs === undefined ? lease : { ...lease, delayMs }, listener);
     } else {
       const then = outcome.kind === 'cancelled' ? 'cancel' : afterFailure(outcome);
       const error = outcome.kind === 'cancelled' ? errorOf(outcome) : outcome.error;
-      this.#fails.settle({ id, token, error, then }, listener);
+      this.#fails.settle({ ...lease, error, then }, listener);
     }
   }
 }

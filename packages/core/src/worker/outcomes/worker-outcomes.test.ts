@@ -112,7 +112,7 @@ describe('a handler', () => {
       class: 'CancelJob',
       message: 'the order was withdrawn',
     });
-    expect(reported).toEqual([['cancelled', { by: 'handler' }]]);
+    expect(reported).toEqual([['cancelled', { by: 'handler', reason: 'the order was withdrawn' }]]);
   });
 
   it.each([Number.NaN, Number.POSITIVE_INFINITY, '120', null])(
@@ -241,7 +241,7 @@ describe('a job that is cancelled while it runs', () => {
     await queue.cancel([await harness.id(0)]);
     await clock.advance(300);
     expect(stuck.context?.signal.reason).toMatchObject({ reason: 'cancelled' });
-    expect(reported).toEqual([['cancelled', { by: 'operator' }]]);
+    expect(reported).toEqual([['cancelled', { by: 'operator', actor: 'application' }]]);
     await expect(stuck.context?.extend()).rejects.toMatchObject({ reason: 'cancelled' });
     stuck.end('late');
     await settled();
@@ -258,7 +258,7 @@ describe('a job that is cancelled while it runs', () => {
     stuck.end('late');
     await settled();
     expect((await harness.job(0)).state).toBe('cancelled');
-    expect(reported).toEqual([['cancelled', { by: 'operator' }]]);
+    expect(reported).toEqual([['cancelled', { by: 'operator', actor: 'application' }]]);
   });
 });
 

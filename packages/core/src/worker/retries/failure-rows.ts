@@ -1,27 +1,27 @@
 import type { Attempt, JobDetail } from '@holdfast/contract';
-import { UNRECORDED_LEVELS } from '@holdfast/contract/internal';
+import { isGatewayClient, UNRECORDED_LEVELS } from '@holdfast/contract/internal';
 import type { FailureRow } from '../../steps/storage/step-records.js';
 import { isCrash, isLongRun } from '../crashes/crash-rows.js';
 
 /**
- * Finds the start of a job's latest failures in a row. A release and a redrive each end a row, and a crash after a long
- * run starts one.
- * @returns `undefined` if the job's last run did not fail
+ * Finds the first of a job's latest failures in a row. A release, a redrive and a crash after a long run each end a
+ * row. Any other crash neither starts nor ends one. A timeout that restores the job's attempts starts a new one.
+ * @returns `undefined` if the job has not failed since then
  */
 export function failureRowOf(job: JobDetail, leaseMs: number): FailureRow | undefined {
   const runs = endedRunsOf(job);
-  if (runs[0] === undefined || !hasFailed(runs[0])) return undefined;
-  const start = runs.findIndex((run, index) => {
-    const before = runs[index + 1];
-    const isLongCrash = isCrash(run) && isLongRun(run, leaseMs);
-    return run.attempt === 1 || isLongCrash || (before !== undefined && !hasFailed(before));
-  });
-  const { startedAtMs, endedAtMs = startedAtMs } = runs.at(start)!;
-  const failures = runs[0].attempt;
-  if (start >= 0) return { startedAtMs, failedAtMs: endedAtMs, failures };
+  let row: FailureRow | undefined;
+  for (const run of runs) {
+    const { startedAtMs, endedAtMs: failedAtMs = startedAtMs } = run;
+    if (hasFailed(run)) row = { startedAtMs, failedAtMs };
+    else if (!isCrash(run)) return row;
+    if (run.attempt === 1 || run.attempt === job.runMeta?.restored?.attempt) return row;
+    if (isCrash(run) && isLongRun(run, leaseMs)) return row;
+  }
+  if (row === undefined) return undefined;
   // The row has outgrown the history. Only the failures that a worker has stored say when it began.
   const sinceMs = runs.map(({ error }) => error?.failingSinceMs).find((ms) => ms !== undefined);
-  return { startedAtMs, failedAtMs: sinceMs ?? job.enqueuedAtMs, failures };
+  return { ...row, failedAtMs: sinceMs ?? (isOfClient(runs.at(-1)!) ? job.enqueuedAtMs : row.failedAtMs) };
 }
 
 /** The attempts that have ended, newest first, without the releases of a crash suspect that only had to wait. */
@@ -42,6 +42,11 @@ export function endedRunsOf({
   return runs.reverse();
 }
 
-function hasFailed(attempt: Attempt): boolean {
-  return attempt.outcome === 'failed' || isCrash(attempt);
+/** A gateway's client often reports a failure by letting its lease expire. */
+export function hasFailed(run: Attempt): boolean {
+  return run.outcome === 'failed' || (run.outcome === 'leaseExpired' && isOfClient(run));
+}
+
+export function isOfClient({ worker }: Attempt): boolean {
+  return isGatewayClient(worker);
 }
