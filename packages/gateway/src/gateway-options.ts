@@ -82,9 +82,8 @@ export interface GatewayQueueOptions {
   /**
    * The names of the jobs that clients receive. Clients can still send jobs with any name.
    *
-   * Set it if your application processes the same queue, or clients also take the jobs that were meant for your own
-   * handlers. The array must not be empty.
-   * @defaultValue All names
+   * Clients receive a listed name even if your application handles it too. The array must not be empty.
+   * @defaultValue The names that none of your processors or workers handles
    */
   readonly names?: readonly string[];
   /**
@@ -100,7 +99,7 @@ export interface GatewayQueueOptions {
   /**
    * Default job options for the messages that clients send. They override the queue's own `defaults` one by one.
    *
-   * If no application has registered the queue, a message has unlimited attempts, unless you set `maxAttempts` here.
+   * Clients have unlimited attempts, unless `maxAttempts` is set here or in the application's defaults.
    */
   readonly defaults?: JobDefaults;
 }

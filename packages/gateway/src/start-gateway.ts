@@ -6,6 +6,7 @@ import { cachedRules, RemoteWorkers, systemClock, toJobError } from '@holdfast/c
 import { createBeanstalkServer } from './beanstalk/beanstalk-server.js';
 import { checkGatewayOptions, DEFAULT_HOST, type GatewayOptions } from './gateway-options.js';
 import type { GatewayParts, ProtocolServer } from './protocol-server.js';
+import { ClientClaims, type Handled } from './queues/client-claims.js';
 import { GatewayQueues, type Registration } from './queues/gateway-queues.js';
 import { createSqsServer } from './sqs/sqs-server.js';
 
@@ -19,6 +20,8 @@ export interface GatewayHost {
   readonly store: JobStore;
   /** Called for every request. */
   readonly registrationOf?: (queue: string) => Registration | undefined;
+  /** What the host's processors handle, whether or not they run. Called repeatedly, because modules can load later. */
+  readonly processors?: () => readonly Handled[];
   /** Whether the gateway handles the ticks of schedules. Default: true. */
   readonly scheduler?: boolean;
   readonly clock?: Clock;
@@ -66,18 +69,20 @@ export function describeAddresses({ sqs, beanstalk }: Gateway['addresses']): str
   return [sqs && `SQS on ${sqs}`, beanstalk && `beanstalkd on ${beanstalk}`].filter(Boolean).join(' and ');
 }
 
-function createParts({ queues }: GatewayOptions, host: GatewayHost, closing: AbortSignal): GatewayParts {
-  const { store, registrationOf = () => undefined, scheduler = true, clock = systemClock } = host;
+function createParts(options: GatewayOptions, host: GatewayHost, closing: AbortSignal): GatewayParts {
+  const {
+    store,
+    registrationOf = () => undefined,
+    processors = () => [],
+    scheduler = true,
+    clock = systemClock,
+  } = host;
   checkStore(store);
   const reportError = errorLog(store, clock);
   const workers = new RemoteWorkers({ store, clock, scheduler, onError: reportError });
-  return {
-    store,
-    clock,
-    workers,
-    reportError,
-    queues: new GatewayQueues(queues, registrationOf, cachedRules(store, clock, closing)),
-  };
+  const queues = new GatewayQueues(options.queues, registrationOf, cachedRules(store, clock, closing));
+  const parts = { store, clock, workers, reportError, queues };
+  return { ...parts, claims: new ClientClaims(parts, processors) };
 }
 
 function checkStore(store: JobStore): void {

@@ -62,7 +62,7 @@ export async function serve(context: TestContext, host: GatewayHost, options: Pa
   const deaths: string[] = [];
   backgroundTasksOf(host.store).logger = {
     log() {},
-    error: (line) => (line.includes(' died of ') ? deaths : errors).push(line),
+    error: (line) => (/ died of | (is|are) dead/.test(line) ? deaths : errors).push(line),
   };
   const { addresses, close } = await startGateway(
     { queues: '*', sqs: { port: 0 }, beanstalk: { port: 0 }, ...options },

@@ -23,3 +23,7 @@ export class EscapingLogger extends Logger {
     super.error(logLine(line), ...stack.map((text) => text && logStack(text)));
   }
 }
+
+export function queueLogger(queue: string): EscapingLogger {
+  return new EscapingLogger(`Holdfast ${queue}`);
+}

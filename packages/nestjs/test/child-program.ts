@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { onTestFinished } from 'vitest';
+import { onTestFailed, onTestFinished } from 'vitest';
 
-/** A Node child process and its output. It is killed when the test ends. */
+/** A Node child process and its output. It is killed when the test ends, and a failed test prints the output. */
 export class ChildProgram {
   readonly lines: string[] = [];
   /** Resolves with the exit code or the signal name. */
@@ -27,6 +27,7 @@ export class ChildProgram {
       });
     });
     onTestFinished(() => void this.#child.kill('SIGKILL'));
+    onTestFailed(() => console.error([`Output of process ${this.pid}:`, ...this.lines].join('\n')));
   }
 
   get pid(): number {

@@ -57,8 +57,15 @@ export async function compileProgram(
   return join(root, 'dist');
 }
 
-/** Compiles a file of `programs` once for all tests of the calling file, and returns the path of the script. */
-export async function compileScript(name: string): Promise<string> {
-  const source = readFileSync(new URL(`programs/${name}`, import.meta.url), 'utf8');
-  return join(await compileProgram(new Map([['src/main.ts', source]]), { removeLater: afterAll }), 'main.js');
+/**
+ * Compiles a file of `programs` once for all tests of the calling file, and returns the path of the script.
+ * @param imports The other files of `programs` that it needs.
+ */
+export async function compileScript(name: string, ...imports: string[]): Promise<string> {
+  const read = (file: string): string => readFileSync(new URL(`programs/${file}`, import.meta.url), 'utf8');
+  const sources = new Map([
+    ['src/main.ts', read(name)],
+    ...imports.map((file) => [`src/${file}`, read(file)] as const),
+  ]);
+  return join(await compileProgram(sources, { removeLater: afterAll }), 'main.js');
 }

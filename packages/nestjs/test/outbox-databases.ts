@@ -9,12 +9,15 @@ const MYSQL = process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:330
 /** An outbox in a temporary schema, and the database operations that the tests need. */
 export interface OutboxDatabase {
   readonly outbox: Outbox;
+  /** The same outbox, whose transactions the server ends after 1 s of silence instead of 30 s. */
+  readonly impatient: Outbox;
   /** The options of a job store in the same schema. */
   readonly storeOptions: object;
   /** Writes jobs in a new transaction. */
   place(
     jobs: readonly { name: string; payload: unknown; options?: object }[],
     end: 'COMMIT' | 'ROLLBACK',
+    beforeEnd?: () => Promise<void>,
   ): Promise<void>;
   /** Runs SQL in which the table is named `outbox`. */
   query(text: string): Promise<readonly Record<string, unknown>[]>;
@@ -23,6 +26,16 @@ export interface OutboxDatabase {
 }
 
 const schemaName = () => `outbox_${Date.now()}_${process.pid}_${Math.random().toString(36).slice(2, 8)}`;
+
+/** A connection that rewrites its statements. */
+function rewriting<Connection extends object>(connection: Connection, from: string, to: string): Connection {
+  return new Proxy(connection, {
+    get(_, name) {
+      const method = Reflect.get(connection, name)?.bind(connection);
+      return name === 'query' ? (text: string, values: unknown) => method(text.replaceAll(from, to), values) : method;
+    },
+  });
+}
 
 /** @param isolation the default transaction isolation level */
 export async function postgresOutbox(isolation = 'read\\ committed'): Promise<OutboxDatabase | string> {
@@ -46,13 +59,16 @@ export async function postgresOutbox(isolation = 'read\\ committed'): Promise<Ou
   });
   await pool.query(pgOutboxTable('outbox'));
   const outbox = pgOutbox(pool, { table: `${schema}.outbox` });
+  const connect = async () => rewriting(await pool.connect(), "'30000'", "'1000'");
   return {
     outbox,
+    impatient: pgOutbox({ connect }, { table: 'outbox' }),
     storeOptions: { connectionString: POSTGRES, schema },
-    async place(jobs, end) {
+    async place(jobs, end, beforeEnd) {
       const client = await pool.connect();
       await client.query('BEGIN');
       for (const { name, payload, options } of jobs) await outbox.add(client, name, payload, options);
+      await beforeEnd?.();
       await client.query(end);
       client.release();
     },
@@ -95,15 +111,18 @@ export async function mysqlOutboxDatabase(settings: mysql.PoolOptions = {}): Pro
   await pool.query(mysqlOutboxTable('outbox'));
   const table = `${schema}.outbox`;
   const outbox = mysqlOutbox(pool, { table });
+  const getConnection = async () => rewriting(await pool.getConnection(), 'timeout = 30', 'timeout = 1');
   return {
     outbox,
+    impatient: mysqlOutbox({ getConnection }, { table }),
     storeOptions: { connectionString: MYSQL, schema },
     callbackPool: pool.pool,
     unchosen: mysqlOutbox(unchosenPool, { table }),
-    async place(jobs, end) {
+    async place(jobs, end, beforeEnd) {
       const connection = await pool.getConnection();
       await connection.beginTransaction();
       for (const { name, payload, options } of jobs) await outbox.add(connection, name, payload, options);
+      await beforeEnd?.();
       await connection.query(end);
       connection.release();
     },

@@ -49,7 +49,9 @@ async function openQueue(options: LogStoreOptions = { directory: temporaryDirect
     const { rows } = await store.browse({ queue: 'receipts' }, { limit: 200 });
     return Promise.all(rows.map(async ({ id }) => (await queue.job(id))!));
   };
-  return { store, queue, jobs, watched: () => new WatchedQueue(queue) };
+  /** The numbers in the payloads, in the order in which their jobs were stored. */
+  const numbers = async () => (await jobs()).map(({ payload }) => (payload as { number: number }).number).reverse();
+  return { store, queue, jobs, numbers, watched: () => new WatchedQueue(queue) };
 }
 
 function relayOf(database: OutboxDatabase, queue: OutboxQueue, more: Partial<StartOutboxRelayOptions> = {}) {
@@ -64,6 +66,10 @@ const PATIENCE_MS = 20_000;
 const rowsOf = async (database: OutboxDatabase) => (await database.query('SELECT 1 AS one FROM outbox')).length;
 const emptied = (database: OutboxDatabase) => vi.waitUntil(async () => (await rowsOf(database)) === 0, PATIENCE_MS);
 const send = (count: number) => Array.from({ length: count }, (_, number) => ({ name: 'send', payload: { number } }));
+const book = (from: number, to: number) =>
+  send(to)
+    .slice(from)
+    .map((job) => ({ ...job, options: { group: 'account' } }));
 
 describe.each([
   ['PostgreSQL', () => postgresOutbox()],
@@ -89,27 +95,54 @@ describe.each([
     expect(reported).toEqual([]);
   });
 
-  it('lets two relays run concurrently, forwards each row once and does not block writers', async (context) => {
+  it('lets two relays take turns, keeps the order of a group and does not block writers', async (context) => {
     const database = await opened(context);
-    const { jobs, watched } = await openQueue();
-    await database.place(send(130), 'COMMIT');
-    const [one, other] = [watched(), watched()];
-    const [gate, otherGate] = [new Gate(), new Gate()];
-    one.hold = () => gate.opened;
-    other.hold = () => (other.requests.length > 50 ? otherGate.opened : Promise.resolve());
-    const first = relayOf(database, one, { rowsMax: 50 });
-    await vi.waitUntil(() => one.requests.length === 50, PATIENCE_MS);
-    const second = relayOf(database, other, { rowsMax: 50 });
-    await vi.waitUntil(() => other.requests.length === 80, PATIENCE_MS);
-    // The second relay is at the end of the table, where a gap lock would block all inserts.
-    await database.place(send(5), 'COMMIT');
+    const { queue, numbers, watched } = await openQueue();
+    await database.place(book(0, 30), 'COMMIT');
+    const distant = watched();
+    const gate = new Gate();
+    distant.hold = () => gate.opened;
+    const first = relayOf(database, distant);
+    onTestFinished(() => gate.open());
+    await vi.waitUntil(() => distant.requests.length === 1, PATIENCE_MS);
+    // The first relay has locked the end of the table, where a gap lock would block all inserts.
+    await database.place(book(30, 60), 'COMMIT');
+    const carry = vi.spyOn(database.outbox, 'carry');
+    const second = relayOf(database, queue, { rowsMax: 20, pollIntervalMs: 3_600_000 });
+    await vi.waitUntil(() => carry.mock.settledResults[0]?.type === 'fulfilled', PATIENCE_MS);
+    expect(await numbers()).toEqual([0]);
     gate.open();
-    otherGate.open();
-    second.relay.wake();
     await emptied(database);
-    const requests = [...one.requests, ...other.requests];
-    expect([requests.length, new Set(requests).size, (await jobs()).length]).toEqual([135, 135, 135]);
+    expect([await numbers(), distant.requests.length]).toEqual([[...Array(60).keys()], 30]);
     expect([first.reported, second.reported]).toEqual([[], []]);
+  });
+
+  it('is not held up by a row that has not been committed', async (context) => {
+    const database = await opened(context);
+    const { queue, numbers } = await openQueue();
+    await database.place(book(0, 1), 'COMMIT', async () => {
+      await database.place(book(1, 3), 'COMMIT');
+      relayOf(database, queue, { pollIntervalMs: 20 });
+      await emptied(database);
+    });
+    await expect.poll(numbers).toEqual([1, 2, 0]);
+  });
+
+  it('takes over from a frozen relay, which stores nothing twice when it continues', async (context) => {
+    const database = await opened(context);
+    const { queue, numbers, watched } = await openQueue();
+    await database.place(book(0, 5), 'COMMIT');
+    const frozen = watched();
+    const gate = new Gate();
+    frozen.hold = () => gate.opened;
+    const { reported } = relayOf(database, frozen, { outbox: database.impatient });
+    onTestFinished(() => gate.open());
+    await vi.waitUntil(() => frozen.requests.length === 1, PATIENCE_MS);
+    relayOf(database, queue);
+    await emptied(database);
+    gate.open();
+    await vi.waitUntil(() => reported.length === 1, PATIENCE_MS);
+    expect([await numbers(), frozen.requests.length]).toEqual([[0, 1, 2, 3, 4], 5]);
   });
 
   it('reports a connection lost between enqueue and delete once, and stores no duplicates', async (context) => {
@@ -212,6 +245,17 @@ it('a MySQL or MariaDB outbox works on connections without a default database', 
   const { reported } = relayOf({ ...database, outbox: database.unchosen }, queue);
   await vi.waitUntil(async () => reported.length > 0 || (await rowsOf(database)) === 0, PATIENCE_MS);
   expect([reported, (await jobs()).length]).toEqual([[], 2]);
+});
+
+it("a MySQL or MariaDB outbox restores the timeouts of the application's connection", async (context) => {
+  const database = await mysqlOutboxDatabase();
+  if (typeof database === 'string') return context.skip(database);
+  const timeouts = () => database.query('SELECT connection_id(), @@wait_timeout, @@net_write_timeout');
+  const before = await timeouts();
+  await database.place(send(1), 'COMMIT');
+  await expect(database.outbox.carry(1, () => Promise.reject(new Error('Down')))).rejects.toThrow('Down');
+  await database.outbox.carry(1, async () => new Map());
+  expect(await timeouts()).toEqual(before);
 });
 
 it("a MySQL outbox works with the pool and connections of mysql2's callback API", async (context) => {

@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelsOf } from '@holdfast/contract/internal';
 import { openLogStore, Queue } from '@holdfast/core';
-import { Logger } from '@nestjs/common';
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { getQueueToken, HoldfastModule, logStore, Process, Processor, richCodec, Scheduled } from '../src/index.js';
 import { startApp } from './start-app.js';
 
@@ -60,18 +59,16 @@ it('publishes which defaults the queue itself declares', async () => {
   }
 });
 
-it.each([
-  [{}, ONCE, 1],
-  [{ defaults: { priority: 2 } }, ONCE, 1],
-  [{}, ROOT, 0],
-  [ROOT, ONCE, 0],
-])("warns if a worker's forRoot overrides a producer's: queue %j, producer %j", async (settings, root, count) => {
-  const warn = vi.spyOn(Logger.prototype, 'warn');
-  onTestFinished(() => warn.mockRestore());
-  await (await boot(settings, ROOT, [Payouts])).close();
-  expect(await (await boot({}, root)).add()).toMatchObject(ROOT.defaults);
-  expect(warn.mock.calls.filter(([line]) => line.includes('defaults.maxAttempts'))).toHaveLength(count);
-});
+it.each([{}, { defaults: { priority: 2 } }])(
+  "a producer with %j takes each option from the worker's queue and forRoot before its own forRoot",
+  async (settings) => {
+    const [ofQueue, root] = [{ timeoutMs: 500 }, { defaults: { maxAttempts: 1, timeoutMs: 9, retryForMs: 5000 } }];
+    await boot({ defaults: ofQueue }, ROOT, [Payouts]);
+    const producer = await boot(settings, root);
+    await producer.add();
+    expect(await producer.add()).toMatchObject({ ...ROOT.defaults, ...ofQueue, meta: { retryForMs: 5000 } });
+  },
+);
 
 it("a worker without defaults keeps a running producer's", async () => {
   await boot(ONCE);

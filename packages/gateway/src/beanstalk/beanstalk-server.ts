@@ -26,7 +26,7 @@ export async function createBeanstalkServer(gateway: GatewayParts): Promise<Prot
     jobs,
     running: new RunningRequests(),
     nameOf: clientNames('beanstalk'),
-    readyClaims: new ReadyClaims(gateway.workers),
+    readyClaims: new ReadyClaims(gateway.claims),
     statistics: new Statistics(gateway),
     concurrency: new Map(),
   };

@@ -111,7 +111,7 @@ export class Consumer {
     // One at a time, because each call reads a payload.
     for (const lease of leases) await workers.expectLateAck(lease);
     const returned = this.#isDraining
-      ? workers.release(leases)
+      ? workers.interrupt(leases)
       : Promise.all(leases.map((lease) => workers.fail(lease, DISCONNECTED, { retryInMs: 0 })));
     await returned.catch(reportError);
   }

@@ -16,7 +16,7 @@ import {
   readPages,
   STORE_LIMITS,
 } from '@holdfast/contract/internal';
-import { JobDependencies, JobRetry, runJobsNow } from '@holdfast/core/internal';
+import { JobDependencies, JobRetry, runJobsNow, StaleJobs } from '@holdfast/core/internal';
 import { nextTurn } from '../next-turn.js';
 import type { GatewayParts } from '../protocol-server.js';
 import type { GatewayQueue } from '../queues/gateway-queues.js';
@@ -134,8 +134,10 @@ export class Jobs {
   }
 
   async kick(tube: string, bound: number): Promise<number> {
+    // Stale jobs must not count toward the bound, or they would keep all later ones buried.
+    const stale = new StaleJobs(this.#parts.store);
     for (const state of ['dead', 'scheduled'] as const) {
-      const ids = await this.#first(tube, state, bound, isKickable);
+      const ids = await this.#first(tube, state, bound, isKickable, state === 'dead' ? stale : undefined);
       if (ids.length > 0) return this.#kick(state, ids);
     }
     return 0;
@@ -158,10 +160,18 @@ export class Jobs {
   }
 
   /** The first jobs in the order in which they would be reserved, become due or were buried. */
-  async #first(tube: string, state: JobState, limit: number, matches: (job: JobRow) => boolean): Promise<JobId[]> {
+  async #first(
+    tube: string,
+    state: JobState,
+    limit: number,
+    matches: (job: JobRow) => boolean,
+    stale?: StaleJobs,
+  ): Promise<JobId[]> {
     let first: { id: JobId; rank: number; atMs: number }[] = [];
     for await (const rows of this.#pages(tube, state)) {
+      const skipped = await stale?.among(rows.map(({ id }) => id));
       for (const { id, priority, suspended, runAtMs, updatedAtMs } of rows.filter(matches)) {
+        if (skipped?.has(id)) continue;
         const rank = state === 'ready' ? priority : Number(suspended ?? false);
         first.push({ id, rank, atMs: state === 'dead' ? updatedAtMs : runAtMs });
       }

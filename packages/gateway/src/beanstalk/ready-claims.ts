@@ -1,12 +1,13 @@
 import type { ClaimRequest, LeasedJob } from '@holdfast/contract';
-import { afterMicrotasks, type RemoteWorkers } from '@holdfast/core/internal';
+import { afterMicrotasks } from '@holdfast/core/internal';
 import { ClaimSizes } from '../claim-sizes.js';
+import type { ClientClaims } from '../queues/client-claims.js';
 
 /** Also bounds the payloads that are being read for equal requests. */
 const JOBS_PER_CLAIM = 64;
 
 export type Claimant = Pick<ClaimRequest, 'worker' | 'concurrency' | 'leaseMs'>;
-export type Source = Pick<ClaimRequest, 'queues' | 'names'>;
+export type Source = Pick<ClaimRequest, 'queues' | 'names' | 'exceptNames'>;
 
 interface Caller {
   resolve(job: LeasedJob | undefined): void;
@@ -15,17 +16,17 @@ interface Caller {
 
 /** Claims single jobs without waiting. Equal requests of several connections share one call to the store. */
 export class ReadyClaims {
-  readonly #workers: RemoteWorkers;
+  readonly #claims: ClientClaims;
   readonly #sizes = new ClaimSizes();
   readonly #callers = new Map<string, Caller[]>();
 
-  constructor(workers: RemoteWorkers) {
-    this.#workers = workers;
+  constructor(claims: ClientClaims) {
+    this.#claims = claims;
   }
 
   claim(claimant: Claimant, source: Source): Promise<LeasedJob | undefined> {
-    // The queues determine the names.
-    const key = `${claimant.worker} ${claimant.leaseMs} ${source.queues}`;
+    // The queues and the version determine the names.
+    const key = `${this.#claims.version} ${claimant.worker} ${claimant.leaseMs} ${source.queues}`;
     return new Promise((resolve, reject) => {
       const callers = this.#callers.get(key);
       if (callers) callers.push({ resolve, reject });
@@ -39,7 +40,7 @@ export class ReadyClaims {
     while (callers.length > 0) {
       const count = callers.length;
       try {
-        const jobs = await this.#workers.claim({
+        const jobs = await this.#claims.claim({
           ...request,
           limit: this.#sizes.limit(key, Math.min(count, JOBS_PER_CLAIM)),
         });

@@ -6,12 +6,12 @@ import type { Claimant, Source } from './ready-claims.js';
 
 const TUBES_MAX = 256;
 
-/** The tubes that a connection watches. A claim has one list of `names`, so each distinct list needs its own claim. */
+/** The tubes that a connection watches. A claim has one list of names, so each distinct list needs its own claim. */
 export class WatchList {
   readonly #tubes = new Set([DEFAULT_TUBE]);
   readonly tubes: ReadonlySet<string> = this.#tubes;
   readonly #parts: BeanstalkParts;
-  #cachedSources: Source[] | undefined;
+  #cached: { readonly version: number; readonly sources: Source[] } | undefined;
   #turn = 0;
 
   constructor(parts: BeanstalkParts) {
@@ -20,17 +20,18 @@ export class WatchList {
 
   watch(tube: string): string {
     if (this.#tubes.size === TUBES_MAX && !this.#tubes.has(tube)) return 'OUT_OF_MEMORY';
-    this.#cachedSources = undefined;
+    this.#cached = undefined;
     return `WATCHING ${this.#tubes.add(tube).size}`;
   }
 
   ignore(tube: string): string {
     if (this.#tubes.size === 1 && this.#tubes.has(tube)) return 'NOT_IGNORED';
-    if (this.#tubes.delete(tube)) this.#cachedSources = undefined;
+    if (this.#tubes.delete(tube)) this.#cached = undefined;
     return `WATCHING ${this.#tubes.size}`;
   }
 
   async claimReady(claimant: Claimant): Promise<LeasedJob | undefined> {
+    await this.#parts.claims.refresh();
     const sources = this.#sources();
     for (let left = sources.length; left > 0; left--) {
       const job = await this.#parts.readyClaims.claim(claimant, sources[this.#turn++ % sources.length]!);
@@ -43,7 +44,7 @@ export class WatchList {
   async claimWithin(waitMs: number, claimant: Claimant, wait: AbortController): Promise<LeasedJob | undefined> {
     const { workers, clock, reportError } = this.#parts;
     const claims = this.#sources().map((source) =>
-      workers.claim({ ...claimant, ...source, limit: 1, waitMs, signal: wait.signal }),
+      this.#parts.claims.claim({ ...claimant, ...source, limit: 1, waitMs, signal: wait.signal }),
     );
     if (claims.length === 0) await pause(clock, waitMs, wait.signal);
     if (claims.length <= 1) return (await claims[0])?.[0];
@@ -56,16 +57,17 @@ export class WatchList {
   }
 
   #sources(): Source[] {
-    if (this.#cachedSources) return this.#cachedSources;
-    const sources = new Map<string | undefined, Source>();
+    const { queues, claims } = this.#parts;
+    if (this.#cached?.version === claims.version) return this.#cached.sources;
+    const sources = new Map<string, Source>();
     for (const tube of this.#tubes) {
-      const queue = this.#parts.queues.get(tube);
-      if (queue === undefined) continue;
-      const { names } = queue.options;
-      const key = JSON.stringify(names?.toSorted());
-      sources.set(key, { queues: Object.freeze([...(sources.get(key)?.queues ?? []), tube]), ...(names && { names }) });
+      const queue = queues.get(tube);
+      const names = queue && claims.namesOf(queue);
+      if (names === undefined) continue;
+      const key = JSON.stringify([names.names?.toSorted(), names.exceptNames?.toSorted()]);
+      sources.set(key, { queues: Object.freeze([...(sources.get(key)?.queues ?? []), tube]), ...names });
     }
-    this.#cachedSources = [...sources.values()];
-    return this.#cachedSources;
+    this.#cached = { version: claims.version, sources: [...sources.values()] };
+    return this.#cached.sources;
   }
 }

@@ -24,12 +24,13 @@ export class ApplicationGateway implements ConnectionGateway {
   }
 
   async start(): Promise<Gateway | undefined> {
-    const { store, overrides, logger } = this.#connection;
+    const { store, overrides, logger, gateways } = this.#connection;
     const options = { ...this.#options, queues: this.#queuesByStoreName() };
     if (overrides !== undefined) return undefined;
     const registrationOf = (queue: string): Registration | undefined => this.#registrationOf(queue);
+    const processors = () => gateways.processors;
     // The connection runs its own scheduler, unless the application has turned that off.
-    const gateway = await startGateway(options, { store, registrationOf, scheduler: false });
+    const gateway = await startGateway(options, { store, registrationOf, processors, scheduler: false });
     logger.log(`Serving ${describeAddresses(gateway.addresses)}`);
     return gateway;
   }

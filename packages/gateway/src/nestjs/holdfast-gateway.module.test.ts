@@ -197,3 +197,22 @@ it('does not report the names that clients receive as unhandled', async () => {
   expect(lines.join()).toContain('rotate');
   expect(lines.join()).not.toContain('resize');
 });
+
+it.each([
+  ['thumbnail', ['"classify"'], 0],
+  [undefined, [], 1],
+])(
+  'keeps clients from the jobs of a processor for %s, even if it does not run here',
+  async (name, bodies, warnings) => {
+    @Processor('images')
+    class Images {
+      @Process(name)
+      thumbnail() {}
+    }
+    const app = await boot([root({ workers: false }), images(), gateway()], [Images]);
+    for (const job of ['thumbnail', 'classify']) await app.get(getQueueToken('images')).enqueue(job, job);
+    const { receive } = await client();
+    expect([...(await receive(0)), ...(await receive(0))].map(({ Body }) => Body)).toEqual(bodies);
+    expect(lines.filter((line) => line.includes('receive no jobs'))).toHaveLength(warnings);
+  },
+);

@@ -15,16 +15,16 @@ it.each(['', 'holdfast.audit', 'x'.repeat(101)])('does not admit the queue "%s" 
   expect(queues.get(name)).toBeUndefined();
 });
 
-it('limits attempts only in queues that an application has registered', async () => {
+it('stores a limit on attempts only in queues that an application has registered', async () => {
   expect(await queues.get('other')?.toJob('a', {})).toMatchObject({ name: 'message', maxAttempts: null });
   expect(await queues.get('registered')?.toJob('a', {})).not.toHaveProperty('maxAttempts');
   expect(await queues.get('elsewhere')?.toJob('a', {})).not.toHaveProperty('maxAttempts');
 });
 
-it("counts its built-in defaults as the queue's, but not those of an application that replace them", async () => {
+it('gives its built-in defaults the lowest level, so that any others replace them', async () => {
   expect(levelsOf(await mail.toJob('{"name":"a","payload":1}', {}))).toMatchObject({
-    maxAttempts: 'queue',
-    backoff: 'queue',
+    maxAttempts: 'builtIn',
+    backoff: 'builtIn',
   });
   const published = { defaults: mergedDefaults({ maxAttempts: 3 }) };
   const followed = new GatewayQueues(
@@ -33,7 +33,7 @@ it("counts its built-in defaults as the queue's, but not those of an application
     async (name) => new QueueRules(name, {}, published),
   );
   const job = await followed.get('q')!.toJob('a', {});
-  expect([job.maxAttempts, levelsOf(job)]).toMatchObject([3, { maxAttempts: 'application', backoff: 'queue' }]);
+  expect([job.maxAttempts, levelsOf(job)]).toMatchObject([3, { maxAttempts: 'application', backoff: 'builtIn' }]);
 });
 
 it('gives a message the default retryForMs', async () => {

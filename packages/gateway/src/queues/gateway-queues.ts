@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { JobMeta, NewJob, Payload } from '@holdfast/contract';
-import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/internal';
-import type { JobDefaults, JobOptions } from '@holdfast/core';
+import { checkNewJobs, isInternalQueue, levelsToStore, STORE_LIMITS, textProblem } from '@holdfast/contract/internal';
+import type { JobOptions } from '@holdfast/core';
 import {
   completeJob,
   type DeclaredRules,
@@ -15,10 +15,6 @@ import type { GatewayOptions, GatewayQueueOptions } from '../gateway-options.js'
 import { openEnvelope, toEnvelope } from './envelope.js';
 
 export const DEFAULT_JOB_NAME = 'message';
-/** SQS and beanstalkd clients count attempts and choose delays themselves. */
-const BROKER_DEFAULTS: JobDefaults = { maxAttempts: null, backoff: GATEWAY_BACKOFF };
-/** For a queue that another process has registered, whose handlers rely on its attempt limit. */
-const REGISTERED_DEFAULTS: JobDefaults = { backoff: GATEWAY_BACKOFF };
 
 /** What the application that hosts the gateway has registered for a queue. */
 export type Registration = DeclaredRules;
@@ -94,16 +90,25 @@ export class GatewayQueue {
     const rules = await this.#publishedRulesOf(this.name);
     const given = jobWith({ queue: this.name, name, payload: await rules.storedPayload(name, payload) }, options);
     const withMeta = Object.keys(meta).length === 0 ? given : { ...given, meta: { ...given.meta, ...meta } };
-    const job = completeJob(withMeta, given.payload, rules, { defaults: this.#defaults(rules) });
+    const defaults = mergedDefaults(undefined, rules.defaults, this.options.defaults);
+    const job = this.#withBuiltInRetries(completeJob(withMeta, given.payload, rules, { defaults }), rules);
     checkNewJobs([job]);
     return job;
   }
 
-  /** The gateway's built-in defaults count as the queue's, so that a worker neither replaces nor limits them. */
-  #defaults({ defaults, isRegistered }: QueueRules): JobDefaults {
-    const builtIn = this.#registration ? {} : isRegistered ? REGISTERED_DEFAULTS : BROKER_DEFAULTS;
-    const unset = Object.entries(builtIn).filter(([option]) => defaults?.[option as keyof JobDefaults] === undefined);
-    return mergedDefaults(undefined, Object.fromEntries(unset), defaults, this.options.defaults);
+  /**
+   * Clients count attempts and choose delays themselves. These values keep the built-in level, so a worker's defaults
+   * replace them, and its handlers get the built-in attempts.
+   */
+  #withBuiltInRetries(job: NewJob, { isRegistered }: QueueRules): NewJob {
+    if (this.#registration) return job;
+    // The handlers of release 0.5.0 rely on the stored limit of a registered queue.
+    return {
+      ...(!isRegistered && { maxAttempts: null }),
+      backoff: GATEWAY_BACKOFF,
+      ...job,
+      levels: levelsToStore(job),
+    };
   }
 
   toBody(job: Pick<NewJob, 'name' | 'payload'>): Payload {

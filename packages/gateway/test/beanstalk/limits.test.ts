@@ -32,6 +32,22 @@ it('limits tubes, delays and the TTR', async (context) => {
   expect(await client.pipeline(...commands)).toEqual(['KICKED 1', reserved(number, 'x'), 'RELEASED', 'PAUSED']);
 });
 
+it('kicks the jobs behind a stale one, and that one only by its id', async (context) => {
+  const store = await openStore(context);
+  const { client } = await serveClients(context, { store });
+  const ids = [];
+  for (const payload of ['old', 'new']) {
+    await store.enqueue([{ queue: 'default', name: 'price', payload, dedupe: { key: 'item-1' } }]);
+    const [{ id, token }] = await store.claim({ queues: ['default'], limit: 1, leaseMs: 60_000, worker: 'w' });
+    // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+    await store.fail([{ id, token, error: { class: 'Error', message: 'Suspended' }, then: 'dead' }]);
+    ids.push(id);
+  }
+  expect(await client.pipeline('kick 1', 'kick 1')).toEqual(['KICKED 1', 'KICKED 0']);
+  expect(await store.jobStates(ids)).toEqual(['dead', 'ready']);
+  expect(await client.send(`kick-job ${numberOf(ids[0])}`)).toBe('KICKED');
+});
+
 it('sorts and kicks 10,000 jobs, and lets a connection reserve 1,000', async (context) => {
   const store = await openStore(context);
   const { client } = await serveClients(context, { store });

@@ -1,6 +1,8 @@
+import type { WorkerSummary } from '@holdfast/contract';
+
 /** A server through which other programs process the jobs of a connection. `@holdfast/gateway` implements it. */
 export interface ConnectionGateway {
-  /** The job names that its clients can receive from a queue. */
+  /** The job names that its clients can receive from a queue. `all` excludes those that the application handles. */
   namesOf(queue: string): readonly string[] | 'all';
   /** Called at most once. Under `HoldfastTestingModule`, it opens no port and returns `undefined`. */
   start(): Promise<{ close(): Promise<void> } | undefined>;
@@ -12,10 +14,20 @@ export interface ConnectionGateway {
  */
 export class ConnectionGateways {
   readonly #gateways = new Map<ConnectionGateway, ReturnType<ConnectionGateway['start']> | undefined>();
+  readonly #processed = new Map<string, readonly string[] | 'all'>();
   #isListening = false;
 
   get isListening(): boolean {
     return this.#isListening;
+  }
+
+  /** The jobs that the application's processors handle, also with `workers: false`. */
+  get processors(): Pick<WorkerSummary, 'queues' | 'names'>[] {
+    return Array.from(this.#processed, ([queue, names]) => ({ queues: [queue], ...(names !== 'all' && { names }) }));
+  }
+
+  setProcessed(queue: string, names: readonly string[] | 'all'): void {
+    this.#processed.set(queue, names);
   }
 
   add(gateway: ConnectionGateway): void {

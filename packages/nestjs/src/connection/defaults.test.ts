@@ -82,9 +82,14 @@ it.each([
   expect(charge).toHaveBeenCalledOnce();
 });
 
-it.each([{ maxAttemptsWhenLate: 0 }, { maxAttemptsWhenLate: '5' }, { maxCrashes: 1 }, { maxCrashes: 21 }])(
-  'rejects %j',
-  (options) => expect(startApp({}, options)).rejects.toThrow(Object.keys(options)[0]),
+it.each([1, 21])('rejects a maxCrashes of %i', (maxCrashes) =>
+  expect(startApp({}, { maxCrashes })).rejects.toThrow('maxCrashes'),
+);
+
+it.each([5, null])('rejects the removed option maxAttemptsWhenLate: %j', (maxAttemptsWhenLate) =>
+  expect(startApp({}, { maxAttemptsWhenLate } as never)).rejects.toThrow(
+    /maxAttemptsWhenLate is not supported.*Remove/,
+  ),
 );
 
 it.each([2026, '2027'])('rejects the edition %j', (edition) =>
@@ -121,21 +126,19 @@ it('outlasts an outage of 30 minutes, and gives up within nine hours', async () 
 });
 
 it.each([
-  ['the default', {}, {}, 'dead'],
-  ['the default, without its limit', { maxAttemptsWhenLate: null }, {}, 'scheduled'],
-  ['its queue', {}, { maxAttempts: 20 }, 'scheduled'],
-  ['forRoot', { defaults: { maxAttempts: 20 } }, {}, 'scheduled'],
-  ['forRoot, with a limit', { defaults: { maxAttempts: 20 }, maxAttemptsWhenLate: 5 }, {}, 'dead'],
-])('limits the retries of an expired job by where its 20 attempts come from: %s', async (_, root, defaults, state) => {
-  const codes = HoldfastModule.registerQueue({ name: 'mail', defaults });
+  ['nobody', {}, {}],
+  ['its queue', {}, { maxAttempts: 12 }],
+  ['forRoot', { defaults: { maxAttempts: 12 } }, {}],
+])('loses no tick to a failing one, whose attempts were set by %s', async (_, root, defaults) => {
+  const ticks = HoldfastModule.registerQueue({ name: 'mail', defaults });
   const providers = [processorOf(() => Promise.reject(new Error('Down.')))];
-  const app = await Test.createTestingModule({ imports: [...rootWith(root), codes], providers }).compile();
+  const app = await Test.createTestingModule({ imports: [...rootWith(root), ticks], providers }).compile();
   app.useLogger(false);
   onTestFinished(() => app.close());
   const queue = (await app.init()).get<Queue>(getQueueToken('mail'));
-  const { id } = await queue.enqueue('send', null, { expiresInMs: 1000 });
-  await app.get(HoldfastTesting).advance(60_000);
-  expect(await queue.job(id)).toMatchObject({ state });
+  await queue.schedule('send', { everyMs: 60_000 });
+  await app.get(HoldfastTesting).advance(10 * 60_000);
+  expect((await queue.getSchedule('send'))?.counts).toMatchObject({ enqueued: 10, skipped: 0 });
 });
 
 it('retries a step on its own, so that a catch sees only the final failure', async () => {

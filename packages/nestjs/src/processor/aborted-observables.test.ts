@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { signalOf } from '@holdfast/core/internal';
+import { signalOf, systemClock, UNSUBSCRIBED_MS } from '@holdfast/core/internal';
 import { Scope, UseFilters, UseInterceptors } from '@nestjs/common';
 import {
   catchError,
@@ -13,6 +13,7 @@ import {
   from,
   fromEvent,
   ignoreElements,
+  merge,
   of,
   retry,
   Subject,
@@ -20,13 +21,29 @@ import {
   tap,
   timer,
 } from 'rxjs';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startApp } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
-import { getQueueToken, HoldfastModule, OnJobEvent, Process, Processor } from '../index.js';
+import { getQueueToken, HoldfastModule, HoldfastWorkers, OnJobEvent, Process, Processor } from '../index.js';
 
 const piped = (...operators) => ({ intercept: (_, next) => next.handle().pipe(...operators) });
 const recovering = piped(catchError(() => of('recovered')));
+
+/** Takes over the timers that delay the error of an unsubscribed Observable. Returns a function that fires them. */
+function holdDelays(): () => Promise<void> {
+  const held = [];
+  const setTimer = systemClock.setTimer.bind(systemClock);
+  const spy = vi.spyOn(systemClock, 'setTimer').mockImplementation((ms, call, unref) => {
+    if (ms !== UNSUBSCRIBED_MS) return setTimer(ms, call, unref);
+    held.push(call);
+    return setTimer(0, () => {});
+  });
+  const fire = () => {
+    for (const call of held.splice(0)) call();
+  };
+  onTestFinished(() => spy.mockRestore());
+  return () => vi.waitUntil(() => held.length > 0).then(fire);
+}
 
 /** Starts jobs that fill the worker and subscribe to `source`. */
 async function start({
@@ -36,6 +53,7 @@ async function start({
   filters = [],
   through = (source) => source,
 } = {}) {
+  const passDelay = holdDelays();
   const source = new Subject();
   const subscribe = vi.spyOn(source, 'subscribe');
   const events = [];
@@ -64,7 +82,7 @@ async function start({
   await vi.waitUntil(() => subscribe.mock.calls.length > 0);
   const reaches = (id, state) => expect.poll(async () => (await queue.job(id)).state).toBe(state);
   const runNext = async () => reaches((await queue.enqueue('next', null)).id, 'completed');
-  return { app, queue, ids, source, handler, events, reaches, runNext };
+  return { app, queue, ids, source, handler, events, reaches, runNext, passDelay };
 }
 
 describe('the Observable of a cancelled job', () => {
@@ -76,17 +94,22 @@ describe('the Observable of a cancelled job', () => {
     ['an interceptor that recovers', { interceptors: [recovering] }],
     ['an interceptor that retries without limit', { interceptors: [piped(retry())] }],
     ['a chunk under such an interceptor', { chunk: { size: 2 }, interceptors: [piped(retry({ delay: 1 }))] }],
-  ])('is unsubscribed and frees its slot, with %s', async (_, options) => {
-    const { queue, ids, source, handler, runNext } = await start(options);
+  ])('is unsubscribed at once and frees its slot later, with %s', async (_, options) => {
+    const { app, queue, ids, source, handler, runNext, passDelay } = await start(options);
     await queue.cancel(ids);
+    await vi.waitUntil(() => !source.observed);
+    expect(app.get(HoldfastWorkers).list()).toMatchObject([{ running: 1 }]);
+    await passDelay();
     await runNext();
     expect([source.observed, handler.mock.calls.length]).toEqual([false, 1]);
   });
 
   it('fails through a few retries, so that an outer interceptor can roll back', async () => {
     const [rollBack, release] = [vi.fn(() => of(0)), vi.fn()];
-    const { queue, ids } = await start({ interceptors: [piped(retry(3), catchError(rollBack), finalize(release))] });
+    const interceptors = [piped(retry(3), catchError(rollBack), finalize(release))];
+    const { queue, ids, passDelay } = await start({ interceptors });
     await queue.cancel(ids);
+    await passDelay();
     await vi.waitFor(() => expect(release).toHaveBeenCalled());
     expect(rollBack.mock.calls[0][0]).toMatchObject({ reason: 'cancelled' });
   });
@@ -98,6 +121,28 @@ describe('the Observable of a cancelled job', () => {
     source.complete();
     await reaches(ids[1], 'completed');
   });
+});
+
+it.each([
+  ['a cancellation', {}, (work) => work],
+  ['a cancellation in a step', {}, (work, { step }) => step.run('transfer', () => work)],
+  ['a timeout', { timeoutMs: 50 }, (work) => work],
+])('a promise inside an Observable can finish before the rollback that follows %s', async (_, processor, wrap) => {
+  const statements = [];
+  const debited = Promise.withResolvers();
+  const transfer = defer(async () => {
+    statements.push('debit');
+    await debited.promise;
+    statements.push('credit');
+  });
+  const through = (source, context) => wrap(merge(source, transfer), context);
+  const interceptors = [piped(tap({ error: () => statements.push('rollback') }))];
+  const { queue, ids, source, passDelay } = await start({ processor, through, interceptors });
+  if (processor.timeoutMs === undefined) await queue.cancel(ids);
+  await vi.waitUntil(() => !source.observed);
+  debited.resolve();
+  await passDelay();
+  await expect.poll(() => statements).toEqual(['debit', 'credit', 'rollback']);
 });
 
 describe('an interceptor cannot complete a job whose Observable is unsubscribed', () => {

@@ -1,7 +1,15 @@
 import { type JobAbortedError } from '@holdfast/contract';
 import { type JobContext, type StepContext } from '@holdfast/core';
-import { type CallContext, listenForAbort, runOf, signalOf } from '@holdfast/core/internal';
 import {
+  type CallContext,
+  listenForAbort,
+  runOf,
+  signalOf,
+  systemClock,
+  UNSUBSCRIBED_MS,
+} from '@holdfast/core/internal';
+import {
+  catchError,
   combineLatest,
   filter,
   isObservable,
@@ -20,16 +28,35 @@ const ABORTED_RETRIES_MAX = 10;
 
 /**
  * Unsubscribes from a handler's Observable once its result cannot count for any of its jobs, and fails it with the
- * reason of the abort. Returns other values unchanged.
+ * reason of the abort after `UNSUBSCRIBED_MS`. Returns other values unchanged.
  */
 export function untilAbandoned(result: unknown, jobs: Call[0], context: JobContext): unknown {
   if (!isObservable(result)) return result;
   // The handler of a chunk may have taken jobs out of its array.
   const all = Array.isArray(jobs) ? [...(context as CallContext).jobsInOrder()] : jobs;
-  const reasons = combineLatest(attemptsOfCall(all, context).map(([, own]) => abandoned(own as StepContext)));
-  return unlessDiscarded(result, context).pipe(
-    takeUntil(reasons.pipe(mergeMap(([reason]) => throwError(() => reason)))),
+  const contexts = attemptsOfCall(all, context).map(([, own]) => own as StepContext);
+  let abort: JobAbortedError | undefined;
+  const aborted = combineLatest(contexts.map(abandoned)).pipe(
+    mergeMap(([reason]) => {
+      abort = reason;
+      return throwError(() => reason);
+    }),
   );
+  return unlessDiscarded(result, context).pipe(
+    takeUntil(aborted),
+    // After a shutdown, the process may end before a delayed error could release anything.
+    catchError((error) =>
+      abort === undefined || abort.reason === 'shutdown' ? throwError(() => error) : failLater(error, contexts[0]!),
+    ),
+  );
+}
+
+function failLater(error: unknown, context: JobContext): Observable<never> {
+  const clock = runOf(context)?.stepParts.clock ?? systemClock;
+  return new Observable((subscriber) => {
+    const timer = clock.setTimer(UNSUBSCRIBED_MS, () => subscriber.error(error), true);
+    return () => clock.clearTimer(timer);
+  });
 }
 
 /**

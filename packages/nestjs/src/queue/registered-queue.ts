@@ -45,8 +45,7 @@ export class RegisteredQueue {
   get settings(): QueueSettings {
     const own: QueueSettings = Object.fromEntries([...this.#values].map(([setting, { value }]) => [setting, value]));
     if (this.#rootDefaults === undefined) return own;
-    const overrides = Object.entries(own.defaults ?? {}).filter(([, value]) => value !== undefined);
-    return { ...own, defaults: mergedDefaults(this.#rootDefaults, Object.fromEntries(overrides)) };
+    return { ...own, defaults: mergedDefaults(this.#rootDefaults, own.defaults) };
   }
 
   /** For a part that no registration sets, the queue follows what other applications have published. */

@@ -35,6 +35,6 @@ it('logs a schedule that keeps skipping once, and a clock reset', async () => {
   await clock.advance(60_000);
   expect(lines).toEqual([
     expect.stringMatching(/^Schedule reports\/sum-0 skipped the tick at 2027-01-01T02:00:00.000Z, because job \S+ has/),
-    expect.stringMatching(/clock was set back .*: 1\.$/),
+    expect.stringMatching(/clock was set back\. .*: 1\.$/),
   ]);
 });

@@ -20,7 +20,7 @@ export function logScheduler(scheduler: Scheduler, logger: Logger): void {
     else warnMissed(name, `${name} missed ${outcome.atLeast ? 'at least ' : ''}${outcome.count} ticks since ${tick}.`);
   });
   scheduler.on('clockReset', ({ schedules }) => {
-    logger.warn(`The store's clock was set back by more than a day. Schedules planned again from now: ${schedules}.`);
+    logger.warn(`The store's clock was set back. Schedules planned again from now: ${schedules}.`);
   });
   scheduler.on('error', ({ error, schedule }) => {
     const name = schedule === undefined ? 'The scheduler' : nameOf(schedule);

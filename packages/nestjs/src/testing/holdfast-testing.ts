@@ -168,6 +168,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     }
     if (this.#up) await Promise.all(this.#registry.connections.map(({ settings }) => settings.restore()));
     this.#overrides.enqueued.clear();
+    this.#overrides.waits.postpone();
     this.#runs.clear();
   }
 
@@ -192,7 +193,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
       );
     }
     const before = this.#runs.all.length;
-    await work();
+    await work().finally(() => this.#overrides.waits.postpone());
     return this.#runs.since(before);
   }
 }

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobId, type JobStore, type NewJob } from '@holdfast/contract';
-import { isInternalQueue, withoutMeta } from '@holdfast/contract/internal';
+import { isInternalQueue, testControlOf, withoutMeta } from '@holdfast/contract/internal';
 import { type Coordinator, defaultCodec, Flows, type Queue, startCoordinator } from '@holdfast/core';
 import { toJobError } from '@holdfast/core/internal';
 import {
@@ -19,6 +19,7 @@ import { isFlowJob } from '../flow/flow-commits.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 import { InlineFlows } from './inline-flows.js';
+import { PendingWaits } from './pending-waits.js';
 
 /** A fixed seed makes retry jitter the same in every run. */
 const SEED = 1;
@@ -32,6 +33,7 @@ export class TestOverrides implements RuntimeOverrides {
   readonly schedulerOptions: RuntimeOverrides['schedulerOptions'];
   readonly replayAfterEachStep: boolean;
   readonly workers: HeldWorkers;
+  readonly waits: PendingWaits;
   readonly enqueued = new EnqueuedJobs();
   readonly stores: MemoryStore[] = [];
   readonly inlineDrain: DrainOptions;
@@ -54,6 +56,7 @@ export class TestOverrides implements RuntimeOverrides {
     this.clock = new VirtualClock({ wallMs: Number(now ?? Date.now()) });
     this.schedulerOptions = { clock: this.clock, maintenanceMs: MAINTENANCE_MS };
     this.workers = new HeldWorkers(this.clock);
+    this.waits = new PendingWaits(this.workers, () => this.#advanceFlows());
   }
 
   async openStore(): Promise<JobStore> {
@@ -128,6 +131,7 @@ export class TestOverrides implements RuntimeOverrides {
       connection,
     );
     this.#coordinate(connection);
+    testControlOf(connection.store).beginWait = (awaited) => this.waits.begin(connection, awaited);
   }
 
   #coordinate({ store, logger }: Connection): void {

@@ -1,4 +1,4 @@
-import { checkOneOf } from '@holdfast/contract/internal';
+import { checkOneOf, Listeners } from '@holdfast/contract/internal';
 import { type JobMap, type StreamContext } from '@holdfast/core';
 import { checkedNewConcurrency, checkedRun, runInFreshContext } from '@holdfast/core/internal';
 import {
@@ -52,11 +52,12 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
    */
   create<Jobs extends object = JobMap>(options: DynamicWorkerOptions<Jobs, StreamContext>): DynamicWorker<Jobs> {
     const listeners = new Set<DynamicListener>();
+    const added = new Listeners<void>();
     let worker: QueueWorker | undefined;
     let isClosed = false;
     let changedConcurrency: number | undefined;
     const register = (): QueueWorker | undefined => {
-      const plan = planDynamicWorker(options as DynamicWorkerOptions, this.#registry.connections, { listeners });
+      const plan = planDynamicWorker(options as DynamicWorkerOptions, this.#registry.connections, { listeners, added });
       if (isClosed || plan.connection.options.workers === false) return undefined;
       worker = new QueueWorker(plan, this.#calls);
       if (changedConcurrency !== undefined) worker.setConcurrency(changedConcurrency);
@@ -77,6 +78,7 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
         checkOneOf('event', event, WORKER_EVENTS);
         const listener = { event, call };
         listeners.add(listener);
+        added.emit();
         return () => void listeners.delete(listener);
       },
       close: async () => {

@@ -90,7 +90,7 @@ it.each([
   await app.get(HoldfastTesting).advance(600_000);
   await app.close();
   expect(linesWith('" waits for this job.')).toHaveLength(heldUp);
-  expect(linesWith('is dead, which stops the ordered group "')).toHaveLength(stopped);
+  expect(linesWith(', which stops the ordered group "')).toHaveLength(stopped);
 });
 
 it('logs each attempt with logEveryAttempt', async () => {

@@ -14,6 +14,7 @@ export const ENDS_ATTEMPT: Record<keyof WorkerEvents, (event: never) => boolean>
   progress: () => false,
   stepFailed: () => false,
   cancelled: () => true,
+  expired: () => false,
   released: () => true,
   runaway: () => false,
   runawayEnded: () => false,

@@ -1,7 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CancelJob, Snooze } from '@holdfast/contract';
-import { Logger } from '@nestjs/common';
+import { Logger, UseInterceptors } from '@nestjs/common';
+import { map } from 'rxjs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startApp } from '../../test/start-app.js';
 import { Process } from '../decorators/process.decorator.js';
@@ -100,4 +101,45 @@ it("does not let one processor's retryOnError end the retries of another", async
   await expect(startApp({ imports, providers: [Mail, Newsletter] })).rejects.toThrow(
     /retryOnError.*false in Mail and true in Newsletter/,
   );
+});
+
+it("asks the retryOnError function of each job's own processor", async () => {
+  const calls = [];
+  const processor = (name, options) => {
+    @Processor('mail', options)
+    class Sender {
+      @Process(name)
+      send(job, { step }) {
+        const call = () => calls.push(job.name) && decline();
+        return job.name === 'news' ? step.run('send', call) : call();
+      }
+    }
+    return Sender;
+  };
+  const providers = [
+    processor('news', { retryOnError: ({ code }) => code !== 'card_declined' }),
+    processor('code', { retryOnError: (_, { attempt }) => attempt < 2 }),
+    processor('receipt', {}),
+    processor(undefined, { retryOnError: () => false }),
+  ];
+  const imports = [HoldfastModule.registerQueue({ name: 'mail', defaults: { maxAttempts: 3 } }), HoldfastTestingModule];
+  const { app } = await startApp({ imports, providers });
+  for (const name of ['news', 'code', 'receipt', 'other']) await app.get(getQueueToken('mail')).enqueue(name, null);
+  await app.get(HoldfastTesting).advance(60_000);
+  expect(calls.toSorted()).toEqual(['code', 'code', 'news', 'other', 'receipt', 'receipt', 'receipt']);
+});
+
+it('makes the job of a generator dead, although an interceptor wraps what it returns', async () => {
+  @Processor('reports')
+  @UseInterceptors({ intercept: (_, next) => next.handle().pipe(map((data) => ({ data }))) })
+  class Reports {
+    @Process()
+    async *report() {}
+  }
+  const imports = [HoldfastModule.registerQueue({ name: 'reports' }), HoldfastTestingModule];
+  const { app } = await startApp({ imports, providers: [Reports] });
+  const queue = app.get(getQueueToken('reports'));
+  const { id } = await queue.enqueue('report', null);
+  await app.get(HoldfastTesting).advance(60_000);
+  expect(await queue.job(id)).toMatchObject({ state: 'dead', attempts: 1 });
 });

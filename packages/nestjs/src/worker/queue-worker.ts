@@ -1,14 +1,15 @@
 import { type JobId, WorkerClosedError } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
 import { type WorkerEvents } from '@holdfast/core';
+import { JobLog } from '@holdfast/core/internal';
 import { type Connection } from '../connection/connection.js';
+import { queueLogger } from '../escaping-logger.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import type { Release } from '../lifecycle/hook-waits.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { ANY_JOB, type UnhandledName } from '../processor/processor-metadata.js';
 import { warnIfTakenForJob } from './event-as-job.js';
-import { JobLog } from './job-log.js';
 import { UnhandledNames } from './unhandled-names.js';
 import { WorkerInstances } from './worker-instances.js';
 import { planOfName, type QueueWorkerPlan } from './worker-plans.js';
@@ -179,7 +180,7 @@ export class QueueWorker {
 }
 
 /** The job names that a plan handles with methods or a file, or `all`. */
-function namesOf({ handlers, options: { isolation, names } }: QueueWorkerPlan): readonly string[] | 'all' {
+export function namesOf({ handlers, options: { isolation, names } }: QueueWorkerPlan): readonly string[] | 'all' {
   if (handlers.has(ANY_JOB) || (isolation !== undefined && names === undefined)) return 'all';
   return [...[...handlers.keys()].filter((job) => job !== ANY_JOB), ...(names ?? [])];
 }
@@ -193,15 +194,22 @@ function watchFor(
   const { queueName: queue, connection, listeners } = plan;
   const handled = namesOf(plan);
   if (handled === 'all' || plan.dynamic) return undefined;
-  const log = new JobLog(queue, connection.repeats);
+  const logger = queueLogger(queue);
+  const log = new JobLog(queue, logger, connection.repeats);
   const hooks = listeners
     .filter(({ event }) => event === 'unhandled')
     .map((listener) => warnIfTakenForJob(plan, 'unhandled', calls.hook(listener, log.hookErrors('unhandled'))));
   const report = (found: UnhandledName): void => {
-    log.unhandled(found);
+    logger.warn(unhandledLine(found));
     for (const hook of hooks) hook(found, new JobScope());
   };
   const isHandledElsewhere = (name: string): boolean =>
     connection.gateways.lists(queue, name) || siblings().some((worker) => worker.handles(name));
   return new UnhandledNames(queue, handled, connection.store, report, isHandledElsewhere);
+}
+
+/** Logged once per name. The cause is usually a misspelled name, or that another application handles it. */
+function unhandledLine({ queue, name, handled }: UnhandledName): string {
+  const known = handled.map((other) => `"${other}"`).join(', ');
+  return `Jobs named "${name}" are waiting in the queue "${queue}", but this application has no handler for them. It handles: ${known}.`;
 }

@@ -19,7 +19,7 @@ class Reports {
   page() {}
 }
 
-it("Nest's logger gets the warning that all slots wait for jobs of their own worker", async () => {
+it('a handler behind an interceptor gets a spare slot for the job that it waits for', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'hrtime', 'Date'], shouldAdvanceTime: true });
   onTestFinished(() => void vi.useRealTimers());
   onTestFinished(followFakeTimers());
@@ -27,7 +27,9 @@ it("Nest's logger gets the warning that all slots wait for jobs of their own wor
   onTestFinished(() => warn.mockRestore());
   const imports = [HoldfastModule.registerQueue({ name: 'reports' })];
   const { app } = await startApp({ imports, providers: [Reports] }, { graceMs: 0 });
-  await app.get<Queue>(getQueueToken('reports')).enqueue('report', null);
+  const queue = app.get<Queue>(getQueueToken('reports'));
+  await queue.enqueue('report', null);
   await vi.advanceTimersByTimeAsync(5000);
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/waitFor.*step\.spawn/)]]);
+  expect(await queue.counts()).toMatchObject({ completed: 2 });
+  expect(warn).not.toHaveBeenCalled();
 });

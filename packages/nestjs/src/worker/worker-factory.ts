@@ -6,7 +6,7 @@ import { ProcessorCalls } from '../processor/processor-calls.js';
 import { ProcessorExplorer } from '../processor/processor-explorer.js';
 import { type FoundProcessor } from '../processor/processor-metadata.js';
 import { checkSchedule, planSchedules } from '../schedule/schedule-plans.js';
-import { QueueWorker } from './queue-worker.js';
+import { namesOf, QueueWorker } from './queue-worker.js';
 import { isPlanOf, planWorkers, type QueueWorkerPlan } from './worker-plans.js';
 import { WorkerRegistry } from './worker-registry.js';
 
@@ -75,6 +75,7 @@ export class WorkerFactory {
   }
 
   #apply(plan: QueueWorkerPlan): void {
+    plan.connection.gateways.setProcessed(plan.queueName, namesOf(plan));
     if (plan.connection.options.workers === false) return;
     const siblings = () => this.#registry.workersOf(plan.connection, plan.queueName);
     const existing = siblings().find((worker) => !worker.plan.dynamic);

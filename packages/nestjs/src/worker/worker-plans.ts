@@ -1,6 +1,12 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
-import { invalidValue, inWords, optionOf } from '@holdfast/contract/internal';
-import { type ChunkOptions, type Handler, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
+import { invalidValue, inWords, type Listeners, optionOf } from '@holdfast/contract/internal';
+import {
+  type ChunkOptions,
+  type Handler,
+  type RetryOnErrorFunction,
+  type WorkerEvents,
+  type WorkerOptions,
+} from '@holdfast/core';
 import { discardsAbortedResults } from '@holdfast/core/internal';
 import { type Connection } from '../connection/connection.js';
 import {
@@ -39,7 +45,11 @@ export interface QueueWorkerPlan {
   readonly listeners: readonly ListenerMethod[];
   readonly options: ProcessorOptions & Pick<WorkerOptions, 'codec' | 'schemas'>;
   /** Set for a worker from `HoldfastWorkers.create`, whose listeners can change while it runs. */
-  readonly dynamic?: { readonly listeners: ReadonlySet<DynamicListener> };
+  readonly dynamic?: {
+    readonly listeners: ReadonlySet<DynamicListener>;
+    /** Notified when a listener is added. */
+    readonly added: Listeners<void>;
+  };
 }
 
 export interface DynamicListener {
@@ -112,7 +122,7 @@ function planWorker(queue: string, connection: Connection, processors: readonly 
   if (handlers.size === 0 && processors.every(({ options }) => options.isolation === undefined)) {
     throw new NoHandlerError(processors[0]!.place, queue, 'no processor of that queue has a handler.');
   }
-  const completed = processors.map((processor) => withOutcomeOptions(processor, connection));
+  const completed = withOneRetryFunction(processors).map((processor) => withOutcomeOptions(processor, connection));
   const options: ProcessorOptions = Object.assign(
     {},
     ...PROCESSOR_OPTION_NAMES.map((option) => oneValueOf(option, completed)),
@@ -155,10 +165,32 @@ function checkFileNames(
 
 /** Other omitted options follow the queue's other processors, but these would change a handler's outcomes unnoticed. */
 function withOutcomeOptions(processor: FoundProcessor, { options: root }: Connection): FoundProcessor {
-  const { handlers, options } = processor;
-  if (handlers.length === 0 && options.file === undefined) return processor;
+  if (!handlesJobs(processor)) return processor;
+  const { options } = processor;
   const { retryOnError = true, discardAbortedResults = discardsAbortedResults(root) } = options;
   return { ...processor, options: { ...options, retryOnError, discardAbortedResults } };
+}
+
+/** The processors of a queue share a worker, so they get one function that asks the processor of each job. */
+function withOneRetryFunction(processors: readonly FoundProcessor[]): readonly FoundProcessor[] {
+  const retrying = processors.filter((processor) => handlesJobs(processor) && processor.options.retryOnError !== false);
+  if (retrying.length < 2 || retrying.every(({ options }) => typeof options.retryOnError !== 'function'))
+    return processors;
+  const withMethod = (name: HandlerMethod['job']) =>
+    retrying.find(({ handlers }) => handlers.some(({ job }) => job === name));
+  const withFile = (name: string) =>
+    retrying.find(({ options: { file, names } }) => file !== undefined && (names?.includes(name) ?? true));
+  const retryOnError: RetryOnErrorFunction = (error, job) => {
+    const own = (withMethod(job.name) ?? withFile(job.name) ?? withMethod(ANY_JOB))?.options.retryOnError;
+    return typeof own !== 'function' || own(error, job);
+  };
+  return processors.map((one) =>
+    retrying.includes(one) ? { ...one, options: { ...one.options, retryOnError } } : one,
+  );
+}
+
+function handlesJobs({ handlers, options }: FoundProcessor): boolean {
+  return handlers.length > 0 || options.file !== undefined;
 }
 
 function oneValueOf(option: keyof ProcessorOptions, processors: readonly FoundProcessor[]): ProcessorOptions {
@@ -176,5 +208,6 @@ function oneValueOf(option: keyof ProcessorOptions, processors: readonly FoundPr
 }
 
 function shown(value: unknown): string {
+  if (typeof value === 'function') return 'a function';
   return value?.constructor === Object ? inspect(value, { breakLength: Number.POSITIVE_INFINITY }) : String(value);
 }

@@ -28,7 +28,7 @@ export class ClaimLimiter {
 
   async claim({ maxReceiveCount, ...request }: Claim & Pick<SqsQueue, 'maxReceiveCount'>): Promise<LeasedJob[]> {
     if (request.signal.aborted) return [];
-    const { clock, workers } = this.#parts;
+    const { clock, claims } = this.#parts;
     const key = `${request.waitMs > 0} ${request.queues[0]}`;
     const semaphore = this.#semaphores.getOrInsertComputed(key, () => ({ running: 0, waiters: new Set() }));
     const startMs = clock.monotonicMs();
@@ -37,7 +37,7 @@ export class ClaimLimiter {
     try {
       const waitMs = Math.max(0, request.waitMs - Math.floor(clock.monotonicMs() - startMs));
       const limit = this.#sizes.limit(key, request.limit, semaphore.running > 1 ? 1 : request.limit);
-      const jobs = await workers.claim({ ...request, waitMs, limit }, maxReceiveCount);
+      const jobs = await claims.claim({ ...request, waitMs, limit }, maxReceiveCount);
       this.#sizes.record(key, jobs);
       return jobs;
     } finally {

@@ -1,6 +1,6 @@
 import type { JobDetail, JobError, LeasedJob, LeaseRef, SettleResult } from '@holdfast/contract';
 import { describedValue } from '@holdfast/contract/internal';
-import type { Receipt } from '@holdfast/core/internal';
+import { pause, type Receipt } from '@holdfast/core/internal';
 import type { GatewayParts } from '../../protocol-server.js';
 import type { Client } from '../http/connections.js';
 import { type Input, integerOf, missing, requiredText, textsOf } from '../input.js';
@@ -36,11 +36,10 @@ export class Receiver {
 
   async receive(queue: SqsQueue, input: Input, client: Client): Promise<object> {
     const { VisibilityTimeout, ReceiveMessageWaitTimeSeconds } = queue.attributes;
-    const { names } = queue.jobs.options;
     const patterns = textsOf(input, 'MessageAttributeNames');
     const systemNames = [...textsOf(input, 'AttributeNames'), ...textsOf(input, 'MessageSystemAttributeNames')];
     const leaseMs = 1000 * (integerOf(input, 'VisibilityTimeout') ?? Number(VisibilityTimeout));
-    const jobs = await this.#claims.claim({
+    const request = {
       queues: [queue.name],
       limit: integerOf(input, 'MaxNumberOfMessages') ?? 1,
       leaseMs: leaseMs || RETURN_LEASE_MS,
@@ -48,10 +47,14 @@ export class Receiver {
       maxReceiveCount: queue.maxReceiveCount,
       worker: client.name,
       signal: client.signal,
-      ...(names && { names }),
-    });
+    };
+    const { claims, clock } = this.#parts;
+    await claims.refresh();
+    const names = claims.namesOf(queue.jobs);
+    if (names === undefined) return pause(clock, request.waitMs, client.signal).then(() => ({}));
+    const jobs = await this.#claims.claim({ ...request, ...names });
     if (jobs.length === 0) return {};
-    const delivery = { queue, atMs: this.#parts.clock.now(), patterns, systemNames };
+    const delivery = { queue, atMs: clock.now(), patterns, systemNames };
     if (leaseMs === 0) await Promise.all(jobs.map((job) => this.#setVisibility(job, 0)));
     return { Messages: jobs.map((job) => toMessage(job, this.#issue(job, delivery.atMs), delivery)) };
   }

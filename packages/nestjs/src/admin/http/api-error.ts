@@ -90,6 +90,7 @@ const STATUS_OF: Record<OperatorErrorCode | HoldfastErrorCode, number> = {
   FLOW_RUNNING: 409,
   MAILBOX_FULL: 409,
   BATCH_SEALED: 500,
+  BATCH_CANCELLED: 500,
   SNOOZE: 500,
   RATE_LIMITED: 500,
   CANCEL_JOB: 500,

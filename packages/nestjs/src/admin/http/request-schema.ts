@@ -267,7 +267,10 @@ function requestId(repeat: string) {
 }
 
 const REDRIVE_OPTIONS = {
-  skipUnneededChildren: option('Does not retry a spawned job if its parent has continued without it.'),
+  includeStale: option(
+    'Also retries the stale jobs, which a retry of several jobs skips: those that have expired, those whose dedupe ' +
+      'key a newer job has had, and spawned jobs whose parent has continued without them.',
+  ),
   resetFailedStep: option(
     'Gives new attempts to a step whose final failure the handler has rethrown, also in the spawned jobs that are ' +
       'retried with the job. Later steps are neither repeated nor undone. It requires the admin role.',
@@ -482,6 +485,7 @@ export const PLAN = z.strictObject({
   target: BULK_PLAN_BODY,
   asOf: text(SEARCH_LENGTH_MAX),
   planned: integer(0, Number.MAX_SAFE_INTEGER),
+  plannedStale: integer(0, Number.MAX_SAFE_INTEGER).optional(),
   expiresAtMs: integer(0, timeMsMax),
 });
 

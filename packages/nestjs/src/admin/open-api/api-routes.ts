@@ -240,7 +240,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
   ),
   described(
     operatorAction('redrives', 'Retry dead jobs by id, or all of them', 'RedrivesResponse', REDRIVES_BODY),
-    'Skips the jobs that are not dead.',
+    'Skips the jobs that are not dead. Unless you pass one id or `includeStale`, it also skips the stale ones.',
   ),
   action('redrive', 'Retry a dead job', 'operator', RETRY_BODY),
   action('runNow', 'Run a scheduled job now', 'operator'),

@@ -71,7 +71,25 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     await post('redrives', { allDead: {}, ...reset }).expect(403, /admin role/);
     await post('jobs/a-1/actions/redrive', reset).expect(403, /admin role/);
     await post('flows/f/actions/retry', reset).expect(403, /admin role/);
-    await post('redrives', { allDead: {}, resetFailedStep: false, skipUnneededChildren: true }).expect(200);
+    await post('redrives', { allDead: {}, resetFailedStep: false, includeStale: true }).expect(200);
+  });
+
+  it('skips stale jobs unless it is asked to include them, and records both in the audit trail', async () => {
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
+    const post = (path: string, body: object) =>
+      app.http.post(ROUTE.replace('redrives', path)).set(SAME_ORIGIN).send(body);
+    for (let version = 0; version < 2; version++) await addDeadJob(faults.inner, { dedupe: { key: 'item-1' } });
+
+    const { body } = await post('bulk/plans', { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } });
+    expect(body.plan).toMatchObject({ eligible: 1, stale: { superseded: 1 } });
+    await post('redrives', { allDead: {}, skipUnneededChildren: true }).expect(400, /skipUnneededChildren is not/);
+    const skipped = { matched: 2, done: 1, skipped: { superseded: 1 } };
+    expect((await post('redrives', { allDead: {} })).body.outcome).toEqual(skipped);
+    await post('redrives', { allDead: {}, includeStale: true }).expect(200);
+    expect((await app.http.get(ROUTE.replace('redrives', 'activity'))).body.entries).toMatchObject([
+      { target: { includeStale: true }, outcome: { done: 1 } },
+      { outcome: skipped },
+    ]);
   });
 
   it('rejects everyone when access is not configured', async () => {
