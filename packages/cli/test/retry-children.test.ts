@@ -2,7 +2,7 @@ import { openLogStore, Queue, startWorker } from '@holdfast/core';
 import { expect, it } from 'vitest';
 import { holdfast, scratchDirectory } from './harness/cli.js';
 
-it('counts the spawned jobs whose parent has moved on, and skips them if asked', async () => {
+it('skips and counts stale jobs, unless it is asked to include them', async () => {
   const directory = scratchDirectory();
   const store = await openLogStore({ directory });
   const queue = new Queue('orders', { store, defaults: { maxAttempts: 1 } });
@@ -21,9 +21,10 @@ it('counts the spawned jobs whose parent has moved on, and skips them if asked',
   }
 
   const retry = async (...flags: string[]) => (await holdfast(['retry', directory, 'dead', ...flags])).out;
-  expect(await retry('--dry-run')).toContain('2 jobs.\nThis includes 1 spawned job whose parent has moved on. Use');
-  expect(await retry('--skip-unneeded-children')).toBe(
-    'Retried 1 job.\nSkipped 1 spawned job whose parent has moved on.\n',
-  );
-  expect(JSON.parse(await retry('--json'))).toMatchObject({ done: 1, unneededChildren: 1 });
+  const stale = '1 stale job: 1 no longer needed by the parent job.\n';
+  const advice = 'Use --include-stale to retry it too.\n';
+  expect(await retry('--dry-run')).toBe(`Would retry 1 job.\nWould skip ${stale}${advice}`);
+  expect(await retry()).toBe(`Retried 1 job.\nSkipped ${stale}${advice}`);
+  expect(JSON.parse(await retry('--json'))).toMatchObject({ done: 0, skipped: { unneeded: 1 } });
+  expect(await retry('--include-stale')).toBe(`Retried 1 job.\nThis includes ${stale}`);
 });

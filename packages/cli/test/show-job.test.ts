@@ -61,3 +61,15 @@ Options     maxAttempts 3, from the queue's defaults
 `);
   expect(await show('--json')).not.toMatch(/"(meta|runMeta|levels)"/);
 });
+
+it('says who cancelled a job, and why', async () => {
+  const { queue, id, show } = await setUp();
+  await queue.cancel([id], { actor: 'olga', reason: 'Sent twice' });
+  expect(await show()).toContain('Why         It was cancelled by olga: Sent twice\n');
+});
+
+it('says that a job has expired', async () => {
+  const { queue, id, show } = await setUp({ expiresInMs: 100 });
+  await expect.poll(async () => (await queue.job(id)).state).toBe('cancelled');
+  expect(await show()).toContain('Why         It expired before it started.\n');
+});

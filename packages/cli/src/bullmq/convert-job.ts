@@ -14,6 +14,14 @@ export interface SourceOptions {
   readonly removeOnFail?: Removal;
   readonly attempts?: number;
   readonly priority?: number;
+  /** On the pending job of a scheduler or repeatable job. `count` includes that job. */
+  readonly repeat?: {
+    readonly key?: string;
+    readonly startDate?: string | number;
+    readonly offset?: number;
+    readonly limit?: number;
+    readonly count?: number;
+  };
   readonly backoff?: number | { readonly type: string; readonly delay?: number; readonly jitter?: number };
 }
 
@@ -37,6 +45,11 @@ export function digestOf(headers: JobHeaders = {}): string {
 
 export function isFromScheduler({ id, fields }: SourceJob): boolean {
   return fields.rjk !== undefined || id.startsWith('repeat:');
+}
+
+/** The key of the scheduler or repeatable job that has added this job. Old versions have it only in the options. */
+export function schedulerKeyOf({ fields }: SourceJob): string | undefined {
+  return fields.rjk ?? parseJson<SourceOptions>(fields.opts ?? '{}')?.repeat?.key;
 }
 
 /** @returns a job that every store accepts, or the reason why it cannot be imported */
@@ -96,9 +109,11 @@ function convertBackoff(backoff: NonNullable<SourceOptions['backoff']>): Backoff
   if (typeof backoff === 'number') return convertBackoff({ type: 'fixed', delay: backoff });
   const { type, delay = 0, jitter = 0 } = backoff;
   if (type !== 'fixed' && type !== 'exponential') return { kind: 'named', name: type };
-  // BullMQ has no upper limit, and its jitter is a fraction.
+  // BullMQ has no upper limit.
   const limit = type === 'exponential' && { maxMs: STORE_LIMITS.backoffMsMax };
-  return { kind: type, baseMs: Math.round(delay), ...limit, jitter: jitter >= 0.5 ? 'full' : 'none' };
+  // Its jitter is the fraction that it may take off the delay. A full one would retry earlier than a partial one can.
+  const partial = jitter > 0 ? 'additive' : 'none';
+  return { kind: type, baseMs: Math.round(delay), ...limit, jitter: jitter >= 1 ? 'full' : partial };
 }
 
 export function errorOf({ fields }: SourceJob): JobError {

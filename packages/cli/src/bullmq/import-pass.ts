@@ -3,7 +3,7 @@ import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdf
 import { hasPublishedRules, type QueueRules, readRules } from '@holdfast/core/internal';
 import type { CommandContext } from '../command-context.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
-import { type ConvertedJob, convertJob, digestOf, headersOf, isFromScheduler } from './convert-job.js';
+import { type ConvertedJob, convertJob, digestOf, headersOf, isFromScheduler, schedulerKeyOf } from './convert-job.js';
 import { ImportJournal, keyHeldText } from './import-journal.js';
 import { type BullmqReport, emptyReport, type QueueReport } from './import-report.js';
 import { scheduledDecorator } from './scheduled-decorator.js';
@@ -18,6 +18,8 @@ export class ImportPass {
   readonly report: BullmqReport;
   readonly #store: JobStore;
   readonly #context: CommandContext;
+  /** For each scheduler of the current queue, its job that would run last. A running one may have changed its data. */
+  readonly #pending = new Map<string | undefined, SourceJob['fields']>();
   #read = 0;
   #total = 0;
 
@@ -58,8 +60,9 @@ export class ImportPass {
     }
     for (const state of UNFINISHED) await this.#importState(source, state, journal, row);
     for (const [key, fields] of await source.schedulers()) {
-      this.report.schedulers.push({ queue, key, decorator: scheduledDecorator(key, fields) });
+      this.report.schedulers.push({ queue, key, decorator: scheduledDecorator(key, fields, this.#pending.get(key)) });
     }
+    this.#pending.clear();
   }
 
   async #importState(source: SourceQueue, state: SourceState, journal: ImportJournal, row: QueueReport): Promise<void> {
@@ -88,8 +91,10 @@ export class ImportPass {
     this.#context.progress.reportCount(doing, ++this.#read, Math.max(this.#read, this.#total));
     const digest = digestOf(headersOf(source));
     if (journal.digests.has(digest)) row.importedBefore++;
-    else if (source.state !== 'failed' && isFromScheduler(source)) row.fromSchedulers++;
-    else {
+    else if (source.state !== 'failed' && isFromScheduler(source)) {
+      row.fromSchedulers++;
+      this.#pending.set(schedulerKeyOf(source), source.fields);
+    } else {
       const job = convertJob(row.target, source);
       if (typeof job !== 'string') {
         journal.digests.add(digest);

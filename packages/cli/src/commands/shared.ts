@@ -27,10 +27,12 @@ export function storeCommand(program: Command, name: string) {
 }
 
 export function addRetryOptions(command: { addOption(option: Option<string>): unknown }): void {
-  const skip = 'does not retry a spawned job if the job that spawned it has continued without it';
+  const stale =
+    'also retries the jobs that have expired, whose dedupe key a newer job has had, ' +
+    'or whose parent has continued without them';
   const reset =
     'also repeats a failed step whose error the handler caught and rethrew after running other steps; ' +
     'those later steps stay in effect';
-  command.addOption(new Option('--skip-unneeded-children', skip));
+  command.addOption(new Option('--include-stale', stale));
   command.addOption(new Option('--reset-failed-step', reset));
 }

@@ -13,6 +13,7 @@ import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import { type FilterWords, jobFilter } from './job-filter.js';
 import { stateText } from './job-text.js';
+import { printStaleJobs } from './stale-jobs.js';
 import { printFinalFailures, printResettable } from './steps.js';
 
 interface ChangeCommand extends StoreCommand<'retry' | 'reschedule' | 'cancel'>, FilterWords, RedriveOptions {
@@ -41,7 +42,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
   const selection = await selectionOf(command, store, context.now());
   const actions = actionsOn(store, context).selection;
   const plan = await actions.plan(await changeOf(command, store), selection, command);
-  const { action, eligible, halfDone, unneededChildren, eligibleStates: states } = plan;
+  const { action, eligible, halfDone, stale, eligibleStates: states } = plan;
   const reasons: RescheduleOutcome['reasons'] = {};
   const by = commandUser(context, command.reason);
   const done = command.dryRun ? 0 : await actions.apply(plan, by, (batch) => Object.assign(reasons, batch.reasons));
@@ -60,7 +61,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
       ...(halfDone && { halfDone }),
       ...(plan.finalFailures && { finalFailures: plan.finalFailures }),
       ...(plan.resettable && { resettable: plan.resettable }),
-      ...(unneededChildren && { unneededChildren }),
+      ...(stale && !command.includeStale && { skipped: stale }),
     });
   else {
     const time = action.kind === 'reschedule' ? ` to ${timeText(action.runAtMs)}` : '';
@@ -68,7 +69,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
     out.line(`${verb} ${counted(command.dryRun ? eligible : done, 'job')}${time}.`);
     for (const [id, reason] of exempt) out.line(`Skipped ${id}, because ${SKIP_REASONS[reason]}.`);
     if (halfDone) out.line(`${countText(halfDone.value)} of them had done some steps, which are not undone.`);
-    if (unneededChildren) out.line(unneededText(unneededChildren, command));
+    if (stale) printStaleJobs(stale, command, context);
     const others = JOB_STATES.filter((state) => plan.states[state] && !states.includes(state));
     const skipped = others.map((state) => `${countText(plan.states[state] ?? 0)} ${stateText(state)}`).join(', ');
     if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
@@ -94,12 +95,6 @@ function startTimeOf({ delay, at, timeZone }: ChangeCommand, nowMs: number): num
   // A mistyped year would otherwise start all the jobs.
   if (atMs < nowMs) throw invalidValue('--at', 'a time in the future, or "now"', at);
   return atMs;
-}
-
-function unneededText(count: number, { skipUnneededChildren, dryRun }: ChangeCommand): string {
-  const jobs = `${counted(count, 'spawned job')} whose parent has moved on`;
-  if (skipUnneededChildren) return `Skipped ${jobs}.`;
-  return `This includes ${jobs}.${dryRun ? ' Use --skip-unneeded-children to leave such jobs dead.' : ''}`;
 }
 
 async function selectionOf(command: ChangeCommand, store: JobStore, nowMs: number): Promise<BulkTarget['selection']> {

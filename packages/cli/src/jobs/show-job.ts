@@ -10,6 +10,8 @@ import type {
 } from '@holdfast/contract';
 import { DEFAULT_BACKOFF, stepsSuffix } from '@holdfast/contract/internal';
 import {
+  cancellationOf,
+  cancellationText,
   detailTexts,
   endText,
   jobIdOf,
@@ -75,7 +77,7 @@ function lastErrorOf({ state, attemptLog }: ShownJob): JobError | undefined {
 
 /** Why the job is dead is one of its fields. A job that has been retried since still has that error. */
 function detailLines(error: JobError, job: ShownJob): string[] {
-  const end = deathText(job) === undefined ? endText(error, retryLimitOf(error, job), timeText) : undefined;
+  const end = deathText(job) === undefined ? endText(error, retryLimitOf(error), timeText) : undefined;
   const texts = [...detailTexts(error, timeText), ...(end === undefined ? [] : [end])];
   return texts.length === 0 ? [] : ['', 'Details of the last error:', ...texts.map((text) => `  ${text}`)];
 }
@@ -96,10 +98,9 @@ function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverT
     Group: job.group,
     Flow: flow?.flow.id,
     State: jobStateText(job),
-    Why: deathText(job) ?? why.map(reasonText).join(' '),
+    Why: deathText(job) ?? cancelText(job) ?? why.map(reasonText).join(' '),
     Warning: job.isLastChance && LAST_CHANCE_TEXT,
     'Waits for': failing && failingJobText(failing),
-    Cause: job.cancelCause,
     Attempts: `${job.attempts}/${job.maxAttempts ?? '∞'}`,
     'Retry for': job.retryForMs ? exactDuration(job.retryForMs) : undefined,
     Options: optionLines(job),
@@ -114,6 +115,11 @@ function fieldsOf({ job, why, flow, unreadMessages }: Omit<JobResponse, 'serverT
 
 function deathText({ state, attempts, attemptLog, retryLimit }: ShownJob): string | undefined {
   return state === 'dead' && attempts > 0 ? endText(attemptLog.at(-1)?.error ?? {}, retryLimit, timeText) : undefined;
+}
+
+function cancelText(job: ShownJob): string | undefined {
+  const cancellation = cancellationOf(job);
+  return cancellation && `It ${cancellationText(cancellation)}`;
 }
 
 /** The options that were set somewhere, as they are written in code. */

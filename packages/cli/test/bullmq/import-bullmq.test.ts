@@ -159,6 +159,32 @@ describe.for([
   });
 });
 
+it('prints the data and options of a repeatable job, which only its pending job has', async (context) => {
+  const { queue, client, importInto } = await startRedis(context, bullmq5);
+  const { target } = await openStore(context);
+  const repeat = { pattern: '0 8 * * *', tz: 'Europe/Berlin', limit: 3, startDate: '2100-01-01T00:00:00Z' };
+  await queue.add('digest', { tenant: 'acme' }, { repeat, attempts: 7, priority: 2, backoff: 5000 });
+  const lost = await queue.add('lost', { tenant: 'other' }, { repeat: { every: 60_000 } });
+  await client.zrem('bull:mail:delayed', lost.id);
+  const { schedulers } = await importInto(...target);
+  expect(schedulers.map(({ decorator }) => decorator.replace(/key: '\w+', /, ''))).toEqual([
+    "@Scheduled({ name: 'lost', everyMs: 60000, payload: {}, maxAttempts: 1 }) " +
+      '// Check the payload and options: its pending job could not be read.',
+    "@Scheduled({ name: 'digest', cron: '0 8 * * *', zone: 'Europe/Berlin', startAtMs: 4102444800000, runsMax: 3, " +
+      "payload: { tenant: 'acme' }, priority: 2, maxAttempts: 7, backoff: { kind: 'fixed', baseMs: 5000, jitter: 'none' } })",
+  ]);
+});
+
+it('never retries earlier than the jitter of BullMQ would have', async (context) => {
+  const { queue, importInto } = await startRedis(context);
+  const { store, target } = await openStore(context);
+  for (const jitter of [0, 0.1, 0.5, 1])
+    await queue.add(`${jitter}`, {}, { attempts: 2, backoff: { type: 'fixed', delay: 60_000, jitter } });
+  await importInto(...target);
+  const jitters = (await jobsOf(store)).map(({ name, backoff }) => [name, backoff.jitter]);
+  expect(Object.fromEntries(jitters)).toEqual({ 0: 'none', 0.1: 'additive', 0.5: 'additive', 1: 'full' });
+});
+
 it('tells a reused id from the job that had it before', async (context) => {
   const { queue, importInto } = await startRedis(context);
   const { store, target } = await openStore(context);

@@ -1,3 +1,4 @@
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished } from 'vitest';
@@ -27,4 +28,28 @@ it.for(DATABASES)('moves each kind of dedupe key through $kind', async ({ schema
   onTestFinished(() => after.close());
   const outcomes = (await after.enqueue(jobs)).map(({ outcome }) => outcome);
   expect(outcomes).toEqual(['created', ...Array(5).fill('duplicate')]);
+});
+
+it.for(DATABASES)('moves the correction of a job that was running through $kind', async ({ schemaFor }, context) => {
+  const schema = schemaFor(context);
+  const [open, source, directory] = ['open', 'source', 'target'].map((name) => join(scratchDirectory(), name));
+  const job = { queue: 'mail', name: 'send', payload: 'wrong', dedupe: { key: 'k', onConflict: 'replace' } } as const;
+  const correction = { payload: 'right', priority: 2, group: 'g', cost: 3, headers: { a: 'b' }, timeoutMs: 5000 };
+  const before = await openLogStore({ directory: open });
+  onTestFinished(() => before.close());
+  await before.enqueue([job]);
+  await before.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  const [{ id }] = await before.enqueue([{ ...job, ...correction, expiresInMs: 3_600_000 }]);
+  // A copy of an open log is what a killed process leaves.
+  cpSync(open, source, { recursive: true });
+  for (const words of [
+    [source, schema.url],
+    [schema.url, directory],
+  ]) {
+    expect(await move([...words, '--schema', schema.name])).toMatchObject({ code: 0 });
+  }
+
+  const after = await openLogStore({ directory });
+  onTestFinished(() => after.close());
+  expect(await after.job(id)).toMatchObject({ ...correction, state: 'ready', attempts: 0 });
 });

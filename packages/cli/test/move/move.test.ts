@@ -109,7 +109,8 @@ describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
     const before = stateOf(written.directory);
     const moved = await move([written.directory, schema.url, '--schema', schema.name]);
     expect(moved).toMatchObject({ code: 0, err: '' });
-    expect(moved.out).toContain(`${written.view.jobs.size} jobs, all read back and verified`);
+    // The entry counts the job that has expired.
+    expect(moved.out).toContain(`${written.view.jobs.size} jobs and 1 entry (such as schedules), all read back`);
     expect(moved.out).toContain('  leased: 2 leased\n');
     expect(stateOf(written.directory)).toEqual(before);
     await withDatabase(schema, async (store) => {
@@ -254,7 +255,8 @@ describe.each(DATABASES)('moving $kind to a log', ({ schemaFor }) => {
     const moved = await move([schema.url, directory, '--schema', schema.name]);
     expect(moved).toMatchObject({ code: 0, err: '' });
     expect((await holdfast(['verify', directory])).code).toBe(0);
-    expect(readdirSync(directory).sort()).toEqual([expect.stringMatching(/segment$/), 'lock', 'move-report.json']);
+    const others = readdirSync(directory).filter((name) => !name.endsWith('.segment'));
+    expect(others.sort()).toEqual(['lock', 'move-report.json']);
     expect(await move([schema.url, directory, '--schema', schema.name])).toMatchObject({ code: 0 });
     await withLog(directory, async (store) => {
       await expectMoved(store, written);

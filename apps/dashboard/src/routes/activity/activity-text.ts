@@ -2,6 +2,7 @@ import type { ActivityEntry, BulkOperation, GroupLimits } from '@holdfast/contra
 import { formatLimits } from '../../format/limit-text.js';
 import { formatCount, formatNoun, formatRate } from '../../format/number.js';
 import { formatAge } from '../../format/time.js';
+import { staleText } from '../actions/stale-text.js';
 
 const actionLabels: Readonly<Record<string, string>> = {
   redrive: 'Retry',
@@ -67,6 +68,7 @@ export const activityText = {
   queue: (queue: string) => `queue ${queue}`,
   inQueue: (queue: string) => `in ${queue}`,
   resetFailedStep: 'with failed steps reset',
+  includeStale: 'including stale jobs',
   to: (destination: string) => `to ${destination}`,
   limitTarget: ({ act, target: { queue, group, limiter } }: ActivityEntry) =>
     [
@@ -88,9 +90,10 @@ export const activityText = {
     if (status === 'begun') return 'started';
     if (outcome === undefined) return 'done';
     const skipped = outcome.matched - outcome.done;
+    const stale = staleText.summary(outcome.skipped);
     return skipped === 0
       ? `${formatCount(outcome.done)} done`
-      : `${formatCount(outcome.done)} done, ${formatCount(skipped)} skipped`;
+      : `${formatCount(outcome.done)} done, ${formatCount(skipped)} skipped${stale && ` (${stale})`}`;
   },
   ago: 'ago',
   previous: 'Newer',

@@ -92,6 +92,7 @@ function AuditTable({ entries }: { readonly entries: readonly ActivityEntry[] })
             <td className={styles.target}>
               {isAboutLimits(entry) ? <LimitTarget entry={entry} /> : <EntryTarget target={entry.target} />}
               {entry.target.resetFailedStep && ` · ${activityText.resetFailedStep}`}
+              {entry.target.includeStale && ` · ${activityText.includeStale}`}
             </td>
             <td className={classNames(styles.outcome, entry.status === 'failed' && styles.wrong)}>
               {visibleText(activityText.outcome(entry))}

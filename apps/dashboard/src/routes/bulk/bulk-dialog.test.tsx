@@ -61,9 +61,7 @@ it('plans the requested selection, shows the skipped jobs and starts that plan',
   await waitFor(() => expect(confirm.getAttribute('aria-disabled')).toBe('false'));
   await userEvent.keyboard('SMTP restored{Control>}{Enter}{/Control}');
   await waitFor(() => expect(onDone).toHaveBeenCalledOnce());
-  expect(bodiesOf(requests, 'bulk/plans')).toEqual([
-    { act: { kind: 'redrive', skipUnneededChildren: true }, selection: { filter } },
-  ]);
+  expect(bodiesOf(requests, 'bulk/plans')).toEqual([{ act: { kind: 'redrive' }, selection: { filter } }]);
   expect(bodiesOf(requests, 'bulk/operations')).toEqual([
     { planId: 'p1', requestId: expect.any(String), ratePerSecond: 10_000, reason: 'SMTP restored' },
   ]);

@@ -48,7 +48,7 @@ interface ParameterFormProps extends Pick<BulkAction, 'kind'> {
 /** Confirms a bulk action: counts the jobs, shows which will be skipped, and starts the operation on the server. */
 export function BulkDialog({ request, onClose }: BulkDialogProps) {
   const { action: requested, selection } = request.target;
-  const [action, setAction] = useState(isComplete(requested) ? withDefaults(requested) : undefined);
+  const [action, setAction] = useState(isComplete(requested) ? requested : undefined);
   return (
     <Dialog open title={bulkText.title(requested)} closeLabel={actionText.close} onClose={onClose}>
       <p className={form.description}>{actionLabels[requested.kind].description}</p>
@@ -61,10 +61,6 @@ export function BulkDialog({ request, onClose }: BulkDialogProps) {
       )}
     </Dialog>
   );
-}
-
-function withDefaults(action: BulkAction): BulkAction {
-  return action.kind === 'redrive' ? { skipUnneededChildren: true, ...action } : action;
 }
 
 interface PlanLoaderProps extends BulkDialogProps {

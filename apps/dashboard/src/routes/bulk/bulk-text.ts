@@ -4,6 +4,7 @@ import { stateLabel } from '../../format/state-label.js';
 import { formatAge, formatClock, formatDateTime, formatDayAndMinute, formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { actionLabels, actionText } from '../actions/action-text.js';
+import { staleLabels } from '../actions/stale-text.js';
 import { jobsText } from '../jobs/jobs-text.js';
 import { stateChoiceOf } from '../jobs/jobs-view.js';
 
@@ -28,10 +29,6 @@ export const bulkText = {
     const due = first === last ? first : `${first} to ${last}`;
     return `${jobs.value === 1 ? 'It is' : 'They are'} due in ${due}, and would run early.`;
   },
-  unneeded: (count: number) => `${formatNoun(count, 'spawned job')} whose parent has moved on`,
-  unneededNote:
-    'The parent will not use the result. It has finished, started a later step such as a refund, or been superseded.',
-  includeUnneeded: (count: number) => `Retry ${count === 1 ? 'this job' : 'these jobs'} too`,
   resettable: (count: number) => `${formatNoun(count, 'job')} ran other steps after the one that failed`,
   resetFailedStep: 'Run the failed step again, and keep the later ones',
   title: ({ kind }: Pick<BulkOperation['act'], 'kind'>) => titles[kind] ?? `${actionLabels[kind].verb} jobs`,
@@ -107,6 +104,7 @@ export const bulkText = {
 } as const;
 
 const skipReasonLabels: Readonly<Record<string, string>> = {
+  ...staleLabels,
   missing: 'not found',
   changed: 'changed since the count',
   leased: 'running',

@@ -11,6 +11,8 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { OPERATION_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { useServerNow } from '../../live/server-now.js';
+import { useActionDialog } from '../actions/action-dialog-provider.js';
+import { staleText, staleTotal } from '../actions/stale-text.js';
 import { bulkText } from './bulk-text.js';
 import styles from './operation-cards.module.css';
 import { useOperationControl } from './operation-control.js';
@@ -37,13 +39,16 @@ function OperationCard({ id }: { readonly id: string }) {
   const { data, error } = useQuery(operationQuery(id, useRefresh(OPERATION_REFRESH_MS)));
   const operation = data?.operation;
   const finished = operation !== undefined && isFinished(operation);
+  const hasStaleJobs = operation !== undefined && staleTotal(operation.skipped) > 0;
   const client = useQueryClient();
   useEffect(() => {
     if (!finished) return undefined;
     invalidateAfterAction(client);
+    // The operator has yet to decide about the stale jobs.
+    if (hasStaleJobs) return undefined;
     const timer = setTimeout(() => unwatchOperation(id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [finished, id, client]);
+  }, [finished, hasStaleJobs, id, client]);
   if (operation === undefined) return error === null ? null : <UnknownCard id={id} error={error} />;
   return (
     <div className={classNames(styles.card, styles[operation.status])}>
@@ -54,6 +59,7 @@ function OperationCard({ id }: { readonly id: string }) {
         <Headline operation={operation} />
         {finished ? <Outcome operation={operation} /> : <Progress operation={operation} />}
         <OperationLinks operation={operation} />
+        {finished && hasStaleJobs && <RetryStale operation={operation} />}
         {!finished && error !== null && <PollError error={error} />}
       </div>
       {!finished && <Abort operation={operation} />}
@@ -109,6 +115,20 @@ function Countdown({ operation }: { readonly operation: BulkOperation }) {
 function Outcome({ operation }: { readonly operation: BulkOperation }) {
   const detail = operation.problem ?? bulkText.skipped(operation);
   return detail === undefined ? null : <p className={styles.detail}>{detail}</p>;
+}
+
+/** Opens a new preview, because the selection may match other jobs by now. */
+function RetryStale({ operation: { id, act, selection, skipped } }: { readonly operation: BulkOperation }) {
+  const openDialog = useActionDialog();
+  if (act.kind !== 'redrive') return null;
+  const target = { action: { ...act, includeStale: true }, selection };
+  return (
+    <p className={styles.offer}>
+      <Button size="small" onClick={() => openDialog({ kind: 'bulk', target, onDone: () => unwatchOperation(id) })}>
+        {staleText.retry(staleTotal(skipped))}
+      </Button>
+    </p>
+  );
 }
 
 function Progress({ operation }: { readonly operation: BulkOperation }) {

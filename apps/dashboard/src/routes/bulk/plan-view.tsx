@@ -4,9 +4,11 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { useDeniedReason } from '../actions/action-button.js';
 import { FinalFailuresBanner } from '../actions/final-failures-banner.js';
+import { staleText, staleTotal } from '../actions/stale-text.js';
 import { stepsText } from '../job-detail/steps/steps-text.js';
 import { bulkText, filterConditions } from './bulk-text.js';
 import styles from './plan-view.module.css';
+import { StaleJobsBanner } from './stale-jobs-banner.js';
 
 const QUEUES_SHOWN = 4;
 
@@ -55,6 +57,7 @@ export function PlanView({ plan, action, onAction }: PlanViewProps) {
         <strong>{bulkText.eligible(plan, action)}</strong>
         {ineligible !== undefined && <span>{ineligible}</span>}
       </p>
+      <StaleJobs plan={plan} action={action} onAction={onAction} />
       {plan.finalFailures && <FinalFailuresBanner {...plan.finalFailures} />}
       <FailedSteps plan={plan} action={action} onAction={onAction} />
       {plan.neverFailed && (
@@ -67,7 +70,6 @@ export function PlanView({ plan, action, onAction }: PlanViewProps) {
           {bulkText.halfDoneNote}
         </Banner>
       )}
-      <UnneededChildren plan={plan} action={action} onAction={onAction} />
       {plan.suspendedMax !== undefined && <p className={styles.note}>{bulkText.suspended(plan.suspendedMax)}</p>}
       {plan.matched.relation === 'atLeast' && <p className={styles.note}>{bulkText.atLeast}</p>}
       <dl className={styles.properties}>
@@ -125,19 +127,15 @@ function FailedSteps({ plan: { resettable }, action, onAction }: PlanViewProps) 
   );
 }
 
-function UnneededChildren({ plan: { unneededChildren: count }, action, onAction }: PlanViewProps) {
-  if (count === undefined || action.kind !== 'redrive') return null;
+function StaleJobs({ plan: { stale }, action, onAction }: PlanViewProps) {
+  if (stale === undefined || action.kind !== 'redrive') return null;
+  const isIncluded = action.includeStale ?? false;
   return (
-    <Banner tone="caution" title={bulkText.unneeded(count)}>
-      {bulkText.unneededNote}
-      <label className={styles.choice}>
-        <input
-          type="checkbox"
-          checked={!action.skipUnneededChildren}
-          onChange={(event) => onAction({ ...action, skipUnneededChildren: !event.target.checked })}
-        />
-        {bulkText.includeUnneeded(count)}
-      </label>
-    </Banner>
+    <StaleJobsBanner
+      title={staleText.title(staleTotal(stale), isIncluded)}
+      counts={stale}
+      isIncluded={isIncluded}
+      onInclude={(includeStale) => onAction({ ...action, includeStale })}
+    />
   );
 }

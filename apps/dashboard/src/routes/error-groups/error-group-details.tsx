@@ -63,7 +63,7 @@ function ExampleStack({ example }: Required<Pick<ErrorGroup, 'example'>>) {
           error !== undefined && (
             <div className={styles.stack}>
               {!example.message.includes(error.message.trim()) && <ErrorMessage error={error} />}
-              <StackView error={error} job={job} label={text.stackOf(job.id)} />
+              <StackView error={error} label={text.stackOf(job.id)} />
             </div>
           )
         );

@@ -23,9 +23,6 @@ const actionLabels: Readonly<Record<OperatorAction['act'], string>> = {
   clone: 'Cloned from another job',
 };
 
-/** Wakes waiting jobs, and cancels the jobs that an ended job has spawned. */
-export const STEPS_ACTOR = 'holdfast.steps';
-
 export const jobText = {
   panel: 'Job',
   loading: 'Loading the job',
@@ -84,12 +81,6 @@ export const jobText = {
   /** The built-in defaults get no note, so that the options that were set stand out. */
   level: (level: OptionLevel | undefined) =>
     level === undefined || level === 'builtIn' ? undefined : LEVEL_TEXTS[level],
-  cancelCauses: {
-    operator: 'It was cancelled by an operator.',
-    expired: 'It expired before it started.',
-    handler: 'It was cancelled by its handler.',
-    parent: 'It was cancelled with the job that spawned it.',
-  },
   headers: 'Headers',
   attempts: (attempts: number, max: number | null) =>
     max === null ? `${attempts}, no limit` : `${attempts} of ${max}`,

@@ -1,4 +1,4 @@
-import type { FlowDetail } from '@holdfast/contract';
+import type { FlowDetail, StaleCounts } from '@holdfast/contract';
 import { useState } from 'react';
 import { useLocation } from 'wouter';
 import { type FlowActionKind, useFlowAction } from '../../../api/flows.js';
@@ -9,7 +9,9 @@ import { ActionButton } from '../../actions/action-button.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
+import { staleText, staleTotal } from '../../actions/stale-text.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
+import { StaleJobsBanner } from '../../bulk/stale-jobs-banner.js';
 import { flowActionText } from './flow-action-text.js';
 
 /** The buttons that retry, cancel or delete a whole flow or batch. Each opens a dialog. */
@@ -44,6 +46,9 @@ interface FlowActionDialogProps {
 
 function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
   const [reason, setReason] = useState('');
+  // A flow has no preview, so the dialog stays open if its retry has skipped stale jobs.
+  const [stale, setStale] = useState<StaleCounts>();
+  const [includeStale, setIncludeStale] = useState(false);
   const [, navigate] = useLocation();
   const action = useFlowAction(flow.id, kind);
   const text = flowActionText[kind];
@@ -55,7 +60,11 @@ function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
         text: text.done(done),
         ...(finalFailures && { detail: actionText.diesAgain(finalFailures.total) }),
       }),
-    onSuccessIfMounted: kind === 'remove' ? () => navigate('/flows', { replace: true }) : onClose,
+    onSuccessIfMounted({ outcome: { skipped } }) {
+      if (kind === 'remove') navigate('/flows', { replace: true });
+      else if (staleTotal(skipped) > 0) setStale(skipped);
+      else onClose();
+    },
   });
   return (
     <Dialog
@@ -69,10 +78,22 @@ function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
         busy={action.isPending}
         confirm={text.label(flow.kind)}
         danger={kind !== 'retry'}
-        onSubmit={() => send(reason.trim() === '' ? {} : { reason: reason.trim() })}
+        onSubmit={() =>
+          send({ ...(reason.trim() !== '' && { reason: reason.trim() }), ...(includeStale && { includeStale }) })
+        }
         onClose={onClose}
       >
         <p className={styles.description}>{text.description[flow.kind]}</p>
+        {stale !== undefined && (
+          <div className={styles.description}>
+            <StaleJobsBanner
+              title={staleText.skipped(staleTotal(stale))}
+              counts={stale}
+              isIncluded={includeStale}
+              onInclude={setIncludeStale}
+            />
+          </div>
+        )}
         <ReasonField reason={reason} onReason={setReason} />
       </ActionForm>
     </Dialog>

@@ -1,5 +1,5 @@
 import type { JobError, JobResponse } from '@holdfast/contract';
-import { endText } from '@holdfast/contract/internal/filter';
+import { cancellationOf, cancellationText, endText } from '@holdfast/contract/internal/filter';
 import { Link } from 'wouter';
 import { classNames } from '../../../components/class-names.js';
 import { Icon } from '../../../components/icon.js';
@@ -12,7 +12,7 @@ import { token } from '../../jobs/filter/filter-tokens.js';
 import { withParams } from '../../search-params.js';
 import { ErrorMessage } from '../errors/error-message.js';
 import { StackView } from '../errors/stack-view.js';
-import { jobText, STEPS_ACTOR } from '../job-text.js';
+import { jobText } from '../job-text.js';
 import { JobValue } from '../job-value.js';
 import { useOpenJob } from '../open-job.js';
 import { RetryStepButton } from '../steps/retry-from-dialog.js';
@@ -66,7 +66,7 @@ function Failure({ response, error }: AnswerProps & { readonly error: JobError }
         <ErrorMessage error={error} />
       </ScrollRegion>
       {end !== undefined && <p className={styles.part}>{visibleText(end)}</p>}
-      <StackView error={error} job={job} label={jobText.stack} showsEnd={false} />
+      <StackView error={error} label={jobText.stack} showsEnd={false} />
       {why.length > 0 && <StatusExplanation response={response} />}
       {steps?.blockedAt !== undefined && (
         <p className={classNames(styles.part, styles.withAction)}>
@@ -118,12 +118,11 @@ function Result({ job }: Pick<JobResponse, 'job'>) {
 }
 
 function Cancellation({ response: { job, cancelledRun } }: AnswerProps) {
-  const endedWithParent = job.acts.some(({ act, actor }) => act === 'cancel' && actor === STEPS_ACTOR);
-  const cause = endedWithParent ? 'parent' : job.cancelCause;
-  if (cause === undefined || cause === 'dependency') return null;
+  const cancellation = cancellationOf(job);
+  if (cancellation === undefined) return null;
   return (
     <div className={styles.card}>
-      <p className={styles.head}>{jobText.cancelCauses[cause]}</p>
+      <p className={styles.head}>{visibleText(`It ${cancellationText(cancellation)}`)}</p>
       {cancelledRun !== undefined && (
         <div className={styles.part}>
           <CancelSteps run={cancelledRun} />

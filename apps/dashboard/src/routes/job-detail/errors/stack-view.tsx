@@ -1,4 +1,4 @@
-import type { JobError, RetryForOption } from '@holdfast/contract';
+import type { JobError } from '@holdfast/contract';
 import { detailTexts, endText, retryLimitOf } from '@holdfast/contract/internal/filter';
 import { useMemo, useState } from 'react';
 import { classNames } from '../../../components/class-names.js';
@@ -27,7 +27,6 @@ interface StackViewProps {
   readonly error: JobError;
   /** The accessible name. Must be unique on the page. */
   readonly label: string;
-  readonly job: RetryForOption;
   /** False if the page already says why the job was not retried. The copied text still says it. */
   readonly showsEnd?: boolean;
 }
@@ -36,17 +35,17 @@ interface StackViewProps {
  * An error's details, and the application's frames of the error and its causes. A stack without such frames is shown as
  * it is.
  */
-export function StackView({ error, job, label, showsEnd = true }: StackViewProps) {
+export function StackView({ error, label, showsEnd = true }: StackViewProps) {
   const { message, stack = '' } = error;
   const [isRaw, setRaw] = useState(false);
   const parsed = useMemo(() => parseStack(stack), [stack]);
   const title = `${error.class}: ${message}`;
   const hasTrace = stack !== '' && stack !== title;
-  const details = textsOf(error, job, formatDateTime, showsEnd);
+  const details = textsOf(error, formatDateTime, showsEnd);
   if (!hasTrace && details.length === 0) return null;
   const hasOwnFrames = parsed.sections.some(({ frames }) => frames.some(({ isOwn }) => isOwn));
   // Whoever reads the copy may be in another time zone.
-  const copied = [stack || title, ...textsOf(error, job, (atMs) => isoTime(atMs) ?? '', true)].join('\n');
+  const copied = [stack || title, ...textsOf(error, (atMs) => isoTime(atMs) ?? '', true)].join('\n');
   return (
     <div className={styles.stack}>
       {details.length > 0 && (
@@ -77,8 +76,8 @@ export function StackView({ error, job, label, showsEnd = true }: StackViewProps
   );
 }
 
-function textsOf(error: JobError, job: RetryForOption, timeText: (atMs: number) => string, withEnd: boolean): string[] {
-  const end = withEnd && endText(error, retryLimitOf(error, job), timeText);
+function textsOf(error: JobError, timeText: (atMs: number) => string, withEnd: boolean): string[] {
+  const end = withEnd && endText(error, retryLimitOf(error), timeText);
   return [...detailTexts(error, timeText), ...(end ? [end] : [])];
 }
 

@@ -1,4 +1,3 @@
-import type { ShownJob } from '@holdfast/contract';
 import { formatDuration } from '../../../format/time.js';
 import { Progress, WorkerLink } from '../attempt-notes.js';
 import { ErrorMessage } from '../errors/error-message.js';
@@ -13,7 +12,6 @@ import type { TimeRow } from './time-rows.js';
 const { properties } = jobText;
 
 interface AttemptDetailsProps {
-  readonly job: ShownJob;
   readonly row: TimeRow;
   /** The attempt's latest run. Each wait in a step ends a run. */
   readonly attempt: NonNullable<TimeRow['attempt']>;
@@ -21,7 +19,7 @@ interface AttemptDetailsProps {
   readonly showsError: boolean;
 }
 
-export function AttemptDetails({ job, row: { fromMs, waits = [] }, attempt, showsError }: AttemptDetailsProps) {
+export function AttemptDetails({ row: { fromMs, waits = [] }, attempt, showsError }: AttemptDetailsProps) {
   const { worker, progress, outcome, error } = attempt;
   return (
     <>
@@ -43,7 +41,7 @@ export function AttemptDetails({ job, row: { fromMs, waits = [] }, attempt, show
         <>
           <ErrorMessage error={error} />
           <div className={styles.stack}>
-            <StackView error={error} job={job} label={jobText.stackOf(attempt.attempt)} />
+            <StackView error={error} label={jobText.stackOf(attempt.attempt)} />
           </div>
         </>
       )}

@@ -1,4 +1,5 @@
 import type { JobResponse, OperatorAction } from '@holdfast/contract';
+import { STEPS_ACTOR } from '@holdfast/contract/internal/filter';
 import { type ReactNode, useState } from 'react';
 import { classNames } from '../../../components/class-names.js';
 import { Button } from '../../../components/controls/button.js';
@@ -8,7 +9,7 @@ import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatCount } from '../../../format/number.js';
 import { useServerNow } from '../../../live/server-now.js';
 import { currentError } from '../answer/job-answer.js';
-import { jobText, STEPS_ACTOR } from '../job-text.js';
+import { jobText } from '../job-text.js';
 import { StepAt } from '../steps/job-steps.js';
 import { AttemptDetails } from './attempt-details.js';
 import styles from './job-timeline.module.css';
@@ -77,9 +78,7 @@ function detailsOf(row: TimeRow, response: JobResponse): ReactNode {
   const { attempt, step } = row;
   const { job } = response;
   if (attempt)
-    return (
-      <AttemptDetails job={job} row={row} attempt={attempt} showsError={attempt.error !== currentError(response)} />
-    );
+    return <AttemptDetails row={row} attempt={attempt} showsError={attempt.error !== currentError(response)} />;
   return step?.index === undefined ? undefined : <StepAt job={job} index={step.index} />;
 }
 

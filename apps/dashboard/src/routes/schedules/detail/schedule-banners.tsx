@@ -13,8 +13,9 @@ export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownS
   const { paused, waitingFor, failing, policy } = schedule;
   const jobOf = (warning: ScheduleWarning) =>
     warning.kind === 'skipping' ? warning.jobId : warning.kind === 'overdue' ? waitingFor : undefined;
+  const blockedId = failing?.ancestorId ?? failing?.id;
   // The usual advice, to check the queue's workers, would mislead.
-  const explained = schedule.warnings.find((warning) => failing !== undefined && jobOf(warning) === failing.id);
+  const explained = schedule.warnings.find((warning) => failing !== undefined && jobOf(warning) === blockedId);
   const warnings = schedule.warnings.filter((warning) => warning !== explained);
   const isOverdue = warnings.some(({ kind }) => kind === 'overdue');
   return (
@@ -27,8 +28,9 @@ export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownS
       {failing !== undefined && (
         <Banner
           tone={explained?.kind === 'overdue' ? 'danger' : 'caution'}
-          title={explained ? text.warning(explained, schedule, nowMs).title : text.failing(policy)}
+          title={explained ? text.warning(explained, schedule, nowMs).title : text.failing(policy, failing)}
         >
+          {explained && failing.ancestorId !== undefined && <p>{text.failingChild}</p>}
           <FailingJobNote job={failing} />
         </Banner>
       )}
@@ -41,7 +43,7 @@ export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownS
           </Banner>
         );
       })}
-      {waitingFor !== undefined && waitingFor !== failing?.id && !isOverdue && (
+      {waitingFor !== undefined && waitingFor !== blockedId && !isOverdue && (
         <Banner tone="caution" title={text.waiting}>
           <JobLink id={waitingFor} />
         </Banner>

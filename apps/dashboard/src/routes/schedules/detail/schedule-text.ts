@@ -1,4 +1,4 @@
-import type { ScheduleAction, ScheduleWarning, ShownSchedule, TickOutcome } from '@holdfast/contract';
+import type { FailingJob, ScheduleAction, ScheduleWarning, ShownSchedule, TickOutcome } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../../format/number.js';
 import { exactDuration, formatAge, formatDateTime } from '../../../format/time.js';
 
@@ -10,6 +10,13 @@ const OVERLAP_RULES: Readonly<Record<Policy['overlap'], string>> = {
   allow: 'A job is enqueued even if the previous one has not ended.',
   cancel: 'If the previous job has not ended, it is cancelled.',
 };
+
+const CONSEQUENCES = {
+  skip: ', and ticks are skipped until it ends',
+  wait: ', and ticks wait until it ends',
+  allow: '',
+  cancel: ', and the next tick cancels it',
+} as const;
 
 const ACTION_LABELS: Readonly<Record<ScheduleAction['kind'], string>> = {
   create: 'Created',
@@ -94,13 +101,9 @@ export const scheduleText = {
   ago: 'ago',
   paused: 'This schedule is paused.',
   waiting: 'A tick is waiting for the previous job to end.',
-  failing: ({ overlap }: Policy) =>
-    ({
-      skip: 'The previous job is failing, and ticks are skipped until it ends.',
-      wait: 'The previous job is failing, and ticks wait until it ends.',
-      allow: 'The previous job is failing.',
-      cancel: 'The previous job is failing, and the next tick cancels it.',
-    })[overlap],
+  failing: ({ overlap }: Policy, { ancestorId }: FailingJob) =>
+    `The previous job ${ancestorId === undefined ? 'is failing' : 'waits for a failing child'}${CONSEQUENCES[overlap]}.`,
+  failingChild: 'That job waits for a failing child. Cancel the child, or limit its retries with retryForMs.',
   openJob: 'Open that job',
   warning: describeWarning,
 } as const;
