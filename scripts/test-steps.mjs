@@ -85,7 +85,8 @@ function commandSteps(run) {
     { name: 'servers', needs: ['install'], inBackground: true, run: () => run.servers.find() },
     { name: 'prisma', needs: ['install'], after: ['servers'], inBackground: true, run: installPrisma },
     { name: 'build', needs: ['install'], run: (execute) => passes(build(buildOptions, execute)) },
-    { name: 'lint', needs: ['install'], inBackground: true, run: lint },
+    // Knip follows imports into the files that the build replaces.
+    { name: 'lint', needs: ['install'], after: ['build'], inBackground: true, run: lint },
     { name: 'typecheck', needs, after: ['lint'], inBackground: true, run: typecheck },
     {
       ...vitest({ name: 'simulation', includes: only('simulation'), niceness: LOW_PRIORITY }),

@@ -57,7 +57,7 @@ describe.each(await sourcesWith('facts'))('the options of jobs in the $name', ({
     expect(await resultOf(preset.name, ofQueue.id)).toEqual({ attempt: 1 });
   });
 
-  it.each(AGES)("%s: gives a step the job's own attempts, and otherwise the default for steps", async (age) => {
+  it.each(AGES)('%s: gives a step the stored attempts of its job, whose level is unknown', async (age) => {
     const { twice, thrice } = expected.facts[age].jobs;
     const calls = { [twice!]: 0, [thrice!]: 0 };
     work({
@@ -65,7 +65,7 @@ describe.each(await sourcesWith('facts'))('the options of jobs in the $name', ({
       handler: ({ id }, { step }) => step.run('call', () => Promise.reject(new Error(`Call ${++calls[id]!} failed.`))),
     });
     await expect.poll(() => store.jobStates?.([twice!, thrice!]), { timeout: WAIT_MS }).toEqual(['dead', 'dead']);
-    expect(calls).toEqual({ [twice!]: 2, [thrice!]: 3 });
+    expect(calls).toEqual({ [twice!]: 2, [thrice!]: 2 });
   });
 
   it.each(AGES)('%s: passes a payload of richCodec only to a worker with that codec', async (age) => {

@@ -44,7 +44,7 @@ it.each(PROCESSES)('the demo prints a bug but no staged failure, with DEMO_PROCE
       .replace(/(\n +at .+)+/, '\n(frames)')
       .split('\n'),
   ).toEqual([
-    expect.stringMatching(/ERROR \[Holdfast webhooks\] .+ is dead: TypeError: /),
+    expect.stringMatching(/ERROR \[Holdfast webhooks\] .+ is dead, because .+: TypeError: /),
     expect.stringMatching(/^TypeError: /),
     '(frames)',
   ]);

@@ -56,7 +56,12 @@ describe.each(STORES)('on $name', ({ sql }) => {
       await expect.poll(() => upgraded.queue.counts(), PATIENTLY).toMatchObject({ completed: orders.length });
       expect(calls.toSorted()).toEqual(orders.flatMap((_, order) => [`charge ${order}`, `ship ${order}`]).sort());
       const jobs = await Promise.all(orders.map(({ id }) => upgraded.queue.job(id)));
-      expect(jobs).toMatchObject(orders);
+      // A worker of the current code lifts the built-in limit of a job with `retryForMs` at its first failure.
+      const expected = orders.map(({ id, maxAttempts }, order) => ({
+        id,
+        maxAttempts: order % 3 === 0 && maxAttempts === 20 ? expect.toBeOneOf([20, null]) : maxAttempts,
+      }));
+      expect(jobs).toMatchObject(expected);
       for (const job of jobs.filter((_, order) => order % 3 === 0)) {
         expect([job!.attempts, job!.retryForMs, job!.headers]).toEqual([2, FAILING.retryForMs, FAILING.headers]);
         expect(job!.attemptLog.flatMap(({ error }) => error ?? [])).toMatchObject([

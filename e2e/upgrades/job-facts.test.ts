@@ -52,6 +52,28 @@ describe.each([
     return [await startPrevious(), current];
   }
 
+  it('the previous release does not take the notice of a cancelled job for a death', async ({ skip }) => {
+    const [previous, current] = await versions(skip);
+    const events: unknown[][] = [];
+    const start = ({ core: { startWorker }, store }: Version, event: 'dead' | 'cancelled') => {
+      const worker = startWorker({ store, queue: 'orders', handler() {} });
+      worker.on(event, ({ job }) => events.push([event, job.id]));
+      onTestFinished(() => worker.close());
+      return worker;
+    };
+    await start(current, 'cancelled').close();
+    const { id } = await current.queue.enqueue('order', null, { delayMs: HOUR_MS });
+    await current.queue.cancel([id]);
+    const dead = await current.queue.enqueue('order', null, { maxAttempts: 1 });
+    await current.store.claim({ queues: ['orders'], limit: 1, leaseMs: 100, worker: 'lost' });
+    start(previous, 'dead');
+    await vi.waitFor(() => expect(events).toEqual([['dead', dead.id]]), PATIENTLY);
+    // The owner of a log writes its notices.
+    if (!sql && !isOwner) return;
+    start(current, 'cancelled');
+    await vi.waitFor(() => expect(events.slice(1)).toEqual([['cancelled', id]]), PATIENTLY);
+  });
+
   it('jobs keep their limits and timeouts, whichever release enqueues or runs them', async ({ skip }) => {
     const both = await versions(skip);
     const { store } = both[1];
@@ -171,6 +193,39 @@ describe.each([
         expect((await previous.queue.job(id))!.retryForMs).toBe(retryForMs);
       }
     }
+  });
+
+  it('either release repeats a request and a schedule with a fixed backoff, and retries the job', async ({ skip }) => {
+    const both = await versions(skip);
+    const { store } = both[1];
+    const backoff = { kind: 'fixed', baseMs: 1000 * HOUR_MS } as const;
+    for (const [index, [first, second]] of [both, both.toReversed()].entries()) {
+      const key = `report-${index}`;
+      const { id } = await first!.queue.enqueue('send', 0, { backoff, requestId: key });
+      expect(await second!.queue.enqueue('send', 0, { backoff, requestId: key })).toMatchObject({ id });
+      for (const { queue } of [first!, second!]) await queue.schedule(key, { cron: '0 0 1 1 *', backoff });
+      const ids = [id, (await second!.queue.runScheduleNow(key)).id, (await second!.store.clone(id, BY))!.id];
+      await second!.running(
+        () => Promise.reject(new Error('No.')),
+        () => reached(store, ids, ['scheduled', 'scheduled', 'scheduled']),
+      );
+    }
+    if (!isOwner) return;
+    // Release 0.5.0 can still read the records.
+    await both[1].close();
+    expect(await both[0].queue.counts()).toMatchObject({ scheduled: 6 });
+  });
+
+  it('the previous release can read a hold of the current one', async ({ skip }) => {
+    const [previous, current] = await versions(skip);
+    const { queue, store } = current;
+    await queue.enqueue('send', 0);
+    const claim = { queues: [queue.name], limit: 1, leaseMs: HOUR_MS, worker: 'one' };
+    const [lease] = await store.claim(claim);
+    await store.release([{ id: lease!.id, token: lease!.token, hold: { forMs: HOUR_MS } }]);
+    await current.close();
+    expect(await previous.store.claim(claim)).toEqual([]);
+    expect(await previous.store.clearHold({ kind: 'queue', queue: queue.name })).toBe(true);
   });
 
   it('what workers recorded before a redrive by the previous release does not count after it', async ({ skip }) => {

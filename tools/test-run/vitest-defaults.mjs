@@ -17,6 +17,7 @@ export const TEST_DEFAULTS = {
   setupFiles: [
     'cpu-time.mjs',
     'preload-jitter.mjs',
+    'quiet-workers.mjs',
     'reset-last-stat.mjs',
     'unexpected-warnings.mjs',
     'wait-for-timeout.mjs',

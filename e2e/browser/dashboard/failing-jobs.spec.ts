@@ -1,4 +1,4 @@
-import { Flows, Limits, Queue } from '@holdfast/core';
+import { Flows, Limits, Queue, startWorker } from '@holdfast/core';
 import type { DashboardApp } from '../../dashboard/dashboard-app.js';
 import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
@@ -79,5 +79,27 @@ test('a schedule names the failing job that it waits for @postgres', async ({ pa
   await expect(page.getByRole('alert').filter({ hasText: 'ticks are skipped until it ends' })).toContainText(NOTE);
   await expect(page.getByRole('row', { name: 'Run manually' })).toContainText('retrying');
   await page.getByRole('link', LINK).click();
+  await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(id);
+});
+
+test('a schedule that skips ticks names the failing child of its job', async ({ page, app }) => {
+  const queue = new Queue('hooks', { store: app.store, defaults: RETRIES });
+  const worker = startWorker({
+    store: app.store,
+    queue: 'hooks',
+    handlers: { digest: (_, { step }) => step.spawn('all', [queue.draft('send', {})]) },
+  });
+  await queue.schedule('digest', { everyMs: 1000 });
+  await expect
+    .poll(async () => (await queue.getSchedule('digest'))!.warnings, { timeout: 15_000 })
+    .toMatchObject([{ kind: 'skipping' }])
+    .finally(() => worker.close());
+  const id = await failNextJob(app);
+
+  await page.goto(`${app.url}schedule?queue=hooks&key=digest`);
+  const banner = page.getByRole('alert').filter({ hasText: 'ticks were skipped' });
+  await expect(banner).toContainText('That job waits for a failing child.');
+  await expect(banner).toContainText(NOTE);
+  await banner.getByRole('link', LINK).click();
   await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(id);
 });

@@ -41,7 +41,7 @@ test.describe('actions on one job', () => {
     await more.click();
     await runAction(page, 'Cancel job', 'Cancel this job');
     await expectState(app, ready, 'cancelled');
-    await expect(panel).toContainText('by an operator');
+    await expect(panel).toContainText('It was cancelled by grace@example.org.');
     await more.click();
     await runAction(page, 'Delete', 'Delete this job');
     await expect.poll(() => app.store.job(ready)).toBeUndefined();

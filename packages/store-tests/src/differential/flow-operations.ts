@@ -1,8 +1,15 @@
 /** Random commits with suspended jobs, notice tags and decisions, and the comparable form of notices. */
 import type { CommitJob, Decision, Entry, JobId, JobStore, NewJob } from '@holdfast/contract';
-import { NOTICES_NAMESPACE } from '@holdfast/contract/internal';
+import {
+  type CancelNotice,
+  DEATHS_NAMESPACE,
+  LISTENED_EVENTS,
+  listenerEntry,
+  NOTICES_NAMESPACE,
+  parseDeath,
+} from '@holdfast/contract/internal';
 import type { SeededRandom } from '@holdfast/testing';
-import { between, picks } from './random-values.js';
+import { between, picks, QUEUES } from './random-values.js';
 
 export interface FlowCommit {
   readonly type: 'flowCommit';
@@ -12,9 +19,12 @@ export interface FlowCommit {
   readonly decide: readonly { readonly pick: number; readonly to: Decision['to'] }[];
   readonly cancel: readonly number[];
   readonly deletesNotices: boolean;
+  /** The queue for which it records listeners. */
+  readonly listensTo: string | undefined;
 }
 
 const DECISIONS = ['resume', 'resume', 'resume', 'fail', 'fail', 'suspend', 'cancel'] as const;
+const NEVER_MS = Date.UTC(2200, 0);
 const ERROR = { class: 'DependencyDead', message: 'job 7 is dead\nof this', origin: 'flow', code: 'EPIPE' } as const;
 
 export function flowCommit(random: SeededRandom, newJob: (random: SeededRandom) => NewJob): FlowCommit {
@@ -31,6 +41,7 @@ export function flowCommit(random: SeededRandom, newJob: (random: SeededRandom) 
     decide: decided.map((pick) => ({ pick, to: random.pick(DECISIONS) })),
     cancel: random.chance(0.1) ? picks(random) : [],
     deletesNotices: random.chance(0.2),
+    listensTo: random.chance(0.3) ? random.pick(QUEUES) : undefined,
   };
 }
 
@@ -50,6 +61,11 @@ export class FlowDriver {
     );
     const decisions = new Map(call.decide.map(({ pick, to }) => [this.#id(pick), to]));
     const deleted = call.deletesNotices ? await noticeEntries(store) : [];
+    const { listensTo: queue } = call;
+    const listeners =
+      queue === undefined ? [] : LISTENED_EVENTS.map((event) => listenerEntry(event, queue, '', NEVER_MS));
+    // Whether a listener applies to the cancellations of its own commit is up to the store.
+    if (listeners.length > 0) await store.commit({ writes: listeners });
     const result = await store.commit({
       writes: [
         { namespace: 'flows', key: 'flow', value: '', jobs },
@@ -76,6 +92,15 @@ export async function readNotices(store: JobStore): Promise<string[]> {
   const tagOf = (value: string) => value.slice(0, value.indexOf(' '));
   const values = (await noticeEntries(store)).map(({ value }) => value);
   return values.sort((one, other) => tagOf(one).localeCompare(tagOf(other)));
+}
+
+/** Returns the notices of cancelled and expired jobs in the order of `ids`, and then the counts of expiries. */
+export async function readCancelNotices(store: JobStore, ids: readonly JobId[]): Promise<unknown[]> {
+  const { entries } = await store.entries({ namespace: DEATHS_NAMESPACE, prefix: '', after: 'a', limit: 999 });
+  const all = entries.map(({ value }) => parseDeath(value) as CancelNotice);
+  const counts = all.flatMap(({ job, count }) => (count === undefined ? [] : [[job.queue, job.name, count]]));
+  const notices = all.filter(({ count }) => count === undefined);
+  return [...notices.sort((one, other) => ids.indexOf(one.job.id) - ids.indexOf(other.job.id)), ...counts];
 }
 
 async function noticeEntries(store: JobStore): Promise<readonly Entry[]> {

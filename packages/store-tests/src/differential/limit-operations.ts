@@ -3,6 +3,7 @@
  *
  * - The order of turns: no two groups share a priority, so priority always decides between them.
  * - The lines of limiters: no two queues share a limiter.
+ * - The places of costly jobs: in one run, either all jobs cost 1 or all claims ask for every name.
  * - Which starts a store still keeps: a rate is never removed, and its window never changes.
  */
 import type { GroupLimits, Hold, LimitScope, LimitSettings, LimitTarget, NewJob } from '@holdfast/contract';

@@ -45,8 +45,15 @@ export type StoreCall =
       readonly picks: readonly number[];
       readonly error: JobError;
       readonly next: FailItem['then'];
+      readonly unstarted?: true;
     }
-  | { readonly type: 'release'; readonly picks: readonly number[]; readonly delayMs: number; readonly hold?: Hold }
+  | {
+      readonly type: 'release';
+      readonly picks: readonly number[];
+      readonly delayMs: number;
+      readonly hold?: Hold;
+      readonly unstarted?: true;
+    }
   | { readonly type: 'extend'; readonly picks: readonly number[]; readonly leaseMs: number }
   | { readonly type: 'note'; readonly picks: readonly number[]; readonly note: Note }
   | {
@@ -104,7 +111,12 @@ const METAS: readonly JobMeta[] = [
   { retryForMs: null, levels: { retryForMs: 'queue' }, ...LATER_KEY },
   { expiresInMs: 3500 },
 ];
-const RUN_METAS: readonly RunMeta[] = [{ progressAttempt: 1, ...LATER_KEY }, { lastChanceAttempt: 2 }, {}];
+const RUN_METAS: readonly RunMeta[] = [
+  { progressAttempt: 1, ...LATER_KEY },
+  { lastChanceAttempt: 2 },
+  {},
+  ...[1, 3, null].map((maxAttempts) => ({ attemptLimit: { maxAttempts, level: 'application', enqueued: 2 } as const })),
+];
 const RELATION_FILTERS = [{ flow: 'flow-0' }, { schedule: 'nightly' }, { worker: 'worker' }, { worker: 'waiting' }];
 const DURATION_FILTERS = [{ durationMinMs: 500 }, { durationMaxMs: 1500 }];
 const HEADERS = { trace: 'a' };
@@ -177,12 +189,23 @@ export function randomOperations(
     // Reached only through rounding errors.
     return enqueue(random);
   });
+  operations.splice(random.below(operations.length), 0, ...correctedRun(random));
   const comparable = (all: Operation[]) =>
     virtualTimers ? all.flatMap((one) => withoutRacingClaims(one, limits)) : all;
   if (!limits) return comparable(operations);
   const settings = Array.from({ length: between(random, 0, 10) }, () => limitCalls.setLimits());
   const limited = operations.flatMap((operation) => withLimits(random, operation));
-  return [...settings, ...comparable(limited)];
+  return [...settings, ...comparable(limited.map(random.pick([withoutCosts, withoutNames])))];
+}
+
+function withoutCosts(operation: Operation): Operation {
+  return 'jobs' in operation ? { ...operation, jobs: operation.jobs.map(({ cost: _, ...job }) => job) } : operation;
+}
+
+function withoutNames(operation: Operation): Operation {
+  if (operation.type !== 'claim' && operation.type !== 'waitingClaim') return operation;
+  const { names: _, exceptNames: __, ...request } = operation.request;
+  return { ...operation, request };
 }
 
 /**
@@ -201,6 +224,8 @@ function withoutRacingClaims(operation: Operation, limits: boolean): Operation[]
   return unblocks && operation.jobs.some(isReady) ? [{ type: 'abortAllClaims' }, operation] : [operation];
 }
 
+const UNSTARTED = { unstarted: true } as const;
+
 /** Adapts an operation to a run with limits. */
 function withLimits(random: SeededRandom, operation: Operation): Operation[] {
   switch (operation.type) {
@@ -210,7 +235,11 @@ function withLimits(random: SeededRandom, operation: Operation): Operation[] {
     case 'claim':
       return random.chance(0.15) ? debouncedRun(random, operation.request) : [operation];
     case 'release':
-      return [random.chance(0.5) ? { ...operation, hold: randomHold(random) } : operation];
+      return [
+        { ...operation, ...random.pick([{}, UNSTARTED]), ...(random.chance(0.5) && { hold: randomHold(random) }) },
+      ];
+    case 'fail':
+      return [{ ...operation, ...random.pick([{}, UNSTARTED]) }];
     case 'browse':
       return [random.chance(0.5) ? { ...operation, filter: { ...operation.filter, group: 'g' } } : operation];
     case 'action':
@@ -222,6 +251,16 @@ function withLimits(random: SeededRandom, operation: Operation): Operation[] {
     default:
       return [operation];
   }
+}
+
+/** `replace` calls before and during a run. Later operations end the run. */
+function correctedRun(random: SeededRandom): Operation[] {
+  const first = { ...newJob(random), priority: 0, dedupe: { key: 'm', onConflict: 'replace' } } as const;
+  const { queue, name, payload, dedupe } = first;
+  const call = (job: NewJob): Operation => ({ type: 'enqueue', jobs: [job], requestId: undefined });
+  const correct = () => call({ ...newJob(random), queue, dedupe, ...(random.chance(0.2) && { name, payload }) });
+  const request = { queues: [queue], limit: 5, leaseMs: between(random, 100, 4000), worker: 'worker' };
+  return [call(first), { type: 'claim', request }, correct(), ...(random.chance(0.3) ? [correct()] : [])];
 }
 
 /** Debounced calls before and during a run, which single random operations would rarely produce. */
@@ -280,6 +319,8 @@ function backoff(random: SeededRandom): BackoffOptions {
     ...random.pick([
       { kind: 'fixed', jitter: 'none' },
       { kind: 'fixed', jitter: 'full' },
+      { kind: 'fixed' },
+      { kind: 'exponential', jitter: 'additive' },
       { kind: 'exponential', jitter: 'none' },
       { kind: 'exponential', jitter: 'full' },
       { kind: 'exponential', jitter: 'decorrelated' },

@@ -10,7 +10,7 @@ import {
   RequestMismatchError,
 } from '@holdfast/contract';
 import { LIMITS_NAMESPACE, limitKey, storeTime } from '@holdfast/contract/internal';
-import { FlowDriver, readNotices } from './flow-operations.js';
+import { FlowDriver, readCancelNotices, readNotices } from './flow-operations.js';
 import { type LimitCall, priorityOf, SCOPES } from './limit-operations.js';
 import type { PlannedFilter, StoreCall } from './operations.js';
 import { QUEUES } from './random-values.js';
@@ -77,9 +77,15 @@ export class StoreDriver {
         return this.#ack(call);
       case 'fail':
         // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
-        return store.fail(this.#items(call.picks, { error: call.error, then: call.next }));
+        return store.fail(this.#items(call.picks, { error: call.error, then: call.next, ...unstartedOf(call) }));
       case 'release':
-        return store.release(this.#items(call.picks, { delayMs: call.delayMs, ...(call.hold && { hold: call.hold }) }));
+        return store.release(
+          this.#items(call.picks, {
+            delayMs: call.delayMs,
+            ...(call.hold && { hold: call.hold }),
+            ...unstartedOf(call),
+          }),
+        );
       case 'extend':
         return store.extend(this.#items(call.picks, { leaseMs: call.leaseMs }));
       case 'note':
@@ -158,7 +164,7 @@ export class StoreDriver {
   }
 
   readNotices(): Promise<unknown> {
-    return readNotices(this.store);
+    return Promise.all([readNotices(this.store), readCancelNotices(this.store, this.#ids)]);
   }
 
   /** Makes a result comparable with that of the other store. */
@@ -243,9 +249,12 @@ export class StoreDriver {
   }
 
   async #plan(all: PlannedFilter): Promise<unknown> {
-    const { asOf, ...plan } = await this.store.plan({ all });
+    // `mayBeStale` is a hint, which a store may set for more jobs than another does.
+    const { asOf, mayBeStale: _hint, ...plan } = await this.store.plan({ all });
     this.#planned = { all, asOf };
-    return plan;
+    const { rows } = await this.store.browse({ state: 'dead' }, { limit: 100 });
+    const { superseded } = await this.store.plan({ ids: rows.map(({ id }) => id) });
+    return { ...plan, isSuperseded: rows.map(({ id }) => superseded?.includes(id)) };
   }
 
   /** Runs the next batch of the latest plan, whatever has happened since it was made. */
@@ -298,4 +307,8 @@ function survivingCompaction(queues: readonly QueueSummary[]): unknown[] {
 function sortedByJob<Row extends { readonly id: string; readonly attempt: number }>(rows: readonly Row[]): Row[] {
   const position = ({ id }: Row) => Number.parseInt(id.slice(id.lastIndexOf('-') + 1), 36);
   return rows.toSorted((one, other) => position(one) - position(other) || one.attempt - other.attempt);
+}
+
+function unstartedOf({ unstarted }: { readonly unstarted?: true }): { readonly unstarted?: true } {
+  return unstarted ? { unstarted } : {};
 }

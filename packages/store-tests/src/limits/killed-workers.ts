@@ -1,11 +1,11 @@
 import process from 'node:process';
-import type { JobStore } from '@holdfast/contract';
+import type { JobDetail, JobStore } from '@holdfast/contract';
 import { type LimitDeclaration, Limits } from '@holdfast/core';
 import { SeededRandom } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
 import type { WorkerOpening } from '../proof/proof.js';
 import { WorkerProcess } from '../proof/worker-process.js';
-import { findViolations } from './violations.js';
+import { findViolations, type JobHistory } from './violations.js';
 import { countCompleted, randomJob, readJobs } from './workload.js';
 
 /** The built file, even if this module runs from its source. */
@@ -67,7 +67,7 @@ export async function killLimitedWorkers({ open, ...plan }: KilledWorkersTest): 
       await pool.finish();
       return readJobs(store, ids);
     });
-    expect(findViolations(LIMITS, jobs)).toEqual([]);
+    expect(findViolations(LIMITS, jobs.map(withUnstarted))).toEqual([]);
     const forgotten = jobs.filter(({ id, attemptLog }) => attemptLog.length < (pool.starts.get(id) ?? 0));
     expect(forgotten, 'jobs that started more often than the store recorded').toEqual([]);
     const outcomes = jobs.flatMap(({ attemptLog }) => attemptLog.map(({ outcome }) => outcome));
@@ -159,4 +159,12 @@ class WorkerPool {
     this.done.add(id);
     if (this.done.size % JOBS_PER_KILL === 30) [...this.#workers][0]?.kill();
   }
+}
+
+/** A handler that releases its job logs a line, so the other releases are of claims that were handed back. */
+function withUnstarted(job: JobDetail): JobHistory {
+  const attemptLog = job.attemptLog.map((attempt) =>
+    attempt.outcome === 'released' && !attempt.lines ? ({ ...attempt, unstarted: true } as const) : attempt,
+  );
+  return { ...job, attemptLog };
 }

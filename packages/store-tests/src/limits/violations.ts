@@ -3,7 +3,11 @@ import type { JobDetail, LimitBounds, Rate } from '@holdfast/contract';
 import type { LimitDeclaration } from '@holdfast/core';
 
 export type JobHistory = Pick<JobDetail, 'id' | 'queue' | 'state' | 'group' | 'cost'> & {
-  readonly attemptLog: readonly { readonly startedAtMs: number; readonly endedAtMs?: number }[];
+  readonly attemptLog: readonly {
+    readonly startedAtMs: number;
+    readonly endedAtMs?: number;
+    readonly unstarted?: true;
+  }[];
 };
 
 /** One lease, in the store's time. */
@@ -58,9 +62,9 @@ function scopesOf({ queues = {}, limiters = {} }: LimitDeclaration, { queue, gro
 }
 
 function runsOf({ id, cost = 1, attemptLog }: JobHistory): Run[] {
-  return attemptLog.map(({ startedAtMs, endedAtMs = Number.POSITIVE_INFINITY }) => ({
+  return attemptLog.map(({ startedAtMs, endedAtMs = Number.POSITIVE_INFINITY, unstarted }) => ({
     id,
-    cost,
+    cost: unstarted ? 0 : cost,
     fromMs: startedAtMs,
     untilMs: endedAtMs,
   }));

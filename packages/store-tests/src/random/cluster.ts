@@ -99,6 +99,7 @@ export class Cluster {
       },
       handle: (context) =>
         this.features.map((feature) => feature.handle?.(context, process)).find(Boolean) ?? process.work(),
+      losesResult: ({ id }) => this.model.job(id).losesResult === true,
       onError: (error) => this.#errors.push(error),
     });
     this.processes[index] = process;
@@ -119,6 +120,16 @@ export class Cluster {
   async executeCalls(turns: number = Number.POSITIVE_INFINITY): Promise<void> {
     for (let turn = 0; turn < turns && (await this.#takeTurn()); turn++) {
       assert(turn < TURNS_MAX, 'The processes keep calling the store although no time passes.');
+    }
+  }
+
+  /** Gives a process several wake-ups and claims in a row, to reach states that few runs would reach otherwise. */
+  async hurry(process: Process, rounds: number): Promise<void> {
+    for (let round = 0; round < rounds; round++) {
+      await this.executeCalls();
+      process.wake(this.clock.now());
+      await this.executeCalls();
+      process.claim();
     }
   }
 
@@ -152,7 +163,7 @@ export class Cluster {
     const calls = await Promise.all(chosen.map(({ process, call }) => execute(process.connection, call)));
     for (const call of calls) {
       // A wake can time out a handler, and the coordinators need another one to see that failure.
-      if (call.method === 'commit' || call.method === 'fail') this.#commits++;
+      if (call.method === 'commit' || call.method === 'fail' || call.method === 'ack') this.#commits++;
       this.model.apply(call);
       for (const feature of this.features) feature.onCall?.(call);
     }

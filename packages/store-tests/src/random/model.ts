@@ -9,6 +9,7 @@ import type {
   JobRow,
   LeasedJob,
   LeaseToken,
+  RunMeta,
 } from '@holdfast/contract';
 import { DEFAULT_MAX_ATTEMPTS, isGatewayClient, STEPS_ACTOR } from '@holdfast/contract/internal';
 import { BY } from './scenario.js';
@@ -34,13 +35,21 @@ export interface ModelJob {
   expiresAtMs: number;
   /** The number of counted attempts since the job was stored or retried. */
   attempts: number;
+  /** The limit that a worker has stored since then. */
+  attemptLimit?: RunMeta['attemptLimit'];
   /** How often the job has ended. */
   ends: number;
   firstClaimAtMs?: number | undefined;
   lease?: { readonly token: LeaseToken; readonly worker: string; untilMs: number };
+  /** The last `replace` call during the job's latest lease. */
+  correction?: Correction | undefined;
   ackedToken?: LeaseToken;
   /** The job, or one that it replaced, may have steps or messages. */
   usesSteps?: true;
+  /** Its handler returns a result that is too large to store. */
+  losesResult?: true;
+  /** Its handler reads the results of other jobs without checking `resultLost`. */
+  ignoresResultLost?: boolean;
   /** It has a debounce key, and has not ended or been transferred since it was stored or retried. */
   holdsDebounceKey: boolean;
   /** What the store knows of the job's steps. */
@@ -49,6 +58,11 @@ export interface ModelJob {
   isHalfFinished?: boolean;
   /** A deleted job keeps its last status. */
   deletedBy?: 'remove' | 'retention';
+}
+
+interface Correction {
+  readonly stored: CommitJob;
+  readonly call: Call;
 }
 
 export interface ModelListener {
@@ -80,8 +94,11 @@ export function holdsGroup(job: ModelJob): boolean {
   return isDead(job) && job.queue === 'hold' && job.stored.group !== undefined;
 }
 
-export function maxAttemptsOf({ stored: { maxAttempts = DEFAULT_MAX_ATTEMPTS } }: ModelJob): number | null {
-  return maxAttempts;
+export function maxAttemptsOf({
+  stored: { maxAttempts = DEFAULT_MAX_ATTEMPTS },
+  attemptLimit,
+}: ModelJob): number | null {
+  return attemptLimit ? attemptLimit.maxAttempts : maxAttempts;
 }
 
 export function debounceKeyOf({ queue, stored: { dedupe } }: ModelJob): string | undefined {
@@ -106,6 +123,8 @@ export class Model {
   readonly #jobs = new Map<JobId, ModelJob>();
   /** For the `asOf` of each plan, the jobs that have changed since. */
   readonly #plans = new Map<string, Set<ModelJob>>();
+  /** The corrections of jobs that have just died. Their ids are known once they are found in the store. */
+  readonly #unnumbered: Correction[] = [];
   readonly #clock: Clock;
   readonly #listener: ModelListener;
 
@@ -129,6 +148,12 @@ export class Model {
     return this.#rivalsOf(job).some((other) => other.status !== 'cancelled' && jobs.indexOf(other) > jobs.indexOf(job));
   }
 
+  /** Whether such a newer change has been applied, by a job that the store still has. */
+  isOverwritten(job: ModelJob): boolean {
+    const newer = this.#rivalsOf(job).filter((other) => this.jobs.indexOf(other) > this.jobs.indexOf(job));
+    return !job.deletedBy && newer.some(({ status, deletedBy }) => status === 'completed' && !deletedBy);
+  }
+
   /** A retry never overlaps a job with the same key. It applies an older change only to finish one half-done job. */
   #mayRetry(job: ModelJob, isSingle: boolean): boolean {
     if (job.status !== 'dead' || this.#rivalsOf(job).some(({ holdsDebounceKey }) => holdsDebounceKey)) return false;
@@ -144,9 +169,7 @@ export class Model {
   apply(call: Call): void {
     switch (call.method) {
       case 'enqueue':
-        for (const [index, { id, outcome }] of call.result.entries()) {
-          if (outcome !== 'duplicate') this.#store(id, call.args[0][index]!, call);
-        }
+        this.#enqueue(call);
         break;
       case 'commit':
         this.#commit(call);
@@ -162,6 +185,10 @@ export class Model {
       case 'release':
       case 'extend':
         this.#settle(call);
+        break;
+      case 'note':
+        for (const [index, { id, runMeta }] of call.args[0].entries())
+          if (runMeta && call.result[index] === 'ok') this.job(id).attemptLimit = runMeta.attemptLimit;
         break;
       case 'reschedule':
         if (call.result.done === 0 || !('ids' in call.args[0])) break;
@@ -180,9 +207,14 @@ export class Model {
 
   /** Adopts what time, retention or a restart may have done. Any other difference from `rows` is a fault. */
   compare(rows: readonly JobRow[], shutdown?: Shutdown): void {
+    const byId = new Map(rows.map((row) => [row.id, row]));
+    for (const job of this.jobs) this.#applyTime(job, byId.get(job.id), shutdown);
+    for (const { stored, call } of this.#unnumbered.splice(0)) {
+      const row = rows.find(({ id, queue }) => queue === stored.queue && !this.#jobs.has(id));
+      this.#store(row?.id ?? assert.fail(`The store has lost the correction ${stored.payload}.`), stored, call);
+    }
     const byJob = new Map(rows.map((row) => [this.job(row.id), row]));
     for (const job of byJob.keys()) assert(!job.deletedBy, `${describe(job)} is in the store again.`);
-    for (const job of this.jobs) this.#applyTime(job, byJob.get(job), shutdown);
     for (const job of this.jobs) {
       const row = byJob.get(job);
       if (row === undefined) {
@@ -209,11 +241,28 @@ export class Model {
     }
   }
 
+  #enqueue(call: CallOf<'enqueue'>): void {
+    for (const [index, { id, state, outcome }] of call.result.entries()) {
+      const stored = call.args[0][index]!;
+      if (outcome !== 'duplicate') this.#store(id, stored, call);
+      else if (state === 'leased' && stored.dedupe?.onConflict === 'replace' && this.job(id).mark !== 'working')
+        this.job(id).correction = { stored, call };
+    }
+  }
+
+  /** Call when the job's lease has ended. */
+  #applyCorrection(job: ModelJob): void {
+    const { correction } = job;
+    job.correction = undefined;
+    if (correction !== undefined && job.status === 'dead') this.#unnumbered.push(correction);
+    if (correction !== undefined && job.status === 'waiting') this.#store(job.id, correction.stored, correction.call);
+  }
+
   #store(id: JobId, stored: CommitJob, call: Call): void {
     const nowMs = this.#clock.now();
     const replaced = this.#jobs.get(id);
-    if (replaced)
-      assert(replaced.status === 'waiting' && replaced.mark !== 'working', `${describe(replaced)} was replaced.`);
+    const isSpared = replaced?.mark === 'working' && stored.dedupe?.onConflict === 'debounce';
+    if (replaced) assert(replaced.status === 'waiting' && !isSpared, `${describe(replaced)} was replaced.`);
     const job: ModelJob = Object.assign(replaced ?? { id }, {
       ends: 0,
       label: JSON.parse(stored.payload as string),
@@ -225,6 +274,7 @@ export class Model {
       changedAtMs: nowMs,
       expiresAtMs: nowMs + (stored.expiresInMs ?? Number.POSITIVE_INFINITY),
       attempts: 0,
+      attemptLimit: undefined,
       firstClaimAtMs: undefined,
       holdsDebounceKey: stored.dedupe?.onConflict === 'debounce',
       ...UNSTARTED,
@@ -238,6 +288,7 @@ export class Model {
     const { writes, cancel, decide = [], mark } = call.args[0];
     const marked = mark && this.job(mark.id);
     if (marked?.status === 'leased' && marked.lease?.token === mark?.token) marked.mark = mark?.state;
+    if (marked?.mark === 'working') marked.correction = undefined;
     const ids = call.result.written.flatMap(({ jobIds }) => jobIds);
     for (const [index, job] of writes.flatMap(({ jobs = [] }) => jobs).entries()) this.#store(ids[index]!, job, call);
     for (const id of cancel?.ids ?? []) if (isUnfinished(this.job(id))) this.#set(this.job(id), 'cancelled');
@@ -277,7 +328,7 @@ export class Model {
 
   #fail(job: ModelJob, then: FailItem['then']): void {
     if (then === 'cancel') this.#set(job, 'cancelled');
-    else this.#set(job, then === 'dead' || job.attempts === maxAttemptsOf(job) ? 'dead' : 'waiting');
+    else this.#set(job, then === 'dead' || job.attempts >= (maxAttemptsOf(job) ?? Infinity) ? 'dead' : 'waiting');
   }
 
   #applyAction({ method, args, result }: CallOf<'redrive' | 'cancel' | 'remove' | 'transfer'>): void {
@@ -326,7 +377,7 @@ export class Model {
     const previous = job.status;
     Object.assign(job, { status, attempts, changedAtMs: this.#clock.now() });
     const isDebounced = debounceKeyOf(job) !== undefined;
-    if (previous === 'dead') job.holdsDebounceKey = isDebounced;
+    if (previous === 'dead') Object.assign(job, { holdsDebounceKey: isDebounced, attemptLimit: undefined });
     if (!isUnfinished(job)) {
       const hasMark = job.mark === 'working' && (job.holdsDebounceKey || job.stored.group !== undefined);
       const mark = status === 'dead' && isDebounced && hasMark ? job.mark : undefined;
@@ -334,6 +385,7 @@ export class Model {
     }
     for (const changed of this.#plans.values()) changed.add(job);
     this.#listener.onStatus(job, previous);
+    if (previous === 'leased') this.#applyCorrection(job);
   }
 
   #delete(job: ModelJob, by: 'remove' | 'retention'): void {

@@ -1,6 +1,6 @@
 import { AssertionError } from 'node:assert';
 import { type ClaimRequest, type JobStore, type LeasedJob, StoreFailedError, StoreFullError } from '@holdfast/contract';
-import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { backgroundTasksOf, STORE_LIMITS } from '@holdfast/contract/internal';
 import {
   type ChunkContext,
   createWorker,
@@ -19,6 +19,8 @@ import { deferredStore, type PendingCall } from './store-calls.js';
 /** At least the longest randomized pause of a coordinator, so that its length has no effect on a run. */
 const WAKE_MS = 250;
 
+const OVERSIZED_RESULT = 'x'.repeat(STORE_LIMITS.resultBytesMax + 1);
+
 /** The detail of the store failures that a feature injects. */
 export const OUTAGE = 'The test has cut the connection.';
 
@@ -32,6 +34,7 @@ export interface ProcessParts {
   onHandlerCall(jobs: readonly Job[]): void;
   onHandler(job: Job, context: FlowContext): Promise<void>;
   handle(context: StepContext): Promise<unknown>;
+  losesResult(job: Pick<Job, 'id'>): boolean;
   onError(error: unknown): void;
 }
 
@@ -66,6 +69,7 @@ export class Process {
     const store = deferredStore(connection, onCall, this.#listeners);
     const clock = new VirtualClock({ wallMs: nowMs });
     followerTimeOf(store).clock = clock;
+    const returnedBy = (job: Job) => (parts.losesResult(job) ? OVERSIZED_RESULT : resultOf(job));
     const begin = async (jobs: readonly Job[], contextOf: (job: Job) => FlowContext) => {
       const { token, defer } = contextOf(jobs[0]!) as StepContext;
       this.handlerCalls.set(token, jobs[0]!.name);
@@ -77,7 +81,7 @@ export class Process {
     const handleChunk = async (jobs: Job[], { of }: ChunkContext) => {
       await begin(jobs, of).catch(onError);
       await this.work();
-      return jobs.map((job, index) => (index === 0 ? resultOf(job) : this.work().then(() => resultOf(job))));
+      return jobs.map((job, index) => (index === 0 ? returnedBy(job) : this.work().then(() => returnedBy(job))));
     };
     const handler = async (job: Job, context: StepContext) => {
       await begin([job], () => context).catch(onError);
@@ -87,7 +91,7 @@ export class Process {
         throw error;
       });
       if (context.signal.aborted) this.returnedAfterAbort.add(context.token);
-      return resultOf(job);
+      return returnedBy(job);
     };
     this.name = name;
     this.connection = connection;
@@ -106,7 +110,10 @@ export class Process {
       ...options,
       ...{ [ROOT_DEFAULTS]: root },
     });
-    this.worker.on('error', ({ error }) => error instanceof StoreFullError || isOutage(error) || onError(error));
+    this.worker.on('error', ({ error, during, job }) => {
+      const isLostResult = during === 'result' && parts.losesResult(job!);
+      if (!(error instanceof StoreFullError || isOutage(error) || isLostResult)) onError(error);
+    });
     // Generated handlers make the mistakes that these warnings are about.
     Object.assign(backgroundTasksOf(store).logger, { warn() {} });
     this.#onError = onError;

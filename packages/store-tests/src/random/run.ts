@@ -25,7 +25,7 @@ import { orderedGroups } from './features/ordered-groups.js';
 import { queueMethods } from './features/queue-methods.js';
 import { remoteClients } from './features/remote-clients.js';
 import { retention } from './features/retention.js';
-import { retryLimits } from './features/retry-limits.js';
+import { lateRetries, retryLimits } from './features/retry-limits.js';
 import { runOnceMore } from './features/run-once-more.js';
 import { schedules } from './features/schedules.js';
 import { spawnedJobs } from './features/spawned-jobs.js';
@@ -61,6 +61,7 @@ const FEATURES = [
   lanes,
   crashes,
   retryLimits,
+  lateRetries,
   facts,
   alerts,
 ];
@@ -173,10 +174,18 @@ async function drain(cluster: Cluster): Promise<void> {
     await cluster.settle();
     idleRounds = remaining().length < before ? 0 : idleRounds + 1;
     assert(idleRounds < DRAIN_WAITS_MS.length, `These jobs never finish: ${describe(...remaining())}.`);
-    await cluster.advance(DRAIN_WAITS_MS[idleRounds]!);
+    const waitMs = DRAIN_WAITS_MS[idleRounds]!;
+    if (waitMs > LEASE_MS) await startWaitingChunks(cluster);
+    await cluster.advance(waitMs);
   } while (remaining().length > 0);
   await cluster.settle();
   for (const feature of cluster.features) await feature.checkDrained?.();
+}
+
+/** A job in a waiting chunk would lose its lease in a long wait, which hides its postponement from deadlock checks. */
+async function startWaitingChunks(cluster: Cluster): Promise<void> {
+  await cluster.advance(cluster.scenario.chunk?.waitMs ?? 0);
+  await cluster.executeCalls();
 }
 
 /** Completes jobs until none can start at the current time. */

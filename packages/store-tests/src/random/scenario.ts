@@ -20,6 +20,10 @@ const BINARY_CODEC: PayloadCodec = {
   decode: (payload) => (typeof payload === 'string' ? JSON.parse(payload) : deserialize(payload)),
 };
 
+/** The code of the errors that a scenario's `retryOnError` function rejects. */
+export const HOPELESS = 'HOPELESS';
+const isWorthRetrying = (error: unknown): boolean => Object(error).code !== HOPELESS;
+
 type BoundsOf<State extends string> = Readonly<Record<State, { readonly count: number; readonly ageMs: number }>>;
 
 /** What stays the same during a run. Some runs crowd their jobs into a few groups, where features meet most often. */
@@ -29,10 +33,8 @@ export class Scenario {
     WorkerOptions,
     'steps' | 'codec' | 'timeoutMs' | 'retryOnError' | 'maxCrashes' | 'discardAbortedResults' | 'concurrencyByName'
   >;
-  /** The settings of `forRoot`. They reach only the workers, whose limits apply to jobs without `maxAttempts`. */
-  readonly root:
-    | { readonly defaults: { readonly maxAttempts: null }; readonly maxAttemptsWhenLate: number }
-    | undefined;
+  /** The settings of `forRoot`. They reach only the workers. */
+  readonly root: { readonly defaults: { readonly maxAttempts: number | null } } | undefined;
   /** Absent if jobs of all names run one at a time. */
   readonly chunk: ChunkOptions | undefined;
   readonly #random: SeededRandom;
@@ -58,11 +60,11 @@ export class Scenario {
       }),
       ...(random.chance(0.5) && { codec: BINARY_CODEC }),
       ...(random.chance(0.3) && { timeoutMs: 3000 }),
-      ...(random.chance(0.2) && { retryOnError: false }),
+      ...(random.chance(0.4) && { retryOnError: random.pick([false, isWorthRetrying]) }),
       ...(random.chance(0.3) && { discardAbortedResults: false }),
       ...(random.chance(0.5) && { maxCrashes: random.pick([2, 2, 3]) }),
     };
-    this.root = random.pick([undefined, { defaults: { maxAttempts: null }, maxAttemptsWhenLate: 1 + random.below(2) }]);
+    this.root = random.pick([undefined, { defaults: { maxAttempts: null } }, { defaults: { maxAttempts: 3 } }]);
     this.#random = random;
     this.#usesLookAlikes = usesLookAlikes;
     this.#queues = random.pick([QUEUES, QUEUES, ORDERED_QUEUES, ['continue', 'sync'], ['sync', 'export']]);

@@ -198,6 +198,19 @@ const CASES: readonly AcceptanceCase[] = [
     },
   },
   {
+    title: 'the missed ticks run after a fast clock is corrected during a restart, and the others are not repeated',
+    async run(app) {
+      await startWith(app, HOURLY);
+      await app.setClock('03:10');
+      await app.runUntil('03:20');
+      await app.stop();
+      await app.setClock('00:10');
+      await app.start();
+      await app.runUntil('04:01');
+      expect(app.ticks).toEqual(['03:00', '01:00', '02:00', '04:00']);
+    },
+  },
+  {
     title: 'a tick is not repeated when the clock is set back',
     from: '02:30',
     async run(app) {

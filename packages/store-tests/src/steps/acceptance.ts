@@ -189,7 +189,7 @@ async function crashFourTimes(deployment: Deployment, runMs: number, waiting: nu
   const events = new EventEmitter();
   const callback = vi.fn(() => once(events, 'finish'));
   const handler = (_: Job, { step }: StepContext) => step.run('work', callback);
-  deployment.startWorkers({ queue: QUEUE, handler, leaseMs: 30_000 }, [store]);
+  deployment.startWorkers({ queue: QUEUE, handler, leaseMs: 30_000, maxCrashes: null }, [store]);
   await deployment.eventually(async () => expect(callback).toHaveBeenCalledTimes(3 - waiting));
   await untilCounts(deployment, { leased: 3 - waiting, ...(waiting > 0 && { scheduled: waiting }) });
   callback.mockResolvedValue([]);

@@ -41,7 +41,8 @@ export function exerciseConcurrentCalls<Transaction>({
   databaseTest(
     `concurrent calls leave the tables consistent and the counts correct (HOLDFAST_SEED=${seed})`,
     async (harness) => {
-      const callers = new ConcurrentCallers(harness, seed);
+      // The correction of a job that dies becomes a new job, which no caller could count.
+      const callers = new ConcurrentCallers(harness, seed, { corrects: false });
       await callers.run(SECONDS * 1000);
       expect(callers.violations).toEqual([]);
       expect(await findInconsistencies(harness)).toEqual([]);
@@ -53,7 +54,7 @@ export function exerciseConcurrentCalls<Transaction>({
   databaseTest(
     `concurrent calls leave the tables consistent when connections are terminated (HOLDFAST_SEED=${seed})`,
     async (harness) => {
-      const callers = new ConcurrentCallers(harness, seed);
+      const callers = new ConcurrentCallers(harness, seed, { corrects: true });
       await callers.run(SECONDS * 1000, () => endConnections(harness));
       expect(callers.violations).toEqual([]);
       expect(await findInconsistencies(harness)).toEqual([]);
@@ -67,6 +68,7 @@ class ConcurrentCallers {
   readonly violations: string[] = [];
   readonly #harness: ReadableHarness<unknown>;
   readonly #seed: number;
+  readonly #corrects: boolean;
   readonly #tokens = new Set<string>();
   readonly #completed = new Set<string>();
   readonly #counted = { enqueued: 0, claimed: 0, completed: 0 };
@@ -75,9 +77,10 @@ class ConcurrentCallers {
   #untilMs = 0;
   #isTroubled = false;
 
-  constructor(harness: ReadableHarness<unknown>, seed: number) {
+  constructor(harness: ReadableHarness<unknown>, seed: number, { corrects }: { readonly corrects: boolean }) {
     this.#harness = harness;
     this.#seed = seed;
+    this.#corrects = corrects;
   }
 
   /** @param trouble Injects a fault. Called repeatedly during the run. */
@@ -143,13 +146,17 @@ class ConcurrentCallers {
   }
 
   async #enqueueKeyed(store: JobStore<unknown>, random: SeededRandom): Promise<void> {
-    this.#note(await store.enqueue(Array.from({ length: 1 + random.below(3) }, () => keyedJobOf(random))));
+    this.#note(
+      await store.enqueue(Array.from({ length: 1 + random.below(3) }, () => keyedJobOf(random, this.#corrects))),
+    );
   }
 
   async #enqueueIn(store: JobStore<unknown>, random: SeededRandom): Promise<void> {
     const { transaction, commit, rollback } = await this.#harness.begin();
     try {
-      const results = await store.enqueue([random.chance(0.5) ? keyedJobOf(random) : jobOf(random)], { transaction });
+      const results = await store.enqueue([random.chance(0.5) ? keyedJobOf(random, this.#corrects) : jobOf(random)], {
+        transaction,
+      });
       if (random.chance(0.5)) return await rollback();
       await commit();
       this.#note(results);
@@ -270,8 +277,11 @@ function jobOf(random: SeededRandom): NewJob {
   };
 }
 
-/** A key that starts with `once` must never have two unfinished jobs: see `disagreements`. */
-function keyedJobOf(random: SeededRandom): NewJob {
+/**
+ * A key that starts with `once` must never have two unfinished jobs: see `disagreements`.
+ * @param corrects Whether the jobs of such a key can differ in their name and payload.
+ */
+function keyedJobOf(random: SeededRandom, corrects: boolean): NewJob {
   if (random.chance(0.3)) {
     const dedupe = { key: `more-${random.below(4)}`, onConflict: 'debounce', delayMsMax: 50 } as const;
     return { ...jobOf(random), dedupe };
@@ -279,5 +289,6 @@ function keyedJobOf(random: SeededRandom): NewJob {
   const isOnce = random.chance(0.7);
   const onConflict = isOnce ? random.pick(['keep', 'replace', 'replace'] as const) : ('runOnceMore' as const);
   const key = `${isOnce ? 'once' : 'more'}-${random.below(4)}`;
-  return { ...jobOf(random), dedupe: { key, onConflict, ...(random.chance(0.3) ? { forMs: 200 } : {}) } };
+  const work = isOnce && !corrects && { name: key, payload: payloadOf(key) };
+  return { ...jobOf(random), ...work, dedupe: { key, onConflict, ...(random.chance(0.3) ? { forMs: 200 } : {}) } };
 }

@@ -93,7 +93,9 @@ const ignoresRunMeta: Test = async (store, harness) => {
   // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
   await store.fail([{ id, token, error: { class: 'Error', message: 'failed' }, then: 'dead' }]);
   await store.redrive({ ids: [id] }, BY);
-  await updateJobs(harness, `run_meta = '{"lastChanceAttempt":1}'`);
+  const { maxAttempts } = (await store.job(id))!;
+  await updateJobs(harness, `run_meta = '{"attemptLimit":{"maxAttempts":99}}', run_max_attempts = 99`);
+  expect(await store.job(id)).toMatchObject({ maxAttempts });
   expect((await factsOf(store, id)).runMeta).toBeUndefined();
   const lease = await claimWith({ progressAttempt: 1 });
   expect(lease.runMeta).toBeUndefined();

@@ -78,6 +78,12 @@ export async function makeEveryCall<Transaction>(
   }
   const job = { queue: 'mail', name: 'send', payload: '{}' };
   await store.enqueue([job], { requestId: randomUUID() });
+  const corrected = { ...job, queue: 'corrected', dedupe: { key: randomUUID(), onConflict: 'replace' } } as const;
+  await store.enqueue([corrected]);
+  const wrong = await claim(store, corrected.queue, 1);
+  await store.enqueue([{ ...corrected, payload: '1', group: 'g' }]);
+  await store.release(wrong);
+  await store.ack(await claim(store, corrected.queue, 1));
   const key = randomUUID();
   const followed = { ...job, delayMs: 1, dedupe: { key, onConflict: 'debounce' } } as const;
   await store.enqueue([{ ...job, dedupe: { key } }]);
@@ -158,8 +164,11 @@ async function useKeys(store: Store): Promise<void> {
     const jobs = await claim(store, 'mail', 2);
     if (onConflict === 'runOnceMore') await keyed();
     await fail(store, jobs, 'dead');
+    await store.plan({ ids });
+    await store.plan({ all: { queue: 'mail', state: 'dead' } });
     await store.redrive({ ids }, BY);
     await store.ack(await claim(store, 'mail', 20));
+    await store.remove({ ids }, BY);
   }
   const lasting = { queue: 'mail', name: 'send', payload: '{}', dedupe: { key: requestId, until: 'deleted' } } as const;
   for (const id of [requestId, requestId, `${requestId} again`]) await store.enqueue([lasting], { requestId: id });

@@ -48,6 +48,34 @@ const commitsInEitherOrder: Test = async (harness) => {
   }
 };
 
+/** The open transaction blocks neither the job's mark nor the end of its lease. */
+const correctsAfterCommit: Test = async (harness) => {
+  const store = await harness.open(MANUAL);
+  const outcomes = { failed: 'right', 'rolled back': 'wrong', completed: 'wrong', worked: 'wrong', replaced: 'latest' };
+  for (const [key, expected] of Object.entries(outcomes)) {
+    const job = (payload: string): NewJob => ({
+      queue: 'mail',
+      name: 'send',
+      payload,
+      dedupe: { key, onConflict: 'replace' },
+    });
+    await store.enqueue([job('wrong')]);
+    const { id, token } = (await claim(store, 1))[0]!;
+    const { transaction, commit, rollback } = await harness.begin();
+    await store.enqueue([job('right')], { transaction });
+    const writes = [{ namespace: 'steps', key, value: '' }];
+    if (key === 'worked') await store.commit({ writes, mark: { id, token, state: 'working' } });
+    await (key === 'completed' ? store.ack([{ id, token }]) : store.release([{ id, token }]));
+    await (key === 'rolled back' ? rollback() : commit());
+    if (key === 'replaced') await store.enqueue([job('latest')]);
+    await store.sweepNow();
+    expect(await store.job(id), key).toMatchObject({ payload: expected });
+    expect(await store.ack(await claim(store, 2)), key).toHaveLength(key === 'completed' ? 0 : 1);
+  }
+  await store.sweepNow();
+  expect(await harness.query(`select * from ${harness.schema}.key_check`)).toEqual([]);
+};
+
 const ignoresRolledBackAck: Test = async (harness) => {
   const store = await harness.open(MANUAL);
   const leases = await startJobs(store, ['key']);
@@ -130,6 +158,10 @@ export function exerciseFollowers<Transaction>(
   databaseTest: (name: string, test: (harness: ReadableHarness<Transaction>) => Promise<void>) => void,
 ): void {
   databaseTest('resumes a follower whether it or the end of the earlier job commits first', commitsInEitherOrder);
+  databaseTest(
+    'applies a correction that commits after its lease has ended, unless it is outdated',
+    correctsAfterCommit,
+  );
   databaseTest('keeps a follower suspended if the ack of the earlier job is rolled back', ignoresRolledBackAck);
   databaseTest('resumes a follower that an open transaction had locked when its turn came', resumesLockedFollower);
   databaseTest('gives a follower to a waiting claim without a sweep', resumesWithoutSweep);

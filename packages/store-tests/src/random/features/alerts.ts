@@ -100,7 +100,7 @@ function checkHasWork({ model }: Cluster, { kind, queue, text, clearedAtMs }: Al
 function isFailing(items: readonly AttentionItem[], job: JobRow | undefined): boolean {
   return items.some(
     (item) =>
-      (item.kind === 'failingSteps' || item.kind === 'failureRate') &&
+      (item.kind === 'failingSteps' || item.kind === 'failureRate' || item.kind === 'failingJobs') &&
       item.severity === 'critical' &&
       item.queue === job?.queue &&
       item.jobName === job.name,

@@ -29,8 +29,8 @@ const LIMIT_OF: Record<EndReason, readonly (RetryLimit['option'] | undefined)[]>
   unrecoverable: [undefined],
   retryOnError: [undefined],
   retryForMs: ['retryForMs'],
-  expiry: ['retryForMs', 'maxAttemptsWhenLate'],
-  nextTick: ['maxAttemptsWhenLate'],
+  expiry: ['expiresInMs'],
+  nextTick: ['overlap'],
   maxCrashes: ['maxCrashes'],
 };
 
@@ -44,13 +44,14 @@ export function facts(cluster: Cluster): Feature {
   const runMetas = new Map<ModelJob, RunMeta>();
   /** The dead jobs whose stored error has not been checked, with the one that was passed to `fail`. */
   const unchecked = new Map<ModelJob, JobError | undefined>();
+  const completed = new Set<ModelJob>();
   /** A worker does not pass on what its listeners throw. */
   const problems: string[] = [];
 
-  function onFailure({ id, error }: FailItem): void {
-    const job = model.job(id);
-    if (job.status === 'dead') unchecked.set(job, error);
-    checkFailure(job, error, scenario);
+  function onFailure(item: FailItem): void {
+    const job = model.job(item.id);
+    if (job.status === 'dead') unchecked.set(job, item.error);
+    checkFailure(job, item, scenario);
   }
 
   return {
@@ -63,6 +64,7 @@ export function facts(cluster: Cluster): Feature {
     onStored: (job) => runMetas.delete(job),
     onStatus(job, previous) {
       if (previous === 'dead') runMetas.delete(job);
+      if (job.status === 'completed' && job.stored.dedupe) completed.add(job);
       if (job.status === 'dead') unchecked.set(job, undefined);
       else unchecked.delete(job);
     },
@@ -81,12 +83,19 @@ export function facts(cluster: Cluster): Feature {
       for (const [job, passed] of unchecked) {
         const dead = job.deletedBy ? undefined : await cluster.store.job(job.id);
         if (dead === undefined) continue;
+        // The store writes this fact itself, when it deletes a completed job with the same key.
+        if (dead.runMeta?.superseded && completed.values().some((other) => other.deletedBy && sharesKey(other, job)))
+          runMetas.set(job, { ...runMetas.get(job), superseded: true });
         checkFacts(job, dead, runMetas);
         checkLastError(job, dead, passed);
       }
       unchecked.clear();
     },
   };
+}
+
+function sharesKey(one: ModelJob, other: ModelJob): boolean {
+  return one.queue === other.queue && one.stored.dedupe?.key === other.stored.dedupe?.key;
 }
 
 function checkFacts(job: ModelJob, returned: LeasedJob | JobDetail, runMetas: ReadonlyMap<ModelJob, RunMeta>): void {
@@ -97,9 +106,10 @@ function checkFacts(job: ModelJob, returned: LeasedJob | JobDetail, runMetas: Re
   assert(found === expected, `${describe(job)} has the facts ${found} instead of ${expected}.`);
 }
 
-function checkFailure(job: ModelJob, error: JobError, scenario: Scenario): void {
+function checkFailure(job: ModelJob, item: FailItem, scenario: Scenario): void {
+  const { error } = item;
   const { endedBy, origin } = error;
-  const isRight = job.status === 'dead' ? endedBy !== undefined && mayEnd(endedBy, error, job, scenario) : !endedBy;
+  const isRight = job.status === 'dead' ? endedBy !== undefined && mayEnd(endedBy, item, job, scenario) : !endedBy;
   const problem = `${describe(job)} failed with ${JSON.stringify(error)} in attempt ${job.attempts}.`;
   assert(isRight && origin && isAsThrown(error), problem);
 }
@@ -111,12 +121,14 @@ function isAsThrown({ stack, code, status }: JobError): boolean {
 }
 
 /** The feature `retryLimits` checks the time limits and `maxCrashes`. */
-function mayEnd(endedBy: EndReason, error: JobError, job: ModelJob, scenario: Scenario): boolean {
+function mayEnd(endedBy: EndReason, { error, unstarted }: FailItem, job: ModelJob, scenario: Scenario): boolean {
   if (job.usesSteps || job.hasOwnHandler || isGatewayClient(job.lease!.worker)) return true;
   if (endedBy === 'retryOnError') return scenario.worker.retryOnError === false;
   if (error.origin === 'handler' && (error.class === 'UnrecoverableError') !== (endedBy === 'unrecoverable'))
     return false;
-  return endedBy !== 'maxAttempts' || job.attempts === maxAttemptsOf(job);
+  if (endedBy !== 'maxAttempts') return true;
+  // A worker's limit can be lower than the stored one. It rejects a claim whose attempt is beyond that limit.
+  return unstarted ? job.attempts > (maxAttemptsOf(job) ?? Infinity) : job.attempts === maxAttemptsOf(job);
 }
 
 function checkLastError(job: ModelJob, { attemptLog }: JobDetail, passed: JobError | undefined): void {

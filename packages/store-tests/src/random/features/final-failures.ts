@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
-import { StepFailedError, UnrecoverableError } from '@holdfast/contract';
+import { type LeaseToken, StepFailedError, StepUsageError, UnrecoverableError } from '@holdfast/contract';
 import type { StepContext } from '@holdfast/core';
 import { Operator, OperatorError } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature, Operation } from '../feature.js';
 import { describe, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
-import { BY } from '../scenario.js';
+import { BY, STEP_RETRIES } from '../scenario.js';
+import type { Call } from '../store-calls.js';
 
 const ONCE = { maxAttempts: 1 };
 
@@ -19,7 +20,17 @@ interface Order {
   reset?: 'started' | 'done';
 }
 
-/** Some handlers report a step's failure and rethrow it. Operators are warned, and can retry that step alone. */
+/** A job whose handler does not await its step `mail`, which fails until the job has died of that. */
+interface Mailing {
+  readonly job: ModelJob;
+  hasDied?: true;
+  isSent?: true;
+}
+
+/**
+ * Some handlers report a step's failure and rethrow it. Operators are warned, and can retry that step alone. Others
+ * never await a step that fails. Their jobs are dead at once, and an ordinary retry runs that step.
+ */
 export function finalFailures(cluster: Cluster): Feature {
   return new FinalFailures(cluster);
 }
@@ -28,6 +39,9 @@ class FinalFailures implements Feature {
   readonly operations: Operation[] = [{ weight: 4, run: (process) => this.#resetStep(process) }];
   readonly #cluster: Cluster;
   readonly #orders = new Map<ModelJob, Order>();
+  readonly #mailings = new Map<ModelJob, Mailing>();
+  /** By the runs that have called their handlers, which those in a chunk do not. */
+  readonly #mailingRuns = new Map<LeaseToken, Mailing>();
   #handlerCatches = false;
 
   constructor(cluster: Cluster) {
@@ -40,13 +54,34 @@ class FinalFailures implements Feature {
   }
 
   onStored(job: ModelJob): void {
-    if (job.usesSteps || job.stored.dedupe || !this.#cluster.random.chance(0.15)) return;
+    const { random } = this.#cluster;
+    if (job.usesSteps || job.stored.dedupe || !random.chance(0.2)) return;
     job.usesSteps = true;
-    this.#orders.set(job, { job, throwsCause: this.#cluster.random.chance(0.5) });
+    if (random.chance(0.25)) this.#mailings.set(job, { job });
+    else this.#orders.set(job, { job, throwsCause: random.chance(0.5) });
+  }
+
+  onCall({ method, args, result }: Call): void {
+    if (method !== 'ack' && method !== 'fail') return;
+    for (const [index, item] of args[0].entries()) {
+      const mailing = this.#mailingRuns.get(item.token);
+      if (mailing === undefined || result[index] !== 'ok') continue;
+      const { job, hasDied, isSent } = mailing;
+      if (!('error' in item))
+        assert(isSent, `${job.label} is completed, although a step that it did not await failed.`);
+      else if (item.error.class === StepUsageError.name) {
+        assert(item.then === 'dead', `${describe(job)} is retried after a step that it did not await has failed.`);
+        assert(!hasDied, `The retry of ${describe(job)} did not run the step that it had not awaited.`);
+        mailing.hasDied = true;
+      }
+    }
   }
 
   handle(context: StepContext, process: Process): Promise<void> | undefined {
-    const order = [...this.#orders.values()].find(({ job }) => job.lease?.token === context.token);
+    const isClaimed = ({ job }: Order | Mailing) => job.lease?.token === context.token;
+    const mailing = this.#mailings.values().find(isClaimed);
+    if (mailing) return this.#runMailing(mailing, context);
+    const order = this.#orders.values().find(isClaimed);
     return order && this.#run(order, context, process);
   }
 
@@ -91,6 +126,18 @@ class FinalFailures implements Feature {
     if (order.throwsCause && shipped.reason instanceof StepFailedError)
       throw new UnrecoverableError('No order.', { cause: shipped.reason.cause });
     throw shipped.reason;
+  }
+
+  async #runMailing(mailing: Mailing, { step, token }: StepContext): Promise<void> {
+    const { random } = this.#cluster;
+    this.#mailingRuns.set(token, mailing);
+    const mail = () => {
+      if (!mailing.hasDied) throw new Error('No mail server.');
+      mailing.isSent = true;
+    };
+    void step.run('mail', mail, random.pick([ONCE, STEP_RETRIES]));
+    // A later step makes a failure final only if the handler has seen it.
+    if (random.chance(0.5)) await step.run('archive', () => {}, { maxAttempts: null });
   }
 
   #resetStep(process: Process): void {

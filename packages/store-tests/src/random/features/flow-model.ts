@@ -33,9 +33,13 @@ export class ModelFlow {
     return this.jobs[0]!.stored.noticeTag!.split('.')[0]!;
   }
 
+  nodeOf(job: ModelJob): GraphNode | undefined {
+    return this.graph?.find(({ key }) => key === keyOf(job));
+  }
+
   dependenciesOf(job: ModelJob): ModelJob[] {
     if (keyOf(job) === CALLBACK) return this.jobs.filter((other) => other !== job);
-    return this.#nodeOf(job)?.after.map((key) => this.members.get(key)!) ?? [];
+    return this.nodeOf(job)?.after.map((key) => this.members.get(key)!) ?? [];
   }
 
   /** Checks that the coordinator had a reason to release or fail a job. */
@@ -123,12 +127,8 @@ export class ModelFlow {
     };
   }
 
-  #nodeOf(job: ModelJob): GraphNode | undefined {
-    return this.graph?.find(({ key }) => key === keyOf(job));
-  }
-
   #stops(job: ModelJob): boolean {
-    return this.#nodeOf(job)?.ifFailed === 'stop';
+    return this.nodeOf(job)?.ifFailed === 'stop';
   }
 
   #explain(job: ModelJob): string {

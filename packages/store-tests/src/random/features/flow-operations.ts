@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { BatchSealedError, FlowNotFoundError, FlowRunningError } from '@holdfast/contract';
+import { BatchCancelledError, BatchSealedError, FlowNotFoundError, FlowRunningError } from '@holdfast/contract';
 import type { DraftOptions, JobDraft } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import { describe, isDead, isUnfinished, type ModelJob } from '../model.js';
 import type { Process } from '../process.js';
 import { BY, DAY_MS, JOB_NAMES } from '../scenario.js';
 import { CALLBACK, keyOf, ModelFlow } from './flow-model.js';
-import { randomGraph } from './random-graph.js';
+import type { GraphNode } from './random-graph.js';
 
 type Request = (process: Process) => Promise<unknown>;
 
@@ -43,15 +43,14 @@ export class FlowOperations {
     this.#byJob.set(job, flow);
   }
 
-  enqueue(process: Process): void {
+  enqueue(process: Process, graph: readonly GraphNode[], hasGroups = true): void {
     const { random, scenario } = this.#cluster;
-    const graph = randomGraph(random);
     const name = scenario.label('flow');
     this.#flows.set(name, new ModelFlow(name, graph));
     // The order of the keys must not matter.
     const drafts = (random.chance(0.5) ? graph : graph.toReversed()).map(({ key, after, ifFailed }) => ({
       key,
-      draft: this.#draft(`${name}.${key}`, after.length > 0 ? { after, ifFailed } : {}),
+      draft: this.#draft(`${name}.${key}`, after.length > 0 ? { after, ifFailed } : {}, hasGroups),
     }));
     const edges = graph.map(({ key, after, ifFailed }) =>
       after.length > 0 ? `${key} (${ifFailed}) after ${after}` : key,
@@ -84,7 +83,8 @@ export class FlowOperations {
         .add(jobs, { requestId })
         .catch((error) => {
           const isClosed = batch.sealing !== undefined || batch.members.get(CALLBACK)!.status === 'cancelled';
-          if (!(error instanceof BatchSealedError && isClosed)) ignoreDeleted(error);
+          const saysClosed = error instanceof BatchSealedError || error instanceof BatchCancelledError;
+          if (!(saysClosed && isClosed)) ignoreDeleted(error);
         });
     });
   }
@@ -108,7 +108,12 @@ export class FlowOperations {
   retry(process: Process, flow: ModelFlow): void {
     this.#act(process, 'retries', flow, async () => {
       const missed = unchanged(flow.jobs, ({ status, deletedBy }) => status === 'dead' && !deletedBy);
-      await process.flows.retry(flow.id, BY);
+      const { skipped } = await process.flows.retry(flow.id, BY);
+      if (skipped.expired) {
+        const needed = missed().filter(({ stored }) => stored.expiresInMs === undefined);
+        assert(needed.length === 0, `flows.retry skipped ${describe(...needed)}.`);
+        await process.flows.retry(flow.id, { ...BY, includeStale: true });
+      }
       assert(missed().length === 0, `flows.retry missed ${describe(...missed())}.`);
     });
   }
@@ -149,10 +154,11 @@ export class FlowOperations {
     }
   }
 
-  #draft(label: string, dependencies: DraftOptions = {}): (process: Process) => JobDraft {
+  #draft(label: string, dependencies: DraftOptions = {}, hasGroup = true): (process: Process) => JobDraft {
     const { random, scenario } = this.#cluster;
     const [queue, name] = [scenario.queue(), random.pick(JOB_NAMES)];
-    const options = { ...scenario.jobOptions(), ...dependencies };
+    const { group, ...others } = scenario.jobOptions();
+    const options = { ...others, ...(hasGroup && group && { group }), ...dependencies };
     return (process) => process.queue(queue).draft(name, label, options);
   }
 }

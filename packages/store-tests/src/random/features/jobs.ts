@@ -34,6 +34,7 @@ export function jobs(cluster: Cluster): Feature {
   return {
     operations: [
       { weight: 12, run: (process) => enqueue(cluster, process) },
+      { weight: 8, run: (process) => replace(cluster, process) },
       { weight: 3, run: (process) => reschedule(cluster, process) },
       { weight: 50, run: work },
       { weight: 3, run: () => checkHalfDone(cluster) },
@@ -71,6 +72,13 @@ function enqueue({ random, scenario }: Cluster, process: Process): void {
     ...(random.chance(0.2) && { headers: { tenant: 'a' } }),
     ...(random.chance(0.5) && { dedupe: { key: random.pick(['k', 'l']), ...random.pick(DEBOUNCES) } }),
   };
+  process.spawn(() => process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options));
+}
+
+/** The model follows the corrections that these calls become while their job runs. It dates them when they apply. */
+function replace({ random, scenario }: Cluster, process: Process): void {
+  const { expiresInMs: _, ...others } = scenario.jobOptions();
+  const options = { ...others, dedupe: { key: 'corrected', onConflict: 'replace' } } as const;
   process.spawn(() => process.queue(scenario.queue()).enqueue(random.pick(JOB_NAMES), scenario.label('job'), options));
 }
 

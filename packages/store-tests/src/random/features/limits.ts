@@ -16,7 +16,9 @@ const WINDOW_MS_MAX = 1000;
 export function limits(cluster: Cluster): Feature {
   const { random, clock, model } = cluster;
   const declaration = randomLimits(random);
-  const leases = new Map<ModelJob, { startedAtMs: number; endedAtMs?: number }>();
+  const leases = new Map<ModelJob, { startedAtMs: number; endedAtMs?: number; unstarted?: true }>();
+  /** The group in which each job last started. A correction can change it when the job is released. */
+  const groups = new Map<ModelJob, string | undefined>();
   const holds: { queue: string; group: string | undefined; untilMs: number }[] = [];
   /** One item for each lease, in the order of the claims, because a job can change its queue between leases. */
   let recent: JobHistory[] = [];
@@ -30,6 +32,7 @@ export function limits(cluster: Cluster): Feature {
     const nowMs = clock.now();
     const lease = { startedAtMs: nowMs };
     leases.set(job, lease);
+    groups.set(job, job.stored.group);
     recent = recent.filter(({ attemptLog }) => (attemptLog[0]!.endedAtMs ?? nowMs) >= nowMs - WINDOW_MS_MAX);
     recent.push({ ...job.stored, id: job.label, queue: job.queue, state: 'completed', attemptLog: [lease] });
     const [violation] = findViolations(declaration, recent);
@@ -52,11 +55,16 @@ export function limits(cluster: Cluster): Feature {
       if (job.status === 'leased') checkStart(job);
     },
     onCall({ method, args, result }) {
+      if (method === 'release' || method === 'fail') {
+        for (const [index, { id, unstarted }] of args[0].entries())
+          if (unstarted && result[index] === 'ok') leases.get(model.job(id))!.unstarted = true;
+      }
       if (method !== 'release') return;
       for (const [index, { id, hold }] of args[0].entries()) {
         if (hold === undefined || hold.limiter !== undefined || result[index] !== 'ok') continue;
-        const { queue, stored } = model.job(id);
-        holds.push({ queue, group: stored.group, untilMs: clock.now() + Math.max(HOLD_MS_MIN, hold.forMs) });
+        const job = model.job(id);
+        const [queue, group] = [job.queue, groups.get(job)];
+        holds.push({ queue, group, untilMs: clock.now() + Math.max(HOLD_MS_MIN, hold.forMs) });
       }
     },
   };

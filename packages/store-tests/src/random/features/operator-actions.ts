@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { JobStore, Selection } from '@holdfast/contract';
+import { JobRetry } from '@holdfast/core/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature, Operation } from '../feature.js';
 import { describe, isDead, isUnfinished, type ModelJob } from '../model.js';
@@ -8,7 +9,7 @@ import { BY } from '../scenario.js';
 
 type Action = (store: JobStore, selection: Selection) => Promise<unknown>;
 
-/** Actions on single jobs, whose effects the model checks, and pauses. */
+/** Actions on jobs, whose effects the model checks, and pauses. */
 export function operatorActions(cluster: Cluster): Feature {
   const { random, scenario, model } = cluster;
   const paused = new Set<string>();
@@ -23,6 +24,21 @@ export function operatorActions(cluster: Cluster): Feature {
     },
   });
 
+  function retryMany(process: Process): void {
+    const dead = model.jobs.filter(isDead);
+    if (dead.length < 2) return;
+    const outdated = dead.filter((job) => model.isOverwritten(job)).map((job) => ({ job, ends: job.ends }));
+    cluster.log(`${process.name} retries ${describe(...dead)}`);
+    process.spawn(async () => {
+      const { skipped } = await new JobRetry(process.store).run({ ids: dead.map(({ id }) => id) }, BY);
+      const unchanged = outdated.filter(
+        ({ job, ends }) => isDead(job) && job.ends === ends && model.isOverwritten(job),
+      );
+      const stale = (skipped.superseded ?? 0) + (skipped.expired ?? 0);
+      assert(stale >= unchanged.length, `A bulk retry reports ${stale} of ${unchanged.length} superseded jobs.`);
+    });
+  }
+
   function pauseOrResume(process: Process): void {
     const [queue] = paused;
     process.spawn(() => (queue ? process.store.resume(queue, BY) : process.store.pause(scenario.queue(), BY)));
@@ -31,6 +47,7 @@ export function operatorActions(cluster: Cluster): Feature {
   return {
     operations: [
       onJob(6, 'retries', isDead, (store, job) => store.redrive(job, BY)),
+      { weight: 1, run: retryMany },
       onJob(2, 'cancels', isUnfinished, (store, job) => store.cancel(job, BY)),
       onJob(2, 'removes', Boolean, (store, job) => store.remove(job, BY)),
       onJob(1, 'removes', isDead, (store, job) => store.remove(job, BY)),

@@ -15,10 +15,12 @@ interface Position {
 export function orderedGroups(cluster: Cluster): Feature {
   const { model } = cluster;
   const positions = new Map<ModelJob, Position>();
+  /** A correction is stored when a lease ends, but its place counts from its call. */
+  const turnsOfCalls = new WeakMap<Call, number>();
   let sequence = 0;
 
   function moveToBack(job: ModelJob, call?: Call): void {
-    positions.set(job, { sequence: sequence++, turn: cluster.turn, call });
+    positions.set(job, { sequence: sequence++, turn: (call && turnsOfCalls.get(call)) ?? cluster.turn, call });
   }
 
   function isAhead(other: ModelJob, job: ModelJob): boolean {
@@ -33,6 +35,7 @@ export function orderedGroups(cluster: Cluster): Feature {
   }
 
   return {
+    onCall: (call) => turnsOfCalls.set(call, cluster.turn),
     onStored(job, call) {
       moveToBack(job, call);
       // A batch's callback stays behind the jobs that it waits for.

@@ -16,6 +16,7 @@ export function remoteClients(cluster: Cluster): Feature {
   const received: Receipt[] = [];
   /** When each job was last retried, replaced or claimed by a worker. */
   const takenAtMs = new Map<ModelJob, number>();
+  const storedIds = new Set<string>();
   const isWithClients = (job: ModelJob, { atMs }: Receipt) => (takenAtMs.get(job) ?? 0) < atMs;
 
   async function receive(gateway: RemoteWorkers): Promise<Receipt[]> {
@@ -59,6 +60,11 @@ export function remoteClients(cluster: Cluster): Feature {
       weight: 3,
       run: (process) => process.spawn(() => act(gatewayOf(process))),
     })),
+    onStored(job) {
+      // A job is stored again when it is replaced, also by a correction at the end of its lease.
+      if (storedIds.has(job.id)) takenAtMs.set(job, clock.now());
+      storedIds.add(job.id);
+    },
     onCall(call) {
       for (const { id } of takenJobs(call)) takenAtMs.set(model.job(id), clock.now());
     },
@@ -67,7 +73,6 @@ export function remoteClients(cluster: Cluster): Feature {
 
 function takenJobs({ method, args, result }: Call): readonly { id: string }[] {
   if (method === 'claim' && args[0].worker !== CLAIM.worker) return result;
-  if (method === 'enqueue') return result.filter(({ outcome }) => outcome === 'replaced');
   return method === 'redrive' && 'ids' in args[0] ? args[0].ids.map((id) => ({ id })) : [];
 }
 
@@ -81,7 +86,10 @@ const gateways = new WeakMap<Process, RemoteWorkers>();
 function gatewayOf(process: Process): RemoteWorkers {
   const { store, clock } = process;
   const onError = (error: unknown) =>
-    assert.match(String(error), / died of (Returned|MaxReceiveCountExceeded|.* \(retryForMs\)\.$)/);
+    assert.match(
+      String(error),
+      / died of (Returned|MaxReceiveCountExceeded|.* \((retryForMs|expiresInMs|overlap)\)\.$)/,
+    );
   const gateway = gateways.get(process) ?? new RemoteWorkers({ store, clock, scheduler: true, onError });
   gateways.set(process, gateway);
   return gateway;

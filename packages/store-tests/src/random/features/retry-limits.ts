@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { FailItem, LeasedJob, LeaseToken, RetryLimit } from '@holdfast/contract';
+import type { FailItem, LeasedJob, LeaseToken, ReleaseItem, RetryLimit } from '@holdfast/contract';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { describe, type ModelJob } from '../model.js';
@@ -7,31 +7,29 @@ import { LEASE_MS, type Scenario } from '../scenario.js';
 
 /** A worker that waits this long for the store applies no limit. */
 const READ_MS = LEASE_MS / 6;
-const DEFAULT_LIMITS = { maxCrashes: 5, maxAttemptsWhenLate: 5 };
-const NO_LIMITS = { maxCrashes: Number.POSITIVE_INFINITY, maxAttemptsWhenLate: Number.POSITIVE_INFINITY };
+const DEFAULT_MAX_CRASHES = 5;
+const TICK_FAILURES_MIN = 5;
 
 interface Claim extends LeasedJob {
   readonly atMs: number;
-  readonly processTimeMs: number;
 }
 
 /** No retry passes a time limit, and a limit ends only the jobs to which it applies. */
 export function retryLimits(cluster: Cluster): Feature {
   const { clock, model, scenario } = cluster;
   const claims = new Map<LeaseToken, Claim>();
-  /** The first of each job's latest errors in a row. To stay on the safe side, a crash ends a row too. */
-  const rows = new Map<ModelJob, { readonly startedAtMs: number; readonly failedAtMs: number }>();
+  /** When the first of each job's latest errors in a row occurred. To stay on the safe side, a crash ends a row too. */
+  const rows = new Map<ModelJob, number>();
   /** A worker does not pass on what its listeners throw. */
   const problems: string[] = [];
-  const processTimeMs = (): number => cluster.processes.reduce((sum, { clock }) => sum + clock.monotonicMs(), 0);
 
   function onFailure({ id, token, then }: FailItem): void {
     const [job, claim] = [model.job(id), claims.get(token)!];
-    const row = rows.get(job) ?? { startedAtMs: claim.atMs, failedAtMs: clock.now() };
-    rows.set(job, row);
+    const failedAtMs = rows.get(job) ?? clock.now();
+    rows.set(job, failedAtMs);
     // Gateway clients and the jobs of a chunk are retried at once.
     if (typeof then !== 'object' || then.retryInMs === 0 || job.hasOwnHandler) return;
-    const endMs = row.failedAtMs + (job.stored.meta?.retryForMs ?? Number.POSITIVE_INFINITY);
+    const endMs = failedAtMs + (job.stored.meta?.retryForMs ?? Number.POSITIVE_INFINITY);
     assert(claim.atMs + then.retryInMs <= endMs, `${describe(job)} is retried beyond its retryForMs.`);
   }
 
@@ -51,51 +49,85 @@ export function retryLimits(cluster: Cluster): Feature {
     onCall({ method, args, result }) {
       if (method === 'claim') {
         for (const job of result) {
-          claims.set(job.token, { ...job, atMs: clock.now(), processTimeMs: processTimeMs() });
+          claims.set(job.token, { ...job, atMs: clock.now() });
           if (job.attempt === 1 || job.crashes) rows.delete(model.job(job.id));
         }
       }
       if (method === 'fail') args[0].filter((_, index) => result[index] === 'ok').forEach(onFailure);
     },
     onHandlerCall(jobs) {
-      for (const { id, attempt, headers = {} } of jobs) {
+      for (const { id, headers = {} } of jobs) {
         const job = model.job(id);
         assert.deepEqual(
           { ...headers },
           job.stored.headers ?? {},
           `The handler of ${describe(job)} sees other headers.`,
         );
+      }
+    },
+  };
+}
+
+/** No handler is called for a job that has started in time, and has since passed its expiry. */
+export function lateRetries(cluster: Cluster): Feature {
+  const { clock, model } = cluster;
+  const claims = new Map<LeaseToken, Claim & { readonly processTimeMs: number }>();
+  /** When each job was first claimed since its enqueue or its last redrive. */
+  const firstStartsMs = new Map<ModelJob, number>();
+  /** The jobs that have been released for a time, as by a snooze, or by a shutdown after their expiry. */
+  const mayResume = new Set<ModelJob>();
+  const processTimeMs = (): number => cluster.processes.reduce((sum, { clock }) => sum + clock.monotonicMs(), 0);
+
+  function onRestart(job: ModelJob): void {
+    firstStartsMs.delete(job);
+    mayResume.delete(job);
+  }
+
+  function onClaim(leased: LeasedJob): void {
+    claims.set(leased.token, { ...leased, atMs: clock.now(), processTimeMs: processTimeMs() });
+    firstStartsMs.getOrInsert(model.job(leased.id), clock.now());
+  }
+
+  function onRelease({ id, delayMs, hold }: ReleaseItem): void {
+    const job = model.job(id);
+    if (!hold && (delayMs !== undefined || clock.now() > job.expiresAtMs)) mayResume.add(job);
+  }
+
+  return {
+    onStored: onRestart,
+    onStatus(job, previous) {
+      if (previous === 'dead') onRestart(job);
+    },
+    onCall({ method, args, result }) {
+      if (method === 'claim') result.forEach(onClaim);
+      if (method === 'release') args[0].filter((_, index) => result[index] === 'ok').forEach(onRelease);
+    },
+    onHandlerCall(jobs) {
+      for (const { id, attempt } of jobs) {
+        const job = model.job(id);
         const claim = job.lease && claims.get(job.lease.token);
         if (claim?.attempt !== attempt || processTimeMs() - claim.processTimeMs >= READ_MS || job.usesSteps) continue;
-        const isStale = claim.atMs > job.expiresAtMs && (rows.get(job)?.startedAtMs ?? claim.atMs) <= job.expiresAtMs;
-        const isLimited = job.stored.meta?.retryForMs || isLate(job, attempt - 1, scenario);
-        assert(!(isStale && isLimited), `${describe(job)} is retried after its expiry.`);
+        const isStale = claim.atMs > job.expiresAtMs && firstStartsMs.get(job)! <= job.expiresAtMs;
+        assert(!isStale || wouldHoldGroup(job) || mayResume.has(job), `${describe(job)} is retried after its expiry.`);
       }
     },
   };
 }
 
 /** Whether a limit may end the retries of this job's steps. */
-export function hasTimeLimit(job: ModelJob, scenario: Scenario): boolean {
-  return Boolean(job.stored.meta?.retryForMs) || isLate(job, Number.POSITIVE_INFINITY, scenario);
+export function hasTimeLimit({ stored: { meta } }: ModelJob): boolean {
+  return Boolean(meta?.retryForMs) || meta?.expiresInMs !== undefined || meta?.schedule !== undefined;
 }
 
 function applies({ option }: RetryLimit, job: ModelJob, { attempt, crashes = 0 }: Claim, scenario: Scenario): boolean {
-  if (option === 'retryForMs') return Boolean(job.stored.meta?.retryForMs);
-  if (option === 'maxCrashes') return crashes >= (scenario.worker.maxCrashes ?? rootLimits(job, scenario).maxCrashes);
-  return isLate(job, job.usesSteps ? Number.POSITIVE_INFINITY : attempt, scenario);
+  const { meta } = job.stored;
+  if (option === 'retryForMs') return Boolean(meta?.retryForMs);
+  if (option === 'maxCrashes') return crashes >= (scenario.worker.maxCrashes ?? DEFAULT_MAX_CRASHES);
+  if (wouldHoldGroup(job)) return false;
+  if (option === 'expiresInMs') return meta?.expiresInMs !== undefined;
+  return meta?.schedule !== undefined && (job.usesSteps || attempt >= TICK_FAILURES_MIN);
 }
 
-function isLate(job: ModelJob, failures: number, scenario: Scenario): boolean {
-  const { stored, queue } = job;
-  const { maxAttemptsWhenLate } = rootLimits(job, scenario);
-  if (!Number.isFinite(maxAttemptsWhenLate) || (queue === 'hold' && stored.group !== undefined)) return false;
-  const hasDeadline = stored.expiresInMs !== undefined || stored.meta?.schedule !== undefined;
-  return hasDeadline && failures >= maxAttemptsWhenLate;
-}
-
-/** They apply only to a job whose call has not set `maxAttempts`, whatever its value. */
-function rootLimits({ stored }: ModelJob, { root }: Scenario): typeof DEFAULT_LIMITS {
-  if (stored.maxAttempts !== undefined) return NO_LIMITS;
-  return root === undefined ? DEFAULT_LIMITS : { ...NO_LIMITS, maxAttemptsWhenLate: root.maxAttemptsWhenLate };
+function wouldHoldGroup({ queue, stored }: ModelJob): boolean {
+  return queue === 'hold' && stored.group !== undefined;
 }

@@ -131,13 +131,8 @@ class SpawnedJobs implements Feature {
   }
 
   /** A family needs several claims and wake-ups before a parent sees a dead child, which few runs would reach. */
-  async #hurry(process: Process): Promise<void> {
-    for (let rounds = this.#cluster.random.below(6); rounds > 0; rounds--) {
-      await this.#cluster.executeCalls();
-      process.wake(this.#cluster.clock.now());
-      await this.#cluster.executeCalls();
-      process.claim();
-    }
+  #hurry(process: Process): Promise<void> {
+    return this.#cluster.hurry(process, this.#cluster.random.below(6));
   }
 
   async #retryOrCancel(process: Process): Promise<void> {

@@ -1,8 +1,8 @@
 import { StepUsageError } from '@holdfast/contract';
 import type { Cluster } from '../cluster.js';
 import { describe, type ModelJob } from '../model.js';
-import { resultOf } from '../process.js';
 import { HOUR_MS, JOB_NAMES, ORDERED_QUEUES } from '../scenario.js';
+import { hasResultOf, useResults } from './lost-results.js';
 import { type Action, StepBranches } from './step-branches.js';
 import { MESSAGE_NAMES, type StepMessages } from './step-messages.js';
 import { type Attempt, StepResults } from './step-results.js';
@@ -102,6 +102,7 @@ export class StepScript {
       payload: scenario.label('child'),
     }));
     for (const { payload } of drafts) this.children.set(payload, undefined);
+    this.job.ignoresResultLost = random.chance(0.5);
     return async ({ context: { step } }) => {
       const { ends } = this.job;
       const outcomes = await step.spawn(name, drafts).catch((error) => {
@@ -119,11 +120,12 @@ export class StepScript {
         const [child, outcome] = [this.children.get(payload)!, outcomes[index]];
         const isRight =
           outcome?.state === 'completed'
-            ? outcome.result === resultOf(child)
+            ? hasResultOf(child, outcome)
             : child.ends > (child.status === 'completed' ? 1 : 0);
         const problem = `got ${JSON.stringify(outcome)} for ${describe(child)}`;
         this.results.check(isRight && outcome?.jobId === child.id, name, problem);
       }
+      useResults(this.job, outcomes);
     };
   }
 }
