@@ -62,6 +62,11 @@ export interface Statements
   /** Locks and returns those of the jobs that are waiting and still hold their dedupe key. */
   holdWaiting: StatementSignature<[numbers: readonly number[]], EnqueuedRow>;
   /**
+   * Locks and returns those of the jobs that are waiting past their expiry. Their expiry moves back to their latest
+   * change, so that it has passed even for a claim that read the clock earlier.
+   */
+  backdateExpiry: StatementSignature<[numbers: readonly number[]], { readonly number: number }>;
+  /**
    * Moves distinct jobs to the back of their groups, in order. Returns those that are unfinished or dead, with or
    * without a group. It may miss a job that moves to another table meanwhile. `positions` are those that have
    * already been drawn for the jobs.
@@ -90,7 +95,7 @@ export interface Statements
   tryLockNames: StatementSignature<[kind: NameKind, names: readonly string[]], { readonly index: number }>;
   /** The live jobs that hold these dedupe keys, ordered by number. */
   keyHolders: StatementSignature<[keys: readonly KeyRow[]], KeyHolderRow>;
-  /** The dedupe windows that are still open. */
+  /** The dedupe windows that are still open, and those that have only ended because their job has expired. */
   keyWindows: StatementSignature<[keys: readonly KeyRow[]], KeyWindowRow>;
   findRequests: StatementSignature<[ids: readonly string[], keptMs: number], Omit<NewRequestRow, 'jobs'>>;
   /** Records requests with distinct ids, overwriting expired ones. The ids are already locked. */

@@ -81,8 +81,12 @@ export async function findInconsistencies(store: ReadableStore): Promise<string[
       where not exists (select 1 from ${places} p where p.number = k.number and p.queue_id = k.queue_id and p.keyed)`,
     `select number as what, 'a keyed job has no key holder' as why from ${places} p
       where p.keyed and not exists (select 1 from ${schema}.key_holder k where k.number = p.number)`,
+    // An expired job keeps its row until the sweep. The call that took its key has moved its expiry back.
     `select min(k.number) as what, 'a key has two jobs' as why from ${schema}.key_holder k join ${schema}.job j on j.number = k.number
-      where j.dedupe_key like 'once%' group by k.queue_id, j.dedupe_key having count(*) > 1`,
+      left join ${schema}.ready r on r.number = k.number left join ${schema}.scheduled s on s.number = k.number
+      where j.dedupe_key like 'once%'
+        and coalesce(r.expires_at_ms <= r.updated_at_ms, s.expires_at_ms <= s.updated_at_ms) is not true
+      group by k.queue_id, j.dedupe_key having count(*) > 1`,
     `select s.number as what, 'a follower has neither an earlier job nor a key check' as why
       from ${schema}.scheduled s join ${schema}.job j on j.queue_id = s.queue_id and j.number = s.number
       where s.keyed and ${IS_SUSPENDED} and not exists (select 1 from ${schema}.key_check c where c.queue_id = s.queue_id)

@@ -1,5 +1,6 @@
 import { type DebounceExemptions, deadJobsHold } from '@holdfast/contract/internal';
 import { keyName } from '../enqueue/dedupe-plan.js';
+import { unexpiredHolders } from '../enqueue/expired-holders.js';
 import type { LimitRules } from '../limits/limit-rules.js';
 import { markOf } from '../rows/marks.js';
 import type { ActionValues, AffectedRow, Queries, Statements } from '../statements.js';
@@ -69,8 +70,7 @@ async function blockedByKey(
   const unordered = debounced.filter((job) => !holdsGroup(job, rules));
   for (const queueId of new Set(unordered.map(({ queue_id }) => queue_id))) {
     const jobs = unordered.filter(({ queue_id }) => queue_id === queueId);
-    const holders = await queries.run('keyHolders', [jobs]);
-    const held = new Set(holders.filter(({ is_expired }) => !is_expired).map(({ key }) => key));
+    const held = new Set((await unexpiredHolders(queries, jobs)).map(({ key }) => key));
     const oldest = Math.min(...jobs.map(({ number }) => number));
     const keys = jobs.map(({ key }) => key);
     const found = await queries.run('newestDebounced', [queueId, oldest, keys, includeSuperseded]);

@@ -9,6 +9,7 @@
  */
 import { isSameWork } from '@holdfast/contract/internal';
 import { keyName } from '../enqueue/dedupe-plan.js';
+import { unexpiredHolders } from '../enqueue/expired-holders.js';
 import { payloadOf } from '../rows/columns.js';
 import { type CorrectedRow, correctedRow } from '../rows/correction-rows.js';
 import { BATCH_ROWS } from '../rows/counts.js';
@@ -68,7 +69,7 @@ export async function applyCorrections(
 async function applyOne(queries: Queries, number: number, key: KeyRow): Promise<EnqueuedRow[] | undefined> {
   const locked = await queries.run('tryLockNames', ['key', [keyName(key.queue_id, key.key)]]);
   if (locked.length > 0) return undefined;
-  const holders = (await queries.run('keyHolders', [[key]])).filter(({ is_expired }) => !is_expired);
+  const holders = await unexpiredHolders(queries, [key]);
   const own = holders.find((holder) => holder.number === number);
   if (own?.state === 'leased') return undefined;
   const isAlone = holders.every((holder) => holder === own);

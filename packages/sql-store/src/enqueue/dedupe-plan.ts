@@ -1,9 +1,10 @@
 import type { Enqueued, JobMark, JobState } from '@holdfast/contract';
 import { type CheckedDedupe, isDuplicateInWindow, resolveKeyConflict } from '@holdfast/contract/internal';
 import type { LimitRules } from '../limits/limit-rules.js';
-import type { KeyHolderRow, KeyWindowRow, NewJobRow } from '../rows/enqueue-rows.js';
+import type { NewJobRow } from '../rows/enqueue-rows.js';
 import { markOf } from '../rows/marks.js';
 import { isSuspended } from '../rows/suspension.js';
+import type { KeyUse } from './held-keys.js';
 import type { CheckedJob } from './new-jobs.js';
 
 /** A live job that holds a dedupe key. A job that this call will insert has an index instead of a number. */
@@ -39,7 +40,10 @@ export class DedupePlan {
   readonly corrections = new Map<number, { readonly index: number; readonly token: number }>();
   /** Waiting jobs that satisfy a `runOnceMore` request. */
   readonly standIns = new Set<number>();
+  /** The jobs that the plan ignores because they have expired. */
+  readonly expired = new Set<number>();
   readonly results: PlannedResult[] = [];
+  readonly #expiredByKey: ReadonlyMap<string, KeyUse['expired']>;
   readonly #holders = new Map<string, Holder[]>();
   readonly #windows = new Map<string, Omit<PlannedResult, 'outcome'> & { readonly name: string | undefined }>();
   readonly #nowMs: number;
@@ -49,7 +53,7 @@ export class DedupePlan {
    * @param nowMs only used for jobs for which `needsTime` is true
    * @param rules only used for jobs for which `needsRules` is true
    */
-  constructor(holders: readonly KeyHolderRow[], windows: readonly KeyWindowRow[], nowMs: number, rules?: LimitRules) {
+  constructor({ holders, windows, expired }: KeyUse, nowMs: number, rules?: LimitRules) {
     for (const row of holders) {
       const { number, state, debounced_since_ms: sinceMs = null } = row;
       this.#holdersOf(keyName(row.queue_id, row.key)).push({
@@ -65,6 +69,7 @@ export class DedupePlan {
     for (const { queue_id, key, number, state, name } of windows) {
       this.#windows.set(keyName(queue_id, key), { number, state: state ?? 'completed', name: name ?? undefined });
     }
+    this.#expiredByKey = Map.groupBy(expired, ({ queue_id, key }) => keyName(queue_id, key));
     this.#nowMs = nowMs;
     this.#rules = rules;
   }
@@ -75,6 +80,7 @@ export class DedupePlan {
       return;
     }
     const name = keyName(queueId, job.dedupe.key);
+    for (const { number } of this.#expiredByKey.get(name) ?? []) this.expired.add(number);
     const holders = this.#holdersOf(name);
     const holder = currentHolder(holders);
     const window = this.#windows.get(name);

@@ -5,6 +5,13 @@ import type { RetentionCache } from '../maintenance/retention-cache.js';
 import type { EndedHolderColumns, KeyHolderRow, KeyRow, KeyWindowRow } from '../rows/enqueue-rows.js';
 import type { Queries } from '../statements.js';
 
+export interface KeyUse {
+  readonly holders: readonly KeyHolderRow[];
+  readonly windows: readonly KeyWindowRow[];
+  /** The jobs that would hold a key if they had not expired. See `expired-holders.ts`. */
+  readonly expired: readonly (KeyRow & { readonly number: number })[];
+}
+
 /**
  * Reads what holds dedupe keys. A job that has expired, or that retention does not keep, stays in the tables until a
  * sweep reaches it, but holds no key.
@@ -19,7 +26,7 @@ export class HeldKeys {
   }
 
   /** Holders are read before windows, because an ack turns one into the other. */
-  async read(queries: Queries, keys: readonly KeyRow[]): Promise<{ holders: KeyHolderRow[]; windows: KeyWindowRow[] }> {
+  async read(queries: Queries, keys: readonly KeyRow[]): Promise<KeyUse> {
     const [holders, windows] = await together(
       queries,
       () => queries.run('keyHolders', [keys]),
@@ -28,7 +35,8 @@ export class HeldKeys {
     const released = new Set<KeyWindowRow>(await this.#beyondRetention(queries, windows.filter(hasEndedHolder)));
     return {
       holders: holders.filter(({ is_expired }) => !is_expired),
-      windows: windows.filter((window) => !released.has(window)),
+      windows: windows.filter((window) => !window.is_expired && !released.has(window)),
+      expired: [...holders, ...windows].filter(({ is_expired }) => is_expired),
     };
   }
 

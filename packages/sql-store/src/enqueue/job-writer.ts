@@ -5,6 +5,7 @@ import type { EnqueuedRow, KeyRow } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
 import { DedupePlan, needsRules, needsTime } from './dedupe-plan.js';
+import { confirmExpired, KEY_READS_MAX, keysKeepChanging } from './expired-holders.js';
 import type { HeldKeys } from './held-keys.js';
 import type { CheckedJob } from './new-jobs.js';
 
@@ -14,9 +15,6 @@ export interface Stored {
   /** The jobs that were stored or locked, with their queue and the time until they can start. */
   readonly starts: readonly EnqueuedRow[];
 }
-
-/** A job can be claimed just before it is replaced. The plan is then rebuilt, up to this many times. */
-const PLANS_MAX = 50;
 
 export function createdJob({ number, waits_ms }: EnqueuedRow, jobIds: JobIds): Enqueued {
   return { id: jobIds.id(number), state: waits_ms > 0 ? 'scheduled' : 'ready', outcome: 'created' };
@@ -95,9 +93,10 @@ export class JobWriter {
   async #lockedPlan(jobs: readonly CheckedJob[], keys: readonly KeyRow[], read?: DedupePlan) {
     const replaced = new Map<number, CheckedJob>();
     const taken: EnqueuedRow[] = [];
-    for (let plans = 0; plans < PLANS_MAX; plans++) {
+    for (let plans = 0; plans < KEY_READS_MAX; plans++) {
       const plan = (plans === 0 && read) || (await this.readKeys(jobs, keys));
       for (const job of jobs) plan.add(job, job.row.queue_id);
+      if (!(await confirmExpired(this.#queries, [...plan.expired]))) continue;
       const replaces = [...plan.replaces].filter(([number, { job }]) => replaced.get(number) !== job);
       // Lock the waiting jobs that satisfy a `runOnceMore` request, so that they cannot start before the caller's
       // transaction commits and miss its data.
@@ -112,21 +111,20 @@ export class JobWriter {
       }
       if (taken.length === wanted) return { plan, taken };
     }
-    throw new Error(
-      `Could not lock the jobs that hold these dedupe keys: they changed state ${PLANS_MAX} times in a row.`,
-    );
+    throw keysKeepChanging();
   }
 
   /** Returns a plan without jobs. */
   async readKeys(jobs: readonly CheckedJob[], keys: readonly KeyRow[]): Promise<DedupePlan> {
     const queries = this.#queries;
-    const [{ holders, windows }, [now]] = await together(
+    const [use, [now]] = await together(
       queries,
       () => this.#heldKeys.read(queries, keys),
       async () => (jobs.some(needsTime) ? queries.run('time', []) : []),
     );
-    const rules = holders.length > 0 && jobs.some(needsRules) ? await this.#heldKeys.rules.current(queries) : undefined;
-    return new DedupePlan(holders, windows, now?.at_ms ?? 0, rules);
+    const usesRules = use.holders.length > 0 && jobs.some(needsRules);
+    const rules = usesRules ? await this.#heldKeys.rules.current(queries) : undefined;
+    return new DedupePlan(use, now?.at_ms ?? 0, rules);
   }
 }
 

@@ -81,7 +81,8 @@ export class StoreReader {
       if (queue_id !== undefined) keys.push({ queue_id, key: key! });
     }
     const windows = keys.length === 0 ? [] : await this.#database.run('keyWindows', [keys]);
-    const holders = new Set(windows.filter(({ is_until_deleted }) => is_until_deleted).map(({ number }) => number));
+    const held = windows.filter(({ is_until_deleted, is_expired }) => is_until_deleted && !is_expired);
+    const holders = new Set(held.map(({ number }) => number));
     return jobs.map((job, index) => (holders.has(rows[index]!.number) ? { ...job, hasBusinessKey: true } : job));
   }
 

@@ -72,6 +72,8 @@ export interface KeyWindowRow extends KeyRow, Partial<EndedHolderColumns> {
   /** Null or absent if the job was deleted. */
   readonly name?: string | null;
   readonly is_until_deleted?: boolean;
+  /** The key has `until: 'deleted'`, and is free because its job is past its expiry. */
+  readonly is_expired?: boolean;
 }
 
 /** What retention needs to know about the job of a window. Only valid if that job has ended. */

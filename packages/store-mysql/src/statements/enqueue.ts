@@ -26,7 +26,7 @@ import {
   notRolledBack,
   type StatementContext,
 } from '../sql/statement-context.js';
-import { deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
+import { backdateWaiting, deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
 
 /** A new job with its number and computed times. */
 interface NumberedRow extends WaitingRow {
@@ -223,6 +223,21 @@ export const holdWaiting: Statement<'holdWaiting'> = {
       if (row?.keyed) held.push({ number, queue_id: row.queue_id, waits_ms: row.run_at_ms - atMs });
     }
     return held;
+  },
+};
+
+export const backdateExpiry: Statement<'backdateExpiry'> = {
+  scope: 'transaction',
+  async run(db, [numbers]) {
+    const { atMs } = await momentOf(db);
+    const expired: { number: number }[] = [];
+    for (const number of numbers) {
+      const waiting = await lockWaiting(db, number);
+      if (waiting === undefined || Number(waiting.row.expires_at_ms ?? Infinity) > atMs) continue;
+      await backdateWaiting(db, waiting);
+      expired.push({ number });
+    }
+    return expired;
   },
 };
 

@@ -31,6 +31,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   enqueueKeyed: enqueue.enqueueKeyed,
   replace: enqueue.replace,
   holdWaiting: enqueue.holdWaiting,
+  backdateExpiry: enqueue.backdateExpiry,
   clone: enqueue.clone,
   lockNames: keys.lockNames,
   tryLockNames: keys.tryLockNames,

@@ -145,6 +145,7 @@ interface WindowJob extends EndedHolderColumns {
   readonly queue_id: number;
   readonly name: string;
   readonly state: JobState;
+  readonly is_expired: number | null;
 }
 
 export const keyWindows: Statement<'keyWindows'> = {
@@ -156,9 +157,10 @@ export const keyWindows: Statement<'keyWindows'> = {
     const jobs = new Map(found.map((job) => [job.number, job]));
     return windows.flatMap((window) => {
       const job = jobs.get(window.number);
-      const isHeld = job?.queue_id === window.queue_id && job.state !== 'cancelled';
       const is_until_deleted = window.until_ms === UNTIL_DELETED_MS;
-      return isHeld || !is_until_deleted ? { state: null, ...job, ...window, is_until_deleted } : [];
+      const is_expired = is_until_deleted && Number(job?.is_expired) === 1;
+      const hasJob = job?.queue_id === window.queue_id && (is_expired || job.state !== 'cancelled');
+      return hasJob || !is_until_deleted ? { state: null, ...job, ...window, is_until_deleted, is_expired } : [];
     });
   },
 };
@@ -180,7 +182,7 @@ async function jobsOf(db: StatementContext, windows: readonly WindowRow[]): Prom
     jobs.push(
       ...(await db.rows<WindowJob>(sql`
         select j.number, j.queue_id, j.name, (select name from hf.queue where id = j.queue_id) as queue, e.group_key,
-          e.result_size + j.payload_size as size, e.ended_at_ms, ${db.now} as at_ms,
+          e.result_size + j.payload_size as size, e.ended_at_ms, ${db.now} as at_ms, ${isExpired(db)} as is_expired,
           case when ${isExpired(db)} then 'cancelled'
           when r.number is not null then 'ready' when s.number is not null then 'scheduled'
           else coalesce(e.state, 'leased') end as state

@@ -6,7 +6,7 @@
 
 import { deleteRows, lockJobs, ROW_COLUMNS, type WaitingRow } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import { notRolledBack, type StatementContext } from '../sql/statement-context.js';
+import { execute, notRolledBack, type StatementContext } from '../sql/statement-context.js';
 
 const WAITING_TABLES = ['ready', 'scheduled'] as const;
 /** The history tables, each with the column that completes its primary key. */
@@ -50,10 +50,21 @@ export async function deleteWaiting(db: StatementContext, waiting: Waiting): Pro
   await db.rows(sql`delete ${tableOf(waiting.table)} ${byKey(waiting)} and ${notRolledBack(db)}`);
 }
 
-function byKey({ table, row: { number, queue_id, priority, rank_ms } }: Waiting): SqlText {
-  const from = sql`from ${tableOf(table)} force index (primary) where number = ${number}`;
-  if (table === 'scheduled') return from;
-  return sql`${from} and queue_id = ${queue_id} and priority = ${priority} and rank_ms = ${rank_ms}`;
+export function backdateWaiting(db: StatementContext, waiting: Waiting): Promise<void> {
+  return execute(
+    db,
+    sql`update ${tableOf(waiting.table)} force index (primary) set expires_at_ms = least(expires_at_ms, updated_at_ms)
+      where ${hasKey(waiting)} and ${notRolledBack(db)}`,
+  );
+}
+
+function byKey(waiting: Waiting): SqlText {
+  return sql`from ${tableOf(waiting.table)} force index (primary) where ${hasKey(waiting)}`;
+}
+
+function hasKey({ table, row: { number, queue_id, priority, rank_ms } }: Waiting): SqlText {
+  if (table === 'scheduled') return sql`number = ${number}`;
+  return sql`number = ${number} and queue_id = ${queue_id} and priority = ${priority} and rank_ms = ${rank_ms}`;
 }
 
 /** The job is locked, so no history is added concurrently. */

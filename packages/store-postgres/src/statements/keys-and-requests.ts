@@ -1,5 +1,5 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import { deleteBatch, GIVEN_JOB, jobOf, lookUp, MOMENT, STILL_OPEN } from '../sql/fragments.js';
+import { deleteBatch, GIVEN_JOB, jobOf, lookUp, MOMENT, NOW, STILL_OPEN } from '../sql/fragments.js';
 
 /** The lock that serializes large calls. It sorts before every hash. */
 const LARGE_CALL_LOCK = "'-9223372036854775808'::int8";
@@ -55,6 +55,16 @@ s as (select number, queue_id, run_at_ms from hf.scheduled where number = any($1
 select number, queue_id, run_at_ms - m.at_ms as waits_ms from (select * from r union all select * from s) x cross join moment m
 where ${STILL_OPEN}`;
 
+function backdated(table: 'ready' | 'scheduled'): string {
+  return `update hf.${table} set expires_at_ms = least(expires_at_ms, updated_at_ms)
+  where number = any($1::int8[]) and (expires_at_ms <= ${NOW}) is true and ${STILL_OPEN} returning number`;
+}
+
+/** `is true` keeps the planner from using the index of expiries. */
+export const BACKDATE_EXPIRY = `
+with ${MOMENT}, r as (${backdated('ready')}), s as (${backdated('scheduled')})
+select number from r union all select number from s`;
+
 function unlessExpired(state: 'ready' | 'scheduled'): string {
   return `case when expires_at_ms <= m.at_ms then 'cancelled' else '${state}' end`;
 }
@@ -62,18 +72,22 @@ function unlessExpired(state: 'ready' | 'scheduled'): string {
 export const KEY_WINDOWS = `
 with ${MOMENT}
 select w.queue_id, w.key, abs(w.number) as number, j.state, j.name, w.until_ms = ${UNTIL_DELETED_MS} as is_until_deleted,
-  (select name from hf.queue where id = w.queue_id) as queue, j.group_key, j.size, j.ended_at_ms, m.at_ms
+  (select name from hf.queue where id = w.queue_id) as queue, j.group_key, j.size, j.ended_at_ms, m.at_ms,
+  w.until_ms = ${UNTIL_DELETED_MS} and j.state = 'cancelled' as is_expired
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
 ${lookUp('hf.key_window', 'w', 'queue_id = g.queue_id and key = g.key')} cross join moment m
 left join lateral (
-  select queue_id, name, ${unlessExpired('ready')} as state, null::text as group_key, 0 as size, 0 as ended_at_ms
+  select queue_id, name, ${unlessExpired('ready')} as state, null::text as group_key, 0 as size, 0 as ended_at_ms,
+    true as is_live
   from hf.ready where number = abs(w.number)
-  union all select queue_id, name, ${unlessExpired('scheduled')}, null, 0, 0 from hf.scheduled where number = abs(w.number)
-  union all select queue_id, name, 'leased', null, 0, 0 from hf.lease where number = abs(w.number)
+  union all select queue_id, name, ${unlessExpired('scheduled')}, null, 0, 0, true
+  from hf.scheduled where number = abs(w.number)
+  union all select queue_id, name, 'leased', null, 0, 0, true from hf.lease where number = abs(w.number)
   union all select queue_id, name, state, group_key,
-    result_size + (select payload_size from hf.job where queue_id = e.queue_id and number = e.number), ended_at_ms
+    result_size + (select payload_size from hf.job where queue_id = e.queue_id and number = e.number), ended_at_ms, false
   from hf.ended e where number = abs(w.number) limit 1) j on true
-where w.until_ms > m.at_ms and (w.until_ms < ${UNTIL_DELETED_MS} or (j.queue_id = w.queue_id and j.state <> 'cancelled'))`;
+where w.until_ms > m.at_ms
+  and (w.until_ms < ${UNTIL_DELETED_MS} or (j.queue_id = w.queue_id and (j.is_live or j.state <> 'cancelled')))`;
 
 /** $1 request ids, $2 how long a request is remembered, in milliseconds. `offset 0` forces a lookup for each id. */
 export const FIND_REQUESTS = `

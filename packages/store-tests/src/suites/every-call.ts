@@ -106,6 +106,11 @@ export async function makeEveryCall<Transaction>(
     const keyed = Array.from({ length: count }, () => ({ ...job, dedupe: { key: randomUUID() } }));
     await store.enqueue(keyed, { transaction, requestId: randomUUID() });
   }
+  // No sweep can cancel this job, so the second call finds it expired.
+  const expiring = { ...job, dedupe: { key: randomUUID() }, expiresInMs: 1 };
+  await store.enqueue([expiring], { transaction });
+  await sleep(5);
+  await store.enqueue([expiring], { transaction });
   await commit();
   await store.sweepNow();
   await store.ack(await claim(store, 'mail', 20));

@@ -10,6 +10,7 @@ export { exerciseEarlierRows } from './earlier-rows.js';
 export { exerciseEndNotices } from './end-notices.js';
 export { type EntriesSuite, exerciseEntries } from './entries.js';
 export { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } from './every-call.js';
+export { exerciseExpiringKeys } from './expiring-keys.js';
 export { checkFailover, checkFailoverOfWorker, type Rewind } from './failover.js';
 export { exerciseFollowers } from './followers.js';
 export { checkFullServer, USER_CONNECTIONS } from './full-server.js';
