@@ -14,13 +14,15 @@ const KEYS: Record<string, NonNullable<NewJob['dedupe']>> = {
   'a debounce key': { key: 'report', onConflict: 'debounce' },
 };
 
-export interface ExpiringKeysSuite<Harness, Value, Result> {
+/** A store that does not sweep by itself, and whose clock the test sets. */
+interface TimedStore<Handle> {
+  readonly store: SqlStore<Handle>;
+  readonly setTime: (nowMs: number) => Promise<unknown>;
+}
+
+interface ExpiringKeysSuite<Harness, Handle> {
   readonly databaseTest: (name: string, test: (harness: Harness) => Promise<void>) => void;
-  /** Opens a store that does not sweep by itself, and whose clock the test sets. */
-  readonly openAt: (
-    harness: Harness,
-    startMs: number,
-  ) => Promise<{ store: SqlStore<Transaction<Value, Result>>; setTime: (nowMs: number) => Promise<unknown> }>;
+  readonly openAt: (harness: Harness, startMs: number) => Promise<TimedStore<Handle>>;
   /** Matches the statement that locks an expired ready job. */
   readonly locksJob: RegExp;
 }
@@ -30,32 +32,24 @@ export function exerciseExpiringKeys<Harness extends SqlStoreHarness<Transaction
   databaseTest,
   openAt,
   locksJob,
-}: ExpiringKeysSuite<Harness, Value, Result>): void {
+}: ExpiringKeysSuite<Harness, Transaction<Value, Result>>): void {
   const open = async (harness: Harness) => {
-    const { store, setTime } = await openAt(harness, START_MS);
-    await store.sweepNow();
-    return {
-      store,
-      /** Runs `call` while the clock is past the expiry. A later claim is like one that started before the call. */
-      async afterExpiry<Outcome>(call: () => Promise<Outcome>): Promise<Outcome> {
-        await setTime(START_MS + 2 * HOUR_MS);
-        return call().finally(() => setTime(START_MS + 1));
-      },
-      setTime,
-    };
+    const timed = await openAt(harness, START_MS);
+    await timed.store.sweepNow();
+    return timed;
   };
 
   for (const [kind, dedupe] of Object.entries(KEYS)) {
     databaseTest(`a slow claim does not start an expired job after another has taken ${kind}`, async (harness) => {
-      const { store, afterExpiry } = await open(harness);
+      const { store, setTime } = await open(harness);
       await store.enqueue([{ ...JOB, dedupe, expiresInMs: HOUR_MS }]);
-      const [next] = await afterExpiry(() => store.enqueue([{ ...JOB, dedupe }]));
+      const [next] = await afterExpiry(setTime, () => store.enqueue([{ ...JOB, dedupe }]));
       expect(next).toMatchObject({ outcome: 'created' });
       expect(await store.claim(CLAIM)).toMatchObject([{ id: next!.id }]);
     });
 
     databaseTest(`a job keeps ${kind} if a slow claim starts it during an enqueue`, async (harness) => {
-      const { store, afterExpiry, setTime } = await open(harness);
+      const { store, setTime } = await open(harness);
       const [first] = await store.enqueue([{ ...JOB, dedupe, expiresInMs: HOUR_MS }]);
       const { transaction, commit } = await harness.begin();
       const started: string[] = [];
@@ -63,7 +57,7 @@ export function exerciseExpiringKeys<Harness extends SqlStoreHarness<Transaction
         await setTime(START_MS + 1);
         started.push(...(await store.claim(CLAIM)).map(({ id }) => id));
       });
-      const [next] = await afterExpiry(() => store.enqueue([{ ...JOB, dedupe }], { transaction: late }));
+      const [next] = await afterExpiry(setTime, () => store.enqueue([{ ...JOB, dedupe }], { transaction: late }));
       await commit();
       expect(started).toEqual([first!.id]);
       expect(next).toMatchObject(
@@ -73,26 +67,39 @@ export function exerciseExpiringKeys<Harness extends SqlStoreHarness<Transaction
     });
   }
 
-  databaseTest('a slow claim does not start an expired job after a retry has taken its key', async (harness) => {
-    const { store, afterExpiry } = await open(harness);
-    const job = { ...JOB, dedupe: { key: 'report', onConflict: 'debounce' } } as const;
-    await store.enqueue([job]);
-    const { id, token } = (await store.claim(CLAIM))[0]!;
-    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
-    await store.fail([{ id, token, then: 'dead', error: { class: 'Error', message: 'no' } }]);
-    await store.enqueue([{ ...JOB, dedupe: { key: 'report' }, expiresInMs: HOUR_MS }]);
-    expect(await afterExpiry(() => store.redrive({ ids: [id] }, { actor: 'olga' }))).toMatchObject({ done: 1 });
-    expect(await store.claim(CLAIM)).toMatchObject([{ id }]);
-  });
+  databaseTest('a slow claim does not start an expired job after a retry has taken its key', async (harness) =>
+    besideRetry(await open(harness)),
+  );
+  databaseTest('a slow claim does not start an expired job after a correction has taken its key', async (harness) =>
+    besideCorrection(await open(harness)),
+  );
+}
 
-  databaseTest('a slow claim does not start an expired job after a correction has taken its key', async (harness) => {
-    const { store, afterExpiry } = await open(harness);
-    const job = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
-    await store.enqueue([job]);
-    const [lease] = await store.claim(CLAIM);
-    await store.enqueue([{ ...job, payload: '"corrected"' }]);
-    await store.enqueue([{ ...job, dedupe: { key: 'report', onConflict: 'runOnceMore' }, expiresInMs: HOUR_MS }]);
-    await afterExpiry(() => store.release([lease!]));
-    expect(await store.claim(CLAIM)).toMatchObject([{ payload: '"corrected"' }]);
-  });
+/** Runs `call` past the expiry, and sets the clock back. The next claim is then like one that began before the call. */
+async function afterExpiry<Outcome>(
+  setTime: TimedStore<never>['setTime'],
+  call: () => Promise<Outcome>,
+): Promise<Outcome> {
+  await setTime(START_MS + 2 * HOUR_MS);
+  return call().finally(() => setTime(START_MS + 1));
+}
+
+async function besideRetry<Handle>({ store, setTime }: TimedStore<Handle>): Promise<void> {
+  await store.enqueue([{ ...JOB, dedupe: { key: 'report', onConflict: 'debounce' } }]);
+  const { id, token } = (await store.claim(CLAIM))[0]!;
+  // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
+  await store.fail([{ id, token, then: 'dead', error: { class: 'Error', message: 'no' } }]);
+  await store.enqueue([{ ...JOB, dedupe: { key: 'report' }, expiresInMs: HOUR_MS }]);
+  expect(await afterExpiry(setTime, () => store.redrive({ ids: [id] }, { actor: 'olga' }))).toMatchObject({ done: 1 });
+  expect(await store.claim(CLAIM)).toMatchObject([{ id }]);
+}
+
+async function besideCorrection<Handle>({ store, setTime }: TimedStore<Handle>): Promise<void> {
+  const job = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
+  await store.enqueue([job]);
+  const leases = await store.claim(CLAIM);
+  await store.enqueue([{ ...job, payload: '"corrected"' }]);
+  await store.enqueue([{ ...JOB, dedupe: { key: 'report', onConflict: 'runOnceMore' }, expiresInMs: HOUR_MS }]);
+  await afterExpiry(setTime, () => store.release(leases));
+  expect(await store.claim(CLAIM)).toMatchObject([{ payload: '"corrected"' }]);
 }
