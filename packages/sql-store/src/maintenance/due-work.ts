@@ -76,18 +76,18 @@ export class DueWork {
       ['lease expiry', endsLeases, () => this.#endLeases()],
       ['job expiry', expiresJobs, () => this.#expireJobs()],
       ['replacement of corrected jobs', due.has_corrections === true, () => this.#applyCorrections()],
-      // The first two stages can release keys.
-      ['release of deduplicated jobs', due.has_key_checks || endsLeases || expiresJobs, () => this.#resumeFollowers()],
+      ['release of deduplicated jobs', due.has_key_checks === true, () => this.#resumeFollowers()],
       ['release of delayed jobs', isOver(due.due_in_ms), () => this.#promote()],
     ];
     const { stages } = this.#options;
+    // The first two stages can release keys.
+    const follows = (name: StageName) => name === 'release of deduplicated jobs' && (endsLeases || expiresJobs);
     return all
-      .filter(([name, isDue]) => isDue || stages.hasFailed(name))
-      .map(
-        ([name, , stage]) =>
-          async () =>
-            (await stages.run(name, stage)) ?? 0,
-      );
+      .filter(([name, isDue]) => isDue || follows(name) || stages.hasFailed(name))
+      .map(([name, isDue, stage]) => async () => {
+        // A stage also finds nothing while another process, which fails in the same way, has locked the due rows.
+        return (await stages.run(name, stage, (count) => count > 0 || !isDue)) ?? 0;
+      });
   }
 
   async #endLeases(): Promise<number> {

@@ -34,11 +34,19 @@ export class SweepStages {
     return this.#errors.has(name);
   }
 
-  /** @returns `undefined` if the stage failed */
-  async run<Result>(name: StageName, stage: () => Promise<Result>): Promise<Result | undefined> {
+  /**
+   * @param provesRecovery whether a result shows that an earlier failure is over
+   * @returns `undefined` if the stage failed
+   */
+  async run<Result>(
+    name: StageName,
+    stage: () => Promise<Result>,
+    provesRecovery: (result: Result) => boolean = () => true,
+  ): Promise<Result | undefined> {
     const task = this.#tasks.get(name)!;
     try {
       const result = await stage();
+      if (!provesRecovery(result)) return result;
       this.#errors.delete(name);
       task.succeeded();
       return result;

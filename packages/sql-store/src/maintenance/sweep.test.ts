@@ -68,6 +68,33 @@ it('retries retention on the next sweep after a failure, even if nothing has cha
   expect(database.isKept).toBe(false);
 });
 
+it.each([
+  ['promote', { due_in_ms: 0 }],
+  ['expireJobs', { job_expires_in_ms: 0 }],
+  ['overdueLeases', { lease_ends_in_ms: 0 }],
+  ['takeKeyChecks', { has_key_checks: true }],
+  ['correctedJobs', { has_corrections: true }],
+])('does not report that %s has recovered while another process has locked its rows', async (statement, work) => {
+  const tasks = new BackgroundTasks();
+  tasks.logger = { log: vi.fn(), error: vi.fn() };
+  let state = 'failing';
+  const database = {
+    async run(name) {
+      if (name === statement && state === 'failing') throw new Error('no deletes');
+      return name === 'look' ? [{ ...NOTHING_DUE, ...(state !== 'done' && work) }] : [];
+    },
+    transaction: (run) => run(database),
+  };
+  const sweep = new Sweep({ ...OPTIONS, database, stages: new SweepStages(tasks) });
+  for (let sweeps = 0; sweeps < 3; sweeps++) await sweep.runDue();
+  state = 'locked';
+  await sweep.runDue();
+  expect(tasks.failing).toMatchObject([{ message: 'no deletes' }]);
+  state = 'done';
+  await sweep.runDue();
+  expect(tasks.failing).toEqual([]);
+});
+
 it('does not loop over old jobs that are locked', async () => {
   const database = new OldJob();
   const run = database.run.bind(database);
