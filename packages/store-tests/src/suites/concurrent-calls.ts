@@ -28,6 +28,8 @@ const SECONDS = Number(process.env.HOLDFAST_AT_ONCE_SECONDS ?? 2);
 const TEST_MS = SECONDS * 1000 + 60_000;
 const FAULT_INTERVAL_MS = 150;
 const LIVE_MAX = 400;
+/** A claim that takes longer omits the jobs whose leases have ended meanwhile, though the store has counted them. */
+const LATE_CLAIM_MS = 1000;
 /** Low limits, so that retention is constantly deleting jobs. */
 const RETENTION = { completed: { count: 20 }, cancelled: { count: 20 }, dead: { count: 20 } };
 const BY = { actor: 'olga' };
@@ -72,6 +74,8 @@ class ConcurrentCallers {
   readonly #tokens = new Set<string>();
   readonly #completed = new Set<string>();
   readonly #counted = { enqueued: 0, claimed: 0, completed: 0 };
+  /** How many jobs late claims can have omitted. */
+  #omittedMax = 0;
   #ids: string[] = [];
   #held: LeasedJob[] = [];
   #untilMs = 0;
@@ -118,7 +122,9 @@ class ConcurrentCallers {
         `select coalesce(sum(total_${name}), 0) as said from (select total_${name} from ${schema}.queue_count
           union all select total_${name} from ${schema}.ledger) c`,
       );
-      if (Number(row?.said) !== count) found.push(`${name}: callers saw ${count}, the store says ${row?.said}`);
+      const unseen = Number(row?.said) - count;
+      const isRight = unseen >= 0 && unseen <= (name === 'claimed' ? this.#omittedMax : 0);
+      if (!isRight) found.push(`${name}: callers saw ${count}, the store says ${row?.said}`);
     }
     return found;
   }
@@ -177,7 +183,11 @@ class ConcurrentCallers {
   async #claim(store: JobStore<unknown>, random: SeededRandom): Promise<void> {
     const queues = random.chance(0.5) ? QUEUES : [random.pick(QUEUES)];
     const leaseMs = random.chance(0.2) ? 100 : 60_000;
-    const leases = await store.claim({ queues, limit: 1 + random.below(8), leaseMs, worker: `w${random.below(3)}` });
+    const limit = 1 + random.below(8);
+    const startedAtMs = performance.now();
+    const leases = await store.claim({ queues, limit, leaseMs, worker: `w${random.below(3)}` });
+    if (performance.now() - startedAtMs > Math.max(LATE_CLAIM_MS, leaseMs / 6))
+      this.#omittedMax += limit - leases.length;
     this.#counted.claimed += leases.length;
     for (const lease of leases) {
       if (this.#tokens.has(lease.token)) this.violations.push(`token ${lease.token} was issued twice`);
