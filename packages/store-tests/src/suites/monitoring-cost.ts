@@ -60,9 +60,8 @@ export function exerciseMonitoringCost<Transaction>(databaseTest: DatabaseTest<T
     const { store, fewestTrips } = await openCounted(harness, port);
     const tripsWith = async (queues: number) => {
       await add(store, 3 * queues, (index) => ({ queue: `${Math.floor(index / 3)}`, name: `name ${index % 3}` }));
-      return fewestTrips(async () => {
-        expect((await problemsAt(store, Date.now() + 600_000)).total).toBe(queues);
-      });
+      const check = async () => expect((await problemsAt(store, Date.now() + 600_000)).total).toBe(queues);
+      return fewestTrips(check, 2);
     };
     const few = await tripsWith(30);
     expect(await tripsWith(300)).toBeLessThan(Math.min(1000, 1.2 * few));

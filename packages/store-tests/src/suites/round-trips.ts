@@ -26,9 +26,9 @@ export async function openCounted<Transaction>(harness: SqlStoreHarness<Transact
   const store = await harness.open({ connectionString: url, session: false, connectionsMax: 1, ...options });
   await store.sweepNow();
   /** The first calls also look up their queue and its settings. */
-  const fewestTrips = async (call: (round: number) => Promise<unknown>) => {
+  const fewestTrips = async (call: (round: number) => Promise<unknown>, rounds = 4) => {
     const counts: number[] = [];
-    for (let round = 0; round < 4; round++) counts.push(await proxy.roundTrips(() => call(round)));
+    for (let round = 0; round < rounds; round++) counts.push(await proxy.roundTrips(() => call(round)));
     return Math.min(...counts.slice(1));
   };
   return { store, fewestTrips };
