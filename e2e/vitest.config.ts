@@ -10,7 +10,5 @@ export default defineConfig({
     globalSetup: join(import.meta.dirname, '../tools/test-run/setup/test-seed.mjs'),
     include: ['{compatibility,crash,examples,packages,sharing,upgrades}/**/*.test.ts'],
     fileParallelism: false,
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
   },
 });

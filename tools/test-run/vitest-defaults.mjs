@@ -25,6 +25,7 @@ export const TEST_DEFAULTS = {
   expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
   // The summary of a run shows only the first line of each failure, which must therefore include the values.
   chaiConfig: { truncateThreshold: 400 },
-  testTimeout: 60_000,
-  hookTimeout: 60_000,
+  // These only end a test that hangs. On a slow and busy machine, a healthy database test can take a minute.
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
 };
