@@ -88,7 +88,7 @@ describe("a step's progress", () => {
     ['saves the same cursor', [5], {}],
     ['starts from the top', [1, 2, 3], {}],
     ['saves the same cursor in another encoding', [{ row: 5 }], { codec: salted }],
-  ])('is none if it %s in every call', async (_, cursors, worker) => {
+  ])('a step that %s in every call dies after 20 calls', async (_, cursors, worker) => {
     const stuck = async ({ checkpoint }) => {
       for (const cursor of cursors) await checkpoint(cursor);
       fail();

@@ -25,7 +25,10 @@ interface StaleCandidateRow {
 export interface StaleJobStatements {
   /** Those of these jobs that are dead, and have a dedupe key or an expiry. */
   staleCandidates: StatementSignature<[numbers: readonly number[]], StaleCandidateRow>;
-  /** One such job of this queue, or of any that is not internal. If there is none, it reads all their dead jobs. */
+  /**
+   * Finds one dead job with a dedupe key or an expiry. A null `queueId` searches all queues except the internal ones.
+   * Without a match, the statement reads every dead job of the searched queues.
+   */
   anyStaleCandidate: StatementSignature<[queueId: number | null], { readonly number: number }>;
   /** Sets `RunMeta.superseded` for those of these jobs that are completed. Run it before deleting them. */
   recordSuperseded: StatementSignature<[numbers: readonly number[]], object>;

@@ -14,7 +14,7 @@ const KEYS: Record<string, NonNullable<NewJob['dedupe']>> = {
   'a debounce key': { key: 'report', onConflict: 'debounce' },
 };
 
-/** A store that does not sweep by itself, and whose clock the test sets. */
+/** A store with a virtual clock and no automatic sweeps. */
 interface TimedStore<Handle> {
   readonly store: SqlStore<Handle>;
   readonly setTime: (nowMs: number) => Promise<unknown>;
