@@ -265,7 +265,8 @@ async function runPlaywright({ suite, servers, testArguments }, execute) {
       : { passed: false, note: NO_BROWSER };
   }
   const file = emptyResultsFile('browser');
-  const options = suite === undefined ? [] : [...SUITES[suite].browserFilter, '--reporter=dot,json'];
+  const reporters = `--reporter=dot,json,${join(REPORTERS, 'browser-reporter.mjs')}`;
+  const options = suite === undefined ? [] : [...SUITES[suite].browserFilter, reporters];
   const args = ['test', '--config', join('e2e', 'playwright.config.ts'), ...options, ...testArguments];
   const env = { ...servers.environment, ...LOOPBACK_ENV, CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
   return testOutcome(file, await execute({ ...localCommand('playwright', args, 'e2e'), env }), fromPlaywright);

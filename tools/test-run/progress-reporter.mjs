@@ -1,9 +1,12 @@
-// Reports the progress of a Vitest run in a few lines, and each failed file at once.
-import { relative } from 'node:path';
+// Reports the progress of a Vitest run in a few lines, and failures at once, because an interrupted run has no report.
+import { failedTests } from './summary.mjs';
 import { PROGRESS_PREFIX } from './test-results.mjs';
+import { resultsOf } from './vitest-reporter.mjs';
 
 /** How many lines a run prints. A run with fewer files than this prints none. */
 const LINES = 8;
+/** One cause often fails all tests of a file. */
+const FAILURES_PER_FILE = 3;
 
 export default class ProgressReporter {
   #total = 0;
@@ -17,7 +20,9 @@ export default class ProgressReporter {
   /** @param {import('vitest/node').TestModule} module */
   onTestModuleEnd(module) {
     this.#finished++;
-    if (module.state() === 'failed') console.log(`${PROGRESS_PREFIX}${relative('.', module.moduleId)} failed`);
+    for (const failure of failedTests(resultsOf(module)).slice(0, FAILURES_PER_FILE)) {
+      console.log(`${PROGRESS_PREFIX}failed: ${failure}`);
+    }
     if (this.#total >= LINES && this.#finished % Math.ceil(this.#total / LINES) === 0) {
       console.log(`${PROGRESS_PREFIX}${this.#finished} of ${this.#total} files`);
     }

@@ -16,14 +16,21 @@ import { isFailure, slowest } from './test-results.mjs';
  */
 export function failures(results) {
   return results.flatMap((result) => {
-    const tests = result.tests ?? [];
-    const named = [
-      ...tests.filter(({ outcome }) => outcome === 'failed').map(withReason),
-      ...tests.filter(isUnexplainedSkip).map(({ name }) => `${name} (skipped without a reason)`),
-    ];
+    const named = failedTests(result.tests ?? []);
     if (named.length > 0 || result.status !== 'failed') return named;
     return [`the step ${result.name}${result.note === undefined ? '' : `: ${result.note}`}`];
   });
+}
+
+/**
+ * @param {readonly TestResult[]} tests
+ * @returns {string[]}
+ */
+export function failedTests(tests) {
+  return [
+    ...tests.filter(({ outcome }) => outcome === 'failed').map(withReason),
+    ...tests.filter(isUnexplainedSkip).map(({ name }) => `${name} (skipped without a reason)`),
+  ];
 }
 
 /**

@@ -36,7 +36,7 @@ function timeOf(module) {
  * @param {import('vitest/node').TestModule} module
  * @returns {TestResult[]}
  */
-function resultsOf(module) {
+export function resultsOf(module) {
   const file = relative(process.cwd(), module.moduleId);
   const place = `${module.project.name} › ${file}`;
   const chosen = module.project.config.testNamePattern;

@@ -14,16 +14,17 @@ writeFileSync(join(folder, 'vitest.config.js'), `export default ${JSON.stringify
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Runs the source as a test file. */
-function run(source: string, ...options: string[]): TestReport {
+function run(source: string, ...options: string[]): TestReport & { stdout: string } {
   const results = join(folder, 'results.json');
   const imports = "import { beforeAll, describe, expect, it } from 'vitest';\n";
   writeFileSync(join(folder, 'sample.test.ts'), imports + source);
   const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
   const reporter = `--reporter=${join(import.meta.dirname, 'vitest-reporter.mjs')}`;
-  spawnSync(process.execPath, [vitest, 'run', '--root', folder, reporter, ...options], {
+  const { stdout } = spawnSync(process.execPath, [vitest, 'run', '--root', folder, reporter, ...options], {
     env: { ...process.env, TEST_RESULTS_FILE: results },
+    encoding: 'utf8',
   });
-  return JSON.parse(readFileSync(results, 'utf8'));
+  return { ...JSON.parse(readFileSync(results, 'utf8')), stdout };
 }
 
 /** Returns the results of the source's tests, with names starting at the file name. */
@@ -60,6 +61,14 @@ it('names the file of each failure', () => {
   );
   const sample = expect.stringMatching(/sample\.test\.ts$/);
   expect(tests.map(({ file }) => file)).toEqual([undefined, sample, sample]);
+});
+
+it('prints the first failures of a file, with their reasons, as progress', () => {
+  const source = `it('passes', () => {}); it.each([1, 2, 3, 4])('fails %i', (value) => expect(value).toBe(0));`;
+  const { stdout } = run(source, `--reporter=${join(import.meta.dirname, 'progress-reporter.mjs')}`);
+  expect(stdout.match(/(?<=^Test progress: failed: .*sample\.test\.ts › ).* to be/gm)).toEqual(
+    [1, 2, 3].map((value) => `fails ${value}: expected ${value} to be`),
+  );
 });
 
 it("includes hooks in a file's time", () => {
