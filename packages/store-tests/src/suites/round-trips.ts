@@ -1,6 +1,6 @@
 import type { LimitSettings, NewJob } from '@holdfast/contract';
-import { LIMITS_NAMESPACE } from '@holdfast/contract/internal';
-import { expect, onTestFinished } from 'vitest';
+import { LIMITS_NAMESPACE, realTime } from '@holdfast/contract/internal';
+import { expect, onTestFinished, vi } from 'vitest';
 import { TcpProxy } from '../network/tcp-proxy.js';
 import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
@@ -27,6 +27,9 @@ export async function openCounted<Transaction>(harness: SqlStoreHarness<Transact
   await store.sweepNow();
   /** The first calls also look up their queue and its settings. */
   const fewestTrips = async (call: (round: number) => Promise<unknown>, rounds = 4) => {
+    const nowMs = realTime.monotonicMs();
+    // A sweep checks for due work again whenever some time has passed, so a slow machine would count more trips.
+    using _stoppedClock = vi.spyOn(realTime, 'monotonicMs').mockReturnValue(nowMs);
     const counts: number[] = [];
     for (let round = 0; round < rounds; round++) counts.push(await proxy.roundTrips(() => call(round)));
     return Math.min(...counts.slice(1));
