@@ -93,7 +93,7 @@ function commandSteps(run) {
       after: ['typecheck'],
       inBackground: true,
     },
-    { name: 'site', needs, after: ['simulation'], inBackground: true, run: (execute) => buildSite(run, execute) },
+    { name: 'site', needs, after: ['simulation'], inBackground: true, run: buildSite },
     // On an overloaded machine, browser tests time out and unit tests can cause warnings, so only the low-priority
     // steps run beside the next two. The quick suite's one browser test is short enough to share the CPU.
     {
@@ -126,15 +126,10 @@ function typecheck(execute) {
   return passes(execute({ ...localCommand('turbo', ['run', 'typecheck', ...options]), niceness: LOW_PRIORITY }));
 }
 
-/**
- * The API pages take most of the time, so the long suite builds only the manual, which also checks its links.
- *
- * @param {TestRun} run
- * @param {Execute} execute
- */
-function buildSite({ suite }, execute) {
-  const script = suite === 'long' ? 'build:manual' : 'build:site';
-  return passes(execute({ ...pnpmCommand(['--filter', '@holdfast/site', 'run', script]), niceness: LOW_PRIORITY }));
+/** @param {Execute} execute */
+function buildSite(execute) {
+  const command = pnpmCommand(['--filter', '@holdfast/site', 'run', 'build:site']);
+  return passes(execute({ ...command, niceness: LOW_PRIORITY }));
 }
 
 /**

@@ -7,8 +7,6 @@ import { linksToPages } from './links-to-pages.js';
 
 const root = join(import.meta.dirname, '../..');
 const { version } = JSON.parse(readFileSync(join(root, 'packages/core/package.json'), 'utf8')) as { version: string };
-/** Leaves out the generated API pages, for a quick check of the other pages and their links. */
-const isManualOnly = process.env.HOLDFAST_SITE === 'manual';
 
 /** Builds the site from the repository's Markdown files in place, so that each page has a single source. */
 export default defineConfig({
@@ -16,17 +14,16 @@ export default defineConfig({
   description: 'A durable job queue for Node and NestJS that needs no server',
   lang: 'en',
   srcDir: '..',
-  outDir: isManualOnly ? './.vitepress/cache/manual' : './dist',
+  outDir: './dist',
   cacheDir: './.vitepress/cache',
   cleanUrls: false,
   // The tutorial links to the reader's own application.
   ignoreDeadLinks: 'localhostLinks',
-  srcExclude: [isManualOnly ? 'site/reference/**' : 'site/reference/_media/**', '**/.test-results/**', '**/dist/**'],
+  srcExclude: ['site/reference/_media/**', '**/.test-results/**', '**/dist/**'],
   rewrites: (page) => page.replace(/^site\/reference\//, 'reference/').replace(/README\.md$/, 'index.md'),
   markdown: {
     config(markdown) {
-      markdown.use(linksToPages, root).use(diagrams);
-      if (!isManualOnly) markdown.use(linksToNames, root);
+      markdown.use(linksToPages, root).use(diagrams).use(linksToNames, root);
     },
   },
   // The pages are outside this package, where Vue cannot be resolved.
