@@ -12,8 +12,7 @@
 
 /** Playwright matches these against the project, file, titles and tags of a test. */
 const QUICK_BROWSER_TESTS = '^ *log .*@quick';
-/** On PostgreSQL, the long suite runs only the main paths. It runs the other tests on the log store. */
-const RELEASE_BROWSER_TESTS = '@release|^ *postgres (?!.*@(quick|main))';
+const MAIN_BROWSER_TESTS = '@main';
 
 /** These steps prepare for the others, so they also run when only a part of a suite does. */
 export const SETUP_STEPS = ['install', 'servers', 'prisma', 'build'];
@@ -30,24 +29,13 @@ export const SUITES = {
     env: FAIL_ON_WARNINGS,
   },
   long: {
-    steps: [
-      ...SETUP_STEPS,
-      'lint',
-      'typecheck',
-      'simulation',
-      'site',
-      'browser',
-      'slow-unit',
-      'crash',
-      'mysql8',
-      'unit',
-    ],
-    browserFilter: ['--grep-invert', `${QUICK_BROWSER_TESTS}|${RELEASE_BROWSER_TESTS}`],
+    steps: [...SETUP_STEPS, 'lint', 'typecheck', 'simulation', 'browser', 'slow-unit', 'crash', 'mysql8', 'unit'],
+    browserFilter: ['--grep', MAIN_BROWSER_TESTS, '--grep-invert', QUICK_BROWSER_TESTS],
     env: { HOLDFAST_STATES: '2000' },
   },
   release: {
     steps: [...SETUP_STEPS, 'simulation', 'site', 'browser', 'crash', 'mysql8', 'unit', 'mutants'],
-    browserFilter: ['--grep', RELEASE_BROWSER_TESTS],
+    browserFilter: ['--grep-invert', `${QUICK_BROWSER_TESTS}|${MAIN_BROWSER_TESTS}`],
     env: { HOLDFAST_STATES: '50000', HOLDFAST_TEST_FULL: '1' },
   },
 };
@@ -155,36 +143,65 @@ export const RELEASE_TESTS = [
   'packages/store-mysql/test/conformance.test.ts',
   'packages/store-mysql/test/thread-renewal.test.ts',
   'packages/store-mysql/test/killed-workers.test.ts',
-  // These start S3 servers, replicas or clusters.
+  // Features that all stores share. The long suite runs these tests on PostgreSQL, and the randomized one on MariaDB.
+  'packages/store-mysql/test/flow-acceptance.test.ts',
+  'packages/store-mysql/test/moving.test.ts',
+  'packages/store-mysql/test/proof/proof.test.ts',
+  'packages/store-mysql/test/schedules.test.ts',
+  'packages/store-mysql/test/step-acceptance.test.ts',
+  'packages/store-mysql/test/stream-acceptance.test.ts',
+  // These start other programs, such as S3 servers, replicas, poolers, test runners or BullMQ.
+  'bench/test/moving-from-bullmq.test.ts',
   'packages/core/test/log-store/backup/s3.test.ts',
+  'packages/gateway/test/beanstalk/differential.test.ts',
+  'packages/nestjs/test/test-runners.test.ts',
   'packages/store-mysql/test/connection/failover.test.ts',
   'packages/store-mysql/test/connection/galera.test.ts',
+  'packages/store-mysql/test/connection/tls.test.ts',
   'packages/store-postgres/test/connection/failover.test.ts',
+  'packages/store-postgres/test/connection/pgbouncer.test.ts',
   // Interruptions and rarer cases of features whose main tests are in the long suite.
+  'packages/cli/test/dashboard/dashboard-database.test.ts',
   'packages/cli/test/dashboard/dashboard-sharing.test.ts',
+  'packages/cli/test/job-options/every-option.test.ts',
   'packages/cli/test/move/move-again.test.ts',
   'packages/cli/test/move/move-between.test.ts',
+  'packages/cli/test/move/move-entries.test.ts',
   'packages/cli/test/move/move-killed.test.ts',
   'packages/cli/test/repair/repair-end-order.test.ts',
   'packages/cli/test/serve/serve-killed.test.ts',
   'packages/core/test/alerts/escalations.test.ts',
   'packages/core/test/alerts/large-outages.test.ts',
   'packages/core/test/alerts/quotas.test.ts',
+  'packages/core/test/log-store/backup/providers.test.ts',
+  'packages/core/test/log-store/sharing/bad-clients.test.ts',
+  'packages/gateway/test/beanstalk/limits.test.ts',
+  'packages/gateway/test/sqs/limits.test.ts',
   'packages/nestjs/test/bulk-kill.test.ts',
+  'packages/store-mysql/test/schema/default-schema.test.ts',
   // Exhaustive sweeps and fuzzers, for code that the long suite tests with chosen cases and the simulation.
   'packages/cli/test/move/move-random.test.ts',
+  'packages/core/test/alerts/healthy-days.test.ts',
   'packages/core/test/log-store/log/compacted-log.test.ts',
   'packages/core/test/log-store/log/damage.test.ts',
   'packages/core/test/log-store/model/compaction/ack-move-races.test.ts',
   'packages/core/test/log-store/model/compaction/documented-bound.test.ts',
   'packages/core/test/log-store/model/compaction/fault-sweep.test.ts',
   'packages/core/test/log-store/sharing/call-fuzz.test.ts',
+  'packages/gateway/test/sqs/fuzz.test.ts',
   'packages/store-mysql/test/admin-fuzz.test.ts',
   'packages/store-postgres/test/admin-fuzz.test.ts',
 ];
 
 /** These tests have more cases when HOLDFAST_TEST_FULL is set, so the release suite runs them again. */
 export const EXTENDED_TESTS = [
+  'e2e/compatibility/stored-features.test.ts',
+  'e2e/compatibility/stored-operations.test.ts',
+  'e2e/compatibility/stored-options.test.ts',
+  'e2e/compatibility/stored-retries.test.ts',
+  'e2e/compatibility/stored-steps.test.ts',
+  'e2e/compatibility/stored-streams.test.ts',
+  'e2e/compatibility/stored-workflows.test.ts',
   'e2e/crash/demo-output.test.ts',
   'e2e/crash/killed-shop.test.ts',
   'e2e/packages/quick-start.test.ts',
@@ -197,7 +214,9 @@ export const EXTENDED_TESTS = [
   'packages/nestjs/test/admin/actions/bulk-actions.test.ts',
   'packages/nestjs/test/admin/actions/enqueue.test.ts',
   'packages/nestjs/test/admin/actions/job-actions.test.ts',
-  'packages/nestjs/test/test-runners.test.ts',
+  'packages/nestjs/test/outage.test.ts',
+  'packages/store-mysql/test/random.test.ts',
+  'packages/store-postgres/test/random.test.ts',
   'packages/store-tests/test/admin-fuzz.test.ts',
   'packages/store-tests/test/log-store-differential.test.ts',
   'packages/store-tests/test/random.test.ts',

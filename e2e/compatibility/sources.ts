@@ -12,9 +12,13 @@ export interface Source {
   restore(): Promise<RestoredStore>;
 }
 
-/** Every store and backup of the releases whose expected data has this section. */
+/**
+ * Every store and backup of the releases whose expected data has this section. The latest release has every kind of
+ * data, so only the jobs of earlier ones are tested outside the release suite.
+ */
 export function sourcesWith(section: 'jobs' | 'features' | 'durable' | 'facts' | 'streams'): Promise<Source[]> {
-  const releases = RELEASES.filter((release) => release.has(section));
+  const isFull = section === 'jobs' || process.env.HOLDFAST_TEST_FULL === '1';
+  const releases = RELEASES.slice(isFull ? 0 : -1).filter((release) => release.has(section));
   return Promise.all(
     releases.flatMap((release) => [
       { name: `log data of ${release.name}`, release, unavailable: undefined, restore: () => restoreLog(release) },

@@ -47,7 +47,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 for (const [name, scenario, role, pages] of SITUATIONS) {
-  test.describe(name, { tag: scenario === 'seeded' ? [] : '@release' }, () => {
+  test.describe(name, { tag: scenario === 'seeded' && role === 'admin' ? '@main' : [] }, () => {
     test.use({ scenario, expectedErrors: scenario === 'closed-store' || scenario === 'failed-store' ? [/503/] : [] });
 
     test('no page has accessibility violations or overflow', async ({ page, dashboard }) => {

@@ -7,7 +7,10 @@ test('the page says how to set alerts up', async ({ page, app }) => {
   await expect(page.getByRole('alert')).toContainText('HoldfastModule.forRoot()');
 });
 
-test('without a destination, the page lists the problems that its badge counts', async ({ page, app }) => {
+test('without a destination, the page lists the problems that its badge counts', { tag: '@main' }, async ({
+  page,
+  app,
+}) => {
   await app.createDeadJobs('mail', [{ class: 'Error', message: 'The mailbox does not exist' }]);
   await new Queue('sync', { store: app.store }).pauseGroup('acme');
   await page.goto(`${app.url}alerts`);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DashboardApp } from '../../dashboard/dashboard-app.js';
 import { expect, test } from '../fixtures/scenario.js';
 
-test('the storage page shows what the backup can restore, and why it fails', async ({ page }) => {
+test('the storage page shows what the backup can restore, and why it fails', { tag: '@main' }, async ({ page }) => {
   const root = mkdtempSync(join(tmpdir(), 'holdfast-'));
   const to = join(root, 'backup');
   mkdirSync(to);

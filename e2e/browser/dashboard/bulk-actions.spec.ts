@@ -8,7 +8,7 @@ const CONNECTION: JobError = { class: 'ConnectionError', message: 'connect ECONN
 const ACTIONS = /^(Retry|Run now|Change priority|Move|Cancel|Delete)/;
 
 test('a bulk action changes exactly the planned jobs, not other or later ones', {
-  tag: ['@quick', '@postgres'],
+  tag: ['@quick', '@main', '@postgres'],
 }, async ({ page, app }) => {
   await app.createDeadJobs('mail', [TIMEOUT, TIMEOUT, TIMEOUT, ...Array.from({ length: 7 }, () => CONNECTION)]);
   await page.goto(`${app.url}jobs?state=dead&q=class%3ATimeoutError`);
@@ -28,7 +28,7 @@ test('a bulk action changes exactly the planned jobs, not other or later ones', 
   expect(await states(app, 'mail')).toMatchObject({ ready: 3, dead: 9 });
 });
 
-test('deleting shows the job count, requires a reason and can be undone', async ({ page, app }) => {
+test('deleting shows the job count, requires a reason and can be undone', { tag: '@main' }, async ({ page, app }) => {
   await app.createDeadJobs('mail', [TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT]);
   await page.goto(`${app.url}jobs?state=dead`);
   await expect(page.getByText('staging', { exact: true })).toBeVisible();
@@ -44,7 +44,7 @@ test('deleting shows the job count, requires a reason and can be undone', async 
   expect(await states(app, 'mail')).toMatchObject({ dead: 4 });
 });
 
-test('reschedules one job, and then all selected jobs', async ({ page, app }) => {
+test('reschedules one job, and then all selected jobs', { tag: '@main' }, async ({ page, app }) => {
   const ids = await app.enqueue('mail', [{}, { delayMs: 3_600_000 }]);
   const years = () => Promise.all(ids.map(async (id) => new Date((await app.store.job(id)).runAtMs).getFullYear()));
   const dialog = page.getByRole('dialog');
@@ -69,7 +69,7 @@ test('reschedules one job, and then all selected jobs', async ({ page, app }) =>
 test.describe('a job that changed after it was displayed', () => {
   test.use({ expectedErrors: [/409/] });
 
-  test('is left unchanged, and the dialog shows its new state', async ({ page, app }) => {
+  test('is left unchanged, and the dialog shows its new state', { tag: '@main' }, async ({ page, app }) => {
     const [id = ''] = await app.enqueue('mail', [{}]);
     await page.goto(`${app.url}jobs?job=${id}`);
     const panel = page.getByRole('complementary', { name: 'Job' });

@@ -14,7 +14,7 @@ const UNAVAILABLE = {
 const GONE = { class: 'Error', message: 'The endpoint was removed' };
 
 test('an operator reads a failure on a phone, and retries the dead jobs of one customer', {
-  tag: '@postgres',
+  tag: ['@main', '@postgres'],
 }, async ({ page, app }) => {
   const of = (email: string) => ({ payload: JSON.stringify({ email }) });
   const [id = ''] = await app.createDeadJobs('webhooks', [UNAVAILABLE, GONE], of('ada@example.org'));

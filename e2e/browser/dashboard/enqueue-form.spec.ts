@@ -41,7 +41,10 @@ const test = base.extend<{ readonly app: { readonly url: string; readonly mail: 
 
 test.use({ httpCredentials: ADA, expectedErrors: [/status of 400/] });
 
-test('an admin logs in, corrects a payload that the schema rejects, and enqueues one job', async ({ page, app }) => {
+test('an admin logs in, corrects a payload that the schema rejects, and enqueues one job', { tag: '@main' }, async ({
+  page,
+  app,
+}) => {
   await page.goto(`${app.url}jobs`);
   await page.getByRole('button', { name: 'Enqueue job' }).click();
   const dialog = page.getByRole('dialog', { name: 'Enqueue a job' });

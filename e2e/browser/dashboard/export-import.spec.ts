@@ -24,7 +24,10 @@ const test = base.extend<{ readonly app: { readonly url: string; readonly store:
   },
 });
 
-test('an admin with a login in the address exports a filter, edits the file and imports it', async ({ page, app }) => {
+test('an admin with a login in the address exports a filter, edits the file and imports it', { tag: '@main' }, async ({
+  page,
+  app,
+}) => {
   await app.store.enqueue(['mail', 'reports'].map((queue) => ({ queue, name: 'send', payload: '{"to":"ada"}' })));
   const stream = page.waitForResponse((response) => response.url().includes('/api/v1/events') && response.ok());
   await page.goto(`${app.url.replace('//', `//ada:${PASSWORD}@`)}jobs?queue=mail`, { waitUntil: 'commit' });

@@ -82,7 +82,7 @@ test('a schedule names the failing job that it waits for @postgres', async ({ pa
   await expect(page.getByRole('complementary', { name: 'Job' })).toContainText(id);
 });
 
-test('a schedule that skips ticks names the failing child of its job', async ({ page, app }) => {
+test('a schedule that skips ticks names the failing child of its job', { tag: '@main' }, async ({ page, app }) => {
   const queue = new Queue('hooks', { store: app.store, defaults: RETRIES });
   const worker = startWorker({
     store: app.store,

@@ -1,7 +1,10 @@
 import { expect, test } from '../fixtures/app.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 
-test('the scripts and styles of the first render transfer less than 170 kB', async ({ page, app }) => {
+test('the scripts and styles of the first render transfer less than 170 kB', { tag: '@main' }, async ({
+  page,
+  app,
+}) => {
   const html = await (await page.goto(app.url))!.text();
   await expectLoaded(page);
   const urls = [...html.matchAll(/"([^"]+\.(?:js|css))"/g)].map(([, file]) => new URL(file!, app.url).href);

@@ -33,7 +33,7 @@ async function confirm(page: Page, name: string): Promise<void> {
   await expect(dialog).toBeHidden();
 }
 
-test('an operator traces a failure through a flow and retries it', async ({ page, app, media }) => {
+test('an operator traces a failure through a flow and retries it', { tag: '@main' }, async ({ page, app, media }) => {
   const { flows, queue, broken } = media;
   const parts = Array.from({ length: 60 }, (_, index) => `part-${index}`);
   await flows.enqueue(

@@ -8,7 +8,10 @@ const HOUR_MS = 3_600_000;
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const throughput = (page: Page) => region(page, 'Throughput').getByRole('img');
 
-test("last night's outage is on every page, over one time range", { tag: '@postgres' }, async ({ page, app }) => {
+test("last night's outage is on every page, over one time range", { tag: ['@main', '@postgres'] }, async ({
+  page,
+  app,
+}) => {
   const completed = await seedHistory(app);
   await page.goto(app.url);
   await expectLoaded(page);

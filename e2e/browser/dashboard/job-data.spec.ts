@@ -17,7 +17,11 @@ const HOSTILE = [
 const AWKWARD_QUEUE = 'évil/queue ?#%+..:\u202e 漢 <b>';
 const NUMBERS = '{"id":1970670598291982290,"id":"twice","huge":1e400,"nought":-0,"price":1.10}';
 
-test('numbers keep their exact digits when shown, copied and cloned', async ({ page, context, app }) => {
+test('numbers keep their exact digits when shown, copied and cloned', { tag: '@main' }, async ({
+  page,
+  context,
+  app,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const [id = ''] = await app.enqueue('mail', [{ payload: NUMBERS }]);
   await page.goto(`${app.url}jobs?job=${id}`);
@@ -136,7 +140,10 @@ for (const { shape, payload } of SHOWN_IN_FULL) {
 test.describe('with markup as a filter, which is rejected', () => {
   test.use({ expectedErrors: [/ 400 .*q=%3Cimg/] });
 
-  test('untrusted text is never rendered as markup or with invisible characters', async ({ page, app }) => {
+  test('untrusted text is never rendered as markup or with invisible characters', { tag: '@main' }, async ({
+    page,
+    app,
+  }) => {
     const raised: string[] = [];
     page.on('dialog', (dialog) => {
       raised.push(dialog.message());

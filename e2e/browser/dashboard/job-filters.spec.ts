@@ -15,7 +15,7 @@ test('the column headings fit above short names', async ({ page, app }) => {
   expect(cut).toEqual([]);
 });
 
-test('a filter applies as it is typed, and an invalid one shows no list', async ({ page, app }) => {
+test('a filter applies as it is typed, and an invalid one shows no list', { tag: '@main' }, async ({ page, app }) => {
   const payload = JSON.stringify({ orderId: 'o-1', token: 'hunter2' });
   await app.createDeadJobs('webhooks', [REMOVED, REMOVED], { name: 'deliver-subscription-renewal-notice', payload });
   await app.enqueue('mail', [{}]);

@@ -6,7 +6,10 @@ import { expect, test } from '../fixtures/app.js';
 const lines = (from: number, count: number) =>
   Array.from({ length: count }, (_, index) => `Compiled module ${from + index} of the application\n`);
 
-test("a job's page follows its output as text, through a retry", async ({ page, app: { store, url } }) => {
+test("a job's page follows its output as text, through a retry", { tag: '@main' }, async ({
+  page,
+  app: { store, url },
+}) => {
   const build = new EventEmitter();
   const handler = async (_: unknown, { stream, signal }: StreamContext) => {
     build.removeAllListeners('output').on('output', stream).emit('started');

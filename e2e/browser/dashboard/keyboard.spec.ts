@@ -1,10 +1,8 @@
 import { expect, test } from '../fixtures/scenario.js';
 
-test('retries an error group by keyboard from another page, and keeps focus in the error table', async ({
-  page,
-  dashboard,
-  stallRetries,
-}) => {
+test('retries an error group by keyboard from another page, and keeps focus in the error table', {
+  tag: '@main',
+}, async ({ page, dashboard, stallRetries }) => {
   await page.goto(`${dashboard.url}storage`);
   await expect(page.getByRole('heading', { level: 1, name: 'Storage' })).toBeVisible();
   await page.keyboard.press('g');

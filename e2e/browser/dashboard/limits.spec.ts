@@ -5,7 +5,10 @@ import { expect, test } from '../fixtures/app.js';
 /** It needs quoting in a filter, and escaping in a URL and in HTML. */
 const KEY = '<b>eu</b> "a" %41+&#';
 
-test('an operator limits a queue, follows the explanation and resets the limit', async ({ page, app }) => {
+test('an operator limits a queue, follows the explanation and resets the limit', { tag: '@main' }, async ({
+  page,
+  app,
+}) => {
   const [running, waiting] = await app.enqueue('sync', [{}, {}]);
   await app.lease('sync', 1);
   const limits = page.getByRole('region', { name: 'Limits' });

@@ -46,7 +46,11 @@ test('seven tabs share one event stream, and another tab takes over when its own
 test.describe('a lost connection', () => {
   test.use({ expectedErrors: [/net::ERR_|Failed to load resource/] });
 
-  test('marks the data as stale, and catches up after reconnecting', async ({ page, app, reverseProxy }) => {
+  test('marks the data as stale, and catches up after reconnecting', { tag: '@main' }, async ({
+    page,
+    app,
+    reverseProxy,
+  }) => {
     await app.enqueue(QUEUE, [{}]);
     await page.clock.install();
     await page.goto(reverseProxy.url);

@@ -114,7 +114,7 @@ test.describe("with helmet's policy and Trusted Types added to its own policy", 
   test.use({ proxyOptions: { headers: { 'content-security-policy': `${HELMET};${TRUSTED_TYPES}` } } });
 
   // The base fixture fails the test on any policy violation.
-  test('every page and dialog renders', async ({ page, app, reverseProxy }) => {
+  test('every page and dialog renders', { tag: '@main' }, async ({ page, app, reverseProxy }) => {
     await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
     for (const path of PAGES) {
       await page.goto(`${reverseProxy.url}${path}`);
@@ -132,7 +132,10 @@ test.describe("with helmet's policy and Trusted Types added to its own policy", 
 test.describe('without authorize', () => {
   test.use({ appOptions: { closed: true }, expectedErrors: [/ 403 /] });
 
-  test('pages, assets, API and events return 403, and the page names the missing option', async ({ page, app }) => {
+  test('pages, assets, API and events return 403, and the page names the missing option', { tag: '@main' }, async ({
+    page,
+    app,
+  }) => {
     await page.goto(app.url);
     await expect(page.getByText('authorize').first()).toBeVisible();
     for (const path of ['jobs', 'theme.js', 'favicon.svg', 'api/v1/meta', 'api/v1/jobs', 'api/v1/events']) {
@@ -145,7 +148,7 @@ test.describe('without authorize', () => {
 test.describe('a viewer', () => {
   test.use({ expectedErrors: [/ 403 /] });
 
-  test('sees why actions are disabled, and cannot call the API directly', async ({ page, app }) => {
+  test('sees why actions are disabled, and cannot call the API directly', { tag: '@main' }, async ({ page, app }) => {
     const [id = ''] = await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
     app.role = 'viewer';
     await page.goto(`${app.url}dead`);
@@ -183,7 +186,7 @@ test.describe('a viewer', () => {
 test.describe('a page on another origin', () => {
   test.use({ expectedErrors: [/ 403 | 415 |CORS|net::ERR_/] });
 
-  test('cannot change anything with a form or with fetch', async ({ page, app }) => {
+  test('cannot change anything with a form or with fetch', { tag: '@main' }, async ({ page, app }) => {
     const [id = ''] = await app.createDeadJobs('mail', [{ class: 'Error', message: 'gone' }]);
     const body = JSON.stringify({ ids: [id] });
     const other = createServer((_, response) => {

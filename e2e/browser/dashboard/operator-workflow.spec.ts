@@ -33,7 +33,7 @@ class MailWorker {
 }
 
 test('an operator pauses a queue, resumes it, retries dead letters and checks the audit trail', {
-  tag: '@postgres',
+  tag: ['@main', '@postgres'],
 }, async ({ page, app }) => {
   const mailWorker = new MailWorker(app);
   mailWorker.start();

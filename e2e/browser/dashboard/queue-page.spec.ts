@@ -7,7 +7,7 @@ const QUEUE = '../eu/mail.v2 %41+&#';
 /** It is part of a dead job's fingerprint, but not of a listed job. */
 const STACK = 'SmtpError: mailbox is full\n    at send (/app/src/mailer.ts:7:11)';
 
-test('a queue has a page with its statistics and actions', { tag: '@postgres' }, async ({ page, app }) => {
+test('a queue has a page with its statistics and actions', { tag: ['@main', '@postgres'] }, async ({ page, app }) => {
   const finished = await app.enqueue(QUEUE, [{ name: 'receipt' }, { name: 'receipt' }]);
   const worker = startWorker({ store: app.store, queue: QUEUE, name: 'mailer:1', handler: async () => {} });
   await expect.poll(async () => (await app.store.queues())[0]?.counts.completed).toBe(2);

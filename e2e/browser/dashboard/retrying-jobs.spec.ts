@@ -18,7 +18,7 @@ async function startOutage(app: DashboardApp) {
   await app.store.fail(failures);
 }
 
-test('an operator ends an outage in three clicks, and no other job runs', { tag: '@postgres' }, async ({
+test('an operator ends an outage in three clicks, and no other job runs', { tag: ['@main', '@postgres'] }, async ({
   page,
   app,
 }) => {

@@ -8,7 +8,7 @@ const KEY = '../<b>sum</b> %41+&#';
 // The page may read the schedule once more after it is removed.
 test.use({ expectedErrors: [/404/], timezoneId: 'America/New_York' });
 
-test('an operator finds a schedule and acts on it', { tag: '@postgres' }, async ({ page, app }) => {
+test('an operator finds a schedule and acts on it', { tag: ['@main', '@postgres'] }, async ({ page, app }) => {
   const region = (name: string) => page.getByRole('region', { name, exact: true });
   const dialog = page.getByRole('dialog');
   const act = async (name: string) => {

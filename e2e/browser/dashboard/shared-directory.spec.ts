@@ -83,7 +83,7 @@ function pauseQueue(page: Page) {
   });
 }
 
-test.describe('while the owner is frozen', { tag: '@release' }, () => {
+test.describe('while the owner is frozen', () => {
   test.use({ expectedErrors: [/ 503 /] });
 
   test("an application's routes return 503 with the cause, and the page shows it", async ({ page, shared }) => {

@@ -2,7 +2,10 @@ import { Queue, type StepContext, startWorker } from '@holdfast/core';
 import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
 
-test('a retry skips stale jobs, says why, and offers to retry them too', async ({ page, app: { store, url } }) => {
+test('a retry skips stale jobs, says why, and offers to retry them too', { tag: '@main' }, async ({
+  page,
+  app: { store, url },
+}) => {
   const queue = new Queue('orders', { store, defaults: { maxAttempts: 1 } });
   const order = async (_: unknown, { step }: StepContext) => {
     await step.spawn('pack', [queue.draft('pack', 1), queue.draft('pack', 2)]);

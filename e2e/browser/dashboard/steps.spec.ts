@@ -65,7 +65,10 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
   }
 });
 
-test('a retry warns of a final failure, and an admin retries only that step', async ({ page, app: { store, url } }) => {
+test('a retry warns of a final failure, and an admin retries only that step', { tag: '@main' }, async ({
+  page,
+  app: { store, url },
+}) => {
   let calls = 0;
   const ship = ({ signal }: { signal: AbortSignal }) =>
     calls++ > 0 || once(signal, 'abort').then(() => signal.throwIfAborted());

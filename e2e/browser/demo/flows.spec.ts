@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures/base.js';
 // The import leaves dead jobs behind, which other tests would retry. A setting of its own gives this file its own demo.
 test.use({ demoEnv: { DEMO_SEED: '1' } });
 
-test('an import shows its progress live', { tag: '@release' }, async ({ page, shop }) => {
+test('an import shows its progress live', async ({ page, shop }) => {
   await page.goto(shop.url);
   await page.getByRole('button', { name: 'Import a price list' }).click();
   await expect(page.getByRole('progressbar', { name: /^Importing: [1-9]\d* of 200/ })).toBeVisible({ timeout: 60_000 });

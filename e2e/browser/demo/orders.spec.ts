@@ -6,7 +6,7 @@ const HELD_RECEIPTS = { NODE_OPTIONS: `--import=${new URL('../../demo/held-recei
 test.describe('an order', () => {
   test.use({ demoEnv: HELD_RECEIPTS });
 
-  test('appears in the dashboard, completes, and its mail is in the mailbox', async ({
+  test('appears in the dashboard, completes, and its mail is in the mailbox', { tag: '@main' }, async ({
     page,
     context,
     shop,

@@ -133,7 +133,7 @@ it('carries a shop with the default options through an outage of two hours and f
   expect(errors.filter((line) => !/shop\/(code|render|minutely)/.test(line))).toEqual([]);
 });
 
-it.for(['the log', 'PostgreSQL'])(
+it.for(process.env.HOLDFAST_TEST_FULL ? ['the log', 'PostgreSQL'] : ['the log'])(
   'carries the shop through an outage and five real kills, on %s',
   { timeout: 120_000 },
   async (store, { skip }) => {

@@ -98,7 +98,7 @@ async function realStores(root: string) {
   return { stores, missing };
 }
 
-it.for(process.env.HOLDFAST_TEST_FULL ? ['Jest', 'Vitest'] : ['Jest'])(
+it.for(['Jest', 'Vitest'])(
   '%s runs jobs under its default fake timers',
   { timeout: 240_000 },
   async (runner, { skip }) => {

@@ -11,8 +11,9 @@ import { useVirtualTime, VIRTUAL_NOW } from './harness/virtual-time.js';
 
 const databaseTest = databaseTests();
 
+const SEEDS = randomSeeds(process.env.HOLDFAST_TEST_FULL ? 2 : 1);
 const RUNS = [
-  ...randomSeeds(2).map((seed) => ({ seed, title: 'all features work together', run: runAllFeatures })),
+  ...SEEDS.map((seed) => ({ seed, title: 'all features work together', run: runAllFeatures })),
   ...randomSeeds(1).map((seed) => ({ seed, title: 'streams survive faults', run: runStreams })),
 ];
 

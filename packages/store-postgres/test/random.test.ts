@@ -27,8 +27,9 @@ function withTransactions(harness: PostgresHarness) {
     });
 }
 
+const SEEDS = randomSeeds(process.env.HOLDFAST_TEST_FULL ? 2 : 1);
 const RUNS = [
-  ...randomSeeds(2).map((seed) => ({ seed, title: 'all features work together', run: runAllFeatures })),
+  ...SEEDS.map((seed) => ({ seed, title: 'all features work together', run: runAllFeatures })),
   ...randomSeeds(1).map((seed) => ({ seed, title: 'streams survive faults', run: runStreams })),
 ];
 
