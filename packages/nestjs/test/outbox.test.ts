@@ -25,6 +25,7 @@ class Gate {
 /** A queue on a log store that records the calls of relays. */
 class WatchedQueue implements OutboxQueue {
   readonly name = 'receipts';
+  /** The request ids of the calls whose jobs are stored. */
   readonly requests: string[] = [];
   /** Called after each job is stored, before the enqueue resolves. */
   hold: () => Promise<void> = () => Promise.resolve();
@@ -35,8 +36,8 @@ class WatchedQueue implements OutboxQueue {
   }
 
   async enqueue(...[name, payload, options]: Parameters<OutboxQueue['enqueue']>): Promise<void> {
-    this.requests.push(options.requestId);
     await this.#queue.enqueue(name, payload, options);
+    this.requests.push(options.requestId);
     await this.hold();
   }
 }
