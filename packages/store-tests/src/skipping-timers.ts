@@ -5,6 +5,9 @@ interface Timer {
   readonly fire: () => void;
 }
 
+/** A shorter timeout is a pause, which a call in progress may be waiting for. */
+const DEADLINE_MS_MIN = 1000;
+
 /**
  * Lets a test skip time on the timers of every SQL store in this thread. The timers also fire in real time, so a call
  * that pauses before a retry needs no help from the test.
@@ -12,7 +15,13 @@ interface Timer {
 export class SkippingTimers {
   readonly #real = { ...realTime };
   readonly #pending = new Map<NodeJS.Timeout, Timer>();
+  readonly #ignoredMs: () => number;
   #skippedMs = 0;
+
+  /** @param ignoredMs the real time so far that counts toward neither the clock nor a deadline */
+  constructor(ignoredMs: () => number = () => 0) {
+    this.#ignoredMs = ignoredMs;
+  }
 
   install(): void {
     Object.assign(realTime, {
@@ -20,7 +29,7 @@ export class SkippingTimers {
       setInterval: (call: () => void, ms: number) => this.#set(call, ms, true),
       clearTimeout: (handle: NodeJS.Timeout) => this.#clear(handle),
       clearInterval: (handle: NodeJS.Timeout) => this.#clear(handle),
-      monotonicMs: () => this.#real.monotonicMs() + this.#skippedMs,
+      monotonicMs: () => this.#countedMs() + this.#skippedMs,
     });
   }
 
@@ -36,6 +45,10 @@ export class SkippingTimers {
     for (const [handle] of due) this.#pending.get(handle)?.fire();
   }
 
+  #countedMs(): number {
+    return this.#real.monotonicMs() - this.#ignoredMs();
+  }
+
   #set(call: () => void, ms: number, repeats: boolean): NodeJS.Timeout {
     const arm = () => this.#pending.set(handle, { dueAtMs: this.#skippedMs + ms, fire });
     const fire = (): void => {
@@ -43,7 +56,12 @@ export class SkippingTimers {
       else this.#clear(handle);
       call();
     };
-    const handle = this.#real.setInterval(fire, ms);
+    const deadlineMs = this.#countedMs() + ms;
+    const fireIfDue = (): void => {
+      if (this.#countedMs() >= deadlineMs) fire();
+    };
+    const isDeadline = !repeats && ms >= DEADLINE_MS_MIN;
+    const handle = isDeadline ? this.#real.setInterval(fireIfDue, DEADLINE_MS_MIN) : this.#real.setInterval(fire, ms);
     arm();
     return handle;
   }

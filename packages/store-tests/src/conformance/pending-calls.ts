@@ -3,6 +3,13 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 /** Tracks the asynchronous method calls of some objects. */
 export class PendingCalls {
   readonly #calls = new Set<Promise<unknown>>();
+  #earlierBusyMs = 0;
+  #busySinceMs = 0;
+
+  /** The total time during which a call was pending. */
+  get busyMs(): number {
+    return this.#earlierBusyMs + (this.#calls.size > 0 ? performance.now() - this.#busySinceMs : 0);
+  }
 
   watch<Target extends object>(target: Target): Target {
     return new Proxy(target, {
@@ -23,7 +30,11 @@ export class PendingCalls {
 
   #track(result: unknown): unknown {
     if (!(result instanceof Promise)) return result;
+    if (this.#calls.size === 0) this.#busySinceMs = performance.now();
     this.#calls.add(result);
-    return result.finally(() => this.#calls.delete(result));
+    return result.finally(() => {
+      if (this.#calls.size === 1) this.#earlierBusyMs = this.busyMs;
+      this.#calls.delete(result);
+    });
   }
 }

@@ -51,8 +51,9 @@ export function exerciseSqlStore(name: string, createSchema: () => Promise<Virtu
 /** Gives each test a new store on one schema and one pool, because connecting takes longer than most tests. */
 class VirtualStores {
   readonly #schema: VirtualSchema;
-  readonly #timers = new SkippingTimers();
   readonly #calls = new PendingCalls();
+  /** Statements seem to take no time, so a slow database cannot end a claim's wait or lengthen a poll. */
+  readonly #timers = new SkippingTimers(() => this.#calls.busyMs);
   /** The parts of the first store, whose pool stays open until `close`. */
   #shared: Parts | undefined;
 
@@ -93,10 +94,11 @@ class VirtualStores {
 
   /** Time moves only between statements. Otherwise a call could time out, or see a later time than its caller. */
   #follow(clock: VirtualClock): () => Promise<void> {
+    const schema = this.#calls.watch(this.#schema);
     let followedMs = clock.monotonicMs();
     return async () => {
       await this.#calls.idle();
-      await this.#schema.setTime(clock.now());
+      await schema.setTime(clock.now());
       await this.#calls.idle();
       this.#timers.skip(clock.monotonicMs() - followedMs);
       followedMs = clock.monotonicMs();
