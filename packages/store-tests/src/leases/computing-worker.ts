@@ -11,7 +11,7 @@ export const PROGRAM = new URL('../../dist/leases/computing-program.js', import.
 const JOB = { queue: 'reports', name: 'render', payload: '{}', maxAttempts: 1 };
 const JOBS = 3;
 /** Half of it is enough for a thread to load a driver and connect on a busy machine. */
-const LEASE_MS = 6000;
+const LEASE_MS = 10_000;
 export const WITHIN = { timeout: 30_000, interval: 50 };
 
 export const COMPUTING_TIMEOUT_MS = 3 * WITHIN.timeout;
