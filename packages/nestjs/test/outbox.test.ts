@@ -10,6 +10,7 @@ import {
   type StartOutboxRelayOptions,
   startOutboxRelay,
 } from '@holdfast/core';
+import { VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished, type TestContext, vi } from 'vitest';
 import { mysqlOutboxDatabase, type OutboxDatabase, postgresOutbox } from './outbox-databases.js';
 import { temporaryDirectory } from './temporary-directory.js';
@@ -136,7 +137,8 @@ describe.each([
     const frozen = watched();
     const gate = new Gate();
     frozen.hold = () => gate.opened;
-    const { reported } = relayOf(database, frozen, { outbox: database.impatient });
+    // If its clock moved, the relay could try to renew its lock, and stop before the remaining rows.
+    const { reported } = relayOf(database, frozen, { outbox: database.impatient, clock: new VirtualClock() });
     onTestFinished(() => gate.open());
     await vi.waitUntil(() => frozen.requests.length === 1, PATIENCE_MS);
     relayOf(database, queue);
