@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-/** The default timeout of `expect.poll` and `vi.waitFor`. Vitest's one second is too short on a busy machine. */
+/** For `expect.poll`, `vi.waitFor` and `vi.waitUntil`. Vitest's one second is too short on a busy machine. */
 export const WAIT_TIMEOUT_MS = 10_000;
 
 /** For tests that need no registry. Node parses extra certificates at every start, which slows each child process. */

@@ -232,7 +232,7 @@ describe('the scheduler', () => {
     const faults = new FaultInjector(await usedStore());
     faults.fail('commit', new StoreFailedError('rejected', 'No connection.'), { times: 3 });
     const { names } = await start([processorWith(DAILY)], { store: faults.store });
-    await expect.poll(names, { timeout: 5000 }).toEqual(['sum: sum']);
+    await expect.poll(names).toEqual(['sum: sum']);
     expect(logged.mock.calls).toEqual([
       [expect.stringMatching(/^The scheduler cannot .* No connection/)],
       [expect.stringContaining('"scheduler" has failed 3 times in a row')],

@@ -192,7 +192,7 @@ describe('streams in the testing module', () => {
       async talk(_job, { stream }) {
         for (const word of ['one', 'two']) {
           stream(word);
-          await vi.waitUntil(() => page.values.includes(word), { timeout: 3000 });
+          await vi.waitUntil(() => page.values.includes(word));
         }
       }
     }

@@ -104,7 +104,7 @@ it('can be closed by its own dead listener', async () => {
   const worker = workers.create({ queue: 'sync', retryOnError: false, handler: () => Promise.reject(new Error()) });
   worker.on('dead', () => sleep(1).then(worker.close));
   await queue.enqueue('pull', null);
-  await expect.poll(() => workers.list(), { timeout: 2000 }).toEqual([]);
+  await expect.poll(() => workers.list()).toEqual([]);
 });
 
 it('can be closed by its own handler, whose job then completes', async () => {
