@@ -7,7 +7,7 @@ it('does not count a slow call toward the clock or a deadline, but ends a pause 
   vi.useFakeTimers();
   const restore = followFakeTimers();
   const calls = new PendingCalls();
-  const timers = new SkippingTimers(() => calls.busyMs);
+  const timers = new SkippingTimers(() => calls.idleMs);
   timers.install();
   onTestFinished(() => {
     restore();
@@ -27,4 +27,16 @@ it('does not count a slow call toward the clock or a deadline, but ends a pause 
   expect([fired, realTime.monotonicMs() - startMs]).toEqual([['pause'], 9000]);
   await vi.advanceTimersByTimeAsync(1000);
   expect(fired).toEqual(['pause', 'deadline']);
+});
+
+it('keeps the clock exact during a call, so that a timer computed from it is not late', async () => {
+  const calls = new PendingCalls();
+  const timers = new SkippingTimers(() => calls.idleMs);
+  timers.install();
+  onTestFinished(() => timers.uninstall());
+  const running = calls.watch({ run: async () => {} }).run();
+  const atMs = realTime.monotonicMs() + 1500;
+  const leftMs = new Set(Array.from({ length: 1000 }, () => atMs - realTime.monotonicMs()));
+  await running;
+  expect([...leftMs]).toEqual([1500]);
 });

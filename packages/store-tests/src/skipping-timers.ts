@@ -15,12 +15,12 @@ const DEADLINE_MS_MIN = 1000;
 export class SkippingTimers {
   readonly #real = { ...realTime };
   readonly #pending = new Map<NodeJS.Timeout, Timer>();
-  readonly #ignoredMs: () => number;
+  readonly #elapsedMs: () => number;
   #skippedMs = 0;
 
-  /** @param ignoredMs the real time so far that counts toward neither the clock nor a deadline */
-  constructor(ignoredMs: () => number = () => 0) {
-    this.#ignoredMs = ignoredMs;
+  /** @param elapsedMs the real time so far that counts toward the clock and toward deadlines */
+  constructor(elapsedMs: () => number = realTime.monotonicMs) {
+    this.#elapsedMs = elapsedMs;
   }
 
   install(): void {
@@ -45,8 +45,9 @@ export class SkippingTimers {
     for (const [handle] of due) this.#pending.get(handle)?.fire();
   }
 
+  /** Whole milliseconds, because a rounding error could make a timer miss the skip that should fire it. */
   #countedMs(): number {
-    return this.#real.monotonicMs() - this.#ignoredMs();
+    return Math.floor(this.#elapsedMs());
   }
 
   #set(call: () => void, ms: number, repeats: boolean): NodeJS.Timeout {

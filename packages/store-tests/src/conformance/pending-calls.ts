@@ -3,12 +3,12 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 /** Tracks the asynchronous method calls of some objects. */
 export class PendingCalls {
   readonly #calls = new Set<Promise<unknown>>();
-  #earlierBusyMs = 0;
-  #busySinceMs = 0;
+  #earlierIdleMs = 0;
+  #idleSinceMs = 0;
 
-  /** The total time during which a call was pending. */
-  get busyMs(): number {
-    return this.#earlierBusyMs + (this.#calls.size > 0 ? performance.now() - this.#busySinceMs : 0);
+  /** The total time during which no call was pending. */
+  get idleMs(): number {
+    return this.#earlierIdleMs + (this.#calls.size === 0 ? performance.now() - this.#idleSinceMs : 0);
   }
 
   watch<Target extends object>(target: Target): Target {
@@ -30,11 +30,10 @@ export class PendingCalls {
 
   #track(result: unknown): unknown {
     if (!(result instanceof Promise)) return result;
-    if (this.#calls.size === 0) this.#busySinceMs = performance.now();
+    this.#earlierIdleMs = this.idleMs;
     this.#calls.add(result);
     return result.finally(() => {
-      if (this.#calls.size === 1) this.#earlierBusyMs = this.busyMs;
-      this.#calls.delete(result);
+      if (this.#calls.delete(result)) this.#idleSinceMs = performance.now();
     });
   }
 }

@@ -53,7 +53,7 @@ class VirtualStores {
   readonly #schema: VirtualSchema;
   readonly #calls = new PendingCalls();
   /** Statements seem to take no time, so a slow database cannot end a claim's wait or lengthen a poll. */
-  readonly #timers = new SkippingTimers(() => this.#calls.busyMs);
+  readonly #timers = new SkippingTimers(() => this.#calls.idleMs);
   /** The parts of the first store, whose pool stays open until `close`. */
   #shared: Parts | undefined;
 
