@@ -44,7 +44,7 @@ it('reprioritises jobs, transfers them and runs them now', async () => {
   expect(await queue.reprioritise([ready], 9, BY)).toEqual(ONE);
   expect(await queue.transfer([ready], 'elsewhere', BY)).toEqual(ONE);
   expect((await store.job(ready))?.acts.at(-1)).toMatchObject({ fromQueue: queue.name, toQueue: 'elsewhere' });
-  expect(await queue.transfer([ready], queue.name, BY)).toEqual(ONE);
+  expect(await new Queue('elsewhere', { store }).transfer([ready], queue.name, BY)).toEqual(ONE);
   expect(await queue.runNow('allScheduled', BY)).toEqual(ONE);
   expect(await queue.job(scheduled)).toMatchObject({ state: 'ready', priority: 7 });
   expect(await queue.job(ready)).toMatchObject({ priority: 9 });
@@ -59,6 +59,31 @@ it('removes jobs by id, or all of its own dead jobs', async () => {
   expect(await queue.remove('allDead', BY)).toEqual(ONE);
   expect(await queue.remove([scheduled], BY)).toEqual(ONE);
   expect([await queue.job(ready), await queue.job(scheduled)]).toEqual([undefined, undefined]);
+});
+
+it.each([
+  ['cancel'],
+  ['remove'],
+  ['redrive'],
+  ['runNow'],
+  ['reschedule', { delayMs: 5 }],
+  ['reprioritise', 9],
+  ['transfer', 'archive'],
+])('changes nothing if %s is given a job of another queue', async (action, ...more) => {
+  const ids = [scheduled, others[1]];
+  const read = () => Promise.all(ids.map((id) => store.job(id)));
+  const before = await read();
+  await expect(queue[action](ids, ...more)).rejects.toThrow('The queue "mail" was given a job of the queue "print"');
+  expect(await read()).toEqual(before);
+});
+
+it('skips a job that was deleted, or is already in the target of a transfer', async () => {
+  await queue.remove([ready]);
+  expect(await queue.remove([ready])).toEqual({ matched: 1, done: 0, skipped: { missing: 1 } });
+  await queue.transfer([scheduled], 'print');
+  const moved = await store.job(scheduled);
+  expect(await queue.transfer([scheduled], 'print')).toEqual({ matched: 1, done: 0, skipped: { scheduled: 1 } });
+  expect(await store.job(scheduled)).toEqual(moved);
 });
 
 it('pauses and resumes without affecting other queues', async () => {

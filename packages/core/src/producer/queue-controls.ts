@@ -25,6 +25,7 @@ import { REDRIVE_OPTIONS, withDefaultActor } from '../runtime/default-actor.js';
 import { JobRetry } from '../steps/retry/job-retry.js';
 import { transferJobs } from '../steps/transfer-jobs.js';
 import { type CleanOptions, cleanJobs } from './clean-jobs.js';
+import { requireOwnJobs } from './own-jobs.js';
 import { type RescheduleOptions, type RescheduleOutcome, rescheduleJobs, startTimeOf } from './reschedule-jobs.js';
 import { type RunNowOutcome, runJobsNow } from './run-jobs-now.js';
 
@@ -36,8 +37,8 @@ export type GroupsOptions = Partial<Omit<GroupsRequest, 'queue'>>;
 
 /**
  * The methods of `Queue` that steer its jobs without reading their payloads: actions, pauses and limits. Each change is
- * durable once it resolves, and is recorded with the actor and reason in `by`; the default actor is `application`. Ids
- * may belong to any queue, while `'allDead'` and the like select jobs of this queue.
+ * durable once it resolves, and is recorded with the actor and reason in `by`; the default actor is `application`. An
+ * action that is given the id of another queue's job throws an `InvalidArgumentError`, and changes nothing.
  */
 export abstract class QueueControls<Transaction> {
   readonly name: string;
@@ -50,8 +51,8 @@ export abstract class QueueControls<Transaction> {
 
   /**
    * Retries dead jobs: they become ready, get all their attempts again, and go behind the waiting jobs of their
-   * priority. Takes the ids of jobs in any queue, or `'allDead'` for all dead jobs of this queue. `finalFailures`
-   * reports the jobs that ended at a step which a retry does not run again.
+   * priority. Takes ids, or `'allDead'` for all dead jobs. `finalFailures` reports the jobs that ended at a step which
+   * a retry does not run again.
    *
    * Unless you pass a single id or `includeStale`, stale jobs stay dead, and `skipped` counts them by reason. A job
    * that stops its ordered group is never skipped.
@@ -63,29 +64,29 @@ export abstract class QueueControls<Transaction> {
     by?: Partial<ActionOrigin> & RedriveOptions,
   ): Promise<RedriveOutcome> {
     const retry = new JobRetry(this.store, { ...by });
-    return this.#explainMissing(jobs, retry.run(this.#dead(jobs), withDefaultActor(by, REDRIVE_OPTIONS)));
+    return this.#act(jobs, () => retry.run(this.#dead(jobs), withDefaultActor(by, REDRIVE_OPTIONS)));
   }
 
   /**
-   * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes the ids of jobs in any
-   * queue, or selects all scheduled or ready jobs of this queue.
+   * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes ids, or selects all
+   * scheduled or ready jobs.
    */
   async cancel(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
     by?: Partial<ActionOrigin>,
   ): Promise<ActionOutcome> {
-    return this.#explainMissing(jobs, this.store.cancel(this.#waiting(jobs), withDefaultActor(by)));
+    return this.#act(jobs, () => this.store.cancel(this.#waiting(jobs), withDefaultActor(by)));
   }
 
   /**
-   * Permanently deletes jobs. Running jobs are skipped, so cancel them first. Takes the ids of jobs in any queue, or
-   * `'allDead'` for all dead jobs of this queue.
+   * Permanently deletes jobs. Running jobs are skipped, so cancel them first. Takes ids, or `'allDead'` for all dead
+   * jobs.
    *
    * The next job of a deleted job's ordered group can start, and the jobs of a flow that still wait for it are
    * cancelled. The data can remain on the disk: see docs/recipes/erasing-personal-data.md.
    */
   async remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.#explainMissing(jobs, new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by)));
+    return this.#act(jobs, () => new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by)));
   }
 
   /**
@@ -100,19 +101,19 @@ export abstract class QueueControls<Transaction> {
 
   /**
    * Makes scheduled jobs ready immediately, by ending a job's delay, its backoff, or the backoff of one of its steps.
-   * Takes the ids of jobs in any queue, or `'allScheduled'` for all scheduled jobs of this queue.
+   * Takes ids, or `'allScheduled'` for all scheduled jobs.
    *
    * It skips a job that waits for other jobs. It also skips one that waits in `sleep`, `receive` or `spawn`, and lists
    * it in `reasons`. If you have deployed a handler that no longer has that wait, call `queue.store.runNow({ ids }, {
    * actor })`, which does not check the job's steps.
    */
   async runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<RunNowOutcome> {
-    return this.#explainMissing(jobs, runJobsNow(this.store, this.#waiting(jobs), withDefaultActor(by)));
+    return this.#act(jobs, () => runJobsNow(this.store, this.#waiting(jobs), withDefaultActor(by)));
   }
 
   /**
-   * Changes when scheduled or ready jobs start, including those that are waiting for a retry. Takes the ids of jobs in
-   * any queue, and either `delayMs` or `runAt`.
+   * Changes when scheduled or ready jobs start, including those that are waiting for a retry. Takes ids, and
+   * either `delayMs` or `runAt`.
    *
    * It skips running and finished jobs. It also skips jobs that wait in a step or for another job, or that would expire
    * first, and lists those in `reasons`. A job in an ordered group keeps its position, so the jobs behind it wait too.
@@ -125,12 +126,11 @@ export abstract class QueueControls<Transaction> {
     by?: Partial<ActionOrigin>,
   ): Promise<RescheduleOutcome> {
     const runAtMs = await startTimeOf(this.store, options);
-    return this.#explainMissing(ids, rescheduleJobs(this.store, { ids }, runAtMs, withDefaultActor(by)));
+    return this.#act(ids, () => rescheduleJobs(this.store, { ids }, runAtMs, withDefaultActor(by)));
   }
 
   /**
-   * Changes the priority of scheduled or ready jobs. Takes the ids of jobs in any queue, or selects all scheduled or
-   * ready jobs of this queue.
+   * Changes the priority of scheduled or ready jobs. Takes ids, or selects all scheduled or ready jobs.
    * @param priority From 0 to 4,294,967,295. Jobs with a lower number run first.
    */
   async reprioritise(
@@ -138,12 +138,11 @@ export abstract class QueueControls<Transaction> {
     priority: number,
     by?: Partial<ActionOrigin>,
   ): Promise<ActionOutcome> {
-    return this.#explainMissing(jobs, this.store.reprioritise(this.#waiting(jobs), priority, withDefaultActor(by)));
+    return this.#act(jobs, () => this.store.reprioritise(this.#waiting(jobs), priority, withDefaultActor(by)));
   }
 
   /**
-   * Moves scheduled or ready jobs to another queue. Takes the ids of jobs in any queue, or selects all scheduled or
-   * ready jobs of this queue.
+   * Moves scheduled or ready jobs to another queue. Takes ids, or selects all scheduled or ready jobs.
    *
    * A job keeps its options, its history and its position in the order, but releases its dedupe key. It follows the new
    * queue's pause and retention settings. Its payload is not converted, so the codec of that queue must have the same
@@ -156,8 +155,11 @@ export abstract class QueueControls<Transaction> {
     by?: Partial<ActionOrigin>,
   ): Promise<ActionOutcome> {
     const { store } = this;
-    await checkTransfer(store, this.#waiting(jobs), queue);
-    return this.#explainMissing(jobs, transferJobs(store, this.#waiting(jobs), queue, withDefaultActor(by)));
+    const transfer = async (): Promise<ActionOutcome> => {
+      await checkTransfer(store, this.#waiting(jobs), queue);
+      return transferJobs(store, this.#waiting(jobs), queue, withDefaultActor(by));
+    };
+    return this.#act(jobs, transfer, queue);
   }
 
   /**
@@ -235,12 +237,15 @@ export abstract class QueueControls<Transaction> {
     return this.#limits.groups({ ...options, limit: options.limit ?? 50, queue: this.name });
   }
 
-  async #explainMissing<Outcome extends ActionOutcome>(
+  async #act<Outcome extends ActionOutcome>(
     jobs: readonly JobId[] | string,
-    action: Promise<Outcome>,
+    action: () => Promise<Outcome>,
+    target?: string,
   ): Promise<Outcome> {
-    const outcome = await action;
-    if (typeof jobs !== 'string' && outcome.skipped.missing) await warnIfKey(this.store, this.name, jobs[0]!);
+    if (!Array.isArray(jobs)) return action();
+    await requireOwnJobs(this.store, this.name, jobs, target);
+    const outcome = await action();
+    if (outcome.skipped.missing) await warnIfKey(this.store, this.name, jobs[0]!);
     return outcome;
   }
 
