@@ -160,8 +160,18 @@ describe('decorators', () => {
   it.each([
     [Process({ name: 'a', concurrency: 1 }), "has @Process({ name: 'a', concurrency: 1 })"],
     [Process(['a', 'b']), "has @Process([ 'a', 'b' ])"],
-    [Process('*'), "has @Process('*')"],
     [OnJobEvent('active'), "has @OnJobEvent('active')"],
+  ])('fail the boot for a method that would never be called, also an inherited one: $1', async (Misused, text) => {
+    class Base extends Mailer {
+      @Misused
+      other() {}
+    }
+    class Ported extends Base {}
+    await expect(warningsOf([Ported])).rejects.toThrow(`Ported.other ${text}`);
+  });
+
+  it.each([
+    [Process('*'), "has @Process('*')"],
     [SetMetadata('bull:module_queue_process', {}), 'has a decorator from @nestjs/bull,'],
     [SetMetadata('bullmq:worker_events_metadata', {}), 'has a decorator from @nestjs/bullmq,'],
   ])('report a misuse on a method, also an inherited one: $1', async (Misused, text) => {
@@ -182,14 +192,15 @@ describe('decorators', () => {
     expect(await warningsOf([Ported])).toEqual([expect.stringContaining('Ported.dead takes 2 parameters')]);
   });
 
-  it('report a second @Processor, and options that are ignored', async () => {
-    @Processor({ queue: 'mail' }, { concurrency: 3 })
+  it('fail the boot for a second @Processor, and for options that would be ignored', async () => {
+    @Processor('mail')
     @Processor('other')
+    class Twice extends Mailer {}
+    await expect(warningsOf([Twice])).rejects.toThrow('Twice has more than one @Processor');
+
+    @Processor({ queue: 'mail' }, { concurrency: 3 })
     class Ported extends Mailer {}
-    expect(await warningsOf([Ported])).toEqual([
-      expect.stringContaining('Ported has more than one @Processor'),
-      expect.stringContaining('Ported passes { concurrency: 3 } to @Processor'),
-    ]);
+    await expect(warningsOf([Ported])).rejects.toThrow('Ported passes { concurrency: 3 } to @Processor');
   });
 
   it('report a static handler in a class without @Processor', async () => {

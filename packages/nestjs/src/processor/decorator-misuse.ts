@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { InvalidArgumentError } from '@holdfast/contract';
 import { oneOf } from '@holdfast/contract/internal';
 import { type Type } from '@nestjs/common';
 import { WORKER_EVENTS } from '../worker/job-scopes.js';
@@ -16,47 +17,45 @@ const EVENTS: readonly string[] = [...WORKER_EVENTS, 'unhandled'];
 const OTHER_PACKAGES = ['bull', 'bullmq'];
 
 /**
- * Describes the decorators of a processor that do not do what they appear to. Most are habits from Bull and BullMQ,
- * which compile if the build does not check types.
+ * Rejects the decorators of a processor that can have no effect. Most are habits from Bull and BullMQ, which compile if
+ * the build does not check types.
+ * @throws InvalidArgumentError
  */
-export function misusesOf(type: Type<Methods>, methods: readonly string[]): string[] {
-  const ofMethod = (name: string) => [...ofHandler(type, name), ...ofHook(type, name), ...ofOtherPackages(type, name)];
-  return [
-    ...[...ofClass(type)].map((misuse) => `${type.name} ${misuse}`),
-    ...methods.flatMap((name) => ofMethod(name).map((misuse) => `${type.name}.${name} ${misuse}`)),
-  ];
-}
-
-function* ofClass(type: Type<Methods>): Iterable<string> {
+export function checkDecorators(type: Type<Methods>, methods: readonly string[]): void {
   const { isRepeated, ignoredOptions }: ProcessorMetadata = Reflect.getMetadata(PROCESSOR_METADATA, type);
-  if (isRepeated)
-    yield 'has more than one @Processor, and only the top one applies. Declare a subclass for each queue.';
-  if (ignoredOptions !== undefined) {
-    yield `passes ${shown(ignoredOptions)} to @Processor after an object, where it is ignored. Merge the two objects.`;
-  }
-}
-
-function* ofHandler({ prototype }: Type<Methods>, name: string): Iterable<string> {
-  const jobs: unknown[] = Reflect.getMetadata(PROCESS_METADATA, prototype[name]) ?? [];
-  for (const job of jobs) {
-    if (job === '*') yield `has @Process('*'), which handles only jobs named "*". To handle all names, use @Process().`;
-    if (typeof job === 'object' || typeof job === 'function') {
-      yield `has @Process(${shown(job)}), but a job name must be a string. ` +
-        "Use @Process('name') for each name, or @Process('name', { concurrency }).";
+  const misuse = (decorator: string, problem: string) => new InvalidArgumentError(decorator, type.name + problem);
+  if (isRepeated) throw misuse('@Processor', ' has more than one @Processor. Declare a subclass for each queue.');
+  if (ignoredOptions !== undefined)
+    throw misuse(
+      '@Processor',
+      ` passes ${shown(ignoredOptions)} to @Processor after an object. Merge the two objects.`,
+    );
+  for (const name of methods) {
+    for (const job of argumentsOf(PROCESS_METADATA, type, name)) {
+      if (typeof job !== 'object' && typeof job !== 'function') continue;
+      const advice = "Use @Process('name') for each name, or @Process('name', { concurrency }).";
+      throw misuse('@Process', `.${name} has @Process(${shown(job)}), but a job name must be a string. ${advice}`);
+    }
+    for (const event of argumentsOf(JOB_EVENT_METADATA, type, name)) {
+      if (EVENTS.includes(event as string)) continue;
+      const problem = `.${name} has @OnJobEvent(${shown(event)}), which is never emitted.`;
+      throw misuse('@OnJobEvent', `${problem} Use ${oneOf(EVENTS)}.`);
     }
   }
 }
 
-function* ofHook({ prototype }: Type<Methods>, name: string): Iterable<string> {
-  const method = prototype[name];
-  const events: string[] = Reflect.getMetadata(JOB_EVENT_METADATA, method) ?? [];
-  for (const event of events) {
-    if (!EVENTS.includes(event))
-      yield `has @OnJobEvent(${shown(event)}), which is never emitted. Use ${oneOf(EVENTS)}.`;
-  }
-  if (events.length > 0 && method.length > 1) {
-    yield `takes ${method.length} parameters, but @OnJobEvent passes only an event. Destructure it, as in ({ job }).`;
-  }
+/** Describes the decorators of a processor that are valid, but probably do not do what their author intended. */
+export function misusesOf(type: Type<Methods>, methods: readonly string[]): string[] {
+  const ofMethod = (name: string) => [...ofOwnDecorators(type, name), ...ofOtherPackages(type, name)];
+  return methods.flatMap((name) => ofMethod(name).map((misuse) => `${type.name}.${name} ${misuse}`));
+}
+
+function* ofOwnDecorators(type: Type<Methods>, name: string): Iterable<string> {
+  if (argumentsOf(PROCESS_METADATA, type, name).includes('*'))
+    yield `has @Process('*'), which handles only jobs named "*". To handle all names, use @Process().`;
+  const { length } = type.prototype[name];
+  if (argumentsOf(JOB_EVENT_METADATA, type, name).length > 0 && length > 1)
+    yield `takes ${length} parameters, but @OnJobEvent passes only an event. Destructure it, as in ({ job }).`;
 }
 
 /** During a migration, a class may also be a processor of the other package, which then calls these methods. */
@@ -68,6 +67,10 @@ function* ofOtherPackages(type: Type<Methods>, name: string): Iterable<string> {
         'Use @Process or @OnJobEvent from @holdfast/nestjs.';
     }
   }
+}
+
+function argumentsOf(key: string, { prototype }: Type<Methods>, method: string): readonly unknown[] {
+  return Reflect.getMetadata(key, prototype[method]) ?? [];
 }
 
 function shown(value: unknown): string {

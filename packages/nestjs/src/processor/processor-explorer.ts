@@ -8,7 +8,7 @@ import { type NestModule } from '../lifecycle/nest-internals.js';
 import { hasPipes } from '../nest-metadata.js';
 import { type QueueDefinition } from '../queue/define-queue.js';
 import { restoreMethodMetadata, unreachableMethodOf } from './decorated-methods.js';
-import { misusesOf } from './decorator-misuse.js';
+import { checkDecorators, misusesOf } from './decorator-misuse.js';
 import { processOptionsOf } from './process-options.js';
 import { type Methods, ProcessorClass, type Provider } from './processor-class.js';
 import {
@@ -52,7 +52,8 @@ export class ProcessorExplorer {
    * Returns each new processor class once, even if several modules provide it.
    * @throws NoHandlerError if a processor has no usable handler
    * @throws NoProcessorError if a class has handlers but no `@Processor`
-   * @throws InvalidArgumentError if a processor is listed as a controller; any error of a settings factory
+   * @throws InvalidArgumentError if a processor is listed as a controller, or a decorator can have no effect
+   * @throws any error of a settings factory
    */
   async find(modules: readonly NestModule[], isKnown: (type: Type) => boolean): Promise<FoundProcessor[]> {
     const providers = modules.flatMap((module) => [...module.providers.values()]);
@@ -110,6 +111,7 @@ export class ProcessorExplorer {
     // Repeated here, because a decorator above @Processor or another module may have wrapped methods since.
     restoreMethodMetadata(processor.type);
     const methods = this.#scanner.getAllMethodNames(processor.type.prototype);
+    checkDecorators(processor.type, methods);
     for (const misuse of misusesOf(processor.type, methods)) this.#warnings.add(misuse);
     const handlers = methods.flatMap((name) => this.#handlersOf(processor, name, queue));
     const listeners = methods.flatMap((name) => this.#listenersOf(processor, name));
