@@ -1,4 +1,4 @@
-/** Warnings for code that was ported from BullMQ, and would otherwise get `undefined` without an error. */
+/** Recognizes code that was ported from BullMQ, and would otherwise do nothing without an error. */
 
 import type { JobId, JobStore } from '@holdfast/contract';
 import { warnOnce } from '../runtime/warn-once.js';
@@ -15,16 +15,21 @@ export function warnOfBullProperty(store: object, queue: string): void {
   );
 }
 
-/** Call with an id that matched no job. The warning omits the key, which may be personal data. Never rejects. */
-export async function warnIfKey(store: Pick<JobStore, 'keyHolder'>, queue: string, id: JobId): Promise<void> {
+/**
+ * Describes the mistake of passing a dedupe key as an id, if that is why `id` matched no job. The text omits the key,
+ * which may be personal data. Never rejects.
+ */
+export async function keyAsIdProblem(
+  store: Pick<JobStore, 'keyHolder'>,
+  queue: string,
+  id: JobId,
+): Promise<string | undefined> {
   // The lookup rejects any text that is not a valid key.
   const holder = await store.keyHolder(queue, id).catch(() => undefined);
   // All ids of a store start with the same tag. An application can use the id of a deleted job as a key.
-  if (holder === undefined || holder.split('-')[0] === id.split('-')[0]) return;
-  warnOnce(
-    store,
-    'keys as ids',
+  if (holder === undefined || holder.split('-')[0] === id.split('-')[0]) return undefined;
+  return (
     `The queue ${JSON.stringify(queue)} was given a dedupe key in place of a job id, and found no job. Unlike ` +
-      "BullMQ's jobId, a key is not the job's id. Find the job with queue.jobByKey(key), and use its id.",
+    "BullMQ's jobId, a key is not the job's id. Find the job with queue.jobByKey(key), and use its id."
   );
 }

@@ -18,7 +18,6 @@ import type {
 } from '@holdfast/contract';
 import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { JobDependencies } from '../flows/job-dependencies.js';
-import { warnIfKey } from '../job-options/bull-leftovers.js';
 import { Limits } from '../queue-settings/limits/limits.js';
 import { checkTransfer } from '../queue-settings/rules/check-transfer.js';
 import { REDRIVE_OPTIONS, withDefaultActor } from '../runtime/default-actor.js';
@@ -242,11 +241,8 @@ export abstract class QueueControls<Transaction> {
     action: () => Promise<Outcome>,
     target?: string,
   ): Promise<Outcome> {
-    if (!Array.isArray(jobs)) return action();
-    await requireOwnJobs(this.store, this.name, jobs, target);
-    const outcome = await action();
-    if (outcome.skipped.missing) await warnIfKey(this.store, this.name, jobs[0]!);
-    return outcome;
+    if (Array.isArray(jobs)) await requireOwnJobs(this.store, this.name, jobs, target);
+    return action();
   }
 
   /** Created on use, because a store need not support limits. */

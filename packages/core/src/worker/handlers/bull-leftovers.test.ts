@@ -91,15 +91,21 @@ it('the completed event has the result of a job that is not retained, and keeps 
 });
 
 it.each([
-  ['job', (queue: Queue) => queue.job('order-17')],
   ['remove', (queue: Queue) => queue.remove(['order-17'])],
   ['reschedule', (queue: Queue) => queue.reschedule(['order-17'], { delayMs: 0 })],
-])('%s warns if it is given a key that a job holds, and returns the same result', async (_, call) => {
+])('%s rejects a key that a job holds, instead of letting the job run', async (_, call) => {
+  const { queue } = await runOne();
+  expect(await call(queue)).toMatchObject({ skipped: { missing: 1 } });
+  await queue.enqueue('send', null, { delayMs: 1000, dedupe: { key: 'order-17' } });
+  await expect(call(queue)).rejects.toThrow('jobByKey');
+});
+
+it('job() warns once if it is given a key that a job holds', async () => {
   const { queue, warn } = await runOne();
-  const result = await call(queue);
+  await queue.job('order-17');
   expect(warn).not.toHaveBeenCalled();
   await queue.enqueue('send', null, { delayMs: 1000, dedupe: { key: 'order-17' } });
-  expect([await call(queue), await call(queue)]).toEqual([result, result]);
+  expect([await queue.job('order-17'), await queue.job('order-17')]).toEqual([undefined, undefined]);
   expect(warn.mock.calls).toEqual([[expect.stringContaining('jobByKey')]]);
 });
 
