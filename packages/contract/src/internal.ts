@@ -110,6 +110,7 @@ export {
   UNRECORDED_LEVELS,
   withLevel,
 } from './rules/option-levels.js';
+export { isUnderTestRunner, processEnvironment } from './rules/process-environment.js';
 export { QUEUE_RULES_NAMESPACE } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { readPages } from './rules/read-pages.js';

@@ -13,7 +13,7 @@ const core = 'packages/core/src';
 const store = `${core}/log-store`;
 
 const forbiddenImports: Example[] = [
-  ['packages/contract/src', `import { readFile } from 'node:fs';`],
+  ['packages/contract/src', `import { connect } from 'node:net';`],
   ['packages/core/src', `import { HoldfastModule } from '@holdfast/nestjs';`],
   ['packages/core/src', `export { render } from '@holdfast/dashboard';`],
   ['packages/core/src', `import fastCheck from 'fast-check';`],
