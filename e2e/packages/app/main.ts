@@ -56,7 +56,7 @@ class SumsController {
     HoldfastModule.forRoot({ store: logStore({ directory }) }),
     HoldfastModule.registerQueue({ name: 'sums' }),
     HoldfastGatewayModule.forRoot({ sqs: { port: 0 }, beanstalk: { port: 0 }, queues: { sums: {} } }),
-    HoldfastAdminModule.forRoot({ path: '/admin/queues', allowLoopbackInDevelopment: true }),
+    HoldfastAdminModule.forRoot({ path: '/admin/queues', authorize: () => ({ role: 'viewer', actor: 'test' }) }),
   ],
   controllers: [SumsController],
   providers: [Calculator, Sums],

@@ -32,6 +32,14 @@ Module({
   controllers: [OrdersController],
 })(ShopModule);
 
-const app = await NestFactory.create(ShopModule, { logger: ['error'] });
+/** Prints only errors and the dashboard's link. */
+const logger = {
+  log(/** @type {string} */ line) {
+    const [, link] = line.split('Dashboard: ');
+    if (link !== undefined) console.log(link.replace('localhost', '127.0.0.1'));
+  },
+  warn() {},
+  error: console.error,
+};
+const app = await NestFactory.create(ShopModule, { logger });
 await app.listen(0, '127.0.0.1');
-console.log(await app.getUrl());

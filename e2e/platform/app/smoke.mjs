@@ -34,10 +34,14 @@ test('the command prints its help and verifies a log without any addon', LIMIT, 
 
 test('a Nest application serves its dashboard, excludes a second owner and survives kills', LIMIT, async (t) => {
   const directory = join(newPath(), 'data', 'queue');
+  // The first token must also open the dashboard after a restart.
+  let token;
   for (let kills = 1; kills <= 2; kills++) {
     const shop = await serve(t, SHOP, directory);
-    assert.equal((await fetch(`${shop.address}/orders`, { method: 'POST' })).status, 201);
-    assert.match(await (await fetch(`${shop.address}/admin/queues/`)).text(), /<script/);
+    assert.equal((await fetch(new URL('/orders', shop.address), { method: 'POST' })).status, 201);
+    token ??= new URL(shop.address).searchParams.get('token');
+    const headers = { authorization: `Bearer ${token}` };
+    assert.match(await (await fetch(new URL('/admin/queues/', shop.address), { headers })).text(), /<script/);
     await assert.rejects(openLogStore({ directory }), { code: 'STORE_LOCKED', holderPid: shop.pid });
     assert.equal(verify(directory).owner.pid, shop.pid);
     assert.match(node(HOLDFAST, 'repair', directory, '--to', newPath()).output, new RegExp(`${shop.pid}`));
@@ -55,7 +59,7 @@ test('a Nest application serves its dashboard, excludes a second owner and survi
 test('a killed application restarts while the dashboard command shows its log', LIMIT, async (t) => {
   const directory = newPath();
   const first = await serve(t, SHOP, directory);
-  await fetch(`${first.address}/orders`, { method: 'POST' });
+  await fetch(new URL('/orders', first.address), { method: 'POST' });
   await serve(t, HOLDFAST, 'dashboard', directory);
   await first.kill();
   await serve(t, SHOP, directory);

@@ -31,7 +31,12 @@ class Mailer {
 
 const root = () => HoldfastModule.forRoot({ store: storeIn() });
 const mail = () => HoldfastModule.registerQueue({ name: 'mail' });
-const admin = () => HoldfastAdminModule.forRoot({ path: '/queues', guards: [{ canActivate: () => true }] });
+const admin = () =>
+  HoldfastAdminModule.forRoot({
+    path: '/queues',
+    guards: [{ canActivate: () => true }],
+    authorize: () => ({ role: 'viewer', actor: 'ada' }),
+  });
 
 async function start(metadata: ModuleMetadata) {
   const module = await Test.createTestingModule(metadata)

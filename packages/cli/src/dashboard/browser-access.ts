@@ -1,23 +1,15 @@
-import { randomBytes, timingSafeEqual } from 'node:crypto';
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { userInfo } from 'node:os';
+import { AccessToken } from '@holdfast/nestjs/internal';
 
 export type DashboardRole = 'viewer' | 'operator' | 'admin';
 
-const SECRET_BYTES = 32;
-const TOKEN = 'token';
 /** The accepted Host names. Any other name that resolves to loopback could be a DNS rebinding attack. */
 const OWN_NAMES = new Set(['127.0.0.1', 'localhost', '[::1]']);
 
-/**
- * Authenticates browsers with the token in the URL that the command prints. The first request exchanges the token for a
- * cookie, so that it does not stay in the address bar or get sent with later requests.
- */
+/** Admits those who have the token in the URL that the command prints. */
 export class BrowserAccess {
-  readonly #token = randomBytes(SECRET_BYTES).toString('base64url');
-  readonly #session = randomBytes(SECRET_BYTES).toString('base64url');
-  /** Cookies are sent to every port of a host, so each process uses its own cookie name. */
-  readonly #cookie = `holdfast-${randomBytes(4).toString('hex')}`;
+  readonly #token = new AccessToken();
   readonly #identity: { readonly role: DashboardRole; readonly actor: string };
 
   constructor(role: DashboardRole) {
@@ -25,7 +17,7 @@ export class BrowserAccess {
   }
 
   address(port: number): string {
-    return `http://127.0.0.1:${port}/?${TOKEN}=${this.#token}`;
+    return this.#token.link(`http://127.0.0.1:${port}/`);
   }
 
   /** Middleware that must run before all other handlers. */
@@ -34,41 +26,21 @@ export class BrowserAccess {
       reject(response, 'This dashboard accepts requests only for 127.0.0.1 and localhost.');
       return;
     }
-    const url = URL.canParse(request.url ?? '', 'http://localhost')
-      ? new URL(request.url ?? '', 'http://localhost')
-      : undefined;
-    const given = url?.searchParams.get(TOKEN) ?? undefined;
-    if (url === undefined || given === undefined) this.#pass(request, response, next);
-    else if (!isSame(given, this.#token))
-      reject(response, 'Invalid token. Open the URL that is shown in the terminal.');
-    else this.#enter(url, response);
+    const redirect = this.#token.exchange(request.url ?? '');
+    if (redirect === undefined) this.#pass(request, response, next);
+    else if (redirect === 'invalid') reject(response, 'Invalid token. Open the URL that is shown in the terminal.');
+    else response.writeHead(303, { ...HEADERS, ...redirect }).end();
   };
 
-  /** The identity for a request's cookies, or `undefined` if it has no valid session. */
-  identify(cookies: string | undefined): { readonly role: DashboardRole; readonly actor: string } | undefined {
-    const own = cookies
-      ?.split(';')
-      .map((cookie) => cookie.trim())
-      .find((cookie) => cookie.startsWith(`${this.#cookie}=`));
-    const given = own?.slice(this.#cookie.length + 1);
-    return given !== undefined && isSame(given, this.#session) ? this.#identity : undefined;
+  /** The identity of a request, or `null` if it has neither the cookie nor the token. */
+  identify(headers: IncomingHttpHeaders): { readonly role: DashboardRole; readonly actor: string } | null {
+    return this.#token.admits(headers) ? this.#identity : null;
   }
 
   /** API requests always pass, because the API returns its own error format. */
   #pass({ url, headers }: IncomingMessage, response: ServerResponse, next: () => void): void {
-    if (url?.startsWith('/api/') === true || this.identify(headers.cookie) !== undefined) next();
+    if (url?.startsWith('/api/') === true || this.#token.admits(headers)) next();
     else reject(response, 'Open the URL that is shown in the terminal, including its token.');
-  }
-
-  #enter(url: URL, response: ServerResponse): void {
-    url.searchParams.delete(TOKEN);
-    response.writeHead(303, {
-      ...HEADERS,
-      'Set-Cookie': `${this.#cookie}=${this.#session}; Path=/; HttpOnly; SameSite=Strict`,
-      // A path that starts with two slashes would redirect to another host.
-      Location: `${url.pathname.replace(/^\/{2,}/, '/')}${url.search}`,
-    });
-    response.end();
   }
 }
 
@@ -87,12 +59,6 @@ function reject(response: ServerResponse, why: string): void {
 function isLoopbackHost(host: string | undefined): boolean {
   const url = `http://${host ?? ''}`;
   return URL.canParse(url) && OWN_NAMES.has(new URL(url).hostname);
-}
-
-/** Compares in constant time. */
-function isSame(given: string, secret: string): boolean {
-  const [one, other] = [Buffer.from(given), Buffer.from(secret)];
-  return one.length === other.length && timingSafeEqual(one, other);
 }
 
 /** `userInfo` throws if the user has no account entry. */

@@ -74,7 +74,7 @@ function rootModule({ store, location }: OpenedStore, access: BrowserAccess): Dy
       HoldfastModule.forRoot({ store: { location, open: async () => store }, scheduler: false, history: false }),
       HoldfastAdminModule.forRoot({
         path: '/',
-        authorize: ({ headers }) => access.identify(headers.cookie) ?? null,
+        authorize: ({ headers }) => access.identify(headers),
         environment: { label: labelOf(location), tone: 'neutral' },
         allowClone: true,
       }),

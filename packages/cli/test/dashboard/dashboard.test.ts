@@ -184,7 +184,7 @@ describe('access control', () => {
     const entered = await served.enter();
     expect([entered.status, entered.headers.location]).toEqual([303, '/']);
     expect(entered.headers['set-cookie']?.[0]).toMatch(
-      /^holdfast-[0-9a-f]{8}=[\w-]{43}; Path=\/; HttpOnly; SameSite=Strict$/,
+      /^holdfast-[0-9a-f]{8}=[\w-]{43}; Path=\/; HttpOnly; SameSite=Lax$/,
     );
     expect(entered.headers['set-cookie']?.[0]).not.toContain(new URL(served.address).searchParams.get('token'));
     const page = await served.get('/');

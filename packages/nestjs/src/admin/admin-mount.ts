@@ -10,9 +10,12 @@ import {
   VERSION_NEUTRAL,
 } from '@nestjs/common';
 import { HttpAdapterHost, ModuleRef, RouterModule } from '@nestjs/core';
+import type { Connection } from '../connection/connection.js';
+import { connectionToken } from '../holdfast.tokens.js';
+import { optionalToken } from '../optional-dependency.js';
 import { API_CONTROLLERS, mountProviders, SHARED_PROVIDERS } from './admin.providers.js';
 import type { MountOptions } from './admin-options.js';
-import { dashboardAddressProvider } from './dashboard/dashboard-address.js';
+import { DevelopmentLogin } from './auth/development-login.js';
 import { StaticAppController } from './dashboard/static-app.controller.js';
 import { AdminReply } from './http/admin-reply.js';
 import { BodyParserErrors } from './http/body-parser-errors.js';
@@ -92,8 +95,21 @@ function mountModule(
     providers: [
       { provide: MountedStore, useValue: store },
       ...mountProviders(store.connection),
-      dashboardAddressProvider(path, store.connection),
+      bootLineProvider(path, store.connection),
     ],
+  };
+}
+
+/** Adds the dashboard at `path` to the boot line of its connection, unless the application serves no HTTP. */
+function bootLineProvider(path: string, name: string): FactoryProvider<OnModuleInit> {
+  return {
+    provide: 'HOLDFAST_ADMIN_ADDRESS',
+    inject: [HttpAdapterHost, DevelopmentLogin, optionalToken(connectionToken(name))],
+    useFactory: (host: HttpAdapterHost, login: DevelopmentLogin, connection: Connection | undefined) => ({
+      onModuleInit(): void {
+        if (host.httpAdapter) connection?.bootLine.dashboards.set(path, () => login.link(path));
+      },
+    }),
   };
 }
 

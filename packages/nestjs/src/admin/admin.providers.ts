@@ -9,6 +9,7 @@ import { ActivityController } from './activity/activity.controller.js';
 import { ADMIN_CLOCK, adminClock } from './admin-clock.js';
 import { AdminAccess } from './auth/admin-access.js';
 import { ApplicationGuards } from './auth/application-guards.js';
+import { DevelopmentLogin } from './auth/development-login.js';
 import { PasswordLogin } from './auth/password-login.js';
 import { RateLimitGuard } from './auth/rate-limit.guard.js';
 import { BulkController } from './bulk/bulk.controller.js';
@@ -86,6 +87,7 @@ export const SHARED_PROVIDERS: Provider[] = [
   redactPathsProvider,
   AdminAccess,
   ApplicationGuards,
+  DevelopmentLogin,
   PasswordLogin,
   KeepAliveConnections,
   StalledClients,

@@ -17,12 +17,10 @@ async function warningsAtBoot(create: 'create' | 'createApplicationContext', set
   return warnings.filter((line) => /dashboard|redactPaths/.test(line));
 }
 
-it.each([
-  ['open to everyone', { allowLoopbackInDevelopment: true }],
-  ['closed', {}],
-])('warns that the dashboard is %s only in a process with an HTTP server', async (state, settings) => {
-  expect(await warningsAtBoot('create', settings)).toEqual([expect.stringContaining(`/admin is ${state}`)]);
-  expect(await warningsAtBoot('createApplicationContext', settings)).toEqual([]);
+it('warns that the dashboard is closed only in a process with an HTTP server', async () => {
+  expect(await warningsAtBoot('create', {})).toEqual([expect.stringContaining('/admin is closed')]);
+  expect(await warningsAtBoot('createApplicationContext', {})).toEqual([]);
+  expect(await warningsAtBoot('create', { allowLoopbackInDevelopment: true })).toEqual([]);
 });
 
 it('warns once of each path that it cannot understand, and names its option', async () => {

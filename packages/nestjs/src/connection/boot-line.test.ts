@@ -60,8 +60,11 @@ it.each<[string, (app: INestApplication) => unknown, string]>([
   prepare(app);
   await app.listen(0, '127.0.0.1');
   const { port } = app.getHttpServer().address();
-  await expect.poll(lines).toEqual([`${STORE} Workers: mail. Dashboard: http://localhost:${port}${path}`]);
-  expect((await fetch(`http://127.0.0.1:${port}${path}/api/v1/meta`)).status).toBe(200);
+  await expect.poll(lines).toHaveLength(1);
+  const [start, token] = lines()[0].split('?token=');
+  expect(start).toBe(`${STORE} Workers: mail. Dashboard: http://localhost:${port}${path}`);
+  const { status, headers } = await fetch(`http://127.0.0.1:${port}${path}?token=${token}`, { redirect: 'manual' });
+  expect([status, headers.get('location')]).toEqual([303, path]);
 });
 
 it('logs only the path of a dashboard that does not listen yet', async () => {
@@ -69,7 +72,7 @@ it('logs only the path of a dashboard that does not listen yet', async () => {
   const app = await NestFactory.create(App, { logger: false });
   onTestFinished(() => app.close());
   await app.init();
-  await expect.poll(lines).toEqual([`${STORE} Workers: mail. Dashboard: /admin/queues`]);
+  await expect.poll(lines).toEqual([expect.stringMatching(/ Dashboard: \/admin\/queues\?token=[\w-]{43}$/)]);
 });
 
 it('logs no dashboard in a script, and logs before the script can exit', async () => {

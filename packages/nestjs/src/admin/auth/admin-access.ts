@@ -9,27 +9,20 @@ import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
 import { ROLES } from './admin-users.js';
 import { ApplicationGuards } from './application-guards.js';
+import { DevelopmentLogin } from './development-login.js';
 import { PasswordLogin } from './password-login.js';
 
-const ACTOR_BYTES_MAX = 255;
-const LOCAL_DEVELOPER: AdminIdentity = { role: 'admin', actor: 'local developer' };
+/** The metadata key of the controller that serves the dashboard's page. */
+export const IS_PAGE = 'holdfast:admin-page';
 
-const LOOPBACK_PEER = /^(::1|(::ffff:)?127\.\d{1,3}\.\d{1,3}\.\d{1,3})$/;
-const LOOPBACK_NAMES = new Set(['localhost', '127.0.0.1', '[::1]']);
-const FORWARDING_HEADERS = [
-  'forwarded',
-  'via',
-  'x-forwarded-for',
-  'x-forwarded-host',
-  'x-forwarded-proto',
-  'x-real-ip',
-];
+const ACTOR_BYTES_MAX = 255;
 
 /** Identifies the sender of a request and checks their role. Denies by default. */
 @Injectable()
 export class AdminAccess implements OnModuleInit {
   readonly #options: HoldfastAdminOptions;
   readonly #login: PasswordLogin;
+  readonly #developmentLogin: DevelopmentLogin;
   readonly #guards: ApplicationGuards;
   readonly #host: HttpAdapterHost;
   readonly #logger = new EscapingLogger('HoldfastAdmin');
@@ -38,31 +31,29 @@ export class AdminAccess implements OnModuleInit {
   constructor(
     @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions,
     login: PasswordLogin,
+    developmentLogin: DevelopmentLogin,
     guards: ApplicationGuards,
     host: HttpAdapterHost,
   ) {
     this.#options = options;
     this.#login = login;
+    this.#developmentLogin = developmentLogin;
     this.#guards = guards;
     this.#host = host;
   }
 
   /** @throws InvalidArgumentError */
   onModuleInit(): void {
-    const { path, authorize, users, allowLoopbackInDevelopment } = this.#options;
+    const { path, authorize, users } = this.#options;
     if (typeof authorize === 'function' || users !== undefined) return;
     if (authorize !== undefined) {
       const wanted = 'a function, or omitted to keep the dashboard closed';
       throw invalidValue(optionOf(ADMIN_MODULE, 'authorize'), typeOnly(authorize), wanted);
     }
     // A process without an HTTP server, such as a worker, serves no dashboard.
-    if (!this.#guards.isEmpty || !this.#host.httpAdapter) return;
-    const opened = allowLoopbackInDevelopment === true && !inProduction();
-    this.#logger.warn(
-      opened
-        ? `The dashboard at ${path} is open to everyone on this machine, because neither users nor authorize is set.`
-        : `The dashboard at ${path} is closed: ${closedBecause(this.#options)}`,
-    );
+    if (!this.#host.httpAdapter) return;
+    const { closedBecause } = this.#developmentLogin;
+    if (closedBecause !== undefined) this.#logger.warn(`The dashboard at ${path} is closed: ${closedBecause}`);
   }
 
   /** Checks the sender's role and remembers their identity. @throws ApiError, or what a guard or `authorize` throws */
@@ -92,20 +83,13 @@ export class AdminAccess implements OnModuleInit {
     const { headers, ip } = request;
     if (this.#options.users !== undefined) return this.#login.identify(request, http.getResponse());
     if (this.#options.authorize === undefined) {
-      // Rate limits apply to each actor, so viewers must not all have the same name.
-      return this.#guards.isEmpty ? this.#identifyLocally(request) : { role: 'viewer', actor: ip ?? 'viewer' };
+      return this.#developmentLogin.identify(request, Reflect.hasMetadata(IS_PAGE, context.getClass()));
     }
     const identity = await callApplication('authorize', () =>
       this.#options.authorize!({ request, headers, ip, ...(this.#options.connections && { connection }) }),
     );
     if (identity === null) throw accessDenied();
     return checked(identity);
-  }
-
-  #identifyLocally(request: AdminRequest): AdminIdentity {
-    const { allowLoopbackInDevelopment } = this.#options;
-    if (allowLoopbackInDevelopment === true && !inProduction() && isLocalRequest(request)) return LOCAL_DEVELOPER;
-    throw new ApiError(403, 'ACCESS_CLOSED', closedBecause(this.#options));
   }
 }
 
@@ -138,26 +122,4 @@ function checked(identity: AdminIdentity): AdminIdentity {
   throw new TypeError(
     'authorize must return null or { role, actor }, where role is viewer, operator or admin and actor is a string of 1 to 255 bytes.',
   );
-}
-
-function inProduction(): boolean {
-  return process.env.NODE_ENV === 'production';
-}
-
-function closedBecause(options: HoldfastAdminOptions): string {
-  if (options.allowLoopbackInDevelopment !== true) return 'HoldfastAdminModule has no users and no authorize function.';
-  return inProduction()
-    ? 'HoldfastAdminModule has no users and no authorize function, and allowLoopbackInDevelopment is ignored with NODE_ENV=production.'
-    : 'HoldfastAdminModule has no users and no authorize function, and this request did not come directly from the same machine.';
-}
-
-/**
- * Whether the request came directly from this machine. A loopback peer address is not enough: a local proxy forwards
- * remote requests from it, and DNS rebinding can point any host name at 127.0.0.1.
- */
-function isLocalRequest(request: AdminRequest): boolean {
-  if (!LOOPBACK_PEER.test(request.socket.remoteAddress ?? '')) return false;
-  if (FORWARDING_HEADERS.some((name) => request.headers[name] !== undefined)) return false;
-  const url = `http://${request.headers.host ?? ''}`;
-  return URL.canParse(url) && LOOPBACK_NAMES.has(new URL(url).hostname);
 }

@@ -41,10 +41,6 @@ export class ApplicationGuards implements OnModuleInit {
     this.#modules = modules;
   }
 
-  get isEmpty(): boolean {
-    return this.#guards.length === 0;
-  }
-
   /** Fails the boot if a guard cannot be created. */
   async onModuleInit(): Promise<void> {
     await this.#prepare();
@@ -52,7 +48,7 @@ export class ApplicationGuards implements OnModuleInit {
 
   /** Whether every guard admits the request. @throws whatever a guard throws */
   async allow(context: ExecutionContext): Promise<boolean> {
-    if (this.isEmpty) return true;
+    if (this.#guards.length === 0) return true;
     const request = context.switchToHttp().getRequest<object>();
     const contextId = ContextIdFactory.getByRequest(request);
     this.#moduleRef.registerRequestByContextId(request, contextId);

@@ -49,6 +49,7 @@ ${problem.code === 'ACCESS_CLOSED' ? nextStep() : ''}
 
 function heading(problem: Problem): string {
   if (problem.code === 'ACCESS_CLOSED') return 'This dashboard is closed';
+  if (problem.code === 'TOKEN_REQUIRED') return 'Open the link in your terminal';
   if (problem.code === 'DASHBOARD_NOT_BUILT') return 'The dashboard is not built';
   return problem.title;
 }
@@ -58,6 +59,6 @@ function nextStep(): string {
 <pre>${escapeHtml(WITH_USERS)}</pre>
 <p>If your application has its own login, pass a function that returns the role and the user, or <code>null</code>:</p>
 <pre>${escapeHtml(WITH_AUTHORIZE)}</pre>
-<p>On your own machine, <code>allowLoopbackInDevelopment: true</code> opens it without a login.
-It has no effect with <code>NODE_ENV=production</code> or through a proxy.</p>`;
+<p>On your own machine, <code>allowLoopbackInDevelopment: true</code> makes the application log a link that opens it.
+That option has no effect in a deployed application or through a proxy.</p>`;
 }

@@ -1,6 +1,8 @@
-import { Controller, Get, Inject, Req, Res, UseFilters, UseGuards } from '@nestjs/common';
+import { Controller, Get, Inject, Req, Res, SetMetadata, UseFilters, UseGuards } from '@nestjs/common';
 import { ADMIN_OPTIONS, type AdminEnvironment, type HoldfastAdminOptions } from '../admin-options.js';
 import { AdminAccessGuard } from '../auth/admin-access.guard.js';
+import { IS_PAGE } from '../auth/admin-access.js';
+import { DevelopmentLogin } from '../auth/development-login.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
@@ -27,16 +29,24 @@ const HEAD = /<head[^>]*>/i;
  * the application's throttler.
  */
 @Controller()
+@SetMetadata(IS_PAGE, true)
 @UseGuards(AdminAccessGuard)
 @UseFilters(PageFilter)
 export class StaticAppController {
   readonly #files: DashboardFiles;
   readonly #reply: AdminReply;
+  readonly #login: DevelopmentLogin;
   readonly #options: HoldfastAdminOptions;
 
-  constructor(files: DashboardFiles, reply: AdminReply, @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions) {
+  constructor(
+    files: DashboardFiles,
+    reply: AdminReply,
+    login: DevelopmentLogin,
+    @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions,
+  ) {
     this.#files = files;
     this.#reply = reply;
+    this.#login = login;
     this.#options = options;
   }
 
@@ -44,7 +54,9 @@ export class StaticAppController {
   show(@Req() request: AdminRequest, @Res() response: unknown): void {
     const { tail } = mountedPath(request);
     const file = this.#files.file(tail, request.headers['accept-encoding']);
-    if (file !== undefined) this.#reply.file(response, file, request.headers['if-none-match']);
+    const redirect = this.#login.exchange(request);
+    if (redirect !== undefined) this.#reply.redirect(response, redirect);
+    else if (file !== undefined) this.#reply.file(response, file, request.headers['if-none-match']);
     // Serving HTML in place of a script from an older build would cause a confusing error in the browser.
     else if (tail.startsWith(HASHED_FILES))
       throw new ApiError(404, 'FILE_NOT_FOUND', 'The dashboard has no such file.');

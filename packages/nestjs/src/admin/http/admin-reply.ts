@@ -71,6 +71,11 @@ export class AdminReply {
     this.#send(response, 200, { ...DASHBOARD_HEADERS, ...uncached('text/html; charset=utf-8') }, html);
   }
 
+  /** @param headers include the `Location` */
+  redirect(response: unknown, headers: Readonly<Record<string, string>>): void {
+    this.#send(response, 303, { ...DATA_HEADERS, ...headers, 'Cache-Control': 'no-store' }, undefined);
+  }
+
   errorPage(response: unknown, status: number, html: string): void {
     const headers = { ...errorPageHeaders(ERROR_PAGE_STYLE_HASH), ...uncached('text/html; charset=utf-8') };
     this.#send(response, status, headers, html);

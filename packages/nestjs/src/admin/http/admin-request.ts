@@ -9,7 +9,7 @@ export interface AdminRequest {
   readonly body?: unknown;
   readonly params: Readonly<Record<string, unknown>>;
   readonly ip?: string | undefined;
-  readonly socket: { readonly remoteAddress?: string | undefined };
+  readonly socket: { readonly remoteAddress?: string | undefined; readonly localAddress?: string | undefined };
   readonly id?: unknown;
   /** Express: the path a router is mounted on, and the pattern of the matched route. */
   readonly baseUrl?: string;

@@ -8,6 +8,7 @@ export type ApiErrorCode =
   | 'ACCESS_CLOSED'
   | 'ACCESS_DENIED'
   | 'LOGIN_REQUIRED'
+  | 'TOKEN_REQUIRED'
   | 'TOO_MANY_LOGINS'
   | 'ROLE_TOO_LOW'
   | 'CROSS_SITE_REQUEST'

@@ -7,7 +7,7 @@ import {
   UnauthorizedException,
 } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { HoldfastAdminModule } from '../../../src/admin/admin.module.js';
 import type { AdminContext, AdminIdentity } from '../../../src/admin/admin-options.js';
 import { type AdminApp, type AdminAppSetup, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from '../admin-app.js';
@@ -34,7 +34,6 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     return app;
   };
   afterEach(async () => {
-    vi.unstubAllEnvs();
     await app.close();
   });
 
@@ -177,39 +176,6 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     const { http } = await start({ settings: operator, providers: [{ provide: APP_GUARD, useClass: ToLogin }] });
     const redirect = await http.get('/admin/queues');
     expect([redirect.status, redirect.headers.location]).toEqual([302, '/login']);
-  });
-
-  it('allows only direct loopback requests with allowLoopbackInDevelopment', async () => {
-    vi.stubEnv('NODE_ENV', 'development');
-    const { http, log } = await start({ settings: { allowLoopbackInDevelopment: true } });
-    expect((await http.get('/admin/queues')).status).toBe(200);
-    const meta = await http.get('/admin/queues/api/v1/meta');
-    expect(meta.body).toMatchObject({ role: 'admin', actor: 'local developer' });
-    for (const [name, value] of [
-      ['X-Forwarded-For', '203.0.113.7'],
-      ['Forwarded', 'for=203.0.113.7'],
-      ['Via', '1.1 proxy'],
-      ['X-Real-IP', '203.0.113.7'],
-      ['Host', 'rebound.example.org'],
-    ] as const) {
-      const rejected = await http.get('/admin/queues/api/v1/meta').set(name, value);
-      expect([name, rejected.body.code]).toEqual([name, 'ACCESS_CLOSED']);
-    }
-    expect(log.lines).toContainEqual(expect.stringContaining('open to everyone on this machine'));
-  });
-
-  it('denies loopback requests in production, and explains why', async () => {
-    vi.stubEnv('NODE_ENV', 'production');
-    const { http, log } = await start({ settings: { allowLoopbackInDevelopment: true } });
-    for (const path of EVERYTHING) expect([path, (await http.get(path)).status]).toEqual([path, 403]);
-    expect((await http.get('/admin/queues')).text).toContain('NODE_ENV=production');
-    expect(log.lines).toContainEqual(expect.stringContaining('NODE_ENV=production'));
-  });
-
-  it('calls authorize even when loopback is allowed', async () => {
-    vi.stubEnv('NODE_ENV', 'development');
-    const { http } = await start({ settings: { allowLoopbackInDevelopment: true, authorize: () => null } });
-    expect((await http.get('/admin/queues/api/v1/meta')).body.code).toBe('ACCESS_DENIED');
   });
 
   it('accepts options from a factory, and keeps two mounts separate', async () => {

@@ -82,8 +82,8 @@ describe('decorators', () => {
       return (read('public') || role !== undefined) && (role === undefined || role === (read('role') ?? role));
     };
     const options = { path, decorators: [Public(), SetMetadata('role', 'staff')], guards: [{ canActivate }] };
-    const factory = method === 'forRootAsync' && { useFactory: () => ({}) };
-    const { http } = await start({ module: HoldfastAdminModule[method]({ ...options, ...factory }) });
+    const settings = method === 'forRootAsync' ? { useFactory: () => viewer } : viewer;
+    const { http } = await start({ module: HoldfastAdminModule[method]({ ...options, ...settings }) });
     for (const route of [path, META]) {
       await http.get(route).expect(403);
       await http.get(route).set('role', 'customer').expect(403);

@@ -1,5 +1,5 @@
 import { Controller, Inject, Injectable, Module, UnauthorizedException, UseGuards } from '@nestjs/common';
-import { REQUEST } from '@nestjs/core';
+import { APP_GUARD, REQUEST } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { of } from 'rxjs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -47,10 +47,16 @@ class ScopedGuard {
 
 const imports = [AuthModule];
 const instance = new StaffGuard(new Sessions());
-const withImports = (guard) => ({ module: HoldfastAdminModule.forRoot({ path, imports, guards: [guard] }) });
-const provided = (guard) => ({ settings: { guards: [guard] }, providers: [guard, Sessions] });
+const authorize = ({ request }) => ({ role: 'viewer' as const, actor: request.user ?? 'anyone' });
+const withImports = (guard) => ({ module: HoldfastAdminModule.forRoot({ path, imports, guards: [guard], authorize }) });
+const provided = (guard) => ({ settings: { guards: [guard], authorize }, providers: [guard, Sessions] });
 const withFactory = (beside, returned) => ({
-  module: HoldfastAdminModule.forRootAsync({ path, imports, guards: beside, useFactory: () => ({ guards: returned }) }),
+  module: HoldfastAdminModule.forRootAsync({
+    path,
+    imports,
+    guards: beside,
+    useFactory: () => ({ guards: returned, authorize }),
+  }),
 });
 
 describe.each(PLATFORMS)('guards on %s', (platform) => {
@@ -61,14 +67,14 @@ describe.each(PLATFORMS)('guards on %s', (platform) => {
   }
 
   it.each([
-    ['an instance', () => ({ settings: { guards: [instance], allowLoopbackInDevelopment: true } })],
+    ['an instance', () => ({ settings: { guards: [instance], authorize } })],
     ['a class with imports', () => withImports(StaffGuard)],
     ['a provider', () => provided(StaffGuard)],
     ['a request-scoped class', () => withImports(ScopedGuard)],
     ['a request-scoped provider', () => provided(ScopedGuard)],
     ['a class beside a factory', () => withFactory([StaffGuard], [])],
     ['a class from a factory', () => withFactory([], [StaffGuard])],
-  ])('grant the viewer role with %s', async (_, setup) => {
+  ])('are applied as %s', async (_, setup) => {
     const { http, log } = await start(setup());
     expect(log.lines).toEqual([]);
     await http
@@ -110,7 +116,7 @@ describe.each(PLATFORMS)('guards on %s', (platform) => {
 
   it('can redirect to a login page', async () => {
     const canActivate = (context) => void context.switchToHttp().getResponse().status(302).redirect('/login');
-    const { http } = await start({ settings: { guards: [{ canActivate }] } });
+    const { http } = await start({ settings: { guards: [{ canActivate }], authorize } });
     await http.get(path).expect(302).expect('Location', '/login');
   });
 
@@ -121,12 +127,36 @@ describe.each(PLATFORMS)('guards on %s', (platform) => {
 });
 
 it.each([
+  ['forRoot', () => ({ settings: { guards: [instance] } })],
+  [
+    'forRootAsync',
+    () => ({ module: HoldfastAdminModule.forRootAsync({ path, guards: [instance], useFactory: () => ({}) }) }),
+  ],
+  [
+    'a factory',
+    () => ({ module: HoldfastAdminModule.forRootAsync({ path, useFactory: () => ({ guards: [instance] }) }) }),
+  ],
+])('fails the boot if nothing grants a role beside the guards of %s', async (_, setup) => {
+  await expect(startAdminApp('express', setup())).rejects.toThrow(/guards can only deny access.*authorize: \(/);
+});
+
+it('grants no role to a request that passes a global guard and one from decorators', async () => {
+  const module = HoldfastAdminModule.forRoot({ path, decorators: [UseGuards(instance)] });
+  const app = await startAdminApp('express', { module, providers: [{ provide: APP_GUARD, useValue: instance }] });
+  onTestFinished(() => app.close());
+  await app.http
+    .get(META)
+    .set(STAFF)
+    .expect(403, /ACCESS_CLOSED/);
+});
+
+it.each([
   [undefined, 'an array of guard classes'],
   [() => true, 'an array of guard classes'],
   [Sessions, 'classes with a canActivate method'],
   [StaffGuard, 'cannot create the guard StaffGuard'],
 ])('fails the boot with the guard %o', async (guard, message) => {
-  await expect(startAdminApp('express', { settings: { guards: [guard] } })).rejects.toThrow(message);
+  await expect(startAdminApp('express', { settings: { guards: [guard], authorize } })).rejects.toThrow(message);
 });
 
 it.each([

@@ -1,12 +1,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { PLATFORMS, startAdminApp } from '../admin-app.js';
+import { PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
 
 const MOUNT = '/admin/queues';
 
 describe.each(PLATFORMS)('an application that allows every origin, on %s', (platform) => {
   async function start() {
     const app = await startAdminApp(platform, {
-      settings: { allowLoopbackInDevelopment: true },
+      settings: viewer,
       configure: (application) => application.enableCors({ origin: true, credentials: true }),
     });
     onTestFinished(() => app.close());

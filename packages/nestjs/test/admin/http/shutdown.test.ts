@@ -54,7 +54,7 @@ describe.each(PLATFORMS)('shutdown on %s', (platform) => {
     ['favicon.svg', 200],
   ])('answers a pending request for %s, and does not wait for more', async (path, status) => {
     const guard = slowGuard();
-    const app = await startAdminApp(platform, { settings: { guards: [guard] } });
+    const app = await startAdminApp(platform, { settings: { ...viewer, guards: [guard] } });
     const responses = poll(`${app.origin}/admin/queues/${path}`);
     await guard.closeDuringRequest(app, app.server);
     expect(await responses).toMatchObject([{ status }]);
@@ -63,7 +63,7 @@ describe.each(PLATFORMS)('shutdown on %s', (platform) => {
   it('disconnects a client that does not read its download', async () => {
     const guard = slowGuard();
     const files = new DashboardFiles(new Map([['large.png', Buffer.alloc(LARGE_BYTES)]]));
-    const app = await startAdminApp(platform, { files, settings: { guards: [guard] } });
+    const app = await startAdminApp(platform, { files, settings: { ...viewer, guards: [guard] } });
     const client = connect(Number(new URL(app.origin).port), '127.0.0.1').pause();
     client.write('GET /admin/queues/large.png HTTP/1.1\r\nHost: here\r\n\r\n');
     await guard.closeDuringRequest(app, app.server);
