@@ -172,6 +172,7 @@ export {
   PayloadUnsupportedError,
 } from './payload-errors.js';
 export type {
+  EvictedJobs,
   LeaseExpiry,
   LeaseRow,
   QueuePause,
@@ -305,6 +306,7 @@ export type {
   QueueRetention,
   QueueRetentionOptions,
   RequestIdBounds,
+  ResolvedBounds,
   Retention,
   RetentionBounds,
   RetentionOptions,

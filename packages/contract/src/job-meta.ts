@@ -43,7 +43,7 @@ export interface JobMeta extends MetaOptions {
  * the job is redriven, replaced or deleted. A clone starts without it.
  */
 export interface RunMeta {
-  /** Present if a worker applies another `maxAttempts` than the job's. It is the only key that stores interpret. */
+  /** Present if a worker applies another `maxAttempts` than the job's. Stores apply it. */
   readonly attemptLimit?: {
     /** See `attemptLimitOf`. */
     readonly maxAttempts: number | null;
@@ -51,6 +51,10 @@ export interface RunMeta {
     /** The job's own value, which an export keeps. */
     readonly enqueued: number | null;
   };
+  /** The stored size of the job's steps. Stores count it toward the `bytes` of retention: see `entryBytesOf`. */
+  readonly stepBytes?: number;
+  /** The stored size of the job's stream, which counts in the same way. */
+  readonly streamBytes?: number;
   /** The latest attempt whose progress restored the built-in attempts, and how often that has happened. */
   readonly restored?: { readonly attempt: number; readonly count: number };
   /** The latest repeated delivery to a gateway's client. The built-in attempts count from there. */

@@ -18,6 +18,15 @@ export interface QueueSummary {
   readonly throughput: QueueThroughput;
   /** Present while the queue is paused. */
   readonly paused?: QueuePause;
+  /** Absent unless retention has deleted dead jobs because of its `count` or `bytes`. */
+  readonly evictedDead?: EvictedJobs;
+}
+
+/** Jobs that retention deleted before they reached its `ageMs`. */
+export interface EvictedJobs {
+  /** A log store counts from when it was opened. */
+  readonly count: number;
+  readonly latestAtMs: number;
 }
 
 /** The details of a queue's pause. */

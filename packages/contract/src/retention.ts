@@ -6,7 +6,7 @@ export interface RetentionBounds {
   /**
    * The maximum number of jobs. With 0, none are kept.
    *
-   * By default, a queue keeps 1,000 completed, 1,000 cancelled and 100,000 dead jobs.
+   * By default, a queue keeps up to 100,000 completed, 1,000 cancelled and 100,000 dead jobs.
    * @defaultValue Depends on the state
    * @range 0 to 10,000,000
    */
@@ -14,7 +14,7 @@ export interface RetentionBounds {
   /**
    * The maximum time since a job ended, or `null` for no limit.
    *
-   * By default, completed and cancelled jobs are kept for 24 hours, and dead ones for 14 days. The time is measured by
+   * By default, completed and cancelled jobs are kept for 24 hours, and dead ones for 180 days. The time is measured by
    * the wall clock. A job can be kept slightly longer, by up to 1% of this time or one minute, whichever is less. The
    * job's `keptUntilMs` includes that extra time.
    * @defaultValue Depends on the state
@@ -22,18 +22,27 @@ export interface RetentionBounds {
    */
   readonly ageMs: number | null;
   /**
-   * The maximum total size of payloads and results, or `null` for no limit. Streams and overhead do not count.
-   * @defaultValue No limit
+   * The maximum total size of payloads, results, steps and streams, or `null` for no limit.
+   *
+   * If you set neither `count` nor `bytes` for completed jobs, a queue keeps the newest 1,000 whatever their size, and
+   * more while they all fit in 64 MiB. Otherwise, and for the other states, the default is no limit.
+   * @defaultValue Depends on the state
    * @range At least 0
    */
   readonly bytes: number | null;
 }
 
+/** The limits that a store applies to the jobs of one queue and state. */
+export interface ResolvedBounds extends RetentionBounds {
+  /** How many of the newest jobs `bytes` never deletes. Their size still counts toward it. This is not an option. */
+  readonly minCount: number;
+}
+
 /** The retention limits of one queue. */
 export interface QueueRetention {
-  readonly completed: RetentionBounds;
-  readonly cancelled: RetentionBounds;
-  readonly dead: RetentionBounds;
+  readonly completed: ResolvedBounds;
+  readonly cancelled: ResolvedBounds;
+  readonly dead: ResolvedBounds;
 }
 
 /** Limits on the request ids that a store remembers. They apply to the whole store. */
@@ -67,7 +76,7 @@ export interface FlowRetentionOptions {
   readonly completed?: Partial<RetentionBounds>;
   /**
    * The bounds on all dead flows and batches.
-   * @defaultValue 10,000,000 flows, 14 days
+   * @defaultValue 10,000,000 flows, 180 days
    */
   readonly dead?: Partial<RetentionBounds>;
 }
@@ -85,7 +94,7 @@ export interface Retention extends QueueRetention {
 export interface QueueRetentionOptions {
   /**
    * The bounds on the completed jobs of a queue.
-   * @defaultValue 1,000 jobs, 24 h
+   * @defaultValue 1,000 jobs, or up to 100,000 within 64 MiB, 24 h
    */
   readonly completed?: Partial<RetentionBounds>;
   /**
@@ -95,14 +104,14 @@ export interface QueueRetentionOptions {
   readonly cancelled?: Partial<RetentionBounds>;
   /**
    * The bounds on the dead jobs of a queue. The dead jobs of a flow are deleted together.
-   * @defaultValue 100,000 jobs, 14 days
+   * @defaultValue 100,000 jobs, 180 days
    */
   readonly dead?: Partial<RetentionBounds>;
 }
 
 /**
- * By default, each queue retains its last 1,000 completed and 1,000 cancelled jobs for 24 hours, and its last 100,000
- * dead jobs for 14 days. The limits apply when the store opens, including to jobs that ended earlier. They are
+ * By default, each queue retains completed and cancelled jobs for 24 hours, and dead jobs for 180 days, up to a number
+ * that depends on the state. The limits apply when the store opens, including to jobs that ended earlier. They are
  * saved in the store, and a process that states none follows the saved ones. `{}` restores the defaults.
  */
 export interface RetentionOptions extends QueueRetentionOptions {
@@ -122,7 +131,7 @@ export interface RetentionOptions extends QueueRetentionOptions {
    * The bounds on the finished flows and batches of the whole store.
    *
    * A flow is kept beyond these bounds while one of its dead jobs is retained.
-   * @defaultValue 24 h, or 14 days if dead
+   * @defaultValue 24 h, or 180 days if dead
    */
   readonly flows?: FlowRetentionOptions;
 }

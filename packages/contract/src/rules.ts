@@ -64,6 +64,8 @@ export {
   boundsOf,
   checkedRetention,
   DEFAULT_RETENTION,
+  entryBytesOf,
+  exceedsBounds,
   keptUntilMs,
   requestIdBoundsOf,
   retentionOf,

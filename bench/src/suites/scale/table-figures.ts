@@ -7,7 +7,7 @@ export interface TableFigures {
 }
 
 const NOW_MS = 1_700_000_000_000;
-const KEPT = { count: 1000, ageMs: null, bytes: null };
+const KEPT = { count: 1000, ageMs: null, bytes: null, minCount: 0 };
 
 const [, , jobsText, mode] = process.argv;
 const jobs = Number(jobsText);

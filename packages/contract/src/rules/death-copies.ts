@@ -17,7 +17,7 @@ import { DEFAULT_RETENTION, retentionOf } from './retention.js';
 export const AFTER_DEATH_COPIES = '0';
 /** The most payload bytes that a store copies for one transaction or sync, so that a flood cannot stall it. */
 export const DEATH_COPIES_BYTES_MAX = 64 * 1024 * 1024;
-const KEPT_MS = DEFAULT_RETENTION.dead.ageMs!;
+const KEPT_MS = 14 * 86_400_000;
 /** The largest payload exceeds the size of one entry in base64, but fits into two with the largest headers and meta. */
 const FIRST_ENTRY_LENGTH = 1_000_000;
 
@@ -28,7 +28,7 @@ export interface DeathCopy {
   readonly meta?: JobMeta | undefined;
 }
 
-/** Whether the queue retains less than the default, under which a dead job lasts as long as its copy would. */
+/** Whether retention may delete a dead job of this queue sooner than its copy would expire. */
 export function needsDeathCopies(retention: Retention, queue: string): boolean {
   const { count, ageMs, bytes } = retentionOf(retention, queue).dead;
   return count < DEFAULT_RETENTION.dead.count || (ageMs !== null && ageMs < KEPT_MS) || bytes !== null;

@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { RetentionOptions } from '../retention.js';
-import { checkedRetention, DEFAULT_RETENTION, keptUntilMs, requestIdBoundsOf, retentionOf } from './retention.js';
+import type { ResolvedBounds, RetentionBounds, RetentionOptions } from '../retention.js';
+import {
+  checkedRetention,
+  DEFAULT_RETENTION,
+  flowBoundsOf,
+  keptUntilMs,
+  requestIdBoundsOf,
+  retentionOf,
+} from './retention.js';
+import { RetentionSettings, retentionKey, retentionText } from './stored-retention.js';
 
 describe('retention', () => {
   it('uses the defaults if nothing is configured', () => {
@@ -15,7 +23,7 @@ describe('retention', () => {
       queues: { mail: { completed: { ageMs: 1 } }, __proto__: { dead: { count: 1 } } },
     });
     const others = {
-      completed: { ...DEFAULT_RETENTION.completed, count: 5 },
+      completed: { ...DEFAULT_RETENTION.completed, count: 5, bytes: null, minCount: 0 },
       cancelled: DEFAULT_RETENTION.cancelled,
       dead: { count: 100_000, ageMs: null, bytes: 1000 },
     };
@@ -24,6 +32,32 @@ describe('retention', () => {
     expect(retentionOf(retention, 'toString')).toMatchObject(others);
     const hostile = checkedRetention({ queues: JSON.parse('{"__proto__":{"dead":{"count":1}}}') });
     expect(retentionOf(hostile, '__proto__').dead.count).toBe(1);
+  });
+
+  it.each<[store: Partial<RetentionBounds>, queue: Partial<RetentionBounds>, expected: Partial<ResolvedBounds>]>([
+    [{}, {}, { count: 100_000, bytes: 2 ** 26, minCount: 1000 }],
+    [{ ageMs: 5 }, { ageMs: null }, { count: 100_000, bytes: 2 ** 26, minCount: 1000 }],
+    [{ count: 5000 }, { ageMs: 5 }, { count: 5000, bytes: null, minCount: 0 }],
+    [{}, { count: 5000 }, { count: 5000, bytes: null, minCount: 0 }],
+    [{}, { bytes: 7 }, { count: 100_000, bytes: 7, minCount: 0 }],
+    [{ bytes: null }, {}, { count: 100_000, bytes: null, minCount: 0 }],
+    [{ bytes: 2 ** 26 }, { count: 5 }, { count: 5, bytes: 2 ** 26, minCount: 0 }],
+  ])('of completed jobs, with %j for the store and %j for the queue, is %j', (store, queue, expected) => {
+    const options = { completed: store, queues: { mail: { completed: queue } } };
+    const stored = (...entries: [string, RetentionOptions][]) =>
+      new RetentionSettings(DEFAULT_RETENTION).resolve(new Map(entries.map(([key, one]) => [key, retentionText(one)])));
+    for (const retention of [
+      checkedRetention(options),
+      stored([retentionKey(), options]),
+      stored([retentionKey(), { completed: store }], [retentionKey('mail'), { completed: queue }]),
+    ])
+      expect(retentionOf(retention, 'mail').completed).toMatchObject(expected);
+  });
+
+  it('keeps dead jobs and dead flows for 180 days, and limits neither them nor other flows in size', () => {
+    const dead = { ageMs: 180 * 86_400_000, bytes: null };
+    expect([DEFAULT_RETENTION.dead, flowBoundsOf(DEFAULT_RETENTION, 'dead')]).toMatchObject([dead, dead]);
+    expect(flowBoundsOf(DEFAULT_RETENTION, 'completed').bytes).toBeNull();
   });
 
   it('of request ids falls back to the default of each bound', () => {
@@ -37,6 +71,7 @@ describe('retention', () => {
     [/retention must be .* received null/, null],
     ['retention.complete is unknown', { complete: {} }],
     [/retention\.completed must be .* received 5/, { completed: 5 }],
+    ['retention.completed.minCount is unknown', { completed: { minCount: 5 } }],
     ['retention.dead.age is unknown', { dead: { age: 5 } }],
     [/retention\.dead\.count must be .* received -1/, { dead: { count: -1 } }],
     [/retention\.dead\.count must be .* received Infinity/, { dead: { count: Number.POSITIVE_INFINITY } }],

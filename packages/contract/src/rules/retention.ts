@@ -1,10 +1,12 @@
 import type { FlowState } from '../flow.js';
 import type { JobState } from '../job.js';
+import type { RunMeta } from '../job-meta.js';
 import type {
   FlowRetentionOptions,
   QueueRetention,
   QueueRetentionOptions,
   RequestIdBounds,
+  ResolvedBounds,
   Retention,
   RetentionBounds,
   RetentionOptions,
@@ -13,20 +15,20 @@ import { STORE_LIMITS as LIMITS } from './bounds.js';
 import { checkInteger, checkText } from './validation/calls.js';
 import { checkObject, checkOptions } from './validation/options.js';
 
-const HOUR_MS = 3_600_000;
+const DAY_MS = 86_400_000;
 const STATES = ['completed', 'cancelled', 'dead'] as const;
 const BOUNDS = ['count', 'ageMs', 'bytes'] as const;
 
 export const DEFAULT_RETENTION: Retention = {
-  completed: { count: 1000, ageMs: 24 * HOUR_MS, bytes: null },
-  cancelled: { count: 1000, ageMs: 24 * HOUR_MS, bytes: null },
-  dead: { count: 100_000, ageMs: 14 * 24 * HOUR_MS, bytes: null },
+  completed: { count: 100_000, ageMs: DAY_MS, bytes: 64 * 1024 * 1024, minCount: 1000 },
+  cancelled: { count: 1000, ageMs: DAY_MS, bytes: null, minCount: 0 },
+  dead: { count: 100_000, ageMs: 180 * DAY_MS, bytes: null, minCount: 0 },
   queues: {},
 };
 
 const DEFAULT_FLOWS = {
-  completed: { ...DEFAULT_RETENTION.completed, count: LIMITS.retentionCountMax },
-  dead: { ...DEFAULT_RETENTION.dead, count: LIMITS.retentionCountMax },
+  completed: { count: LIMITS.retentionCountMax, ageMs: DEFAULT_RETENTION.completed.ageMs, bytes: null },
+  dead: { count: LIMITS.retentionCountMax, ageMs: DEFAULT_RETENTION.dead.ageMs, bytes: null },
 };
 
 const DEFAULT_REQUEST_IDS: RequestIdBounds = { ageMs: LIMITS.requestKeptMs, count: 5_000_000 };
@@ -38,16 +40,15 @@ const GRAIN_MS_MAX = 60_000;
 export function checkedRetention(options: RetentionOptions | undefined, argument = 'retention'): Retention {
   if (options === undefined) return DEFAULT_RETENTION;
   checkOptions(argument, options, [...STATES, 'queues', 'requestIds', 'flows']);
-  const others = checkedQueue(argument, options, DEFAULT_RETENTION);
+  checkStates(argument, options);
+  const others = inheritedRetention(DEFAULT_RETENTION, options);
   const queues: Record<string, QueueRetention> = {};
   checkObject(`${argument}.queues`, options.queues ?? {});
   for (const [name, given] of Object.entries(options.queues ?? {})) {
     checkText(`${argument}.queues`, name, LIMITS.queueNameBytesMax);
-    const place = `${argument}.queues[${JSON.stringify(name)}]`;
-    checkOptions(place, given, STATES);
+    checkQueueRetention(`${argument}.queues[${JSON.stringify(name)}]`, given);
     // Plain assignment would fail for a queue named __proto__.
-    const value = checkedQueue(place, given, others);
-    Object.defineProperty(queues, name, { value, enumerable: true });
+    Object.defineProperty(queues, name, { value: inheritedRetention(others, given), enumerable: true });
   }
   const { requestIds, flows } = options;
   return {
@@ -61,7 +62,26 @@ export function checkedRetention(options: RetentionOptions | undefined, argument
 /** Validates the retention of one queue. @throws InvalidArgumentError */
 export function checkQueueRetention(argument: string, options: QueueRetentionOptions): void {
   checkOptions(argument, options, STATES);
-  checkedQueue(argument, options, DEFAULT_RETENTION);
+  checkStates(argument, options);
+}
+
+/** Applies options over the limits that they inherit. It ignores unknown options, which a later release may store. */
+export function inheritedRetention(base: QueueRetention, options: QueueRetentionOptions): QueueRetention {
+  return {
+    completed: inheritedBounds(base.completed, options.completed),
+    cancelled: inheritedBounds(base.cancelled, options.cancelled),
+    dead: inheritedBounds(base.dead, options.dead),
+  };
+}
+
+/** Whether the oldest of `count` jobs, which take `bytes` in all, must be deleted whatever its age. */
+export function exceedsBounds(bounds: ResolvedBounds, count: number, bytes: number): boolean {
+  return count > bounds.count || (count > bounds.minCount && bytes > (bounds.bytes ?? bytes));
+}
+
+/** Returns the size of a job's steps and stream, which counts toward `bytes` with its payload and result. */
+export function entryBytesOf(runMeta: RunMeta | undefined): number {
+  return (runMeta?.stepBytes ?? 0) + (runMeta?.streamBytes ?? 0);
 }
 
 /** Returns the limits on remembered request ids. */
@@ -72,7 +92,7 @@ export function requestIdBoundsOf(retention: Retention): RequestIdBounds {
 /** Returns the limits on the flows that ended in a state. */
 export function flowBoundsOf({ flows }: Retention, state: Exclude<FlowState, 'running'>): RetentionBounds {
   const name = state === 'dead' ? 'dead' : 'completed';
-  return { ...DEFAULT_FLOWS[name], ...flows?.[name] };
+  return withBounds(DEFAULT_FLOWS[name], flows?.[name]);
 }
 
 /** Returns the retention settings that apply to a queue. */
@@ -81,7 +101,7 @@ export function retentionOf(retention: Retention, queue: string): QueueRetention
 }
 
 /** Returns the retention limits for a state, or `undefined` if jobs in that state are never deleted. */
-export function boundsOf(retention: QueueRetention, state: JobState): RetentionBounds | undefined {
+export function boundsOf(retention: QueueRetention, state: JobState): ResolvedBounds | undefined {
   return state === 'completed' || state === 'cancelled' || state === 'dead' ? retention[state] : undefined;
 }
 
@@ -94,19 +114,28 @@ export function keptUntilMs(endedAtMs: number, ageMs: number): number {
   return Math.ceil((endedAtMs + ageMs) / grainMs) * grainMs;
 }
 
-function checkedQueue(argument: string, options: QueueRetentionOptions, defaults: QueueRetention): QueueRetention {
-  return {
-    completed: checkedBounds(`${argument}.completed`, options.completed, defaults.completed),
-    cancelled: checkedBounds(`${argument}.cancelled`, options.cancelled, defaults.cancelled),
-    dead: checkedBounds(`${argument}.dead`, options.dead, defaults.dead),
-  };
+/** The default size and its `minCount` give way to a chosen `count` or `bytes`, so that they delete nothing chosen. */
+function inheritedBounds(base: ResolvedBounds, given: Partial<RetentionBounds> = {}): ResolvedBounds {
+  const replacesDefault = base.minCount > 0 && (given.count !== undefined || given.bytes !== undefined);
+  const inherited = replacesDefault ? { ...base, bytes: null, minCount: 0 } : base;
+  return { ...withBounds(inherited, given), minCount: inherited.minCount };
+}
+
+function withBounds(base: RetentionBounds, given: Partial<RetentionBounds> = {}): RetentionBounds {
+  const { count = base.count, ageMs = base.ageMs, bytes = base.bytes } = given;
+  return { count, ageMs, bytes };
+}
+
+function checkStates(argument: string, options: QueueRetentionOptions): void {
+  for (const state of STATES) checkBounds(`${argument}.${state}`, options[state]);
 }
 
 function checkedFlows(argument: string, given: FlowRetentionOptions): FlowRetentionOptions {
   checkOptions(argument, given, ['completed', 'dead']);
+  checkStates(argument, given);
   return {
-    completed: checkedBounds(`${argument}.completed`, given.completed, DEFAULT_FLOWS.completed),
-    dead: checkedBounds(`${argument}.dead`, given.dead, DEFAULT_FLOWS.dead),
+    completed: withBounds(DEFAULT_FLOWS.completed, given.completed),
+    dead: withBounds(DEFAULT_FLOWS.dead, given.dead),
   };
 }
 
@@ -118,16 +147,11 @@ function checkedRequestIds(argument: string, given: Partial<RequestIdBounds>): R
   return { ageMs, count };
 }
 
-function checkedBounds(
-  argument: string,
-  given: Partial<RetentionBounds> | undefined,
-  defaults: RetentionBounds,
-): RetentionBounds {
-  if (given === undefined) return defaults;
+function checkBounds(argument: string, given: Partial<RetentionBounds> | undefined): void {
+  if (given === undefined) return;
   checkOptions(argument, given, BOUNDS);
-  const { count = defaults.count, ageMs = defaults.ageMs, bytes = defaults.bytes } = given;
-  checkInteger(`${argument}.count`, count, 0, LIMITS.retentionCountMax);
+  const { count, ageMs = null, bytes = null } = given;
+  if (count !== undefined) checkInteger(`${argument}.count`, count, 0, LIMITS.retentionCountMax);
   if (ageMs !== null) checkInteger(`${argument}.ageMs`, ageMs, 1, LIMITS.retentionAgeMsMax);
   if (bytes !== null) checkInteger(`${argument}.bytes`, bytes, 0, Number.MAX_SAFE_INTEGER);
-  return { count, ageMs, bytes };
 }

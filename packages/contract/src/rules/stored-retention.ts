@@ -1,13 +1,7 @@
 import { StoreFullError } from '../errors.js';
 import type { JobStore } from '../job-store.js';
-import type {
-  QueueRetention,
-  QueueRetentionOptions,
-  Retention,
-  RetentionOptions,
-  StoreRetentionOptions,
-} from '../retention.js';
-import { DEFAULT_RETENTION, requestIdBoundsOf, retentionOf } from './retention.js';
+import type { QueueRetentionOptions, Retention, RetentionOptions, StoreRetentionOptions } from '../retention.js';
+import { DEFAULT_RETENTION, inheritedRetention, requestIdBoundsOf, retentionOf } from './retention.js';
 
 /** The entries in this namespace hold retention options as JSON. Stores apply them, whichever process wrote them. */
 export const RETENTION_NAMESPACE = 'holdfast.retention';
@@ -114,20 +108,12 @@ type QueueOptions = readonly [queue: string, options: QueueRetentionOptions];
 function withDefaults(options: RetentionOptions): Retention {
   const requestIds = { ...requestIdBoundsOf(DEFAULT_RETENTION), ...options.requestIds };
   const { flows } = options;
-  const base = { ...inherited(DEFAULT_RETENTION, options), queues: {}, requestIds, ...(flows && { flows }) };
+  const base = { ...inheritedRetention(DEFAULT_RETENTION, options), queues: {}, requestIds, ...(flows && { flows }) };
   return withQueues(base, Object.entries(options.queues ?? {}));
 }
 
 function withQueues(base: Retention, queues: readonly QueueOptions[]): Retention {
   if (queues.length === 0) return base;
-  const resolved = queues.map(([queue, options]) => [queue, inherited(retentionOf(base, queue), options)]);
+  const resolved = queues.map(([queue, options]) => [queue, inheritedRetention(retentionOf(base, queue), options)]);
   return { ...base, queues: { ...base.queues, ...Object.fromEntries(resolved) } };
-}
-
-function inherited(base: QueueRetention, { completed, cancelled, dead }: QueueRetentionOptions): QueueRetention {
-  return {
-    completed: { ...base.completed, ...completed },
-    cancelled: { ...base.cancelled, ...cancelled },
-    dead: { ...base.dead, ...dead },
-  };
 }

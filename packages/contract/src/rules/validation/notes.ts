@@ -23,6 +23,8 @@ export interface CheckedNote {
 
 /** The count of dropped lines saturates at this value. */
 const DROPPED_MAX = 0xffff_ffff;
+/** Far more than steps or a stream can take, and little enough that the whole size of a job fits in 31 bits. */
+const ENTRY_BYTES_MAX = 2 ** 29;
 
 /**
  * Returns a validated copy. Long lines are truncated rather than rejected, because logging must not fail a job.
@@ -47,6 +49,8 @@ function checkedRunMeta(argument: string, runMeta: RunMeta): RunMeta {
   const copy: RunMeta = JSON.parse(JSON.stringify(runMeta));
   if (copy.attemptLimit !== undefined && copy.attemptLimit?.maxAttempts !== null)
     checkInteger(`${argument}.attemptLimit.maxAttempts`, copy.attemptLimit?.maxAttempts, 1, LIMITS.maxAttemptsMax);
+  for (const key of ['stepBytes', 'streamBytes'] as const)
+    if (copy[key] !== undefined) checkInteger(`${argument}.${key}`, copy[key], 0, ENTRY_BYTES_MAX);
   return copy;
 }
 

@@ -7,7 +7,7 @@ import type { LogSnapshot } from '../log/reading/log-snapshot.js';
 import { JobTable } from '../state/jobs/job-table.js';
 import type { Progress } from './tool-options.js';
 
-const KEEP = { count: LIMITS.retentionCountMax, ageMs: null, bytes: null };
+const KEEP = { count: LIMITS.retentionCountMax, ageMs: null, bytes: null, minCount: 0 };
 /** For tools that rewrite a log: which finished jobs to delete is the application's decision. */
 export const KEEP_ALL_JOBS: Retention = { completed: KEEP, cancelled: KEEP, dead: KEEP, queues: {} };
 

@@ -1,5 +1,5 @@
-import type { Retention, RetentionBounds } from '@holdfast/contract';
-import { boundsOf, keptUntilMs, payloadBytes, retentionOf } from '@holdfast/contract/rules';
+import type { ResolvedBounds, Retention } from '@holdfast/contract';
+import { boundsOf, exceedsBounds, keptUntilMs, payloadBytes, retentionOf } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
 /** The result of applying the retention limits. */
@@ -32,12 +32,12 @@ export function keptUntilMsOf({ shape, state, updatedAtMs }: MemoryJob, retentio
  * Adds the jobs to delete to `forgotten`, and returns the time of the next check. If the clock was set back, a job that
  * seems to end in the future is deleted together with the jobs that ended after it.
  */
-function collectExpired(ended: Ended, bounds: RetentionBounds, wallMs: number, forgotten: Set<MemoryJob>): number {
-  const { count, ageMs } = bounds;
+function collectExpired(ended: Ended, bounds: ResolvedBounds, wallMs: number, forgotten: Set<MemoryJob>): number {
+  const { ageMs } = bounds;
   const until = (atMs: number) => (ageMs === null ? Number.POSITIVE_INFINITY : keptUntilMs(atMs, ageMs));
   let bytes = ended.reduce((sum, job) => sum + bytesOf(job), 0);
   for (const [index, job] of ended.entries()) {
-    const isOver = ended.length - index > count || bytes > (bounds.bytes ?? bytes);
+    const isOver = exceedsBounds(bounds, ended.length - index, bytes);
     const inFuture = job.updatedAtMs > wallMs;
     if (!isOver && !inFuture && until(job.updatedAtMs) > wallMs) return until(job.updatedAtMs);
     bytes -= bytesOf(job);

@@ -1,5 +1,5 @@
-import type { RetentionBounds } from '@holdfast/contract';
-import { keptUntilMs } from '@holdfast/contract/internal';
+import type { ResolvedBounds } from '@holdfast/contract';
+import { exceedsBounds, keptUntilMs } from '@holdfast/contract/internal';
 import { NONE } from '../jobs/job-columns.js';
 
 /** All capacities are powers of two. */
@@ -23,13 +23,13 @@ export class RetentionRing {
   dueMs = Number.POSITIVE_INFINITY;
   duePosition = NONE;
   number = NONE;
-  #bounds: RetentionBounds;
+  #bounds: ResolvedBounds;
   /** The number of jobs that fit before a push evicts one. */
   #kept: number;
   #slots = NO_SLOTS;
   #tokens = NO_NUMBERS;
   #orders = NO_NUMBERS;
-  /** Payload and result bytes per job. */
+  /** The bytes of each job that count toward the limit. */
   #sizes = NO_SLOTS;
   #bytes = 0;
   /** Every evicted job has a lower order. */
@@ -42,7 +42,7 @@ export class RetentionRing {
   #unsorted: { readonly from: number; readonly place: (slot: number, position: number) => void } | undefined;
 
   /** @param kept the count limit that is enforced without writing a record */
-  constructor(queue: string, state: number, bounds: RetentionBounds, kept: number) {
+  constructor(queue: string, state: number, bounds: ResolvedBounds, kept: number) {
     this.queue = queue;
     this.state = state;
     this.#bounds = bounds;
@@ -50,13 +50,13 @@ export class RetentionRing {
   }
 
   /** Evicts nothing. `belowDue` finds the jobs that exceed the new bounds. */
-  setBounds(bounds: RetentionBounds): void {
+  setBounds(bounds: ResolvedBounds): void {
     this.#bounds = bounds;
     if (Number.isFinite(this.#kept)) this.#kept = bounds.count;
   }
 
   /** Whether pushes may have evicted jobs that `bounds` would have kept. */
-  keptFewerThan({ count }: RetentionBounds): boolean {
+  keptFewerThan({ count }: ResolvedBounds): boolean {
     return count > this.#kept && (!this.keeps || this.#forgottenBelow > 0);
   }
 
@@ -242,7 +242,7 @@ export class RetentionRing {
   }
 
   #exceeds(size: number, bytes: number): boolean {
-    return size > this.#bounds.count || bytes > (this.#bounds.bytes ?? bytes);
+    return exceedsBounds(this.#bounds, size, bytes);
   }
 
   tokenAt(position: number): number {

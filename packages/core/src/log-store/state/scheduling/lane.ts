@@ -12,7 +12,7 @@ import { ranksBefore } from './job-heaps.js';
 import type { NameFilter } from './name-filter.js';
 import { ReadyJobs } from './ready-jobs.js';
 
-const UNBOUNDED = { count: Number.POSITIVE_INFINITY, ageMs: null, bytes: null };
+const UNBOUNDED = { count: Number.POSITIVE_INFINITY, ageMs: null, bytes: null, minCount: 0 };
 
 /**
  * The jobs with one name in one queue: the ready jobs in claim order, and a count per state. A lane is deleted with the
