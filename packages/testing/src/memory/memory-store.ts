@@ -285,7 +285,7 @@ export class MemoryStore implements JobStore {
 
   async keyHolder(queue: string, key: string): Promise<JobId | undefined> {
     checkedKeyLookup(queue, key);
-    return this.#openRun().read(({ wallMs }) => this.#table.keys.holder(this.#table.jobs, queue, key, wallMs));
+    return this.#openRun().read(({ wallMs }) => this.#table.keys.holder(this.#table, queue, key, wallMs));
   }
 
   async waitForEnd(queue: string, id: string, signal?: AbortSignal): Promise<JobEnd> {

@@ -111,7 +111,7 @@ export class StoreRun {
   }
 
   workers(): WorkerSummary[] {
-    return this.read(({ wallMs }) => this.#workers.list(this.#table.jobs, this.#waiting.workers, wallMs));
+    return this.read(({ wallMs }) => this.#workers.list(this.#table.uncompleted, this.#waiting.workers, wallMs));
   }
 
   extend(item: ExtendItem, leaseMs: number, instant: Instant): SettleResult {
@@ -177,7 +177,7 @@ export class StoreRun {
     const instant = this.#instant();
     this.#table.expire(instant);
     this.#table.pauses.endDue(instant.wallMs);
-    for (const job of followersToResume(this.#table.jobs)) this.#table.resume(job, instant.wallMs);
+    for (const job of followersToResume(this.#table.uncompleted)) this.#table.resume(job, instant.wallMs);
     this.#table.becomeDue(instant);
     this.#table.usage.prune(instant.wallMs);
     this.#dispatcher.serve(this.#waiting, instant);
@@ -228,7 +228,7 @@ export class StoreRun {
   #nextDeadline(retentionAtMs: number): Instant {
     let wallMs = Math.min(retentionAtMs, this.#table.pauses.nextEndMs(), this.#dispatcher.retryAtMs);
     let monotonicMs = Number.POSITIVE_INFINITY;
-    for (const { state, suspended, runAtMs, expiresAtMs, lease } of this.#table.jobs) {
+    for (const { state, suspended, runAtMs, expiresAtMs, lease } of this.#table.uncompleted) {
       if (state === 'scheduled' && !suspended) wallMs = Math.min(wallMs, runAtMs);
       if (expiresAtMs !== undefined) wallMs = Math.min(wallMs, expiresAtMs);
       if (lease !== undefined) monotonicMs = Math.min(monotonicMs, lease.deadlineMs);

@@ -8,6 +8,12 @@ interface Window {
   readonly untilMs: number;
 }
 
+/** Implemented by JobTable. */
+interface Jobs {
+  readonly uncompleted: readonly MemoryJob[];
+  find(id: string): MemoryJob | undefined;
+}
+
 /** How to handle an enqueue whose dedupe key is held. */
 export type Conflict =
   | { readonly kind: 'duplicate'; readonly id: string; readonly state: MemoryJob['state'] }
@@ -23,19 +29,19 @@ export class DedupeKeys {
    * @param orderedGroup the new job's group, if that is ordered
    */
   conflict(
-    jobs: readonly MemoryJob[],
+    jobs: Jobs,
     { queue, name }: { readonly queue: string; readonly name: string },
     dedupe: CheckedDedupe,
     wallMs: number,
     orderedGroup?: string,
   ): Conflict | undefined {
     const { key, onConflict, delayMsMax = Number.POSITIVE_INFINITY } = dedupe;
-    const holders = holdersOf(jobs, queue, key);
+    const holders = holdersOf(jobs.uncompleted, queue, key);
     const holder = holders.findLast(({ state }) => state !== 'leased') ?? holders.at(-1);
     if (holder === undefined) {
       const window = this.#windows.get(nameOf(queue, key));
       if (window === undefined || window.untilMs <= wallMs) return undefined;
-      const job = jobs.find(({ id }) => id === window.id);
+      const job = jobs.find(window.id);
       const state = job?.state ?? 'completed';
       const isDuplicate = isDuplicateInWindow(name, dedupe, { state, name: job?.shape.name });
       return isDuplicate ? { kind: 'duplicate', id: window.id, state } : undefined;
@@ -48,8 +54,8 @@ export class DedupeKeys {
     return kind === 'replace' || kind === 'correct' ? { kind, job: holder } : { kind };
   }
 
-  holder(jobs: readonly MemoryJob[], queue: string, key: string, wallMs: number): string | undefined {
-    const marked = holdersOf(jobs, queue, key).find(({ mark }) => mark !== undefined);
+  holder(jobs: Jobs, queue: string, key: string, wallMs: number): string | undefined {
+    const marked = holdersOf(jobs.uncompleted, queue, key).find(({ mark }) => mark !== undefined);
     if (marked !== undefined) return marked.id;
     const conflict = this.conflict(jobs, { queue, name: '' }, { key, onConflict: 'keep', forMs: 0 }, wallMs);
     return conflict?.kind === 'duplicate' ? conflict.id : undefined;

@@ -13,7 +13,7 @@ export function enqueue(table: JobTable, newJobs: readonly NewJob[], { wallMs }:
   return newJobs.map((newJob) => {
     const dedupe = dedupeOf(newJob);
     const orderedGroup = dedupe && table.settings.groupDefaults(newJob.queue).ordered ? newJob.group : undefined;
-    const conflict = dedupe && table.keys.conflict(table.jobs, newJob, dedupe, wallMs, orderedGroup);
+    const conflict = dedupe && table.keys.conflict(table, newJob, dedupe, wallMs, orderedGroup);
     if (conflict?.kind === 'duplicate') return { id: conflict.id, state: conflict.state, outcome: 'duplicate' };
     if (conflict?.kind === 'correct') return keepCorrection(table, conflict.job, newJob, wallMs);
     if (conflict?.kind === 'replace') return replace(table, conflict.job, newJob, wallMs);
@@ -38,12 +38,12 @@ export function applyCorrection(
 ): void {
   if (correction === undefined) return;
   const { job: given, calledAtMs, position } = correction;
-  if (holdersOf(table.jobs, given.queue, given.dedupe!.key).some((holder) => holder !== job)) return;
+  if (holdersOf(table.uncompleted, given.queue, given.dedupe!.key).some((holder) => holder !== job)) return;
   const isDead = job.state === 'dead';
   const corrected = createJob(table, given, wallMs, isDead ? undefined : job, calledAtMs);
   corrected.position = position ?? corrected.position;
   if (isDead) add(table, corrected, wallMs);
-  else overwrite(table, job, corrected);
+  else overwrite(table, corrected);
 }
 
 /** Enqueues the jobs of a commit, which have no dedupe keys. */
@@ -80,7 +80,7 @@ export function clone(
 }
 
 function add(table: JobTable, job: MemoryJob, wallMs: number): Enqueued {
-  table.jobs.push(job);
+  table.put(job);
   table.keys.take(job);
   table.emit({ kind: 'enqueued', queue: job.shape.queue, count: 1 });
   table.totals.enqueued++;
@@ -90,11 +90,11 @@ function add(table: JobTable, job: MemoryJob, wallMs: number): Enqueued {
 
 /** Overwrites the job, keeping its id, number and suspension. It moves to the back of its group. */
 function replace(table: JobTable, old: MemoryJob, newJob: NewJob, wallMs: number): Enqueued {
-  return overwrite(table, old, { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) });
+  return overwrite(table, { ...createJob(table, newJob, wallMs, old), ...(old.suspended && SUSPENDED) });
 }
 
-function overwrite(table: JobTable, old: MemoryJob, job: MemoryJob): Enqueued {
-  table.jobs = table.jobs.map((other) => (other === old ? job : other));
+function overwrite(table: JobTable, job: MemoryJob): Enqueued {
+  table.put(job);
   table.keys.take(job);
   return { id: job.id, state: job.state, outcome: 'replaced' };
 }

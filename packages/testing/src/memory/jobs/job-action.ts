@@ -1,6 +1,5 @@
 import type { ActionOrigin, JobEnding, OperatorAction } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { recordSuperseded } from './dedupe-keys.js';
 import { eventFields } from './job-fields.js';
 import type { JobTable } from './job-table.js';
 import { ack, endAttempt, lease } from './leasing.js';
@@ -24,10 +23,9 @@ export function act(table: JobTable, job: MemoryJob, action: JobAction, by: Acti
   }
   if (kind === 'remove') {
     table.keys.free(job);
-    recordSuperseded(table.jobs, job);
     table.emit({ kind: 'removed', ...eventFields(job) });
     if (job.endedNumber === undefined) table.notices.add(job, wallMs, { event: 'removed' });
-    table.jobs = table.jobs.filter((other) => other !== job);
+    table.delete(job);
     return;
   }
   const { actor, reason } = by;

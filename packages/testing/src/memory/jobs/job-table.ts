@@ -1,5 +1,13 @@
-import type { AttemptOutcome, CancelCause, JobError, Random, Retention, StoreEventData } from '@holdfast/contract';
-import { boundsOf, cancellationOf, isFlowMemberTag, RetentionSettings, retentionOf } from '@holdfast/contract/rules';
+import type {
+  AttemptOutcome,
+  CancelCause,
+  EvictedJobs,
+  JobError,
+  Random,
+  Retention,
+  StoreEventData,
+} from '@holdfast/contract';
+import { cancellationOf, isFlowMemberTag, RetentionSettings } from '@holdfast/contract/rules';
 import { SettingsTable } from '../limits/settings-table.js';
 import { UsageTable } from '../limits/usage-table.js';
 import { DedupeKeys, recordSuperseded } from './dedupe-keys.js';
@@ -7,16 +15,18 @@ import { digits, eventFields } from './job-fields.js';
 import { type Instant, isLeased, type LiveJob, type MemoryJob } from './memory-job.js';
 import { NoticeWriter } from './notice-writer.js';
 import { PauseTable } from './pause-table.js';
-import { applyRetention, keptUntilMsOf } from './retention.js';
+import { boundsOfJob, EndedJobs, keptUntilMsOf } from './retention.js';
 import { ThroughputLog } from './throughput-log.js';
 import { NO_TOTALS, type Totals } from './totals.js';
 
 /**
- * All jobs in enqueue order, with the other state that survives a restart and the transitions that time causes. Every
- * lookup is a linear scan. It is synchronous and takes the time as an argument.
+ * All jobs in enqueue order, with the other state that survives a restart and the transitions that time causes. Most
+ * lookups are linear scans. It is synchronous and takes the time as an argument.
  */
 export class JobTable {
-  jobs: MemoryJob[] = [];
+  /** The jobs that every change scans. They leave out the completed ones, of which a long test retains very many. */
+  uncompleted: MemoryJob[] = [];
+  readonly evictedDead = new Map<string, EvictedJobs>();
   totals: Totals = { ...NO_TOTALS };
   /** One entry for each queue that has held a job. */
   readonly throughput = new Map<string, ThroughputLog>();
@@ -31,6 +41,9 @@ export class JobTable {
   /** Receives every store event. */
   emit: (event: StoreEventData) => void = () => {};
   changes = 0;
+  readonly #byId = new Map<string, MemoryJob>();
+  /** By queue. */
+  readonly #completed = new Map<string, EndedJobs>();
   #ends = 0;
   #lastNumber = 0;
   #lastRankMs = 0;
@@ -43,9 +56,28 @@ export class JobTable {
     this.retention = new RetentionSettings(retention);
   }
 
+  get jobs(): MemoryJob[] {
+    return [...this.#byId.values()];
+  }
+
+  /** Adds an unfinished job, or puts it in the place of the one with its id. */
+  put(job: MemoryJob): void {
+    const old = this.#byId.get(job.id);
+    if (old === undefined) this.uncompleted.push(job);
+    else this.uncompleted = this.uncompleted.with(this.uncompleted.indexOf(old), job);
+    this.#byId.set(job.id, job);
+  }
+
+  delete(job: MemoryJob): void {
+    recordSuperseded(this.uncompleted, job);
+    this.#byId.delete(job.id);
+    if (job.state === 'completed') this.#completed.get(job.shape.queue)!.delete(job);
+    else this.uncompleted = this.uncompleted.filter((other) => other !== job);
+  }
+
   /** Makes due scheduled jobs ready. */
   becomeDue({ wallMs }: Instant): void {
-    for (const job of this.jobs) {
+    for (const job of this.uncompleted) {
       if (job.state !== 'scheduled' || job.suspended || job.runAtMs > wallMs) continue;
       job.state = 'ready';
       job.changeNumber = ++this.changes;
@@ -66,7 +98,7 @@ export class JobTable {
   /** Cancels jobs that did not start before their expiry, earliest expiry first. */
   expire({ wallMs }: Instant): void {
     const over = ({ expiresAtMs = Number.POSITIVE_INFINITY }: MemoryJob) => expiresAtMs;
-    const expired = this.jobs.filter((job) => over(job) <= wallMs);
+    const expired = this.uncompleted.filter((job) => over(job) <= wallMs);
     expired.sort((one, other) => over(one) - over(other) || one.number - other.number);
     for (const job of expired) this.cancel(job, 'expired', wallMs);
   }
@@ -76,12 +108,22 @@ export class JobTable {
    * @returns the wall-clock time of the next check
    */
   forget({ wallMs }: Instant): number {
-    const deletable = this.jobs.filter((job) => !this.#isSpared(job));
-    const { forgotten, nextMs } = applyRetention(deletable, this.retention.current, wallMs);
-    for (const job of forgotten) this.keys.forgotten(job);
-    for (const job of forgotten) recordSuperseded(this.jobs, job);
-    if (forgotten.size > 0) this.jobs = this.jobs.filter((job) => !forgotten.has(job));
-    return nextMs;
+    const deletable = this.uncompleted.filter((job) => job.endedNumber !== undefined && !this.#isSpared(job));
+    let checkAtMs = Number.POSITIVE_INFINITY;
+    for (const ended of [...this.#completed.values(), ...EndedJobs.of(deletable)]) {
+      const { forgotten, nextMs } = ended.due(this.retention.current, wallMs);
+      for (const job of forgotten) this.#evict(job, wallMs);
+      checkAtMs = Math.min(checkAtMs, nextMs);
+    }
+    return checkAtMs;
+  }
+
+  #evict(job: MemoryJob, wallMs: number): void {
+    const { queue } = job.shape;
+    if (job.state === 'dead' && (this.keptUntilMs(job) ?? Number.POSITIVE_INFINITY) > wallMs)
+      this.evictedDead.set(queue, { count: (this.evictedDead.get(queue)?.count ?? 0) + 1, latestAtMs: wallMs });
+    this.keys.forgotten(job);
+    this.delete(job);
   }
 
   keptUntilMs(job: MemoryJob): number | undefined {
@@ -93,7 +135,7 @@ export class JobTable {
   }
 
   find(id: string): MemoryJob | undefined {
-    return this.jobs.find((job) => job.id === id);
+    return this.#byId.get(id);
   }
 
   /** Returns leased jobs by deadline, then in the order in which they were leased. */
@@ -103,7 +145,7 @@ export class JobTable {
 
   /** Returns leased jobs in the order in which they were leased. */
   leasedInOrder(): LiveJob[] {
-    return this.jobs.filter(isLeased).sort((one, other) => (one.lease.token < other.lease.token ? -1 : 1));
+    return this.uncompleted.filter(isLeased).sort((one, other) => (one.lease.token < other.lease.token ? -1 : 1));
   }
 
   throughputOf(queue: string): ThroughputLog {
@@ -116,7 +158,7 @@ export class JobTable {
     this.#lastToken = 0;
     this.totals = { ...NO_TOTALS };
     this.pauses.beginRun(wallMs);
-    for (const job of this.jobs) {
+    for (const job of this.uncompleted) {
       if (job.state !== 'ready' || !job.waits || job.runAtMs <= wallMs) continue;
       job.state = 'scheduled';
       job.changeNumber = ++this.changes;
@@ -166,19 +208,24 @@ export class JobTable {
     job.recordedAtMs = atMs;
   }
 
-  /** Records the job's end and enforces the count limit for its queue and state. */
+  /** Records the end of a completed or cancelled job, and enforces the count limit for its queue and state. */
   forgetOldest(job: MemoryJob): void {
     job.endedNumber = this.nextEndedNumber();
-    const { state, shape } = job;
-    const kept = boundsOf(retentionOf(this.retention.current, shape.queue), state)?.count ?? 0;
-    const ended = this.jobs.filter((other) => other.state === state && other.shape.queue === shape.queue);
-    if (ended.length <= kept) return;
-    ended.sort((one, other) => (one.endedNumber ?? 0) - (other.endedNumber ?? 0));
-    for (const old of ended.slice(0, ended.length - kept)) {
-      this.keys.forgotten(old);
-      recordSuperseded(this.jobs, old);
-      this.jobs = this.jobs.toSpliced(this.jobs.indexOf(old), 1);
-    }
+    const ended = job.state === 'completed' ? this.#addCompleted(job) : this.#cancelledIn(job.shape.queue);
+    for (const old of ended.beyond(boundsOfJob(job, this.retention.current)!.count)) this.#evict(old, job.updatedAtMs);
+  }
+
+  #addCompleted(job: MemoryJob): EndedJobs {
+    this.uncompleted = this.uncompleted.filter((other) => other !== job);
+    const completed = this.#completed.getOrInsertComputed(job.shape.queue, () => new EndedJobs());
+    completed.add(job);
+    return completed;
+  }
+
+  #cancelledIn(queue: string): EndedJobs {
+    return EndedJobs.of(
+      this.uncompleted.filter(({ state, shape }) => state === 'cancelled' && shape.queue === queue),
+    )[0]!;
   }
 
   /** Ranks never decrease, even if the wall clock is set back. */

@@ -1,65 +1,87 @@
 import type { ResolvedBounds, Retention } from '@holdfast/contract';
-import { boundsOf, exceedsBounds, keptUntilMs, payloadBytes, retentionOf } from '@holdfast/contract/rules';
+import {
+  boundsOf,
+  entryBytesOf,
+  exceedsBounds,
+  keptUntilMs,
+  payloadBytes,
+  retentionOf,
+} from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
-/** The result of applying the retention limits. */
+/** The result of applying the limits of one queue and state. */
 export interface RetentionResult {
-  readonly forgotten: ReadonlySet<MemoryJob>;
+  readonly forgotten: readonly MemoryJob[];
   /** The wall-clock time of the next check, or Infinity if none is needed until another job ends. */
   readonly nextMs: number;
 }
 
-/** Finds the jobs that exceed their retention limits at `wallMs`. */
-export function applyRetention(jobs: readonly MemoryJob[], retention: Retention, wallMs: number): RetentionResult {
-  const forgotten = new Set<MemoryJob>();
-  let nextMs = Number.POSITIVE_INFINITY;
-  for (const ended of endedJobs(jobs)) {
-    const { shape, state } = ended[0]!;
-    const bounds = boundsOf(retentionOf(retention, shape.queue), state);
-    if (bounds === undefined) continue;
-    nextMs = Math.min(nextMs, collectExpired(ended, bounds, wallMs, forgotten));
+/** The finished jobs of one queue and state, in the order in which they ended. */
+export class EndedJobs {
+  readonly #jobs = new Set<MemoryJob>();
+  #bytes = 0;
+
+  /** Groups finished jobs by queue and state. */
+  static of(jobs: readonly MemoryJob[]): EndedJobs[] {
+    const groups = new Map<string, EndedJobs>();
+    for (const job of jobs.toSorted((one, other) => one.endedNumber! - other.endedNumber!))
+      groups.getOrInsertComputed(`${job.state} ${job.shape.queue}`, () => new EndedJobs()).add(job);
+    return [...groups.values()];
   }
-  return { forgotten, nextMs };
+
+  add(job: MemoryJob): void {
+    this.#jobs.add(job);
+    this.#bytes += bytesOf(job);
+  }
+
+  delete(job: MemoryJob): void {
+    if (this.#jobs.delete(job)) this.#bytes -= bytesOf(job);
+  }
+
+  /** The oldest jobs, without which `count` are left. */
+  beyond(count: number): MemoryJob[] {
+    return this.#jobs
+      .values()
+      .take(Math.max(0, this.#jobs.size - count))
+      .toArray();
+  }
+
+  /**
+   * Finds the jobs that exceed their limits at `wallMs`. If the clock was set back, a job that seems to end in the
+   * future is deleted together with the jobs that ended after it.
+   */
+  due(retention: Retention, wallMs: number): RetentionResult {
+    const [oldest] = this.#jobs;
+    if (oldest === undefined) return { forgotten: [], nextMs: Number.POSITIVE_INFINITY };
+    const bounds = boundsOfJob(oldest, retention)!;
+    const until = (atMs: number) =>
+      bounds.ageMs === null ? Number.POSITIVE_INFINITY : keptUntilMs(atMs, bounds.ageMs);
+    let [left, kept, bytes] = [this.#jobs.size, this.#jobs.size, this.#bytes];
+    for (const job of this.#jobs) {
+      const isOver = exceedsBounds(bounds, left--, bytes);
+      const inFuture = job.updatedAtMs > wallMs;
+      const nextMs = until(job.updatedAtMs);
+      if (!isOver && !inFuture && nextMs > wallMs) return { forgotten: this.beyond(kept), nextMs };
+      bytes -= bytesOf(job);
+      if (isOver || !inFuture) kept = left;
+    }
+    return { forgotten: this.beyond(kept), nextMs: kept === 0 ? Number.POSITIVE_INFINITY : until(wallMs) };
+  }
+}
+
+/** Returns `undefined` for an unfinished job. */
+export function boundsOfJob({ shape, state }: MemoryJob, retention: Retention): ResolvedBounds | undefined {
+  return boundsOf(retentionOf(retention, shape.queue), state);
 }
 
 /** Returns when the job reaches its age limit, if it has one. */
-export function keptUntilMsOf({ shape, state, updatedAtMs }: MemoryJob, retention: Retention): number | undefined {
-  const ageMs = boundsOf(retentionOf(retention, shape.queue), state)?.ageMs ?? null;
-  return ageMs === null ? undefined : keptUntilMs(updatedAtMs, ageMs);
-}
-
-/**
- * Adds the jobs to delete to `forgotten`, and returns the time of the next check. If the clock was set back, a job that
- * seems to end in the future is deleted together with the jobs that ended after it.
- */
-function collectExpired(ended: Ended, bounds: ResolvedBounds, wallMs: number, forgotten: Set<MemoryJob>): number {
-  const { ageMs } = bounds;
-  const until = (atMs: number) => (ageMs === null ? Number.POSITIVE_INFINITY : keptUntilMs(atMs, ageMs));
-  let bytes = ended.reduce((sum, job) => sum + bytesOf(job), 0);
-  for (const [index, job] of ended.entries()) {
-    const isOver = exceedsBounds(bounds, ended.length - index, bytes);
-    const inFuture = job.updatedAtMs > wallMs;
-    if (!isOver && !inFuture && until(job.updatedAtMs) > wallMs) return until(job.updatedAtMs);
-    bytes -= bytesOf(job);
-    if (isOver || !inFuture) for (const earlier of ended.slice(0, index + 1)) forgotten.add(earlier);
-  }
-  return ended.every((job) => forgotten.has(job)) ? Number.POSITIVE_INFINITY : until(wallMs);
-}
-
-type Ended = readonly MemoryJob[];
-
-/** Groups finished jobs by queue and state, in the order in which they ended. */
-function endedJobs(jobs: readonly MemoryJob[]): Ended[] {
-  const ended = jobs.filter((job) => job.endedNumber !== undefined).sort((one, other) => endOf(one) - endOf(other));
-  const byState = [...Map.groupBy(ended, ({ state }) => state).values()];
-  return byState.flatMap((ofState) => [...Map.groupBy(ofState, ({ shape }) => shape.queue).values()]);
-}
-
-function endOf({ endedNumber = 0 }: MemoryJob): number {
-  return endedNumber;
+export function keptUntilMsOf(job: MemoryJob, retention: Retention): number | undefined {
+  const ageMs = boundsOfJob(job, retention)?.ageMs ?? null;
+  return ageMs === null ? undefined : keptUntilMs(job.updatedAtMs, ageMs);
 }
 
 /** A lost result counts as one byte, as in the other stores. */
-function bytesOf({ payload, result, resultLost }: MemoryJob): number {
-  return payloadBytes(result === undefined ? [payload] : [payload, result]) + (resultLost ? 1 : 0);
+function bytesOf({ payload, result, resultLost, runMeta }: MemoryJob): number {
+  const bytes = payloadBytes(result === undefined ? [payload] : [payload, result]);
+  return bytes + (resultLost ? 1 : 0) + entryBytesOf(runMeta);
 }

@@ -18,7 +18,7 @@ export class Admission {
   constructor(table: JobTable, wallMs: number) {
     this.#table = table;
     this.#wallMs = wallMs;
-    for (const job of table.jobs.filter(isLeased)) this.#countLease(job);
+    for (const job of table.uncompleted.filter(isLeased)) this.#countLease(job);
   }
 
   /** The earliest time at which the scope allows a start, or Infinity if time alone will not allow one. */

@@ -7,8 +7,8 @@ import type { MemoryJob } from '../jobs/memory-job.js';
 export type JobsByGroup = Map<string | undefined, MemoryJob[]>;
 
 /** Returns the unfinished jobs of each group of a queue: marked jobs first, and then by position. */
-export function groupMembers({ jobs, settings }: JobTable, queue: string): Map<string, MemoryJob[]> {
-  const members = jobs
+export function groupMembers({ uncompleted, settings }: JobTable, queue: string): Map<string, MemoryJob[]> {
+  const members = uncompleted
     .filter(({ shape, group }) => shape.queue === queue && group !== undefined)
     .filter((job) => job.endedNumber === undefined || settings.isHoldingGroup(job))
     .sort(
@@ -25,7 +25,7 @@ export function startableJobs(
   { names, exceptNames }: Partial<Pick<CheckedClaim, 'names' | 'exceptNames'>> = {},
 ): JobsByGroup {
   const ordered = table.settings.groupDefaults(queue).ordered ? groupMembers(table, queue) : undefined;
-  const jobs = table.jobs
+  const jobs = table.uncompleted
     .filter(({ state, shape }) => state === 'ready' && shape.queue === queue)
     .filter(({ shape }) => names?.includes(shape.name) ?? !exceptNames?.includes(shape.name))
     .filter((job) => ordered === undefined || job.group === undefined || ordered.get(job.group)?.[0] === job)

@@ -22,7 +22,7 @@ export class GroupTurns {
   /** Drops the groups that cannot run, and appends those that newly can, by their oldest job. */
   update(wallMs: number): void {
     this.changeAtMs = Number.POSITIVE_INFINITY;
-    const grouped = this.#table.jobs.filter(({ state, group }) => state === 'ready' && group !== undefined);
+    const grouped = this.#table.uncompleted.filter(({ state, group }) => state === 'ready' && group !== undefined);
     const queues = [...new Set(grouped.map(({ shape }) => shape.queue))];
     this.#queues = new Map(queues.map((queue) => [queue, this.#updated(queue, wallMs)]));
   }

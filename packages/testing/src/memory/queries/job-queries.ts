@@ -75,7 +75,7 @@ export class JobQueries {
     const run = this.#openRun();
     const wanted = checkedFilter(filter);
     return run.read(() => {
-      const jobs = [...this.#table.jobs].filter((job) => matchesScope(job, wanted));
+      const jobs = this.#table.jobs.filter((job) => matchesScope(job, wanted));
       return [...new Set(jobs.map(({ shape }) => shape.name))].slice(0, JOB_NAMES.listedMax);
     });
   }
@@ -91,13 +91,13 @@ export class JobQueries {
     const run = this.#openRun();
     const wanted = checkedDeadGroupFilter(filter);
     const request = checkedPage(page);
-    return run.read(() => deadGroupList(this.#table.jobs, { ...wanted, ...request }));
+    return run.read(() => deadGroupList(this.#table.uncompleted, { ...wanted, ...request }));
   }
 
   findDeadGroups(query: DeadGroupQuery): DeadGroupPage {
     const run = this.#openRun();
     const checked = checkedDeadGroupQuery(query);
-    return run.read(() => deadGroupList(this.#table.jobs, checked));
+    return run.read(() => deadGroupList(this.#table.uncompleted, checked));
   }
 
   plan(jobs: PlanRequest, scanMax: number | undefined): SelectionPlan {
@@ -123,8 +123,10 @@ function queueSummaries(table: JobTable, wallMs: number): QueueSummary[] {
   const names = [...new Set([...table.throughput.keys(), ...table.pauses.names])].sort((one, other) =>
     one < other ? -1 : 1,
   );
+  const byQueue = Map.groupBy(table.jobs, ({ shape }) => shape.queue);
   return names.map((name) => {
-    const jobs = table.jobs.filter(({ shape }) => shape.queue === name);
+    const jobs = byQueue.get(name) ?? [];
+    const evictedDead = table.evictedDead.get(name);
     const ready = jobs.filter(({ state }) => state === 'ready').map(({ runAtMs }) => runAtMs);
     const suspended = jobs.filter((job) => job.suspended).length;
     const paused = table.pauses.of(name);
@@ -136,6 +138,7 @@ function queueSummaries(table: JobTable, wallMs: number): QueueSummary[] {
       ...(ready.length === 0 ? {} : { oldestReadyAtMs: Math.min(...ready) }),
       throughput: table.throughputOf(name).read(wallMs),
       ...(paused === undefined ? {} : { paused }),
+      ...(evictedDead && { evictedDead }),
     };
   });
 }

@@ -35,8 +35,8 @@ export function toRow(table: JobTable, job: MemoryJob, monotonicMs: number): Job
 
 /** Copies mutable values, so that callers cannot modify the stored job. */
 export function toDetail(table: JobTable, job: MemoryJob, monotonicMs: number): JobDetail {
-  const ahead = jobsAhead(table.jobs, job);
-  const followed = followedJob(table.jobs, job);
+  const ahead = jobsAhead(table.uncompleted, job);
+  const followed = followedJob(table.uncompleted, job);
   return {
     ...toRow(table, job, monotonicMs),
     payload: copyOf(job.payload),
