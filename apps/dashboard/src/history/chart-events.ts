@@ -13,6 +13,7 @@ const ALERT_TOPICS: Partial<Record<Alert['kind'], readonly ChartTopic[]>> = {
   leaseExpiries: ['leases'],
   failingTask: [],
   droppedRequestIds: [],
+  deadJobLimit: [],
 };
 const ACTIONS_ON_ALERTS: readonly string[] = ['silenceAlert', 'unsilenceAlert', 'testAlert'];
 

@@ -153,7 +153,7 @@ type DescribedFact =
     }
   /** A job has been failing for ten minutes, and no alert covers its name. */
   | { readonly kind: 'retryingJobs'; readonly queue: string; readonly jobId?: JobId | undefined }
-  | { readonly kind: 'deletedDeadJobs'; readonly queue: string }
+  | { readonly kind: 'deletedDeadJobs' | 'deadJobLimit'; readonly queue: string }
   | { readonly kind: 'pausedGroups'; readonly queue: string; readonly forgotten?: true }
   | { readonly kind: 'failingSchedule' | 'blockedSchedule'; readonly queue: string; readonly key: string }
   | { readonly kind: 'crash' | 'slowSync' | 'lowDisk' | 'unsafeDirectory' | 'stalledCoordinator' };

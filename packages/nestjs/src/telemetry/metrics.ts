@@ -53,6 +53,14 @@ export const METRICS: readonly Metric[] = [
     read: (measurement) => ofQueues(measurement, ({ paused }) => (paused === undefined ? 0 : 1)),
   },
   {
+    name: 'holdfast_dead_jobs_evicted_total',
+    help: 'Dead jobs that retention deleted because of its count or bytes. A log counts from when it was opened.',
+    type: 'counter',
+    labels: QUEUE,
+    aggregation: 'oncePerStore',
+    read: (measurement) => ofQueues(measurement, ({ evictedDead }) => evictedDead?.count ?? 0),
+  },
+  {
     name: 'holdfast_job_attempts_total',
     help: 'Attempts that ended in this process, by outcome.',
     type: 'counter',

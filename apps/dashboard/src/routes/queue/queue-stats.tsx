@@ -16,7 +16,7 @@ const text = queueText.stats;
 
 /** The queue's jobs by state, and its completions in the time range. Each count links to those jobs. */
 export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
-  const { counts, oldestReadyAtMs } = queue;
+  const { counts, oldestReadyAtMs, evictedDead } = queue;
   const history = useHistory(queue.name).data;
   const { range } = useTimeRange();
   const dimmed = useFreshness().kind === 'stale';
@@ -36,7 +36,12 @@ export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
       <Stat label={text.running} value={count('leased')} />
       <Stat label={text.retrying} value={count('retrying')} tone={queue.retrying > 0 ? 'caution' : undefined} />
       <Stat label={text.scheduled} value={count('upcoming')} />
-      <Stat label={text.dead} value={count('dead')} tone={counts.dead > 0 ? 'danger' : undefined} />
+      <Stat
+        label={text.dead}
+        value={count('dead')}
+        note={evictedDead && text.evicted(evictedDead.count)}
+        tone={counts.dead > 0 ? 'danger' : undefined}
+      />
       {history?.recording === false ? (
         <Stat label={text.completed} value={count('completed')} note={text.retained} />
       ) : (

@@ -48,6 +48,7 @@ export const queueText = {
     oldest: 'oldest waiting',
     retrying: 'Retrying',
     retained: 'still retained',
+    evicted: (count: number) => `${formatCount(count)} deleted at the limit`,
   },
   errorImpact: ({ dead, retrying, jobName }: RecentError, isPartial: boolean) => {
     const jobs = [dead > 0 && formatNoun(dead, 'dead job'), retrying > 0 && formatNoun(retrying, 'retrying job')];

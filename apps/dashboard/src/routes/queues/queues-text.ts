@@ -12,6 +12,7 @@ const PROBLEMS: Partial<Record<AttentionItem['kind'], string>> = {
   snoozingJobs: 'Snoozing',
   newError: 'Jobs died',
   deletedDeadJobs: 'Jobs died',
+  deadJobLimit: 'Jobs died',
   failingSchedule: 'Jobs died',
   blockedSchedule: 'Blocked',
   pausedQueue: 'Paused',

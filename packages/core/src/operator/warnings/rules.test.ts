@@ -1,3 +1,4 @@
+import { checkedRetention } from '@holdfast/contract/internal';
 import { MemoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { incidentWrite } from '../../history/incidents/incident-table.js';
@@ -94,6 +95,26 @@ it.each([
   [{ kind: 'failingSchedule', severity: 'critical' }, schedule(1, 24 * HOUR_MS)],
 ])('describes $kind', async (item, facts) => {
   expect(await warningsOf(facts)).toMatchObject([item]);
+});
+
+it('warns of a queue that has reached its limit of dead jobs, unless the application chose a low one', async () => {
+  const evictedDead = { count: 1200, latestAtMs: NOW };
+  const retention = { queues: { low: { dead: { count: 500 } }, high: { dead: { count: 200_000 } } } };
+  const items = await warningsOf({
+    retentionInForce: checkedRetention(retention),
+    queues: [
+      queue('mail', { dead: 100_000 }, { evictedDead }),
+      queue('print', { dead: 99_999 }),
+      queue('low', { dead: 500 }, { evictedDead }),
+      queue('high', { dead: 150_000 }),
+    ],
+  });
+  const text = expect.stringContaining(
+    'limit of 100,000 dead jobs, so each further death deletes the oldest (1,200 so',
+  );
+  expect(items.filter(({ severity }) => severity)).toMatchObject([
+    { kind: 'deadJobLimit', queue: 'mail', severity: 'warning', path: '/dead?queue=mail', text },
+  ]);
 });
 
 it('lists the store first, then critical items, warnings and notices', async () => {
