@@ -11,7 +11,7 @@ export class FlowNotFoundError extends HoldfastError {
       'FLOW_NOT_FOUND',
       'rejected',
       `There is no ${kind} with the id ${describedValue(id)}. Check the id and the store. ` +
-        'By default, a flow is deleted 24 hours after its end, or after 14 days if it is dead.',
+        'By default, a flow is deleted 24 hours after its end, or after 180 days if it is dead.',
     );
     this.id = id;
   }

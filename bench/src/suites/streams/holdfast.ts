@@ -5,12 +5,14 @@ import type { StoreLocation } from '../../runner/temporary-store.js';
 import type { Transport } from './plan.js';
 
 const JOBS_PER_CALL = 1000;
+/** A fixed count, so that the memory trace shows the deletion of streams at any size. */
+const retention = { completed: { count: 1000 } };
 
 export async function openHoldfast(location: StoreLocation): Promise<Transport> {
   const store =
     location.kind === 'log'
-      ? await openLogStore({ directory: location.directory, shared: true })
-      : await openPostgresStore({ connectionString: location.url });
+      ? await openLogStore({ directory: location.directory, shared: true, retention })
+      : await openPostgresStore({ connectionString: location.url, retention });
   const queue = new Queue(QUEUE, { store });
   return {
     work({ streams }, produce) {

@@ -25,7 +25,7 @@ describe('retention', () => {
     const others = {
       completed: { ...DEFAULT_RETENTION.completed, count: 5, bytes: null, minCount: 0 },
       cancelled: DEFAULT_RETENTION.cancelled,
-      dead: { count: 100_000, ageMs: null, bytes: 1000 },
+      dead: { count: 100_000, ageMs: null, bytes: 1000, minCount: 0 },
     };
     expect(retentionOf(retention, 'other')).toMatchObject(others);
     expect(retentionOf(retention, 'mail')).toEqual({ ...others, completed: { ...others.completed, ageMs: 1 } });

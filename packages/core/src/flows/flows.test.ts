@@ -93,7 +93,7 @@ describe('a flow', () => {
 
   it.each([
     ['completed', DAY_MS],
-    ['dead', 14 * DAY_MS],
+    ['dead', 180 * DAY_MS],
   ])('is deleted with all of its entries when it has been %s for %d ms', async (state, keptMs) => {
     const f = new FlowFixture();
     const { id } = await f.flows.enqueue(f.diamond(), { requestId: 'once' });

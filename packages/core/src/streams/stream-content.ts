@@ -89,6 +89,11 @@ export class StreamContent {
     return this.from + this.#values.length;
   }
 
+  /** The size of all values, including the released ones. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   /** The number of values that a step had when this run last confirmed it. */
   confirmedOf(step: string): number {
     return this.#confirmed.get(step) ?? 0;

@@ -69,7 +69,7 @@ const NUMBERS: readonly (readonly [heading: string, option: string, ...numbers: 
   ['Chunk', 'waitMs', checkedChunk('chunk', { size: 1 }).waitMs, 0, LIMITS.leaseMsMax],
   ['Worker', 'graceMs', GRACE_MS, 0, LIMITS.leaseMsMax],
   ['Worker', 'name', LIMITS.workerNameBytesMax],
-  ['Retention', 'completed', completed.count, completed.ageMs],
+  ['Retention', 'completed', completed.minCount, completed.count, completed.bytes!, completed.ageMs],
   ['Retention', 'cancelled', cancelled.count, cancelled.ageMs],
   ['Retention', 'dead', dead.count, dead.ageMs],
   ['Retention', 'count', 0, LIMITS.retentionCountMax],

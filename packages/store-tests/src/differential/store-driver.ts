@@ -19,7 +19,7 @@ import { QUEUES } from './random-values.js';
 export interface Tolerances {
   /** Fields that are not compared, at any depth of a result. */
   readonly ignoredFields?: readonly string[];
-  /** The store compacts its history, so after a restart it may have lost throughput counts and idle queues. */
+  /** The store compacts its history, so after a restart it may have lost its counters and idle queues. */
   readonly compacts?: boolean;
 }
 
@@ -300,7 +300,7 @@ function picked<Item>(items: readonly Item[], pick: number): Item | undefined {
 function survivingCompaction(queues: readonly QueueSummary[]): unknown[] {
   return queues
     .filter(({ counts, paused }) => paused !== undefined || Object.values(counts).some((count) => count > 0))
-    .map(({ throughput: _, ...summary }) => summary);
+    .map(({ throughput: _, evictedDead: __, ...summary }) => summary);
 }
 
 /** Leases with the same deadline have no defined order. Every store's ids end in the job number, in radix 10 or 36. */

@@ -14,7 +14,7 @@ import {
   startApplication,
 } from './orders.js';
 
-/** Holdfast's default retention of completed jobs. BullMQ forgets a `jobId` when it removes the job. */
+/** As many completed jobs as Holdfast always keeps by default. BullMQ forgets a `jobId` when it removes the job. */
 const RETENTION = { count: 1000, age: 24 * 60 * 60 };
 
 @Injectable()

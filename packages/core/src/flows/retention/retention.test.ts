@@ -70,12 +70,12 @@ describe('the dead jobs of a flow', () => {
   });
 
   it('keep their cause and their flow for as long as any of their queues retains them', async () => {
-    const queues = { mail: { dead: { ageMs: 30 * DAY_MS, count: 1 } } };
+    const queues = { mail: { dead: { ageMs: 200 * DAY_MS, count: 1 } } };
     const f = await retaining({ dead: { count: 0 }, queues, flows: { dead: { count: 0 } } });
     const b = new Queue('mail', { store: f.store }).draft('b', null, { after: ['a'] });
     const { id, jobs } = await f.flows.enqueue({ ...pair(f), b });
     await f.kill('a');
-    await f.advance(29 * DAY_MS);
+    await f.advance(199 * DAY_MS);
     expect(await f.flows.get(id)).toMatchObject({ keptUntilMs: f.clock.now() + DAY_MS });
     expect(await f.store.jobStates([jobs.a, jobs.b])).toEqual(['dead', 'dead']);
     await f.advance(DAY_MS);
@@ -88,7 +88,7 @@ describe('the dead jobs of a flow', () => {
     await new Limits(f.store).declare({ queues: { work: { groups: { ordered: true } } } });
     const { id } = await f.flows.enqueue({ ...pair(f), b: f.queue.draft('b', null, { after: ['a'], group: 'g' }) });
     await f.kill('a');
-    await f.advance(40 * DAY_MS);
+    await f.advance(200 * DAY_MS);
     await f.flows.retry(id);
     await f.complete('a', 'b');
     expect(await f.states(id)).toBe('completed: completed completed');
@@ -102,7 +102,7 @@ describe('the dead jobs of a flow', () => {
       await f.store.redrive({ ids: [jobs.a] }, BY);
       return Reflect.apply(original, f.store, args);
     };
-    await f.advance(14 * DAY_MS);
+    await f.advance(180 * DAY_MS);
     expect(await f.states(id)).toBe('running: ready suspended');
   });
 
@@ -110,7 +110,7 @@ describe('the dead jobs of a flow', () => {
     const f = new FlowFixture();
     const { states } = await deadPair(f);
     f.store.forgetEntries();
-    await f.advance(13 * DAY_MS);
+    await f.advance(179 * DAY_MS);
     expect(await states()).toEqual(['dead', 'dead']);
     await f.advance(2 * DAY_MS);
     expect(await states()).toEqual(['missing', 'missing']);
@@ -141,7 +141,7 @@ describe('retention.flows', () => {
     const value = JSON.stringify({ ...head, end: { state: 'dead', atMs: f.clock.now() } });
     await f.store.commit({ writes: [{ namespace, key, value, dueAtMs: f.clock.now() + 14 * DAY_MS }] });
     await retaining({ dead: { ageMs: null }, flows: { dead: { ageMs: null } } }, f);
-    await f.advance(20 * DAY_MS);
+    await f.advance(200 * DAY_MS);
     expect(await f.flows.get(id)).not.toHaveProperty('keptUntilMs');
     await retaining({}, f);
     expect([...(await f.keys()), ...(await states())]).toEqual(['missing', 'missing']);
@@ -194,7 +194,7 @@ describe('retention.flows', () => {
     await f.store.commit({ writes: [{ namespace: NOTICES_NAMESPACE, key: '0', value: 'nonsense' }] });
     await f.advance(HOUR_MS);
     expect(await f.keys('holdfast.notices.unreadable')).toEqual(['0']);
-    await f.advance(14 * DAY_MS);
+    await f.advance(180 * DAY_MS);
     expect([...(await f.keys()), ...(await f.keys('holdfast.notices.unreadable'))]).toEqual([]);
     expect(await f.store.job(callbackId)).toBeUndefined();
   });

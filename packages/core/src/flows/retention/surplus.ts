@@ -1,6 +1,12 @@
 /** Applies the `count` and `bytes` limits, which depend on the flows that ended later. */
 import type { FlowId, JobStore, RetentionBounds } from '@holdfast/contract';
-import { flowBoundsOf, STORE_LIMITS as LIMITS, readPrefix, retentionOf } from '@holdfast/contract/internal';
+import {
+  entryBytesOf,
+  flowBoundsOf,
+  STORE_LIMITS as LIMITS,
+  readPrefix,
+  retentionOf,
+} from '@holdfast/contract/internal';
 import { chunksOf } from '../../runtime/chunks.js';
 import { EntryLoader } from '../storage/entry-loader.js';
 import { FLOWS_NAMESPACE, flowKeys } from '../storage/flow-keys.js';
@@ -130,7 +136,7 @@ class SurplusCounter {
     const bytes = new Map<string, number>();
     for (const { jobId, queue } of members ?? []) {
       const job = await this.#policy.store.job(jobId);
-      bytes.set(queue, (bytes.get(queue) ?? 0) + (job?.payloadBytes ?? 0));
+      bytes.set(queue, (bytes.get(queue) ?? 0) + (job?.payloadBytes ?? 0) + entryBytesOf(job?.runMeta));
     }
     return bytes;
   }

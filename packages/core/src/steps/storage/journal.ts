@@ -43,6 +43,13 @@ export interface StepChange {
 /** Derives a change from a step's current record. It is called again after a conflict. */
 export type StepPlan = (current: StepRecord | undefined) => StepChange | undefined | Promise<StepChange | undefined>;
 
+/** Implemented by RunningJob. */
+interface JournalRun {
+  readonly leased: LeasedJob;
+  readonly startedAtMs: number;
+  noteSize(key: 'stepBytes', bytes: number): void;
+}
+
 interface Update {
   readonly name: string;
   readonly plan: StepPlan;
@@ -67,7 +74,7 @@ export class Journal {
   readonly #store: JobStore;
   readonly #clock: Clock;
   readonly #job: LeasedJob;
-  readonly #startedAtMs: number;
+  readonly #run: JournalRun;
   readonly #pending: Update[] = [];
   #inHead = new Map<string, StepRecord>();
   #paged = new Map<string, StepRecord>();
@@ -87,8 +94,9 @@ export class Journal {
   /** Set from the start of a commit until its effect is known. */
   #isStale = false;
 
-  constructor(store: JobStore, clock: Clock, job: LeasedJob, startedAtMs: number) {
-    this.#startedAtMs = startedAtMs;
+  constructor(store: JobStore, clock: Clock, run: JournalRun) {
+    const job = run.leased;
+    this.#run = run;
     this.identity = identityOf(job);
     this.firstQueue = job.queue;
     this.#store = store;
@@ -141,6 +149,7 @@ export class Journal {
     this.#pagedBytes = totalBytes(paged);
     this.#pages = head.pages;
     this.#latest = head.latest;
+    this.#noteSize();
   }
 
   /**
@@ -231,6 +240,11 @@ export class Journal {
       this.#paged.set(step.name, step);
       this.#pagedBytes += bytesOf(step);
     }
+    this.#noteSize();
+  }
+
+  #noteSize(): void {
+    this.#run.noteSize('stepBytes', this.#pagedBytes + totalBytes([...this.#inHead.values()]));
   }
 
   /**
@@ -287,7 +301,7 @@ export class Journal {
       pages,
       steps,
       latest,
-      run: [this.#job.attempt, Math.round(this.earlierRunMs + this.#clock.monotonicMs() - this.#startedAtMs)],
+      run: [this.#job.attempt, Math.round(this.earlierRunMs + this.#clock.monotonicMs() - this.#run.startedAtMs)],
     };
     return { ifVersion: this.#version, ...recordWrite(stepKeys.head(jobId), head) };
   }

@@ -11,12 +11,15 @@ import {
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
 import type { RunMetaChanges } from '../../flows/start-check.js';
+import type { SizeKey } from '../../steps/recording/step-parts.js';
 import type { EventJob, WorkerEmitter } from '../worker-events.js';
 import { logLineText, progressJson } from './note-text.js';
 import type { RunningJob } from './running-job.js';
 
 /** Progress and log lines are buffered for this long and then sent in one call. */
 export const NOTE_EVERY_MS = 250;
+/** A size is recorded again once it has changed by this share, so that a long stream causes few notes. */
+const SIZE_TOLERANCE = 0.05;
 
 export interface JobNotesOptions {
   readonly store: Pick<JobStore, 'note'>;
@@ -35,13 +38,18 @@ interface Pending {
   runMeta?: RunMeta;
 }
 
+/** The `runMeta` that a run has asked for, and whether the store may lack it. */
+interface WantedRunMeta {
+  readonly value: RunMeta;
+  hasFailed?: true;
+}
+
 /** Buffers the progress, log lines and `runMeta` of a worker's jobs, and writes them to the store in batches. */
 export class JobNotes {
   readonly #options: JobNotesOptions;
   readonly #pending = new Map<RunningJob, Pending>();
   readonly #rejected = new WeakSet<RunningJob>();
-  /** The `runMeta` that each run has asked for, and whether the store may have it. */
-  readonly #runMeta = new WeakMap<RunningJob, { readonly value: RunMeta; hasFailed?: true }>();
+  readonly #runMeta = new WeakMap<RunningJob, WantedRunMeta>();
   #timer: TimerHandle | undefined;
   /** Resolves when all calls made so far have finished. Never rejects. */
   #sent: Promise<void> = Promise.resolve();
@@ -80,12 +88,19 @@ export class JobNotes {
 
   /** Sends the change at once, unless it changes nothing. If a call has failed, the next change repeats it. */
   runMeta(run: RunningJob, changes: RunMetaChanges): Promise<void> | undefined {
-    const { value: current, hasFailed } = this.#runMeta.get(run) ?? { value: run.leased.runMeta ?? {} };
+    const { value: current, hasFailed } = this.#runMetaOf(run);
     const value: RunMeta = JSON.parse(JSON.stringify({ ...current, ...changes }));
     if (!run.working || (!hasFailed && isDeepStrictEqual(value, current))) return undefined;
-    this.#runMeta.set(run, { value });
-    this.#pendingOf(run).runMeta = value;
+    this.#setRunMeta(run, value);
     return this.flush(run.chunk?.runs ?? [run]);
+  }
+
+  /** Buffers the size of a job's steps or stream, unless the recorded one is close enough. */
+  size(run: RunningJob, key: SizeKey, bytes: number): void {
+    const { value, hasFailed } = this.#runMetaOf(run);
+    const recorded = value[key] ?? 0;
+    if (run.working && (hasFailed || Math.abs(bytes - recorded) > recorded * SIZE_TOLERANCE))
+      this.#setRunMeta(run, { ...value, [key]: bytes });
   }
 
   countDroppedLines(run: RunningJob, count: number): void {
@@ -104,6 +119,15 @@ export class JobNotes {
   stop(): void {
     this.#pending.clear();
     this.#clearTimer();
+  }
+
+  #runMetaOf(run: RunningJob): WantedRunMeta {
+    return this.#runMeta.get(run) ?? { value: run.leased.runMeta ?? {} };
+  }
+
+  #setRunMeta(run: RunningJob, value: RunMeta): void {
+    this.#runMeta.set(run, { value });
+    this.#pendingOf(run).runMeta = value;
   }
 
   #pendingOf(run: RunningJob): Pending {

@@ -16,6 +16,7 @@ export function retention(cluster: Cluster): Feature {
   const namespaces = new Set([LIMITS_NAMESPACE, RETENTION_NAMESPACE]);
   /** Jobs of flows that have been dead. They are counted apart, and a flow's are deleted together. */
   const deadMembers = new Set<ModelJob>();
+  const evictedDead: ModelJob[] = [];
   let baseline: Set<string> | undefined;
 
   async function entryKeys(): Promise<string[]> {
@@ -49,6 +50,7 @@ export function retention(cluster: Cluster): Feature {
           ? [...deadMembers].filter((other) => other !== job && other.stored.queue === job.stored.queue)
           : model.jobs.filter((other) => other.queue === job.queue && stateOf(other) === stateOf(job));
       assert(others.length >= count || job.changedAtMs + ageMs <= clock.now(), `${describe(job)} was deleted early.`);
+      if (isDead(job)) evictedDead.push(job);
     },
     async checkIdle() {
       baseline ??= new Set(await entryKeys());
@@ -60,10 +62,18 @@ export function retention(cluster: Cluster): Feature {
     },
     async checkEmpty() {
       assert(model.jobs.length === 0, `Retention never deletes ${describe(...model.jobs)}.`);
+      await checkEvictionCounts(cluster, evictedDead);
       const leaked = (await entryKeys()).filter((key) => !baseline?.delete(key));
       assert(leaked.length === 0, `These entries are never deleted: ${leaked.join(', ')}.`);
     },
   };
+}
+
+async function checkEvictionCounts({ store }: Cluster, evicted: readonly ModelJob[]): Promise<void> {
+  for (const { name, evictedDead: { count = 0 } = {} } of await store.queues()) {
+    const deleted = evicted.filter(({ queue }) => queue === name).length;
+    assert(count <= deleted, `${name} reports ${count} evicted dead jobs, but retention has deleted ${deleted}.`);
+  }
 }
 
 async function checkFlows(cluster: Cluster, afterMs: number, names: RegExp): Promise<void> {

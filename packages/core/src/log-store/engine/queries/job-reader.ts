@@ -82,6 +82,7 @@ export class JobReader {
       ...(oldest === undefined ? {} : { oldestReadyAtMs: oldest }),
       throughput: queue.throughput.read(nowMs),
       ...(queue.pause === undefined ? {} : { paused: toQueuePause(queue.pause) }),
+      ...(queue.evictedDead && { evictedDead: queue.evictedDead }),
     };
   }
 

@@ -2,6 +2,7 @@ import type { RetentionOptions } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-harness.js';
 import { commit } from '../../../../test/log-store/model/entry-harness.js';
+import { noteRunMeta } from '../../../../test/log-store/model/fact-harness.js';
 import { commitOf } from '../../../../test/log-store/model/flow-harness.js';
 import { retireSegments } from '../../../../test/log-store/model/segments.js';
 import { FORGET_SLICE_JOBS } from './retained-jobs.js';
@@ -136,27 +137,44 @@ describe('finished jobs', () => {
     expect(harness.state(dead[0]!)).toBe('ready');
   });
 
-  it('keep their size for the byte limit after compaction moved them', () => {
+  it.each([false, true])('keep their size for the byte limit after compaction moved them (restart: %s)', (restarts) => {
     const retention = { completed: { bytes: 20 } };
     const harness = new EngineHarness({ retention, segmentBytes: 600, compactionStepJobs: 10 });
     const [first] = harness.enqueue({ payload: '1234' });
-    harness.ack({ ...harness.claim()[0]!, result: '123456789' });
+    const [lease] = harness.claim();
+    noteRunMeta(harness, lease!, { stepBytes: 2, streamBytes: 3 });
+    harness.ack({ ...lease!, result: '1234' });
     for (let round = 0; round < 40; round++) {
       harness.enqueue({ shape: { ...SHAPE, queue: 'other' } });
       harness.ack(...harness.claim({ queues: ['other'] }));
       harness.advance(200);
     }
     expect(harness.engine.storage().compaction!.movedJobs).toBeGreaterThan(0);
-    harness.reopen('killed');
+    if (restarts) harness.reopen('killed');
     harness.settle();
     const [second] = harness.enqueue({ payload: '1234567' });
     harness.ack(...harness.claim());
+    harness.advance(100);
     expect(known(harness, [first!, second!])).toEqual([first, second]);
     harness.enqueue({ payload: '1' });
     harness.ack(...harness.claim());
     harness.advance(100);
     expect(harness.state(first!)).toBeUndefined();
     expect(harness.state(second!)).toBe('completed');
+  });
+
+  it('keep a key with its newer job when the default count finds an older one that a lower count had evicted', () => {
+    const harness = harnessWith({ completed: { count: 1 } });
+    const keyed = { dedupe: { key: 'order', onConflict: 'keep', forMs: 0, until: 'deleted' } } as const;
+    const [older] = harness.enqueue(keyed);
+    harness.ack(...harness.claim());
+    complete(harness, 1);
+    const [newer] = harness.enqueue(keyed);
+    harness.ack(...harness.claim());
+    harness.options = { retention: {} };
+    harness.reopen('closed');
+    harness.act('remove', harness.ids(older!));
+    expect(harness.tryEnqueue(keyed)).toMatchObject([{ id: newer, outcome: 'duplicate' }]);
   });
 
   it('report until when they are kept', () => {

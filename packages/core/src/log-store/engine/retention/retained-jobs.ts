@@ -66,9 +66,19 @@ export class RetainedJobs {
     while (dues.nextMs <= nowMs && columns.live > wantedLive) {
       const ring = dues.first;
       const { below, nextMs } = ring.belowDue(nowMs, columns.live - wantedLive, columns.updatedAtMs);
-      if (below > 0) this.#forget(ring, below);
+      if (below > 0) {
+        if (ring.state === STATE.dead) this.#countEvicted(ring, below, nowMs);
+        this.#forget(ring, below);
+      }
       dues.setFor(ring, nextMs);
     }
+  }
+
+  #countEvicted(ring: RetentionRing, below: number, nowMs: number): void {
+    const { shapes, columns } = this.#parts.table;
+    const queue = shapes.queueFor(ring.queue);
+    const count = ring.countYoungBelow(below, nowMs, columns.updatedAtMs);
+    if (count > 0) queue.evictedDead = { count: count + (queue.evictedDead?.count ?? 0), latestAtMs: nowMs };
   }
 
   /** Compaction discards the records of the deleted jobs, from which a replay could otherwise derive this fact. */

@@ -94,9 +94,9 @@ export abstract class JobIndexes {
   readonly pauses: PauseTable;
   readonly kept = new RetainedBytes();
   readonly homes = this.kept.homes;
-  readonly ended = new EndedJobs(this.columns, this.kept.facts, (slot) => this.#forgetEnded(slot));
-  readonly entries = new EntryTable(this.kept.facts);
   readonly runMetas = new RunMetas(this.kept.facts);
+  readonly ended = new EndedJobs(this.columns, this.runMetas, this.kept.facts, (slot) => this.#forgetEnded(slot));
+  readonly entries = new EntryTable(this.kept.facts);
   readonly corrections = new Corrections(this.kept.facts);
   /** Every id in the table is below this. */
   nextId = 1;

@@ -1,4 +1,5 @@
-import type { JobError } from '@holdfast/contract';
+import type { JobError, RunMeta } from '@holdfast/contract';
+import { entryBytesOf } from '@holdfast/contract/internal';
 import { NO_GROUP } from '../groups/group-table.js';
 import { type CorrectionFields, readCorrection } from '../records/correction-record.js';
 import { type DecideFields, stateAfter } from '../records/decide-record.js';
@@ -110,13 +111,22 @@ export class JobTable extends JobIndexes {
   /** Applies RUN_META. It is skipped if the job is unknown, which compaction or retention can cause. */
   runMeta({ id, runMeta }: RunMetaFields, place: RecordPlace): void {
     const slot = this.ids.find(id);
-    if (slot !== NONE) this.runMetas.set(slot, runMeta, place);
+    if (slot === NONE) return;
+    this.#resizeFor(slot, runMeta);
+    this.runMetas.set(slot, runMeta, place);
+  }
+
+  /** Call before the job's `RunMeta` changes. */
+  #resizeFor(slot: number, runMeta: RunMeta | undefined): void {
+    const byBytes = entryBytesOf(runMeta) - entryBytesOf(this.runMetas.at(slot));
+    if (byBytes !== 0) this.ended.resize(this.ringOf(slot), slot, byBytes);
   }
 
   /** Applies MOVE to a known job, whose record is now at `location`. Its RUN_META and CORRECTION no longer count. */
   relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
     const { columns } = this;
     this.kept.leaveHome(slot, columns);
+    this.#resizeFor(slot, undefined);
     this.runMetas.clear(slot);
     this.corrections.clear(slot);
     columns.relocate(slot, location, recordBytes, actedAtMs);

@@ -1,5 +1,7 @@
 import type { QueueRetention } from '@holdfast/contract';
+import { entryBytesOf } from '@holdfast/contract/internal';
 import { type JobColumns, NONE } from '../jobs/job-columns.js';
+import type { RunMetas } from '../jobs/run-metas.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import type { QueueLanes } from '../scheduling/lane.js';
 import { RetentionHeap } from './retention-heap.js';
@@ -13,6 +15,7 @@ import type { SegmentBytes } from './segment-bytes.js';
 export class EndedJobs {
   readonly dues = new RetentionHeap();
   readonly #columns: JobColumns;
+  readonly #runMetas: RunMetas;
   readonly #metadataBytes: SegmentBytes;
   readonly #forget: (slot: number) => number;
   readonly #place = (slot: number, position: number): void => {
@@ -23,8 +26,9 @@ export class EndedJobs {
    * @param facts tracks the live bytes of FORGOTTEN and FORGOTTEN_DEAD records
    * @param forget deletes a job from the table and returns its id
    */
-  constructor(columns: JobColumns, metadataBytes: SegmentBytes, forget: (slot: number) => number) {
+  constructor(columns: JobColumns, runMetas: RunMetas, metadataBytes: SegmentBytes, forget: (slot: number) => number) {
     this.#columns = columns;
+    this.#runMetas = runMetas;
     this.#metadataBytes = metadataBytes;
     this.#forget = forget;
   }
@@ -34,12 +38,20 @@ export class EndedJobs {
     const overflow = ring.keeps ? ring.takeOverflow() : slot;
     if (overflow !== slot) {
       const { payloadBytes, updatedAtMs } = this.#columns;
-      ring.push(slot, token, order, payloadBytes.at(slot) + resultBytes, this.#place);
+      const bytes = payloadBytes.at(slot) + resultBytes + entryBytesOf(this.#runMetas.at(slot));
+      ring.push(slot, token, order, bytes, this.#place);
       this.dues.watch(ring, ring.nextDueMs(updatedAtMs[slot]!));
     }
     if (overflow === NONE) return 0;
     this.#watchOldest(ring);
     return this.#forget(overflow);
+  }
+
+  /** Changes the size of a retained job, whose RUN_META follows its MOVE. */
+  resize(ring: RetentionRing | undefined, slot: number, byBytes: number): void {
+    if (ring === undefined) return;
+    ring.resize(this.#columns.position[slot]!, byBytes);
+    this.dues.watch(ring, ring.nextDueMs(this.#columns.updatedAtMs[slot]!));
   }
 
   /** Applies new bounds. The jobs that exceed them are deleted from the next turn on. */

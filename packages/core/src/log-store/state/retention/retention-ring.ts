@@ -179,6 +179,17 @@ export class RetentionRing {
     return { slot: this.#slots[at]!, token: this.#tokens[at]!, order: this.#orders[at]!, bytes: this.#sizes[at]! };
   }
 
+  resize(position: number, byBytes: number): void {
+    this.#sizes[position]! += byBytes;
+    this.#bytes += byBytes;
+  }
+
+  /** The number of the jobs below `order` that have not reached the age limit. */
+  countYoungBelow(order: number, nowMs: number, endedAtMs: Float64Array): number {
+    const isYoung = (slot: number): boolean => (this.keptUntilMs(endedAtMs[slot]!) ?? Infinity) > nowMs;
+    return this.slotsBelow(order).filter(isYoung).toArray().length;
+  }
+
   /** Removes a job ahead of retention, leaving a hole. */
   removeAt(position: number): void {
     this.#slots[position] = NONE;

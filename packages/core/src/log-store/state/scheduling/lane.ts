@@ -1,4 +1,4 @@
-import type { JobState, QueueRetention } from '@holdfast/contract';
+import type { EvictedJobs, JobState, QueueRetention } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/internal';
 import { IndexedHeap } from '../collections/indexed-heap.js';
 import { type JobColumns, NONE } from '../jobs/job-columns.js';
@@ -144,6 +144,8 @@ export class QueueLanes {
   /** Contents and location of the queue's latest FORGOTTEN and FORGOTTEN_DEAD records. */
   forgottenRecord: (Forgotten & RecordPlace) | undefined;
   forgottenDeadRecord: (ForgottenDead & RecordPlace) | undefined;
+  /** Since the log was opened. No record says why a job was deleted. */
+  evictedDead: EvictedJobs | undefined;
   /** Whether a job became ready since waiting claims were last checked. */
   gained = false;
   readonly #columns: JobColumns;

@@ -1,7 +1,7 @@
-import type { NewJob, RetentionOptions } from '@holdfast/contract';
+import type { LeasedJob, NewJob, RetentionOptions, RunMeta } from '@holdfast/contract';
 import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import { expect } from 'vitest';
-import { type Fixture, SWEEP_MS, type TestGroup } from '../../fixture.js';
+import { type Fixture, refOf, SWEEP_MS, type TestGroup } from '../../fixture.js';
 
 const BY = { actor: 'olga' };
 
@@ -114,6 +114,72 @@ export const retentionRules: TestGroup = {
     const job = await fixture.leased({ queue: 'keeps ten bytes', payload: '' });
     await fixture.ack(job, '12345678901');
     await fixture.eventually(async () => expect(await fixture.state(job.id)).toBeUndefined());
+  },
+
+  async 'counts the noted size of steps and streams toward the byte limit, across restarts'(fixture) {
+    fixture.needsRetention();
+    const queue = 'keeps ten bytes';
+    const ends: Readonly<Record<keyof typeof ENDS, (job: LeasedJob) => Promise<unknown>>> = {
+      completed: (job) => fixture.ack(job),
+      dead: (job) => fixture.fail(job, 'dead'),
+      async cancelled({ id, token }) {
+        await fixture.store.release([{ id, token, delayMs: 60_000 }]);
+        await fixture.store.cancel({ ids: [id] }, BY);
+      },
+    };
+    const endAll = async (runMeta: RunMeta): Promise<string[]> => {
+      const ids: string[] = [];
+      for (const end of Object.values(ends)) {
+        const job = await fixture.leased({ queue, payload: '1' });
+        await fixture.store.note([{ id: job.id, token: job.token, runMeta }]);
+        await end(job);
+        ids.push(job.id);
+      }
+      return ids;
+    };
+    const ids = [...(await endAll({ stepBytes: 1, streamBytes: 1 })), ...(await endAll({ stepBytes: 3 }))];
+    await fixture.reopen('closed');
+    ids.push(...(await endAll({ streamBytes: 3 })));
+    const kept = ids.map((_, index) => index >= 3);
+    await fixture.eventually(async () => expect(await knownOf(fixture, ids)).toEqual(kept));
+  },
+
+  async 'keeps the newest 1,000 completed jobs of any size by default, and more while they fit in 64 MiB'(fixture) {
+    const { store } = fixture;
+    const complete = async (count: number, stepBytes: number): Promise<void> => {
+      await store.enqueue(Array.from({ length: count }, () => ({ queue: 'mail', name: 'send', payload: '' })));
+      for (let left = count; left > 0;) {
+        const leases = (await fixture.claim({ limit: left })).map(refOf);
+        if (stepBytes > 0) await store.note(leases.map((lease) => ({ ...lease, runMeta: { stepBytes } })));
+        await store.ack(leases);
+        left -= leases.length;
+      }
+    };
+    const expectKept = (count: number) =>
+      fixture.eventually(async () => expect((await store.queues(['mail']))[0]?.counts.completed).toBe(count));
+    await complete(10, 2 ** 24);
+    await complete(1000, 0);
+    await expectKept(1004);
+    await complete(1, 2 ** 27);
+    await expectKept(1000);
+  },
+
+  async 'counts the dead jobs that it deletes because of their number or size, but not their age'(fixture) {
+    fixture.needsRetention();
+    const startMs = (await fixture.job(await fixture.dead({ queue: 'keeps a second' }))).updatedAtMs;
+    for (const queue of ['keeps two', 'keeps ten bytes'])
+      for (const [, end] of ALL)
+        for (let count = 0; count < 4; count++) await end(fixture, { queue, payload: '123456' });
+    await fixture.eventually(async () => {
+      const queues = await fixture.store.queues(['keeps a second', 'keeps ten bytes', 'keeps two']);
+      const deaths = queues.map(({ counts, evictedDead }) => [counts.dead, evictedDead?.count]);
+      expect(deaths).toEqual([
+        [0, undefined],
+        [1, 3],
+        [2, 2],
+      ]);
+      expect(queues[2]?.evictedDead?.latestAtMs).toBeGreaterThanOrEqual(startMs);
+    }, 1000 + SWEEP_MS);
   },
 
   async 'retains a redriven job, and restarts its age if it dies again'(fixture) {
