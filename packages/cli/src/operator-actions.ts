@@ -5,10 +5,17 @@ import type { CommandContext } from './command-context.js';
 
 /** The operator actions on a store. Each is recorded in the audit trail. */
 export function actionsOn(store: JobStore, context: CommandContext): Operator['actions'] {
-  return operatorOn(store, context).actions;
+  return newOperator(store, context).actions;
 }
 
-export function operatorOn(store: JobStore, { err, now }: CommandContext): Operator {
+/** An operator whose views hide what the application's dashboard hides. */
+export async function operatorOn(store: JobStore, context: CommandContext): Promise<Operator> {
+  const operator = newOperator(store, context);
+  await operator.adoptPublishedRedaction();
+  return operator;
+}
+
+function newOperator(store: JobStore, { err, now }: CommandContext): Operator {
   const clock = { now, monotonicMs: () => performance.now() };
   return new Operator({ store, clock, warn: (message) => err.line(message, 'warning') });
 }

@@ -8,6 +8,7 @@ export { LossReporter } from './history/incidents/loss-reporter.js';
 export { checkHistoryAge, startRecentWork } from './history/start-history.js';
 export { jobWith } from './job-options/job-options.js';
 export { openLogKeepingFormat } from './log-store/open-log-store.js';
+export { checkRedactPaths } from './operator/redaction/redact-paths.js';
 export { checkQueue } from './producer/queue-options.js';
 export { runJobsNow } from './producer/run-jobs-now.js';
 export { REGISTER } from './queue-settings/declarations/declared-settings.js';

@@ -7,6 +7,10 @@ export const OBJECT: OptionRule = {
   allowed: 'an object',
   accepts: (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 };
+export const STRINGS: OptionRule = {
+  allowed: 'an array of strings',
+  accepts: (value) => Array.isArray(value) && value.every((item) => typeof item === 'string'),
+};
 export const TEXT: OptionRule = {
   allowed: 'a non-empty string',
   accepts: (value) => typeof value === 'string' && value !== '',

@@ -45,7 +45,7 @@ async function write(
 ): Promise<BullmqReport> {
   // A BullMQ worker that was idle at first may have taken a job since.
   await requireNoLocks(sources);
-  const { activity } = operatorOn(store, context);
+  const { activity } = await operatorOn(store, context);
   const pass = new ImportPass(store, context, { dryRun: false });
   const target = sources.length === 1 ? { queue: targets.get(sources[0]!.name)! } : {};
   const details = () => ({ outcome: { matched: pass.report.imported, done: pass.report.imported, skipped: {} } });

@@ -27,7 +27,7 @@ function defineShow(program: Command, runner: Runner): void {
   storeCommand(program, 'show-flow')
     .summary('Shows a flow or batch')
     .description(`Lists a flow's jobs and their dependencies, unsuccessful and unfinished ones first, or a batch's
-      counts and its callback. Secrets in error messages are not redacted. ${READS}`)
+      counts and its callback. ${READS}`)
     .argument('<id>', ID)
     .addOption(LIMIT)
     .action(async (store, id, options) => {

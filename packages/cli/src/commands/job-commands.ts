@@ -93,7 +93,9 @@ function defineAlerts(program: Command, runner: Runner): void {
 function defineJobs(program: Command, runner: Runner): void {
   filterCommand(program, 'jobs')
     .summary('Lists jobs, or the errors of retrying jobs')
-    .description(`Secrets in error messages are not redacted, and a search finds those in payloads too. ${READS}`)
+    .description(
+      `Errors are redacted, but a filter also matches hidden values, as in the commands that change jobs. ${READS}`,
+    )
     .addOption(LIMIT)
     .option(
       '--sort <order>',
@@ -114,9 +116,7 @@ function defineJobs(program: Command, runner: Runner): void {
 function defineShowJob(program: Command, runner: Runner): void {
   storeCommand(program, 'show-job')
     .summary('Shows a job and why it is not running')
-    .description(
-      `Also lists its attempts and steps. Only the built-in redaction rules apply. Times are in UTC. ${READS}`,
-    )
+    .description(`Also lists its attempts and steps. Secrets are redacted. Times are in UTC. ${READS}`)
     .argument('<id>', JOB)
     .action(async (store, id, options) => {
       const { showJob } = await import('../jobs/show-job.js');
@@ -237,7 +237,7 @@ function defineEnqueue(program: Command, runner: Runner): void {
 function defineSteps(program: Command, runner: Runner): void {
   storeCommand(program, 'steps')
     .summary("Lists a job's recorded steps")
-    .description(`Only the built-in redaction rules apply. Times are in UTC. ${READS}`)
+    .description(`Secrets are redacted. Times are in UTC. ${READS}`)
     .argument('<id>', JOB)
     .action(async (store, id, options) => {
       const { listSteps } = await import('../jobs/steps.js');

@@ -58,7 +58,7 @@ function defineShow(program: Command, runner: Runner): void {
   scheduleCommand(program, 'show-schedule')
     .summary('Shows a schedule and its history')
     .description(`Includes its warnings, its next ten ticks, its last twenty outcomes and its last ten actions.
-      Times are in UTC. Secrets in the payload are not redacted. ${READS}\n\n${NO_SCHEDULER}`)
+      Times are in UTC. Secrets are redacted. ${READS}\n\n${NO_SCHEDULER}`)
     .action(async (store, queue, key, options) => {
       const { showSchedule } = await import('../schedules/show-schedule.js');
       await runner.onStore('read', showSchedule, { name: 'show-schedule', store, queue, key, ...options });

@@ -11,8 +11,8 @@ export function defineStatus(program: Command, runner: Runner): void {
 
       Exits with 7 if a problem is critical, with 6 if there are only warnings, and otherwise with 0.
 
-      It judges by the default thresholds, and adds the alerts that your application has open. Only the built-in
-      redaction rules apply. Times are in UTC. ${READS}`)
+      It judges by the default thresholds, and adds the alerts that your application has open.
+      Times are in UTC. ${READS}`)
     .action(async (store, options) => {
       const { status } = await import('../jobs/status.js');
       await runner.onStore('read', status, { name: 'status', store, ...options });

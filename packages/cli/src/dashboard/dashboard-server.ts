@@ -1,5 +1,8 @@
 import { basename } from 'node:path';
-import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
+import { endsWithin, systemClock } from '@holdfast/core/internal';
+import { Operator } from '@holdfast/core/internal/operator';
+import { HoldfastAdminModule, type HoldfastAdminSettings, HoldfastModule } from '@holdfast/nestjs';
+import { IS_COMMAND } from '@holdfast/nestjs/internal';
 import type { DynamicModule, LoggerService } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter, type NestExpressApplication } from '@nestjs/platform-express';
@@ -21,6 +24,9 @@ const LOOPBACK = '127.0.0.1';
 /** Fits the largest payload when it is embedded in JSON as a string. */
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
 const LABEL_CHARACTERS_MAX = 40;
+const RULES_WAIT_MS = 1000;
+
+type Authorize = NonNullable<HoldfastAdminSettings['authorize']>;
 
 /** A minimal Nest application that serves the admin module of @holdfast/nestjs. */
 export class DashboardServer {
@@ -33,6 +39,7 @@ export class DashboardServer {
     let app: NestExpressApplication | undefined;
     try {
       app = await makeApplication(options);
+      await app.get(Operator).adoptPublishedRedaction();
       await app.listen(options.port, LOOPBACK);
       return new DashboardServer(app, Number(new URL(await app.getUrl()).port));
     } catch (error) {
@@ -54,19 +61,29 @@ export class DashboardServer {
 }
 
 async function makeApplication({ opened, access, err }: DashboardServerOptions): Promise<NestExpressApplication> {
-  const app = await NestFactory.create<NestExpressApplication>(rootModule(opened, access), new ExpressAdapter(), {
-    abortOnError: false,
-    bodyParser: false,
-    forceCloseConnections: true,
-    logger: warningLogger(err),
-  });
+  const authorize: Authorize = async ({ headers }) => {
+    const identity = access.identify(headers);
+    // A deployment may change the rules. While the store is unavailable, the last ones apply.
+    if (identity !== null) await endsWithin(systemClock, RULES_WAIT_MS, app.get(Operator).adoptPublishedRedaction());
+    return identity;
+  };
+  const app: NestExpressApplication = await NestFactory.create<NestExpressApplication>(
+    rootModule(opened, authorize),
+    new ExpressAdapter(),
+    {
+      abortOnError: false,
+      bodyParser: false,
+      forceCloseConnections: true,
+      logger: warningLogger(err),
+    },
+  );
   app.use(access.admit);
   app.useBodyParser('json', { limit: BODY_BYTES_MAX });
   app.disable('x-powered-by');
   return app;
 }
 
-function rootModule({ store, location }: OpenedStore, access: BrowserAccess): DynamicModule {
+function rootModule({ store, location }: OpenedStore, authorize: Authorize): DynamicModule {
   return {
     module: class DashboardModule {},
     imports: [
@@ -74,7 +91,8 @@ function rootModule({ store, location }: OpenedStore, access: BrowserAccess): Dy
       HoldfastModule.forRoot({ store: { location, open: async () => store }, scheduler: false, history: false }),
       HoldfastAdminModule.forRoot({
         path: '/',
-        authorize: ({ headers }) => access.identify(headers),
+        ...{ [IS_COMMAND]: true },
+        authorize,
         environment: { label: labelOf(location), tone: 'neutral' },
         allowClone: true,
       }),

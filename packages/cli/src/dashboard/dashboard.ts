@@ -5,9 +5,6 @@ import type { DashboardCommand } from './dashboard-command.js';
 import { DashboardServer } from './dashboard-server.js';
 import { type OpenedStore, openStore } from './opened-store.js';
 
-const REDACTION_NOTICE =
-  "Only the built-in redaction rules apply. Whatever your application's redact and redactPaths hide is visible here.";
-
 /** Serves the dashboard until a termination signal arrives. Only the URL is written to standard output. */
 export async function dashboard(command: DashboardCommand, context: CommandContext): Promise<ExitCode> {
   // Handle signals before opening the store, so that it is always closed cleanly.
@@ -34,6 +31,5 @@ async function announce(opened: OpenedStore, address: string, { out, err }: Comm
   out.line(address);
   await out.flush();
   err.line(opened.notice);
-  err.line(REDACTION_NOTICE);
   await err.flush();
 }

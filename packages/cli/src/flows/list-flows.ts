@@ -38,7 +38,8 @@ export async function listFlows(command: FlowsCommand, store: JobStore, context:
   const { out, err } = context;
   const source = new Flows({ store });
   const found = await findFlows(command, source);
-  const flows = await operatorOn(store, context).views.flows.rowsWithFailingJobs(found.slice(0, command.limit));
+  const { views } = await operatorOn(store, context);
+  const flows = await views.flows.rowsWithFailingJobs(found.slice(0, command.limit));
   const hasMore = found.length > flows.length;
   if (command.json) return out.jsonLines({ flows, hasMore });
   if (flows.length === 0) return err.line('No flow matches.');

@@ -39,8 +39,8 @@ const MEMBER_COLUMNS: readonly Column<FlowMember>[] = [
 
 export async function showFlow(command: ShowFlowCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { out, err } = context;
-  const { flows } = operatorOn(store, context).views;
-  const flow = await flows.withFailingJobs(await flows.get(command.id));
+  const { flows } = (await operatorOn(store, context)).views;
+  const flow = await flows.show(command.id);
   if (command.json) return out.jsonLines(flow);
   const { members } = flow;
   const shown = mostUrgent(members, command.limit);

@@ -23,7 +23,8 @@ export async function listAlerts(
   context: CommandContext,
 ): Promise<void> {
   const { out, err } = context;
-  const listed = await operatorOn(store, context).alerts.list({ limit: Number.POSITIVE_INFINITY });
+  const operator = await operatorOn(store, context);
+  const listed = await operator.alerts.list({ limit: Number.POSITIVE_INFINITY });
   const { configured, silences, deliveryError } = listed;
   const alerts = listed.alerts.filter(({ clearedAtMs }) => clearedAtMs === undefined);
   if (!configured) err.line(NO_SENDER, 'warning');

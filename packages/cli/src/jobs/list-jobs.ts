@@ -1,15 +1,9 @@
 import type { JobFilter, JobStore, JobsResponse } from '@holdfast/contract';
 import { filtersByDuration, formatDuration } from '@holdfast/contract/internal';
-import {
-  dueJobs,
-  matchingPages,
-  slowestJobs,
-  timedRows,
-  withFullSearch,
-  withStepErrors,
-} from '@holdfast/core/internal/operator';
+import { dueJobs, matchingPages, slowestJobs, timedRows, withFullSearch } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { operatorOn } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
@@ -51,7 +45,8 @@ export async function listJobs(command: JobsCommand, store: JobStore, context: C
   const filter = await jobFilter(command, store, context.now());
   const found = await findJobs(withFullSearch(store), filter, sort, limit + 1, context.now());
   const hasMore = found.length > limit;
-  const jobs = await withStepErrors(store, found.slice(0, limit));
+  const { views } = await operatorOn(store, context);
+  const jobs = await views.jobs.rows(found.slice(0, limit));
   const hasGroups = jobs.some(({ group }) => group !== undefined);
   // The last two appear only on request, because scripts read the other columns by position.
   const isShown = new Map([

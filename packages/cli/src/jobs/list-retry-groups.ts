@@ -1,8 +1,9 @@
 import type { JobStore, RetryGroup } from '@holdfast/contract';
-import { retryGroups, withFullSearch, withStepErrors } from '@holdfast/core/internal/operator';
+import { retryGroups, withFullSearch } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { operatorOn } from '../operator-actions.js';
 import { counted } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import { jobFilter } from './job-filter.js';
@@ -28,9 +29,10 @@ export async function listRetryGroups(
   if ((filter.state ?? 'scheduled') !== 'scheduled' || filter.upcoming) {
     throw new CommandError(EXIT.usage, '--by-error groups only retrying jobs.', 'Remove the state from the filter.');
   }
+  const { views } = await operatorOn(store, context);
   const { groups, jobs } = await retryGroups(withFullSearch(store), filter, {
     limit: command.limit,
-    shown: (rows) => withStepErrors(store, rows),
+    shown: (rows) => views.jobs.rows(rows),
   });
   const others = groups.reduce((left, { count }) => left - count, jobs);
   if (command.json) out.jsonLines({ groups, hasMore: others > 0 });

@@ -52,7 +52,7 @@ const ATTEMPT_COLUMNS: readonly Column<Attempt>[] = [
 
 export async function showJob(command: ShowJobCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { out, err } = context;
-  const { jobs } = operatorOn(store, context).views;
+  const { jobs } = (await operatorOn(store, context)).views;
   const response = await jobs.show(jobIdOf(command.id));
   const { steps: summary, stepTimes: _times, stream: _stream, waitingStep, ...shown } = response;
   const { id, attemptLog } = shown.job;

@@ -56,7 +56,7 @@ const GROUP_COLUMNS: readonly Column<ShownGroup>[] = [
 export async function showLimits(command: LimitsCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
   const { out, err } = context;
   const { queue, limit, prefix = '' } = command;
-  const { limits } = operatorOn(store, context).views;
+  const { limits } = (await operatorOn(store, context)).views;
   const [status, { groups, total }] = await Promise.all([limits.ofQueue(queue), limits.list({ queue, limit, prefix })]);
   const scopes = scopesOf(status);
   // Limits can be stored before their queue has its first job.

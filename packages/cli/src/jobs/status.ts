@@ -64,7 +64,7 @@ export async function status(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { out, now } = context;
-  const operator = operatorOn(store, context);
+  const operator = await operatorOn(store, context);
   const { views } = operator;
   const { items, total, problems: counts = { critical: 0, warning: 0 } } = await operator.warnings.listAll();
   const problems = items.map((item) => ({ ...item, command: commandFor(item.path, command) }));

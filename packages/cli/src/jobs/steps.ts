@@ -50,7 +50,8 @@ export const STEP_COLUMNS: readonly Column<ShownStep>[] = [
 
 export async function listSteps(command: StepsCommand, store: JobStore, context: CommandContext): Promise<void> {
   const { out, err } = context;
-  const { steps } = await operatorOn(store, context).views.jobs.steps(command.id, { limit: Number.POSITIVE_INFINITY });
+  const { views } = await operatorOn(store, context);
+  const { steps } = await views.jobs.steps(command.id, { limit: Number.POSITIVE_INFINITY });
   if (command.json) out.jsonLines({ steps });
   else if (steps.length === 0) err.line('The job has no recorded steps.');
   else for (const line of tableLines(STEP_COLUMNS, steps)) out.line(line);

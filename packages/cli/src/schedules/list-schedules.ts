@@ -38,7 +38,8 @@ export async function listSchedules(
   const source = new Schedules(store);
   const { out, err } = context;
   const { schedules: found, total } = await findSchedules(command, source);
-  const schedules = await operatorOn(store, context).views.schedules.withFailingJobs(found);
+  const { views } = await operatorOn(store, context);
+  const schedules = await views.schedules.withFailingJobs(found);
   const hasMore = total > schedules.length;
   if (command.json) return out.jsonLines({ schedules: schedules.map(scheduleJson), total, hasMore });
   if (schedules.length === 0) return err.line('No schedule matches.');

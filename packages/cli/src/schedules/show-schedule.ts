@@ -43,7 +43,8 @@ export async function showSchedule(
 ): Promise<void> {
   const { out } = context;
   const stored = await new Schedules(store).getOrThrow(command.queue, command.key);
-  const [schedule = stored] = await operatorOn(store, context).views.schedules.withFailingJobs([stored]);
+  const { views } = await operatorOn(store, context);
+  const [schedule = stored] = await views.schedules.withFailingJobs([stored]);
   if (command.json) out.jsonLines(scheduleJson(schedule));
   else printSchedule(schedule, out);
 }

@@ -149,7 +149,6 @@ describe.each(DATABASES)('with $kind', ({ kind, variable, local, query, open, dr
     expect(served.err.split('\n')).toEqual([
       expect.stringContaining('Serving the dashboard'),
       expect.stringContaining('Read-only: all actions are rejected, and nothing is written.'),
-      expect.stringContaining('Only the built-in redaction rules apply.'),
       expect.stringContaining('403 STORE_READ_ONLY'),
       '',
     ]);

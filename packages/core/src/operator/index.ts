@@ -22,7 +22,7 @@ export {
   unsupported,
 } from './operator-error.js';
 export { QUEUE_SORTS } from './queue-list.js';
-export { redactPathWarnings } from './redaction/redact-paths.js';
+export { publishRedaction } from './redaction/published-redaction.js';
 export { dueJobs } from './search/due-jobs.js';
 export { timedRows } from './search/duration-search.js';
 export { withFullSearch } from './search/full-search.js';
@@ -30,7 +30,6 @@ export { retryGroups } from './search/retry-groups.js';
 export { slowestJobs } from './search/slowest-jobs.js';
 export { Operator } from './start-operator.js';
 export { countStepRetries, withStepRetries } from './steps/step-counts.js';
-export { withStepErrors } from './steps/step-progress.js';
 export { EVENT_KINDS } from './views/history-events.js';
 export { SNAPSHOT_MAX_AGE_MS } from './views/queue-snapshots.js';
 export { visibleWorkers } from './views/visible-queues.js';

@@ -23,6 +23,7 @@ import { SimilarNames } from './checks/similar-names.js';
 import { Facets } from './facets.js';
 import { QueueList } from './queue-list.js';
 import { ErrorGroups } from './redaction/error-groups.js';
+import { adoptPublishedRedaction } from './redaction/published-redaction.js';
 import { RedactedJobs } from './redaction/redacted-jobs.js';
 import { Redaction, type RedactionOptions } from './redaction/redaction.js';
 import { withFullSearch } from './search/full-search.js';
@@ -92,6 +93,7 @@ export class Operator {
   readonly bulkOperations: BulkOperations;
   /** A process that uses `actions.bulk` must start this, and stop it before the store is closed. */
   readonly bulkRunner: BulkRunner;
+  readonly #redaction: Redaction;
 
   constructor(options: OperatorOptions) {
     const { store, warn, clock = systemClock, application = NO_APPLICATION } = options;
@@ -99,6 +101,7 @@ export class Operator {
     this.clock = clock;
 
     const redaction = new Redaction(options.redaction ?? {});
+    this.#redaction = redaction;
     const redacted = new RedactedJobs(store, redaction);
     const searchable = withFullSearch(store, redaction);
     const enqueueTargets = new EnqueueTargets(application);
@@ -151,5 +154,10 @@ export class Operator {
       message: new MessageActions(store, activity, application),
       bulk: new BulkActions({ store, redaction }, this.bulkOperations, this.bulkRunner, filters, clock),
     };
+  }
+
+  /** Makes the views also hide what the store's dashboards hide. Call it again to follow a change. */
+  adoptPublishedRedaction(): Promise<void> {
+    return adoptPublishedRedaction(this.store, this.#redaction);
   }
 }

@@ -41,7 +41,7 @@ import { LeasesController } from './monitoring/leases.controller.js';
 import { StorageController } from './monitoring/storage.controller.js';
 import { WorkersController } from './monitoring/workers.controller.js';
 import { OpenApiController } from './open-api/open-api.controller.js';
-import { operatorProvider, redactPathsProvider } from './operator.provider.js';
+import { operatorProvider, redactionPublisher } from './operator.provider.js';
 import { OverviewController } from './queues/overview.controller.js';
 import { QueueStatisticsController } from './queues/queue-statistics.controller.js';
 import { QueuesController } from './queues/queues.controller.js';
@@ -84,7 +84,6 @@ export const API_CONTROLLERS = [
 export const SHARED_PROVIDERS: Provider[] = [
   { provide: DashboardFiles, useFactory: () => DashboardFiles.readInstalled() },
   { provide: ADMIN_CLOCK, useValue: adminClock },
-  redactPathsProvider,
   AdminAccess,
   ApplicationGuards,
   DevelopmentLogin,
@@ -97,6 +96,7 @@ export function mountProviders(connection: string): Provider[] {
   return [
     ...[connectionToken(connection), HoldfastWorkers, WorkerLifecycle, WorkerRegistry].map(optionalProvider),
     operatorProvider(connection),
+    redactionPublisher,
     AdminReply,
     BulkLifecycle,
     EventStreams,

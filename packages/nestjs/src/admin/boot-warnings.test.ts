@@ -23,11 +23,9 @@ it('warns that the dashboard is closed only in a process with an HTTP server', a
   expect(await warningsAtBoot('create', { allowLoopbackInDevelopment: true })).toEqual([]);
 });
 
-it('warns once of each path that it cannot understand, and names its option', async () => {
-  const alerts = { notify() {}, redactPaths: ['$.user.name', '/user/phone'] };
-  const settings = { redactPaths: ['lines[*].card', 'lines[0:2].card'] };
-  expect((await warningsAtBoot('createApplicationContext', settings, { alerts })).sort()).toEqual([
-    expect.stringMatching(/^"\/user\/phone" in alerts\.redactPaths /),
-    expect.stringMatching(/^"lines\[0:2\]\.card" in redactPaths /),
-  ]);
+it.each([
+  ['redactPaths contains "/user/email"', { redactPaths: ['', '/user/email'] }, {}],
+  ['alerts.redactPaths contains "/user/phone"', {}, { alerts: { notify() {}, redactPaths: ['', '/user/phone'] } }],
+])('fails the boot because %s', async (message, settings, options) => {
+  await expect(warningsAtBoot('createApplicationContext', settings, options)).rejects.toThrow(message);
 });

@@ -1,6 +1,7 @@
 import type { Clock, JobStore } from '@holdfast/contract';
-import { Operator, redactPathWarnings } from '@holdfast/core/internal/operator';
-import { type FactoryProvider, type OnModuleInit } from '@nestjs/common';
+import { endsWithin, systemClock } from '@holdfast/core/internal';
+import { Operator, publishRedaction } from '@holdfast/core/internal/operator';
+import { type FactoryProvider, type OnApplicationBootstrap } from '@nestjs/common';
 import { Connection } from '../connection/connection.js';
 import { EscapingLogger } from '../escaping-logger.js';
 import { connectionToken, getStoreToken } from '../holdfast.tokens.js';
@@ -8,7 +9,10 @@ import { limited } from '../limited-log.js';
 import { optionalToken } from '../optional-dependency.js';
 import { HoldfastWorkers } from '../worker/holdfast-workers.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
-import { ADMIN_OPTIONS, type HoldfastAdminOptions } from './admin-options.js';
+import { ADMIN_OPTIONS, type HoldfastAdminOptions, IS_COMMAND, mountPath } from './admin-options.js';
+
+/** A slow store must not delay the boot for longer. */
+const PUBLISH_WAIT_MS = 2000;
 
 /** The connection and the workers are absent if the application provides a store without `HoldfastModule`. */
 export const operatorProvider = (name: string): FactoryProvider<Operator> => ({
@@ -43,14 +47,19 @@ export const operatorProvider = (name: string): FactoryProvider<Operator> => ({
   },
 });
 
-/** Warns at boot of the paths that may hide nothing, once for all stores of a dashboard. */
-export const redactPathsProvider: FactoryProvider<OnModuleInit> = {
-  provide: 'HOLDFAST_ADMIN_REDACT_PATHS',
-  inject: [ADMIN_OPTIONS],
-  useFactory: ({ redactPaths }: HoldfastAdminOptions) => ({
-    onModuleInit(): void {
-      const logger = new EscapingLogger('HoldfastAdmin');
-      for (const warning of redactPathWarnings('redactPaths', redactPaths)) logger.warn(warning);
+/** Publishes the dashboard's rules of redaction at boot, for the CLI and for the alerts of other processes. */
+export const redactionPublisher: FactoryProvider<OnApplicationBootstrap> = {
+  provide: 'HOLDFAST_ADMIN_REDACTION',
+  inject: [Operator, ADMIN_OPTIONS],
+  useFactory: ({ store }: Operator, options: HoldfastAdminOptions) => ({
+    async onApplicationBootstrap(): Promise<void> {
+      if (IS_COMMAND in options || store.capabilities.readOnly !== undefined) return;
+      const published = publishRedaction(store, mountPath(options.path) || '/', options).catch(({ message }: Error) => {
+        if (options.redactPaths === undefined && options.redact === undefined) return;
+        const outcome = 'so the CLI may show what redactPaths and redact hide until the application restarts';
+        new EscapingLogger('HoldfastAdmin').warn(`Could not store the rules of redaction, ${outcome}: ${message}`);
+      });
+      await endsWithin(systemClock, PUBLISH_WAIT_MS, published);
     },
   }),
 };

@@ -1,7 +1,8 @@
 import type { AlertThresholds } from '@holdfast/contract';
 import { checkOptions, invalidArgument, type OptionRule, optionOf } from '@holdfast/contract/internal';
+import { checkRedactPaths } from '@holdfast/core/internal';
 import type { AlertOptions } from '../holdfast-options.js';
-import { CHECKED_ELSEWHERE, FUNCTION, ROOT_OPTIONS, TEXT } from '../option-rules.js';
+import { CHECKED_ELSEWHERE, FUNCTION, ROOT_OPTIONS, STRINGS, TEXT } from '../option-rules.js';
 
 const OPTIONS: Record<keyof AlertOptions, OptionRule> = {
   webhook: CHECKED_ELSEWHERE,
@@ -11,10 +12,7 @@ const OPTIONS: Record<keyof AlertOptions, OptionRule> = {
   heartbeatUrl: CHECKED_ELSEWHERE,
   thresholds: CHECKED_ELSEWHERE,
   redact: FUNCTION,
-  redactPaths: {
-    allowed: 'an array of strings',
-    accepts: (value) => Array.isArray(value) && value.every(TEXT.accepts),
-  },
+  redactPaths: STRINGS,
 };
 
 const atLeast = (min: number): OptionRule => ({
@@ -54,6 +52,7 @@ export function checkAlertOptions(alerts: AlertOptions | undefined): void {
     throw invalid('alerts', 'must be an object, such as { webhook: url }');
   }
   checkOptions(optionOf(ROOT_OPTIONS, 'alerts'), alerts, OPTIONS);
+  checkRedactPaths(optionOf(ROOT_OPTIONS, 'alerts.redactPaths'), alerts.redactPaths);
   const { webhook, notify, thresholds = {} } = alerts;
   checkOptions(optionOf(ROOT_OPTIONS, 'alerts.thresholds'), thresholds, THRESHOLDS);
   for (const [queue, own] of Object.entries(thresholds.queues ?? {})) {

@@ -69,14 +69,25 @@ it("applies the default rules, the dashboard's redact and its own, on a named co
   expect(notify.mock.calls[0][0].plainText).toContain('<!channel> hidden');
 });
 
+it("hides the dashboard's redactPaths in the alerts of another process", async () => {
+  const directory = await logWithDeadJob('No marlin', '{"fish":"marlin"}');
+  await startRealApp('fastify', { authorize, redactPaths: ['fish'] }, [], directory);
+  const notify = vi.fn();
+  await startApp({}, { directory, alerts: { notify } });
+  await expect.poll(() => notify.mock.calls[0]?.[0].plainText, WITHIN).toContain('No [redacted]');
+});
+
 it.each([
   [{ redactPaths: ['fish'] }, 'No [redacted]'],
   [{}, 'no alerts.redactPaths'],
-])("hides the dashboard's redactPaths in the alerts of a process with %j", async (options, text) => {
+])("hides the dashboard's redactPaths in an earlier alert of a process with %j", async (options, text) => {
   const directory = await logWithDeadJob('No marlin', '{"fish":"marlin"}');
+  const notify = vi.fn();
+  const { app } = await startApp({}, { directory, alerts: { notify, ...options } });
+  await expect.poll(() => notify, WITHIN).toHaveBeenCalled();
+  await app.close();
   const { get } = await startRealApp('fastify', { authorize, redactPaths: ['fish'] }, [], directory);
-  await startApp({}, { directory, alerts: { notify() {}, ...options } });
-  await expect.poll(async () => (await get('alerts')).body.alerts[0]?.text, WITHIN).toContain(text);
+  expect((await get('alerts')).body.alerts[0].text).toContain(text);
 });
 
 it('records recent work, and nothing else, if history is off', async () => {

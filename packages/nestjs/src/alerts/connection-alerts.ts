@@ -1,6 +1,6 @@
 import type { JobDetail } from '@holdfast/contract';
 import { PassLoop } from '@holdfast/core/internal';
-import { type AlertMonitor, Operator, redactPathWarnings } from '@holdfast/core/internal/operator';
+import { type AlertMonitor, Operator } from '@holdfast/core/internal/operator';
 import type { DiscoveryService } from '@nestjs/core';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin/admin-options.js';
 import type { Connection } from '../connection/connection.js';
@@ -18,8 +18,7 @@ export class ConnectionAlerts {
   #heartbeat: PassLoop | undefined;
 
   constructor(connection: Connection, alerts: AlertOptions, discovery: DiscoveryService) {
-    const { store, logger } = connection;
-    for (const warning of redactPathWarnings('alerts.redactPaths', alerts.redactPaths)) logger.warn(warning);
+    const { store } = connection;
     this.start = () => {
       if (alerts.webhook ?? alerts.notify) this.#monitor ??= startMonitor(connection, alerts, discovery);
       if (alerts.heartbeatUrl) this.#heartbeat ??= startHeartbeat(store, alerts.heartbeatUrl);

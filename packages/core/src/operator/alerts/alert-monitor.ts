@@ -4,6 +4,7 @@ import { backgroundTasksOf, cutText, HEARTBEATS } from '@holdfast/contract/inter
 import { toJobError } from '../../errors/job-error.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { idleFor, PassLoop, type PassResult, periodicPass } from '../../runtime/pass-loop.js';
+import { adoptPublishedRedaction } from '../redaction/published-redaction.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { alertKey, EARLY_SUFFIX, queueOf, type Warning } from '../warnings/finding.js';
 import type { Warnings } from '../warnings/warnings.js';
@@ -121,6 +122,7 @@ export class AlertMonitor {
     const { store, clock } = this.#options;
     const startMs = clock.monotonicMs();
     const before = (await this.#stored.read()).state;
+    await adoptPublishedRedaction(store, this.#options.redaction);
     const observation = await this.#observe(before.firing.map(({ alert }) => alert));
     const quickRestarts = await readQuickRestarts(store, before);
     const outages = [...this.#memory.cleared];
@@ -199,7 +201,7 @@ export class AlertMonitor {
       ...rest,
       text: this.#safeText(text),
       ...(rest.step && { step: this.#safeText(rest.step) }),
-      ...(this.#options.redaction.needsWholeJob && { customRedaction: true }),
+      ...(this.#options.redaction.hasOwnFunction && { customRedaction: true }),
       ...(!this.#options.redaction.hasPaths && (rest.queue ?? rest.evidence) && { lacksPaths: true }),
     };
   }

@@ -56,7 +56,7 @@ interface ShownPage extends DeadGroupPage {
 export class ErrorGroups {
   readonly #store: JobStore;
   readonly #redaction: Redaction;
-  /** By fingerprint. Dashboards poll the groups, and reading a job also reads its payload. */
+  /** By rules and fingerprint. Dashboards poll the groups, and reading a job also reads its payload. */
   readonly #texts = new Map<string, { readonly texts: Texts; readonly version: string }>();
 
   constructor(store: JobStore, redaction: Redaction) {
@@ -115,7 +115,7 @@ export class ErrorGroups {
   }
 
   async #shown(group: DeadGroup, filter: DeadGroupFilter): Promise<ShownDeadGroup> {
-    const cached = this.#texts.get(group.fingerprint);
+    const cached = this.#texts.get(this.#redaction.version + group.fingerprint);
     const isCurrent =
       cached !== undefined &&
       (group.samples.includes(cached.texts.example.id) || cached.version === versionOf(group, filter));
@@ -130,6 +130,7 @@ export class ErrorGroups {
     const job = id === undefined ? undefined : await this.#store.job(id);
     // It may have been retried since the group was listed.
     if (job?.state !== 'dead') return undefined;
+    const rulesVersion = this.#redaction.version;
     const shown = this.#redaction.tryJob(job);
     if (shown === undefined) return undefined;
     const error = lastErrorOf(shown);
@@ -153,7 +154,7 @@ export class ErrorGroups {
       ...(causedBy && { causedBy }),
     };
     if (this.#texts.size > STORE_LIMITS.deadGroupsMax) this.#texts.clear();
-    this.#texts.set(fingerprint, { texts, version: versionOf(group, filter) });
+    this.#texts.set(rulesVersion + fingerprint, { texts, version: versionOf(group, filter) });
     return texts;
   }
 

@@ -44,6 +44,57 @@ it('hides a secret of the payload in every view of an error that quotes it', asy
   for (const q of ['error:horse', 'horse']) expect((await jobs.list({ q })).rows, q).toEqual([]);
 });
 
+it("hides a secret of the payload in progress, in a step's value and in the result of a spawned job", async () => {
+  const clock = new VirtualClock();
+  const store = new MemoryStore({ clock, random: new SeededRandom(1) });
+  onTestFinished(() => store.close());
+  const queue = new Queue('q', { store });
+  const finish = Promise.withResolvers<void>();
+  onTestFinished(() => finish.resolve());
+  const handlers = {
+    child: ({ payload }) => `Used ${payload.password} and ${payload.passed}`,
+    async parent(_, { step, progress }) {
+      await step.run('call', () => ({ note: `Used ${SECRET}` }));
+      await step.spawn('child', [queue.draft('child', { password: 'battery', passed: SECRET })]);
+      await progress({ note: `Used ${SECRET}` });
+      await finish.promise;
+    },
+  };
+  startWorker({ store, clock, queue: 'q', handlers });
+  const { id } = await queue.enqueue('parent', { password: SECRET });
+  await clock.advance(10_000);
+
+  const { jobs } = new Operator({ store, clock, warn() {} }).views;
+  const views = {
+    steps: await jobs.steps(id, {}),
+    leases: await jobs.leases(),
+    list: await jobs.list({ state: 'leased', preview: true }),
+  };
+  expect(JSON.stringify(views.steps)).toContain('Used [redacted] and [redacted]');
+  for (const [name, view] of Object.entries(views)) {
+    expect.soft(JSON.stringify(view), name).toContain('Used [redacted]');
+    expect.soft(JSON.stringify(view), name).not.toMatch(/horse|battery/);
+  }
+});
+
+it('finds no job by a hidden value that another field or its error quotes, but finds one by a count', async () => {
+  const store = new MemoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
+  onTestFinished(() => store.close());
+  const payload = JSON.stringify({ pin: 4815, sms: 'Use 4815', maxTokens: 4096, deviceTokens: 'kqzvw' });
+  await store.enqueue([{ queue: 'q', name: 'send', payload, headers: { 'x-api-key': SECRET } }]);
+  const [{ id, token }] = await store.claim({ queues: ['q'], limit: 1, leaseMs: 1000, worker: 'w' });
+  // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
+  await store.fail([{ id, token, error: { class: 'Error', message: `${SECRET} was rejected` }, then: 'dead' }]);
+  const { jobs, errors } = new Operator({ store, warn() {} }).views;
+  for (const q of ['text:4815', 'payload.sms:"Use 4815"', 'payload.deviceTokens:kqzvw', 'error:horse', 'text:horse']) {
+    expect(await jobs.list({ q }), q).toMatchObject({ rows: [], total: { value: 0 } });
+  }
+  for (const q of ['payload.maxTokens:4096', 'error:rejected', 'text:Use']) {
+    expect((await jobs.list({ q })).rows, q).toHaveLength(1);
+  }
+  expect((await errors.list({ text: 'horse' }, { limit: 10 })).groups).toEqual([]);
+});
+
 it('hides the message of a deleted job, which may quote a value in redactPaths', () => {
   const error = { class: 'Error', message: `${SECRET} was rejected` };
   const shown = new Redaction({ redactPaths: ['phrase'] }).stepError(undefined, { ...error, stack: error.message });

@@ -1,4 +1,5 @@
 import { readOr } from '../../errors/error-cause.js';
+import { maskedSpans } from './masked-spans.js';
 import { REDACTED } from './redact-json.js';
 
 /** The fields in which streams carry a text in chunks. Joining others would extend a secret over unrelated values. */
@@ -40,14 +41,8 @@ function mapChunks(json: string, map: (key: string, chunk: string) => string): s
 /** Together, the results show only the text that `redact` leaves. */
 function redactJoined(chunks: readonly string[], redact: Redact): string[] {
   const text = chunks.join('');
-  const isVisible = new Uint8Array(text.length);
-  let end = -1;
-  for (const visible of redact(text).split(REDACTED)) {
-    const start = text.indexOf(visible, end + 1);
-    if (start === -1) break;
-    end = start + visible.length;
-    isVisible.fill(1, start, end);
-  }
+  const isVisible = new Uint8Array(text.length).fill(1);
+  for (const span of maskedSpans(text, redact(text))) isVisible.fill(0, ...span);
   let at = 0;
   return chunks.map((chunk) => {
     let shown = '';

@@ -10,12 +10,14 @@ const INDEX_MIN = -7;
  * @param isSecret is also called with '', which stands for the root value
  * @returns the array with all values under secret keys replaced, or `text` if there are none or it has another format
  */
-export function redactFlat(text: string, isSecret: (name: string) => boolean): string {
+export function redactFlat(text: string, isSecret: (name: string, isNumber: boolean) => boolean): string {
   const values = flatValues(text);
   if (values === undefined) return text;
-  const hidden = new Set<unknown>(isSecret('') ? [0] : []);
+  const hidden = new Set<unknown>(isSecret('', false) ? [0] : []);
   for (const value of values) {
-    for (const [name, index] of namedIndexes(value, values)) if (isSecret(name)) hidden.add(index);
+    for (const [name, index] of namedIndexes(value, values)) {
+      if (isSecret(name, typeof valueAt(values, index) === 'number')) hidden.add(index);
+    }
   }
   if (hidden.size === 0) return text;
   // Iterating a Set also visits items added meanwhile, each only once, so cyclic values are safe.

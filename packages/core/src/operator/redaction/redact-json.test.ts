@@ -12,13 +12,13 @@ describe('redactJson', () => {
     ['{"p\\u0061ss":"a\\"b"}', '{"p\\u0061ss":"[redacted]"}'],
     ['{"pass":1,"pass":2}', '{"pass":"[redacted]","pass":"[redacted]"}'],
   ])('redacts %s to %s', (text, shown) => {
-    expect(redactJson(text, isSecret, String)).toEqual({ text: shown, redacted: true });
+    expect(redactJson(text, isSecret, String)).toBe(shown);
   });
 
   it.each(['{}', '[]', ' 1970670598291982290 ', '{"a":[1e400,-0,{"b":"\\\\"}],"a":""}', '"pass"', 'null'])(
     'leaves JSON without secrets unchanged: %s',
     (text) => {
-      expect(redactJson(text, isSecret, String)).toEqual({ text, redacted: false });
+      expect(redactJson(text, isSecret, String)).toBe(text);
     },
   );
 
@@ -30,7 +30,7 @@ describe('redactJson', () => {
   it('hides values that are nested too deeply, and terminates', () => {
     const deep = `${'{"a":'.repeat(5000)}{"pass":"x"}${'}'.repeat(5000)}`;
     const shown = redactJson(deep, isSecret, String);
-    expect(shown?.text).not.toContain('pass');
-    expect(shown?.redacted).toBe(true);
+    expect(shown).not.toContain('pass');
+    expect(shown).toContain('[redacted]');
   });
 });

@@ -10,38 +10,33 @@ const BRACKET_END = 0x5d;
 const BRACE = 0x7b;
 const BRACE_END = 0x7d;
 
-export interface RedactedText {
-  readonly text: string;
-  readonly redacted: boolean;
-}
+type IsSecret = (path: readonly string[], isNumber: boolean) => boolean;
+type RedactScalar = (text: string, kind: 'key' | 'string' | 'number') => string;
 
 /**
- * Replaces the values at secret paths, and passes the other strings and the keys through `redactString`. Preserves all
- * other text, including large numbers and duplicate keys. Anything nested deeper than 200 levels is hidden too.
- * Returns `undefined` if the text is not JSON.
+ * Replaces the values at secret paths, and passes keys and the other strings and numbers through `redactScalar`.
+ * Preserves all other text, including large numbers and duplicate keys. Anything nested deeper than 200 levels is
+ * hidden too. Returns `undefined` if the text is not JSON.
  */
-export function redactJson(
-  text: string,
-  isSecret: (path: readonly string[]) => boolean,
-  redactString: (text: string) => string,
-): RedactedText | undefined {
+export function redactJson(text: string, isSecret: IsSecret, redactScalar: RedactScalar): string | undefined {
   try {
     JSON.parse(text);
   } catch {
     return undefined;
   }
-  return new JsonRedaction(text, isSecret, redactString).run();
+  return new JsonRedaction(text, isSecret, redactScalar).run();
 }
 
-/** Returns no values if the text is not JSON, or is nested too deeply. */
-export function stringValues(text: string): Set<string> {
-  const values = new Set<string>();
-  try {
-    JSON.parse(text, (_key, value) => typeof value === 'string' && values.add(value));
-  } catch {
-    values.clear();
-  }
-  return values;
+/** The keys, strings and numbers of JSON, with numbers as they are written. Any other text is one string. */
+export function scalarsOfJson(text: string): { keys: string[]; values: { text: string; isNumber: boolean }[] } {
+  const found: ReturnType<typeof scalarsOfJson> = { keys: [], values: [] };
+  const collect: RedactScalar = (scalar, kind) => {
+    if (kind === 'key') found.keys.push(scalar);
+    else found.values.push({ text: scalar, isNumber: kind === 'number' });
+    return scalar;
+  };
+  if (redactJson(text, () => false, collect) === undefined) collect(text, 'string');
+  return found;
 }
 
 /**
@@ -50,28 +45,29 @@ export function stringValues(text: string): Set<string> {
  */
 class JsonRedaction {
   readonly #text: string;
-  readonly #isSecret: (path: readonly string[]) => boolean;
-  readonly #redactString: (text: string) => string;
+  readonly #isSecret: IsSecret;
+  readonly #redactScalar: RedactScalar;
   /** The keys and array indexes that lead to the current position. */
   readonly #path: string[] = [];
   #at = 0;
   #copiedTo = 0;
   #out = '';
 
-  constructor(text: string, isSecret: (path: readonly string[]) => boolean, redactString: (text: string) => string) {
+  constructor(text: string, isSecret: IsSecret, redactScalar: RedactScalar) {
     this.#text = text;
     this.#isSecret = isSecret;
-    this.#redactString = redactString;
+    this.#redactScalar = redactScalar;
   }
 
-  run(): RedactedText {
+  run(): string {
     this.#value();
-    return { text: this.#out + this.#text.slice(this.#copiedTo), redacted: this.#copiedTo > 0 };
+    return this.#out + this.#text.slice(this.#copiedTo);
   }
 
   #value(): void {
     const first = this.#firstOfNext();
-    if (first === QUOTE) this.#string();
+    if (first === QUOTE) this.#string('string');
+    else if (startsNumber(first)) this.#number();
     else if (first !== BRACE && first !== BRACKET) this.#skipLiteral();
     else if (this.#path.length === DEPTH_MAX) this.#replace(() => this.#skipNested());
     else if (first === BRACE) this.#members();
@@ -81,7 +77,7 @@ class JsonRedaction {
   #members(): void {
     this.#at++;
     while (this.#firstOfNext() !== BRACE_END) {
-      this.#path.push(this.#string());
+      this.#path.push(this.#string('key'));
       this.#firstOfNext();
       this.#at++;
       this.#inside();
@@ -100,8 +96,8 @@ class JsonRedaction {
 
   /** Consumes the value at the current path and any comma after it, and pops the path. */
   #inside(): void {
-    this.#firstOfNext();
-    if (this.#isSecret(this.#path)) this.#replace(() => this.#skipValue());
+    const isNumber = startsNumber(this.#firstOfNext());
+    if (this.#isSecret(this.#path, isNumber)) this.#replace(() => this.#skipValue());
     else this.#value();
     this.#path.pop();
     if (this.#firstOfNext() === COMMA) this.#at++;
@@ -159,14 +155,21 @@ class JsonRedaction {
   }
 
   /** Consumes and redacts a string, and returns its original value. */
-  #string(): string {
+  #string(kind: 'key' | 'string'): string {
     const from = this.#at;
     const isEscaped = this.#skipString();
     const source = this.#text.slice(from + 1, this.#at - 1);
     const value = isEscaped ? String(JSON.parse(`"${source}"`)) : source;
-    const shown = this.#redactString(value);
+    const shown = this.#redactScalar(value, kind);
     if (shown !== value) this.#write(from, shown);
     return value;
+  }
+
+  #number(): void {
+    const from = this.#at;
+    this.#skipLiteral();
+    const source = this.#text.slice(from, this.#at);
+    if (this.#redactScalar(source, 'number') !== source) this.#write(from, REDACTED);
   }
 
   /** Skips whitespace and returns the code of the next character. */
@@ -174,6 +177,10 @@ class JsonRedaction {
     while (isSpace(this.#text.charCodeAt(this.#at))) this.#at++;
     return this.#text.charCodeAt(this.#at);
   }
+}
+
+function startsNumber(code: number): boolean {
+  return code === 0x2d || (code >= 0x30 && code <= 0x39);
 }
 
 function isSpace(code: number): boolean {

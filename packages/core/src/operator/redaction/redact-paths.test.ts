@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { richCodec } from '../../codecs/rich-codec.js';
-import { redactPathWarnings } from './redact-paths.js';
+import { checkRedactPaths } from './redact-paths.js';
 import { Redaction } from './redaction.js';
 
+const OPTION = 'redactPaths';
 const ORDER = {
   user: { email: 'EMAIL', name: 'NAME', 'x.y': 'DOTTED', 'a,b': 'COMMA' },
   lines: [{ card: 'FIRST', sku: 'SKU' }, { card: 'SECOND' }],
@@ -29,10 +30,10 @@ it.each([
   ['user["a,b"]', ['COMMA']],
   ['lines[*]', ['FIRST', 'SKU', 'SECOND']],
   ['user.**', ['EMAIL', 'NAME', 'DOTTED', 'COMMA']],
-  ...['email', '*.card', 'payload', 'data.user.email', '$set.user', 'first name'].map((path) => [path, []]),
-])('%j hides %j without a warning', (path, hidden) => {
+  ...['email', '*.card', 'payload', 'data.user.email', '$set.user', 'first name', '', ' '].map((path) => [path, []]),
+])('%j hides %j', (path, hidden) => {
   expect(hiddenBy(path)).toEqual(hidden);
-  expect(redactPathWarnings('redactPaths', [path])).toEqual([]);
+  expect(() => checkRedactPaths(OPTION, [path])).not.toThrow();
 });
 
 it.each([
@@ -66,7 +67,6 @@ it.each(['lines[*].card', 'payload.lines', '$..card', 'lines.card'])('%j makes t
 
 it.each(
   [
-    '',
     '$',
     'user.',
     'user...email',
@@ -76,8 +76,6 @@ it.each(
     'user?.email',
     '/user/email',
   ].concat('lines[*.card', 'lines[0:2].card', 'lines[-1].card', 'lines[?(@.sku)].card', 'lines[*]card'),
-)('warns that %j cannot be understood', (path) => {
-  expect(redactPathWarnings('redactPaths', ['user.email', path])).toEqual([
-    expect.stringContaining(`${JSON.stringify(path)} in redactPaths`),
-  ]);
+)('rejects %j', (path) => {
+  expect(() => checkRedactPaths(OPTION, ['user.email', path])).toThrow(`${JSON.stringify(path)}, which is not a valid`);
 });

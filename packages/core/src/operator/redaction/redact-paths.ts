@@ -1,3 +1,5 @@
+import { invalidArgument, type Subject } from '@holdfast/contract/internal';
+
 /** The part of a job that contains a value. Progress counts as a payload, and the value of a step as a result. */
 export type JobPart = 'payload' | 'result' | 'headers';
 
@@ -35,15 +37,21 @@ export class RedactPaths {
   }
 }
 
-/** @param option the name of the option, for the messages */
-export function redactPathWarnings(option: string, paths: readonly string[] = []): string[] {
-  return paths
-    .filter((path) => parsePath(path) === undefined)
-    .map(
-      (path) =>
-        `${JSON.stringify(path)} in ${option} is not a valid path, so it may hide nothing. Write one path for each ` +
-        'field, such as user.email or lines[*].card. Quote a key that has punctuation, as in user["a,b"].',
-    );
+/** An empty entry is harmless, and comes from splitting an empty variable. */
+export function isBlank(path: string): boolean {
+  return path.trim() === '';
+}
+
+/** @throws InvalidArgumentError for an entry that is not a path, because it would hide nothing */
+export function checkRedactPaths(option: Subject, paths: readonly string[] = []): void {
+  const invalid = paths.find((path) => !isBlank(path) && parsePath(path) === undefined);
+  if (invalid === undefined) return;
+  throw invalidArgument(
+    option,
+    `contains ${JSON.stringify(invalid)}, which is not a valid path`,
+    'Write one path for each field, such as user.email or lines[*].card. ' +
+      'Quote a key that has punctuation, as in user["a,b"].',
+  );
 }
 
 /** Reads the notations of pino, lodash, jq and JSONPath. Returns `undefined` for anything else. */

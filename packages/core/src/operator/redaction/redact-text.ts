@@ -11,6 +11,11 @@ export const SECRET_WORDS =
 /** These count only as a complete key. */
 const SECRET_NAMES = 'pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban';
 export const SECRET_KEY = new RegExp(`${SECRET_WORDS}|^(?:${SECRET_NAMES})$`, 'i');
+const COUNT_WORDS = 'tokens|token[-_ ]?count';
+/** A number under such a key is a count, as in the usage of a language model. */
+export const COUNT_KEY = new RegExp(`(?:${COUNT_WORDS})$`, 'i');
+/** A whole match of `SECRET_IN_TEXT`. */
+const COUNT_IN_TEXT = new RegExp(String.raw`^(?:${COUNT_WORDS})[\\"'\s]*(?:=>|[:=])\s*\d+[)\]}.]*$`, 'i');
 /** Excludes "secretary" and error class names, such as `TokenExpiredError:` at the start of a stack trace. */
 const KEY_IN_TEXT = String.raw`(?:${SECRET_WORDS})[\w-]{0,40}(?<!Error|Exception|secretary)|(?<![a-z])(?:${SECRET_NAMES})`;
 /**
@@ -66,8 +71,6 @@ const UNFINISHED_SECRET =
   /(?<=\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}$|(?<![\w-])eyJ[\w.-]*$|(?<=\b[Bb]earer )[\w.~+/=-]{1,7}$/;
 /** A JSON Web Token must fit into an HTTP header. */
 const UNFINISHED_LENGTH_MAX = 8192;
-/** Fewer characters of a known secret would often match ordinary text. */
-const QUOTED_START_LENGTH = 4;
 
 /** `content` is written for people, so its sentences are kept. In errors and logs, any word may be a secret. */
 type TextKind = 'content' | 'diagnostic';
@@ -90,17 +93,9 @@ export function redactText(text: string, kind: TextKind): string {
     .replace(LINK, withoutLinkSecrets);
 }
 
-/** Removes the end of a text that is still being written, if it may become a secret or one of the known `secrets`. */
-export function withoutUnfinishedSecret(text: string, secrets: readonly string[]): string {
-  const last = text.slice(-UNFINISHED_LENGTH_MAX);
-  let end = text.length - (UNFINISHED_SECRET.exec(last)?.[0].length ?? 0);
-  for (const secret of secrets) {
-    const start = secret.slice(0, QUOTED_START_LENGTH);
-    let at = text.indexOf(start, text.length - secret.length + 1);
-    while (at !== -1 && !secret.startsWith(text.slice(at))) at = text.indexOf(start, at + 1);
-    if (at !== -1) end = Math.min(end, at);
-  }
-  return text.slice(0, end);
+/** Where the end of a text that is still being written may become a secret, or else the text's length. */
+export function unfinishedSecretAt(text: string): number {
+  return text.length - (UNFINISHED_SECRET.exec(text.slice(-UNFINISHED_LENGTH_MAX))?.[0].length ?? 0);
 }
 
 function withoutKeyedValues(text: string, kind: TextKind): string {
@@ -110,7 +105,7 @@ function withoutKeyedValues(text: string, kind: TextKind): string {
   for (let found = SECRET_IN_TEXT.exec(text); found !== null; found = SECRET_IN_TEXT.exec(text)) {
     const key = found[1]!;
     const valueAt = found.index + key.length;
-    if (LABELLED_WORD.test(found[0]) && isSentence(text, valueAt, kind)) continue;
+    if (COUNT_IN_TEXT.test(found[0]) || (LABELLED_WORD.test(found[0]) && isSentence(text, valueAt, kind))) continue;
     shown += text.slice(from, valueAt) + REDACTED;
     from = SECRET_IN_TEXT.lastIndex;
     if (found.groups?.bracket !== undefined) from = endOfBracketed(text, from - 1);

@@ -16,10 +16,12 @@ import type {
 } from '@holdfast/contract';
 import { errorSummary, STORE_LIMITS } from '@holdfast/contract/internal';
 import { type RuleReader, ruleReader } from '../../queue-settings/rules/rule-table.js';
+import { LruMap } from '../../runtime/lru-map.js';
 import { exampleJob } from './example-job.js';
+import { HIDDEN_LENGTH_MIN, HiddenValues } from './hidden-values.js';
 import { mapInBatches } from './map-in-batches.js';
 import { payloadValues } from './payload-values.js';
-import { REDACTED } from './redact-json.js';
+import { REDACTED, scalarsOfJson } from './redact-json.js';
 import type { Redaction } from './redaction.js';
 
 const { pageRowsMax } = STORE_LIMITS;
@@ -27,6 +29,7 @@ const PREVIEW_LENGTH_MAX = 200;
 /** A payload must be redacted in full before it is truncated, which is too slow for a page of large payloads. */
 export const PREVIEWED_BYTES_MAX = 64 * 1024;
 const CACHED_ERRORS_MAX = 2000;
+const CACHED_VALUES_LENGTH_MAX = 256 * 1024;
 const HIDDEN_ERROR = { class: REDACTED, message: REDACTED };
 
 type ListedError = NonNullable<JobRow['lastError']>;
@@ -41,6 +44,7 @@ export class RedactedJobs {
   readonly #redaction: Redaction;
   /** By job id and stored message. Dashboards poll their lists, and reading a job also reads its payload. */
   readonly #messages = new Map<string, string>();
+  readonly #hidden = new LruMap<string, HiddenValues>(CACHED_VALUES_LENGTH_MAX);
 
   constructor(store: JobStore, redaction: Redaction) {
     this.#store = store;
@@ -51,7 +55,7 @@ export class RedactedJobs {
     const rulesOf = ruleReader(this.#store);
     return mapInBatches(rows, async ({ progress, ...row }) => ({
       ...(await this.row(row, withPreview, filter, rulesOf)),
-      ...(await this.#progress(row.id, progress)),
+      ...(await this.#progress(row, row.lease?.leasedAtMs ?? row.updatedAtMs, progress)),
     }));
   }
 
@@ -86,16 +90,36 @@ export class RedactedJobs {
   leases(leases: readonly LeaseRow[]): Promise<LeaseRow[]> {
     return mapInBatches(leases, async ({ progress, ...lease }) => ({
       ...lease,
-      ...(await this.#progress(lease.id, progress)),
+      ...(await this.#progress(lease, lease.leasedAtMs, progress)),
     }));
   }
 
-  async #progress(id: JobId, progress: string | undefined): Promise<Pick<LastAttempt, 'progress'>> {
+  /** @param atMs identifies the attempt, during which the job's payload cannot change */
+  async #progress(
+    { id }: { readonly id: JobId },
+    atMs: number,
+    progress: string | undefined,
+  ): Promise<Pick<LastAttempt, 'progress'>> {
     if (progress === undefined) return {};
     const shown = this.#redaction.needsWholeJob
       ? await this.#read(id, { progress })
-      : this.#redaction.progress({ progress });
+      : this.#redaction.progress(
+          { progress },
+          mayQuote(progress) ? await this.#hiddenValues(id, atMs) : HiddenValues.NONE,
+        );
     return shown?.progress === undefined ? {} : { progress: shown.progress };
+  }
+
+  async #hiddenValues(id: JobId, atMs: number): Promise<HiddenValues> {
+    if (!this.#redaction.hidesAnything) return HiddenValues.NONE;
+    const key = `${this.#redaction.version} ${id} ${atMs}`;
+    const hidden = this.#hidden.get(key) ?? this.#redaction.hiddenValues(await this.#store.job(id));
+    this.#hidden.set(
+      key,
+      hidden,
+      hidden.values.reduce((length, { text }) => length + text.length, key.length),
+    );
+    return hidden;
   }
 
   async flow(flow: FlowDetail): Promise<FlowDetail> {
@@ -162,7 +186,7 @@ export class RedactedJobs {
     if (!this.#redaction.hidesAnything) return error;
     const redact = async (): Promise<ListedError> => this.#redaction.stepError(await this.#store.job(id), error);
     if (this.#redaction.needsWholeJob) return redact();
-    const key = `${id} ${error.message}`;
+    const key = `${this.#redaction.version} ${id} ${error.message}`;
     const message = this.#messages.get(key) ?? (await redact()).message;
     if (this.#messages.size >= CACHED_ERRORS_MAX) this.#messages.clear();
     this.#messages.set(key, message);
@@ -190,6 +214,12 @@ export class RedactedJobs {
 /** The output of `richCodec` is a JSON array, so only the queue's codec distinguishes it from an ordinary one. */
 async function isRich(queue: string, payload: string, rulesOf: RuleReader | undefined): Promise<boolean> {
   return payload.startsWith('[') && (await rulesOf?.(queue))?.profile?.format === 'rich';
+}
+
+/** Most progress is a percentage, which does not justify reading the job. */
+function mayQuote(progress: string): boolean {
+  const { keys, values } = scalarsOfJson(progress);
+  return [...keys, ...values.map(({ text }) => text)].some((text) => text.length >= HIDDEN_LENGTH_MIN);
 }
 
 function previewOf(payload: string): string {

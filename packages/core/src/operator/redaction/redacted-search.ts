@@ -39,9 +39,14 @@ export function withRedactedSearch(store: JobStore, redaction: Redaction): JobSt
 }
 
 /** Whether the store may match a job against this filter by a value that is redacted. */
-export function mayMatchHidden(redaction: Redaction, filter: JobFilter): boolean {
+function mayMatchHidden(redaction: Redaction, filter: JobFilter): boolean {
+  // Any field may quote a value that is hidden in another.
+  return (filter.payload !== undefined && redaction.hidesAnything) || mayProbeHidden(redaction, filter);
+}
+
+/** Whether the time that a search takes could reveal hidden values. A field must equal the whole of a guess. */
+export function mayProbeHidden(redaction: Redaction, filter: JobFilter): boolean {
   const { text, errorText, errorClass, group, schedule, worker, key, payload } = filter;
-  // A field must equal the whole value, so it has a hidden part only if the filter does.
   if (payload && [payload.path, payload.value].some((part) => redaction.content(part) !== part)) return true;
   if (schedule !== undefined && redaction.hidesSchedule(schedule)) return true;
   if ((text ?? errorText) !== undefined) return redaction.hidesAnything;
@@ -65,8 +70,7 @@ class RedactedSearch {
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     if (!mayMatchHidden(this.#redaction, filter)) return this.#store.browse(filter, page);
     const { scanMax = pageScanDefault, withPayload = false } = page;
-    const searchesText = (filter.text ?? filter.errorText) !== undefined;
-    const needsPayload = withPayload || searchesText;
+    const needsPayload = withPayload || (filter.text ?? filter.payload) !== undefined;
     // A larger payload is read with its job, a few at a time.
     const payloadBytesMax = withPayload ? page.payloadBytesMax : PREVIEWED_BYTES_MAX;
     const payloads = needsPayload && { withPayload: true, payloadBytesMax };
@@ -104,12 +108,13 @@ class RedactedSearch {
 
   /** `undefined` if only the whole job can decide. */
   #rowMatches(row: JobRow, filter: JobFilter): boolean | undefined {
-    // An error may quote a secret of the payload.
-    const canRedactError = row.payload !== undefined || row.lastError === undefined;
-    if (!canRedactError || this.#redaction.needsWholeJob || relationIn(filter) !== undefined) return undefined;
-    if (this.#jobMatches({ payload: '', ...row, attemptLog: [], acts: [] }, filter)) return true;
-    // A row has only the summary of its error.
-    return row.payload !== undefined && row.lastError === undefined ? false : undefined;
+    if (row.payload === undefined || this.#redaction.needsWholeJob || relationIn(filter) !== undefined)
+      return undefined;
+    // A row has only the summary of its error, and lacks the headers and the result, whose secrets that may quote.
+    const { lastError, ...rest } = row;
+    const { errorClass: _errorClass, ...others } = filter;
+    if (this.#jobMatches({ ...rest, payload: row.payload, attemptLog: [], acts: [] }, others)) return true;
+    return lastError === undefined ? false : undefined;
   }
 
   #jobMatches(stored: JobDetail, filter: JobFilter): boolean {

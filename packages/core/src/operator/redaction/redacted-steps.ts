@@ -55,11 +55,13 @@ export class RedactedSteps {
     const completed = all.filter(({ state }) => state === 'completed');
     const listed = [...all.filter(({ state }) => state !== 'completed'), ...completed].slice(0, OUTCOMES_SHOWN_MAX);
     const outcomes = await mapInBatches(listed, async (outcome) => {
-      // A `redact` function may have other rules for the queue of the spawned job, and an error may quote its payload.
-      const needsJob = this.#redaction.needsWholeJob || outcome.state !== 'completed';
-      const job = needsJob ? await this.#store.job(outcome.jobId) : undefined;
+      // A `redact` function may have other rules for the spawned job, and its outcome may quote its payload.
+      const job = this.#redaction.hidesAnything ? await this.#store.job(outcome.jobId) : undefined;
       if (outcome.state !== 'completed') {
-        return { ...outcome, ...(outcome.error && { error: this.#redaction.stepError(job, outcome.error) }) };
+        return {
+          ...outcome,
+          ...(outcome.error && { error: this.#redaction.stepError(job, outcome.error, this.#job) }),
+        };
       }
       const { result, ...rest } = outcome;
       return result === undefined
@@ -70,7 +72,7 @@ export class RedactedSteps {
   }
 
   #value(job: JobDetail | undefined, name: string, value: Payload, bytesMax: number): PayloadText {
-    const shown = this.#redaction.stepValue(job, name, value);
+    const shown = this.#redaction.stepValue(job, name, value, this.#job);
     const text = payloadText(shown, Math.min(PAYLOAD_BYTES_SHOWN_MAX, Math.floor(bytesMax)));
     return shown === value ? text : { ...text, redacted: true };
   }

@@ -1,23 +1,29 @@
+import { hash } from 'node:crypto';
 import type { Attempt, DeadGroup, JobDetail, JobError, JobHeaders, JobMeta, Payload } from '@holdfast/contract';
 import { sourceHeaders, withoutMeta } from '@holdfast/contract/internal';
+import { HiddenValues } from './hidden-values.js';
 import { redactChunks } from './redact-chunks.js';
 import { hasQuotedDetails, withDetailsInStack, withoutHiddenDetails } from './redact-details.js';
 import { redactFlat } from './redact-flat.js';
-import { REDACTED, redactJson, stringValues } from './redact-json.js';
-import { ARRAY_INDEX, type JobPart, RedactPaths } from './redact-paths.js';
+import { REDACTED, redactJson } from './redact-json.js';
+import { ARRAY_INDEX, isBlank, type JobPart, RedactPaths } from './redact-paths.js';
 import { redactPattern } from './redact-pattern.js';
-import { redactText, SECRET_KEY, withoutUnfinishedSecret } from './redact-text.js';
+import { COUNT_KEY, redactText, SECRET_KEY, unfinishedSecretAt } from './redact-text.js';
+import { type Change, removedValues } from './removed-values.js';
 
 const AFTER_ERROR_CLASS = /(?<=: ).*/s;
 
 /** The size of the cache of keys that have been tested against `SECRET_KEY`. */
 const NAMES_MAX = 10_000;
 const NAME_LENGTH_MAX = 100;
-/** A shorter secret would often match ordinary words. */
-const QUOTABLE_LENGTH_MIN = 6;
-const QUOTABLE_MAX = 20;
 
 type JobTexts = Pick<JobDetail, 'payload' | 'result' | 'headers' | 'meta' | 'progress' | 'attemptLog' | 'lastError'>;
+
+interface JobData {
+  readonly payload: Payload;
+  readonly result?: Payload | undefined;
+  readonly headers?: JobHeaders | undefined;
+}
 
 /** A redacted job, and whether its payload or result was changed. */
 export interface RedactedJob {
@@ -43,34 +49,57 @@ export interface RedactionOptions {
   redact?(job: JobDetail): JobDetail;
 }
 
+/** The options that depend on a job, prepared for use. */
+interface Rules {
+  readonly version: string;
+  readonly hasPaths: boolean;
+  readonly paths: Readonly<Record<JobPart, RedactPaths>>;
+  readonly redact: RedactionOptions['redact'];
+  /** The steps of a job have many texts. */
+  readonly hiddenValues: WeakMap<JobDetail, HiddenValues>;
+}
+
 /**
  * Hides values that look like secrets, and those selected with `redactPaths` or `redact`. Only the methods that take
  * a job apply `redact`, so views that show parts of jobs use `RedactedJobs` or `ErrorGroups`.
  */
 export class Redaction {
-  readonly #options: RedactionOptions;
-  readonly hasPaths: boolean;
-  readonly #paths: Readonly<Record<JobPart, RedactPaths>>;
+  readonly #own: RedactionOptions;
+  #rules: Rules;
   readonly #names = new Map<string, boolean>();
 
   constructor(options: RedactionOptions) {
-    this.#options = options;
-    const paths = options.redactPaths ?? [];
-    this.hasPaths = paths.length > 0;
-    this.#paths = {
-      payload: new RedactPaths(paths, 'payload'),
-      result: new RedactPaths(paths, 'result'),
-      headers: new RedactPaths(paths, 'headers'),
-    };
+    this.#own = options;
+    this.#rules = rulesOf(options, {});
+  }
+
+  /** Applies these options in addition to its own, and in place of those that it has adopted before. */
+  adopt(others: RedactionOptions): void {
+    const rules = rulesOf(this.#own, others);
+    if (rules.version !== this.version) this.#rules = rules;
+  }
+
+  /** Changes with the rules, so a cache of redacted texts includes it in its keys. */
+  get version(): string {
+    return this.#rules.version;
+  }
+
+  get hasPaths(): boolean {
+    return this.#rules.hasPaths;
+  }
+
+  /** Unlike `needsWholeJob`, ignores an adopted function. */
+  get hasOwnFunction(): boolean {
+    return this.#own.redact !== undefined;
   }
 
   /** Whether there is a `redact` function, which may hide any field depending on any other. */
   get needsWholeJob(): boolean {
-    return this.#options.redact !== undefined;
+    return this.#rules.redact !== undefined;
   }
 
   get hidesAnything(): boolean {
-    return this.needsWholeJob || this.#options.redactByDefault !== false || this.hasPaths;
+    return this.needsWholeJob || this.#own.redactByDefault !== false || this.hasPaths;
   }
 
   /** Whether the value at a path may be hidden, and so must not be searchable. A `redact` function may hide any path. */
@@ -79,7 +108,9 @@ export class Redaction {
     const names = path.split('.');
     // A numeric first key may be an index into `richCodec` output, where any value can be at any index.
     if (ARRAY_INDEX.test(names[0] ?? '') && this.hidesAnything) return true;
-    return names.some((_, index) => this.#isSecret(names.slice(0, index + 1), part));
+    // A count is searchable, and `RedactedSearch` discards the hits whose value is not a number.
+    const isCount = (index: number): boolean => part === 'payload' && index === names.length - 1;
+    return names.some((_, index) => this.#isSecret(names.slice(0, index + 1), part, isCount(index)));
   }
 
   /** Whether the jobs of this schedule may not show it, so that it must not be searchable. */
@@ -89,23 +120,51 @@ export class Redaction {
 
   job(given: JobDetail): RedactedJob {
     const job = this.#byFunction(given);
-    const payload = this.#payload(job.payload);
-    const result = job.result === undefined ? undefined : this.#payload(job.result, 'result');
-    const quotable = this.#hiddenStrings(job.payload, payload.value);
+    const data = this.#byKeys(job);
+    const { inPayload, hidden } = this.#removed(given, data);
+    // A list has only the payload of a job, and must show the same preview.
+    const payload = inPayload.values.length === 0 ? data.payload : this.#payload(job.payload, 'payload', inPayload);
+    const result = job.result === undefined ? undefined : this.#payload(job.result, 'result', hidden);
     const texts: JobTexts = {
-      payload: payload.value,
-      ...(result === undefined ? {} : { result: result.value }),
-      ...(job.headers && { headers: this.#headers(job.headers) }),
+      payload,
+      ...(result !== undefined && { result }),
+      ...(job.headers && { headers: this.#headers(job.headers, hidden) }),
       ...(given.meta && { meta: this.#meta(given, given.meta) }),
-      ...(job.lastError === undefined ? {} : { lastError: this.error(job.lastError, quotable) }),
-      ...this.progress(job),
-      attemptLog: job.attemptLog.map((attempt) => this.#attempt(attempt, quotable)),
+      ...(job.lastError === undefined ? {} : { lastError: this.error(job.lastError, hidden) }),
+      ...this.progress(job, hidden),
+      attemptLog: job.attemptLog.map((attempt) => this.#attempt(attempt, hidden)),
     };
     return {
       job: { ...job, ...texts },
-      payloadRedacted: payload.redacted || job.payload !== given.payload,
-      resultRedacted: result?.redacted === true || job.result !== given.result,
+      payloadRedacted: payload !== given.payload,
+      resultRedacted: result !== given.result,
     };
+  }
+
+  /** The values that are hidden in the payload, the headers or the result of a job. */
+  hiddenValues(job: JobDetail | undefined): HiddenValues {
+    if (job === undefined) return HiddenValues.NONE;
+    return this.#rules.hiddenValues.getOrInsertComputed(job, () => {
+      // If `redact` throws, it may have wanted to hide any value.
+      const { payload = '', result, headers } = this.#asPartOf(job, this.needsWholeJob ? {} : job);
+      return this.#removed(job, this.#byKeys({ payload, result, headers })).hidden;
+    });
+  }
+
+  /** Applies the rules that need no other part of the job. */
+  #byKeys({ payload, result, headers }: JobData): JobData {
+    return {
+      payload: this.#payload(payload),
+      result: result && this.#payload(result, 'result'),
+      headers: headers && this.#headers(headers),
+    };
+  }
+
+  #removed(stored: JobData, shown: JobData): Record<'inPayload' | 'hidden', HiddenValues> {
+    const removedBy = (...changes: Change[]) => removedValues(changes, shown.payload, (text) => this.content(text));
+    const inPayload = removedBy([stored.payload, shown.payload]);
+    const headers: Change = [JSON.stringify(stored.headers), JSON.stringify(shown.headers)];
+    return { inPayload, hidden: inPayload.and(removedBy([stored.result, shown.result], headers)) };
   }
 
   /** `undefined` if `redact` throws, so that one job cannot fail a list. The job's own page reports the error. */
@@ -117,47 +176,49 @@ export class Redaction {
     }
   }
 
-  /** Redacts a value as if it were the job's result. The step's name counts as its key, as in `fetch-token`. */
-  stepValue(job: JobDetail | undefined, step: string, result: Payload): Payload {
-    const shown = this.#isSecretByDefault(step) ? undefined : this.#asPartOf(job, { result }).result;
-    return shown === undefined ? JSON.stringify(REDACTED) : this.#payload(shown, 'result').value;
+  /**
+   * Redacts a value as if it were the job's result. The step's name counts as its key, as in `fetch-token`.
+   * @param parent the job that has spawned this one, and may have passed it a hidden value under any key
+   */
+  stepValue(job: JobDetail | undefined, step: string, result: Payload, parent?: JobDetail): Payload {
+    const isNumber = typeof result === 'string' && /^\d+$/.test(result);
+    const shown = this.#isSecretByDefault(step, isNumber) ? undefined : this.#asPartOf(job, { result }).result;
+    if (shown === undefined) return JSON.stringify(REDACTED);
+    return this.#payload(shown, 'result', this.hiddenValues(job).and(this.hiddenValues(parent)));
   }
 
-  /** Redacts an error as if it were the job's last one. */
-  stepError(job: JobDetail | undefined, lastError: JobError): JobError {
+  /** Redacts an error as if it were the job's last one. @param parent as in `stepValue` */
+  stepError(job: JobDetail | undefined, lastError: JobError, parent?: JobDetail): JobError {
     let shown = this.#asLastError(job, lastError);
     if (this.needsWholeJob && hasQuotedDetails(shown))
       shown = withoutHiddenDetails(shown, this.#asLastError(job, withDetailsInStack(lastError)));
-    if (job !== undefined) return this.error(shown, this.#hiddenStrings(job.payload, this.#payload(job.payload).value));
     // Without the payload, the values at the configured paths cannot be recognized in the message.
-    return this.hasPaths ? { class: shown.class, message: REDACTED } : this.error(shown);
+    if (job === undefined && this.hasPaths) return { class: shown.class, message: REDACTED };
+    return this.error(shown, this.hiddenValues(job).and(this.hiddenValues(parent)));
   }
 
   /** `undefined` if all values must be hidden, because the application's rules need a whole payload or result. */
-  stream({ payload }: JobDetail): StreamRedaction | undefined {
+  stream(job: JobDetail): StreamRedaction | undefined {
     if (this.needsWholeJob || this.hasPaths) return undefined;
-    let found: readonly string[] | undefined;
     // Most jobs have no stream, so the payload is not examined until there is a value.
-    const quotable = (): readonly string[] => (found ??= this.#hiddenStrings(payload, this.#payload(payload).value));
-    const withoutQuotable = (text: string): string =>
-      quotable().reduce((rest, secret) => rest.replaceAll(secret, REDACTED), text);
+    const hidden = (): HiddenValues => this.hiddenValues(job);
     const unfinished = (text: string): string =>
-      this.hidesAnything ? withoutUnfinishedSecret(text, quotable()) : text;
-    const value = (json: string): string => {
-      const shown = String(this.#payload(json, 'result').value);
-      return redactJson(shown, () => false, withoutQuotable)?.text ?? withoutQuotable(shown);
-    };
+      this.hidesAnything ? text.slice(0, Math.min(unfinishedSecretAt(text), hidden().unfinishedAt(text))) : text;
+    const joined = (text: string, mayContinue: boolean) =>
+      this.content(mayContinue ? unfinished(text) : text, hidden());
     return {
-      text: (text) => this.text(text, quotable()),
+      text: (text) => this.text(text, hidden()),
       values: (values, mayContinue) =>
-        redactChunks(values, (text) => withoutQuotable(this.content(mayContinue ? unfinished(text) : text))).map(value),
+        redactChunks(values, (text) => joined(text, mayContinue)).map((json) =>
+          String(this.#payload(json, 'result', hidden())),
+        ),
       unfinished,
     };
   }
 
   /** Applies `redact`, which cannot change Holdfast's own facts. */
   #byFunction(given: JobDetail): JobDetail {
-    const { redact } = this.#options;
+    const { redact } = this.#rules;
     if (redact === undefined) return given;
     const { meta: _meta, levels: _levels, runMeta: _runMeta, ...job } = redact(copyOf(given));
     const { levels, runMeta } = given;
@@ -196,7 +257,7 @@ export class Redaction {
 
   /** Applies `redact` to the job with these fields. Returns no fields if the job is gone or the function throws. */
   #asPartOf(job: JobDetail | undefined, fields: Partial<JobDetail>): Partial<JobDetail> {
-    const { redact } = this.#options;
+    const { redact } = this.#rules;
     if (redact === undefined) return fields;
     try {
       return job === undefined ? {} : redact(copyOf({ ...job, ...fields }));
@@ -209,7 +270,7 @@ export class Redaction {
   group(group: DeadGroup): DeadGroup {
     const { frame: _frame, ...rest } = group;
     if (this.needsWholeJob) return { ...rest, errorClass: REDACTED, message: REDACTED };
-    return { ...group, message: this.#pattern(group.message) };
+    return { ...group, message: this.hasPaths ? REDACTED : this.#pattern(group.message) };
   }
 
   /**
@@ -224,50 +285,36 @@ export class Redaction {
 
   /** Redacts a message that has placeholders. */
   #pattern(message: string): string {
-    return this.#options.redactByDefault === false ? message : redactPattern(message);
+    return this.#own.redactByDefault === false ? message : redactPattern(message);
   }
 
-  /** @param quotable known secrets, which the text may contain without a key */
-  text(text: string, quotable: readonly string[] = []): string {
-    const shown = this.#options.redactByDefault === false ? text : redactText(text, 'diagnostic');
-    return quotable.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), shown);
-  }
-
-  /** The strings of a payload that were hidden because of their keys, and their lines, which a summary separates. */
-  #hiddenStrings(payload: Payload, shown: Payload): string[] {
-    if (payload === shown) return [];
-    const visible = stringValues(String(shown));
-    return [...stringValues(String(payload))]
-      .filter((value) => value.length >= QUOTABLE_LENGTH_MIN && !visible.has(value) && this.content(value) === value)
-      .sort((one, other) => other.length - one.length)
-      .slice(0, QUOTABLE_MAX)
-      .flatMap((value) => [...new Set([value, ...value.split('\n', QUOTABLE_MAX).map((line) => line.trim())])])
-      .filter((text) => text.length >= QUOTABLE_LENGTH_MIN);
+  /** @param hidden values that the text may quote without their key */
+  text(text: string, hidden: HiddenValues = HiddenValues.NONE): string {
+    return hidden.hide(text, this.#own.redactByDefault === false ? text : redactText(text, 'diagnostic'), true);
   }
 
   /** Redacts a string inside a payload, a result or a header. */
-  content(text: string): string {
-    return this.#options.redactByDefault === false ? text : redactText(text, 'content');
+  content(text: string, hidden: HiddenValues = HiddenValues.NONE): string {
+    return hidden.hide(text, this.#own.redactByDefault === false ? text : redactText(text, 'content'), false);
   }
 
-  #payload(payload: Payload, part: JobPart = 'payload'): { readonly value: Payload; readonly redacted: boolean } {
-    if (typeof payload !== 'string') return { value: payload, redacted: false };
-    const flat = redactFlat(payload, (name) => this.#paths[part].lastNames.has(name) || this.#isSecretByDefault(name));
+  /** Returns the same payload if nothing in it is hidden. */
+  #payload(payload: Payload, part: JobPart = 'payload', hidden: HiddenValues = HiddenValues.NONE): Payload {
+    if (typeof payload !== 'string') return payload;
+    const { lastNames } = this.#rules.paths[part];
     const json = redactJson(
-      flat,
-      (path) => this.#isSecret(path, part),
-      (text) => this.content(text),
+      redactFlat(payload, (name, isNumber) => lastNames.has(name) || this.#isSecretByDefault(name, isNumber)),
+      (path, isNumber) => this.#isSecret(path, part, isNumber),
+      (text, kind) => (kind === 'number' ? (hidden.has(text) ? REDACTED : text) : this.content(text, hidden)),
     );
-    if (json !== undefined) return { value: json.text, redacted: json.redacted || flat !== payload };
-    const value = this.text(payload);
-    return { value, redacted: value !== payload };
+    return json ?? this.text(payload, hidden);
   }
 
-  #headers(headers: JobHeaders): JobHeaders {
+  #headers(headers: JobHeaders, hidden?: HiddenValues): JobHeaders {
     return Object.fromEntries(
       Object.entries(headers).map(([name, value]) => [
         name,
-        this.#isSecret([name], 'headers') ? REDACTED : this.content(value),
+        this.#isSecret([name], 'headers') ? REDACTED : this.content(value, hidden),
       ]),
     );
   }
@@ -288,41 +335,42 @@ export class Redaction {
     return Object.fromEntries(Object.entries(meta).filter(isShown));
   }
 
-  #attempt(attempt: Attempt, quotable: readonly string[]): Attempt {
+  #attempt(attempt: Attempt, hidden: HiddenValues): Attempt {
     const { error, lines } = attempt;
     return {
       ...attempt,
-      ...this.progress(attempt),
-      ...(error === undefined ? {} : { error: this.error(error, quotable) }),
-      ...(lines === undefined
-        ? {}
-        : { lines: lines.map((line) => ({ ...line, text: this.text(line.text, quotable) })) }),
+      ...this.progress(attempt, hidden),
+      ...(error === undefined ? {} : { error: this.error(error, hidden) }),
+      ...(lines === undefined ? {} : { lines: lines.map((line) => ({ ...line, text: this.text(line.text, hidden) })) }),
     };
   }
 
   /** Progress is JSON, so it is redacted like a payload. */
-  progress({ progress }: { readonly progress?: string }): { readonly progress?: string } {
-    return progress === undefined ? {} : { progress: String(this.#payload(progress).value) };
+  progress({ progress }: { readonly progress?: string }, hidden: HiddenValues): { readonly progress?: string } {
+    return progress === undefined ? {} : { progress: String(this.#payload(progress, 'payload', hidden)) };
   }
 
-  error<Kind extends Omit<JobError, 'class'>>(error: Kind, quotable?: readonly string[]): Kind {
+  error<Kind extends Omit<JobError, 'class'>>(error: Kind, hidden?: HiddenValues): Kind {
     const { message, stack, steps, code } = error;
     return {
       ...error,
-      message: this.text(message, quotable),
-      ...(stack !== undefined && { stack: this.text(stack, quotable) }),
-      ...(steps !== undefined && { steps: steps.map((step) => this.text(step, quotable)) }),
-      ...(code !== undefined && { code: this.text(code, quotable) }),
+      message: this.text(message, hidden),
+      ...(stack !== undefined && { stack: this.text(stack, hidden) }),
+      ...(steps !== undefined && { steps: steps.map((step) => this.text(step, hidden)) }),
+      ...(code !== undefined && { code: this.text(code, hidden) }),
     };
   }
 
-  #isSecret(path: readonly string[], part: JobPart): boolean {
-    return this.#isSecretByDefault(path.at(-1) ?? '') || this.#paths[part].has(path);
+  #isSecret(path: readonly string[], part: JobPart, isNumber = false): boolean {
+    return this.#isSecretByDefault(path.at(-1) ?? '', isNumber) || this.#rules.paths[part].has(path);
+  }
+
+  #isSecretByDefault(name: string, isNumber: boolean): boolean {
+    return this.#own.redactByDefault !== false && this.#isSecretKey(name) && !(isNumber && COUNT_KEY.test(name));
   }
 
   /** Cached, because a large payload repeats the same few keys thousands of times. */
-  #isSecretByDefault(name: string): boolean {
-    if (this.#options.redactByDefault === false) return false;
+  #isSecretKey(name: string): boolean {
     const known = this.#names.get(name);
     if (known !== undefined) return known;
     const isSecret = SECRET_KEY.test(name);
@@ -330,6 +378,24 @@ export class Redaction {
     if (name.length <= NAME_LENGTH_MAX) this.#names.set(name, isSecret);
     return isSecret;
   }
+}
+
+function rulesOf(own: RedactionOptions, adopted: RedactionOptions): Rules {
+  const paths = [...new Set([own, adopted].flatMap(({ redactPaths = [] }) => redactPaths))].filter(
+    (path) => !isBlank(path),
+  );
+  const redact = own.redact ?? adopted.redact;
+  return {
+    version: hash('sha1', JSON.stringify([paths, redact !== undefined])),
+    hasPaths: paths.length > 0,
+    paths: {
+      payload: new RedactPaths(paths, 'payload'),
+      result: new RedactPaths(paths, 'result'),
+      headers: new RedactPaths(paths, 'headers'),
+    },
+    redact,
+    hiddenValues: new WeakMap(),
+  };
 }
 
 /** `redact` may change its argument. Payloads are shared, because cloning would turn a Buffer into a Uint8Array. */

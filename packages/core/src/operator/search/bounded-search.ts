@@ -1,6 +1,6 @@
 import type { Clock, JobFilter, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
 import { STORE_LIMITS, storeView } from '@holdfast/contract/internal';
-import { mayMatchHidden } from '../redaction/redacted-search.js';
+import { mayProbeHidden } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withFullSearch } from './full-search.js';
 import { searchPage } from './narrowed-page.js';
@@ -38,7 +38,7 @@ export function boundedSearch(
   const searchable = withFullSearch(store, redaction, signal);
   const startMs = clock.monotonicMs();
   const elapsedMs = (): number => clock.monotonicMs() - startMs;
-  if (!mayMatchHidden(redaction, filter)) return { searchable, isOver: () => elapsedMs() >= SCAN_MS };
+  if (!mayProbeHidden(redaction, filter)) return { searchable, isOver: () => elapsedMs() >= SCAN_MS };
 
   let jobsLeft: number = HIDDEN_SCAN_MAX[redaction.hasPaths || redaction.needsWholeJob ? 'ownRules' : 'builtInRules'];
   const isOver = (): boolean => jobsLeft <= 0 || elapsedMs() >= HIDDEN_SCAN_MS;

@@ -32,7 +32,7 @@ import { countByStep, type StepCounts } from '../steps/step-counts.js';
 import { isRetrying } from '../steps/step-progress.js';
 import { FailingJobs, retryingFlag } from './failing-jobs.js';
 import { FlowReader } from './flow-reader.js';
-import { type JobListParts, listJobs, PAGE_ROWS_DEFAULT } from './job-list.js';
+import { type JobListParts, listJobs, PAGE_ROWS_DEFAULT, shownRows } from './job-list.js';
 import { stepTimes, storedSteps, summariseSteps, unreadMessagesOf } from './job-steps.js';
 import { shownStream } from './job-stream.js';
 import type { LimitReader } from './limit-reader.js';
@@ -65,6 +65,11 @@ export class JobReader {
 
   list(query: JobsQuery, signal?: AbortSignal): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
     return listJobs(this.#parts, query, signal);
+  }
+
+  /** Redacts the rows of another search, and adds their current steps. */
+  rows(rows: JobsResponse['rows']): Promise<JobsResponse['rows']> {
+    return shownRows(this.#parts, rows);
   }
 
   /** The job with its whole payload and result. @throws OperatorError if it does not exist */

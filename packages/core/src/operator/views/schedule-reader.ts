@@ -17,7 +17,7 @@ import { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { FailingJobs } from './failing-jobs.js';
 import { FlowReader } from './flow-reader.js';
-import { type FailureReaders, scheduleRows, shownSchedule, withFailingJobs } from './shown-schedule.js';
+import { type FailureReaders, redactedJob, scheduleRows, shownSchedule, withFailingJobs } from './shown-schedule.js';
 
 const PAGE_ROWS_DEFAULT = 50;
 
@@ -69,9 +69,10 @@ export class ScheduleReader {
     return shownSchedule(store, this.#redaction, this.#failures, await new Schedules(store).getOrThrow(queue, key));
   }
 
-  /** For the CLI, which shows schedules as they are stored. */
+  /** For the CLI, which shows schedules in their stored form. Redacts their jobs. */
   withFailingJobs<Row extends Schedule>(schedules: readonly Row[]): Promise<(Row & { failing?: FailingJob })[]> {
-    return withFailingJobs(this.#store, this.#failures, schedules);
+    const redacted = schedules.map((schedule) => ({ ...schedule, job: redactedJob(this.#redaction, schedule) }));
+    return withFailingJobs(this.#store, this.#failures, redacted);
   }
 
   /** Lists up to 1,000 failing schedules, except those that are paused or finished. */

@@ -72,17 +72,20 @@ export async function shownSchedule(
   readers: FailureReaders,
   schedule: ScheduleDetail,
 ): Promise<ShownSchedule> {
-  const example = exampleJob({ ...schedule.job, queue: schedule.queue }, schedule.createdAtMs);
-  const { job: redacted, payloadRedacted } = redaction.job(example);
-  const { headers: _headers, group: _group, ...options } = schedule.job;
+  const { payload, ...options } = redactedJob(redaction, schedule);
   const job = {
     ...options,
-    payload: { ...payloadText(redacted.payload), ...(payloadRedacted ? { redacted: true } : {}) },
-    ...(redacted.headers === undefined ? {} : { headers: redacted.headers }),
-    ...(redacted.group === undefined ? {} : { group: redacted.group }),
+    payload: { ...payloadText(payload), ...(payload !== schedule.job.payload && { redacted: true }) },
   };
   const outcomes = schedule.outcomes.map(await stateAdder(store, readers.failing, [schedule], schedule.outcomes));
   return { ...(await withFailingJobs(store, readers, [schedule]))[0]!, job, outcomes };
+}
+
+/** The job that a schedule enqueues, after redaction. */
+export function redactedJob(redaction: Redaction, { job, queue, createdAtMs }: Schedule): Schedule['job'] {
+  const { payload, headers, group } = redaction.job(exampleJob({ ...job, queue }, createdAtMs)).job;
+  const { headers: _headers, group: _group, ...options } = job;
+  return { ...options, payload, ...(headers && { headers }), ...(group !== undefined && { group }) };
 }
 
 /** Returns a function that adds to an outcome the state of its job, or the result if the job has been deleted. */

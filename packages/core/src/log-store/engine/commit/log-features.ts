@@ -1,4 +1,9 @@
-import { DEATHS_NAMESPACE, HISTORY_NAMESPACE, QUEUE_RULES_NAMESPACE } from '@holdfast/contract/internal';
+import {
+  DEATHS_NAMESPACE,
+  HISTORY_NAMESPACE,
+  QUEUE_RULES_NAMESPACE,
+  REDACTION_NAMESPACE,
+} from '@holdfast/contract/internal';
 import { LOG_FEATURE, SKIPPABLE } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { OUTCOME_AT } from '../../state/records/decide-record.js';
@@ -50,10 +55,11 @@ export function storesDetails(log: Pick<SegmentedLog, 'hasFeature'>): boolean {
 
 /**
  * Death notices need no feature bit, because a death cannot wait for the new segment that would set it. Nor do the
- * history and the rules of queues, which are recorded by default and must not prevent a downgrade.
+ * history and the rules of queues and of redaction, which are recorded by default and must not prevent a downgrade.
  */
 export function entryFlags(namespace: string): number {
-  const isDefault = namespace === QUEUE_RULES_NAMESPACE || namespace.startsWith(HISTORY_NAMESPACE);
+  const isDefault =
+    [QUEUE_RULES_NAMESPACE, REDACTION_NAMESPACE].includes(namespace) || namespace.startsWith(HISTORY_NAMESPACE);
   return isDefault || namespace === DEATHS_NAMESPACE ? SKIPPABLE : 0;
 }
 
