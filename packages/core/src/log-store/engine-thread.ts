@@ -1,5 +1,6 @@
 import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Retention } from '@holdfast/contract';
+import { realTime } from '@holdfast/contract/internal';
 import { systemClock } from '../runtime/system-clock.js';
 import { newKeySeed, systemRandom } from '../runtime/system-random.js';
 import { LogEngine } from './engine/log-engine.js';
@@ -31,6 +32,8 @@ export interface EngineThreadData {
   readonly hello?: Hello;
 }
 
+const FILE_CHECK_MS = 1000;
+
 /** Thread entry point: injects the real file system, clock and random source into the engine. */
 const data: EngineThreadData = workerData;
 
@@ -51,33 +54,40 @@ function share(engine: LogEngine, host: ConnectionHost, ownHello: Hello): PeerSe
   return peers;
 }
 
+function withFileChecks(engine: LogEngine): LogEngine {
+  realTime.setInterval(() => engine.checkFiles(), FILE_CHECK_MS).unref();
+  return engine;
+}
+
 void new EngineHost<LogEngine>({
   port: hello === undefined ? port : new YieldingPort(port, () => (peers?.peerCount ?? 0) > 0),
   clock: systemClock,
   share: hello && ((engine, host) => share(engine, host, hello)),
   openEngine: (hooks) =>
-    LogEngine.open({
-      log: {
-        directory: data.directory,
-        segmentBytes: data.segmentBytes,
-        reserveBytes: data.reserveBytes,
-        strictTail: data.strictTail,
-        fileSystemWarning: data.fileSystemWarning,
-        startPrefetch: startPrefetchThread,
-      },
-      fileSystem: new NodeFileSystem(),
-      clock: systemClock,
-      random: systemRandom,
-      keySeed: newKeySeed(),
-      retention: data.retention,
-      // After a restart or takeover, another process may have stored a newer retention.
-      prefersOwnRetention: data.prefersOwnRetention === true && data.previousStoreTag === undefined,
-      previousStoreTag: data.previousStoreTag,
-      liveSessions,
-      keepsFormat: data.keepsFormat,
-      hasPreviousProcesses: () => processes.hasPreviousRelease(),
-      renewedAgoMs: (session) => processes.touchedAgoMs(session, () => systemClock.now()),
-      ...hooks,
-    }),
+    withFileChecks(
+      LogEngine.open({
+        log: {
+          directory: data.directory,
+          segmentBytes: data.segmentBytes,
+          reserveBytes: data.reserveBytes,
+          strictTail: data.strictTail,
+          fileSystemWarning: data.fileSystemWarning,
+          startPrefetch: startPrefetchThread,
+        },
+        fileSystem: new NodeFileSystem(),
+        clock: systemClock,
+        random: systemRandom,
+        keySeed: newKeySeed(),
+        retention: data.retention,
+        // After a restart or takeover, another process may have stored a newer retention.
+        prefersOwnRetention: data.prefersOwnRetention === true && data.previousStoreTag === undefined,
+        previousStoreTag: data.previousStoreTag,
+        liveSessions,
+        keepsFormat: data.keepsFormat,
+        hasPreviousProcesses: () => processes.hasPreviousRelease(),
+        renewedAgoMs: (session) => processes.touchedAgoMs(session, () => systemClock.now()),
+        ...hooks,
+      }),
+    ),
   onEnd: () => process.exit(),
 }).start();

@@ -276,7 +276,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'void path;',
     caughtBy: {
       file: 'packages/core/test/log-store/log/file-identity.test.ts',
-      title: 'checks its files at most ten times per second',
+      title: 'checks its files at most ten times per second for writes without a sync',
     },
   },
   {

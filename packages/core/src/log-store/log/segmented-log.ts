@@ -118,7 +118,7 @@ export class SegmentedLog {
     this.#rankFloor = Math.max(this.#rankFloor, rankFloor);
     this.#nextId = Math.max(this.#nextId, nextId);
     if (this.#frame.records === 0) return this.#writtenSeq;
-    this.#requireSameFiles();
+    this.requireSameFiles();
     this.#append(this.#frame.finish(this.#nextPlace()));
     this.#frame.clear();
     this.#lastFrameIsIdle = false;
@@ -160,7 +160,7 @@ export class SegmentedLog {
   sync(done: (error: StoreFailedError | undefined, durableSeq: number, diskMs: number | undefined) => void): void {
     this.#requireUsable();
     invariant(!this.#syncing, 'only one sync may run at a time');
-    this.#requireSameFiles();
+    this.#requireSameSegment();
     this.#rotateWhenFull();
     const { file } = this.#active;
     const upTo = this.#writtenSeq;
@@ -179,6 +179,7 @@ export class SegmentedLog {
   /** Syncs on the calling thread and returns `durableSeq`. That avoids two thread switches, but blocks the thread. */
   syncNow(): number {
     this.#requireUsable();
+    this.#requireSameSegment();
     if (!this.#syncing) this.#rotateWhenFull();
     this.#syncActive();
     return this.#durableSeq;
@@ -205,9 +206,14 @@ export class SegmentedLog {
     if (this.hasFeature(feature)) return;
     this.#requireUsable();
     invariant(this.#frame.records === 0 && !this.#syncing, 'a rotation needs no pending records and no running sync');
-    this.#requireSameFiles();
+    this.requireSameFiles();
     this.#poison.guard('start the next segment', () => this.#rotate(feature));
     this.space.noteTail(this.#active.end);
+  }
+
+  /** Poisons the log if its files were removed or replaced. It checks them at most ten times per second. */
+  requireSameFiles(): void {
+    this.#poison.guard('continue', () => this.#identityCheck.check(this.#active, this.#path(this.activeSegment)));
   }
 
   /** Makes the next sync rotate even if the segment is not full, which retires the waiting segments. */
@@ -284,7 +290,7 @@ export class SegmentedLog {
     if (this.#ended) return;
     try {
       this.#requireUsable();
-      this.#requireSameFiles();
+      this.requireSameFiles();
       if (this.#durableSeq < this.#writtenSeq) this.#syncActive();
       this.#appendEmpty(FRAME_TYPE.close);
       this.#syncActive();
@@ -393,8 +399,12 @@ export class SegmentedLog {
     if (this.#poison.failure !== undefined) throw this.#poison.failure;
   }
 
-  #requireSameFiles(): void {
-    this.#poison.guard('continue', () => this.#identityCheck.check(this.#active));
+  /** A sync confirms commits, so each one checks the segment, however recently that was done. */
+  #requireSameSegment(): void {
+    this.requireSameFiles();
+    this.#poison.guard('continue', () =>
+      this.#identityCheck.checkSegment(this.#active, this.#path(this.activeSegment)),
+    );
   }
 
   #release(): void {

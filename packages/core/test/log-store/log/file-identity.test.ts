@@ -97,13 +97,27 @@ it('continues if only unrelated files change', () => {
   expect(open().recovery.kind).toBe('clean');
 });
 
-it('checks its files at most ten times per second', () => {
+it.each([
+  ['on its thread', (log: SegmentedLog) => log.syncNow()],
+  ['in the background', (log: SegmentedLog) => log.sync(() => {})],
+])('confirms no commit into a segment that has just been removed, with a sync %s', (_, sync) => {
   const log = open();
   commit(log);
   unlinkSync(join(directory, FIRST));
+  log.reserve(KIND, 8);
+  log.write(1);
+  expect(failureOf(() => sync(log)).message).toContain('would be lost');
+  log.abandon();
+});
+
+it('checks its files at most ten times per second for writes without a sync', () => {
+  const log = open();
+  const write = () => log.reserve(KIND, 8) && log.write(1);
+  commit(log);
+  unlinkSync(join(directory, FIRST));
   nowMs += 99;
-  expect(commit(log)).toBe(2);
+  expect(write()).toBe(2);
   nowMs += 1;
-  expect(failureOf(() => commit(log)).message).toContain('would be lost');
+  expect(failureOf(write).message).toContain('would be lost');
   log.abandon();
 });

@@ -46,6 +46,16 @@ it('keeps entries when its engine thread is lost, and calls their listeners afte
   expect(store.health()).toEqual({ status: 'open', reopened: 1 });
 });
 
+it('fails without any call when its directory is deleted', async () => {
+  const directory = scratchDirectory();
+  // Without a reserve or a commit, the engine has no other reason to touch its files.
+  const store = await openLogStore({ directory, diskReserveBytes: 0 });
+  onTestFinished(() => store.close().catch(() => {}));
+  const changed = new Promise((resolve) => store.onHealthChange(resolve));
+  rmSync(directory, { recursive: true });
+  expect(await changed).toMatchObject({ detail: expect.stringContaining('was removed, moved or replaced') });
+});
+
 describe('an engine thread that is terminated under load', () => {
   it('settles every call, loses no confirmed job and restarts', async () => {
     const { store, healths, endThread } = await openWithThread();

@@ -1,10 +1,9 @@
 import { join } from 'node:path';
 import type { FileLock } from '../disk/file-system.js';
-import { segmentName } from '../format/segment-name.js';
 import { LOCK_NAME } from '../locking/directory-lock.js';
 import type { SegmentWriter } from './segment-writer.js';
 
-/** Bounds how long commits can be acknowledged into a removed or replaced file before that is detected. */
+/** Bounds how long the writes that do not wait for a sync, such as claims, can go to a removed or replaced file. */
 const RECHECK_MS = 100;
 
 /**
@@ -12,13 +11,13 @@ const RECHECK_MS = 100;
  * renamed or replaced file succeed but are lost, and a replaced lock file lets another process open the log.
  */
 export class FileIdentityCheck {
-  readonly #directory: string;
+  readonly #lockPath: string;
   readonly #lock: FileLock;
   readonly #monotonicMs: () => number;
   #checkedMs = Number.NEGATIVE_INFINITY;
 
   constructor(directory: string, lock: FileLock, monotonicMs: () => number) {
-    this.#directory = directory;
+    this.#lockPath = join(directory, LOCK_NAME);
     this.#lock = lock;
     this.#monotonicMs = monotonicMs;
   }
@@ -27,13 +26,16 @@ export class FileIdentityCheck {
    * Checks both files, at most once per interval.
    * @throws Error naming the file that was removed or replaced
    */
-  check(active: SegmentWriter): void {
+  check(active: SegmentWriter, path: string): void {
     const nowMs = this.#monotonicMs();
     if (nowMs - this.#checkedMs < RECHECK_MS) return;
     this.#checkedMs = nowMs;
-    const lockPath = join(this.#directory, LOCK_NAME);
-    if (!this.#lock.isAt(lockPath)) throw replacedError(lockPath);
-    const path = join(this.#directory, segmentName(active.header.segmentNumber));
+    if (!this.#lock.isAt(this.#lockPath)) throw replacedError(this.#lockPath);
+    this.checkSegment(active, path);
+  }
+
+  /** @throws Error if the segment was removed or replaced */
+  checkSegment(active: SegmentWriter, path: string): void {
     if (!active.file.isAt(path)) throw replacedError(path);
   }
 }
