@@ -3,5 +3,5 @@ import { NestFactory } from '@nestjs/core';
 import { ReceiptsModule } from './receipts.module.js';
 
 const app = await NestFactory.createApplicationContext(ReceiptsModule.forRoot({ workers: true }));
-app.enableShutdownHooks(); // On SIGTERM, running handlers get time to finish.
+app.enableShutdownHooks(); // On SIGTERM, also runs the application's shutdown hooks.
 console.log('waiting for jobs');

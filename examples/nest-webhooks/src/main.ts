@@ -3,6 +3,6 @@ import { NestFactory } from '@nestjs/core';
 import { AppModule } from './app.module.js';
 
 const app = await NestFactory.create(AppModule);
-app.enableShutdownHooks(); // On SIGTERM, running handlers get time to finish.
+app.enableShutdownHooks(); // On SIGTERM, also runs the application's shutdown hooks.
 await app.listen(process.env.PORT ?? 3000, '127.0.0.1');
 console.log(`listening on ${await app.getUrl()}`);

@@ -13,7 +13,12 @@ interface Started {
 const script = await compileScript('draining-app.ts');
 
 /** Starts `programs/draining-app.ts` and waits until the named jobs are running. */
-async function start(environment: { JOBS: string; GRACE_MS?: string; PLATFORM?: string }): Promise<Started> {
+async function start(environment: {
+  JOBS: string;
+  GRACE_MS?: string;
+  HOOKS?: string;
+  PLATFORM?: string;
+}): Promise<Started> {
   const directory = temporaryDirectory();
   const again = (more: Record<string, string>) => new ChildProgram(script, { QUEUE_DIRECTORY: directory, ...more });
   const program = again(environment);
@@ -35,15 +40,20 @@ async function jobsIn(directory: string, name: string) {
 }
 
 describe('SIGTERM', () => {
-  it('lets a job run past its lease duration and enqueue 100 more, which are all stored', async () => {
-    const { program, directory } = await start({ JOBS: 'long' });
-    program.signal('SIGTERM');
-    expect(await program.ended).toBe('SIGTERM');
-    expect((await jobsIn(directory, 'long')).rows).toMatchObject([{ state: 'completed', attempts: 1 }]);
-    const { rows, kind } = await jobsIn(directory, 'later');
-    expect(rows).toHaveLength(100);
-    expect(kind).toBe('clean');
-  }, 60_000);
+  it.each(['on', 'off'])(
+    'lets a job outlast its lease and enqueue 100 more, with shutdown hooks %s',
+    async (HOOKS) => {
+      const { program, directory } = await start({ JOBS: 'long', HOOKS });
+      program.signal('SIGTERM');
+      expect(await program.ended).toBe('SIGTERM');
+      expect((await jobsIn(directory, 'long')).rows).toMatchObject([{ state: 'completed', attempts: 1 }]);
+      const { rows, kind } = await jobsIn(directory, 'later');
+      expect(rows).toHaveLength(100);
+      expect(program.lines.filter((line) => line.includes('Closed the job store'))).toHaveLength(1);
+      expect(kind).toBe('clean');
+    },
+    60_000,
+  );
 
   it('sent twice still releases a job that ignores its signal, and the next process claims it immediately', async () => {
     const { program, directory, again } = await start({ JOBS: 'unresponsive,failing', GRACE_MS: '100' });

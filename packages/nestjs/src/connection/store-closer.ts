@@ -16,9 +16,12 @@ export class StoreCloser implements OnApplicationShutdown {
     return new StoreCloser(connection);
   }
 
-  async onApplicationShutdown(): Promise<void> {
-    await this.#connection.close();
-    const { logger, releasedJobs } = this.#connection;
-    logger.log(`Closed the job store. Unfinished jobs returned to their queues: ${releasedJobs}.`);
+  onApplicationShutdown(): Promise<void> {
+    return closeStore(this.#connection);
   }
+}
+
+export async function closeStore(connection: Connection): Promise<void> {
+  await connection.close();
+  connection.logger.log(`Closed the job store. Unfinished jobs returned to their queues: ${connection.releasedJobs}.`);
 }

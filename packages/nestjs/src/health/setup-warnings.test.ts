@@ -9,15 +9,7 @@ import { Test } from '@nestjs/testing';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { storeIn } from '../../test/start-app.js';
 import { temporaryDirectory } from '../../test/temporary-directory.js';
-import {
-  HoldfastHealth,
-  HoldfastModule,
-  HoldfastWorkers,
-  JobContext,
-  OnJobEvent,
-  Process,
-  Processor,
-} from '../index.js';
+import { HoldfastHealth, HoldfastModule, JobContext, OnJobEvent, Process, Processor } from '../index.js';
 import { HoldfastTestingModule } from '../testing/index.js';
 
 let logged: string[];
@@ -251,59 +243,5 @@ describe('a failed hook', () => {
       report() {}
     }
     expect(await warningsOf([Mailer, Refunds, Deaths])).toEqual([]);
-  });
-});
-
-describe('a process in which nothing handles SIGTERM', () => {
-  const UNHANDLED = expect.stringContaining('enableShutdownHooks');
-
-  beforeEach(() => {
-    vi.stubEnv('NODE_ENV', 'production');
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    const listeners = process.rawListeners('SIGTERM');
-    process.removeAllListeners('SIGTERM');
-    onTestFinished(followFakeTimers());
-    onTestFinished(() => {
-      for (const listener of listeners) process.on('SIGTERM', listener);
-      vi.useRealTimers();
-      vi.unstubAllEnvs();
-    });
-  });
-
-  async function reportsOf(app) {
-    vi.advanceTimersByTime(1000);
-    return [logged, (await app.get(HoldfastHealth).check()).warnings ?? []];
-  }
-
-  it('gets one warning in production', async () => {
-    const app = await (await create([Mailer])).init();
-    expect(await reportsOf(app)).toEqual([[UNHANDLED], [UNHANDLED]]);
-    app.get(HoldfastWorkers).create({ queue: 'other', handler() {} });
-    expect(logged).toEqual([UNHANDLED]);
-  });
-
-  it('gets it with its first worker', async () => {
-    const app = await (await create([])).init();
-    expect(await reportsOf(app)).toEqual([[], []]);
-    app.get(HoldfastWorkers).create({ queue: 'mail', handler() {} });
-    expect(await reportsOf(app)).toEqual([[UNHANDLED], [UNHANDLED]]);
-  });
-
-  it('gets none if a listener is added soon after the boot, even once that has been removed', async () => {
-    const app = await (await create([Mailer])).init();
-    vi.advanceTimersByTime(900);
-    app.get(HoldfastWorkers).create({ queue: 'other', handler() {} });
-    process.once('SIGTERM', () => {});
-    expect(await reportsOf(app)).toEqual([[], []]);
-    process.removeAllListeners('SIGTERM');
-    expect(await reportsOf(app)).toEqual([[], []]);
-  });
-
-  it.for([
-    ['development', true],
-    ['production', false],
-  ])('gets none in %s with workers: %s', async ([environment, workers]) => {
-    vi.stubEnv('NODE_ENV', environment);
-    expect(await reportsOf(await (await create([Mailer], { workers })).init())).toEqual([[], []]);
   });
 });

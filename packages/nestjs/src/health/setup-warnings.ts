@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { isMainThread } from 'node:worker_threads';
 import { realTime } from '@holdfast/contract/internal';
 import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
@@ -20,13 +19,6 @@ const NOT_INITIALIZED =
   'The application is not initialized yet, so its workers and schedules have not started. Unless it is still ' +
   'booting, call app.init() or app.listen(): startAllMicroservices() alone does not initialize it.';
 
-/** An application may add its signal listeners after `app.listen()`, so the log waits this long after the boot. */
-const SIGTERM_WAIT_MS = 1000;
-
-const SIGTERM_UNHANDLED =
-  'Nothing handles SIGTERM in this process, so a deployment interrupts its running jobs and costs each an attempt. ' +
-  'Call app.enableShutdownHooks() to let them finish.';
-
 /**
  * Finds the parts of a setup that cannot work but do not fail the boot. Each warning is logged once, and is in the
  * health report for as long as it applies.
@@ -39,8 +31,6 @@ export class SetupWarnings implements OnModuleInit, OnModuleDestroy {
   #logged: ReadonlySet<string> = new Set();
   #awaitsInit = false;
   #initTimer: NodeJS.Timeout | undefined;
-  #awaitsSigtermListener = false;
-  #sigtermTimer: NodeJS.Timeout | undefined;
 
   constructor(
     explorer: ProcessorExplorer,
@@ -57,24 +47,13 @@ export class SetupWarnings implements OnModuleInit, OnModuleDestroy {
   list(): string[] {
     if (this.#awaitsInit) return [NOT_INITIALIZED];
     const ofWorkers = this.#registry.workers.flatMap((worker) => [...missingFile(worker), ...missingDeadHook(worker)]);
-    return [...new Set([...this.#explorer.warnings, ...ofWorkers, ...this.#unhandledSigterm()])];
+    return [...new Set([...this.#explorer.warnings, ...ofWorkers])];
   }
 
   logNew(): void {
-    const warnings = this.list().filter((warning) => warning !== SIGTERM_UNHANDLED || this.#sigtermTimer === undefined);
+    const warnings = this.list();
     for (const warning of warnings) if (!this.#logged.has(warning)) this.#logger.warn(warning);
     this.#logged = new Set(warnings);
-  }
-
-  /** Call it at the end of the boot. Threads and Windows processes do not receive the signal. */
-  checkSigterm(): void {
-    if (process.env.NODE_ENV !== 'production' || !isMainThread || process.platform === 'win32') return;
-    this.#awaitsSigtermListener = process.listenerCount('SIGTERM') === 0;
-    this.#sigtermTimer = realTime.setTimeout(() => {
-      this.#sigtermTimer = undefined;
-      this.logNew();
-    }, SIGTERM_WAIT_MS);
-    this.#sigtermTimer.unref();
   }
 
   onModuleInit(): void {
@@ -86,13 +65,6 @@ export class SetupWarnings implements OnModuleInit, OnModuleDestroy {
 
   onModuleDestroy(): void {
     this.#stopWaiting();
-    realTime.clearTimeout(this.#sigtermTimer);
-  }
-
-  /** A listener counts for good, because one from `process.once` is gone during the shutdown. */
-  #unhandledSigterm(): string[] {
-    this.#awaitsSigtermListener &&= process.listenerCount('SIGTERM') === 0;
-    return this.#awaitsSigtermListener && this.#registry.workers.length > 0 ? [SIGTERM_UNHANDLED] : [];
   }
 
   /** Logs nothing while a provider is still being created, or if the boot has failed. */

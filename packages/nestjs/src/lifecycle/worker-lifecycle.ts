@@ -1,10 +1,13 @@
 import { AsyncResource } from 'node:async_hooks';
 import { WorkerClosedError } from '@holdfast/contract';
 import { invalidValue, realTime } from '@holdfast/contract/internal';
+import { endsWithin, systemClock } from '@holdfast/core/internal';
 import { Injectable } from '@nestjs/common';
 import { HttpAdapterHost, LazyModuleLoader, ModulesContainer } from '@nestjs/core';
 import { type Connection } from '../connection/connection.js';
-import { SetupWarnings } from '../health/setup-warnings.js';
+import { GRACE_MS } from '../connection/open-store.js';
+import { closeStore } from '../connection/store-closer.js';
+import { EscapingLogger } from '../escaping-logger.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { ProcessorCalls } from '../processor/processor-calls.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
@@ -14,10 +17,14 @@ import { WorkerRegistry } from '../worker/worker-registry.js';
 import { HookWaits } from './hook-waits.js';
 import { waitUntilListening } from './listen-wait.js';
 import { type NestModule, observeLazyLoads, ShutdownHookContext } from './nest-internals.js';
+import { addSignalShutdown, removeSignalShutdown, type Shutdown } from './stop-signals.js';
 import { shutDownStreams } from './stream-shutdown.js';
 
 /** How long `@OnJobEvent` hooks may continue once the workers are closed. */
 const LAST_HOOKS_MS = 2000;
+
+/** How long a signal's shutdown may take beyond `graceMs`. An unreachable database must not keep the process alive. */
+const SIGNAL_EXTRA_MS = 10_000;
 
 /** The arguments of `HoldfastWorkers.start`. */
 type StartRequest = readonly [queue: string | undefined, connection: string | undefined];
@@ -39,7 +46,6 @@ export class WorkerLifecycle {
   readonly #factory: WorkerFactory;
   readonly #calls: ProcessorCalls;
   readonly #http: HttpAdapterHost;
-  readonly #warnings: SetupWarnings;
   /** The modules to search at boot. */
   readonly #bootModules: Set<NestModule>;
   /** Kept, because they also apply to workers that are created later. */
@@ -60,13 +66,11 @@ export class WorkerLifecycle {
     modules: ModulesContainer,
     loader: LazyModuleLoader,
     http: HttpAdapterHost,
-    warnings: SetupWarnings,
   ) {
     this.#registry = registry;
     this.#factory = factory;
     this.#calls = calls;
     this.#http = http;
-    this.#warnings = warnings;
     this.#bootModules = new Set(modules.values());
     // Bound, so that schedulers do not inherit the AsyncLocalStorage values of the request that loaded a module.
     const onLoaded = AsyncResource.bind((loaded: ReadonlySet<NestModule>) => this.#addLazyModules(loaded));
@@ -139,6 +143,7 @@ export class WorkerLifecycle {
     if (this.#phase !== 'booting') return;
     this.#phase = 'running';
     const overrides = this.#registry.connections[0]?.overrides;
+    if (overrides === undefined) this.#registry.forEachWorker(() => this.#listenForSignals());
     const claimOnceListening = overrides === undefined ? this.#holdClaims() : undefined;
     try {
       this.#startWorkers();
@@ -148,7 +153,6 @@ export class WorkerLifecycle {
     } finally {
       claimOnceListening?.();
     }
-    if (overrides === undefined) this.#warnings.checkSigterm();
     for (const connection of this.#registry.connections) this.#logBoot(connection);
   }
 
@@ -187,9 +191,30 @@ export class WorkerLifecycle {
 
   /** Stops whatever was started for shutdown hooks. No job starts after this. */
   async afterShutdownHooks(): Promise<void> {
-    await this.#closeWorkers();
+    try {
+      await this.#closeWorkers();
+    } finally {
+      removeSignalShutdown(this.#shutDownForSignal);
+    }
     this.#shutdownHooks.dispose();
   }
+
+  #listenForSignals(): void {
+    if (this.#phase === 'running') addSignalShutdown(this.#shutDownForSignal);
+  }
+
+  /** Runs none of the application's hooks, because it has not asked for them. */
+  readonly #shutDownForSignal: Shutdown = async (signal) => {
+    const { connections } = this.#registry;
+    const graceMs = Math.max(...connections.map(({ options }) => options.graceMs ?? GRACE_MS));
+    const logger = new EscapingLogger('Holdfast');
+    logger.log(`Received ${signal}. Running jobs have ${graceMs} ms to finish.`);
+    const closed = this.stop()
+      .finally(() => Promise.all(connections.map(closeStore)))
+      .catch((error: unknown) => logger.error(`The shutdown failed: ${String(error)}`));
+    if (await endsWithin(systemClock, graceMs + SIGNAL_EXTRA_MS, closed)) return;
+    logger.error('The job store did not close in time. Jobs that are still leased run again when their leases end.');
+  };
 
   /**
    * A process that cannot listen is about to end, which would cost each job that it had claimed an attempt.

@@ -71,7 +71,7 @@ const app =
   process.env.PLATFORM === 'fastify'
     ? await NestFactory.create(AppModule, new FastifyAdapter())
     : await NestFactory.create(AppModule);
-app.enableShutdownHooks(['SIGTERM']);
+if (process.env.HOOKS !== 'off') app.enableShutdownHooks(['SIGTERM']);
 await app.listen(0, '127.0.0.1');
 // After SIGTERM, Nest exits the process itself. After this signal, it only exits if no handle is left open.
 process.once('SIGUSR2', () => void app.close());
