@@ -63,7 +63,13 @@ describe('the example nest-mail', () => {
     for (const folder of ['mail-shop', 'build']) rmSync(join(path, folder), { recursive: true });
     expect(existsSync(join(image, 'node_modules', 'typescript'))).toBe(false);
 
-    const environment = { ...SETTINGS, NODE_PATH: '', NODE_ENV: 'production', QUEUE_DIRECTORY: join(path, 'queue') };
+    const environment = {
+      ...SETTINGS,
+      NODE_PATH: '',
+      VITEST: '',
+      NODE_ENV: 'production',
+      QUEUE_DIRECTORY: join(path, 'queue'),
+    };
     const main = /^CMD \["node", "(.+)"\]$/m.exec(DOCKERFILE)![1]!;
     const web = new NodeProcess(main, image, { ...environment, WORKERS: 'false' });
     const worker = new NodeProcess('dist/worker.js', image, environment);

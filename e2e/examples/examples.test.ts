@@ -40,7 +40,7 @@ function start(example: string, environment: Environment = {}): NodeProcess {
 }
 
 function production(): Environment {
-  return { NODE_ENV: 'production', QUEUE_DIRECTORY: join(directory.path, 'volume', 'queue') };
+  return { NODE_ENV: 'production', VITEST: '', QUEUE_DIRECTORY: join(directory.path, 'volume', 'queue') };
 }
 
 async function readJob(url: string, id: unknown): Promise<unknown> {
@@ -156,12 +156,11 @@ describe.each(['nest-mail', 'nest-webhooks', 'nest-python'])('%s', (name) => {
     expect((await fetch(`${url}/admin/queues`)).status).toBe(401);
     expect(await example.stop()).toBe('SIGTERM');
     expect(example.warnings).toEqual([]);
-    // The warning about an unhandled SIGTERM is delayed, so check that the shutdown hooks have run.
     expect(example.output).toContain('Closed the job store');
   });
 
   it('does not boot in production without a directory, and says what to set', async () => {
-    const example = start(name, { NODE_ENV: 'production', QUEUE_DIRECTORY: '', SQS_PORT: '0' });
+    const example = start(name, { ...production(), QUEUE_DIRECTORY: '', SQS_PORT: '0' });
     expect(await example.ended).toBe(1);
     expect(example.output).toContain('Set the environment variable QUEUE_DIRECTORY');
     expect(readdirSync(directory.path)).toEqual([]);

@@ -7,7 +7,8 @@ const SHUTDOWN_GRACE_MS = 3_000;
 /** The same in the shop and in its worker processes, because any of them may come to own the log. */
 export function queueOptions(config: DemoConfig): HoldfastOptions {
   return {
-    store: logStore({ directory: config.queueDirectory, shared: true }),
+    // The demo's jobs are disposable, so it may also run in a container without a volume.
+    store: logStore({ directory: config.queueDirectory, shared: true, acceptDataLoss: true }),
     // The default 20 attempts last for hours. Keep them in production; here, a failing job should be dead in seconds.
     defaults: { maxAttempts: 5 },
     graceMs: SHUTDOWN_GRACE_MS,

@@ -1,10 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
+import { openLogStore } from '@holdfast/core';
 import { DashboardApp } from '../../dashboard/dashboard-app.js';
 import { expectLoaded } from '../fixtures/page-load.js';
 import { expect, test } from '../fixtures/scenario.js';
 
 test('the Overview and the storage page warn of a production log on tmpfs', async ({ page }) => {
   const directory = mkdtempSync('/dev/shm/holdfast-');
+  // A deployed process would not create the log.
+  await (await openLogStore({ directory, acceptDataLoss: true })).close();
   const { env } = process;
   process.env = { ...env, NODE_ENV: 'production' };
   const app = await DashboardApp.start({ directory }).finally(() => {

@@ -1,7 +1,7 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { EXIT } from '../src/exit-code.js';
 import { holdfast, scratchDirectory } from './harness/cli.js';
 import { jobsOf, makeJobLog } from './harness/job-log.js';
@@ -56,4 +56,27 @@ it('does not serve an empty directory in place of a backup', async () => {
     code: EXIT.rejected,
     err: expect.stringContaining('holdfast restore'),
   });
+});
+
+it('neither restores nor moves a log to where a deployment deletes it', async (context) => {
+  context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
+  const [{ directory }, to] = [await makeJobLog('closed'), scratchDirectory()];
+  await (await openLogStore({ directory, backup: { to } })).close();
+  const inMemory = mkdtempSync('/dev/shm/holdfast-');
+  context.onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(inMemory, { recursive: true });
+  });
+  for (const [name, value] of Object.entries({ NODE_ENV: 'production', VITEST: '', TMPDIR: to }))
+    vi.stubEnv(name, value);
+  for (const words of [
+    ['restore', to],
+    ['move', directory],
+  ]) {
+    const { code, err } = await holdfast([...words, join(inMemory, 'queue')]);
+    expect([code, err]).toEqual([EXIT.rejected, expect.stringMatching(/is on tmpfs.*persistent volume/s)]);
+  }
+  expect(readdirSync(inMemory)).toEqual([]);
+  vi.stubEnv('TMPDIR', inMemory);
+  expect((await holdfast(['restore', to, join(inMemory, 'queue')])).code).toBe(EXIT.ok);
 });

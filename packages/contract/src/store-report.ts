@@ -161,7 +161,7 @@ export interface StorageReport {
   readonly diskFreeBytes?: number;
   /** Absent if the store has no reserve. */
   readonly diskReserve?: DiskReserveReport;
-  /** Present in production if a log's location can lose jobs, unless the log's owner sets `acceptDataLoss`. */
+  /** Present if the log's location can lose jobs, and its owner is deployed and does not set `acceptDataLoss`. */
   readonly fileSystemWarning?: string;
   /** The sequence number of the latest durable commit. */
   readonly durableSeq: string;

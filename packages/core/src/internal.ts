@@ -7,6 +7,8 @@ export { JobDependencies } from './flows/job-dependencies.js';
 export { LossReporter } from './history/incidents/loss-reporter.js';
 export { checkHistoryAge, startRecentWork } from './history/start-history.js';
 export { jobWith } from './job-options/job-options.js';
+export { holdsLog } from './log-store/directory-choice.js';
+export { isOnContainerFileSystem } from './log-store/directory-risks.js';
 export { openLogKeepingFormat } from './log-store/open-log-store.js';
 export { checkRedactPaths } from './operator/redaction/redact-paths.js';
 export { checkQueue } from './producer/queue-options.js';

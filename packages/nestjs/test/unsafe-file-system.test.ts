@@ -1,4 +1,5 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectToLogStore, type LogStoreOptions, openLogStore } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
@@ -8,12 +9,16 @@ import { startApp } from './start-app.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 const ON_TMPFS = expect.stringMatching(/is on tmpfs.*acceptDataLoss/);
+const SYSTEM_TMPDIR = tmpdir();
 let directory: string;
 
 beforeEach((context) => {
   context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
   vi.stubEnv('NODE_ENV', 'production');
+  vi.stubEnv('VITEST', undefined);
   directory = mkdtempSync('/dev/shm/holdfast-');
+  // A deployed process creates a log on tmpfs only in the temporary directory.
+  vi.stubEnv('TMPDIR', directory);
   context.onTestFinished(() => rmSync(directory, { recursive: true }));
 });
 
@@ -51,7 +56,9 @@ it('warns in every store that shares the log, and still reports after a takeover
 });
 
 it('checks a new directory behind a symbolic link', async () => {
+  vi.stubEnv('TMPDIR', SYSTEM_TMPDIR);
   const link = join(temporaryDirectory(), 'data');
+  vi.stubEnv('TMPDIR', directory);
   symlinkSync(directory, link);
   const { logged, reported } = await open({ directory: join(link, 'new', 'queue'), shared: false });
   expect([logged, reported]).toEqual([[ON_TMPFS], ON_TMPFS]);
@@ -78,6 +85,7 @@ describe('a directory in the working directory', () => {
     // The temporary directory is more often on tmpfs than the checkout.
     home = mkdtempSync(join(import.meta.dirname, '../node_modules/.holdfast-'));
     context.onTestFinished(() => rmSync(home, { recursive: true }));
+    vi.stubEnv('TMPDIR', home);
     const { reported } = await open({ directory: join(home, 'shared') });
     context.skip(reported !== undefined, 'the checkout is on a file system that has a warning of its own');
     mkdirSync(join(home, 'release'));

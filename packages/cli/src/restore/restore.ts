@@ -1,5 +1,5 @@
 import { periodOf } from '@holdfast/contract/internal/filter';
-import { backupAddress, restoreLog } from '@holdfast/core/internal/log-tools';
+import { backupAddress, requireLastingTarget, restoreLog } from '@holdfast/core/internal/log-tools';
 import type { CommandContext } from '../command-context.js';
 import { invalidValue } from '../commands/values.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -17,6 +17,7 @@ export async function restore(
   { from, directory, at, json }: RestoreCommand,
   { out, progress, now }: CommandContext,
 ): Promise<ExitCode> {
+  requireLastingTarget(directory);
   const report = await restoreLog({
     address: backupAddress('<from>', from),
     directory,

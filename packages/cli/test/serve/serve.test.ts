@@ -81,14 +81,16 @@ it('loads neither Nest nor a database driver for a log', async () => {
   );
 });
 
-it('warns of a log on tmpfs in production, unless the file sets acceptDataLoss', async (context) => {
+it('in production, creates no log on tmpfs and warns of an existing one, unless the file sets acceptDataLoss', async (context) => {
   context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
   const directory = mkdtempSync('/dev/shm/holdfast-');
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const config = join(scratchDirectory(), 'gateway.json');
   writeFileSync(config, '{"acceptDataLoss":true}');
-  const owner = await serve([directory, '--config', config], { NODE_ENV: 'production' });
-  const peer = await serve([directory], { NODE_ENV: 'production' });
+  const production = { NODE_ENV: 'production', VITEST: '', TMPDIR: scratchDirectory() };
+  await expect(serve([directory], production)).rejects.toThrow(/is on tmpfs.*acceptDataLoss/s);
+  const owner = await serve([directory, '--config', config], production);
+  const peer = await serve([directory], production);
   peer.child.kill('SIGTERM');
   expect(await peer.errors).toContain(`${directory} is on tmpfs`);
   owner.child.kill('SIGTERM');

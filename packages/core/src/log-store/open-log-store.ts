@@ -9,6 +9,7 @@ import {
   checkOptions,
   checkStoreOptions,
   optionsOf,
+  processEnvironment,
   publishFailures,
   withSavedRetention,
 } from '@holdfast/contract/internal';
@@ -22,7 +23,7 @@ import type { LogStore } from './client/log-store.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { afterOverdueWork } from './client/port-client.js';
 import { chooseBackupDirectory, chooseLogDirectory } from './directory-choice.js';
-import { fileSystemWarningFor } from './file-system-warning.js';
+import { fileSystemWarningFor, requireLastingDirectory } from './directory-risks.js';
 import { prepareCopyDirectory } from './log/copy-directory.js';
 import { runtimeProblem } from './log/native-addons.js';
 import { NodeFileSystem } from './log/node-file-system.js';
@@ -100,12 +101,12 @@ export interface LogStoreOptions extends StoreRetentionOptions {
    */
   readonly openTimeoutMs?: number;
   /**
-   * Turns off the warning about a directory that can lose jobs, which is given if `NODE_ENV` is `production`. Set it in
-   * every process that opens the directory. See docs/operations/log-store.md#where-to-put-the-directory.
+   * Allows a new log in a directory that a deployment deletes, and turns off the warning about an unsafe directory. Set
+   * it in every process that opens the directory. See docs/operations/log-store.md#where-to-put-the-directory.
    *
-   * The warning is about a relative path inside the working directory, unless it leads to another volume or through a
-   * link to a folder outside. On Linux, it is also about a directory in memory, in a container's own file system, or on
-   * a network or FUSE file system.
+   * A deployed process warns about a relative path inside the working directory, unless it leads to another volume or
+   * through a link to a folder outside. On Linux, it also warns about a directory in memory, in a container's own file
+   * system, or on a network or FUSE file system.
    * @defaultValue `false`
    */
   readonly acceptDataLoss?: boolean;
@@ -144,7 +145,7 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * @throws StoreLockedError if the directory is already open, unless both stores share it
  * @throws LogCorruptError, LogVersionError if the log is damaged or from a newer version
  * @throws BackupError if the backup is unreachable or belongs to another log
- * @throws StoreOpenError if the directory is unusable, or opening exceeds `openTimeoutMs`
+ * @throws StoreOpenError if the directory is unusable, a deployment would delete the new log, or opening times out
  * @example
  * const store = await openLogStore({ directory: 'data/queue' });
  */
@@ -185,7 +186,8 @@ async function openIn(
   const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
   const problem = runtimeProblem({ shared });
   if (problem !== undefined) throw new StoreOpenError(directory, problem);
-  const needsSafeDirectory = process.env.NODE_ENV === 'production' && !acceptDataLoss;
+  if (!acceptDataLoss) requireLastingDirectory(fileSystem, directory);
+  const needsSafeDirectory = processEnvironment().kind === 'deployed' && !acceptDataLoss;
   const fileSystemWarning = needsSafeDirectory ? fileSystemWarningFor(fileSystem, path) : undefined;
   // Before opening, because the file system may be the reason that opening fails.
   if (fileSystemWarning !== undefined) warn('UNSAFE_FILE_SYSTEM', fileSystemWarning);

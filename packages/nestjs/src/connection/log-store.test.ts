@@ -1,4 +1,6 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import fs, { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { type JobStore } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
@@ -12,19 +14,9 @@ import { logStore } from './log-store.js';
 import { type StoreSource } from './store-source.js';
 
 const RUNNERS = ['VITEST', 'JEST_WORKER_ID', 'NODE_TEST_CONTEXT'];
-const HOSTS = [
-  'KUBERNETES_SERVICE_HOST',
-  'DYNO',
-  'FLY_MACHINE_ID',
-  'RAILWAY_REPLICA_ID',
-  'RENDER_INSTANCE_ID',
-  'K_SERVICE',
-  'CLOUD_RUN_JOB',
-  'ECS_CONTAINER_METADATA_URI_V4',
-];
 
 beforeEach(() => {
-  for (const name of [...RUNNERS, ...HOSTS, 'NODE_ENV', 'QUEUE_DIRECTORY']) vi.stubEnv(name, undefined);
+  for (const name of [...RUNNERS, 'NODE_ENV', 'QUEUE_DIRECTORY']) vi.stubEnv(name, undefined);
 });
 
 afterEach(() => {
@@ -68,9 +60,14 @@ it("keeps a test's jobs out of the backup", async () => {
   expect(existsSync(to)).toBe(false);
 });
 
-it.each([{}, { QUEUE_DIRECTORY: '' }, { VITEST: 'true' }])('says what to set in production, with %j', async (more) => {
-  for (const [name, value] of Object.entries({ ...more, NODE_ENV: 'production' })) vi.stubEnv(name, value);
-  await expect(open(logStore())).rejects.toThrow('Set the environment variable QUEUE_DIRECTORY to an absolute path');
+it('rejects a URL in place of the options, and says where the jobs are', async () => {
+  const directory = temporaryDirectory();
+  vi.stubEnv('QUEUE_DIRECTORY', directory);
+  await expect(open(logStore(new URL('file:///var/lib/shop/queue') as never))).rejects.toMatchObject({
+    code: 'INVALID_ARGUMENT',
+    message: expect.stringContaining(`its jobs are in ${directory}`),
+  });
+  expect(readdirSync(directory)).toEqual([]);
 });
 
 it('rejects an explicit undefined, which is usually an unset variable', async () => {
@@ -108,18 +105,22 @@ it('does not let two connections share the default directory', async () => {
   );
 });
 
-describe('the boot line', () => {
+describe('the default directory', () => {
   const DEFAULT = 'QUEUE_DIRECTORY is not set in process.env, so jobs are in the default directory, data/queue.';
 
-  /** Boots in an empty working directory. Returns the warnings, and the other lines that name the variable. */
-  async function boot(environment: Record<string, string | undefined>, store = logStore()) {
+  beforeEach(() => {
     const before = process.cwd();
     process.chdir(temporaryDirectory());
-    const spies = [vi.spyOn(Logger.prototype, 'log'), vi.spyOn(Logger.prototype, 'warn')];
-    onTestFinished(() => {
+    return () => {
       process.chdir(before);
-      for (const spy of spies) spy.mockRestore();
-    });
+      vi.restoreAllMocks();
+      syncBuiltinESMExports();
+    };
+  });
+
+  /** Returns the warnings, and the other lines that name the variable. */
+  async function boot(environment: Record<string, string | undefined>, store = logStore()) {
+    const spies = [vi.spyOn(Logger.prototype, 'log').mockClear(), vi.spyOn(Logger.prototype, 'warn').mockClear()];
     for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
     await (await open(store)).app.close();
     const [lines, warnings] = spies.map((spy) => spy.mock.calls.map(([line]) => String(line)));
@@ -127,7 +128,7 @@ describe('the boot line', () => {
   }
 
   it.each([undefined, '', 'development', 'dev', 'local', 'Development '])(
-    'names the default and its variable with NODE_ENV=%j',
+    'is named in the boot line with NODE_ENV=%j',
     async (NODE_ENV) => {
       expect(await boot({ NODE_ENV })).toEqual({
         notes: [expect.stringContaining(`${DEFAULT} Workers: none.`)],
@@ -136,17 +137,45 @@ describe('the boot line', () => {
     },
   );
 
-  it.each([
-    ...['staging', 'prod', 'test'].map((NODE_ENV) => [{ NODE_ENV }, `NODE_ENV is "${NODE_ENV}"`] as const),
-    ...HOSTS.map((name) => [{ [name]: '1' }, `${name} is set`] as const),
-    [{ NODE_ENV: 'development', DYNO: 'web.1', QUEUE_DIRECTORY: '' }, 'DYNO is set'] as const,
-  ])('is a warning with %j', async (environment, evidence) => {
-    const { notes, warnings } = await boot(environment);
-    expect([notes, warnings]).toEqual([[], [expect.stringMatching(/^Created a new job store .* Workers: none\.$/)]]);
-    expect(warnings[0]).toContain(`${DEFAULT} ${evidence}`);
+  it.each([{ NODE_ENV: 'production' }, { NODE_ENV: 'staging', QUEUE_DIRECTORY: '', CI: 'true' }])(
+    'is not created with %j, and the error says what to set',
+    async (environment) => {
+      await expect(boot(environment)).rejects.toMatchObject({
+        code: 'STORE_OPEN_FAILED',
+        message: expect.stringMatching(
+          `"${environment.NODE_ENV}".*QUEUE_DIRECTORY.*NODE_ENV=development.*acceptDataLoss`,
+        ),
+      });
+      expect(readdirSync('.')).toEqual([]);
+    },
+  );
+
+  it.each(['staging', 'test'])('opens its existing log with NODE_ENV=%s, and warns', async (NODE_ENV) => {
+    await boot({ NODE_ENV: 'development' });
+    const { notes, warnings } = await boot({ NODE_ENV });
+    expect([notes, warnings.at(-1)]).toEqual([[], expect.stringMatching(/^Opened the job store .* Workers: none\.$/)]);
+    expect(warnings.at(-1)).toContain(`${DEFAULT} NODE_ENV is "${NODE_ENV}"`);
   });
 
-  it('is no warning with acceptDataLoss', async () => {
+  it("opens in production only if its log is not in a container's own file system", async (context) => {
+    context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
+    await boot({ NODE_ENV: 'development' });
+    const [ext4, overlayfs] = [0xef53n, 0x794c7630n];
+    const statfs = vi.spyOn(fs, 'statfsSync').mockReturnValue({ type: ext4 } as never);
+    syncBuiltinESMExports();
+    expect((await boot({ NODE_ENV: 'production' })).warnings.at(-1)).toContain('Opened the job store');
+    statfs.mockReturnValue({ type: overlayfs } as never);
+    await expect(boot({ NODE_ENV: 'production' })).rejects.toThrow('probably came with its image');
+  });
+
+  it('is ignored by git', async () => {
+    await boot({});
+    execFileSync('git', ['init', '--quiet']);
+    expect(readdirSync('data/queue')).toContain('0000000001.segment');
+    expect(execFileSync('git', ['status', '--porcelain'], { encoding: 'utf8' })).toBe('');
+  });
+
+  it('is created without a warning with acceptDataLoss', async () => {
     expect(await boot({ NODE_ENV: 'staging' }, logStore({ acceptDataLoss: true }))).toEqual({
       notes: [expect.stringContaining(DEFAULT)],
       warnings: [],
@@ -157,8 +186,8 @@ describe('the boot line', () => {
     ['the variable', { QUEUE_DIRECTORY: 'data/queue' }, logStore()],
     ['the option', {}, logStore({ directory: 'data/queue' })],
     ['a test runner', { VITEST: 'true' }, logStore()],
-  ])('does not mention the default if %s has chosen the directory', async (_, environment, store) => {
-    const logged = await boot({ NODE_ENV: 'staging', DYNO: 'web.1', ...environment }, store);
+  ])('is not mentioned if %s has chosen the directory', async (_, environment, store) => {
+    const logged = await boot({ NODE_ENV: 'test', ...environment }, store);
     expect(logged).toEqual({ notes: [], warnings: [] });
   });
 });

@@ -1,28 +1,21 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
-import { storeView } from '@holdfast/contract/internal';
+import { isUnderTestRunner, storeView } from '@holdfast/contract/internal';
 import { type LogStoreOptions, openLogStore } from '@holdfast/core';
-import {
-  CONFIG_MODULE_HINT,
-  DEFAULT_DIRECTORY,
-  defaultDirectoryNotice,
-  defaultDirectoryOf,
-} from './default-directory.js';
+import { DEFAULT_DIRECTORY, openDefaultDirectory } from './default-directory.js';
 import { type StoreSource } from './store-source.js';
 
 type WithoutDirectory = Omit<LogStoreOptions, 'directory'>;
 
-/** `NODE_ENV=test` does not count, because teams deploy environments with it, and those must keep their jobs. */
-const TEST_RUNNER_VARIABLES = ['VITEST', 'JEST_WORKER_ID', 'NODE_TEST_CONTEXT'];
-
 /**
  * Stores jobs in an append-only log in a local directory, which is chosen when the store opens:
- * - The environment variable `QUEUE_DIRECTORY`, if it is set. With `NODE_ENV=production`, the boot fails without it.
+ * - The environment variable `QUEUE_DIRECTORY`, if it is set.
  * - Under Vitest, Jest or Node's test runner, a new temporary directory. It has no `backup`, and is deleted when the
  *   store closes.
- * - Otherwise, `data/queue`.
+ * - Otherwise, `data/queue`. A deployed process, such as one with `NODE_ENV=production`, fails to boot instead of
+ *   creating a log there.
  *
  * Any number of processes on one machine can share the directory. See docs/operations/log-store.md.
  * @example
@@ -48,7 +41,7 @@ export function logStore(options: LogStoreOptions | WithoutDirectory = {}): Stor
     },
     retention: options.saveRetention === false ? undefined : options.retention,
     async open({ timeoutMs, expectsLock = false, declaresRetention, logger }) {
-      if (options instanceof URL) logger?.warn('logStore(url) ignores the URL. Write logStore({ directory: url }).');
+      if (options instanceof URL) throw urlError();
       const { shared = !expectsLock } = options;
       const all = {
         openTimeoutMs: timeoutMs,
@@ -58,35 +51,26 @@ export function logStore(options: LogStoreOptions | WithoutDirectory = {}): Stor
         ...(declaresRetention && { saveRetention: false }),
       };
       if ('directory' in options) return openLogStore({ ...all, directory: options.directory });
-      const directory = defaultDirectory();
-      if (directory !== undefined) {
-        return process.env.QUEUE_DIRECTORY ? openLogStore({ ...all, directory }) : openDefault(all);
-      }
-      if (!isProduction()) return openTemporary(all);
-      throw new InvalidArgumentError(
-        'directory',
-        'logStore() needs a directory when NODE_ENV is production. Set the environment variable QUEUE_DIRECTORY to ' +
-          'an absolute path that deployments do not replace, such as a folder on a persistent volume. ' +
-          CONFIG_MODULE_HINT,
-      );
+      const directory = process.env.QUEUE_DIRECTORY;
+      if (directory) return openLogStore({ ...all, directory });
+      return isUnderTestRunner() ? openTemporary(all) : openDefaultDirectory(all);
     },
   };
 }
 
-/** Returns `undefined` in production and in tests, unless the environment names a directory. */
+/** Returns `undefined` in tests, unless the environment names a directory. */
 function defaultDirectory(): string | undefined {
-  const isTest = TEST_RUNNER_VARIABLES.some((name) => process.env[name]);
-  return process.env.QUEUE_DIRECTORY || (isProduction() || isTest ? undefined : DEFAULT_DIRECTORY);
+  return process.env.QUEUE_DIRECTORY || (isUnderTestRunner() ? undefined : DEFAULT_DIRECTORY);
 }
 
-function isProduction(): boolean {
-  return process.env.NODE_ENV === 'production';
-}
-
-async function openDefault(options: WithoutDirectory): Promise<JobStore> {
-  const store = await openLogStore({ ...options, directory: DEFAULT_DIRECTORY });
-  defaultDirectoryOf(store).notice = defaultDirectoryNotice(options.acceptDataLoss ?? false);
-  return store;
+/** Earlier releases ignored the URL, so their jobs are not where it points. */
+function urlError(): InvalidArgumentError {
+  const directory = resolve(process.env.QUEUE_DIRECTORY || DEFAULT_DIRECTORY);
+  return new InvalidArgumentError(
+    'options',
+    'logStore() takes an object, but received a URL. Write logStore({ directory: url }). If the application has ' +
+      `already run with this call, its jobs are in ${directory}: move that directory first, or call logStore() to keep it.`,
+  );
 }
 
 /** It has no reserve, because a test that never closes its application leaves the directory behind. */

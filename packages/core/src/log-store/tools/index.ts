@@ -16,4 +16,5 @@ export { repairLog } from './repair/repair.js';
 export type { RepairReport, RepairResult } from './repair/repair-report.js';
 export { skipLogIds, snapshotLog } from './snapshot.js';
 export { findLiveOwner, type LiveOwner, requireLog } from './source-log.js';
+export { requireLastingTarget } from './target/lasting-target.js';
 export { type VerifyReport, type VerifyResult, verifyLog } from './verify/verify.js';

@@ -6,7 +6,7 @@ import { GONE_SUFFIX, isTemporaryName, parseSegmentName } from '../format/segmen
 import { LOCK_NAME } from '../locking/directory-lock.js';
 
 /** The files and folders to which no record is ever written. */
-const WITHOUT_RECORDS = new Set([LOCK_NAME, RESERVE_NAME, 'processes', 'lost+found']);
+const WITHOUT_RECORDS = new Set([LOCK_NAME, RESERVE_NAME, 'processes', 'lost+found', '.gitignore']);
 
 /**
  * Makes the removal of retired segments durable, which otherwise happens in the background and ignores errors.

@@ -7,6 +7,7 @@ import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../log/format/segm
 import { parseSegmentName } from '../../log/format/segment-name.js';
 import { LOCK_NAME } from '../../log/locking/directory-lock.js';
 import { NodeFileSystem } from '../../log/node-file-system.js';
+import { requireLastingTarget } from '../target/lasting-target.js';
 import type { TargetPlace } from '../target/log-target.js';
 
 export const MOVE_REPORT = 'move-report.json';
@@ -32,6 +33,7 @@ export function targetState(directory: string): TargetState {
 /** The target of a move into a directory. Files left by an interrupted move may be deleted. */
 export function movePlace(directory: string): TargetPlace {
   const requireFree = () => {
+    requireLastingTarget(directory);
     const state = targetState(directory);
     if (state === 'empty' || state === 'leftover') return;
     if (state === 'log') throw occupiedTarget(directory, 'choose a directory that is empty or does not exist');
