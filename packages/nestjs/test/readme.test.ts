@@ -32,7 +32,8 @@ it('runs the tutorial: one job succeeds on a retry, one dies, and SIGTERM stops 
   const origin = `http://127.0.0.1:${port}`;
   const environment = { PORT: String(port), QUEUE_DIRECTORY: temporaryDirectory() };
   const program = new ChildProgram(join(built, 'main.js'), environment);
-  await program.waitForOutput(new RegExp(`Workers: receipts. Dashboard: http://localhost:${port}/admin/queues`));
+  const bootLine = new RegExp(`Workers: receipts. Dashboard: http://localhost:${port}/admin/queues\\?token=`);
+  const authorization = `Bearer ${(await program.waitForOutput(bootLine)).split('token=')[1]}`;
 
   for (const order of [
     { orderId: 'o-1', email: 'ada@example.org' },
@@ -44,11 +45,13 @@ it('runs the tutorial: one job succeeds on a retry, one dies, and SIGTERM stops 
     expect(await response.json()).toEqual({ id: expect.any(String), state: 'ready', outcome: 'created' });
   }
   await program.waitForOutput(/Sent receipt o-1 to ada@example.org on attempt 2/);
-  const deadLetters = async () => (await fetch(`${origin}/admin/queues/api/v1/dead/groups`)).text();
+  const deadLetters = async () =>
+    (await fetch(`${origin}/admin/queues/api/v1/dead/groups`, { headers: { authorization } })).text();
   await expect.poll(deadLetters, { timeout: 20_000, interval: 200 }).toContain('Mail server unavailable');
 
   program.signal('SIGTERM');
   expect(await program.ended).toBe('SIGTERM');
+  expect(program.lines.at(-1)).toContain('Closed the job store');
 }, 60_000);
 
 it('runs the tutorial as a web process and a separate worker, as the deployment guide describes', async () => {
