@@ -19,7 +19,7 @@ const VALUE = { account: 'DE-4711' };
 const TEXT = JSON.stringify(VALUE);
 const ADMIN = { actor: 'ada', role: 'admin' };
 const zipped = {
-  readsJson: true,
+  allowPlainJson: true,
   encode: (value) => gzipSync(JSON.stringify(value)),
   decode: (stored) => JSON.parse(typeof stored === 'string' ? stored : gunzipSync(stored)),
 };
@@ -48,7 +48,7 @@ async function storeWith(context, rules) {
 const storedForm = async (store, payload) => (await readRules(store, 'q')).storedPayload('x', payload);
 
 describe('input from a process without the codec', () => {
-  test('is accepted with one warning if the codec declares that it reads JSON', async (context) => {
+  test('is accepted with one warning if the codec allows plain JSON', async (context) => {
     const warn = vi.fn();
     const store = otherProcess(await storeWith(context, { codec: zipped }), warn);
     expect([await storedForm(store, TEXT), await storedForm(store, TEXT)]).toEqual([TEXT, TEXT]);
@@ -58,7 +58,7 @@ describe('input from a process without the codec', () => {
   test('is rejected otherwise, and the codec is not called to find out', async (context) => {
     const codec = { id: 'aes', encode: vi.fn(JSON.stringify), decode: vi.fn(JSON.parse) };
     const store = await storeWith(context, { codec });
-    await expect(storedForm(store, TEXT)).rejects.toThrow(/the custom codec "aes".*readsJson: true/);
+    await expect(storedForm(store, TEXT)).rejects.toThrow(/the custom codec "aes".*allowPlainJson: true/);
     expect([codec.encode.mock.calls, codec.decode.mock.calls]).toEqual([[], []]);
   });
 
@@ -110,14 +110,14 @@ describe('beside release 0.5.0', () => {
     [{ format: 'custom:opaque', readsJson: true }, zipped],
     [
       { format: 'custom:opaque', id: 'zip', readsJson: true },
-      { ...zipped, id: 'zip', readsJson: undefined },
+      { ...zipped, id: 'zip', allowPlainJson: undefined },
     ],
     [{ format: 'custom:object,.data', readsJson: false }, enveloped],
     [{ format: 'unknown' }, zipped],
     [{ format: 'json' }, wrapped],
     [
       { format: 'json', id: 'own' },
-      { ...wrapped, id: 'own', readsJson: true },
+      { ...wrapped, id: 'own', allowPlainJson: true },
     ],
   ])('the entry %j settles, and has what the codec declares', async ([sampled, codec], context) => {
     const store = await openStore(context);
@@ -128,8 +128,14 @@ describe('beside release 0.5.0', () => {
       versions.push((await entryOf(store)).version);
     }
     expect(versions[3]).toBe(versions[2]);
-    const { id, readsJson = false } = codec;
-    expect((await readRules(store, 'q')).profile).toEqual({ format: 'custom', id, readsJson });
+    const { id, allowPlainJson = false } = codec;
+    expect((await readRules(store, 'q')).profile).toEqual({ format: 'custom', id, allowPlainJson });
+  });
+
+  test('a codec that the release has found to read JSON does not allow plain writes', async (context) => {
+    const store = await openStore(context);
+    await publishAsRelease(store, { format: 'custom:opaque', id: 'aes', readsJson: true });
+    await expect(storedForm(store, TEXT)).rejects.toThrow('the custom codec "aes"');
   });
 
   test('a codec that replaces JSON is published in a form that the release obeys', async (context) => {

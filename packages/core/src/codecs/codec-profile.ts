@@ -9,8 +9,8 @@ import { richCodec } from './rich-codec.js';
 export interface CodecProfile {
   readonly format: 'json' | 'rich' | 'raw' | 'custom';
   readonly id?: string | undefined;
-  /** Whether a custom codec also decodes plain JSON. */
-  readonly readsJson?: boolean | undefined;
+  /** Whether a custom codec decodes plain JSON, and lets other processes store it. */
+  readonly allowPlainJson?: boolean | undefined;
 }
 
 export const BUILT_IN_CODECS: Partial<Record<CodecProfile['format'], PayloadCodec>> = {
@@ -29,7 +29,7 @@ export function profileOf(codec: PayloadCodec): CodecProfile {
   const id = typeof codec.id === 'string' ? codec.id : undefined;
   // A codec that only decodes differently, for example to revive dates, stores what any other process would.
   if (codec.encode === defaultCodec.encode || codec.encode === jsonCodec.encode) return { format: 'json', id };
-  return BUILT_IN_PROFILES.get(codec) ?? { format: 'custom', id, readsJson: codec.readsJson === true };
+  return BUILT_IN_PROFILES.get(codec) ?? { format: 'custom', id, allowPlainJson: codec.allowPlainJson === true };
 }
 
 /** Only ids prove that two custom codecs are the same. */

@@ -11,11 +11,11 @@ export interface PayloadCodec {
   readonly id?: string;
 
   /**
-   * Declares that `decode` also reads plain JSON, as `defaultCodec` writes it. A process that lacks this codec then
-   * stores JSON instead of rejecting the job. See docs/guides/payloads.md#other-processes.
+   * Lets a process that lacks this codec store plain JSON, instead of rejecting the job. `decode` must read what
+   * `defaultCodec` writes. Never set it on a codec that encrypts. See docs/guides/payloads.md#other-processes.
    * @defaultValue false
    */
-  readonly readsJson?: boolean;
+  readonly allowPlainJson?: boolean;
 
   /**
    * Returns the stored form of a value. The size limits apply to what it returns, so a codec can compress.

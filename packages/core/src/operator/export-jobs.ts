@@ -86,7 +86,7 @@ function jsonLine(
 ): string {
   const isRedacted = shown !== stored && !hasSameContent(shown, stored);
   // A process without the codec could not tell such a payload from plain JSON, which the queue must not receive.
-  const isEncoded = rules.profile?.format === 'custom' && !rules.profile.readsJson && isJson(stored.payload);
+  const isEncoded = rules.profile?.format === 'custom' && !rules.profile.allowPlainJson && isJson(stored.payload);
   const hasKey = stored.hasBusinessKey && shown.dedupeKey === stored.dedupeKey;
   const fields = {
     ...exportedJob(withBackoff(shown, rules), isRedacted, isDependant),

@@ -35,7 +35,7 @@ export async function checkTransfer(store: JobStore, jobs: PlanRequest, queue: s
 function adviceFor({ profile, localCodec }: QueueRules, target: QueueRules): string {
   if (profile?.format !== 'custom') return '';
   if (mayBeSame(profile, target.profile!)) return ' If both have the same custom codec, give it an id.';
-  return profile.readsJson && !localCodec
+  return profile.allowPlainJson && !localCodec
     ? ' If the jobs are plain JSON, move them in a process that has the codec.'
     : '';
 }
@@ -65,7 +65,7 @@ function canRead(target: QueueRules, payload: Payload, source: QueueRules): bool
   const isPlain =
     mayBeMisread &&
     (convertsJson(from) && writer ? !mayHaveEncoded(writer, payload) : source.profile?.format !== 'custom');
-  if (isPlain && (to.format === 'json' || to.readsJson)) return true;
+  if (isPlain && (to.format === 'json' || to.allowPlainJson)) return true;
   const reader = isPlain ? defaultCodec : source.localCodec;
   if (codec && reader) return decodes(reader, payload) && isSameData(reader.decode(payload), codec.decode(payload));
   if (isPlain) return false;

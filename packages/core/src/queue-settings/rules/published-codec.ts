@@ -3,6 +3,7 @@
  *
  * Release 0.5.0 derives `format` and `readsJson` from a sample of a custom codec's output. Its running applications
  * rewrite an entry in which they differ, and ignore `custom`. What a codec declares is therefore stored in `custom`.
+ * `readsJson` permits nothing here, because a codec that encrypts may also read the JSON of older jobs.
  */
 
 import type { CodecProfile } from '../../codecs/codec-profile.js';
@@ -12,13 +13,13 @@ export interface CodecFields {
   readonly format?: string | undefined;
   readonly id?: string | undefined;
   readonly readsJson?: boolean | undefined;
-  readonly custom?: { readonly readsJson: boolean } | undefined;
+  readonly custom?: { readonly allowPlainJson: boolean } | undefined;
 }
 
-export function profileIn({ format, id, readsJson, custom }: CodecFields): CodecProfile | undefined {
+export function profileIn({ format, id, custom }: CodecFields): CodecProfile | undefined {
   if (format === undefined) return undefined;
   if (custom === undefined && (format === 'json' || format === 'rich' || format === 'raw')) return { format, id };
-  return { format: 'custom', id, readsJson: custom?.readsJson ?? readsJson ?? false };
+  return { format: 'custom', id, allowPlainJson: custom?.allowPlainJson ?? false };
 }
 
 /**
@@ -27,15 +28,15 @@ export function profileIn({ format, id, readsJson, custom }: CodecFields): Codec
  * JSON as it does the default codec, and only by restoring that description does it show that it is still running.
  */
 export function codecFields(profile: CodecProfile | undefined, stored: CodecFields, isRepeated: boolean): CodecFields {
-  const { format, id, readsJson = false } = profile ?? {};
+  const { format, id, allowPlainJson = false } = profile ?? {};
   const before = profileIn(stored);
   const kept = { format: stored.format, id: stored.id, readsJson: stored.readsJson };
   const hasSameId = before?.id === id;
-  if (hasSameId && before?.format === format && (before?.readsJson ?? false) === readsJson) {
+  if (hasSameId && before?.format === format && (before?.allowPlainJson ?? false) === allowPlainJson) {
     return { ...kept, custom: stored.custom };
   }
   if (format !== 'custom') return { format, id };
   const mayBeSampled = before?.format === 'custom' || (before?.format === 'json' && isRepeated);
   const isKept = hasSameId && mayBeSampled && stored.custom === undefined;
-  return { ...(isKept ? kept : { format: 'custom:opaque', id, readsJson }), custom: { readsJson } };
+  return { ...(isKept ? kept : { format: 'custom:opaque', id, readsJson: allowPlainJson }), custom: { allowPlainJson } };
 }

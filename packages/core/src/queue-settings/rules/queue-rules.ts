@@ -136,10 +136,10 @@ export class QueueRules {
 
   /** @throws InvalidJobError if the JSON has two meanings, and its route allows both */
   #isEncoded(codec: PayloadCodec, json: Payload, form: PayloadForm): boolean {
-    const { format, readsJson } = this.profile!;
+    const { format, allowPlainJson } = this.profile!;
     if (form === 'plain' || (form === 'message' && format === 'rich')) return false;
     // A codec that reads both forms is right about either.
-    if (form === 'stored' || readsJson) return mayHaveEncoded(codec, json);
+    if (form === 'stored' || allowPlainJson) return mayHaveEncoded(codec, json);
     if (!readsDifferently(codec, json)) return false;
     const problem = `has one value as plain JSON and another for the codec of the queue ${describedValue(this.queue)}`;
     throw new InvalidJobError(0, 'payload', `${problem}. Write the value itself as plain JSON, or enqueue a new job`);
@@ -167,8 +167,8 @@ export class QueueRules {
     const hint =
       form === 'stored'
         ? 'If the codec wrote an imported payload, add "encoded": true to its line.'
-        : 'If the codec reads plain JSON, give it readsJson: true.';
-    if (!this.profile!.readsJson) this.#lackCodec(`${USE_CODEC} ${hint}`);
+        : 'If the codec reads plain JSON and hides nothing, give it allowPlainJson: true.';
+    if (!this.profile!.allowPlainJson) this.#lackCodec(`${USE_CODEC} ${hint}`);
     this.#warn?.(`${this.#problem} Payloads from this process are stored without it.`);
     return json;
   }

@@ -211,7 +211,7 @@ export class RuleFollower {
 
 function mayRead(reader: CodecProfile | undefined, writer: CodecProfile): boolean {
   if (reader === undefined || reader.format === 'raw' || writer.format === 'raw') return true;
-  return mayBeSame(reader, writer) || (writer.format === 'json' && reader.readsJson === true);
+  return mayBeSame(reader, writer) || (writer.format === 'json' && reader.allowPlainJson === true);
 }
 
 function knownRules(store: object, queue: string): KnownRules {

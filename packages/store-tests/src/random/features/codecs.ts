@@ -75,7 +75,7 @@ function saltedCodec(id: string, fallback?: PayloadCodec): PayloadCodec {
   let salt = 0;
   return {
     id,
-    readsJson: fallback !== undefined,
+    allowPlainJson: fallback !== undefined,
     encode: (value, path) => `${id}|${salt++}|${defaultCodec.encode(value, path)}`,
     decode(payload) {
       const [writer, , json] = String(payload).split('|');
