@@ -307,7 +307,10 @@ export class RemoteWorkers {
     const log = new JobLog('the gateway', { debug() {}, log() {}, warn, error: write }, this.#repeats);
     log.followFailures((event, receive) => events.setDefault(event, receive));
     const recipients = { events, scheduleResults: this.#scheduleResults, log, listensTo: () => false };
-    this.#deaths ??= DeathReporter.start({ ...plan, codec: defaultCodec, fallbackFor }, recipients);
+    this.#deaths ??= DeathReporter.start(
+      { ...plan, codec: defaultCodec, runCodec: runInCurrentContext, fallbackFor },
+      recipients,
+    );
     this.#deaths?.rescan();
   }
 }

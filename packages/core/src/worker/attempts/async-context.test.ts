@@ -87,3 +87,17 @@ it("a value that a schema enters reaches neither the next job's schema nor a han
   await settled();
   expect(inherited).toEqual(Array(10).fill(undefined));
 });
+
+it('a value that a codec enters reaches no other job', async () => {
+  const inherited: unknown[] = [];
+  const enter = <Value>(value: Value): Value => {
+    inherited.push(tenant.getStore());
+    tenant.enterWith('codec');
+    return value;
+  };
+  const codec = { encode: (value) => enter(JSON.stringify(value)), decode: (text) => enter(JSON.parse(text)) };
+  const { queue } = start(() => inherited.push(tenant.getStore()), { codec });
+  await queue.store.enqueue(Array(5).fill({ queue: 'mail', name: 'send', payload: '1' }));
+  await settled();
+  expect(inherited).toEqual(Array(15).fill(undefined));
+});

@@ -7,11 +7,18 @@ import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { richCodec } from '../../codecs/rich-codec.js';
 import { type AnySchemas, checkPayload, schemaOf } from '../../codecs/schemas.js';
 import { readOr } from '../../errors/error-cause.js';
+import type { ContextRunner } from '../../runtime/context-runner.js';
 
 type EncodedJob = Pick<LeasedJob, 'queue' | 'name' | 'payload'> & {
   readonly meta?: LeasedJob['meta'] | undefined;
 };
-type Reader = { readonly codec: PayloadCodec; readonly schemas?: AnySchemas | undefined };
+
+export interface PayloadReader {
+  readonly codec: PayloadCodec;
+  readonly schemas?: AnySchemas | undefined;
+  /** Keeps what the codec enters into an `AsyncLocalStorage` from reaching other jobs. */
+  readonly runCodec: ContextRunner;
+}
 
 /**
  * What `richCodec` writes is valid JSON, so another codec may return a wrong value for it instead of throwing.
@@ -32,10 +39,10 @@ export function decodePayload(job: EncodedJob, codec: PayloadCodec): unknown {
 }
 
 /** Returns the payload that a handler would receive, or `undefined` if it cannot be decoded or is invalid. */
-export async function readPayload(job: EncodedJob, reader: Reader): Promise<unknown> {
+export async function readPayload(job: EncodedJob, reader: PayloadReader): Promise<unknown> {
   try {
     const schema = schemaOf(reader.schemas, job.name);
-    const decoded = decodePayload(job, reader.codec);
+    const decoded = reader.runCodec(() => decodePayload(job, reader.codec));
     return schema === undefined ? decoded : await checkPayload(schema, job.name, decoded, 'payload');
   } catch {
     return undefined;

@@ -25,7 +25,7 @@ import { fromJobError } from '../../errors/job-error.js';
 import { endsWithin, pause, retryPauseMs } from '../../runtime/delays.js';
 import { logLine } from '../../runtime/log-text.js';
 import { type Membership, SharedServices } from '../../runtime/shared-services.js';
-import { readPayload } from '../attempts/read-payload.js';
+import { type PayloadReader, readPayload } from '../attempts/read-payload.js';
 import type { JobLog } from '../logging/job-log.js';
 import { type EventJob, toEventJob } from '../worker-events.js';
 import type { WorkerPlan } from '../worker-options.js';
@@ -37,11 +37,11 @@ const LISTENERS_MS = CLAIM_MS / 2;
 /** Ends the restarts that a listener causes if it crashes its process. */
 const CLAIMS_MAX = 10;
 
-type Plan = Pick<WorkerPlan, 'store' | 'clock' | 'queues' | 'names' | 'concurrency' | 'reportsDeaths' | 'codec'> & {
-  readonly schemas?: WorkerPlan['schemas'];
-  /** Makes this a fallback recipient of these jobs, instead of those in `queues`. */
-  readonly fallbackFor?: (job: JobNotice['job']) => boolean;
-};
+type Plan = PayloadReader &
+  Pick<WorkerPlan, 'store' | 'clock' | 'queues' | 'names' | 'concurrency' | 'reportsDeaths'> & {
+    /** Makes this a fallback recipient of these jobs, instead of those in `queues`. */
+    readonly fallbackFor?: (job: JobNotice['job']) => boolean;
+  };
 
 interface Recipients extends Pick<EndParts, 'events' | 'scheduleResults'> {
   readonly log: Pick<JobLog, 'expiries'>;

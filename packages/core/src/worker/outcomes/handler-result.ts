@@ -1,7 +1,7 @@
 import { InvalidArgumentError, type Payload, PayloadUnsupportedError } from '@holdfast/contract';
 import { invalidArgument, payloadProblem, STORE_LIMITS, tooLarge } from '@holdfast/contract/internal';
-import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { OVERSIZE_FACTOR, OVERSIZED } from '../../codecs/size-limit.js';
+import type { PayloadReader } from '../attempts/read-payload.js';
 import type { RunningJob } from '../attempts/running-job.js';
 import { WRAPPED } from '../chunks/chunk-results.js';
 import type { EventJob } from '../worker-events.js';
@@ -9,18 +9,20 @@ import type { EndParts } from './emit-outcome.js';
 import { encodeResult } from './encode-result.js';
 import { type Ending, LostResult } from './outcome.js';
 
-type ResultParts = Pick<EndParts, 'reportError'> & { readonly codec: PayloadCodec; readonly store: object };
+type ResultParts = Pick<EndParts, 'reportError'> &
+  Pick<PayloadReader, 'codec' | 'runCodec'> & { readonly store: object };
 
 /** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
 export function endingOfReturn(run: RunningJob, returned: unknown, parts: ResultParts): Ending {
   if (returned === undefined) return { kind: 'completed' };
   const job = run.eventJob;
+  const { codec, runCodec, store } = parts;
   try {
     if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
     if (returned === WRAPPED) throw wrappedResult();
     if (returned !== OVERSIZED) run.returned = returned;
     // An isolated handler's result may already have been found too large.
-    const result = returned === OVERSIZED ? OVERSIZED : encodeResult(parts.codec, returned, job, parts.store);
+    const result = returned === OVERSIZED ? OVERSIZED : runCodec(() => encodeResult(codec, returned, job, store));
     if (result === OVERSIZED) throw resultTooLarge(job, `more than ${OVERSIZE_FACTOR * STORE_LIMITS.resultBytesMax}`);
     checkResult(job, result);
     // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
