@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type BackoffOptions, InvalidJobError, type JobError, type JobHeaders, type NewJob } from '@holdfast/contract';
-import { checkNewJobs, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/internal';
+import { checkNewJobs, isInternalQueue, STORE_LIMITS, textProblem } from '@holdfast/contract/internal';
 import { counted } from '../terminal/format.js';
 import type { SourceJob } from './source-queue.js';
 
@@ -65,6 +65,7 @@ export function convertJob(queue: string, source: SourceJob): NewJob | string {
   const attemptsLeft = (options.attempts ?? 1) - Number(fields.atm ?? fields.attemptsMade ?? 0);
   // BullMQ empties its lists before it takes a prioritized job, whatever priority their jobs once had.
   const hasPriority = state === 'prioritized' || state === 'delayed' || state === 'failed';
+  const dedupe = dedupeOf(source, options);
   const job: NewJob = {
     queue,
     name: jobName(fields.name),
@@ -73,7 +74,7 @@ export function convertJob(queue: string, source: SourceJob): NewJob | string {
     ...retryOptions(attemptsLeft, options),
     headers: headersOf(source),
     ...(state === 'delayed' && { runAtMs: Math.floor(source.score / DELAY_SCORE_PER_MS) }),
-    ...(options.jobId && !isFromScheduler(source) ? { dedupe: dedupeOf(source, options) } : {}),
+    ...(dedupe && { dedupe }),
   };
   try {
     checkNewJobs([job]);
@@ -84,12 +85,15 @@ export function convertJob(queue: string, source: SourceJob): NewJob | string {
   }
 }
 
-/**
- * BullMQ frees a custom id when it removes the job. If either ending removes it at once, a key that outlived the job
- * would drop later jobs that BullMQ accepts.
- */
-function dedupeOf({ id }: SourceJob, { removeOnComplete, removeOnFail }: SourceOptions): NonNullable<NewJob['dedupe']> {
-  return [removeOnComplete, removeOnFail].some(keepsNothing) ? { key: id } : { key: id, until: 'deleted' };
+function dedupeOf(source: SourceJob, { jobId, removeOnComplete, removeOnFail }: SourceOptions): NewJob['dedupe'] {
+  const { id, deduplicationId: key } = source;
+  if (jobId && !isFromScheduler(source)) {
+    // BullMQ frees a custom id when it removes the job. If either ending removes it at once, a key that outlived the
+    // job would drop later jobs that BullMQ accepts.
+    return [removeOnComplete, removeOnFail].some(keepsNothing) ? { key: id } : { key: id, until: 'deleted' };
+  }
+  // No later job could be enqueued with an invalid key, so the job needs none.
+  return key && !textProblem(key, STORE_LIMITS.dedupeKeyBytesMax) ? { key } : undefined;
 }
 
 function keepsNothing(removal: Removal | undefined): boolean {

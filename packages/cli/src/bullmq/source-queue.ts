@@ -8,7 +8,10 @@ const LISTS = ['active', 'wait', 'paused'] as const;
 export const UNFINISHED = [...LISTS, 'prioritized', 'delayed', 'waiting-children'] as const;
 export type SourceState = (typeof UNFINISHED)[number] | 'failed';
 
-/** `atm` abbreviates `attemptsMade`, `rjk` is the key of a scheduler, and `defa` is a deferred failure. */
+/**
+ * `atm` abbreviates `attemptsMade`, `rjk` is the key of a scheduler, `defa` is a deferred failure, and `deid` is a
+ * deduplication id.
+ */
 const FIELDS = [
   'name',
   'opts',
@@ -21,6 +24,7 @@ const FIELDS = [
   'parentKey',
   'rjk',
   'defa',
+  'deid',
   'data',
 ] as const;
 const PARENT_KEYS = ['dependencies', 'processed', 'failed', 'unsuccessful'];
@@ -37,6 +41,8 @@ interface Member {
 export interface SourceJob extends Member {
   readonly state: SourceState;
   readonly hasChildren: boolean;
+  /** Set while the job holds its `deduplication.id`. */
+  readonly deduplicationId?: string;
   /** Oversized `data` is not read. */
   readonly fields: Partial<Record<(typeof FIELDS)[number], string>>;
 }
@@ -150,11 +156,20 @@ export class SourceQueue {
         members.map(({ id }) => ['exists', ...PARENT_KEYS.map((key) => `${this.key}${id}:${key}`)]),
       ),
     ]);
-    return members.flatMap((member, index) => {
+    const jobs = members.flatMap((member, index): SourceJob | [] => {
       const present = hashes[index]!.flatMap((value, field) => (value === null ? [] : [[FIELDS[field], value]]));
       // An id without a hash is a marker, or a job that was just removed.
       if (present.length === 0) return [];
       return { ...member, state, hasChildren: childKeys[index]! > 0, fields: Object.fromEntries(present) };
     });
+    return state === 'failed' ? jobs : this.#withDeduplicationIds(jobs);
+  }
+
+  /** An id with a `ttl` may have passed to a later job. */
+  async #withDeduplicationIds(jobs: readonly SourceJob[]): Promise<SourceJob[]> {
+    const ids = jobs.flatMap(({ fields }) => fields.deid ?? []);
+    const holders = await this.#redis.all<string | null>(ids.map((id) => ['get', `${this.key}de:${id}`]));
+    const held = new Map(holders.map((holder, index) => [holder, ids[index]!]));
+    return jobs.map((job) => (held.has(job.id) ? { ...job, deduplicationId: held.get(job.id)! } : job));
   }
 }

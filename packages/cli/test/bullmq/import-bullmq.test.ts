@@ -67,6 +67,19 @@ describe.for([
   [5, bullmq5],
   [6, bullmq6],
 ])('BullMQ %i', ([, bullmq]) => {
+  it('gives a deduplication id to the job that holds it', async (context) => {
+    const { queue, client, importInto } = await startRedis(context, bullmq);
+    const { store, target } = await openStore(context);
+    await queue.add('simple', {}, { deduplication: { id: 'sync' } });
+    await queue.add('earlier', {}, { deduplication: { id: 'digest', ttl: 3_600_000 } });
+    await client.del('bull:mail:de:digest');
+    await queue.add('later', {}, { deduplication: { id: 'digest', ttl: 3_600_000 } });
+    await queue.add('long', {}, { deduplication: { id: 'x'.repeat(300) } });
+    expect(await importInto(...target)).toMatchObject({ code: 0, imported: 4 });
+    const holders = await Promise.all(['sync', 'digest'].map((key) => new Queue('mail', { store }).jobByKey(key)));
+    expect(holders).toMatchObject([{ name: 'simple' }, { name: 'later' }]);
+  });
+
   it('imports every state into a closed log, in running order', async (context) => {
     const { queue, client, take, addFailed, importInto } = await startRedis(context, bullmq);
     const directory = scratchDirectory();
