@@ -204,7 +204,7 @@ describe('JSON that may be encoded already', () => {
 
   test.for([
     ['that codec', enveloped, VALUE],
-    ['JSON', defaultCodec, expect.stringContaining('"encoded": true')],
+    ['JSON', defaultCodec, expect.stringContaining('which this process does not have')],
   ])('a process without the codec imports only what it wrote: an export of %s', async ([, codec, outcome], context) => {
     const source = await openStore(context);
     await new Queue('q', { store: source, codec }).enqueue('x', VALUE);
@@ -266,6 +266,44 @@ test.for([
   const store = otherProcess(await storeWith(context, { codec: { ...sealed(), id: 'one' } }), warn);
   await new Queue('q', { store, codec: { ...sealed(), id } }).enqueue('x', VALUE);
   expect(warn).toHaveBeenCalledTimes(warnings);
+});
+
+test.for([
+  ['no codec', {}, sealed(), 'custom'],
+  ['no codec', {}, zipped, 'json'],
+  ['defaultCodec', { codec: defaultCodec }, sealed(), 'json'],
+])(
+  'a worker with %s removes a custom codec only if that is safe or meant: %#',
+  async ([, options, codec, format], context) => {
+    const [store, warn] = [await storeWith(context, { codec }), vi.fn()];
+    const worker = startWorker({ store: otherProcess(store, warn), queue: 'q', handler() {}, ...options });
+    context.onTestFinished(() => worker.close());
+    if (format === 'custom')
+      await expect.poll(() => warn.mock.calls).toEqual([[expect.stringContaining('given none')]]);
+    await expect.poll(async () => (await readRules(store, 'q')).profile.format).toBe(format);
+  },
+);
+
+test("a codec that compresses only large values is used for a dependency's result", async (context) => {
+  const from = (bytesMin) => ({
+    ...zipped,
+    encode: (value) => (JSON.stringify(value).length < bytesMin ? JSON.stringify(value) : zipped.encode(value)),
+  });
+  const [store, page] = [await openStore(context), 'x'.repeat(2000)];
+  const [pages, archive] = [
+    new Queue('pages', { store, codec: from(1000) }),
+    new Queue('q', { store, codec: from(0) }),
+  ];
+  const read = async (_, { dependencies }) => (await dependencies()).page.result;
+  for (const [{ name, codec }, handler] of [
+    [pages, () => page],
+    [archive, read],
+  ]) {
+    const worker = startWorker({ store: otherProcess(store), queue: name, codec, handler });
+    context.onTestFinished(() => worker.close());
+  }
+  const flow = { page: pages.draft('x', 1), keep: archive.draft('x', 1, { after: ['page'], maxAttempts: 1 }) };
+  expect(await archive.waitFor((await new Flows({ store }).enqueue(flow)).jobs.keep)).toBe(page);
 });
 
 test("a second Queue does not replace the worker's codec", async (context) => {

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelsOf } from '@holdfast/contract/internal';
-import { openLogStore, Queue } from '@holdfast/core';
+import { defaultCodec, openLogStore, Queue } from '@holdfast/core';
 import { beforeEach, expect, it } from 'vitest';
 import { getQueueToken, HoldfastModule, logStore, Process, Processor, richCodec, Scheduled } from '../src/index.js';
 import { startApp } from './start-app.js';
@@ -77,13 +77,20 @@ it("a worker without defaults keeps a running producer's", async () => {
 });
 
 it.each([
-  ['producer', ONCE, []],
-  ['worker', { ...ONCE, codec: hex }, [Payouts]],
-])('a deployment of a %s removes its rules', async (_, settings, providers) => {
+  ['producer', ONCE, {}, []],
+  ['worker', { ...ONCE, codec: richCodec }, {}, [Payouts]],
+  ['worker with defaultCodec', { codec: hex }, { codec: defaultCodec }, [Payouts]],
+])('a deployment of a %s removes its rules', async (_, settings, next, providers) => {
   const { maxAttempts, payload } = await addFromScript();
   await (await boot(settings, {}, providers)).close();
-  const app = await boot({}, {}, providers);
+  const app = await boot(next, {}, providers);
   for (const job of [await app.add(), await addFromScript()]) expect(job).toMatchObject({ maxAttempts, payload });
+});
+
+it('a processor that is given no codec does not remove a custom one', async () => {
+  await (await boot({ codec: hex }, {}, [Payouts])).close();
+  await boot({}, {}, [Payouts]);
+  await expect(addFromScript()).rejects.toThrow('custom codec');
 });
 
 it("no producer replaces a worker's codec", async () => {

@@ -80,8 +80,9 @@ export class ConnectionSettings {
 
   /** An application with a queue's processor does not follow the published rules, which may be its own earlier ones. */
   declareProcessor(queueName: string, settings: QueueSettings = {}): void {
-    const { codec = settings.codec ?? defaultCodec } = declaredRules(this.#store, queueName);
-    declareRules(this.#store, queueName, { codec, defaults: settings.defaults ?? {}, isProcessed: true });
+    const { codec = settings.codec, isCodecOmitted = codec === undefined } = declaredRules(this.#store, queueName);
+    const defaults = settings.defaults ?? {};
+    declareRules(this.#store, queueName, { codec: codec ?? defaultCodec, isCodecOmitted, defaults, isProcessed: true });
   }
 
   /** The process that runs a queue's jobs also replaces the published rules that it leaves at their defaults. */

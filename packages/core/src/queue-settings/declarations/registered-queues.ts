@@ -4,7 +4,7 @@ import type { JobStore } from '@holdfast/contract';
 import { profileOf } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
 import type { PublishedRules } from '../rules/published-rules.js';
-import { declaredRules, syncRules } from '../rules/rule-table.js';
+import { declaredRules, lacksPublishedCodec, syncRules } from '../rules/rule-table.js';
 import { type Announcement, latestFirst } from './announcements.js';
 
 export interface QueueRegistration {
@@ -32,7 +32,8 @@ export function publishRegistrations(
   return syncRules(store, [...registrations.keys()], (stored, queue) => {
     const registration = registrations.get(queue)!;
     const { defaults, isProcessed } = registration;
-    const { codec } = declaredRules(store, queue);
+    const declared = declaredRules(store, queue);
+    const codec = lacksPublishedCodec(declared, stored) ? undefined : declared.codec;
     const precedence = precedenceOf(registration);
     const yields = rivals.some(({ claims, isLater }) => {
       const claimed = claims.get(queue) ?? -1;

@@ -38,5 +38,8 @@ export function codecFields(profile: CodecProfile | undefined, stored: CodecFiel
   if (format !== 'custom') return { format, id };
   const mayBeSampled = before?.format === 'custom' || (before?.format === 'json' && isRepeated);
   const isKept = hasSameId && mayBeSampled && stored.custom === undefined;
-  return { ...(isKept ? kept : { format: 'custom:opaque', id, readsJson: allowPlainJson }), custom: { allowPlainJson } };
+  return {
+    ...(isKept ? kept : { format: 'custom:opaque', id, readsJson: allowPlainJson }),
+    custom: { allowPlainJson },
+  };
 }

@@ -14,6 +14,8 @@ const USE_CODEC = 'Use an application that gives the queue its codec, or default
 /** What the workers and registrations of this process set. It takes precedence over what is published. */
 export interface DeclaredRules {
   readonly codec?: PayloadCodec | undefined;
+  /** Set if `codec` is the default one only because a worker was given none. */
+  readonly isCodecOmitted?: boolean;
   readonly defaults?: JobDefaults | undefined;
   readonly schemas?: AnySchemas | undefined;
   /** A producer's codec. It applies to other writers unless a different one is published. */

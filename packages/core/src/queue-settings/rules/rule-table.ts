@@ -67,12 +67,25 @@ export async function syncRules(store: JobStore, queues: readonly string[], chan
   }
 }
 
-/** Publishes the rules of a worker, which replace any others. */
-export function publishRules(store: JobStore, queue: string, { codec, defaults }: DeclaredRules): Promise<void> {
-  return syncRules(store, [queue], () => ({
-    ...(codec && { codec: profileOf(codec), isProducerCodec: false }),
-    ...(defaults && { defaults, isProducerDefaults: false }),
-  }));
+/** Publishes the rules of a worker, which replace any others unless it `lacksPublishedCodec`. */
+export function publishRules(store: JobStore, queue: string, rules: DeclaredRules): Promise<void> {
+  const { codec, defaults } = rules;
+  return syncRules(store, [queue], (stored) => {
+    const lacksCodec = lacksPublishedCodec(rules, stored);
+    if (lacksCodec) {
+      const problem = `The queue ${describedValue(queue)} has a custom codec, but this worker was given none.`;
+      warnOnce(store, 'codec', `${problem} Give it that codec, or defaultCodec if the codec was removed.`);
+    }
+    return {
+      ...(codec && !lacksCodec && { codec: profileOf(codec), isProducerCodec: false }),
+      ...(defaults && { defaults, isProducerDefaults: false }),
+    };
+  });
+}
+
+/** A forgotten option must not remove a codec, or every process could then write plain text to an encrypted queue. */
+export function lacksPublishedCodec({ isCodecOmitted }: DeclaredRules, { codec }: PublishedRules): boolean {
+  return isCodecOmitted === true && codec?.format === 'custom' && !codec.allowPlainJson;
 }
 
 export async function readRules(store: JobStore, queue: string): Promise<QueueRules> {
