@@ -61,4 +61,14 @@ test('an admin with a login in the address exports a filter, edits the file and 
   await confirm.click();
   await expect(page.getByText('Imported 1 job')).toBeVisible();
   expect(await app.store.queues(['mail'])).toMatchObject([{ counts: { ready: 2 } }]);
+
+  await page.getByRole('button', { name: 'Import', exact: true }).click();
+  await choose(exported.replace('"ready"', '"completed"'));
+  await dialog.getByLabel('Destination queue').fill('reports');
+  await expect(dialog.getByRole('region', { name: 'Skipped jobs' })).toContainText('completed or cancelled');
+  await expect(confirm).toBeDisabled();
+  await dialog.getByLabel('Also run completed and cancelled jobs again').check();
+  await expect(dialog).toContainText('1 job will be enqueued');
+  await confirm.click();
+  await expect.poll(() => app.store.queues(['reports'])).toMatchObject([{ counts: { ready: 2 } }]);
 });

@@ -153,7 +153,8 @@ export function adviseIfUncertain(nextStep: string): (thrown: unknown) => never 
 function rejectedAction(cause: OperatorError): CommandError {
   if (cause instanceof MisspelledQueueError) {
     const message = `There is no queue "${cause.queue}". ${didYouMean(cause.queue, cause.similar)}`;
-    const nextStep = 'Nothing was changed. To create a queue with this name, use pause or enqueue with --new-queue.';
+    const nextStep =
+      'Nothing was changed. To create a queue with this name, use pause, enqueue or import with --new-queue.';
     return new CommandError(EXIT.usage, message, nextStep, { cause });
   }
   if (cause.code === 'GROUP_MISSPELLED') {

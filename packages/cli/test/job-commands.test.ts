@@ -196,6 +196,22 @@ it('keeps every character of an export that Windows PowerShell redirects', async
   expect(jobs).toMatchObject(payloads.map((payload) => ({ name: 'grüßen', payload })));
 });
 
+it('imports into a chosen queue, and says what it skips', async () => {
+  const { directory } = await sampleLog();
+  const lines = [{ state: 'completed' }, { dedupe: { key: 'k' } }, { dedupe: { key: 'k' } }];
+  const input = lines.map((line, payload) => JSON.stringify({ queue: 'old', name: 'n', payload, ...line })).join('\n');
+  const run = (...flags: string[]) => holdfast(['import', directory, '-', '--queue', ...flags], { input });
+  expect(await run('Mail')).toMatchObject({ code: 2, err: expect.stringContaining('--new-queue') });
+  expect((await run('replay')).out.split('\n')).toEqual([
+    'Imported 1 job.',
+    'Skipped 1 completed or cancelled job. To run such jobs again, add --include-finished.',
+    'Skipped 1 job whose dedupe key another job holds.',
+    '  replay: 3 in the file (new queue)',
+    '',
+  ]);
+  expect((await run('replay', '--include-finished')).out).toContain('Imported 1 job.\nSkipped 2 jobs that the store');
+});
+
 it('imports joined files with a byte order mark each, and says why it cannot import UTF-16 without one', async () => {
   const { directory } = await sampleLog();
   const file = join(scratchDirectory(), 'jobs.jsonl');

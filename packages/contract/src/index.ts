@@ -210,7 +210,7 @@ export type {
   HistoryQuery,
   HistoryResponse,
 } from './rest/history.js';
-export type { ImportReport, ImportResponse } from './rest/import.js';
+export type { ImportReport, ImportResponse, ImportSkips } from './rest/import.js';
 export type { HistoryEvent, HistoryEventsResponse, Incident } from './rest/incidents.js';
 export type {
   ClearHoldBody,

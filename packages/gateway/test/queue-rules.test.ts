@@ -328,17 +328,19 @@ describe.for(process.env.HOLDFAST_TEST_FULL ? STORE_KINDS : ['log'])('on the %s 
     expect(updates.at(-1)).toEqual({ state: 'completed', result: 7 });
   });
 
-  test('an import keeps business keys by option, and otherwise warns', async (context) => {
-    const [source, store] = [await openStore(context, kind), await openStore(context)];
-    await new Queue('q', { store: source }).enqueue('x', null, { dedupe: { key: 'k', until: 'deleted' } });
-    const lines = [];
-    for await (const line of await exportJobs(source, {}, { format: 'jsonl' })) lines.push(JSON.parse(line));
-    const run = (options) => actionsOn(store).enqueue.import(fileOf(...lines), options, ADMIN);
-    expect((await run({ preview: true })).warnings).toEqual([expect.stringContaining('--keep-keys')]);
-    expect(await run({ keepKeys: true })).not.toHaveProperty('warnings');
-    expect(await run({})).toMatchObject({ created: 0, duplicates: 1 });
-    expect(await store.remove({ ids: [await store.keyHolder('q', 'k')] }, ADMIN)).toMatchObject({ done: 1 });
-    expect(await run({ keepKeys: true })).toMatchObject({ created: 0, duplicates: 1 });
+  test('an import restores dedupe keys, and is not repeated once they are free', async (context) => {
+    const [source, store] = [await openStore(context), await openStore(context, kind)];
+    const jobs = [{ key: 'a' }, { key: 'b', until: 'deleted' }].map((dedupe) => ({ name: 'x', payload: 1, dedupe }));
+    await new Queue('q', { store: source }).enqueueMany(jobs);
+    const exported = async (from) =>
+      (await Array.fromAsync(await exportJobs(from, { queue: 'q' }, { format: 'jsonl' }))).map((line) =>
+        JSON.parse(line),
+      );
+    const file = fileOf(...(await exported(source)));
+    await actionsOn(store).enqueue.import(file, {}, ADMIN);
+    expect((await exported(store)).map(({ dedupe }) => dedupe)).toEqual(jobs.map(({ dedupe }) => dedupe));
+    expect(await store.remove({ all: { queue: 'q', state: 'ready' } }, ADMIN)).toMatchObject({ done: 2 });
+    expect(await actionsOn(store).enqueue.import(file, {}, ADMIN)).toMatchObject({ created: 0, duplicates: 2 });
   });
 });
 
@@ -347,8 +349,8 @@ test('an import warns of overtaking and of near misses within its file', async (
   const file = fileOf({ ...job, hasSteps: true }, job, { ...job, queue: ' mail ' });
   const { warnings } = await actionsOn(await openStore(context)).enqueue.import(file, { preview: true }, ADMIN);
   expect(warnings).toEqual([
-    expect.stringContaining('Did you mean "mail"'),
     expect.stringContaining('Line 2 overtakes'),
+    expect.stringContaining('Did you mean "mail"'),
   ]);
 });
 

@@ -6,12 +6,26 @@ import { postJobFile } from './http.js';
 /** The largest file that the server accepts. */
 export const IMPORT_BYTES_MAX = 32 * 1024 * 1024;
 
+export interface ImportChoices {
+  /** Empty for the queue of each line. */
+  readonly queue: string;
+  readonly includeFinished: boolean;
+}
+
+interface ImportRequest extends ImportChoices {
+  readonly bytes: ArrayBuffer;
+  readonly reason: string;
+}
+
 /** Returns the bytes too, so that the import sends what was previewed even if the file has changed since. */
 export function useImportPreview() {
   return useMutation({
-    mutationFn: async (file: File) => {
+    mutationFn: async ({ file, ...choices }: ImportChoices & { readonly file: File }) => {
       const bytes = await file.arrayBuffer();
-      return { bytes, report: await postJobFile<ImportResponse>(['import'], { preview: 'true' }, bytes) };
+      return {
+        bytes,
+        report: await postJobFile<ImportResponse>(['import'], { ...parametersOf(choices), preview: 'true' }, bytes),
+      };
     },
   });
 }
@@ -19,8 +33,12 @@ export function useImportPreview() {
 export function useImport() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: ({ bytes, reason }: { readonly bytes: ArrayBuffer; readonly reason: string }) =>
-      postJobFile<ImportResponse>(['import'], { reason }, bytes),
+    mutationFn: ({ bytes, reason, ...choices }: ImportRequest) =>
+      postJobFile<ImportResponse>(['import'], { ...parametersOf(choices), reason }, bytes),
     onSettled: () => invalidateAfterAction(client),
   });
+}
+
+function parametersOf({ queue, includeFinished }: ImportChoices) {
+  return { queue, includeFinished: String(includeFinished) };
 }

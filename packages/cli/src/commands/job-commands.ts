@@ -314,7 +314,8 @@ function defineImport(program: Command, runner: Runner): void {
       that were imported before are skipped. ${WRITES}`)
     .argument('<file>', 'a JSON Lines file, or - for standard input', expandHome)
     .option('--dry-run', 'only checks the file; works while an application has the directory open', false)
-    .option('--keep-keys', `gives each job its original's dedupe key, if that key has until: 'deleted'`, false)
+    .option('--queue <name>', "puts every job into this queue, under that queue's codec (default: the line's queue)")
+    .option('--include-finished', 'also imports completed and cancelled jobs, which then run again', false)
     .addOption(NEW_QUEUE)
     .action(async (store, file, options) => {
       const { importFile, importSource } = await import('../jobs/import-file.js');

@@ -1,5 +1,5 @@
 import { createReadStream, statSync } from 'node:fs';
-import type { ImportReport, JobStore } from '@holdfast/contract';
+import type { ImportReport, ImportSkips, JobStore } from '@holdfast/contract';
 import type { ImportSource } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -13,8 +13,25 @@ export interface ImportCommand extends StoreCommand<'import'> {
   readonly file: string;
   readonly dryRun: boolean;
   readonly newQueue: boolean;
-  readonly keepKeys: boolean;
+  readonly queue?: string;
+  readonly includeFinished: boolean;
 }
+
+const SKIP_TEXTS: Record<keyof ImportSkips, (jobs: number) => string> = {
+  duplicates: (jobs) => `${counted(jobs, 'job')} that the store already has.`,
+  finished: (jobs) => `${counted(jobs, 'completed or cancelled job')}. To run such jobs again, add --include-finished.`,
+  expired: (jobs) => `${counted(jobs, 'expired job')}.`,
+  withSteps: (jobs) =>
+    `${counted(jobs, 'job')} with recorded steps or unread messages. Use "holdfast move" to keep them, or set ` +
+    '"hasSteps": false on a line to run all steps of that job again.',
+  dependants: (jobs) =>
+    `${counted(jobs, 'job')} with dependencies. Use "holdfast move" to keep flows and batches, or set ` +
+    '"hasDependencies": false on a line to run that job alone.',
+  behindSkipped: (jobs) =>
+    `${counted(jobs, 'job')} behind a skipped job in an ordered group. Use "holdfast move" to keep the group, or set ` +
+    '"ordered": false on a line to let that job overtake.',
+  keyConflicts: (jobs) => `${counted(jobs, 'job')} whose dedupe key another job holds.`,
+};
 
 /** Call this before opening the store, so that a slow pipe does not keep the store locked. */
 export async function importSource(file: string, context: CommandContext): Promise<ImportSource> {
@@ -35,7 +52,8 @@ export async function importFile(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { out, err } = context;
-  const options = { preview: command.dryRun, allowSimilarQueues: command.newQueue, keepKeys: command.keepKeys };
+  const { dryRun: preview, newQueue: allowSimilarQueues, queue, includeFinished } = command;
+  const options = { preview, allowSimilarQueues, queue, includeFinished };
   const report = await actionsOn(store, context).enqueue.import(source, options, commandUser(context));
   const isValid = report.status !== 'invalid';
   if (command.json) out.jsonLines(report);
@@ -45,25 +63,18 @@ export async function importFile(
 }
 
 function summaryLines(report: ImportReport): string[] {
-  const { status, created, duplicates, expired, dependants = 0, withSteps = 0, finished, queues } = report;
+  const { status, created, queues } = report;
   const isPreview = status === 'preview';
+  const reasons = (Object.keys(SKIP_TEXTS) as (keyof ImportSkips)[]).filter((reason) => report[reason] > 0);
   const skipped = isPreview ? 'Would skip' : 'Skipped';
   return [
     `${isPreview ? 'Would import up to' : 'Imported'} ${counted(created, 'job')}.`,
-    duplicates > 0 && `${skipped} ${counted(duplicates, 'job')} that the store already has.`,
-    expired > 0 && `${skipped} ${counted(expired, 'expired job')}.`,
-    dependants > 0 &&
-      `${skipped} ${counted(dependants, 'job')} with dependencies. Use "holdfast move" to keep flows and batches, ` +
-        'or set "hasDependencies": false on a line to run that job alone.',
-    withSteps > 0 &&
-      `${skipped} ${counted(withSteps, 'job')} with recorded steps or unread messages. Use "holdfast move" to keep ` +
-        'them, or set "hasSteps": false on a line to run all steps of that job again.',
-    isPreview && finished > 0 && `${counted(finished, 'completed or cancelled job')} would run again.`,
+    ...reasons.map((reason) => `${skipped} ${SKIP_TEXTS[reason](report[reason])}`),
     ...(report.warnings ?? []),
     ...queues.map(
       ({ queue, jobs, isNew }) => `  ${queue}: ${countText(jobs)} in the file${isNew ? ' (new queue)' : ''}`,
     ),
-  ].filter((line) => line !== false);
+  ];
 }
 
 function errorLines({ errors, errorCount }: ImportReport): string[] {

@@ -19,10 +19,11 @@ const RETRY_DROPS = {
   'A dead job releases an ordinary key.': ['dedupe', 'dedupe.key', 'dedupe.forMs'],
 };
 const IMPORT_DROPS = {
-  'A copy has a key of its own, by which a repeated import skips it.': DEDUPE,
-};
-const KEEP_KEYS_DROPS = {
-  'Only a business key is exported.': DEDUPE.filter((option) => option !== 'dedupe.until'),
+  'The next debounced call starts to count this time again.': ['dedupe.delayMsMax'],
+  'A store does not report how long a key is held, except until its job is deleted.': [
+    'dedupe.forMs',
+    'dedupe.windowMs',
+  ],
 };
 const SCHEDULE_REJECTS = {
   'The ticks decide when the jobs start.': START_TIMES,
@@ -172,11 +173,11 @@ describe('an export and import keeps the options', () => {
     return { ...place, store: await opened(place.open({ shared: true })) };
   }
 
-  async function copy(source, target, queueName, ...flags) {
+  async function copy(source, target, queueName) {
     const file = join(scratchDirectory(), 'jobs.jsonl');
     await enqueueAll(source.store, queueName);
     await command('export', source.address, `queue:${queueName}`, '--output', file, ...source.flags);
-    await command('import', target.address, file, ...target.flags, ...flags);
+    await command('import', target.address, file, ...target.flags);
   }
 
   it.for(DATABASES)('between the log and $kind', async (kind, context) => {
@@ -185,12 +186,6 @@ describe('an export and import keeps the options', () => {
     await expectOptions(database.store, 'there', IMPORT_DROPS);
     await copy(database, log, 'back');
     await expectOptions(log.store, 'back', IMPORT_DROPS);
-  });
-
-  it('between two logs, with --keep-keys', async () => {
-    const [source, target] = [await openPlace(LOG), await openPlace(LOG)];
-    await copy(source, target, 'mail', '--keep-keys');
-    await expectOptions(target.store, 'mail', KEEP_KEYS_DROPS);
   });
 });
 

@@ -1,29 +1,37 @@
 import type { ServerTime } from './shared.js';
 
+/** How many jobs an import skips for each reason. A job counts once, for the first reason that applies. */
+export interface ImportSkips {
+  /** The store has the job, or has imported it before. A preview does not find every earlier import. */
+  readonly duplicates: number;
+  /** The job was completed or cancelled when it was exported, and the import does not include such jobs. */
+  readonly finished: number;
+  /** Its `expiresAt` has passed. */
+  readonly expired: number;
+  /** It has recorded steps or unread messages, which an import cannot restore. */
+  readonly withSteps: number;
+  /** It depends on other jobs in a flow or batch, which an import cannot restore. */
+  readonly dependants: number;
+  /** In its ordered group, it follows a job that is skipped for its steps or dependencies. */
+  readonly behindSkipped: number;
+  /** Another job holds its dedupe key. */
+  readonly keyConflicts: number;
+}
+
 /** What an import found in a file, and what it stored. */
-export interface ImportReport {
+export interface ImportReport extends ImportSkips {
   /** `invalid`: at least one line has an error. Only `imported` has written to the store. */
   readonly status: 'invalid' | 'preview' | 'imported';
   /** Valid lines. */
   readonly jobs: number;
-  /** Valid lines by queue. `isNew`: the store has no such queue yet. */
+  /** Valid lines by the queue that receives them. `isNew`: the store has no such queue yet. */
   readonly queues: readonly { readonly queue: string; readonly jobs: number; readonly isNew: boolean }[];
-  /** Jobs that were completed or cancelled when they were exported. Importing them makes them run. */
-  readonly finished: number;
   /** Jobs that were enqueued. In a preview, the maximum that would be. */
   readonly created: number;
-  /** Jobs that are skipped because the store has them. A preview counts only originals, not earlier imports. */
-  readonly duplicates: number;
-  /** Jobs that are skipped because their `expiresAt` has passed. */
-  readonly expired: number;
-  /** Jobs that are skipped because they depend on others in a flow or batch, which an import cannot restore. */
-  readonly dependants?: number;
-  /** Jobs that are skipped because they have recorded steps or unread messages, which an import cannot restore. */
-  readonly withSteps?: number;
   /** The first 100 errors. Lines are numbered from 1. */
   readonly errors: readonly { readonly line: number; readonly message: string }[];
   readonly errorCount: number;
-  /** Names that resemble others, business keys that are dropped, and jobs that overtake a skipped one. */
+  /** Names that resemble others, and jobs that overtake a skipped one in a group that may be ordered. */
   readonly warnings?: readonly string[];
 }
 

@@ -8,7 +8,7 @@ const DEDUPE_MS = 30 * 86_400_000;
 const BATCH_JOBS_MAX = 250;
 const BATCH_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Holds the import's key for a job that has its business key instead. The key outlasts the receipt. */
+/** Holds the import's key for a line that has a dedupe key of its own. The key outlasts the receipt. */
 const RECEIPT: NewJob = { queue: 'holdfast.import', name: 'receipt', payload: 'null' };
 
 /** Narrows the search for jobs that were imported before. */
@@ -17,54 +17,58 @@ interface FileOutline {
   readonly payloadSizes: ReadonlySet<number>;
 }
 
-interface WriterOptions {
-  readonly nowMs: number;
-  readonly keepKeys?: boolean;
+/** Whether an import has left a receipt for the line, or a copy that holds the line's key. */
+export async function wasImported(store: JobStore, { job, key, id, dedupe }: ValidLine): Promise<boolean> {
+  // The store itself rejects a copy whose key is held. Another export of the same id may have had a dedupe key.
+  const queues = dedupe ? [RECEIPT.queue, job.queue] : id === undefined ? [] : [RECEIPT.queue];
+  const holders = await Promise.all(queues.map((queue) => store.keyHolder(queue, key)));
+  return holders.some((holder) => holder !== undefined);
 }
 
-/** Enqueues checked lines in batches, and skips those that were imported before. */
+/** Enqueues checked lines in batches, and marks each so that a repeated import skips it. */
 export class ImportWriter {
   readonly #store: JobStore;
   readonly #releasedKeys: ReadonlySet<string>;
-  readonly #options: WriterOptions;
+  readonly #nowMs: number;
   readonly #counts = { created: 0, duplicates: 0 };
   #batch: NewJob[] = [];
   #receipts: NewJob[] = [];
   #batchBytes = 0;
 
-  static async open(store: JobStore, file: FileOutline, options: WriterOptions): Promise<ImportWriter> {
-    return new ImportWriter(store, await releasedKeys(store, file), options);
+  static async open(store: JobStore, file: FileOutline, nowMs: number): Promise<ImportWriter> {
+    return new ImportWriter(store, await releasedKeys(store, file), nowMs);
   }
 
-  private constructor(store: JobStore, released: ReadonlySet<string>, options: WriterOptions) {
+  private constructor(store: JobStore, released: ReadonlySet<string>, nowMs: number) {
     this.#store = store;
     this.#releasedKeys = released;
-    this.#options = options;
+    this.#nowMs = nowMs;
   }
 
   async add(line: ValidLine): Promise<void> {
-    if (await this.#wasImported(line)) {
+    if (this.#releasedKeys.has(line.key)) {
       this.#counts.duplicates++;
       return;
     }
-    const job = newJob(line, this.#options);
-    this.#batch.push(job);
-    if (job.dedupe?.until) this.#receipts.push({ ...RECEIPT, dedupe: { key: line.key, windowMs: DEDUPE_MS } });
+    this.#batch.push(newJob(line, this.#nowMs));
     this.#batchBytes += Buffer.byteLength(line.job.payload);
-    if (this.#batch.length >= BATCH_JOBS_MAX || this.#batchBytes >= BATCH_BYTES_MAX) await this.#flush();
+    await (line.dedupe ? this.addReceipt(line) : this.#flushIfFull());
+  }
+
+  /** Marks a line as imported, so that it is still skipped once its dedupe key is free again. */
+  async addReceipt({ key }: ValidLine): Promise<void> {
+    this.#receipts.push({ ...RECEIPT, dedupe: { key, windowMs: DEDUPE_MS } });
+    await this.#flushIfFull();
   }
 
   async finish(): Promise<{ readonly created: number; readonly duplicates: number }> {
-    if (this.#batch.length > 0) await this.#flush();
+    if (this.#batch.length + this.#receipts.length > 0) await this.#flush();
     return this.#counts;
   }
 
-  /** An earlier import may have had either value of `keepKeys`. */
-  async #wasImported({ job, key, businessKey }: ValidLine): Promise<boolean> {
-    if (this.#releasedKeys.has(key)) return true;
-    if (businessKey === undefined) return false;
-    const holders = await Promise.all([job.queue, RECEIPT.queue].map((queue) => this.#store.keyHolder(queue, key)));
-    return holders.some((id) => id !== undefined);
+  async #flushIfFull(): Promise<void> {
+    const jobs = Math.max(this.#batch.length, this.#receipts.length);
+    if (jobs >= BATCH_JOBS_MAX || this.#batchBytes >= BATCH_BYTES_MAX) await this.#flush();
   }
 
   async #flush(): Promise<void> {
@@ -79,12 +83,12 @@ export class ImportWriter {
   }
 }
 
-function newJob({ job: { runAtMs, ...job }, key, businessKey }: ValidLine, { nowMs, keepKeys }: WriterOptions): NewJob {
+function newJob({ job: { runAtMs, ...job }, key, dedupe }: ValidLine, nowMs: number): NewJob {
   return {
     ...job,
     // A time in the past would put the job ahead of those that are already waiting.
     ...(runAtMs !== undefined && runAtMs > nowMs && { runAtMs }),
-    dedupe: keepKeys && businessKey !== undefined ? { key: businessKey, until: 'deleted' } : { key, forMs: DEDUPE_MS },
+    dedupe: dedupe ?? { key, forMs: DEDUPE_MS },
   };
 }
 

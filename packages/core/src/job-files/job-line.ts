@@ -1,5 +1,6 @@
 import type {
   BackoffOptions,
+  Dedupe,
   JobDetail,
   JobHeaders,
   JobMeta,
@@ -10,6 +11,11 @@ import type {
   Payload,
 } from '@holdfast/contract';
 import { levelsOf, META_OPTIONS, metaOptionsOf } from '@holdfast/contract/internal';
+
+/** Precedes the id of a custom codec in a line's `codec`. */
+export const CUSTOM_PREFIX = 'custom:';
+
+export type HeldKey = Pick<Dedupe, 'key' | 'until'>;
 
 /** One line of a JSON Lines export. Times are ISO 8601 in UTC. Exactly one of the payload fields is present. */
 export interface JobLineFields extends MetaOptions {
@@ -36,13 +42,17 @@ export interface JobLineFields extends MetaOptions {
   readonly headers?: JobHeaders;
   readonly group?: string;
   readonly cost?: number;
-  /** The dedupe key that the job holds with `until: 'deleted'`. */
-  readonly businessKey?: string;
+  /** For a job with a group: whether it has a place in that group's order. */
+  readonly ordered?: boolean;
+  /** The dedupe key that the job holds. */
+  readonly dedupe?: HeldKey;
   /** Where each option was set. A level is absent if an earlier release stored the job without it. */
   readonly levels: OptionLevels;
   /** What the job's meta has besides its options and their levels. */
   readonly meta?: Omit<JobMeta, keyof MetaOptions | 'levels'>;
   readonly lastError?: JobRow['lastError'];
+  /** The codec of the job's queue: `json`, `rich`, `raw`, `custom`, or `custom:` and its id. */
+  readonly codec?: string;
   /** The payload is the output of a custom codec. Set only if it is JSON, which could be taken for a plain payload. */
   readonly encoded?: boolean;
   /** The payload as a JSON value. Set only if `JSON.stringify` of it equals the stored text. */

@@ -1,14 +1,13 @@
 import { InvalidJobError, JOB_STATES, type JobState, type NewJob, type Payload } from '@holdfast/contract';
 import {
+  checkedDedupe,
   checkedNewJob,
   isInternalQueue,
   META_OPTION_NAMES,
   oneOf,
-  STORE_LIMITS,
-  textProblem,
   typeOnly,
 } from '@holdfast/contract/internal';
-import type { JobLineFields } from './job-line.js';
+import { CUSTOM_PREFIX, type HeldKey, type JobLineFields } from './job-line.js';
 import { invalidField, LineError } from './line-error.js';
 import { withLineFacts } from './line-facts.js';
 
@@ -17,7 +16,7 @@ const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 const OPTION_FIELDS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs', 'headers', 'group', 'cost'] as const;
 const FIELDS: readonly string[] = [
   ...(['queue', 'name', ...PAYLOAD_FIELDS, ...OPTION_FIELDS, ...META_OPTION_NAMES] as const),
-  ...(['runAt', 'expiresAt', 'businessKey', 'hasDependencies', 'hasSteps', 'encoded'] as const),
+  ...(['runAt', 'expiresAt', 'dedupe', 'ordered', 'hasDependencies', 'hasSteps', 'codec', 'encoded'] as const),
   ...(['id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError', 'levels', 'meta'] as const),
 ] satisfies (keyof JobLineFields)[];
 
@@ -26,8 +25,15 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
 
 type Fields = Readonly<Record<string, unknown>>;
 
+interface LineCodec {
+  readonly format: 'json' | 'rich' | 'raw' | 'custom';
+  readonly id?: string;
+}
+
 export interface ParsedLine {
   readonly job: NewJob;
+  /** The queue that the line names, which differs from that of `job` if the import has chosen another. */
+  readonly sourceQueue: string;
   /** The id and state at the time of the export. */
   readonly id: string | undefined;
   readonly state: JobState | undefined;
@@ -38,12 +44,20 @@ export interface ParsedLine {
   readonly hasSteps: boolean;
   /** Whether the payload is `plain` JSON, `encoded` by its queue's codec, or as it was `stored`: either of these. */
   readonly payloadForm: 'plain' | 'encoded' | 'stored';
-  readonly businessKey: string | undefined;
+  /** The codec of the original's queue, if the export has recorded it. */
+  readonly codec: LineCodec | undefined;
+  readonly dedupe: HeldKey | undefined;
+  /** Absent if the line does not say, as in the exports of earlier releases. */
+  readonly isOrdered: boolean | undefined;
 }
 
-/** Reads one line and applies the checks that every store applies at enqueue. @throws LineError */
-export function parseLine(text: string): ParsedLine {
-  const fields = parseObject(text);
+/**
+ * Reads one line and applies the checks that every store applies at enqueue.
+ * @param queue Replaces the line's own queue.
+ * @throws LineError
+ */
+export function parseLine(text: string, queue?: string): ParsedLine {
+  const fields = withDedupeField(parseObject(text));
   if (fields.redacted !== undefined && fields.redacted !== false) {
     throw new LineError('Secrets in this job were redacted when it was exported. Export it with "holdfast export".');
   }
@@ -52,29 +66,48 @@ export function parseLine(text: string): ParsedLine {
   const state = JOB_STATES.find((known) => known === fields.state);
   if (state === undefined && fields.state != null) throw invalidField('state', fields.state, oneOf(JOB_STATES));
   if (fields.id != null && typeof fields.id !== 'string') throw invalidField('id', fields.id, 'a string');
-  const job = checkedJob(fields, payloadOf(fields));
+  const job = checkedJob({ ...fields, queue: queue ?? fields.queue }, payloadOf(fields));
   if (isInternalQueue(job.queue)) throw new LineError(`The queue ${quoted(job.queue)} is reserved for Holdfast.`);
-  const hasDependencies = fields.hasDependencies ?? wasHeldBack(fields);
-  if (typeof hasDependencies !== 'boolean') throw invalidField('hasDependencies', hasDependencies, 'a boolean');
-  const { hasSteps = false } = fields;
-  if (typeof hasSteps !== 'boolean') throw invalidField('hasSteps', hasSteps, 'a boolean');
   return {
     job,
+    sourceQueue: typeof fields.queue === 'string' ? fields.queue : job.queue,
     id: fields.id ?? undefined,
-    businessKey: businessKeyOf(fields),
+    dedupe: heldKeyOf(fields),
     state,
     expiresAtMs: timeOf(fields, 'expiresAt'),
     retryUntilMs: retryUntilMsOf(job, fields),
-    hasDependencies,
-    hasSteps,
+    hasDependencies: flagOf(fields, 'hasDependencies') ?? wasHeldBack(fields),
+    hasSteps: flagOf(fields, 'hasSteps') ?? false,
+    isOrdered: flagOf(fields, 'ordered'),
     payloadForm: payloadFormOf(fields),
+    codec: codecOf(fields),
   };
 }
 
-function payloadFormOf({ encoded, id, state, payload }: Fields): ParsedLine['payloadForm'] {
-  if (typeof encoded === 'boolean') return encoded ? 'encoded' : 'plain';
-  if (encoded != null) throw invalidField('encoded', encoded, 'a boolean');
-  return id == null && state == null && payload !== undefined ? 'plain' : 'stored';
+/** Earlier releases export only a key with `until: 'deleted'`, as `businessKey`. */
+function withDedupeField({ businessKey, ...fields }: Fields): Fields {
+  return businessKey == null ? fields : { dedupe: { key: businessKey, until: 'deleted' }, ...fields };
+}
+
+function flagOf(fields: Fields, field: keyof JobLineFields): boolean | undefined {
+  const value = fields[field] ?? undefined;
+  if (value === undefined || typeof value === 'boolean') return value;
+  throw invalidField(field, value, 'a boolean');
+}
+
+function payloadFormOf(fields: Fields): ParsedLine['payloadForm'] {
+  const { id, state, payload, codec } = fields;
+  const isEncoded = flagOf(fields, 'encoded');
+  if (isEncoded !== undefined) return isEncoded ? 'encoded' : 'plain';
+  return codec === 'json' || (id == null && state == null && payload !== undefined) ? 'plain' : 'stored';
+}
+
+function codecOf({ codec }: Fields): LineCodec | undefined {
+  if (codec == null) return undefined;
+  if (codec === 'json' || codec === 'rich' || codec === 'raw' || codec === 'custom') return { format: codec };
+  if (typeof codec === 'string' && codec.startsWith(CUSTOM_PREFIX))
+    return { format: 'custom', id: codec.slice(CUSTOM_PREFIX.length) };
+  throw invalidField('codec', codec, oneOf(['json', 'rich', 'raw', 'custom', `${CUSTOM_PREFIX}<id>`]));
 }
 
 function retryUntilMsOf(job: NewJob, fields: Fields): number | undefined {
@@ -91,11 +124,13 @@ function wasHeldBack({ state, attempts, enqueuedAt, runAt }: Fields): boolean {
   return state === 'dead' || (state === 'scheduled' && runAt === enqueuedAt);
 }
 
-function businessKeyOf({ businessKey }: Fields): string | undefined {
-  if (businessKey == null) return undefined;
-  const bytesMax = STORE_LIMITS.dedupeKeyBytesMax;
-  if (typeof businessKey === 'string' && businessKey !== '' && !textProblem(businessKey, bytesMax)) return businessKey;
-  throw invalidField('businessKey', businessKey, `a string of 1 to ${bytesMax} bytes`);
+function heldKeyOf({ dedupe }: Fields): HeldKey | undefined {
+  if (dedupe == null) return undefined;
+  const { key, until } = dedupe as HeldKey;
+  reportingLine(() => checkedDedupe(dedupe as HeldKey, 0));
+  const other = Object.keys(dedupe).find((name) => name !== 'key' && name !== 'until');
+  if (other !== undefined) throw new LineError(`dedupe.${other} cannot be imported. Give only key and until.`);
+  return { key, ...(until && { until }) };
 }
 
 function parseObject(text: string): Fields {
@@ -158,9 +193,13 @@ function checkedJob(fields: Fields, payload: Payload): NewJob {
   // The check below verifies the types.
   const { queue, name } = fields as Pick<NewJob, 'queue' | 'name'>;
   const job = withLineFacts({ queue, name, payload, ...options, ...(runAtMs !== undefined && { runAtMs }) }, fields);
+  reportingLine(() => checkedNewJob(job));
+  return job;
+}
+
+function reportingLine(check: () => void): void {
   try {
-    checkedNewJob(job);
-    return job;
+    check();
   } catch (error) {
     throw error instanceof InvalidJobError ? new LineError(`${error.field} ${error.problem}.`) : error;
   }

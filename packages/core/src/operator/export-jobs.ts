@@ -3,18 +3,21 @@ import { checkOptions, DEFAULT_BACKOFF, levelOf, optionsOf, WARN_OF_OTHERS } fro
 import { isJson } from '../codecs/payload-checks.js';
 import { hasSameContent } from '../job-files/content-hash.js';
 import { CSV_HEADER, csvRecord } from '../job-files/csv.js';
-import { exportedJob } from '../job-files/job-line.js';
+import { isImportKey } from '../job-files/import-lines.js';
+import { CUSTOM_PREFIX, exportedJob, type HeldKey, type JobLineFields } from '../job-files/job-line.js';
 import { type JobToExport, jobsWithSteps } from '../job-files/jobs-with-steps.js';
 import { matchingJobs } from '../job-files/matching-jobs.js';
 import { printable } from '../job-files/printable.js';
 import type { QueueRules } from '../queue-settings/rules/queue-rules.js';
-import { type RuleReader, ruleReader } from '../queue-settings/rules/rule-table.js';
+import { ruleReader } from '../queue-settings/rules/rule-table.js';
+import { readAhead } from '../runtime/read-ahead.js';
+import { orderReader } from './importing/group-order.js';
 
 export type ExportFormat = 'jsonl' | 'csv';
 
 export interface ExportOptions {
   readonly format: ExportFormat;
-  /** Hides secrets. A job whose payload or headers it changes is marked as redacted. */
+  /** Hides secrets. A job whose payload, headers or dedupe key it changes is marked as redacted. */
   readonly redact?: (job: JobDetail) => JobDetail;
   /** Identifies the jobs that an import must skip. Without it, only suspended and failed jobs are recognized. */
   readonly dependencies?: { isDependant(job: JobDetail): Promise<boolean> };
@@ -36,7 +39,7 @@ export async function exportJobs(
 ): Promise<AsyncIterable<string>> {
   checkOptions(optionsOf('exportJobs'), options, ['format', 'redact', 'dependencies', 'signal'], WARN_OF_OTHERS);
   const jobs = jobsWithSteps(store, await oldestFirst(store, filter, options.signal));
-  return records(jobs, ruleReader(store), filter, options);
+  return records(store, jobs, filter, options);
 }
 
 /**
@@ -56,19 +59,47 @@ async function oldestFirst(store: JobStore, filter: JobFilter, signal: AbortSign
 }
 
 async function* records(
+  store: JobStore,
   jobs: AsyncIterable<JobToExport>,
-  rulesOf: RuleReader,
   { state }: JobFilter,
   { format, redact, dependencies }: ExportOptions,
 ): AsyncGenerator<string> {
+  const [rulesOf, isOrdered] = [ruleReader(store), orderReader(store)];
+  const withKey = async (one: JobToExport) => ({
+    ...one,
+    dedupe: format === 'csv' ? undefined : await heldKey(store, one.job),
+  });
   if (format === 'csv') yield CSV_HEADER;
-  for await (const { job, hasSteps } of jobs) {
+  for await (const { job, hasSteps, dedupe } of readAhead(jobs, withKey)) {
     if (state !== undefined && job.state !== state) continue;
     // A copy, because `redact` may change its argument.
     const shown = redact?.(structuredClone(job)) ?? job;
-    if (format === 'csv') yield csvRecord(shown);
-    else yield jsonLine({ job, hasSteps }, shown, await rulesOf(job.queue), await dependencies?.isDependant(job));
+    if (format === 'csv') {
+      yield csvRecord(shown);
+      continue;
+    }
+    const rules = await rulesOf(job.queue);
+    const isKeyHidden = dedupe !== undefined && shown.dedupeKey !== dedupe.key;
+    const isRedacted = isKeyHidden || (shown !== job && !hasSameContent(shown, job));
+    const fields: JobLineFields = {
+      ...exportedJob(withBackoff(shown, rules), isRedacted, await dependencies?.isDependant(job)),
+      ...codecFields(job, rules),
+      ...(hasSteps && { hasSteps }),
+      ...(job.group !== undefined && { ordered: (await isOrdered(job.queue, job.state)) ?? false }),
+      ...(dedupe && !isKeyHidden && { dedupe }),
+    };
+    yield `${printable(JSON.stringify(fields))}\n`;
   }
+}
+
+/** Of a running job and its successor with the same key, only one gets it, so that both are imported. */
+async function heldKey(
+  store: JobStore,
+  { id, queue, dedupeKey: key, hasBusinessKey }: JobDetail,
+): Promise<HeldKey | undefined> {
+  if (key === undefined || isImportKey(key)) return undefined;
+  if (hasBusinessKey) return { key, until: 'deleted' };
+  return (await store.keyHolder(queue, key)) === id ? { key } : undefined;
 }
 
 /** A store omits the built-in backoff, for which an import would substitute the default of the job's queue. */
@@ -78,21 +109,12 @@ function withBackoff(job: JobDetail, { defaults }: QueueRules): JobDetail {
   return isNeeded ? { ...job, backoff: DEFAULT_BACKOFF } : job;
 }
 
-function jsonLine(
-  { job: stored, hasSteps }: JobToExport,
-  shown: JobDetail,
-  rules: QueueRules,
-  isDependant = false,
-): string {
-  const isRedacted = shown !== stored && !hasSameContent(shown, stored);
+function codecFields({ payload, meta }: JobDetail, { profile }: QueueRules): Pick<JobLineFields, 'codec' | 'encoded'> {
+  if (meta?.codec === 'rich') return { codec: 'rich' };
+  // What is not JSON has come from a gateway, or from a codec that was not published.
+  if (profile === undefined || profile.format === 'json') return isJson(payload) ? { codec: 'json' } : {};
+  if (profile.format !== 'custom') return { codec: profile.format };
+  const codec = profile.id === undefined ? 'custom' : CUSTOM_PREFIX + profile.id;
   // A process without the codec could not tell such a payload from plain JSON, which the queue must not receive.
-  const isEncoded = rules.profile?.format === 'custom' && !rules.profile.allowPlainJson && isJson(stored.payload);
-  const hasKey = stored.hasBusinessKey && shown.dedupeKey === stored.dedupeKey;
-  const fields = {
-    ...exportedJob(withBackoff(shown, rules), isRedacted, isDependant),
-    ...(isEncoded && { encoded: true }),
-    ...(hasSteps && { hasSteps }),
-    ...(hasKey && { businessKey: stored.dedupeKey }),
-  };
-  return `${printable(JSON.stringify(fields))}\n`;
+  return { codec, ...(!profile.allowPlainJson && isJson(payload) && { encoded: true }) };
 }

@@ -6,11 +6,13 @@ import { actionText } from './action-text.js';
 
 interface QueueFieldProps {
   readonly queue: string;
+  /** What an empty field means, if the field is optional. It then does not take the focus. */
+  readonly placeholder?: string;
   readonly onQueue: (queue: string) => void;
 }
 
 /** Suggests existing queues but accepts any name, because a queue is created by its first job. */
-export function QueueField({ queue, onQueue }: QueueFieldProps) {
+export function QueueField({ queue, placeholder, onQueue }: QueueFieldProps) {
   const queues = useQueueNames();
   const listId = useId();
   const isNew = queue !== '' && !queues.includes(queue);
@@ -19,8 +21,9 @@ export function QueueField({ queue, onQueue }: QueueFieldProps) {
       <label className={styles.field}>
         <span>{actionText.toQueue}</span>
         <input
-          // biome-ignore lint/a11y/noAutofocus: used only as the main field of a dialog.
-          autoFocus
+          // biome-ignore lint/a11y/noAutofocus: a required queue is the main field of its dialog.
+          autoFocus={placeholder === undefined}
+          placeholder={placeholder}
           list={listId}
           autoComplete="off"
           spellCheck={false}

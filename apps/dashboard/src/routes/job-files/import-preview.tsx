@@ -4,7 +4,7 @@ import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import form from '../actions/action-form.module.css';
-import { importText } from './import-text.js';
+import { importText, skipsIn } from './import-text.js';
 import styles from './job-files.module.css';
 
 /** What an import would do, or why it cannot start. */
@@ -21,13 +21,18 @@ export function ImportPreview({ report }: { readonly report: ImportReport }) {
       </>
     );
   }
+  const skips = skipsIn(report);
   return (
     <>
       {report.warnings && <Banner tone="caution" title={visibleText(report.warnings.join(' '))} />}
-      {report.finished > 0 && <Banner tone="caution" title={importText.finished(report.finished)} />}
-      <p className={form.scope}>
-        {report.created > 0 && importText.summary(report.created)} {importText.skipped(report)}
-      </p>
+      {report.created > 0 && <p className={form.scope}>{importText.summary(report.created)}</p>}
+      {skips.length > 0 && (
+        <Rows label={importText.skipped}>
+          {skips.map(({ jobs, reason }) => (
+            <Row key={reason} term={importText.skippedJobs(jobs)} text={reason} />
+          ))}
+        </Rows>
+      )}
       {report.queues.length > 0 && (
         <Rows label={importText.queues}>
           {report.queues.map(({ queue, jobs, isNew }) => (

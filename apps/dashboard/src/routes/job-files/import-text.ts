@@ -1,11 +1,24 @@
-import type { ImportReport } from '@holdfast/contract';
+import type { ImportReport, ImportSkips } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
+
+const SKIP_REASONS: Record<keyof ImportSkips, string> = {
+  duplicates: 'already in the store',
+  finished: 'completed or cancelled',
+  expired: 'expired',
+  withSteps: 'with steps or messages, which an import cannot restore',
+  dependants: 'with dependencies, which an import cannot restore',
+  behindSkipped: 'behind a skipped job in an ordered group',
+  keyConflicts: 'with a dedupe key that another job holds',
+};
 
 export const importText = {
   title: 'Import jobs',
   close: 'Close',
   file: 'JSON Lines file',
   hint: 'One job on each line, with queue, name and payload. Nothing is imported until you confirm.',
+  ownQueue: 'The queue that each line names',
+  includeFinished: 'Also run completed and cancelled jobs again',
+  notChecked: 'The file could not be checked.',
   chooseFile: 'Choose a file.',
   tooLarge: 'The file is larger than 32 MiB. Split it, or use the holdfast import command.',
   checking: 'Checking the file…',
@@ -19,15 +32,16 @@ export const importText = {
   summary: (jobs: number) => `${formatNoun(jobs, 'job')} will be enqueued, unless imported before.`,
   queues: 'Jobs in the file by queue',
   queueJobs: (jobs: number, isNew: boolean) => `${formatNoun(jobs, 'job')}${isNew ? ' (new queue)' : ''}`,
-  finished: (jobs: number) => `${formatNoun(jobs, 'completed or cancelled job')} will run again`,
   imported: (jobs: number) => `Imported ${formatNoun(jobs, 'job')}`,
-  skipped: ({ duplicates, expired, dependants = 0, withSteps = 0 }: ImportReport) => {
-    const parts = [
-      duplicates > 0 && `${formatCount(duplicates)} already in the store`,
-      expired > 0 && `${formatCount(expired)} expired`,
-      dependants > 0 && `${formatCount(dependants)} with dependencies, which an import cannot restore`,
-      withSteps > 0 && `${formatCount(withSteps)} with steps or messages, which an import cannot restore`,
-    ].filter(Boolean);
-    return parts.length === 0 ? '' : `Skipped: ${parts.join(', ')}.`;
+  skipped: 'Skipped jobs by reason',
+  skippedJobs: (jobs: number) => `${formatCount(jobs)} skipped`,
+  skippedSummary: (report: ImportReport) => {
+    const parts = skipsIn(report).map(({ jobs, reason }) => `${formatCount(jobs)} ${reason}`);
+    return parts.length === 0 ? '' : `Skipped: ${parts.join('; ')}.`;
   },
 } as const;
+
+export function skipsIn(report: ImportSkips): { jobs: number; reason: string }[] {
+  const reasons = Object.entries(SKIP_REASONS) as [keyof ImportSkips, string][];
+  return reasons.map(([name, reason]) => ({ jobs: report[name], reason })).filter(({ jobs }) => jobs > 0);
+}

@@ -104,7 +104,7 @@ export class EnqueueActions {
   /** Imports a JSON Lines file. The jobs of registered queues are validated by their schemas. */
   async import(
     source: ImportSource,
-    options: Pick<ImportOptions, 'preview' | 'allowSimilarQueues' | 'keepKeys'>,
+    options: Omit<ImportOptions, 'nowMs' | 'validate'>,
     by: ActingPerson,
   ): Promise<ImportReport> {
     const typed = new Map<string, TypedNames>();

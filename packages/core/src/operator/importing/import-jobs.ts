@@ -8,12 +8,14 @@ import {
 } from '@holdfast/contract';
 import { checkNewJobs, didYouMean, optionsOf, readOptions, STORE_LIMITS } from '@holdfast/contract/internal';
 import { nearMiss } from '@holdfast/contract/internal/filter';
-import { hasSameContent } from '../../job-files/content-hash.js';
-import { type ImportSource, importLines, type ValidLine } from '../../job-files/import-lines.js';
+import { type ImportSource, importLines } from '../../job-files/import-lines.js';
 import { ImportWriter } from '../../job-files/import-writer.js';
 import type { QueueRules } from '../../queue-settings/rules/queue-rules.js';
 import { ruleReader } from '../../queue-settings/rules/rule-table.js';
+import { checkQueueName } from '../checks/queue-names.js';
 import { ImportWarnings } from './import-warnings.js';
+import { fitToCodec } from './line-payload.js';
+import { LineSelector, type SelectedLine } from './line-selector.js';
 
 const ERRORS_MAX = 100;
 
@@ -24,8 +26,10 @@ export interface ImportOptions {
   readonly preview: boolean;
   /** Accepts a new queue whose name is a near miss of an existing one. */
   readonly allowSimilarQueues?: boolean;
-  /** Gives each job its `businessKey`, and skips it if another job holds that key. */
-  readonly keepKeys?: boolean;
+  /** Puts every job into this queue, whichever its line names. */
+  readonly queue?: string | undefined;
+  /** Also imports the jobs that were completed or cancelled, so that they run again. */
+  readonly includeFinished?: boolean;
   /** An additional check, such as the queue's schema. A `HoldfastError` that it throws is reported for that line. */
   readonly validate?: (job: NewJob) => Promise<void>;
 }
@@ -40,7 +44,8 @@ export async function importJobs(store: JobStore, source: ImportSource, given: I
     nowMs: 'number',
     preview: 'flag',
     allowSimilarQueues: 'flag',
-    keepKeys: 'flag',
+    queue: 'other',
+    includeFinished: 'flag',
     validate: 'other',
   });
   const { report, write } = await prepareImport(store, source, options);
@@ -53,6 +58,8 @@ export async function prepareImport(
   source: ImportSource,
   options: ImportOptions,
 ): Promise<{ report: ImportReport; write?: () => Promise<ImportReport> }> {
+  const { queue, allowSimilarQueues: allowNewQueue } = options;
+  if (queue !== undefined) await checkQueueName(store, { queue, allowNewQueue });
   const payloadSizes = new Set<number>();
   const report = await checkFile(store, source, options, payloadSizes);
   if (report.status === 'invalid' || options.preview) return { report };
@@ -67,19 +74,22 @@ async function writeJobs(
   payloadSizes: Set<number>,
 ): Promise<ImportReport> {
   const queues = checked.queues.filter(({ isNew }) => !isNew).map(({ queue }) => queue);
-  const writer = await ImportWriter.open(store, { queues, payloadSizes }, options);
+  const writer = await ImportWriter.open(store, { queues, payloadSizes }, options.nowMs);
+  const selector = new LineSelector(store, options);
   const rulesOf = ruleReader(store);
-  for await (const line of importLines(source)) {
+  for await (const line of selector.select(importLines(source, options.queue))) {
     if ('problem' in line)
       throw new InvalidArgumentError('line', `Line ${line.line} changed while the file was being imported.`);
-    if ((await skipReason(store, line, options.nowMs)) !== undefined) continue;
+    if (line.skipped === 'keyConflicts') await writer.addReceipt(line);
+    if (line.skipped !== undefined) continue;
     await writer.add({ ...line, job: await storedJob(line, await rulesOf(line.job.queue), options.nowMs) });
   }
   const { created, duplicates } = await writer.finish();
-  return { ...checked, status: 'imported', created, duplicates: checked.duplicates + duplicates };
+  const { skips } = selector;
+  return { ...checked, ...skips, status: 'imported', created, duplicates: skips.duplicates + duplicates };
 }
 
-/** @param payloadSizes receives the size of each payload */
+/** @param payloadSizes receives the sizes that the payload of an earlier copy can have */
 async function checkFile(
   store: JobStore,
   source: ImportSource,
@@ -87,54 +97,44 @@ async function checkFile(
   payloadSizes: Set<number>,
 ): Promise<ImportReport> {
   const known = (await store.queues()).map(({ name }) => name);
-  const counts = {
-    jobs: 0,
-    finished: 0,
-    created: 0,
-    duplicates: 0,
-    expired: 0,
-    dependants: 0,
-    withSteps: 0,
-    errorCount: 0,
-  };
+  const counts = { jobs: 0, created: 0, errorCount: 0 };
   const errors: { line: number; message: string }[] = [];
+  const reject = (line: number, message: string): void => {
+    if (counts.errorCount++ < ERRORS_MAX) errors.push({ line, message });
+  };
   const queues = new Map<string, number>();
-  const warnings = new ImportWarnings();
+  const warnings = new ImportWarnings(known);
+  const selector = new LineSelector(store, options);
   const rulesOf = ruleReader(store);
-  for await (const line of importLines(source)) {
-    const checked =
-      'problem' in line
-        ? line.problem
-        : await storedJobOrProblem(
-            line,
-            await rulesOf(line.job.queue),
-            queues.has(line.job.queue) ? [] : known,
-            options,
-          );
-    if (typeof checked === 'string' && counts.errorCount++ < ERRORS_MAX)
-      errors.push({ line: line.line, message: checked });
-    if (typeof checked === 'string' || 'problem' in line) continue;
-    const skipped = await skipReason(store, line, options.nowMs);
-    payloadSizes.add(Buffer.byteLength(checked.payload));
-    warnings.checkNames(line);
-    if (skipped === undefined) warnings.imported(line, options.keepKeys === true);
-    else if (skipped === 'dependants' || skipped === 'withSteps') warnings.leftOut(line);
+  for await (const line of selector.select(importLines(source, options.queue))) {
+    if ('problem' in line) {
+      reject(line.line, line.problem);
+      continue;
+    }
+    const { queue, payload } = line.job;
+    const similarTo = queues.has(queue) || options.queue !== undefined ? [] : known;
+    const checked = await storedJobOrProblem(line, await rulesOf(queue), similarTo, options);
+    if (typeof checked === 'string') {
+      reject(line.line, checked);
+      continue;
+    }
+    payloadSizes.add(Buffer.byteLength(checked.payload)).add(Buffer.byteLength(payload));
+    warnings.check(line);
     counts.jobs++;
-    counts[skipped ?? 'created']++;
-    if (skipped === undefined && (line.state === 'completed' || line.state === 'cancelled')) counts.finished++;
-    queues.set(line.job.queue, (queues.get(line.job.queue) ?? 0) + 1);
+    if (line.skipped === undefined) counts.created++;
+    queues.set(queue, (queues.get(queue) ?? 0) + 1);
   }
-  const warned = await warnings.list(store);
   return {
     ...(errors.length === 0 ? { status: 'preview', ...counts } : { status: 'invalid', ...counts, created: 0 }),
+    ...selector.skips,
     queues: [...queues].map(([queue, jobs]) => ({ queue, jobs, isNew: !known.includes(queue) })),
     errors,
-    ...(warned.length > 0 && { warnings: warned }),
+    ...(warnings.list.length > 0 && { warnings: warnings.list }),
   };
 }
 
 async function storedJobOrProblem(
-  line: ValidLine,
+  line: SelectedLine,
   rules: QueueRules,
   queues: readonly string[],
   options: ImportOptions,
@@ -142,6 +142,8 @@ async function storedJobOrProblem(
   const { job } = line;
   const similar = options.allowSimilarQueues ? undefined : nearMiss(job.queue, queues);
   if (similar !== undefined) return `Unknown queue ${JSON.stringify(job.queue)}. ${didYouMean(job.queue, similar)}`;
+  // The history of a queue may predate its schema and its codec.
+  if (line.skipped === 'finished') return job;
   try {
     const stored = await storedJob(line, rules, options.nowMs);
     checkNewJobs([stored]);
@@ -156,11 +158,9 @@ async function storedJobOrProblem(
 }
 
 /** Applies the queue's rules to a line. A copy's expiry counts from its enqueue, so it gets the time left. */
-function storedJob(
-  { job, expiresAtMs, retryUntilMs, payloadForm }: ValidLine,
-  rules: QueueRules,
-  nowMs: number,
-): Promise<NewJob> {
+function storedJob(line: SelectedLine, rules: QueueRules, nowMs: number): Promise<NewJob> {
+  const { expiresAtMs, retryUntilMs } = line;
+  const { job, form } = fitToCodec(line, rules);
   const timeLeft = (atMs: number | undefined): number | undefined =>
     atMs === undefined || atMs <= nowMs ? undefined : Math.min(atMs - nowMs, STORE_LIMITS.delayMsMax);
   const expiresInMs = timeLeft(expiresAtMs);
@@ -168,17 +168,5 @@ function storedJob(
   const { expiresInMs: _, ...kept } = job.meta ?? {};
   const meta = retryInMs === undefined ? kept : { ...kept, expiresInMs: retryInMs };
   const copy = { ...job, ...(expiresInMs !== undefined && { expiresInMs }), ...(job.meta && { meta }) };
-  return rules.apply(copy, payloadForm);
-}
-
-async function skipReason(
-  store: JobStore,
-  { job, id, expiresAtMs, hasDependencies, hasSteps }: ValidLine,
-  nowMs: number,
-): Promise<'duplicates' | 'expired' | 'dependants' | 'withSteps' | undefined> {
-  const original = id === undefined ? undefined : await store.job(id);
-  if (original !== undefined && hasSameContent(original, job)) return 'duplicates';
-  if (hasSteps) return 'withSteps';
-  if (hasDependencies) return 'dependants';
-  return expiresAtMs !== undefined && expiresAtMs <= Math.max(nowMs, job.runAtMs ?? 0) ? 'expired' : undefined;
+  return rules.apply(copy, form);
 }

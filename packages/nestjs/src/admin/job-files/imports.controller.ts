@@ -19,12 +19,13 @@ export class ImportsController extends OperatorController {
   @NeedsRole('admin')
   async import(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     if (this.options.allowEnqueue !== true) throw new ApiError(403, 'ENQUEUE_OFF', DISABLED);
-    const { preview, newQueue, keepKeys, reason } = validate(IMPORT_QUERY, request.query, 'query');
+    const { preview, newQueue, queue, includeFinished, reason } = validate(IMPORT_QUERY, request.query, 'query');
     const chunks = await readUpload(request);
     const options = {
       preview: preview === 'true',
       allowSimilarQueues: newQueue === 'true',
-      keepKeys: keepKeys === 'true',
+      queue,
+      includeFinished: includeFinished === 'true',
     };
     const by = this.sender(request, reason);
     const report = await this.operator.actions.enqueue.import(() => withPauses(chunks), options, by);

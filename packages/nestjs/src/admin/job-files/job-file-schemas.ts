@@ -16,10 +16,8 @@ export const IMPORT_QUERY = z.strictObject({
     flag,
     'Accepts a new queue whose name looks like a misspelling of an existing one. Default: `false`.',
   ),
-  keepKeys: optional(
-    flag,
-    'Gives each job its `businessKey`, and skips the job if another one holds that key. Default: `false`.',
-  ),
+  queue: optional(z.string(), "Puts every job into this queue, under that queue's codec. Default: the line's queue."),
+  includeFinished: optional(flag, 'Also imports completed and cancelled jobs, which then run again. Default: `false`.'),
   reason: optional(
     z.string().max(REASON_LENGTH_MAX, `must be at most ${REASON_LENGTH_MAX} characters`),
     REASON_MEANING,

@@ -38,6 +38,17 @@ describe.each(['express', 'fastify'] as const)('on %s', (platform) => {
     expect(entries.at(-1)).toMatchObject({ act: 'import', actor: 'ada', reason: 'replay', outcome: { done: 600 } });
   });
 
+  it("imports finished jobs into a chosen queue, under that queue's schema", async () => {
+    const { upload, store } = await start();
+    const finished = (to: unknown) =>
+      JSON.stringify({ queue: 'old', name: 'send', state: 'completed', payload: { to } });
+    expect(await upload(finished('a'), '?queue=mail')).toMatchObject({ created: 0, finished: 1 });
+    expect(await upload(finished(1), '?queue=mail&includeFinished=true')).toMatchObject({ http: 400 });
+    expect(await upload(finished('a'), '?queue=mail&includeFinished=true')).toMatchObject({ created: 1, finished: 0 });
+    expect(await upload(finished('a'), '?queue=Mail')).toMatchObject({ http: 400, code: 'QUEUE_MISSPELLED' });
+    expect(await store.queues(['mail', 'old'])).toMatchObject([{ name: 'mail', counts: { ready: 1 } }]);
+  });
+
   it('imports nothing if the schema rejects a line', async () => {
     const { upload, store } = await start();
     const file = line({ to: 'a' }) + line({ to: 1 });

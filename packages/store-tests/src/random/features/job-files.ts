@@ -17,7 +17,9 @@ export function jobFiles(cluster: Cluster): Feature {
     const file: Buffer[] = [];
     for await (const line of await exportJobs(cluster.store, { queue }, { format: 'jsonl' }))
       file.push(Buffer.from(line));
-    await importJobs(target, () => file, { nowMs, preview: false });
+    const options = { nowMs, preview: false, includeFinished: true };
+    const { behindSkipped } = await importJobs(target, () => file, options);
+    assert.equal((await importJobs(target, () => file, options)).created, 0, 'A repeated import added jobs.');
     const runnable = new Map<unknown, JobDetail>();
     for await (const { id, suspended } of matchingJobs(target, {})) {
       const copy = await target.job(id);
@@ -42,7 +44,10 @@ export function jobFiles(cluster: Cluster): Feature {
         const steps = await new Queue(queue, { store: cluster.store }).steps(job.id);
         assert(!(isRunnable && isUnique && steps?.length), `After an import, ${describe(job)} would repeat its steps.`);
       } else if (!job.stored.suspended && !job.stored.dedupe && job.expiresAtMs > nowMs) {
-        assert(isRunnable, `An export and import lost ${describe(job)}.`);
+        assert(
+          isRunnable || (behindSkipped > 0 && job.stored.group !== undefined),
+          `An export and import lost ${describe(job)}.`,
+        );
       }
     }
   }
