@@ -58,10 +58,10 @@ it('does not serve an empty directory in place of a backup', async () => {
   });
 });
 
-it('neither restores nor moves a log to where a deployment deletes it', async (context) => {
+it('does not restore a log to where a deployment deletes it', async (context) => {
   context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
-  const [{ directory }, to] = [await makeJobLog('closed'), scratchDirectory()];
-  await (await openLogStore({ directory, backup: { to } })).close();
+  const to = scratchDirectory();
+  await (await openLogStore({ directory: scratchDirectory(), backup: { to } })).close();
   const inMemory = mkdtempSync('/dev/shm/holdfast-');
   context.onTestFinished(() => {
     vi.unstubAllEnvs();
@@ -69,13 +69,8 @@ it('neither restores nor moves a log to where a deployment deletes it', async (c
   });
   for (const [name, value] of Object.entries({ NODE_ENV: 'production', VITEST: '', TMPDIR: to }))
     vi.stubEnv(name, value);
-  for (const words of [
-    ['restore', to],
-    ['move', directory],
-  ]) {
-    const { code, err } = await holdfast([...words, join(inMemory, 'queue')]);
-    expect([code, err]).toEqual([EXIT.rejected, expect.stringMatching(/is on tmpfs.*persistent volume/s)]);
-  }
+  const { code, err } = await holdfast(['restore', to, join(inMemory, 'queue')]);
+  expect([code, err]).toEqual([EXIT.rejected, expect.stringMatching(/is on tmpfs.*persistent volume/s)]);
   expect(readdirSync(inMemory)).toEqual([]);
   vi.stubEnv('TMPDIR', inMemory);
   expect((await holdfast(['restore', to, join(inMemory, 'queue')])).code).toBe(EXIT.ok);

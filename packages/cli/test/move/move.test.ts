@@ -1,8 +1,8 @@
-import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JobStore } from '@holdfast/contract';
 import { type LogStore, openLogStore } from '@holdfast/core';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   createSampleJobs,
   KEYED,
@@ -316,6 +316,24 @@ describe.each(DATABASES)('moving $kind to a log', ({ schemaFor }) => {
     isOver = true;
     await claiming;
     await store.close();
+  });
+
+  it('rejects a directory that a deployment deletes, and leaves the source in use', async (context) => {
+    context.skip(process.platform !== 'linux', 'file systems are recognized only on Linux');
+    const schema = schemaFor(context);
+    await (await schema.open()).close();
+    const inMemory = mkdtempSync('/dev/shm/holdfast-');
+    context.onTestFinished(() => {
+      vi.unstubAllEnvs();
+      rmSync(inMemory, { recursive: true });
+    });
+    const deployed = { NODE_ENV: 'production', VITEST: '', TMPDIR: scratchDirectory() };
+    for (const [name, value] of Object.entries(deployed)) vi.stubEnv(name, value);
+    const ended = await move([schema.url, join(inMemory, 'queue'), '--schema', schema.name]);
+    expect(ended).toMatchObject({ code: 5, err: expect.stringMatching(/is on tmpfs.*persistent volume/s) });
+    expect(readdirSync(inMemory)).toEqual([]);
+    const store = await schema.open();
+    expect(await store.enqueue([KEYED]).finally(() => store.close())).toHaveLength(1);
   });
 
   it('rejects a directory that is not empty', async (context) => {
