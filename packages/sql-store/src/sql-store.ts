@@ -116,7 +116,6 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   readonly backgroundTasks: BackgroundTasks;
   readonly #runtime: StoreRuntime<Transaction>;
   readonly #threadRenewal: SqlStoreParts<Transaction>['threadRenewal'];
-  readonly #warnings: readonly string[];
   /** Calls in flight. */
   readonly #calls = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
@@ -126,14 +125,10 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     return new SqlStore(parts, await StoreRuntime.begin(parts));
   }
 
-  private constructor(
-    { kind, threadRenewal, warnings = [], isView }: SqlStoreParts<Transaction>,
-    runtime: StoreRuntime<Transaction>,
-  ) {
+  private constructor({ kind, threadRenewal, isView }: SqlStoreParts<Transaction>, runtime: StoreRuntime<Transaction>) {
     this.capabilities = { kind, ...COMMON_CAPABILITIES };
     this.#runtime = runtime;
     this.#threadRenewal = threadRenewal;
-    this.#warnings = warnings;
     this.backgroundTasks = runtime.condition.tasks;
     if (!isView) publishFailures(this, `${hostname()}:${process.pid}`);
   }
@@ -388,8 +383,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   }
 
   health(): StoreHealth {
-    const health = this.backgroundTasks.addTo(this.#runtime.condition.health());
-    return this.#warnings.length === 0 ? health : { ...health, warnings: this.#warnings };
+    return this.backgroundTasks.addTo(this.#runtime.condition.health());
   }
 
   /** Never throws. @internal */

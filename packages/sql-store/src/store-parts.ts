@@ -32,8 +32,6 @@ export interface SqlStoreParts<Transaction> {
   readonly truncatedError?: () => Error;
   /** Called after the server was restarted or replaced. While it rejects, the store is unhealthy and calls it again. */
   readonly adoptServer?: () => Promise<void>;
-  /** Mistakes in the setup, which `health()` reports. */
-  readonly warnings?: readonly string[];
   /** Called first when the store closes, so that calls stop waiting for a full server. */
   readonly beginClosing?: () => void;
   /** Resolves when no query is in flight on the pool. */

@@ -18,6 +18,7 @@ const READ_ONLY: readonly unknown[] = [1036, 1290, 1792, 1836, 1874];
 /** A column or an index with this name exists. */
 const DUPLICATE_NAME: readonly unknown[] = [1060, 1061];
 const DUPLICATE_KEY = 1062;
+const UNKNOWN_DATABASE = 1049;
 const USE_TLS = "add ssl-mode=REQUIRED to the URL, or pass the server's CA as the option ssl: { ca }.";
 const HINTS: Readonly<Record<number, string>> = {
   // A user with REQUIRE SSL gets the error of a wrong password, as does everyone on MariaDB 10 that requires TLS.
@@ -54,6 +55,10 @@ export function isDuplicateName(error: unknown): boolean {
 
 export function isDuplicateKey(error: unknown): boolean {
   return isServerError(error) && error.errno === DUPLICATE_KEY;
+}
+
+export function isUnknownDatabase(error: unknown): boolean {
+  return isServerError(error) && error.errno === UNKNOWN_DATABASE;
 }
 
 export function isTlsUnsupported(error: unknown): boolean {

@@ -1,5 +1,6 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { DEFAULT_SCHEMA, isSystemSchema } from '@holdfast/sql-store';
+import { processEnvironment } from '@holdfast/contract/internal';
+import { DEFAULT_SCHEMA } from '@holdfast/sql-store';
 import type { StoreLogger } from '@holdfast/sql-store/internal';
 import type { Database } from '../connection/database.js';
 import { isDenied, mysqlErrors } from '../connection/database-errors.js';
@@ -7,6 +8,7 @@ import type { Server } from '../connection/server-checks.js';
 import { Schema, TABLE_PREFIX } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
+import { applicationDatabase, checkApplicationDatabase } from './application-database.js';
 import { hasMigrationTable } from './inspection.js';
 import { createMigrationTable } from './migrator.js';
 import { withNamedLock } from './named-lock.js';
@@ -16,20 +18,27 @@ type RunSql = StatementContext['rows'];
 const DEDICATED = Schema.dedicated(DEFAULT_SCHEMA);
 /**
  * An empty table in the application's database, which records that its jobs are in the dedicated database. A user
- * without privileges on that database cannot see whether it exists, and would otherwise create a second store.
+ * without privileges on that database cannot see whether it exists, and would otherwise create a second store. The table
+ * also shows that a store has existed, after all of its own tables were dropped.
  */
 const MARKER = 'uses_own_database';
+const READ = 'select 1 from hf.migration where false';
 
 /**
  * Finds the store's tables, or chooses where to create them. An existing store always wins. A new one gets the database
  * `holdfast` if the user may read and write there, and otherwise shares the connection's database.
- * @throws StoreOpenError if there are two stores, or one that this user cannot access
+ * @throws StoreOpenError if there are two stores, or one that this user cannot access, belongs to another application
+ *   or was dropped
  */
 export function findSchema(database: Database, requested: string | undefined): Promise<Schema> {
   return database.connected(async (runSql) => {
-    if (requested !== undefined) return namedSchema(runSql, requested);
-    const shared = await sharedSchema(runSql);
-    return shared === undefined ? DEDICATED : choose(runSql, shared, database.location);
+    const { location } = database;
+    const schema = await (requested === undefined ? defaultSchema(runSql, location) : namedSchema(runSql, requested));
+    if (schema.name !== DEDICATED.name || !(await mayRun(runSql, READ))) return schema;
+    await checkNotDropped(runSql, location);
+    if (requested === undefined && (await hasMigrationTable(runSql, schema)))
+      await checkApplicationDatabase(runSql, location);
+    return schema;
   });
 }
 
@@ -42,7 +51,7 @@ export function claimDefaultSchema(database: Database, server: Server, logger: S
     if (shared === undefined) return DEDICATED;
     return withNamedLock(runSql, shared.lock('choose'), database.location, async () => {
       const schema = await choose(runSql, shared, database.location);
-      if ((await hasMarker(runSql, shared)) && !(await hasMigrationTable(runSql, schema))) {
+      if (await wasDropped(runSql, shared)) {
         logger.warn(`The store's tables in schema ${schema.name} were dropped, so it starts afresh, without its jobs.`);
       }
       await createMigrationTable(runSql, { database, server, schema });
@@ -52,19 +61,17 @@ export function claimDefaultSchema(database: Database, server: Server, logger: S
   });
 }
 
+async function defaultSchema(runSql: RunSql, location: string): Promise<Schema> {
+  const shared = await sharedSchema(runSql);
+  return shared === undefined ? DEDICATED : choose(runSql, shared, location);
+}
+
 /** Naming the application's database finds a store that already shares it. */
 async function namedSchema(runSql: RunSql, name: string): Promise<Schema> {
   const [dedicated, shared] = [Schema.dedicated(name), Schema.shared(name)];
   return (await hasMigrationTable(runSql, shared)) && !(await hasMigrationTable(runSql, dedicated))
     ? shared
     : dedicated;
-}
-
-/** The database that the connection names, unless it is the store's or a system database. */
-export async function applicationDatabase(runSql: RunSql): Promise<string | undefined> {
-  const [row] = await runSql<{ name: string | null }>(sql`select database() as name`);
-  const name = row?.name ?? DEFAULT_SCHEMA;
-  return name === DEFAULT_SCHEMA || isSystemSchema(name) ? undefined : name;
 }
 
 async function sharedSchema(runSql: RunSql): Promise<Schema | undefined> {
@@ -76,7 +83,7 @@ async function sharedSchema(runSql: RunSql): Promise<Schema | undefined> {
 async function choose(runSql: RunSql, shared: Schema, location: string): Promise<Schema> {
   const isMarked = await hasMarker(runSql, shared);
   // A global grant, such as the one that Prisma recommends, can make a database visible but not usable.
-  const mayRead = await mayRun(runSql, 'select 1 from hf.migration where false');
+  const mayRead = await mayRun(runSql, READ);
   const hasDedicated = mayRead && (await hasMigrationTable(runSql, DEDICATED));
   if (await hasMigrationTable(runSql, shared)) {
     if (!isMarked && !hasDedicated) return shared;
@@ -93,8 +100,29 @@ async function choose(runSql: RunSql, shared: Schema, location: string): Promise
     location,
     `this application's jobs are in the database ${DEDICATED.name}, on which this user lacks privileges. ` +
       `As an administrator, run: GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER ON ${DEDICATED.quotedDatabase}.* TO …. ` +
-      `If that store is no longer used, drop the table ${shared.database}.${TABLE_PREFIX}${MARKER}.`,
+      `If that store is no longer used, drop the table ${markerOf(shared)}.`,
   );
+}
+
+/** Developers drop the store to start afresh, so only a deployed process is stopped. */
+async function checkNotDropped(runSql: RunSql, location: string): Promise<void> {
+  const { kind, fact } = processEnvironment();
+  const shared = kind === 'deployed' ? await sharedSchema(runSql) : undefined;
+  if (shared === undefined || !(await wasDropped(runSql, shared))) return;
+  throw new StoreOpenError(
+    location,
+    `the store's tables in schema ${DEDICATED.name} were dropped, and this process is deployed (${fact}). To get the ` +
+      `jobs back, restore a backup. To start afresh, drop the table ${markerOf(shared)}. Nothing was changed.`,
+  );
+}
+
+/** The marker is created after the store's first table, so it must be read before that. */
+async function wasDropped(runSql: RunSql, shared: Schema): Promise<boolean> {
+  return (await hasMarker(runSql, shared)) && !(await hasMigrationTable(runSql, DEDICATED));
+}
+
+function markerOf({ database }: Schema): string {
+  return `${database}.${TABLE_PREFIX}${MARKER}`;
 }
 
 async function createMarker(runSql: RunSql, shared: Schema): Promise<void> {

@@ -1,3 +1,4 @@
+import { processEnvironment } from '@holdfast/contract/internal';
 import { MIGRATION_TIMEOUT_MS, recordedVersion, type StoreLogger, withProgress } from '@holdfast/sql-store/internal';
 import { type Database, SERVER_NOW } from '../connection/database.js';
 import { isDenied, isDuplicateName, mysqlErrors } from '../connection/database-errors.js';
@@ -7,7 +8,7 @@ import type { Migration } from '../migrations/index.js';
 import type { Schema } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
-import { hasMigrationTable, missing, wasTruncated } from './inspection.js';
+import { damageError, hasMigrationTable, missing, wasTruncated } from './inspection.js';
 import { withNamedLock } from './named-lock.js';
 
 export interface MigrationPlan {
@@ -67,6 +68,7 @@ export function migrate(
       withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
         const migrations = (await missing(runSql, plan)).filter((migration) => !skipped.includes(migration));
         if (migrations[0]?.version === 1 && (await wasTruncated(runSql, schema))) {
+          if (processEnvironment().kind === 'deployed') throw damageError(plan, 'truncated');
           logger.warn(
             `The store's tables in schema ${schema.name} were truncated, so it starts afresh, without its jobs.`,
           );

@@ -2,6 +2,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vite
 import { type MysqlStore, type MysqlStoreOptions, migrateMysqlStore, openMysqlStore } from '../../src/index.js';
 import { OBJECT_NAMES } from '../../src/migrations/index.js';
 import { movableMysqlStore } from '../../src/moving.js';
+import { openMysqlView } from '../../src/open-mysql-store.js';
 import { NO_SERVER, PrivateServer } from '../harness/private-server.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -21,11 +22,13 @@ beforeAll(async () => {
 });
 beforeEach(async (context) => {
   context.skip(server === undefined, NO_SERVER);
-  await query('drop database if exists holdfast; drop database if exists shop; create database shop');
+  const databases = ['holdfast', 'shop', 'shop_staging', ODD];
+  await query(`${databases.map((name) => `drop database if exists \`${name}\`;`).join('')} create database shop`);
 });
 afterEach(async () => {
   await Promise.all(stores.map((store) => store.close()));
   stores = [];
+  vi.unstubAllEnvs();
 });
 afterAll(() => server?.close());
 
@@ -123,19 +126,45 @@ it('rejects a server with innodb_read_only, and an open store reconnects once it
   await expect.poll(() => store.enqueue([JOB]), { timeout: 20_000 }).toHaveLength(1);
 });
 
-it('warns the application of another database that uses the store by default, and names both', async () => {
-  await query('create database if not exists shop_staging');
-  const logger = { log() {}, warn: vi.fn() };
-  const warningsOf = async (database, options = {}) =>
-    (await open(url('root', database), { logger, ...options })).health().warnings;
-  expect(await warningsOf('')).toBeUndefined();
-  expect(await warningsOf('shop', { schema: 'holdfast' })).toBeUndefined();
-  const warnings = await warningsOf('shop_staging', { migrate: false });
-  expect(warnings).toEqual([expect.stringMatching(/database shop_staging,.*database shop used.*schema: 'holdfast'/)]);
-  expect(await warningsOf('shop')).toBeUndefined();
-  expect(await warningsOf('shop_staging', { schema: 'holdfast' })).toBeUndefined();
-  expect(logger.warn.mock.calls).toEqual([warnings]);
+it('rejects the application of another database, unless it names the schema', async () => {
+  await query('create database shop_staging');
+  await (await open(url('root'), { schema: 'holdfast' })).enqueue([JOB]);
+  const staging = { connectionString: url('root', 'shop_staging') };
+  const movable = movableMysqlStore(staging);
+  for (const use of [
+    () => open(staging.connectionString),
+    () => open(staging.connectionString, { migrate: false }),
+    () => migrateMysqlStore(staging),
+    () => openMysqlView(staging, { because: 'A test.' }),
+    () => movable.storeId().finally(() => movable.close()),
+  ]) {
+    await expect(use()).rejects.toThrow(/database shop_staging,.*database shop,.*new name.*schema: 'holdfast'/);
+  }
+  expect(await tablesOf('shop_staging')).toEqual([]);
+
+  expect(await (await open(staging.connectionString, { schema: 'staging_jobs' })).queues()).toEqual([]);
+  const sharing = [open(staging.connectionString, { schema: 'holdfast' }), open(url('root', '')), open(url('root'))];
+  for (const store of await Promise.all(sharing))
+    expect(await store.queues()).toMatchObject([{ counts: { ready: 1 } }]);
   expect(await migrateMysqlStore({ connectionString: url('root') })).toBe('');
+});
+
+it('admits only one of two applications that start together', async () => {
+  await query('create database shop_staging');
+  await Promise.allSettled(['shop', 'shop_staging'].map((database) => open(url('root', database))));
+  expect(stores).toHaveLength(1);
+});
+
+it('takes over the store of a database that the server reports as dropped, but not of a hidden one', async () => {
+  await query(`create database \`${ODD}\`; create database shop_staging;
+    create user staging@localhost; grant all on shop_staging.* to staging@localhost;
+    grant all on holdfast.* to staging@localhost`);
+  await (await open(url('root', ODD))).close();
+  await expect(open(url('staging', 'shop_staging'))).rejects.toThrow(`database ${ODD},`);
+  await expect(open(url('root'))).rejects.toThrow(`database ${ODD},`);
+  await query(`drop database \`${ODD}\``);
+  await open(url('root'));
+  await expect(open(url('root', 'shop_staging'))).rejects.toThrow('database shop,');
 });
 
 it.each(['create, alter, drop, references', 'select'])(
@@ -171,10 +200,36 @@ it.each([
   await expect(boot()).rejects.toThrow(reset);
 });
 
-it('warns that the holdfast database was dropped', async () => {
+it('warns a developer that the holdfast database was dropped', async () => {
   const logger = { log() {}, warn: vi.fn() };
   await (await open(url('root'), { logger })).close();
   await query('drop database holdfast');
   await open(url('root'), { logger });
   expect(logger.warn.mock.calls).toEqual([[expect.stringContaining('were dropped, so it starts afresh')]]);
+});
+
+function deploy(): void {
+  vi.stubEnv('VITEST', undefined);
+  vi.stubEnv('NODE_ENV', 'production');
+}
+
+it('stops a deployed process whose database was dropped, until the marker is dropped too', async () => {
+  deploy();
+  await (await open(url('root'))).close();
+  await expect(open(url('app'), { schema: 'holdfast' })).rejects.toThrow('GRANT');
+  await query('drop database holdfast');
+  const problem = /were dropped.*NODE_ENV.*restore a backup.*drop the table shop.holdfast_uses_own_database/;
+  await expect(open(url('root'))).rejects.toThrow(problem);
+  await expect(open(url('root'), { schema: 'holdfast' })).rejects.toThrow(problem);
+  await expect(migrateMysqlStore({ connectionString: url('root') })).rejects.toThrow(problem);
+  expect(await query("show databases like 'holdfast'")).toEqual([]);
+  await query('drop table shop.holdfast_uses_own_database');
+  expect(await (await open(url('root'))).queues()).toEqual([]);
+});
+
+it('stops a deployed process whose tables were all truncated', async () => {
+  deploy();
+  await (await open(url('root'))).close();
+  await query(OBJECT_NAMES.map((name) => `truncate holdfast.${name}`).join(';'));
+  await expect(open(url('root'))).rejects.toThrow(/were truncated.*DROP DATABASE `holdfast`/);
 });
