@@ -8,6 +8,7 @@ import {
   type SettleResult,
 } from '@holdfast/contract';
 import { WAKES_NAMESPACE } from '@holdfast/contract/internal';
+import type { DatabaseIdentity } from './connection/database-identity.js';
 import type { Session } from './connection/session.js';
 import type { CallerTransactions } from './enqueue/caller-transactions.js';
 import { CommitWatch } from './enqueue/commit-watch.js';
@@ -22,11 +23,13 @@ import type { StoreLimits } from './limits/store-limits.js';
 import type { QueueRegistry } from './queue-registry.js';
 import { payloadOf } from './rows/columns.js';
 import type { JobIds } from './rows/job-ids.js';
+import type { Queries } from './statements.js';
 
 export type JobIdentity = Pick<JobDetail, 'enqueuedAtMs' | 'name' | 'payload'>;
 
 export interface CallerCallsParts<Transaction> {
   readonly transactions: CallerTransactions<Transaction>;
+  readonly identity: DatabaseIdentity;
   readonly jobIds: JobIds;
   readonly queues: Pick<QueueRegistry, 'known'>;
   readonly enqueuer: Enqueuer;
@@ -58,7 +61,7 @@ export class CallerCalls<Transaction> {
   ): Promise<Enqueued[]> {
     const { transactions, enqueuer, session, waker, queues } = this.#parts;
     const queries = transactions.queriesIn('enqueue', transaction);
-    const { results, starts } = await transactions.inTurn(transaction, queries, () =>
+    const { results, starts } = await this.#inTurn(transaction, queries, () =>
       enqueuer.enqueueIn(queries, session?.queries, jobs, request),
     );
     const last = starts.at(-1);
@@ -75,7 +78,7 @@ export class CallerCalls<Transaction> {
   async ack(transaction: Transaction, call: SettleCall): Promise<SettleResult[]> {
     const { transactions, limits, waker, noticed } = this.#parts;
     const queries = transactions.queriesIn('ack', transaction);
-    const settled = await transactions.inTurn(transaction, queries, () => settle(queries, call));
+    const settled = await this.#inTurn(transaction, queries, () => settle(queries, call));
     const freed = limits.freedBy(settled);
     if (freed.length > 0 || settled.hasNotices) {
       this.#commits.watch(await transactions.look(queries, call.leases[0]!), () => {
@@ -89,7 +92,7 @@ export class CallerCalls<Transaction> {
   async job(transaction: Transaction, id: JobId): Promise<JobIdentity | undefined> {
     const { transactions, jobIds } = this.#parts;
     const queries = transactions.queriesIn('commit', transaction);
-    const [row] = await transactions.inTurn(transaction, queries, () =>
+    const [row] = await this.#inTurn(transaction, queries, () =>
       queries.run('jobIdentity', [jobIds.number(id)]),
     );
     return row && { enqueuedAtMs: row.at_ms, name: row.name, payload: payloadOf(row.payload_text, row.payload_bytes) };
@@ -104,7 +107,7 @@ export class CallerCalls<Transaction> {
       throw new InvalidArgumentError('commit.transaction', problem);
     }
     const queries = transactions.queriesIn('commit', transaction);
-    const applied = await transactions.inTurn(transaction, queries, () =>
+    const applied = await this.#inTurn(transaction, queries, () =>
       entryWriter.commitIn(queries, session?.queries, writes, jobs),
     );
     if (applied === undefined) return { outcome: 'conflict' };
@@ -116,5 +119,16 @@ export class CallerCalls<Transaction> {
 
   stop(): void {
     this.#commits.stop();
+  }
+
+  /** @throws InvalidArgumentError before `call` starts, if the transaction is not in the store's database */
+  #inTurn<Result>(transaction: Transaction, queries: Queries, call: () => Promise<Result>): Promise<Result> {
+    const { transactions, identity, session } = this.#parts;
+    // The identity can change while the call waits for its turn.
+    const { known } = identity;
+    return transactions.inTurn(transaction, queries, async (reported) => {
+      if (reported !== known) await identity.confirm(reported, session?.queries);
+      return call();
+    });
   }
 }

@@ -220,6 +220,8 @@ export interface Statements
   protectIds: StatementSignature<[isForced: boolean], { readonly incarnation: number | null }>;
   /** The time since `protectIds` last advanced the counters. Null or no row if it never has. */
   sinceSkip: StatementSignature<[], { readonly elapsed_ms: number | null }>;
+  /** A text that is equal on two connections only if the store's table names mean the same tables on both. */
+  identity: StatementSignature<[], { readonly identity: string }>;
   nextProcess: StatementSignature<[], { readonly id: number }>;
   time: StatementSignature<[], { readonly at_ms: number }>;
   /** `null` for a value that the server does not disclose. */

@@ -26,6 +26,7 @@ import { asOfPrefix } from './actions/as-of.js';
 import { SelectionPlanner } from './actions/selection-planner.js';
 import { CallerCalls } from './caller-calls.js';
 import type { ConnectionHealth } from './connection/connection-health.js';
+import { DatabaseIdentity } from './connection/database-identity.js';
 import { IncarnationWatch } from './connection/incarnation-watch.js';
 import { Session, type SessionOptions } from './connection/session.js';
 import type { SessionLink } from './connection/session-link.js';
@@ -96,6 +97,7 @@ export class StoreRuntime<Transaction> {
   reports!: StoreReports;
   readonly #parts: SqlStoreParts<Transaction>;
   readonly retention: RetentionCache;
+  readonly #identity: DatabaseIdentity;
   readonly #jobIds: JobIds;
   readonly #queues: QueueRegistry;
   readonly #enqueuer: Enqueuer;
@@ -128,6 +130,8 @@ export class StoreRuntime<Transaction> {
     parts.condition.failures.add(() => incarnation.expire());
     incarnation.changes.add(forget);
     incarnation.changes.add(() => run.events.restart());
+    incarnation.changes.add(() => run.#identity.refresh());
+    if (!isView) await run.#identity.read();
     await run.retention.open();
     const totals = await run.reader.totals();
     await run.#session?.connect();
@@ -143,6 +147,7 @@ export class StoreRuntime<Transaction> {
     const { tasks } = condition;
     this.#parts = parts;
     this.condition = condition;
+    this.#identity = new DatabaseIdentity(database, parts.location);
     this.#jobIds = new JobIds(meta.store_id, parts.location);
     this.#queues = new QueueRegistry(database);
     this.checks = new SettleChecks(this.#jobIds);
@@ -339,6 +344,7 @@ export class StoreRuntime<Transaction> {
   #newCallers(): CallerCalls<Transaction> {
     return new CallerCalls({
       transactions: this.#parts.transactions,
+      identity: this.#identity,
       queues: this.#queues,
       enqueuer: this.#enqueuer,
       entryWriter: this.entryWriter,

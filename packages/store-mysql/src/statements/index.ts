@@ -126,6 +126,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   forgetWindows: keys.forgetWindows,
   protectIds: session.protectIds,
   sinceSkip: session.sinceSkip,
+  identity: session.identity,
   nextProcess: session.nextProcess,
   meta: session.meta,
   readMeta: session.readMeta,

@@ -91,6 +91,18 @@ async function recordFirstIncarnation(db: StatementContext): Promise<void> {
   await insertRows(db, 'hf.entry_stripe', [stripe], ' on duplicate key update commits = commits');
 }
 
+/**
+ * Table names include their database, so only the server matters. Containers can agree in all of these settings, and
+ * the upper bits of `uuid_short()` add the time at which the server started. MariaDB's sessions can override `server_id`.
+ */
+export const SERVER_IDENTITY = sql`
+  sha2(concat_ws(' ', @@global.server_id, @@global.hostname, @@global.port, @@global.datadir, uuid_short() >> 24), 256)`;
+
+export const identity: Statement<'identity'> = {
+  scope: 'autocommit',
+  run: (db) => db.rows<{ identity: string }>(sql`select ${SERVER_IDENTITY} as identity`),
+};
+
 export const time: Statement<'time'> = {
   scope: 'autocommit',
   run: (db) => db.rows<{ at_ms: number }>(sql`select ${db.now} as at_ms`),

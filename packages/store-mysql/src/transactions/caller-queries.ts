@@ -7,6 +7,7 @@ import { type SqlText, sql } from '../sql/sql-text.js';
 import { insertionIn, NEW_CHANGE, ROLLED_BACK, type StatementContext } from '../sql/statement-context.js';
 import { boundValues, withHexStrings } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
+import { SERVER_IDENTITY } from '../statements/session.js';
 import { findMark } from './find-mark.js';
 
 /** A value for a `?` placeholder. */
@@ -49,7 +50,15 @@ const USE_READ_COMMITTED =
 
 const ABOUT_CONNECTION = sql`
   select connection_id() as id, @@character_set_connection = 'utf8mb4' as is_utf8,
-    char_length(${'\\'}) = 1 as is_escaped`;
+    char_length(${'\\'}) = 1 as is_escaped, ${SERVER_IDENTITY} as identity`;
+
+interface Connection {
+  /** The server's id for the connection. */
+  readonly id: string;
+  readonly is_utf8: boolean;
+  readonly is_escaped: boolean;
+  readonly identity: string;
+}
 
 /** Sources that report no `insertId`. Their calls insert a mark only in their turn, and then search for it. */
 const unnumbered = new WeakSet<object>();
@@ -91,12 +100,9 @@ export class CallerQueries implements Queries {
     return STATEMENTS[name].run(await this.#guarded, values);
   }
 
-  /**
-   * Must precede `run`.
-   * @returns the server's id for the connection
-   */
-  async checkConnection(): Promise<string> {
-    const [connection] = await this.#rows<{ id: string; is_utf8: boolean; is_escaped: boolean }>(ABOUT_CONNECTION);
+  /** Must precede `run`. */
+  async checkConnection(): Promise<Connection> {
+    const [connection] = await this.#rows<Connection>(ABOUT_CONNECTION);
     if (connection === undefined) {
       const problem = "The transaction's run() function returned no rows. It must return the rows of the query.";
       throw new StoreFailedError('rejected', problem);
@@ -108,7 +114,7 @@ export class CallerQueries implements Queries {
       );
     }
     this.#isEscaped = connection.is_escaped;
-    return connection.id;
+    return connection;
   }
 
   /** Prisma rejects new statements after a rollback, but one that its driver is still preparing would autocommit. */

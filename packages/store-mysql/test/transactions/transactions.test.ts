@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { NOTICES_NAMESPACE, noticeKey } from '@holdfast/contract/internal';
 import {
+  checkForeignTransactions,
   exerciseLibraryCommits,
   exerciseTransactions,
   type InTransaction,
@@ -25,6 +26,7 @@ import {
   mysqlTransaction,
   typeormTransaction,
 } from '../../src/index.js';
+import { NO_SERVER, PrivateServer } from '../harness/private-server.js';
 import { databaseTests, findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -491,3 +493,27 @@ databaseTest('a ready row without a job leaves no permanent lease', async (harne
   expect(await harness.query(`select number from ${harness.schema}.lease`)).toEqual([]);
   expect(await store.queues()).toMatchObject([{ counts: { ready: 0, leased: 0 } }]);
 });
+
+it('rejects a transaction on a server with a copy of the store, but not on a restarted one', async (context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const server = await PrivateServer.create();
+  if (server === undefined) return context.skip(NO_SERVER);
+  onTestFinished(() => server.close());
+  await server.start();
+  const own = new MysqlHarness(database.url);
+  const other = new MysqlHarness(`mysql://root@127.0.0.1:${server.port}/`, { schema: own.schema });
+  for (const harness of [own, other]) onTestFinished(() => harness.close());
+  const store = await own.open();
+  await (await other.open()).close();
+  const [meta] = await own.control<{ store_id: string }>('select store_id from hf.meta');
+  await server.query(`update ${own.schema}.meta set store_id = '${meta?.store_id}'`);
+  const copy = await other.open();
+  for (const side of [store, copy]) await side.enqueue([JOB]);
+  await checkForeignTransactions(store, copy, other.url, libraries);
+
+  await server.start();
+  const { transaction, commit } = await other.begin();
+  await copy.enqueue([JOB], { transaction });
+  await commit();
+  expect(await copy.queues()).toMatchObject([{ counts: { ready: 1 } }]);
+}, 120_000);

@@ -36,13 +36,29 @@ export const READ_META = `select ${META_COLUMNS}, false as is_new from hf.meta`;
 
 const MARKS = "coalesce(current_setting('holdfast.calls', true), '')";
 
+/** Managed services revoke or disable some functions, and one that fails would abort an application's transaction. */
+export const ALL_MAY_READ_START_TIME = `
+select pg_postmaster_start_time() is not null
+  and has_function_privilege('public', 'pg_postmaster_start_time()', 'execute') as value`;
+
 /**
- * Adds a random mark to a transaction-local setting. Unlike the transaction id, the mark also disappears on a rollback
- * to a savepoint.
+ * The start time tells a server even from its physical copies. Without it, a database differs only in its OID and the
+ * server's port. No setting of a session changes the result.
  */
-export const TRANSACTION = `
+export function identityColumn(hasStartTime: boolean): string {
+  const server = hasStartTime
+    ? '(extract(epoch from pg_postmaster_start_time()) * 1e6)::int8'
+    : "current_setting('port'), (select oid from pg_database where datname = current_database())";
+  return `hashtextextended(concat_ws(' ', current_database(), ${server}), 0)::text as identity`;
+}
+
+/**
+ * The start of a call's first query, which ends with `identityColumn`. It adds a random mark to a transaction-local
+ * setting. Unlike the transaction id, the mark also disappears on a rollback to a savepoint.
+ */
+export const BEGIN_CALL = `
 select pg_current_xact_id()::text as id, current_setting('transaction_isolation') as level,
-  left(set_config('holdfast.calls', left(gen_random_uuid()::text, 9) || ${MARKS}, true), 9) as mark`;
+  left(set_config('holdfast.calls', left(gen_random_uuid()::text, 9) || ${MARKS}, true), 9) as mark,`;
 
 export function isMarked(parameter: number): string {
   return `strpos(${MARKS}, $${parameter}::text) > 0`;

@@ -3,7 +3,7 @@ import { type CallerTransactions, type CommitCheck, serializeInTransaction } fro
 import { knexResponse, readTogether, withoutPlugins } from '@holdfast/sql-store/internal';
 import type { Database } from '../connection/database.js';
 import type { Calls } from '../execution/calls.js';
-import { TRANSACTION } from '../statements/session.js';
+import { BEGIN_CALL } from '../statements/session.js';
 import { CallerQueries, type PostgresTransaction } from './caller-queries.js';
 
 export type { PostgresTransaction };
@@ -26,16 +26,16 @@ export function pgTransaction(client: PgClient): PostgresTransaction {
   if ('totalCount' in client)
     throw new InvalidArgumentError('client of pgTransaction', `pgTransaction() received a pool. Pass ${CLIENT}.`);
   const run = async (text: string, values: readonly unknown[]) => {
-    const { rows } = await (text === TRANSACTION ? queryTransactionId(client) : client.query(text, [...values]));
+    const { rows } = await (text.startsWith(BEGIN_CALL) ? beginCall(client, text) : client.query(text, [...values]));
     return rows as object[];
   };
   return { source: client, run };
 }
 
-const idQueries = new WeakMap<object, ReturnType<PgClient['query']>>();
+const firstQueries = new WeakMap<object, ReturnType<PgClient['query']>>();
 
 /** A call's first query cannot be queued, and `pg` warns about concurrent queries, so simultaneous calls share it. */
-function queryTransactionId(client: PgClient): ReturnType<PgClient['query']> {
+function beginCall(client: PgClient, text: string): ReturnType<PgClient['query']> {
   if (client.getTransactionStatus?.() === 'I') {
     throw new InvalidArgumentError(
       'client of pgTransaction',
@@ -43,8 +43,8 @@ function queryTransactionId(client: PgClient): ReturnType<PgClient['query']> {
     );
   }
   const { connection = {} } = client;
-  const query = idQueries.get(connection) ?? client.query(TRANSACTION, []).finally(() => idQueries.delete(connection));
-  idQueries.set(connection, query);
+  const query = firstQueries.get(connection) ?? client.query(text, []).finally(() => firstQueries.delete(connection));
+  firstQueries.set(connection, query);
   return query;
 }
 
@@ -164,9 +164,10 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
   async inTurn<Result>(
     transaction: PostgresTransaction,
     queries: CallerQueries,
-    call: () => Promise<Result>,
+    call: (identity: string) => Promise<Result>,
   ): Promise<Result> {
-    return serializeInTransaction(transaction, (await queries.begun).id, call);
+    const { id, identity } = await queries.begun;
+    return serializeInTransaction(transaction, id, () => call(identity));
   }
 
   queriesIn(call: 'enqueue' | 'ack' | 'commit', transaction: PostgresTransaction): CallerQueries {

@@ -79,6 +79,20 @@ function restoredDump({ primary, harness }: Setup): Rewind {
 
 test('reuses no id or token on a promoted standby', (setup) => checkFailover(setup.harness, laggingStandby(setup)));
 
+test('accepts the transactions of a promoted standby, and rejects those of the old primary', async (setup) => {
+  const { primary, harness } = setup;
+  const { copy, replace } = laggingStandby(setup);
+  const store = await harness.open();
+  await copy();
+  await replace();
+  const current = await harness.begin();
+  await vi.waitFor(() => store.enqueue([JOB]));
+  await store.enqueue([JOB], { transaction: current.transaction });
+  await current.commit();
+  const { transaction, rollback } = await new PostgresHarness(primary.url).begin();
+  await expect(store.enqueue([JOB], { transaction }).finally(rollback)).rejects.toThrow('another server or database');
+});
+
 test('keeps workers and listeners going on a promoted standby', (setup) =>
   checkFailoverOfWorker(setup.harness, laggingStandby(setup)));
 

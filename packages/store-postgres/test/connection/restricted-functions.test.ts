@@ -13,6 +13,7 @@ const REVOKED = [
   'pg_total_relation_size',
   'pg_stat_get_dead_tuples',
   'pg_is_in_recovery',
+  'pg_postmaster_start_time',
 ];
 
 const server = await findTestDatabase();
@@ -60,6 +61,18 @@ function restrictedRoleTests(serverUrl: string): void {
     const measured = await (await harness.open(asOwner)).storage();
     expect(measured.unknown).toBeUndefined();
     expect(measured.bytes).toBeGreaterThan(0);
+  });
+
+  test("accepts the transactions of the store's database, and no others", async ({ harness }) => {
+    await harness.open();
+    // This role may execute more than the one of the transactions.
+    const store = await harness.open(asOwner);
+    const [own, foreign] = [await harness.begin(), await admin.begin()];
+    await expect(store.enqueue([JOB], { transaction: foreign.transaction })).rejects.toThrow('another server or database');
+    await foreign.rollback();
+    await store.enqueue([JOB], { transaction: own.transaction });
+    await own.commit();
+    expect(await store.queues()).toMatchObject([{ counts: { ready: 1 } }]);
   });
 
   test('can run the SQL of a dry run', async ({ harness }) => {

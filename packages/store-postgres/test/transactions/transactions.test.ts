@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Enqueued } from '@holdfast/contract';
 import {
+  checkForeignTransactions,
   exerciseLibraryCommits,
   exerciseTransactions,
   type InTransaction,
@@ -30,6 +31,7 @@ import {
   knexTransaction,
   kyselyTransaction,
   openPostgresStore,
+  type PostgresStore,
   type PostgresTransaction,
   pgTransaction,
   typeormTransaction,
@@ -303,4 +305,23 @@ databaseTests()('calls with very many keys run one at a time, without blocking s
   await store.enqueue(keyedJobs('few', 2));
   await one.commit();
   expect(await waiting).toHaveLength(many);
+});
+
+it('rejects a transaction in a database that was made from the same template', async (context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const admin = new PostgresHarness(database.url);
+  const [own, copy] = [admin.schema, `${admin.schema}_copy`];
+  const urlOf = (pathname: string) => Object.assign(new URL(database.url), { pathname }).href;
+  const stores: PostgresStore[] = [];
+  onTestFinished(async () => {
+    for (const store of stores) await store.close();
+    for (const name of [own, copy]) await admin.query(`drop database if exists ${name} with (force)`);
+    await admin.close();
+  });
+  await admin.query(`create database ${own}`);
+  const original = await openPostgresStore({ connectionString: urlOf(own) });
+  await original.enqueue([JOB]).finally(() => original.close());
+  await admin.query(`create database ${copy} template ${own}`);
+  for (const name of [own, copy]) stores.push(await openPostgresStore({ connectionString: urlOf(name) }));
+  await checkForeignTransactions(stores[0]!, stores[1]!, urlOf(copy), libraries);
 });

@@ -40,3 +40,4 @@ export { exerciseTracing } from './tracing.js';
 export { exerciseTransactions, type InTransaction, type Library, type TransactionSuite } from './transactions.js';
 export { exerciseWaits } from './wait-for.js';
 export { startWaitingClaim } from './waiting-claim.js';
+export { checkForeignTransactions } from './foreign-transactions.js';
