@@ -92,9 +92,7 @@ export class CallerCalls<Transaction> {
   async job(transaction: Transaction, id: JobId): Promise<JobIdentity | undefined> {
     const { transactions, jobIds } = this.#parts;
     const queries = transactions.queriesIn('commit', transaction);
-    const [row] = await this.#inTurn(transaction, queries, () =>
-      queries.run('jobIdentity', [jobIds.number(id)]),
-    );
+    const [row] = await this.#inTurn(transaction, queries, () => queries.run('jobIdentity', [jobIds.number(id)]));
     return row && { enqueuedAtMs: row.at_ms, name: row.name, payload: payloadOf(row.payload_text, row.payload_bytes) };
   }
 

@@ -296,6 +296,13 @@ export interface SqlDatabase extends Queries {
   /** Rejects with the cause if the database is kept from removing so many old row versions that claims slow down. */
   checkVacuum?(): Promise<void>;
   /**
+   * Set if `tryLockNames` can fail for a name because another name is locked. Returns the names for which `lockNames`
+   * would wait.
+   */
+  heldNames?(kind: NameKind, names: readonly string[]): Promise<readonly string[]>;
+  /** Set if `lockNames` leaves rows behind. Deletes a batch of them, and resolves to whether more may remain. */
+  forgetLocks?(): Promise<boolean>;
+  /**
    * An optional shortcut: `claim` for queues whose only limit is their concurrency. It must hold no lock while it waits
    * for this process. Settings defer a queue only if their revision has changed.
    */

@@ -9,7 +9,11 @@ export interface CallerTransactions<Transaction> {
    * Runs calls in the same transaction one at a time, because database locks only exclude other transactions.
    * @param call receives what the statement `identity` would return in the transaction
    */
-  inTurn<Result>(transaction: Transaction, queries: Queries, call: (identity: string) => Promise<Result>): Promise<Result>;
+  inTurn<Result>(
+    transaction: Transaction,
+    queries: Queries,
+    call: (identity: string) => Promise<Result>,
+  ): Promise<Result>;
   /**
    * Returns a function that checks whether the transaction has committed. Called inside the transaction, with the last
    * job that it stored, if any.

@@ -4,8 +4,16 @@ import { type DriverErrors, failBeforeWrite, isStatementError } from '../connect
 import type { QueueRegistry } from '../queue-registry.js';
 import type { EnqueuedRow, NewGroup } from '../rows/enqueue-rows.js';
 import type { JobIds } from '../rows/job-ids.js';
-import type { Queries, SqlDatabase } from '../statements.js';
-import { type CallOutcome, type EnqueueCall, type EnqueueRequest, enqueueCall, sizeOf } from './enqueue-call.js';
+import type { NameKind, Queries, SqlDatabase } from '../statements.js';
+import {
+  type CallOutcome,
+  type EnqueueCall,
+  type EnqueueRequest,
+  enqueueCall,
+  namesOf,
+  requestName,
+  sizeOf,
+} from './enqueue-call.js';
 import { GroupCommit } from './group-commit.js';
 import { GroupWriter, type OnLocked, type WrittenGroup } from './group-writer.js';
 import type { HeldKeys } from './held-keys.js';
@@ -43,7 +51,8 @@ export class Enqueuer {
     this.#options = options;
     this.#groups = new GroupCommit({
       sizeOf,
-      write: (calls, onLocked) => this.#commit(calls, onLocked),
+      write: (calls, mode) => (mode === 'check' ? this.#commitUnlessHeld(calls) : this.#commit(calls, mode)),
+      hasSharedLocks: options.database.heldNames !== undefined,
       isStatementError: (error) => isStatementError(error, errors),
       lockWaitsMax: Math.min(LOCK_WAITS_MAX, Math.floor(connectionsMax / 2)),
       callTimeoutMs,
@@ -115,6 +124,29 @@ export class Enqueuer {
     const { outcomes, starts } = written ?? (await (isPlain ? write(database) : database.transaction(write)));
     committed(starts);
     return outcomes;
+  }
+
+  /** A call is also deferred if it shares a name with an earlier one that is. */
+  async #commitUnlessHeld(calls: readonly EnqueueCall[]): Promise<CallOutcome[]> {
+    const heldAmong = (kind: NameKind, names: readonly string[]) =>
+      names.length === 0 ? [] : this.#options.database.heldNames!(kind, names).catch(failBeforeWrite);
+    const ids = await heldAmong(
+      'request',
+      calls.flatMap(({ request }) => request?.id ?? []),
+    );
+    const keys = await heldAmong(
+      'key',
+      calls.flatMap((call) => [...call.keys.keys()]),
+    );
+    const unavailable = new Set([...ids.map(requestName), ...keys]);
+    const free = calls.filter((call) => {
+      const names = namesOf(call);
+      if (!names.some((name) => unavailable.has(name))) return true;
+      for (const name of names) unavailable.add(name);
+      return false;
+    });
+    const outcomes = free.length === 0 ? [] : await this.#commit(free, 'wait');
+    return calls.map((call) => outcomes[free.indexOf(call)] ?? 'deferred');
   }
 
   #writer(queries: Queries, owner: 'store' | 'caller', onLocked: OnLocked): GroupWriter {

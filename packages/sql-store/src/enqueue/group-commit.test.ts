@@ -1,8 +1,7 @@
 import { followFakeTimers } from '@holdfast/contract/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type CallOutcome, type EnqueueCall, enqueueCall, sizeOf } from './enqueue-call.js';
-import { GROUP_LIMITS, GROUPS_MAX, GroupCommit, SLOW_GROUP_MS } from './group-commit.js';
-import type { OnLocked } from './group-writer.js';
+import { GROUP_LIMITS, GROUPS_MAX, GroupCommit, SLOW_GROUP_MS, type WriteMode } from './group-commit.js';
 import { checkedJobs } from './new-jobs.js';
 
 beforeEach(() => {
@@ -14,16 +13,23 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-type Write = (calls: readonly EnqueueCall[], onLocked: OnLocked) => Promise<CallOutcome[]>;
+type Write = (calls: readonly EnqueueCall[], mode: WriteMode) => Promise<CallOutcome[]>;
 
 const STATEMENT_ERROR = new Error('statement');
 const stored: Write = async (calls) => calls.map(() => []);
 const hanging: Write = () => new Promise(() => {});
 
-function groupCommit(respond: Write) {
+function groupCommit(respond: Write, hasSharedLocks = false) {
   const write = vi.fn(respond);
   const isStatementError = (error: unknown) => error === STATEMENT_ERROR;
-  const groups = new GroupCommit({ sizeOf, write, isStatementError, lockWaitsMax: 1, callTimeoutMs: 30_000 });
+  const groups = new GroupCommit({
+    sizeOf,
+    write,
+    isStatementError,
+    hasSharedLocks,
+    lockWaitsMax: 1,
+    callTimeoutMs: 30_000,
+  });
   const enqueue = ({ payload = '', requestId }: { payload?: string; requestId?: string } = {}) => {
     const request = requestId === undefined ? undefined : { id: requestId, fingerprint: '' };
     return groups.enqueue(enqueueCall(checkedJobs([{ queue: 'mail', name: 'send', payload }]), new Map(), request));
@@ -88,4 +94,16 @@ it('lets one call wait for a lock that is never free, and then groups the calls 
   await calls;
   const lastWrites = write.mock.calls.slice(-2).map(([{ length }, onLocked]) => `${length} ${onLocked}`);
   expect(lastWrites).toEqual(['1 wait', '9 defer']);
+});
+
+it('checks the calls that keep being deferred as one group, before any of them waits', async () => {
+  const { enqueue, write } = groupCommit(async (calls, mode) => {
+    const isLocked = (id: string | undefined) => mode === 'defer' || (mode === 'check' && id === 'held');
+    return calls.map(({ request }) => (isLocked(request?.id) ? 'deferred' : []));
+  }, true);
+  const calls = Promise.all(['held', 'free', 'free', 'other'].map((requestId) => enqueue({ requestId })));
+  await vi.advanceTimersByTimeAsync(1000);
+  await calls;
+  const lastWrites = write.mock.calls.slice(-3).map(([{ length }, mode]) => `${length} ${mode}`);
+  expect(lastWrites).toEqual(['4 defer', '4 check', '1 wait']);
 });

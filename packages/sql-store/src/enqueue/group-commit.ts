@@ -25,14 +25,19 @@ export interface CallSize {
 
 type Outcome<Result> = Result | Error | 'deferred';
 
+/** With `check`, a write finds out which names are really locked, defers their calls, and waits for the other locks. */
+export type WriteMode = OnLocked | 'check';
+
 export interface GroupCommitOptions<Call, Result> {
   readonly sizeOf: (call: Call) => CallSize;
   /** Stores the calls in one commit. If it throws, the error applies to all of them. */
-  readonly write: (calls: readonly Call[], onLocked: OnLocked) => Promise<readonly Outcome<Result>[]>;
+  readonly write: (calls: readonly Call[], mode: WriteMode) => Promise<readonly Outcome<Result>[]>;
   /** Whether the database rejected a statement and stored nothing, which a single call may have caused. */
   readonly isStatementError: (error: unknown) => boolean;
   /** After such an error, retries each call alone instead of halving the group. For errors that take long. */
   readonly retriesAlone?: boolean;
+  /** Whether a call can be deferred because of another name's lock. It is then checked before it waits. */
+  readonly hasSharedLocks?: boolean;
   /** How many calls may occupy a connection while they wait for a lock. The others poll. */
   readonly lockWaitsMax: number;
   /** A call is not retried after this time. */
@@ -101,7 +106,8 @@ export class GroupCommit<Call, Result> {
       while (this.#groups.size < GROUPS_MAX) {
         const group = this.#takeGroup();
         if (group.length === 0) return;
-        void this.#runGroup(group);
+        // A call with that many names would rarely find all of them free at once.
+        void this.#runGroup(group, group[0]!.names.length > GROUP_LIMITS.names ? 'wait' : 'defer');
       }
     });
   }
@@ -131,15 +137,14 @@ export class GroupCommit<Call, Result> {
     return group;
   }
 
-  async #runGroup(group: readonly Pending<Call, Result>[]): Promise<void> {
+  async #runGroup(group: readonly Pending<Call, Result>[], mode: WriteMode): Promise<void> {
     const release = () => {
       this.#groups.delete(group);
       this.#schedule();
     };
     this.#groups.add(group);
     const slow = realTime.setTimeout(release, SLOW_GROUP_MS).unref();
-    // A call with that many names would rarely find all of them free at once.
-    await this.#write(group, group[0]!.names.length > GROUP_LIMITS.names ? 'wait' : 'defer');
+    await this.#write(group, mode);
     realTime.clearTimeout(slow);
     release();
   }
@@ -153,17 +158,19 @@ export class GroupCommit<Call, Result> {
   }
 
   /** Settles each call or puts it back in the queue. Never rejects. */
-  async #write(group: readonly Pending<Call, Result>[], onLocked: OnLocked): Promise<void> {
+  async #write(group: readonly Pending<Call, Result>[], mode: WriteMode): Promise<void> {
     for (const { names } of group) for (const name of names) this.#namesInFlight.add(name);
     const calls = group.map(({ call }) => call);
-    const [written] = await Promise.allSettled([this.#options.write(calls, onLocked)]);
+    const [written] = await Promise.allSettled([this.#options.write(calls, mode)]);
     for (const { names } of group) for (const name of names) this.#namesInFlight.delete(name);
     const again =
-      written.status === 'fulfilled' ? this.#settle(group, written.value) : this.#fail(group, written.reason);
+      written.status === 'fulfilled'
+        ? this.#retry(this.#settle(group, written.value), mode)
+        : this.#fail(group, written.reason);
     if (again.length > 0) this.#queue = again.concat(this.#queue);
   }
 
-  /** @returns the calls to put back in the queue */
+  /** @returns the deferred calls */
   #settle(group: readonly Pending<Call, Result>[], outcomes: readonly Outcome<Result>[]): Pending<Call, Result>[] {
     const deferred: Pending<Call, Result>[] = [];
     for (const [index, pending] of group.entries()) {
@@ -173,14 +180,19 @@ export class GroupCommit<Call, Result> {
       else if (realTime.monotonicMs() < pending.deadlineMs) deferred.push(pending);
       else pending.reject(lockTimeout(this.#options.callTimeoutMs));
     }
-    return this.#retry(deferred);
+    return deferred;
   }
 
   /**
    * Only the first call for a name pauses or waits for the lock. The others queue behind it, and then form one group.
    * @returns the calls to put back in the queue
    */
-  #retry(deferred: readonly Pending<Call, Result>[]): Pending<Call, Result>[] {
+  #retry(deferred: readonly Pending<Call, Result>[], mode: WriteMode): Pending<Call, Result>[] {
+    const isOverdue = deferred.some(({ deferrals }) => deferrals >= RETRIES_BEFORE_WAITING);
+    if (isOverdue && mode === 'defer' && this.#options.hasSharedLocks) {
+      void this.#runGroup(deferred, 'check');
+      return [];
+    }
     const again: Pending<Call, Result>[] = [];
     const seen = new Set<string>();
     for (const pending of deferred) {

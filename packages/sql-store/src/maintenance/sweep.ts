@@ -182,6 +182,7 @@ export class Sweep {
     await this.#finish('forgetDeaths', []).catch(keep);
     await this.#finish('forgetThroughput', [2 * THROUGHPUT_STEPS]).catch(keep);
     await this.#finish('forgetWindows', []).catch(keep);
+    await this.#inBatches(async () => (await this.#options.database.forgetLocks?.()) ?? false).catch(keep);
     await this.#forgetRequests().catch(keep);
     await this.#finish('forgetAwaited', []).catch(keep);
     await this.#finish('forgetScopes', []).catch(keep);

@@ -2,6 +2,7 @@ import { HoldfastError } from '@holdfast/contract';
 import {
   callFailure,
   IdleConnections,
+  type NameKind,
   type Phase,
   type Queries,
   type SqlDatabase,
@@ -31,6 +32,7 @@ import { type Environment, insertionIn, type StatementContext } from '../sql/sta
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STATEMENTS } from '../statements/index.js';
 import { dueTimes, jobDetails, jobSizes, lastAttempts, scanJobs } from '../statements/job-queries.js';
+import { forgetLocks, heldNames } from '../statements/name-locks.js';
 import { isLockTimeout, isReadOnly, mysqlErrors } from './database-errors.js';
 import { lowerLockWait, lowerTimeouts, RESTORE_LOCK_WAIT, RESTORE_TIMEOUTS } from './idle-timeouts.js';
 import { IN_TRANSACTION, type MysqlPool, type MysqlPoolConnection } from './pool.js';
@@ -145,6 +147,20 @@ export class Database implements SqlDatabase {
         return this.#inScope(checkout, scope, (pipeline) => work(this.#contextIn(pipeline, true)));
       }),
     );
+  }
+
+  heldNames(kind: NameKind, names: readonly string[]): Promise<readonly string[]> {
+    return this.#runIn('readUncommitted', (db) => heldNames(db, kind, names));
+  }
+
+  async forgetLocks(): Promise<boolean> {
+    return (await this.#runIn('transaction', forgetLocks)).some(({ more }) => more);
+  }
+
+  #runIn<Result>(scope: Scope, work: (db: StatementContext) => Promise<Result>): Promise<Result> {
+    const run = (checkout: Checkout) =>
+      this.#inScope(checkout, scope, (pipeline) => work(this.#contextIn(pipeline, true)));
+    return this.#withRetries(() => this.#connected('open', run));
   }
 
   transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {

@@ -10,6 +10,7 @@ export interface Server {
   readonly version: string;
   /** A collation that compares bytes and does not ignore trailing spaces. Its name differs between the two. */
   readonly collation: string;
+  readonly hasSnapshotIsolation?: boolean;
 }
 
 /** Server variables. Those that a version does not have are absent. */
@@ -28,6 +29,7 @@ const NAMES = [
   'autocommit',
   'character_set_connection',
   'innodb_doublewrite',
+  'innodb_snapshot_isolation',
   'wsrep_on',
 ] as const;
 
@@ -64,7 +66,7 @@ export async function checkServer(
         'the same node. Otherwise, jobs with the same dedupe key can be duplicated and limits can be exceeded.',
     );
   }
-  return server;
+  return { ...server, hasSnapshotIsolation: settings.innodb_snapshot_isolation !== undefined };
 }
 
 export function serverOf(version: string): Server {

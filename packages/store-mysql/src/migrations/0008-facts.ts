@@ -1,6 +1,8 @@
+const SIXTY_FOUR = Array.from({ length: 64 }, (_, n) => `select ${n} as n`).join(' union all ');
+
 /**
  * The columns of sql-store/src/rows/job-facts.ts, the details of errors, the start of a hold, corrections, and the
- * dedupe keys of dead jobs. The server adds them without copying tables.
+ * dedupe keys of dead jobs. The server adds them without copying tables. statements/name-locks.ts explains `key_lock`.
  */
 export const FACTS: readonly string[] = [
   `alter table hf.job add column meta_of_ms bigint, add column levels smallint, add column meta text,
@@ -13,4 +15,7 @@ export const FACTS: readonly string[] = [
   'alter table hf.key_check add key key_check_of_job (number)',
   'alter table hf.death add column dedupe_key varchar(255)',
   'alter table hf.death add key death_dedupe_key (dedupe_key, queue_id)',
+  'create table if not exists hf.key_lock (slot smallint, digest bigint, primary key (slot, digest)) engine = InnoDB',
+  // A locking read of `name_lock` would wait for the transactions of running processes.
+  `insert ignore into hf.key_lock select a.n + 64 * b.n, 0 from (${SIXTY_FOUR}) a cross join (${SIXTY_FOUR}) b`,
 ];

@@ -10,6 +10,7 @@ const KEYS = {
   lease_expiry: { id: 'bigint' },
   throughput: { queue_id: 'int', step: 'bigint' },
   key_window: { queue_id: 'int', dedupe_key: TEXT },
+  key_lock: { slot: 'smallint', digest: 'bigint' },
   awaited: { number: 'bigint', process_id: 'int' },
   request: { id: TEXT },
   limit_scope: { scope_key: TEXT },

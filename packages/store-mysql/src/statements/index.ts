@@ -16,6 +16,7 @@ import * as keys from './keys-and-requests.js';
 import * as lanes from './lanes.js';
 import { holdLeases, leasesToAwait } from './lease-locks.js';
 import * as limits from './limit-statements.js';
+import { lockNames, tryLockNames } from './name-locks.js';
 import * as notes from './notes.js';
 import * as plans from './plans.js';
 import * as queues from './queues.js';
@@ -33,8 +34,8 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   holdWaiting: enqueue.holdWaiting,
   backdateExpiry: enqueue.backdateExpiry,
   clone: enqueue.clone,
-  lockNames: keys.lockNames,
-  tryLockNames: keys.tryLockNames,
+  lockNames,
+  tryLockNames,
   keyHolders: keys.keyHolders,
   keyWindows: keys.keyWindows,
   takeKeyChecks: followers.takeKeyChecks,

@@ -1,8 +1,7 @@
-import { hash } from 'node:crypto';
 import type { JobState } from '@holdfast/contract';
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import type { KeyHolderRow, KeyRow, NameKind, Statements } from '@holdfast/sql-store';
-import { type EndedHolderColumns, together } from '@holdfast/sql-store/internal';
+import type { KeyHolderRow, KeyRow, Statements } from '@holdfast/sql-store';
+import type { EndedHolderColumns } from '@holdfast/sql-store/internal';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { updating } from '../sql/inserts.js';
 import { ANY_OF_MAX, anyOf, STATE_ROWS, slices } from '../sql/job-tables.js';
@@ -10,54 +9,8 @@ import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { execute, type StatementContext, unlessRolledBack } from '../sql/statement-context.js';
 
-/**
- * The rows of `name_lock` for keys and request ids. Those for scopes follow them. A hash collision only causes a wait.
- */
-const SLOTS = 4096;
 /** `key` is a reserved word. */
 const KEY = new SqlText('`key`');
-
-/**
- * Locks pre-created rows in slot order. MySQL has no transaction-scoped named locks, and locking a missing row would
- * lock its gap.
- */
-export const lockNames: Statement<'lockNames'> = {
-  scope: 'transaction',
-  async run(db, [kind, names]) {
-    await together(db, ...lockingReads(slotsOf(kind, names), sql`for update`).map((read) => () => execute(db, read)));
-    return [];
-  },
-};
-
-export const tryLockNames: Statement<'tryLockNames'> = {
-  scope: 'transaction',
-  async run(db, [kind, names]) {
-    const slots = slotsOf(kind, names);
-    const reads = lockingReads(slots, sql`for update skip locked`).map((read) => () => db.rows<{ slot: number }>(read));
-    const locked = new Set((await together(db, ...reads)).flat().map(({ slot }) => slot));
-    return slots.flatMap((slot, index) => (locked.has(slot) ? [] : [{ index }]));
-  },
-};
-
-function slotsOf(kind: NameKind, names: readonly string[]): number[] {
-  if (kind === 'scope') return names.map((name) => SLOTS + Number(name));
-  return names.map((name) => Number.parseInt(hash('sha256', `${kind} ${name}`).slice(0, 4), 16) % SLOTS);
-}
-
-/** They must be started together, so that no query of a concurrent statement comes between them. */
-function lockingReads(slots: readonly number[], lock: SqlText): SqlText[] {
-  return [
-    ...slices(
-      [...new Set(slots)].sort((one, other) => one - other),
-      ANY_OF_MAX,
-    ),
-  ].map((slice) => {
-    // With `in`, MySQL scans and locks the whole table if its statistics show it empty.
-    const rows = slice.map((slot) => sql`select ${slot} as wanted`);
-    return sql`select slot from (${joined(rows, ' union all ')}) w
-      straight_join hf.name_lock force index (primary) on slot = w.wanted ${lock}`;
-  });
-}
 
 /**
  * The keys are locked, so no job can take one, but a holder can still end. An application's transaction may read an old

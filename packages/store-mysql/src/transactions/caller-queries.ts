@@ -142,7 +142,7 @@ export class CallerQueries implements Queries {
 
   async #rows<Row>(query: SqlText): Promise<Row[]> {
     const result = await this.#send(this.#isEscaped ? query : withHexStrings(query));
-    return /^\s*(insert|update|delete)\b/.test(query.text)
+    return /^\s*(insert|update|delete|set statement)\b/.test(query.text)
       ? (insertionIn(result) as Row[])
       : callerRows(query.text, result);
   }

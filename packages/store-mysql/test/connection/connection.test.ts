@@ -50,15 +50,15 @@ exerciseConnection<MysqlTransaction, MysqlHarness>(databaseTest, {
     const holder = await mysql.createConnection({ uri: harness.url });
     await holder.beginTransaction();
     await holder.query(`select * from ${harness.schema}.name_lock for update`);
-    // Every row is locked, so a locking read that has started must wait. `innodb_trx` cannot show this reliably: it is
+    // Every row is locked, so a statement that has started must wait. `innodb_trx` cannot show this reliably: it is
     // a server-wide cache, which stays stale while any client keeps reading it.
-    const text = 'select 1 from information_schema.processlist where info like ?';
-    const lockingRead = `select slot from %${harness.schema}\`.name_lock % for update`;
+    const text = 'select 1 from information_schema.processlist where info like ? and id <> connection_id()';
+    const lock = `%insert into \`${harness.schema}\`.key_lock %`;
     const release = async () => {
       await holder.rollback();
       await holder.end();
     };
-    return { waiting: async () => (await harness.query(text, [lockingRead])).length, release };
+    return { waiting: async () => (await harness.query(text, [lock])).length, release };
   },
 });
 

@@ -20,7 +20,7 @@ import type { Environment } from '../../src/sql/statement-context.js';
 const CONNECT_TIMEOUT_MS = 2000;
 const URL_NAME = 'HOLDFAST_TEST_MYSQL_URL';
 const LOCAL = 'mysql://root@127.0.0.1:3306/';
-const KEPT_TABLES = ['migration', 'meta', 'listening', 'name_lock', 'settled_changes', 'virtual_clock'];
+const KEPT_TABLES = ['migration', 'meta', 'listening', 'name_lock', 'key_lock', 'settled_changes', 'virtual_clock'];
 
 /** The server under test: the one named in the environment, or else a local one. */
 export interface TestDatabase extends Server {

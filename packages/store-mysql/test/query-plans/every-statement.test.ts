@@ -10,6 +10,8 @@ const READS_MORE = [
   // These summarize up to 10,000 jobs, or the dead jobs that retention allows.
   /'holdfast\.%'\)\s+limit 10001|select run_at_ms from/,
   /group by kind\b/,
+  // Every 30 seconds, cleanup passes the 4,096 permanent rows of this table.
+  /key_lock where digest > 0/,
 ];
 
 /** These are not measured. If one did read rows, they would count towards the next statement. */
@@ -71,6 +73,8 @@ it('no statement reads unrelated rows, with the statistics of empty or full tabl
   await harness.query(`insert into ${locks} values ${slots.map(({ slot }) => `(${slot})`)}`);
   await addUnrelatedRows(filler);
   await filler.close();
+  // Cleanup would delete the locks of the unrelated rows during the workload.
+  await harness.control('delete from hf.key_lock where digest > 0');
   // Reopening a table loads the statistics that were stored when it was empty.
   await harness.query(`flush table ${tables}`);
   expect.soft(await excessiveStatements(harness), 'with the statistics of empty tables').toEqual([]);

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { migratePostgresStore } from '../../src/index.js';
 import { movablePostgresStore } from '../../src/moving.js';
 import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
@@ -13,7 +13,6 @@ const REVOKED = [
   'pg_total_relation_size',
   'pg_stat_get_dead_tuples',
   'pg_is_in_recovery',
-  'pg_postmaster_start_time',
 ];
 
 const server = await findTestDatabase();
@@ -63,12 +62,19 @@ function restrictedRoleTests(serverUrl: string): void {
     expect(measured.bytes).toBeGreaterThan(0);
   });
 
-  test("accepts the transactions of the store's database, and no others", async ({ harness }) => {
+  test("recognizes the transactions of its database without the server's start time", async ({ harness }) => {
+    const owner = new PostgresHarness(ownerUrl.href);
+    await owner.query('revoke execute on function pg_postmaster_start_time from public');
+    onTestFinished(
+      async () => void (await owner.query('grant execute on function pg_postmaster_start_time to public')),
+    );
     await harness.open();
     // This role may execute more than the one of the transactions.
     const store = await harness.open(asOwner);
     const [own, foreign] = [await harness.begin(), await admin.begin()];
-    await expect(store.enqueue([JOB], { transaction: foreign.transaction })).rejects.toThrow('another server or database');
+    await expect(store.enqueue([JOB], { transaction: foreign.transaction })).rejects.toThrow(
+      'another server or database',
+    );
     await foreign.rollback();
     await store.enqueue([JOB], { transaction: own.transaction });
     await own.commit();

@@ -13,6 +13,7 @@ export { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } f
 export { exerciseExpiringKeys } from './expiring-keys.js';
 export { checkFailover, checkFailoverOfWorker, type Rewind } from './failover.js';
 export { exerciseFollowers } from './followers.js';
+export { checkForeignTransactions } from './foreign-transactions.js';
 export { checkFullServer, USER_CONNECTIONS } from './full-server.js';
 export { exerciseGroupColumns } from './group-columns.js';
 export { exerciseGroupCommit } from './group-commit.js';
@@ -40,4 +41,3 @@ export { exerciseTracing } from './tracing.js';
 export { exerciseTransactions, type InTransaction, type Library, type TransactionSuite } from './transactions.js';
 export { exerciseWaits } from './wait-for.js';
 export { startWaitingClaim } from './waiting-claim.js';
-export { checkForeignTransactions } from './foreign-transactions.js';
