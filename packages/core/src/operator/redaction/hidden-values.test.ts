@@ -44,6 +44,14 @@ describe('a hidden value', () => {
     expect(errorOf({ tokens }, `${'a'.repeat(5000)}b`)).toMatch(/^a{1,500}\[redacted\]$/);
   });
 
+  it('stays hidden while a stream writes it', () => {
+    const secret = LONG.slice(0, 100);
+    const rules = new Redaction({}).stream({ payload: JSON.stringify({ secret }), attemptLog: [] });
+    for (let length = 4; length <= secret.length; length++) {
+      expect(rules.text(rules.unfinished(`Key ${secret.slice(0, length)}`))).toMatch(/^Key (\[redacted\]\w{0,3})?$/);
+    }
+  });
+
   it('is found in every text of the job', () => {
     const text = 'Tried 48151623 once';
     const error = { class: 'Error', message: text, stack: text, code: text, steps: [text] };

@@ -63,16 +63,20 @@ export class HiddenValues {
     return this.values.length > 0 && this.#bucketAt(text, 0)?.forms.has(text) === true;
   }
 
+  /** How much of a text that is still being written can be shown, without the start of a value. */
+  finishedLength(text: string): number {
+    const at = this.#unfinishedAt(text, HIDDEN_LENGTH_MIN);
+    if (at === text.length) return at;
+    // Chunks and values can overlap, and one that is cut short would not be found.
+    return this.#spansIn(text).reduceRight((cut, [start, end]) => (start < cut && cut < end ? start : cut), at);
+  }
+
   /** Where the end of a text starts to spell a value without finishing it, or else the text's length. */
-  unfinishedAt(text: string, lengthMin: number = HIDDEN_LENGTH_MIN): number {
+  #unfinishedAt(text: string, lengthMin: number): number {
     for (let at = Math.max(0, text.length - CHUNK_LENGTH); at <= text.length - lengthMin; at++) {
       const rest = text.slice(at);
-      if (
-        this.#bucketAt(text, at)
-          ?.forms.keys()
-          .some((form) => form !== rest && form.startsWith(rest))
-      )
-        return at;
+      const forms = this.#bucketAt(text, at)?.forms.keys();
+      if (forms?.some((form) => form !== rest && form.startsWith(rest))) return at;
     }
     return text.length;
   }
@@ -101,7 +105,7 @@ export class HiddenValues {
     if (text.length < TRUNCATED.textLength) return [];
     // The cause of an error is in parentheses.
     const body = text.replace(/…?\)?$/, '');
-    const start = this.unfinishedAt(body, TRUNCATED.valueLength);
+    const start = this.#unfinishedAt(body, TRUNCATED.valueLength);
     return start < body.length ? [[start, body.length]] : [];
   }
 

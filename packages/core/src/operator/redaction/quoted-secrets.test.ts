@@ -50,7 +50,6 @@ it("hides a secret of the payload in progress, in a step's value and in the resu
   onTestFinished(() => store.close());
   const queue = new Queue('q', { store });
   const finish = Promise.withResolvers<void>();
-  onTestFinished(() => finish.resolve());
   const handlers = {
     child: ({ payload }) => `Used ${payload.password} and ${payload.passed}`,
     async parent(_, { step, progress }) {
@@ -60,7 +59,11 @@ it("hides a secret of the payload in progress, in a step's value and in the resu
       await finish.promise;
     },
   };
-  startWorker({ store, clock, queue: 'q', handlers });
+  const worker = startWorker({ store, clock, queue: 'q', handlers });
+  onTestFinished(() => {
+    finish.resolve();
+    return Promise.all([worker.close(), clock.advance(1000)]).then(() => {});
+  });
   const { id } = await queue.enqueue('parent', { password: SECRET });
   await clock.advance(10_000);
 

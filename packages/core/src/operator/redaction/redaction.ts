@@ -203,7 +203,7 @@ export class Redaction {
     // Most jobs have no stream, so the payload is not examined until there is a value.
     const hidden = (): HiddenValues => this.hiddenValues(job);
     const unfinished = (text: string): string =>
-      this.hidesAnything ? text.slice(0, Math.min(unfinishedSecretAt(text), hidden().unfinishedAt(text))) : text;
+      this.hidesAnything ? text.slice(0, Math.min(unfinishedSecretAt(text), hidden().finishedLength(text))) : text;
     const joined = (text: string, mayContinue: boolean) =>
       this.content(mayContinue ? unfinished(text) : text, hidden());
     return {
