@@ -1,3 +1,4 @@
+import { RETENTION_NAMESPACE, retentionKey } from '@holdfast/contract/internal';
 import { startWorker } from '@holdfast/core';
 import { expectAccessible } from '../fixtures/accessibility.js';
 import { expect, test } from '../fixtures/app.js';
@@ -58,4 +59,13 @@ test('a link to an unknown queue offers no actions', async ({ page, app }) => {
   await page.goto(`${app.url}queue?name=Mail`);
   await expect(page.getByText('There is no queue named "Mail".')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Pause Mail' })).toHaveCount(0);
+});
+
+test("a queue's page counts the dead jobs that retention has deleted at its limit", async ({ page, app }) => {
+  const value = JSON.stringify({ dead: { count: 1 } });
+  await app.store.commit({ writes: [{ namespace: RETENTION_NAMESPACE, key: retentionKey('mail'), value }] });
+  await app.createDeadJobs('mail', Array(3).fill({ class: 'SmtpError', message: 'mailbox is full' }));
+  await page.goto(app.url);
+  await page.getByRole('rowheader', { name: 'mail' }).getByRole('link').click();
+  await expect(page.getByText('2 deleted at the limit')).toBeVisible();
 });

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { incidentWrite } from '../../history/incidents/incident-table.js';
 import { Limits } from '../../queue-settings/limits/limits.js';
 import { Operator } from '../start-operator.js';
+import { RULES } from './rules.js';
 
 const NOW = Date.UTC(2026, 10, 30, 10);
 const HOUR_MS = 3_600_000;
@@ -115,6 +116,12 @@ it('warns of a queue that has reached its limit of dead jobs, unless the applica
   expect(items.filter(({ severity }) => severity)).toMatchObject([
     { kind: 'deadJobLimit', queue: 'mail', severity: 'warning', path: '/dead?queue=mail', text },
   ]);
+});
+
+it('clears the alert about the limit of dead jobs only once the queue is well below it', () => {
+  const hasRecovered = (dead) =>
+    RULES.deadJobLimit.hasRecovered({ queues: [queue('mail', { dead })] }, { queue: 'mail' });
+  expect([99_999, 89_999].map(hasRecovered)).toEqual([false, true]);
 });
 
 it('lists the store first, then critical items, warnings and notices', async () => {

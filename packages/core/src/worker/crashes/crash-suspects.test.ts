@@ -468,7 +468,10 @@ describe('maxCrashes', () => {
     worker.on('error', onError);
     await clock.advance(1000);
     expect(onError).toHaveBeenCalledOnce();
-    expect([note.mock.calls.length, (await store.job(id)).runMeta]).toEqual([2, { progressAttempt: 2 }]);
+    expect([note.mock.calls.length, (await store.job(id)).runMeta]).toEqual([
+      2,
+      { progressAttempt: 2, stepBytes: expect.any(Number) },
+    ]);
   });
 
   it('spares the job of an application that crashes for another reason, for hours', async () => {
