@@ -10,6 +10,7 @@ export { acquireFromPool, type PoolAccess, type PoolUse } from './connection/poo
 export { readTogether } from './connection/read-together.js';
 export { withoutNewTraces } from './connection/tracing.js';
 export type { EntrySwap } from './entries/entry-statements.js';
+export type { EndedCountsRow, EndedState, MeasuredRow, SizedJobRow } from './maintenance/maintenance-statements.js';
 export { damagedStoreError } from './opening/damaged-store.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
 export {
@@ -39,7 +40,7 @@ export { callerRows } from './rows/caller-rows.js';
 export { ATTEMPTS_KEPT } from './rows/counts.js';
 export { DEBOUNCED } from './rows/debounced.js';
 export type { EndedHolderColumns, NewGroup } from './rows/enqueue-rows.js';
-export { attemptLimitSql, attemptsSinceSql, factColumnsSql, factExpressions } from './rows/job-facts.js';
+export { attemptLimitSql, attemptsSinceSql, entryBytesSql, factColumnsSql, factExpressions } from './rows/job-facts.js';
 export type { ConcurrencyLimits, TurnLimits } from './rows/limit-rows.js';
 export { markOf, withMark, withMarkSql, withoutMark, withoutMarkSql } from './rows/marks.js';
 export type { IdlePollRow } from './statements.js';

@@ -5,7 +5,7 @@ import type { DecisionStatements } from './decisions/decision-statements.js';
 import type { EntryStatements, EntrySwap } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
-import type { DueWorkRow, MaintenanceStatements } from './maintenance/maintenance-statements.js';
+import type { DueWorkRow, ForgottenRow, MaintenanceStatements } from './maintenance/maintenance-statements.js';
 import type { BatchReads } from './queries/batch-reads.js';
 import type { QueryStatements } from './queries/query-statements.js';
 import type {
@@ -167,11 +167,11 @@ export interface Statements
   remove: StatementSignature<[numbers: readonly number[], snapshot: string | null], AffectedRow>;
   /**
    * Deletes and counts those of the jobs that are still in this state, for retention. Skips jobs that are locked or
-   * awaited, or that ended less than `minAgeMs` ago.
+   * awaited, or that ended less than `minAgeMs` ago. The running total includes the jobs up to end number `through`.
    */
   forget: StatementSignature<
-    [numbers: readonly number[], state: JobState, minAgeMs: number | null],
-    { readonly count: number }
+    [numbers: readonly number[], state: JobState, minAgeMs: number | null, through: number],
+    ForgottenRow
   >;
   /** Cancels jobs that did not start before their expiry, earliest first. */
   expireJobs: StatementSignature<[limit: number], AffectedRow>;

@@ -1,4 +1,4 @@
-import { boundsOf, deadJobsHold, keptUntilMs, retentionOf } from '@holdfast/contract/internal';
+import { boundsOf, deadJobsHold, exceedsBounds, keptUntilMs, retentionOf } from '@holdfast/contract/internal';
 import { together } from '../connection/pipeline.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { RetentionCache } from '../maintenance/retention-cache.js';
@@ -48,8 +48,9 @@ export class HeldKeys {
     if (ended.length === 0) return [];
     const retention = await this.#retention.seenBy(queries);
     const beyond = ended.filter(({ queue, state, size, ended_at_ms, at_ms }) => {
-      const { count, ageMs, bytes } = boundsOf(retentionOf(retention, queue), state)!;
-      return count === 0 || size > (bytes ?? size) || (ageMs !== null && keptUntilMs(ended_at_ms, ageMs) <= at_ms);
+      const bounds = boundsOf(retentionOf(retention, queue), state)!;
+      const isOld = bounds.ageMs !== null && keptUntilMs(ended_at_ms, bounds.ageMs) <= at_ms;
+      return isOld || exceedsBounds(bounds, 1, size);
     });
     if (!beyond.some(mayHoldGroup)) return beyond;
     const rules = await this.rules.current(queries);

@@ -16,20 +16,25 @@ export interface WakeupSweepParts {
 /**
  * Turns wake-ups into lanes, so that they do not pile up where nobody claims. It skips queues that are locked.
  * @param inBatches repeats a batch for as long as it resolves to true
- * @returns whether there were any
+ * @returns whether there were any, and whether all their queues were locked
  */
 export async function sweepWakeups(
   parts: WakeupSweepParts,
   inBatches: (batch: () => Promise<boolean>) => Promise<void>,
-): Promise<boolean> {
+): Promise<{ readonly hasFound: boolean; readonly isBlocked: boolean }> {
   const queues = (await parts.database.run('wokenQueues', [])).map(({ name }) => name);
+  let isBlocked = queues.length > 0;
   for (let from = 0; from < queues.length; from += QUEUES_MAX) {
-    await inBatches(() => sweepBatch(parts, queues.slice(from, from + QUEUES_MAX)));
+    await inBatches(async () => {
+      const lanes = await sweepBatch(parts, queues.slice(from, from + QUEUES_MAX));
+      if (lanes !== undefined) isBlocked = false;
+      return lanes?.isBehind ?? false;
+    });
   }
-  return queues.length > 0;
+  return { hasFound: queues.length > 0, isBlocked };
 }
 
-async function sweepBatch(parts: WakeupSweepParts, queues: readonly string[]): Promise<boolean> {
+async function sweepBatch(parts: WakeupSweepParts, queues: readonly string[]): Promise<LaneTable | undefined> {
   const rules = await parts.rules.current();
   const locksOf = (names: readonly string[]) =>
     [...names, ...rules.linkedTo(names)].map((queue) => lockOf({ kind: 'queue', queue }));
@@ -42,5 +47,5 @@ async function sweepBatch(parts: WakeupSweepParts, queues: readonly string[]): P
     return table;
   });
   parts.ready(lanes?.wokenIds ?? []);
-  return lanes?.isBehind ?? false;
+  return lanes;
 }

@@ -1,4 +1,3 @@
-import type { JobState } from '@holdfast/contract';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import type { StatementSignature } from '../statement-signature.js';
 
@@ -14,25 +13,39 @@ export interface MaintenanceStatements {
   fold: StatementSignature<[], BatchRow>;
   /** Runs a batch of dialect-specific cleanup, which keeps the dialect's bookkeeping tables small. */
   catchUp: StatementSignature<[], BatchRow>;
-  /** The end time of the oldest ended job, by queue and state. */
+  /** A summary of the ended jobs, by queue and state. */
   endedHeads: StatementSignature<[], OldestEndedRow>;
-  /**
-   * The `beyond…` statements return the oldest ended jobs that exceed a retention limit. With `sparesGroups`, which is
-   * only set for dead jobs, they neither return nor count jobs with a group. The same always holds for the dead
-   * members of flows (see `isFlowMemberTag`).
-   */
+  /** The oldest jobs beyond the newest `count`. It relies on the counters, which include spared dead jobs. */
   beyondCount: StatementSignature<
-    [queueId: number, state: JobState, count: number, limit: number, sparesGroups: boolean],
+    [queueId: number, state: EndedState, count: number, limit: number],
     { readonly number: number }
   >;
+  /**
+   * The oldest jobs that exceed `ageMs`. With `sparesGroups`, which is only set for dead jobs, this and the next two
+   * statements spare the jobs with a group. They always spare the dead members of flows (see `isFlowMemberTag`).
+   */
   beyondAge: StatementSignature<
-    [queueId: number, state: JobState, ageMs: number, grainMs: number, limit: number, sparesGroups: boolean],
+    [queueId: number, state: EndedState, ageMs: number, grainMs: number, limit: number, sparesGroups: boolean],
     { readonly number: number }
   >;
-  beyondBytes: StatementSignature<
-    [queueId: number, state: JobState, bytes: number, limit: number, sparesGroups: boolean],
-    { readonly number: number }
+  oldestEnded: StatementSignature<
+    [queueId: number, state: EndedState, limit: number, sparesGroups: boolean],
+    SizedJobRow
   >;
+  /** Adds up the next jobs after an end number. It stops at the last job that ended at least `minAgeMs` ago. */
+  measureEnded: StatementSignature<
+    [queueId: number, state: EndedState, after: number, limit: number, minAgeMs: number | null, sparesGroups: boolean],
+    MeasuredRow
+  >;
+  /** Reads one snapshot. */
+  endedCounts: StatementSignature<[queueId: number, state: EndedState, after: number | null], EndedCountsRow>;
+  /** Waits for the lock, which only short transactions of sweeps take. */
+  lockRunningTotals: StatementSignature<
+    [queueId: number],
+    { readonly running_totals: string | null; readonly at_ms: number }
+  >;
+  /** Also adds to the queue's count of dead jobs that retention has evicted. */
+  saveRunningTotals: StatementSignature<[queueId: number, totals: string, evictedDead: number], object>;
   /**
    * The `forget…` statements delete one batch. They must skip locked rows, which an application's transaction can hold
    * for a long time.
@@ -49,9 +62,11 @@ export interface MaintenanceStatements {
   forgetDeaths: StatementSignature<[], BatchRow>;
 }
 
-/** Whether another batch may remain. */
 export interface BatchRow {
+  /** Whether another batch may remain. */
   readonly more: boolean;
+  /** There was work, but other transactions had locked all of it. */
+  readonly is_blocked?: boolean;
 }
 
 export interface DueWorkRow {
@@ -77,13 +92,50 @@ export interface OverdueRow extends LeaseKey {
   readonly attempt_limit: number | null;
 }
 
+export type EndedState = 'completed' | 'cancelled' | 'dead';
+
 export interface OldestEndedRow {
   readonly queue_id: number;
   readonly name: string;
-  readonly state: 'completed' | 'cancelled' | 'dead';
+  readonly state: EndedState;
+  /** Of the oldest job. */
   readonly ended_at_ms: number;
-  /** With these, retention skips the queues that are within their count, or have not changed. */
-  readonly count?: number;
-  readonly last_end?: number;
+  readonly count: number;
+  /** The end number of the newest job. */
+  readonly last_end: number;
+  /** Those of the whole queue, as JSON. */
+  readonly running_totals: string | null;
   readonly at_ms: number;
+}
+
+export interface SizedJobRow {
+  readonly number: number;
+  /** The bytes of the payload, the result, the steps and the stream. */
+  readonly size: number;
+}
+
+export interface MeasuredRow {
+  /** The end number of the last job, or 0. */
+  readonly through: number;
+  /** The number of jobs. Unlike the other figures, it includes spared ones. */
+  readonly jobs: number;
+  readonly count: number;
+  readonly bytes: number;
+  /** The size of the largest job. */
+  readonly largest: number;
+}
+
+export interface EndedCountsRow {
+  readonly count: number;
+  /** How many jobs have ever left this state, by the counters. Null for cancelled jobs, which have no lifetime total. */
+  readonly departures: number | null;
+  /** How many of the jobs come after the given end number, or 0 without one. */
+  readonly newer: number;
+}
+
+export interface ForgottenRow {
+  readonly count: number;
+  /** The number and the size of those jobs that the running total includes. */
+  readonly measured: number;
+  readonly bytes: number;
 }

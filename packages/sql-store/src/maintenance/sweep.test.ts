@@ -50,6 +50,9 @@ class OldJob implements SqlDatabase {
       name: 'mail',
       state: 'completed',
       ended_at_ms: at_ms - 2 * DAY_MS,
+      count: 1,
+      last_end: 1,
+      running_totals: null,
       at_ms,
     };
     if (name === 'endedHeads') return [head];
@@ -95,12 +98,43 @@ it.each([
   expect(tasks.failing).toEqual([]);
 });
 
+it.each([
+  ['retention', 'forget', { count: 0 }, { count: 1 }],
+  ['cleanup', 'forgetEvents', { is_blocked: true }, {}],
+  ['job counting', 'fold', { is_blocked: true }, {}],
+  ['bookkeeping', 'catchUp', { is_blocked: true }, {}],
+])(
+  'does not report that %s has recovered while another process has locked its rows',
+  async (task, statement, ...rows) => {
+    vi.useFakeTimers();
+    onTestFinished(followFakeTimers());
+    const tasks = new BackgroundTasks();
+    tasks.logger = { log: vi.fn(), error: vi.fn() };
+    const database = new OldJob();
+    const run = database.run.bind(database);
+    const result = vi.fn().mockRejectedValue(new Error('no deletes'));
+    const due = [{ ...NOTHING_DUE, to_fold: true }] as never[];
+    database.run = async (name) => (name === statement ? result() : name === 'look' ? due : run(name));
+    const sweep = new Sweep({ ...OPTIONS, database, stages: new SweepStages(tasks) });
+    const failingAfterSweep = async () => {
+      vi.advanceTimersByTime(30_000);
+      await sweep.runAll();
+      return tasks.failing;
+    };
+    for (let sweeps = 0; sweeps < 3; sweeps++) await failingAfterSweep();
+    result.mockResolvedValue([rows[0]]);
+    expect(await failingAfterSweep()).toMatchObject([{ task, message: 'no deletes' }]);
+    result.mockResolvedValue([rows[1]]);
+    expect(await failingAfterSweep()).toEqual([]);
+  },
+);
+
 it('does not loop over old jobs that are locked', async () => {
   const database = new OldJob();
   const run = database.run.bind(database);
   const held = Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
   const find = vi.fn().mockResolvedValueOnce(held).mockResolvedValue([]);
-  database.run = (name) => (name === 'beyondCount' ? find() : run(name));
+  database.run = (name) => (name === 'beyondAge' ? find() : run(name));
   await new Sweep({ database, ...OPTIONS }).runAll();
   expect(find).toHaveBeenCalledOnce();
 });
@@ -110,7 +144,7 @@ it('repeats retention for a spared old job only when another job can have reache
   const findOld = vi.fn(() => []);
   const rows: Record<string, () => object[]> = {
     look: () => [{ ...NOTHING_DUE, at_ms }],
-    endedHeads: () => [{ queue_id: 1, name: 'mail', state: 'dead', ended_at_ms: 0, at_ms }],
+    endedHeads: () => [{ queue_id: 1, name: 'mail', state: 'dead', count: 1, ended_at_ms: 0, at_ms }],
     beyondAge: findOld,
   };
   const database = new OldJob();
@@ -155,7 +189,8 @@ class Backlog implements SqlDatabase {
         { ...NOTHING_DUE, to_fold: true, due_in_ms, job_expires_in_ms, lease_ends_in_ms: this.isOverdue ? 0 : null },
       ];
     }
-    if (name === 'endedHeads') return [{ queue_id: 1, name: 'mail', state: 'completed', ended_at_ms: at_ms, at_ms }];
+    if (name === 'endedHeads')
+      return [{ queue_id: 1, name: 'mail', state: 'cancelled', count: 30_000, ended_at_ms: at_ms, at_ms }];
     if (name === 'overdueLeases' && this.isOverdue) {
       this.isOverdue = false;
       this.done.push(name);

@@ -200,6 +200,7 @@ function queueSummary(row: QueueRow): QueueSummary {
       failed: series(3),
     },
     ...(row.is_paused ? { paused: pauseOf(row) } : {}),
+    ...(row.evicted_dead ? { evictedDead: { count: row.evicted_dead, latestAtMs: row.evicted_dead_at_ms! } } : {}),
   };
 }
 

@@ -7,6 +7,7 @@ import { crc32 } from 'node:zlib';
 import type { LeasedJob, NewJob, OperatorAction, RunMeta } from '@holdfast/contract';
 import {
   BUILT_IN_LEVELS,
+  entryBytesOf,
   headersForPrevious,
   levelsField,
   readJobFacts,
@@ -78,6 +79,8 @@ export interface RunMetaColumns {
   readonly run_meta: string | null;
   /** Repeats the `attemptLimit` of `run_meta` for statements. 0 means no limit. */
   readonly run_max_attempts: number | null;
+  /** Repeats `entryBytesOf` for statements. */
+  readonly run_entry_bytes: number | null;
 }
 
 export function runMetaColumns(runMeta: RunMeta = {}): RunMetaColumns {
@@ -85,6 +88,7 @@ export function runMetaColumns(runMeta: RunMeta = {}): RunMetaColumns {
   return {
     run_meta: Object.keys(runMeta).length === 0 ? null : JSON.stringify(runMeta),
     run_max_attempts: attemptLimit === undefined ? null : (attemptLimit.maxAttempts ?? 0),
+    run_entry_bytes: entryBytesOf(runMeta) || null,
   };
 }
 
@@ -103,6 +107,12 @@ export function attemptsSinceSql(actTable: string): string {
 export function attemptLimitSql(actTable: string): string {
   return `case when j.run_max_attempts is null or j.run_meta is null then j.max_attempts
     when j.run_meta_of_ms = ${attemptsSinceSql(actTable)} then nullif(j.run_max_attempts, 0) else j.max_attempts end`;
+}
+
+/** `entryBytesOf` for the job `j`. Only a job with steps or a stream reads `act`. */
+export function entryBytesSql(actTable: string): string {
+  return `case when j.run_entry_bytes is null or j.run_meta is null then 0
+    when j.run_meta_of_ms = ${attemptsSinceSql(actTable)} then j.run_entry_bytes else 0 end`;
 }
 
 /** The expressions for the `FactColumns` of the job `j`, except for `max_attempts`. Only a `run_meta` reads `act`. */

@@ -1,4 +1,5 @@
 import type { Attempt, LogLine } from '@holdfast/contract';
+import type { RunMetaColumns } from './job-facts.js';
 
 /** The progress and log lines of one attempt. */
 export interface AttemptNoteRow {
@@ -12,11 +13,9 @@ export interface NoteRow extends AttemptNoteRow {
   readonly number: number;
 }
 
-export interface RunMetaRow {
+export interface RunMetaRow extends RunMetaColumns {
   readonly number: number;
   readonly token: number;
-  readonly run_meta: string | null;
-  readonly run_max_attempts: number | null;
 }
 
 export interface NotesOfAttempt {

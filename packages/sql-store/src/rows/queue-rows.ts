@@ -19,6 +19,8 @@ export interface QueueRow
   readonly id: number;
   readonly name: string;
   readonly suspended?: number;
+  readonly evicted_dead: number | null;
+  readonly evicted_dead_at_ms: number | null;
   readonly oldest_ready_at_ms: number | null;
   /** A bucket can appear several times; its value is the sum. */
   readonly throughput: readonly (readonly [step: number, enqueued: number, completed: number, failed: number])[] | null;

@@ -23,6 +23,7 @@ const AGE_INDEXES: Partial<Record<Table, string>> = { key_window: 'window_end', 
 
 /**
  * Deletes a batch of matching rows, skipping locked ones. A plain `delete` would wait for every locked row it scans.
+ * `is_blocked` assumes that the caller has found a matching row.
  */
 export async function deleteBatch(db: StatementContext, table: Table, condition: SqlText) {
   const columns = new SqlText(Object.keys(KEYS[table]).join(', '));
@@ -30,7 +31,7 @@ export async function deleteBatch(db: StatementContext, table: Table, condition:
     sql`select ${columns} ${fromWhere(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
   await deleteKeys(db, table, keys);
-  return [{ more: keys.length === DELETE_BATCH_ROWS }];
+  return [{ more: keys.length === DELETE_BATCH_ROWS, is_blocked: keys.length === 0 }];
 }
 
 /** Builds a statement that deletes old rows. It starts no transaction if there are none. */

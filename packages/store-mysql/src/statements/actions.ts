@@ -34,6 +34,7 @@ import { wakeGroups } from '../sql/wakeups.js';
 import { notAwaited } from './awaited-jobs.js';
 import { newPositions } from './group-positions.js';
 import { clearRunMeta } from './notes.js';
+import { sizeOfEnds } from './retention.js';
 
 interface Operator {
   readonly act: string;
@@ -396,7 +397,7 @@ async function endWindowsOf(db: StatementContext, numbers: readonly number[], fr
 /** Retention: deletes the jobs that are still in this state and are not awaited. */
 export const forget: Statement<'forget'> = {
   scope: 'transaction',
-  async run(db, [numbers, state, minAgeMs]) {
+  async run(db, [numbers, state, minAgeMs, through]) {
     const isOld = minAgeMs === null ? sql`true` : sql`x.ended_at_ms <= ${db.now} - ${minAgeMs}`;
     const fits = sql`x.state = ${state} and ${isOld}`;
     const gone = await lockJobs<EndedRow>(
@@ -407,12 +408,14 @@ export const forget: Statement<'forget'> = {
       sql`for update skip locked`,
     );
     if (gone.length === 0) return [];
+    const measured = gone.map(({ end_number }) => end_number).filter((end) => end <= through);
+    const bytes = await sizeOfEnds(db, measured);
     await deleteEnds(db, gone);
     await endWindowsOf(db, numbersOf(gone), UNTIL_DELETED_MS);
     await forgetJobs(db, numbersOf(gone));
     const ledger = new LedgerEntry();
     for (const row of gone) ledger.add(row.queue_id, row.state, -1);
     await ledger.write(db, await momentOf(db));
-    return [{ count: gone.length }];
+    return [{ count: gone.length, measured: measured.length, bytes }];
   },
 };

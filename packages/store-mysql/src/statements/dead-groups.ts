@@ -89,20 +89,21 @@ export const deathSamples: Statement<'deathSamples'> = {
   },
 };
 
+/** With `not exists`, the server may materialize the subquery, which reads every dead job. */
+const UNUSED_KINDS = sql`select k.kind from hf.death_kind k
+  where (select 1 from hf.death d force index (death_of_kind) where d.kind = k.kind limit 1) is null`;
+
 /**
  * Deletes unused fingerprints. Recording a dead job locks its fingerprint first, so once they are locked here the
  * second query sees every use, and a later writer waits and recreates the row.
  */
 export const forgetDeaths: Statement<'forgetDeaths'> = {
   scope: 'transaction',
+  hasWork: async (db) => (await db.rows(sql`${UNUSED_KINDS} limit 1`)).length > 0,
   async run(db) {
-    // With `not exists`, the server may materialize the subquery, which reads every dead job.
-    const held = await db.rows<{ kind: string }>(sql`
-      select k.kind from hf.death_kind k
-      where (select 1 from hf.death d force index (death_of_kind) where d.kind = k.kind limit 1) is null
-      limit ${new SqlText(String(KINDS_MAX))} for update skip locked`);
+    const held = await db.rows<{ kind: string }>(sql`${UNUSED_KINDS} ${atMost(KINDS_MAX)} for update skip locked`);
     const kinds = held.map(({ kind }) => kind);
-    if (kinds.length === 0) return [];
+    if (kinds.length === 0) return [{ more: false, is_blocked: true }];
     const used = await db.rows<{ kind: string }>(sql`select distinct kind from hf.death where kind in (${kinds})`);
     const gone = kinds.filter((kind) => !used.some((row) => row.kind === kind));
     for (const kind of gone) await db.rows(sql`delete from hf.death_kind where kind = ${kind}`);

@@ -20,6 +20,7 @@ import { lockNames, tryLockNames } from './name-locks.js';
 import * as notes from './notes.js';
 import * as plans from './plans.js';
 import * as queues from './queues.js';
+import * as retention from './retention.js';
 import * as session from './session.js';
 import * as settle from './settlement.js';
 import * as stale from './stale-jobs.js';
@@ -117,10 +118,14 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   look: sweep.look,
   promote: sweep.promote,
   overdueLeases: sweep.overdueLeases,
-  endedHeads: sweep.endedHeads,
-  beyondCount: sweep.beyondCount,
-  beyondAge: sweep.beyondAge,
-  beyondBytes: sweep.beyondBytes,
+  endedHeads: retention.endedHeads,
+  beyondCount: retention.beyondCount,
+  beyondAge: retention.beyondAge,
+  oldestEnded: retention.oldestEnded,
+  measureEnded: retention.measureEnded,
+  endedCounts: retention.endedCounts,
+  lockRunningTotals: retention.lockRunningTotals,
+  saveRunningTotals: retention.saveRunningTotals,
   forgetEvents: sweep.forgetEvents,
   forgetLeaseExpiries: sweep.forgetLeaseExpiries,
   forgetRequests: keys.forgetRequests,

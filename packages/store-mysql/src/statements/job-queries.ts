@@ -284,7 +284,12 @@ async function selectNewest(
   const jobs = scope.among
     ? sql`from ${joins(scope)} ${payloads} where ${number} in (${scope.among}) and ${wanted(scope)}`
     : await matching(db, scope, async () => tables ?? joins(scope, await areFewInQueue(db, scope)), payloads);
-  return sql`select straight_join ${columns} ${jobs} ${isBelow} order by ${number} desc ${atMost(limit)}`;
+  // Busy queues can have retained many jobs since a quiet one had its last.
+  const isInReach =
+    scope.state === 'completed' && scope.queueId !== undefined
+      ? sql`and e.number <= (select max(number) from hf.job force index (job_of_queue) where queue_id = ${scope.queueId})`
+      : sql``;
+  return sql`select straight_join ${columns} ${jobs} ${isBelow} ${isInReach} order by ${number} desc ${atMost(limit)}`;
 }
 
 /** The jobs among which examples are sought. */

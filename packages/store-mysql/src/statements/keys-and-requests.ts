@@ -4,7 +4,7 @@ import type { KeyHolderRow, KeyRow, Statements } from '@holdfast/sql-store';
 import type { EndedHolderColumns } from '@holdfast/sql-store/internal';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { updating } from '../sql/inserts.js';
-import { ANY_OF_MAX, anyOf, STATE_ROWS, slices } from '../sql/job-tables.js';
+import { ANY_OF_MAX, anyOf, ENDED_SIZE, STATE_ROWS, slices } from '../sql/job-tables.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { execute, type StatementContext, unlessRolledBack } from '../sql/statement-context.js';
@@ -135,7 +135,7 @@ async function jobsOf(db: StatementContext, windows: readonly WindowRow[]): Prom
     jobs.push(
       ...(await db.rows<WindowJob>(sql`
         select j.number, j.queue_id, j.name, (select name from hf.queue where id = j.queue_id) as queue, e.group_key,
-          e.result_size + j.payload_size as size, e.ended_at_ms, ${db.now} as at_ms, ${isExpired(db)} as is_expired,
+          ${ENDED_SIZE} as size, e.ended_at_ms, ${db.now} as at_ms, ${isExpired(db)} as is_expired,
           case when ${isExpired(db)} then 'cancelled'
           when r.number is not null then 'ready' when s.number is not null then 'scheduled'
           else coalesce(e.state, 'leased') end as state

@@ -36,9 +36,9 @@ export const keepNotes: Statement<'keepNotes'> = {
 export const keepRunMeta: Statement<'keepRunMeta'> = {
   scope: 'transaction',
   async run(db, [rows]) {
-    for (const { number, run_meta, run_max_attempts } of rows) {
+    for (const { number, run_meta, run_max_attempts, run_entry_bytes } of rows) {
       const columns = sql`run_meta = ${run_meta}, run_max_attempts = ${run_max_attempts},
-        run_meta_of_ms = ${ATTEMPTS_SINCE}`;
+        run_entry_bytes = ${run_entry_bytes}, run_meta_of_ms = ${ATTEMPTS_SINCE}`;
       await execute(db, sql`update hf.job j force index (primary) set ${columns} where j.number = ${number}`);
     }
     return [];

@@ -65,7 +65,7 @@ export const catchUp: Statement<'catchUp'> = {
   hasWork: async (db) => (await settledRows(db, sql``)).length > 0,
   async run(db) {
     const [settled] = await settledRows(db, sql`for update skip locked`);
-    if (settled === undefined) return [];
+    if (settled === undefined) return [{ more: false, is_blocked: true }];
     const stored = await changesBelow(db, settled.next_below, sql`limit ${new SqlText(String(CHANGES_MAX))}`);
     const isAll = stored.length < CHANGES_MAX;
     const below = isAll ? settled.next_below : (stored.at(-1) ?? 0) + 1;

@@ -1,4 +1,11 @@
-import { COUNTS, type Count, type PauseRow, type QueueRow, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
+import {
+  type BatchRow,
+  COUNTS,
+  type Count,
+  type PauseRow,
+  type QueueRow,
+  THROUGHPUT_STEP_MS,
+} from '@holdfast/sql-store';
 import { OLDEST_SEARCH } from '@holdfast/sql-store/internal';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { readIncarnation, skipUsedValues } from '../sql/counters.js';
@@ -35,9 +42,10 @@ export const queues: Statement<'queues'> = {
   scope: 'snapshot',
   async run(db, [names]) {
     const rows = await db.rows<SummaryRow>(sql`
-      select q.*, s.*, ${db.now} as at_ms,
+      select q.*, s.*, f.evicted_dead, f.evicted_dead_at_ms, ${db.now} as at_ms,
         (q.paused_since_ms is not null and (q.paused_until_ms is null or q.paused_until_ms > ${db.now})) as is_paused
       from hf.queue q left join (select queue_id, ${sums(COUNTS)} from ${COUNTED} group by queue_id) s on s.queue_id = q.id
+      left join hf.queue_count f on f.queue_id = q.id
       where ${names === null ? ALL : sql`q.name in (${names})`}`);
     if (rows.length === 0) return [];
     const oldest = await oldestReady(
@@ -108,17 +116,17 @@ type LedgerRow = CountedRow & { readonly id: number; readonly queue_id: number; 
 export const fold: Statement<'fold'> = {
   scope: 'transaction',
   async run(db) {
-    const more = [await foldLedger(db), await foldEntryLedger(db)];
-    return [{ more: more.includes(true) }];
+    const [ledger, hasMoreEntries] = [await foldLedger(db), await foldEntryLedger(db)];
+    return [{ ...ledger, more: ledger.more || hasMoreEntries }];
   },
 };
 
-/** @returns whether more rows may remain */
-async function foldLedger(db: StatementContext): Promise<boolean> {
+async function foldLedger(db: StatementContext): Promise<BatchRow> {
   const lines = await db.rows<LedgerRow>(
     sql`select * from hf.ledger order by id limit ${new SqlText(String(FOLD_ROWS_MAX))} for update skip locked`,
   );
-  if (lines.length === 0) return false;
+  if (lines.length === 0)
+    return { more: false, is_blocked: (await db.rows(sql`select id from hf.ledger limit 1`)).length > 0 };
   const counts = added(
     lines,
     ({ queue_id }) => ({ queue_id }),
@@ -141,7 +149,7 @@ async function foldLedger(db: StatementContext): Promise<boolean> {
     lines.map(({ id }) => id),
     BY_ID,
   );
-  return lines.length === FOLD_ROWS_MAX;
+  return { more: lines.length === FOLD_ROWS_MAX };
 }
 
 /** Sums the ledger rows by key, and sorts by key. */

@@ -1,7 +1,7 @@
-import type { Statements } from '@holdfast/sql-store';
+import { BATCH_ROWS, type Statements } from '@holdfast/sql-store';
 import { factExpressions, HAS_EXPIRY_SQL, isSupersededSql, withSupersededSql } from '@holdfast/sql-store/internal';
-import { ACTS_OF_JOB, ATTEMPTS_SINCE, numbersOf, slices } from '../sql/job-tables.js';
-import { SqlText, sql } from '../sql/sql-text.js';
+import { ACTS_OF_JOB, ATTEMPTS_SINCE, ENTRY_BYTES, numbersOf, slices } from '../sql/job-tables.js';
+import { atMost, SqlText, sql } from '../sql/sql-text.js';
 import type { Statement } from '../sql/statement.js';
 import { execute, type StatementContext } from '../sql/statement-context.js';
 
@@ -69,6 +69,7 @@ export const recordSuperseded: Statement<'recordSuperseded'> = {
         and (select state from hf.ended where number = j.number) = 'completed'
       group by j.queue_id, j.dedupe_key`);
     if (newest.length === 0) return [];
+    await addMissingKeys(db);
     // Without a column that the index lacks, MySQL scans the whole index if it believes the table to be empty.
     const dead = await db.rows<KeyedJob>(sql`
       select j.number, j.queue_id, j.dedupe_key, d.end_number from hf.death d force index (death_dedupe_key)
@@ -77,7 +78,8 @@ export const recordSuperseded: Statement<'recordSuperseded'> = {
         and (d.dedupe_key is null or d.dedupe_key in (${newest.map(({ dedupe_key }) => dedupe_key)}))
         and j.dedupe_key is not null and not ${IS_SUPERSEDED}`);
     for (const older of slices([...olderThan(newest, dead)])) {
-      const columns = sql`run_meta = ${WITH_SUPERSEDED}, run_meta_of_ms = ${ATTEMPTS_SINCE}`;
+      // Each assignment sees the results of the earlier ones.
+      const columns = sql`run_entry_bytes = ${ENTRY_BYTES}, run_meta = ${WITH_SUPERSEDED}, run_meta_of_ms = ${ATTEMPTS_SINCE}`;
       const isStillDead = sql`exists (select 1 from hf.death d where d.number = j.number)`;
       await execute(
         db,
@@ -87,6 +89,18 @@ export const recordSuperseded: Statement<'recordSuperseded'> = {
     return [];
   },
 };
+
+/** Earlier releases record no key in `death`, and every search by key must read such rows. This fills in a batch. */
+async function addMissingKeys(db: StatementContext): Promise<void> {
+  const rows = await db.rows<{ number: number }>(sql`
+    select number, end_number from hf.death force index (death_dedupe_key) where dedupe_key is null ${atMost(BATCH_ROWS)}`);
+  if (rows.length === 0) return;
+  const key = sql`(select j.dedupe_key from hf.job j force index (primary) where j.number = d.number)`;
+  await execute(
+    db,
+    sql`update hf.death d force index (primary) set dedupe_key = coalesce(${key}, '') where number in (${numbersOf(rows)})`,
+  );
+}
 
 /** The numbers of the jobs that are older than the one of `newest` with their queue and key. */
 function olderThan(newest: readonly KeyedJob[], jobs: readonly KeyedJob[]): Set<number> {

@@ -1,6 +1,4 @@
-import type { JobState } from '@holdfast/contract';
-import { FLOW_ID_LENGTH, keptUntilMs } from '@holdfast/contract/internal';
-import { NEVER_MS, type OldestEndedRow, type OverdueRow } from '@holdfast/sql-store';
+import { NEVER_MS, type OverdueRow } from '@holdfast/sql-store';
 import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { ATTEMPT_LIMIT, deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
@@ -101,89 +99,6 @@ export const overdueLeases: Statement<'overdueLeases'> = {
     const locked = new Map(rows.map((row) => [row.token, row]));
     return found.filter(({ token }) => locked.has(token)).map((lease) => ({ ...locked.get(lease.token)!, ...lease }));
   },
-};
-
-export const endedHeads: Statement<'endedHeads'> = {
-  scope: 'autocommit',
-  async run(db) {
-    // MySQL sorts the rows of a dependent subquery unless its order names every column of the index. MariaDB sorts
-    // them if it does, and ignores the commented text.
-    const first = (direction: SqlText): SqlText => sql`from hf.ended e force index (ended_order)
-      where e.queue_id = q.id and e.state = x.state
-      order by /*!80000 e.queue_id ${direction}, e.state ${direction}, */ e.end_number ${direction} limit 1`;
-    const rows = await db.rows<OldestEndedRow & { readonly ended_at_ms: number | null }>(sql`
-      select q.id as queue_id, q.name, x.state, ${db.now} as at_ms,
-        cast(case x.state when 'completed' then c.completed when 'dead' then c.dead else c.cancelled end as signed) as count,
-        (select e.ended_at_ms ${first(sql`asc`)}) as ended_at_ms,
-        (select e.end_number ${first(sql`desc`)}) as last_end
-      from (
-        select queue_id, sum(completed) as completed, sum(dead) as dead, sum(cancelled) as cancelled from (
-          select queue_id, completed, dead, cancelled from hf.queue_count
-          union all select queue_id, completed, dead, cancelled from hf.ledger) parts group by queue_id) c
-      join hf.queue q on q.id = c.queue_id
-      cross join (select 'completed' as state union all select 'cancelled' union all select 'dead') x`);
-    return rows.filter(({ ended_at_ms }) => ended_at_ms !== null);
-  },
-};
-
-async function endedCount(db: StatementContext, queueId: number, state: JobState): Promise<number> {
-  const column = new SqlText(state);
-  const [counted] = await db.rows<{ count: number }>(sql`
-    select cast(coalesce(sum(${column}), 0) as signed) as count from (
-      select ${column} from hf.queue_count where queue_id = ${queueId}
-      union all select ${column} from hf.ledger where queue_id = ${queueId}) c`);
-  return counted?.count ?? 0;
-}
-
-async function sparedCount(db: StatementContext, queueId: number, sparesGroups: boolean): Promise<number> {
-  const [counted] = await db.rows<{ count: number }>(sql`
-    select count(*) as count from hf.ended force index (ended_order)
-    where queue_id = ${queueId} and state = 'dead' and not (${isDeletable('dead', sparesGroups)})`);
-  return counted?.count ?? 0;
-}
-
-function isDeletable(state: JobState, sparesGroups: boolean): SqlText {
-  if (state !== 'dead') return sql`true`;
-  const isNoMember = new SqlText(`(substr(notice_tag, ${FLOW_ID_LENGTH + 1}, 1) = '.') is not true`);
-  return sparesGroups ? sql`group_key is null and ${isNoMember}` : isNoMember;
-}
-
-/** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
-export const beyondCount: Statement<'beyondCount'> = {
-  scope: 'snapshot',
-  hasWork: async (db, [queueId, state, kept]) => (await endedCount(db, queueId, state)) > kept,
-  async run(db, [queueId, state, kept, limit, sparesGroups]) {
-    const spared = state === 'dead' ? await sparedCount(db, queueId, sparesGroups) : 0;
-    const beyond = Math.min(limit, (await endedCount(db, queueId, state)) - spared - kept);
-    if (beyond <= 0) return [];
-    return db.rows<{ number: number }>(sql`
-      select number from hf.ended force index (ended_order) where queue_id = ${queueId} and state = ${state}
-        and ${isDeletable(state, sparesGroups)} order by end_number ${atMost(beyond)}`);
-  },
-};
-
-/** Every job that ended before an expired one is included. */
-export const beyondAge: Statement<'beyondAge'> = {
-  scope: 'autocommit',
-  async run(db, [queueId, state, ageMs, , limit, sparesGroups]) {
-    const rows = await db.rows<{ number: number; ended_at_ms: number; at_ms: number }>(sql`
-      select number, ended_at_ms, ${db.now} as at_ms from hf.ended force index (ended_order)
-      where queue_id = ${queueId} and state = ${state} and ${isDeletable(state, sparesGroups)} order by end_number ${atMost(limit)}`);
-    const last = rows.findLastIndex(({ ended_at_ms, at_ms }) => keptUntilMs(ended_at_ms, ageMs) <= at_ms);
-    return rows.slice(0, last + 1).map(({ number }) => ({ number }));
-  },
-};
-
-/** Counts the bytes of payloads and results. */
-export const beyondBytes: Statement<'beyondBytes'> = {
-  scope: 'autocommit',
-  run: (db, [queueId, state, bytes, limit, sparesGroups]) =>
-    db.rows<{ number: number }>(sql`
-      select number from (
-        select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
-        from hf.ended e force index (ended_order) straight_join hf.job j force index (primary) on j.number = e.number
-        where e.queue_id = ${queueId} and e.state = ${state} and ${isDeletable(state, sparesGroups)}) x
-      where bytes > ${bytes} order by end_number ${atMost(limit)}`),
 };
 
 export const forgetEvents: Statement<'forgetEvents'> = forgetWhere(

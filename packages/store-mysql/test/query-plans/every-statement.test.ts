@@ -1,4 +1,10 @@
-import { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } from '@holdfast/store-tests/suites';
+import {
+  addUnrelatedRows,
+  expectRetainedJobsNotRead,
+  makeEveryCall,
+  UNRELATED_ROWS,
+  WORKLOAD_RETENTION,
+} from '@holdfast/store-tests/suites';
 import mysql from 'mysql2/promise';
 import { expect, onTestFinished } from 'vitest';
 import { databaseTests } from '../harness/test-database.js';
@@ -81,3 +87,13 @@ it('no statement reads unrelated rows, with the statistics of empty or full tabl
   await harness.query(`analyze table ${tables}`);
   expect(await excessiveStatements(harness), 'with the statistics of full tables').toEqual([]);
 }, 300_000);
+
+it('a sweep reads no retained jobs, and a list none of other queues', async (harness) => {
+  let total = 0;
+  const pool = countingPool(harness.url, (text, rows) => {
+    // Reading the counter adds to it, so small figures mean little.
+    if (/\.ended\b/.test(text) && rows >= 1000) total += rows;
+  });
+  const open = (options) => harness.open({ ...options, connectionString: undefined, connectionsMax: undefined, pool });
+  await expectRetainedJobsNotRead(open, () => total);
+}, 120_000);

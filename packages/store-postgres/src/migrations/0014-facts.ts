@@ -163,8 +163,8 @@ begin
 end $$;`;
 
 /**
- * The columns of sql-store/src/rows/job-facts.ts, the details of errors, the start of a hold, and corrections. Adding
- * them rewrites no table.
+ * The columns of sql-store/src/rows/job-facts.ts, the details of errors, the start of a hold, corrections, and what
+ * retention records. Adding them rewrites no table.
  *
  * Earlier releases still call the functions that these succeed. The new ones may exist already, because restoring a
  * dump of such a release does not drop them.
@@ -172,7 +172,9 @@ end $$;`;
 export const FACTS = `
 alter table hf.job add column meta_of_ms int8, add column levels int2, add column meta text,
   add column options_crc int8, add column run_meta_of_ms int8, add column run_meta text,
-  add column run_max_attempts int8;
+  add column run_max_attempts int8, add column run_entry_bytes int4;
+alter table hf.queue_count add column running_totals text, add column evicted_dead int8 not null default 0,
+  add column evicted_dead_at_ms int8;
 alter table hf.attempt add column error_details text;
 alter table hf.limit_scope add column held_at_ms int8 not null default 0;
 alter table hf.key_check add column number int8, add column token int8, add column called_at_ms int8,

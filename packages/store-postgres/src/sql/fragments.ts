@@ -1,5 +1,5 @@
 import { type Count, DELETE_BATCH_ROWS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
-import { attemptLimitSql, factColumnsSql } from '@holdfast/sql-store/internal';
+import { attemptLimitSql, entryBytesSql, factColumnsSql } from '@holdfast/sql-store/internal';
 
 /** One clock reading for the whole statement, however long it waits for locks. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
@@ -48,6 +48,9 @@ export function fromAnyState(...columns: readonly string[]): string {
 /** The select list for the facts of job `j`. */
 export const FACT_COLUMNS = factColumnsSql('hf.act');
 export const ATTEMPT_LIMIT = attemptLimitSql('hf.act');
+export const ENTRY_BYTES = entryBytesSql('hf.act');
+/** The size of job `j` for retention, without its result. */
+export const JOB_BYTES = `(j.payload_size + ${ENTRY_BYTES})`;
 
 /** All jobs. Each is in exactly one state table, which supplies the queue id that starts its primary key in `job`. */
 export const ALL_JOBS = `(
@@ -132,7 +135,9 @@ export function deleteBatch(table: string, condition: string): string {
 with gone as (
   delete from ${table} where ctid = any(array(
     select ctid from ${table} where ${condition} limit ${DELETE_BATCH_ROWS} for update skip locked)) returning 1)
-select count(*) = ${DELETE_BATCH_ROWS} as more from gone`;
+select count(*) = ${DELETE_BATCH_ROWS} as more,
+  count(*) = 0 and exists (select from ${table} where ${condition}) as is_blocked
+from gone`;
 }
 
 /**

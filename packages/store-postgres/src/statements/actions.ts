@@ -8,6 +8,7 @@ import {
   isAmong,
   isJobAmong,
   isSameVersion,
+  JOB_BYTES,
   jobOf,
   LIVE_COLUMNS,
   leaveDeadGroups,
@@ -260,7 +261,7 @@ select number, queue_id, keyed and suspended as was_follower from came`;
 const DELETE_JOBS = `
 jobs as (
   delete from hf.job j where ${isJobAmong('gone')}
-  returning j.number, j.queue_id, j.dedupe_key),
+  returning j.number, j.queue_id, j.dedupe_key, ${JOB_BYTES} as size),
 attempts as (delete from hf.attempt where ${isAmong('gone')}),
 acts as (delete from hf.act where ${isAmong('gone')}),
 notes as (delete from hf.note where ${isAmong('gone')})`;
@@ -295,7 +296,10 @@ ${appendLedger('gone', {
 told as ${writeEvents('gone', { kind: "'removed'", ...EVENT_COLUMNS })}
 select number, queue_id, ${writeNotices('gone', plainNotice('removed'), IN_INPUT_ORDER)} from gone`;
 
-/** Retention: deletes the jobs that ended in state $2 at least $3 ms ago, unless they were redriven or are awaited. */
+/**
+ * Retention: deletes the jobs that ended in state $2 at least $3 ms ago, unless they were redriven or are awaited. It
+ * returns the size of those up to end number $4.
+ */
 export const FORGET = `
 with ${MOMENT},
 gone as (
@@ -305,7 +309,7 @@ gone as (
       and number not in (
         select number from hf.awaited where number = any($1::int8[]) and until_ms >= (select at_ms from moment))
     for update skip locked))
-  returning number, queue_id, name, state, error_kind),
+  returning number, queue_id, name, state, error_kind, result_size, end_number <= $4::int8 as is_measured),
 ${DELETE_JOBS},
 ${endLastingKeys('jobs')},
 ${leaveDeadGroups('gone')},
@@ -314,4 +318,7 @@ ${appendLedger('gone', {
   dead: "-count(*) filter (where x.state = 'dead')",
   cancelled: "-count(*) filter (where x.state = 'cancelled')",
 })}
-select count(*) as count from gone`;
+select count(*) as count, count(*) filter (where is_measured) as measured,
+  coalesce(sum(result_size) filter (where is_measured) + (
+    select sum(size) from jobs where number not in (select number from gone where not is_measured)), 0)::int8 as bytes
+from gone`;

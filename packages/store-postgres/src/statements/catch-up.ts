@@ -1,4 +1,4 @@
-import { FOLD_ROWS_MAX, takeBatch } from './queues.js';
+import { FOLD_ROWS_MAX, isBlocked, takeBatch } from './queues.js';
 
 /** No key belongs to this stripe, so no commit locks it. */
 const LEDGER_STRIPE = -1;
@@ -22,4 +22,5 @@ folded_commits as (
   insert into hf.entry_stripe as s (namespace, stripe, commits)
   select namespace, ${LEDGER_STRIPE}, count(*) from commits group by namespace order by namespace
   on conflict (namespace, stripe) do update set commits = s.commits + excluded.commits)
-select greatest((select count(*) from deaths), (select count(*) from commits)) = ${FOLD_ROWS_MAX} as more`;
+select greatest((select count(*) from deaths), (select count(*) from commits)) = ${FOLD_ROWS_MAX} as more,
+  ${isBlocked('deaths', 'hf.death_ledger')} or ${isBlocked('commits', 'hf.entry_ledger')} as is_blocked`;

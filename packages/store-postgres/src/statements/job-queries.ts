@@ -256,6 +256,8 @@ function numbersInQueueState(scope: JobScope, columns: string, where: string, { 
   const { alias, from } = source(scope);
   const ordered = `order by number desc limit ${limit}`;
   const isBelow = below === null ? 'true' : `number < ${below}`;
+  // Busy queues can have retained many jobs since a quiet one had its last.
+  const newest = `(select number from hf.job where queue_id = ${scope.queueId} order by number desc limit 1)`;
   return `
 few as materialized (select ${columns} ${from} where ${where} limit ${FEW + 1}),
 are_few as materialized (select count(*) <= ${FEW} as yes from few),
@@ -264,7 +266,7 @@ p as materialized (
     (select * from few where (select yes from are_few) and ${isBelow} ${ordered})
     union all
     (select ${columns} ${from} where not (select yes from are_few) and ${wanted(scope, true).where} and ${needsTable(alias)}
-      and ${alias}.${isBelow === 'true' ? 'number is not null' : isBelow} order by ${alias}.number desc limit ${limit})) x ${ordered})`;
+      and ${alias}.number <= ${newest} and ${isBelow} order by ${alias}.number desc limit ${limit})) x ${ordered})`;
 }
 
 /** Counts the matches, up to `limit`. */
@@ -325,7 +327,10 @@ function wanted(scope: JobScope, avoidsQueueIndex = false) {
   if (name !== undefined) conditions.push(`${at}.name = ${add(name)}`);
   const isByQueue = queueId !== undefined && errorFingerprint === undefined && !avoidsQueueIndex;
   // A constant allows the partial indexes, which span all queues, and a subquery rules them out.
-  if (at === 'e') conditions.push(isByQueue ? `e.state = (select '${state}')` : `e.state = '${state}'`);
+  // Completed jobs have none, and `is true` keeps the planner from scanning the whole queue index for their state.
+  const inAnyQueue =
+    state === 'completed' && avoidsQueueIndex ? "(e.state = 'completed') is true" : `e.state = '${state}'`;
+  if (at === 'e') conditions.push(isByQueue ? `e.state = (select '${state}')` : inAnyQueue);
   if (errorFingerprint !== undefined)
     conditions.push(state === 'dead' ? `e.error_kind = ${add(errorFingerprint)}` : 'false');
   if (since !== undefined) conditions.push(unchangedSince(add(since), at === 'j' ? CHANGED_IN : `${at}.changed_in`));

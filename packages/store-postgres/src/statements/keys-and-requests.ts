@@ -1,5 +1,5 @@
 import { UNTIL_DELETED_MS } from '@holdfast/contract/internal';
-import { deleteBatch, GIVEN_JOB, jobOf, lookUp, MOMENT, NOW, STILL_OPEN } from '../sql/fragments.js';
+import { deleteBatch, GIVEN_JOB, JOB_BYTES, jobOf, lookUp, MOMENT, NOW, STILL_OPEN } from '../sql/fragments.js';
 
 /** The lock that serializes large calls. It sorts before every hash. */
 const LARGE_CALL_LOCK = "'-9223372036854775808'::int8";
@@ -84,7 +84,7 @@ left join lateral (
   from hf.scheduled where number = abs(w.number)
   union all select queue_id, name, 'leased', null, 0, 0, true from hf.lease where number = abs(w.number)
   union all select queue_id, name, state, group_key,
-    result_size + (select payload_size from hf.job where queue_id = e.queue_id and number = e.number), ended_at_ms, false
+    result_size + (select ${JOB_BYTES} from hf.job j where queue_id = e.queue_id and number = e.number), ended_at_ms, false
   from hf.ended e where number = abs(w.number) limit 1) j on true
 where w.until_ms > m.at_ms
   and (w.until_ms < ${UNTIL_DELETED_MS} or (j.queue_id = w.queue_id and (j.is_live or j.state <> 'cancelled')))`;

@@ -33,10 +33,12 @@ on conflict (number, token) do update set progress = excluded.progress, lines = 
 
 export const KEEP_RUN_META = `
 with noted as materialized (
-  select l.number, l.queue_id, g.run_meta, g.run_max_attempts
-  from unnest($1::int8[], $2::int8[], $3::text[], $4::int8[]) as g(number, token, run_meta, run_max_attempts)
+  select l.number, l.queue_id, g.run_meta, g.run_max_attempts, g.run_entry_bytes
+  from unnest($1::int8[], $2::int8[], $3::text[], $4::int8[], $5::int4[])
+    as g(number, token, run_meta, run_max_attempts, run_entry_bytes)
   ${leaseOfGiven()})
 update hf.job j
-set (run_meta, run_max_attempts) = (select n.run_meta, n.run_max_attempts from noted n where n.number = j.number),
+set (run_meta, run_max_attempts, run_entry_bytes) = (
+    select n.run_meta, n.run_max_attempts, n.run_entry_bytes from noted n where n.number = j.number),
   run_meta_of_ms = ${attemptsSinceSql('hf.act')}
 where ${isJobAmong('noted')}`;

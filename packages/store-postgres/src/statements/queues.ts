@@ -16,15 +16,18 @@ export const COUNTS_IN_STATES = ['scheduled', 'ready', 'leased', 'completed', 'd
 const SERIES = { enqueued: 'total_enqueued', completed: 'total_completed', failed: 'total_failed' } as const;
 const SHOWN = Object.keys(SERIES).map((column) => `shown_${column}`);
 
+const EVICTED = ['evicted_dead', 'evicted_dead_at_ms'];
+
 /** One branch of the union. Columns that the table lacks are filled with zero. */
 function partOf(table: string, of: string, isWanted: string, known: Readonly<Record<string, string>>): string {
-  const columns = ['step', ...COUNTS, ...SHOWN].map(
+  const columns = ['step', ...COUNTS, ...EVICTED, ...SHOWN].map(
     (column) => `${known[column] ?? (column === 'step' ? 'null::int8' : '0')} as ${column}`,
   );
   return `select ${of} as queue_id, ${columns.join(', ')} from hf.${table} where ${isWanted.replace('%', of)}`;
 }
 
 const COUNTED = Object.fromEntries(COUNTS.map((count) => [count, count]));
+const FOLDED = { ...COUNTED, ...Object.fromEntries(EVICTED.map((column) => [column, column])) };
 const SHOWN_OF_LEDGER = Object.fromEntries(Object.entries(SERIES).map(([column, count]) => [`shown_${column}`, count]));
 const SHOWN_OF_SERIES = Object.fromEntries(Object.keys(SERIES).map((column) => [`shown_${column}`, column]));
 /**
@@ -41,15 +44,15 @@ function queuesText(isWanted: string): string {
   return `
 with ${MOMENT},
 sums as (
-  select queue_id, ${sumOf(COUNTS)},
+  select queue_id, ${sumOf([...COUNTS, ...EVICTED])},
     string_agg('[' || concat_ws(',', step, ${SHOWN.join(', ')}) || ']', ',') filter (where step is not null) as throughput
   from (
     ${partOf('queue', 'id', isWanted, {})}
-    union all ${partOf('queue_count', 'queue_id', isWanted, COUNTED)}
+    union all ${partOf('queue_count', 'queue_id', isWanted, FOLDED)}
     union all ${partOf('ledger', 'queue_id', isWanted, { step: 'step', ...COUNTED, ...SHOWN_OF_LEDGER })}
     union all ${partOf('throughput', 'queue_id', isWanted, { step: 'step', ...SHOWN_OF_SERIES })}) p
   group by queue_id)
-select q.*, ${COUNTS.map((count) => `s.${count}`).join(', ')}, m.at_ms,
+select q.*, ${[...COUNTS, ...EVICTED].map((count) => `s.${count}`).join(', ')}, m.at_ms,
   coalesce(q.paused_since_ms is not null and (q.paused_until_ms is null or q.paused_until_ms > m.at_ms), false) as is_paused,
   least(
     case when s.ready > 0 then (select min(run_at_ms) from (
@@ -78,6 +81,11 @@ export function takeBatch(table: string): string {
     select ctid from ${table} limit ${FOLD_ROWS_MAX} for update skip locked)) returning *`;
 }
 
+/** A condition that `takeBatch` found only locked rows. */
+export function isBlocked(batch: string, table: string): string {
+  return `(not exists (select from ${batch}) and exists (select from ${table}))`;
+}
+
 /** Folds a batch of the ledger into the counters. Concurrent calls take different rows. */
 export const FOLD = `
 with gone as (${takeBatch('hf.ledger')}),
@@ -91,7 +99,7 @@ series as (
   where total_enqueued > 0 or total_completed > 0 or total_failed > 0 group by queue_id, step order by queue_id, step
   on conflict (queue_id, step) do update set enqueued = t.enqueued + excluded.enqueued,
     completed = t.completed + excluded.completed, failed = t.failed + excluded.failed)
-select count(*) = ${FOLD_ROWS_MAX} as more from gone`;
+select count(*) = ${FOLD_ROWS_MAX} as more, ${isBlocked('gone', 'hf.ledger')} as is_blocked from gone`;
 
 /** Keeps the latest $1 buckets. */
 export const FORGET_THROUGHPUT = deleteBatch(

@@ -5,7 +5,7 @@ import {
   isSupersededSql,
   withSupersededSql,
 } from '@holdfast/sql-store/internal';
-import { isJobAmong, jobOf, lookUp } from '../sql/fragments.js';
+import { ENTRY_BYTES, isJobAmong, jobOf, lookUp } from '../sql/fragments.js';
 
 const RUN_META = factExpressions('hf.act').run_meta;
 const MAY_BE_STALE = `(j.dedupe_key is not null or ${HAS_EXPIRY_SQL})`;
@@ -43,5 +43,6 @@ older as materialized (
     where ${hasKeySql('o', 'n.queue_id', 'n.dedupe_key')} and o.number < n.number
       and not ${isSupersededSql('o.run_meta')} and (select state from hf.ended where number = o.number) = 'dead'
     for update of o skip locked) d)
-update hf.job j set run_meta = ${withSupersededSql(RUN_META)}, run_meta_of_ms = ${attemptsSinceSql('hf.act')}
+update hf.job j set run_meta = ${withSupersededSql(RUN_META)}, run_entry_bytes = ${ENTRY_BYTES},
+  run_meta_of_ms = ${attemptsSinceSql('hf.act')}
 where ${isJobAmong('older')}`;

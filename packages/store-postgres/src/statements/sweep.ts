@@ -1,11 +1,9 @@
-import { FLOW_ID_LENGTH } from '@holdfast/contract/internal';
 import { BATCH_ROWS, NEVER_MS } from '@holdfast/sql-store';
 import {
   ATTEMPT_LIMIT,
   appendLedger,
   deleteBatch,
   isAmong,
-  jobOf,
   LIVE_COLUMNS,
   liveColumns,
   MOMENT,
@@ -13,7 +11,6 @@ import {
   wakeGroups,
 } from '../sql/fragments.js';
 import { DUE_CORRECTIONS } from './corrections.js';
-import { SUMS } from './queues.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
@@ -57,63 +54,6 @@ select l.number, l.token, l.worker, l.keyed, l.lease_ms, m.at_ms - l.deadline_ms
   (select ${ATTEMPT_LIMIT} from hf.job j where j.queue_id = l.queue_id and j.number = l.number) as attempt_limit
 from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
 where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${BATCH_ROWS} for update of l skip locked`;
-
-function endedJob(column: string, order: 'asc' | 'desc'): string {
-  return `select ${column} from hf.ended where queue_id = s.queue_id and state = x.state order by end_number ${order} limit 1`;
-}
-
-export const ENDED_HEADS = `
-with ${MOMENT}, ${SUMS}
-select s.queue_id, (select name from hf.queue where id = s.queue_id), x.*, h.ended_at_ms, ${NOW},
-  (${endedJob('end_number', 'desc')}) as last_end
-from sums s cross join lateral (values ('completed', completed), ('cancelled', cancelled), ('dead', dead)) x(state, count)
-cross join lateral (${endedJob('ended_at_ms', 'asc')}) h where x.count > 0`;
-
-/** Returns the numbers as one array, because a row for each would cost more than the search itself. */
-function allOf(text: string): string {
-  return `select array(${text})::text as numbers`;
-}
-
-/** As a constant, the state would allow the partial indexes, which span all queues. */
-const STATE = '(select $2::text)';
-
-function isSpared(sparesGroups: string): string {
-  return `((${sparesGroups} and e.group_key is not null)
-    or ($2 = 'dead' and (substr(e.notice_tag, ${FLOW_ID_LENGTH + 1}, 1) = '.') is true))`;
-}
-
-/**
- * $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. The last parameter of these statements spares groups.
- */
-export const BEYOND_COUNT = allOf(`
-select number from hf.ended e where queue_id = $1 and state = ${STATE} and not ${isSpared('$5')} order by end_number
-limit least($4::int8, greatest(0, (
-  select case when excess <= 0 or $2 <> 'dead' then excess
-    else excess - (select count(*) from hf.ended e where queue_id = $1 and state = ${STATE} and ${isSpared('$5')}) end
-  from (
-    select coalesce(sum(case $2 when 'completed' then completed when 'dead' then dead else cancelled end), 0)
-      - $3::int8 as excess
-    from (
-      select completed, dead, cancelled from hf.queue_count where queue_id = $1
-      union all select completed, dead, cancelled from hf.ledger where queue_id = $1) c) x)))`);
-
-/** $3 maximum age and $4 its rounding, in milliseconds. Every job that ended before an expired one is included. */
-export const BEYOND_AGE = allOf(`
-select number from (
-  select number, ended_at_ms, max(end_number) filter (
-    where ceil((ended_at_ms + $3::int8)::numeric / $4::int8) * $4::int8 <= hf.now_ms()) over () as last, end_number
-  from (
-    select number, ended_at_ms, end_number from hf.ended e
-    where queue_id = $1 and state = ${STATE} and not ${isSpared('$6')} order by end_number limit $5) h) x
-where end_number <= last order by end_number`);
-
-/** $3 is the maximum size of payloads and results, in bytes. */
-export const BEYOND_BYTES = allOf(`
-select number from (
-  select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
-  from hf.ended e ${jobOf('e')}
-  where e.queue_id = $1 and e.state = ${STATE} and not ${isSpared('$5')}) x
-where bytes > $3::int8 order by end_number limit $4`);
 
 export const FORGET_EVENTS = deleteBatch('hf.event', 'at_ms < (select hf.now_ms()) - $1::int8');
 export const FORGET_LEASE_EXPIRIES = deleteBatch(

@@ -1,4 +1,10 @@
-import { addUnrelatedRows, makeEveryCall, UNRELATED_ROWS, WORKLOAD_RETENTION } from '@holdfast/store-tests/suites';
+import {
+  addUnrelatedRows,
+  expectRetainedJobsNotRead,
+  makeEveryCall,
+  UNRELATED_ROWS,
+  WORKLOAD_RETENTION,
+} from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect, onTestFinished } from 'vitest';
 import { pgTransaction } from '../../src/index.js';
@@ -57,6 +63,21 @@ async function prepareTables(harness, analyzed) {
   await filler.close();
 }
 
+/** A pool that reports the plan of each statement. */
+function explainingPool(connectionString, settings, report) {
+  const pool = new pg.Pool({ connectionString });
+  onTestFinished(() => pool.end());
+  pool.on('connect', (client) => {
+    client.on('notice', ({ message }) => {
+      const { 'Query Text': text, Plan: plan } = JSON.parse(message.slice(message.indexOf('{')));
+      report(text, plan);
+    });
+    // A store that is closing can end a new connection.
+    client.query(EXPLAIN + settings).catch(() => {});
+  });
+  return pool;
+}
+
 /** Runs the workload, and returns the plans of its statements with their names. */
 async function plansOf(harness, settings) {
   const texts = Object.entries(storeStatements(harness.schema)).map(([name, { text }]) => [
@@ -68,17 +89,9 @@ async function plansOf(harness, settings) {
       parts.length === 1 ? parts[0] === text : parts.every((part) => text.includes(part)),
     )?.[0];
   const plans = [];
-  const pool = new pg.Pool({ connectionString: harness.url });
-  onTestFinished(() => pool.end());
-  pool.on('connect', (client) => {
-    client.on('notice', ({ message }) => {
-      const { 'Query Text': text, Plan: plan } = JSON.parse(message.slice(message.indexOf('{')));
-      plans.push({
-        name: nameOf(text) ?? (/^select count.*queue_id not in/s.test(text) ? 'countOfAllQueues' : text),
-        plan,
-      });
-    });
-    void client.query(EXPLAIN + settings);
+  const pool = explainingPool(harness.url, settings, (text, plan) => {
+    const name = nameOf(text) ?? (/^select count.*queue_id not in/s.test(text) ? 'countOfAllQueues' : text);
+    plans.push({ name, plan });
   });
   const begin = async () => {
     const client = await pool.connect();
@@ -122,6 +135,17 @@ for (const analyzed of ['full', 'drained']) {
     expect([...unused], 'statements that makeEveryCall must be extended to run').toEqual([]);
   }, 120_000);
 }
+
+it('a sweep reads no retained jobs, and a list none of other queues', async (harness) => {
+  await (await harness.open()).close();
+  let total = 0;
+  const pool = explainingPool(harness.url, PLANNER, (_, plan) => {
+    for (const node of nodesOf(plan))
+      if (['ended', 'job'].includes(node['Relation Name'])) total += mostRows({ ...node, Plans: [] });
+  });
+  const open = (options) => harness.open({ ...options, connectionString: undefined, connectionsMax: undefined, pool });
+  await expectRetainedJobsNotRead(open, () => total);
+}, 120_000);
 
 // This needs the private server too, because creating a schema discards the cached plans of all connections.
 it('the statements of an enqueue in a transaction are planned only once', async (harness) => {

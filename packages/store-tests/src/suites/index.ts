@@ -33,6 +33,7 @@ export { checkExhaustedPool, exercisePools } from './pools.js';
 export { NO_PRISMA, type PrismaApplication, prismaLibrary } from './prisma.js';
 export { exerciseReads } from './reads.js';
 export { exerciseReplacing } from './replace-races.js';
+export { exerciseRetention, expectRetainedJobsNotRead } from './retention.js';
 export { countRoundTrips, exerciseOtherNames } from './round-trips.js';
 export { checkSeededJitter } from './seeded-jitter.js';
 export { exerciseServerClock } from './server-clock.js';

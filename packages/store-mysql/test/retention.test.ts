@@ -1,0 +1,4 @@
+import { exerciseRetention } from '@holdfast/store-tests/suites';
+import { databaseTests } from './harness/test-database.js';
+
+exerciseRetention(databaseTests());
