@@ -38,7 +38,7 @@ async function idleStore({ leads = false, sweepMs = 1000 } = {}) {
   };
   const session = { leads: () => run('lead').then(() => leads), ping: () => run('ping'), tell: run, end() {} };
   const opening = SqlStore.begin({
-    database: { run, pollIdle },
+    database: { run, pollIdle, transaction: (work) => work({ run }) },
     link: { silenceMs: 30_000, connect: async () => session },
     condition: new ConnectionHealth(String),
     retention: DEFAULT_RETENTION,

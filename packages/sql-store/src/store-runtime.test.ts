@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ConnectionHealth } from './connection/connection-health.js';
 import type { SessionConnection } from './connection/session-link.js';
 import { SqlStore } from './sql-store.js';
-import type { MetaRow, SqlDatabase } from './statements.js';
+import type { MetaRow, Queries, SqlDatabase } from './statements.js';
 
 const META: MetaRow = { store_id: '0'.repeat(32), last_expiry: 0, at_ms: 1_700_000_000_000, is_new: false };
 const SHUTDOWN_STEPS = ['session ended', 'pool ended'];
@@ -34,8 +34,8 @@ class UnresponsiveDatabase implements SqlDatabase {
     return Promise.resolve((rows[name] ?? []) as never[]);
   }
 
-  async transaction<Result>(): Promise<Result> {
-    throw new Error('This fake does not support transactions.');
+  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
+    return work(this);
   }
 
   async connect(): Promise<SessionConnection> {
