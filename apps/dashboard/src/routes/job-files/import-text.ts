@@ -31,7 +31,7 @@ export const importText = {
   line: (line: number) => `Line ${formatCount(line)}`,
   summary: (jobs: number) => `${formatNoun(jobs, 'job')} will be enqueued, unless imported before.`,
   queues: 'Jobs in the file by queue',
-  queueJobs: (jobs: number, isNew: boolean) => `${formatNoun(jobs, 'job')}${isNew ? ' (new queue)' : ''}`,
+  queueJobs: (jobs: number, isNew: boolean) => `${formatNoun(jobs, 'job')} in the file${isNew ? ' (new queue)' : ''}`,
   imported: (jobs: number) => `Imported ${formatNoun(jobs, 'job')}`,
   skipped: 'Skipped jobs by reason',
   skippedJobs: (jobs: number) => `${formatCount(jobs)} skipped`,

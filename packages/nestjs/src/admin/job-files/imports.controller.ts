@@ -1,5 +1,6 @@
 import type { ImportResponse } from '@holdfast/contract';
 import { realTime } from '@holdfast/contract/internal';
+import { MisspelledQueueError } from '@holdfast/core/internal/operator';
 import { Post, Req, Res } from '@nestjs/common';
 import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
@@ -28,7 +29,9 @@ export class ImportsController extends OperatorController {
       includeFinished: includeFinished === 'true',
     };
     const by = this.sender(request, reason);
-    const report = await this.operator.actions.enqueue.import(() => withPauses(chunks), options, by);
+    const report = await this.operator.actions.enqueue
+      .import(() => withPauses(chunks), options, by)
+      .catch(withOverride);
     const [error] = report.errors;
     if (error !== undefined && !options.preview) {
       const detail = `Line ${error.line}: ${error.message} Nothing was imported. Use preview=true to list all errors.`;
@@ -36,6 +39,13 @@ export class ImportsController extends OperatorController {
     }
     this.reply.json<ImportResponse>(response, report);
   }
+}
+
+/** The usual hint names a field of a JSON body, but this route's body is the file. */
+function withOverride(error: unknown): never {
+  if (!(error instanceof MisspelledQueueError)) throw error;
+  const hint = 'If it is a new queue, add newQueue=true to the API request. Nothing was changed.';
+  throw new ApiError(400, 'INVALID_REQUEST', `${error.message} ${hint}`, 'queue');
 }
 
 /** Lets the application handle other events between the chunks of a large file. */

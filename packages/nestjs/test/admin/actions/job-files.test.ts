@@ -45,7 +45,11 @@ describe.each(['express', 'fastify'] as const)('on %s', (platform) => {
     expect(await upload(finished('a'), '?queue=mail')).toMatchObject({ created: 0, finished: 1 });
     expect(await upload(finished(1), '?queue=mail&includeFinished=true')).toMatchObject({ http: 400 });
     expect(await upload(finished('a'), '?queue=mail&includeFinished=true')).toMatchObject({ created: 1, finished: 0 });
-    expect(await upload(finished('a'), '?queue=Mail')).toMatchObject({ http: 400, code: 'QUEUE_MISSPELLED' });
+    expect(await upload(finished('a'), '?queue=Mail')).toMatchObject({
+      http: 400,
+      field: 'queue',
+      detail: expect.stringContaining('newQueue=true'),
+    });
     expect(await store.queues(['mail', 'old'])).toMatchObject([{ name: 'mail', counts: { ready: 1 } }]);
   });
 
