@@ -86,7 +86,7 @@ describe('the handler of a cancelled job', () => {
   it('is tracked when it cancels its own job before its first await', async () => {
     const heardAtMs = clock.now();
     const worker = startWorker(({ id }) => {
-      void queue.cancel([id], BY);
+      void store.cancel({ ids: [id] }, BY);
     });
     const { id } = await queue.enqueue('send', 1);
     await settled();
