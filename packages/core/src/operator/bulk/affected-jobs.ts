@@ -2,7 +2,7 @@
 import type { BulkTarget, JobId, JobRow, JobStore, SelectionPlan } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
 import { waitingInStep } from '../../producer/run-jobs-now.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { eligibleStates, planRequest, type TargetCounts } from './bulk-plan.js';
 
 const SAMPLES_MAX = 5;

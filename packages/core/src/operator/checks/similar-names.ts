@@ -1,8 +1,8 @@
 import type { JobFilter, JobStore } from '@holdfast/contract';
 import { cutText, didYouMean, STORE_LIMITS } from '@holdfast/contract/internal';
 import { knownName, nearMiss } from '@holdfast/contract/internal/filter';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { MisspelledGroupError } from '../operator-error.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
 import { REDACTED } from '../redaction/redact-json.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { LimitReader } from '../views/limit-reader.js';

@@ -29,7 +29,7 @@ import {
   stepsSuffix,
 } from '@holdfast/contract/internal';
 import { Flows } from '../../producer/start-flows.js';
-import { mapInBatches } from './map-in-batches.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import type { Redaction } from './redaction.js';
 import { searchableText } from './searchable-text.js';
 

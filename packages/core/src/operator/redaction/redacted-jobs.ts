@@ -17,9 +17,9 @@ import type {
 import { errorSummary, STORE_LIMITS } from '@holdfast/contract/internal';
 import { type RuleReader, ruleReader } from '../../queue-settings/rules/rule-table.js';
 import { LruMap } from '../../runtime/lru-map.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { exampleJob } from './example-job.js';
 import { HIDDEN_LENGTH_MIN, HiddenValues } from './hidden-values.js';
-import { mapInBatches } from './map-in-batches.js';
 import { payloadValues } from './payload-values.js';
 import { REDACTED, scalarsOfJson } from './redact-json.js';
 import type { Redaction } from './redaction.js';

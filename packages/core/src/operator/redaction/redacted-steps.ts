@@ -1,6 +1,6 @@
 import type { JobDetail, JobStep, JobStore, Payload, PayloadText, ShownStep } from '@holdfast/contract';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { PAYLOAD_BYTES_SHOWN_MAX, payloadText } from '../views/payload-text.js';
-import { mapInBatches } from './map-in-batches.js';
 import { REDACTED } from './redact-json.js';
 import type { Redaction } from './redaction.js';
 

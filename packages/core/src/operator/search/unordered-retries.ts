@@ -1,5 +1,5 @@
 import type { JobFilter, JobId, JobRow, JobStore, Page, PageRequest } from '@holdfast/contract';
-import { mapInBatches } from '../redaction/map-in-batches.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { isRetrying, readFailingSteps, readProgress } from '../steps/step-progress.js';
 import { searchPage } from './narrowed-page.js';
 

@@ -1,9 +1,9 @@
 import type { CurrentStep, JobId, JobRow, JobStep, JobStore, JobsResponse } from '@holdfast/contract';
 import { errorSummary, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/contract/internal';
 import { statesOf } from '../../flows/storage/current-states.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { readHeads } from '../../steps/read-heads.js';
 import { FAILING_KEPT_MS, type FailingStep, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
 
 /** Reads how far many jobs have come, from the heads of their steps alone. */
 

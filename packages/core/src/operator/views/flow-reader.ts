@@ -13,8 +13,8 @@ import {
 } from '@holdfast/contract';
 import { isUnfinished, type StoredJob, storedJobs } from '../../flows/storage/flow-jobs.js';
 import { Flows } from '../../producer/start-flows.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { monitoringView } from '../../runtime/monitoring-view.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { readProgress } from '../steps/step-progress.js';
 import { FailingJobs, retryingFlag } from './failing-jobs.js';

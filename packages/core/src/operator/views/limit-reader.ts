@@ -8,7 +8,7 @@ import type {
   QueueLimitStatus,
 } from '@holdfast/contract';
 import { Limits } from '../../queue-settings/limits/limits.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { FailingJobs } from './failing-jobs.js';
 import type { QueueSnapshots } from './queue-snapshots.js';

@@ -5,7 +5,7 @@ import { EntryLoader } from '../../flows/storage/entry-loader.js';
 import { parseTag } from '../../flows/storage/flow-keys.js';
 import { afterAge, NEVER_MS } from '../../flows/storage/flow-records.js';
 import { StoredFlow } from '../../flows/storage/stored-flow.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 
 /**
  * Adds `keptUntilMs` to the dead members of flows. A store cannot report it, because the coordinator deletes them

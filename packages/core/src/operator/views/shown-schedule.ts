@@ -9,10 +9,10 @@ import type {
   ShownTickOutcome,
   TickOutcome,
 } from '@holdfast/contract';
+import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { ScheduleNotes } from '../../schedules/storage/schedule-notes.js';
 import { jobOf } from '../../schedules/storage/schedule-results.js';
 import { exampleJob } from '../redaction/example-job.js';
-import { mapInBatches } from '../redaction/map-in-batches.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withStates } from '../steps/step-progress.js';
 import { type FailingJobs, retryingFlag } from './failing-jobs.js';
