@@ -144,6 +144,7 @@ export const RELEASE_TESTS = [
   'packages/store-mysql/test/thread-renewal.test.ts',
   'packages/store-mysql/test/killed-workers.test.ts',
   // Features that all stores share. The long suite runs these tests on PostgreSQL, and the randomized one on MariaDB.
+  'packages/store-mysql/test/erasure.test.ts',
   'packages/store-mysql/test/flow-acceptance.test.ts',
   'packages/store-mysql/test/moving.test.ts',
   'packages/store-mysql/test/proof/proof.test.ts',

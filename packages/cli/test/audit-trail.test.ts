@@ -60,6 +60,7 @@ function changes({ flow = '', job = '', stepped = '' }): [words: string[], entry
     [['retry-flow', flow], { act: 'retryFlow', target: { flow } }],
     [['cancel-flow', flow], { act: 'cancelFlow', target: { flow }, outcome: { done: 1 } }],
     [['remove-flow', flow], { act: 'removeFlow', target: { flow } }],
+    [['erase', stepped], { act: 'erase', target: { ids: [stepped] }, outcome: { done: 1 }, spawned: 0 }],
   ];
 }
 

@@ -104,6 +104,7 @@ export type { JobMeta, MetaOptions, OptionLevel, OptionLevels, PresetOption, Run
 export type {
   ActionOrigin,
   ActionOutcome,
+  EraseOutcome,
   JobEnding,
   JobFilter,
   JobsInState,
@@ -170,6 +171,7 @@ export {
   type PayloadIssue,
   PayloadNotJsonError,
   PayloadUnsupportedError,
+  UndecodableJobsError,
 } from './payload-errors.js';
 export type {
   EvictedJobs,
@@ -246,6 +248,8 @@ export type {
   CloneResponse,
   DeadGroupsQuery,
   DeadGroupsResponse,
+  ErasuresBody,
+  ErasuresResponse,
   JobActionBody,
   JobActionResponse,
   JobResponse,

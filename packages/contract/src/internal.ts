@@ -21,6 +21,7 @@ export {
   DEATH_COPIES_BYTES_MAX,
   type DeathCopy,
   deathCopyKeys,
+  jobIdOfDeathCopy,
   readDeathCopy,
 } from './rules/death-copies.js';
 export {
@@ -63,7 +64,7 @@ export { ERROR_STEPS_MAX, generalStep, stepsOfError, stepsSuffix } from './rules
 export { expireEntries, guardedDeletion } from './rules/expire-entries.js';
 export { isRetryFingerprint, RETRY_FINGERPRINT_PREFIX } from './rules/filter-matching.js';
 export { isGatewayClient, outlivesProcess } from './rules/gateway-workers.js';
-export { HISTORY_NAMESPACE } from './rules/history.js';
+export { HISTORY_NAMESPACE, RECENT_WORK_PREFIX } from './rules/history.js';
 export { type IdMatch, type IdRange, idRanges } from './rules/id-ranges.js';
 export {
   META_OPTION_NAMES,

@@ -58,3 +58,24 @@ export class InvalidPayloadError extends HoldfastError {
     this.issues = issues;
   }
 }
+
+/**
+ * `Queue.jobs` has yielded all other jobs, but left out those that the queue's codec cannot decode. Give the queue a
+ * codec that reads them, or handle them with `onUndecodable`.
+ */
+export class UndecodableJobsError extends HoldfastError {
+  /** The jobs that were left out. */
+  readonly jobIds: readonly string[];
+
+  /** It has no `cause`, because the codec's error may quote a payload. */
+  constructor(queue: string, jobIds: readonly string[]) {
+    const jobs = jobIds.length === 1 ? `job ${jobIds[0]}` : `${jobIds.length} jobs, such as ${jobIds[0]},`;
+    super(
+      'UNDECODABLE_JOBS',
+      'rejected',
+      `jobs() left out ${jobs} of the queue ${JSON.stringify(queue)}, which the codec cannot decode. ` +
+        'Give the queue a codec that reads all its payloads, or pass onUndecodable to handle such jobs.',
+    );
+    this.jobIds = jobIds;
+  }
+}

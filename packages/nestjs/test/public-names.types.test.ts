@@ -16,6 +16,7 @@ it('names the arguments and results of a queue', () => {
   expectTypeOf<Mail['pause']>().returns.resolves.toEqualTypeOf<Api.QueuePause>();
   expectTypeOf<Parameters<Mail['redrive']>[1]>().toEqualTypeOf<(By & Api.RedriveOptions) | undefined>();
   expectTypeOf<Mail['redrive']>().returns.resolves.toEqualTypeOf<Api.RedriveOutcome>();
+  expectTypeOf<Mail['erase']>().returns.resolves.toEqualTypeOf<Api.EraseOutcome>();
   expectTypeOf<Mail['cancel']>().returns.resolves.toEqualTypeOf<Api.ActionOutcome>();
   expectTypeOf<Api.Flows['ofJob']>().returns.resolves.toEqualTypeOf<Api.JobFlow | undefined>();
 });

@@ -240,8 +240,8 @@ describe('recipes', () => {
   it('erasing-personal-data: leaves an address only where the page says so', async () => {
     expect(await run('erasure', 'left', { DIRECTORY: temporaryDirectory() })).toEqual({
       replaced: [],
+      ofOthers: ['bob'],
       inChunk: ['chunk'],
-      keptPositions: [2],
       afterChunk: [],
       byIds: [],
       byFilter: ['filter'],

@@ -57,6 +57,7 @@ export const JOB_COMMANDS = [
   defineJobs,
   defineShowJob,
   defineChanges,
+  defineErase,
   defineLimits,
   definePause,
   defineResume,
@@ -148,6 +149,20 @@ function defineChanges(program: Command, runner: Runner): void {
         );
     }
   }
+}
+
+function defineErase(program: Command, runner: Runner): void {
+  storeCommand(program, 'erase')
+    .summary('Erases jobs and all that derives from them')
+    .description(`Cancels and deletes jobs in any state, with their spawned jobs, steps, streams and messages, and the
+      copies of their data. This cannot be undone, and the command does not ask for confirmation. It is safe to repeat.
+      A log's files hold the data until you run holdfast compact. ${WRITES}`)
+    .argument('<id...>', 'the ids of the jobs')
+    .addOption(REASON)
+    .action(async (store, ids, options) => {
+      const { eraseJobs } = await import('../jobs/erase-jobs.js');
+      await runner.onStore('write', eraseJobs, { name: 'erase', store, ids, ...options });
+    });
 }
 
 function defineLimits(program: Command, runner: Runner): void {

@@ -8,7 +8,7 @@ import type { FlowId, JobFlow } from '../flow.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
 import type { Attempt, JobDetail, JobId, JobRow, JobState, LastAttempt, Total } from '../job.js';
 import type { JobMeta, MetaOptions, OptionLevels } from '../job-meta.js';
-import type { ActionOutcome, JobFilter, PageScan, SelectionPlan, StaleCounts } from '../job-selection.js';
+import type { ActionOutcome, EraseOutcome, JobFilter, PageScan, SelectionPlan, StaleCounts } from '../job-selection.js';
 import type { GroupLimits } from '../limits.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
 import type { RetryLimit } from '../retry-limits.js';
@@ -298,6 +298,15 @@ export interface RedrivesResponse extends ServerTime {
   readonly outcome: RedriveOutcome;
 }
 
+/** POST erasures (admin): jobs in any state and queue, as by `Queue.erase`. */
+export interface ErasuresBody extends JobActionBody {
+  readonly ids: readonly JobId[];
+}
+
+export interface ErasuresResponse extends ServerTime {
+  readonly outcome: EraseOutcome;
+}
+
 /** POST jobs/:id/actions/redrive, runNow, cancel (operator), remove (admin) */
 export interface JobActionBody {
   readonly reason?: string;
@@ -470,6 +479,8 @@ export interface ActivityEntry {
   readonly limits?: GroupLimits | null;
   /** The id of the job that a clone created. */
   readonly cloned?: JobId;
+  /** The number of spawned jobs that an erasure deleted with the target. */
+  readonly spawned?: number;
   /** The error code, if the action failed. */
   readonly error?: string;
   /** The action failed with an unknown outcome, so it may have been applied. */

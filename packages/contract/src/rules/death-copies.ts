@@ -39,6 +39,11 @@ export function deathCopyKeys(noticeKey: string): string[] {
   return [`+${noticeKey}/1`, `+${noticeKey}/2`];
 }
 
+/** Returns `undefined` if the key is not that of a copy. */
+export function jobIdOfDeathCopy(key: string): string | undefined {
+  return key.startsWith('+') ? key.split('/').at(-3) : undefined;
+}
+
 export function deathCopyEntries(noticeKey: string, copy: DeathCopy, atMs: number): DeathEntry[] {
   const { payload, headers, timeoutMs, meta } = copy;
   // Text is in base64 too, because JSON escapes can make it six times as long.

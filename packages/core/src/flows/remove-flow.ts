@@ -36,12 +36,17 @@ export async function removeFlow(store: JobStore, id: FlowId, by: ActionOrigin):
   }
   // If retention has deleted the flow meanwhile, the scan may have missed jobs.
   const { requestId } = await requireHead(store, id);
-  await deleteEntries(store, id, intake, requestId);
+  await deleteFlowEntries(store, id, intake, requestId);
   return { matched: done, done, skipped: {} };
 }
 
 /** @throws FlowRunningError if a producer has added to the batch since `intake` was read */
-async function deleteEntries(store: JobStore, id: FlowId, intake?: Entry, requestId?: string): Promise<void> {
+export async function deleteFlowEntries(
+  store: JobStore,
+  id: FlowId,
+  intake?: Entry,
+  requestId?: string,
+): Promise<void> {
   const checkedIntakeVersion = async (): Promise<string | null> => {
     const current = await readIntake(store, id);
     if (current !== undefined && current.value !== intake?.value) throw new FlowRunningError(id);

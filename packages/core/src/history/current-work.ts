@@ -1,11 +1,11 @@
 /** What only a worker knows. Workers of this process are asked, and others report it with their history. */
 import type { JobRow, JobStore, WorkerName } from '@holdfast/contract';
-import { HISTORY_NAMESPACE, readKeys } from '@holdfast/contract/internal';
+import { HISTORY_NAMESPACE, RECENT_WORK_PREFIX, readKeys } from '@holdfast/contract/internal';
 import type { RunningStep } from '../steps/step-runs.js';
 import { localWorkersOf } from '../worker/attempts/ended-attempts.js';
 import { handlesName } from '../worker/present-workers.js';
 import { PAUSED_WORKERS_KEY, type PausedWorker, pausedWorkersOf } from './paused-workers.js';
-import { FULL_NAME_MS, NO_WORK, RECENT_WORK_PREFIX, type RecentWork, readRecentWork } from './recent-work.js';
+import { FULL_NAME_MS, NO_WORK, type RecentWork, readRecentWork } from './recent-work.js';
 
 /** The steps of a job that have started, but may not be recorded yet. */
 export async function readRunningSteps(store: JobStore, { queue, lease }: JobRow): Promise<readonly RunningStep[]> {

@@ -1,4 +1,4 @@
-import { backgroundTasksOf } from '@holdfast/contract/internal';
+import { inspect } from 'node:util';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { ListJobsOptions } from './list-jobs.js';
@@ -18,15 +18,16 @@ async function payloads(options?: ListJobsOptions): Promise<unknown[]> {
   return found;
 }
 
-it('reports a job that cannot be decoded, and continues after it', async () => {
-  const warn = vi.fn();
-  Object.assign(backgroundTasksOf(store).logger, { warn });
+it('continues after a job that cannot be decoded, and throws after the last job', async () => {
   await queue.enqueue('send', new Date(1));
   const [{ id }] = await store.enqueue([{ queue: 'mail', name: 'send', payload: 'secret' }]);
   await queue.enqueue('send', 2n);
-  expect(await payloads()).toEqual([2n, new Date(1)]);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining(`job ${id} of the queue "mail"`)]]);
-  expect(warn.mock.calls.join()).not.toContain('secret');
+  const jobs = queue.jobs()[Symbol.asyncIterator]();
+  expect([(await jobs.next()).value.payload, (await jobs.next()).value.payload]).toEqual([2n, new Date(1)]);
+  const error = await jobs.next().catch((thrown) => thrown);
+  expect(error).toMatchObject({ code: 'UNDECODABLE_JOBS', jobIds: [id] });
+  expect(error.message).toContain(`job ${id} of the queue "mail"`);
+  expect(inspect(error)).not.toContain('secret');
 
   await expect(payloads({ onUndecodable: (_job, error) => Promise.reject(error) })).rejects.toThrow(SyntaxError);
   expect(await payloads({ onUndecodable: (job) => queue.remove([job.id]) })).toHaveLength(2);

@@ -1,8 +1,15 @@
-import { JOB_STATES, type JobDetail, type JobId, type JobRow, type JobState, type JobStore } from '@holdfast/contract';
+import {
+  JOB_STATES,
+  type JobDetail,
+  type JobId,
+  type JobRow,
+  type JobState,
+  type JobStore,
+  UndecodableJobsError,
+} from '@holdfast/contract';
 import { checkOptions, invalidValue, optionOf, optionsOf, realTime } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { jobDetails, matchingPages } from '../job-files/matching-jobs.js';
-import { warnOnce } from '../runtime/warn-once.js';
 import { checkState } from './queue-options.js';
 import { type EncodedJob, type StoredJob, toEncodedJob, toStoredJob } from './stored-job.js';
 
@@ -31,7 +38,7 @@ export interface ListJobsOptions<Name extends string = string> {
    * A function `(job, error)` that receives each job that is left out because the codec cannot decode it.
    *
    * It is awaited, and an error that it throws ends the iteration.
-   * @defaultValue Logs a warning
+   * @defaultValue Throws an `UndecodableJobsError` after the last job
    */
   readonly onUndecodable?: (job: EncodedJob, error: unknown) => unknown;
 }
@@ -46,7 +53,8 @@ export async function* listJobs(
   options: ListJobsOptions,
 ): AsyncGenerator<StoredJob> {
   checkOptions(OPTIONS, options, ['states', 'name', 'group', 'onUndecodable']);
-  const { states = JOB_STATES, name, group, onUndecodable = (job) => warnUndecodable(store, job) } = options;
+  const omitted: JobId[] = [];
+  const { states = JOB_STATES, name, group, onUndecodable = ({ id }) => omitted.push(id) } = options;
   if (!Array.isArray(states)) throw invalidValue(optionOf(OPTIONS, 'states'), states, 'an array of states');
   for (const [index, state] of states.entries()) checkState(optionOf(OPTIONS, `states[${index}]`), state, JOB_STATES);
   if (typeof onUndecodable !== 'function')
@@ -73,9 +81,10 @@ export async function* listJobs(
     for await (const detail of detailsOf(rows.filter(matches).map(({ id }) => id))) {
       // The job may have changed since its page was read.
       if (!matches(detail)) continue;
+      const codec = await readCodec();
       let job: StoredJob;
       try {
-        job = toStoredJob(detail, await readCodec());
+        job = toStoredJob(detail, codec);
       } catch (error) {
         await onUndecodable(toEncodedJob(detail), error);
         continue;
@@ -83,6 +92,7 @@ export async function* listJobs(
       yield job;
     }
   }
+  if (omitted.length > 0) throw new UndecodableJobsError(queue, omitted);
 }
 
 /**
@@ -110,14 +120,4 @@ function freshDetails(store: JobStore<unknown>): (ids: JobId[]) => AsyncGenerato
       ahead = Math.max(FEW_JOBS, hasWaited ? used : used * growth);
     }
   };
-}
-
-/** Omits the codec's error, which may quote the payload. */
-function warnUndecodable(store: object, { id, queue }: EncodedJob): void {
-  warnOnce(
-    store,
-    'undecodable jobs',
-    `jobs() left out job ${id} of the queue ${JSON.stringify(queue)}, because the codec cannot decode it. ` +
-      'Pass onUndecodable to handle such jobs.',
-  );
 }

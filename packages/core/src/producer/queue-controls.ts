@@ -1,6 +1,7 @@
 import type {
   ActionOrigin,
   ActionOutcome,
+  EraseOutcome,
   GroupLimits,
   GroupPage,
   GroupStatus,
@@ -17,6 +18,7 @@ import type {
   Selection,
 } from '@holdfast/contract';
 import { checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
+import { eraseJobs } from '../erasure/erase-jobs.js';
 import { JobDependencies } from '../flows/job-dependencies.js';
 import { Limits } from '../queue-settings/limits/limits.js';
 import { checkTransfer } from '../queue-settings/rules/check-transfer.js';
@@ -82,10 +84,26 @@ export abstract class QueueControls<Transaction> {
    * jobs.
    *
    * The next job of a deleted job's ordered group can start, and the jobs of a flow that still wait for it are
-   * cancelled. The data can remain on the disk: see docs/recipes/erasing-personal-data.md.
+   * cancelled. Its spawned jobs and copies of its data can remain: to delete those too, use `erase`.
    */
   async remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.#act(jobs, () => new JobDependencies(this.store).remove(this.#dead(jobs), withDefaultActor(by)));
+  }
+
+  /**
+   * Permanently deletes jobs in any state, with the jobs that they have spawned in any queue, their steps, streams and
+   * messages, and the copies of their data elsewhere in the store. It cancels those that are running, and is safe to
+   * repeat. See docs/recipes/erasing-personal-data.md.
+   *
+   * Their parents and dependants stay, and continue as after `remove`. For those, an erased result is `resultLost`.
+   * What is left of a job that has already been deleted is erased too. Each call reads all flows, so pass many ids at
+   * once. A log's files hold the data until `eraseDeletedData` or a compaction rewrites them.
+   * @example
+   * const { done, spawned } = await orders.erase(ids, { reason: 'Erasure request 2291' });
+   */
+  async erase(ids: readonly JobId[], by?: Partial<ActionOrigin>): Promise<EraseOutcome> {
+    await requireOwnJobs(this.store, this.name, ids);
+    return eraseJobs(this.store, ids, withDefaultActor(by), this.name);
   }
 
   /**

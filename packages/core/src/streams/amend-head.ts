@@ -1,11 +1,9 @@
 /** Changes to a stream by code that has no lease on its job. They leave its values as they are. */
 import type { JobDetail, JobStore, LeasedJob } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
+import { LAST_TOKEN } from '../steps/storage/step-records.js';
 import { readHead } from './read-stream.js';
 import { headWrite, noValues, type StreamHead } from './stream-records.js';
-
-/** Compares as greater than the token of any lease. */
-const LAST_TOKEN = '~';
 
 /** Keeps the worker of a cancelled job, which may learn of that late, from adding values after a reader's end. */
 export function seal(store: JobStore, job: JobDetail): Promise<void> {

@@ -23,6 +23,7 @@ import { ExportsController } from './job-files/exports.controller.js';
 import { ImportsController } from './job-files/imports.controller.js';
 import { UploadParser } from './job-files/uploaded-file.js';
 import { DeadGroupsController } from './jobs/dead-groups.controller.js';
+import { ErasuresController } from './jobs/erasures.controller.js';
 import { FacetsController } from './jobs/facets.controller.js';
 import { JobActionsController } from './jobs/job-actions.controller.js';
 import { JobsController } from './jobs/jobs.controller.js';
@@ -57,6 +58,7 @@ export const API_CONTROLLERS = [
   LeasesController,
   StorageController,
   RedrivesController,
+  ErasuresController,
   DeadGroupsController,
   RetryGroupsController,
   FacetsController,

@@ -13,19 +13,17 @@ import {
   type Job,
   logStore,
   type Queue,
-  type StepContext,
+  type StreamContext,
 } from '@holdfast/nestjs';
 import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ErasureService } from './erasure.service.js';
-import { removeQuotingJobs } from './remove-quoting-jobs.js';
 
 const directory = process.env.DIRECTORY ?? '';
 
 @Module({
   imports: [
-    // The history keeps the latest error of each job name for some days, as the page says.
-    HoldfastModule.forRoot({ store: logStore({ directory }), history: false }),
+    HoldfastModule.forRoot({ store: logStore({ directory }) }),
     HoldfastModule.registerQueue({ name: 'mail' }),
     HoldfastAdminModule.forRoot({
       path: '/admin',
@@ -44,8 +42,10 @@ type Mail = Job<{ address: string }>;
 
 app.get(HoldfastWorkers).create({
   queue: 'mail',
-  async handler({ payload }: Job, { step }: StepContext) {
+  async handler({ name, payload }: Job, { step, stream }: StreamContext) {
     await step.run('look up', () => payload);
+    stream(payload);
+    if (name === 'ship') await step.spawn('label', [{ queue: 'labels', name: 'print', payload }]);
     await step.sleep('wait', '1h');
   },
   chunks: {
@@ -61,12 +61,13 @@ app.get(HoldfastWorkers).create({
   },
 });
 
+app.get(HoldfastWorkers).create({ queue: 'labels', handler: ({ payload }: Job) => payload });
+
 async function until(holds: () => Promise<boolean>) {
   while (!(await holds())) await setTimeout(20);
 }
 
-async function addressesLeft() {
-  await eraseDeletedData(app.get(getStoreToken()));
+function addressesLeft() {
   const files = readdirSync(directory, { withFileTypes: true }).filter((entry) => entry.isFile());
   const text = files.map(({ name }) => readFileSync(join(directory, name), 'latin1')).join();
   return [...new Set(text.match(/[a-z]+(?=@example\.org)/g))].sort();
@@ -80,36 +81,49 @@ async function rest(path: string, body?: object) {
   return (await response.json()) as { planId: string; rows: { id: string }[]; filter: object };
 }
 
-async function deleteBySearch(address: string, by: 'ids' | 'filter') {
-  const { id } = await mail.enqueue('remind', { address }, { delayMs: 3_600_000 });
-  const { rows, filter } = await rest(`jobs?q=${encodeURIComponent(`queue:mail text:${address}`)}`);
-  const selection = by === 'ids' ? { ids: rows.map((row) => row.id) } : { filter };
-  const { planId } = await rest('bulk/plans', { act: { kind: 'remove' }, selection });
-  await rest('bulk/operations', { planId, reason: 'Erasure request' });
-  await until(async () => (await mail.job(id)) === undefined);
+async function compacted() {
+  await eraseDeletedData(app.get(getStoreToken()));
   return addressesLeft();
+}
+
+async function search(address: string) {
+  const { id } = await mail.enqueue('remind', { address }, { delayMs: 3_600_000 });
+  return { id, ...(await rest(`jobs?q=${encodeURIComponent(`queue:mail text:${address}`)}`)) };
 }
 
 const dedupe = { key: 'customer-7', onConflict: 'replace' } as const;
 await mail.enqueue('remind', { address: 'replaced@example.org' }, { dedupe });
 await until(async () => (await mail.counts()).scheduled === 1);
 await mail.enqueue('remind', { address: 'anonymous' }, { dedupe, delayMs: 3_600_000 });
-const replaced = await addressesLeft();
+const replaced = await compacted();
+
+for (const name of ['ada', 'bob']) {
+  const { id } = await mail.enqueue('ship', { customerId: name, address: `${name}@example.org` });
+  await until(async () => (await mail.steps(id))?.length === 3);
+  await mail.send(id, 'note', `${name}@example.org`);
+}
+await app.get(ErasureService).erase('ada');
+const ofOthers = addressesLeft();
+await app.get(ErasureService).erase('bob');
 
 const options = { name: 'insert', maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 10 } } as const;
 const addresses = ['chunk@example.org', 'completed@example.com', 'dead@example.com'];
-const chunk = await mail.enqueueMany(
-  addresses.map((address) => ({ ...options, payload: { customerId: address[1], address } })),
-);
+await mail.enqueueMany(addresses.map((address) => ({ ...options, payload: { customerId: address[1], address } })));
 await until(() => mail.counts().then(({ dead, completed }) => dead + completed === 3));
 await app.get(ErasureService).erase('h');
-const inChunk = await addressesLeft();
-const kept = await removeQuotingJobs(mail, 'chunk@example.org');
-const keptPositions = kept.map((id) => chunk.findIndex((job) => job.id === id));
-await mail.remove(kept);
-const afterChunk = await addressesLeft();
+const inChunk = addressesLeft();
+const quoting = (await Array.fromAsync(mail.jobs())).filter((job) => JSON.stringify(job.attemptLog).includes('chunk@'));
+await mail.erase(quoting.map(({ id }) => id));
+const afterChunk = await compacted();
 
-const byIds = await deleteBySearch('ids@example.org', 'ids');
-const byFilter = await deleteBySearch('filter@example.org', 'filter');
-console.log(`left ${JSON.stringify({ replaced, inChunk, keptPositions, afterChunk, byIds, byFilter })}`);
+const { rows } = await search('ids@example.org');
+await rest('erasures', { ids: rows.map(({ id }) => id), reason: 'Erasure request' });
+const byIds = await compacted();
+
+const { id, filter } = await search('filter@example.org');
+const { planId } = await rest('bulk/plans', { act: { kind: 'remove' }, selection: { filter } });
+await rest('bulk/operations', { planId, reason: 'Erasure request' });
+await until(async () => (await mail.job(id)) === undefined);
+const byFilter = await compacted();
+console.log(`left ${JSON.stringify({ replaced, ofOthers, inChunk, afterChunk, byIds, byFilter })}`);
 await app.close();

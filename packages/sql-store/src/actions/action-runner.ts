@@ -14,6 +14,7 @@ import {
   debounceExemptionsOf,
   NOTICES_NAMESPACE,
 } from '@holdfast/contract/internal';
+import { applyCorrections } from '../corrections/corrections.js';
 import { type DeathNoticeParts, hasCancelListeners, writeDeathNotices } from '../entries/death-notices.js';
 import { transferAndResume } from '../followers/followers.js';
 import type { Start } from '../leases/claim-waker.js';
@@ -103,6 +104,7 @@ export class ActionRunner {
       done += await this.#runSlice(action, slice, by, skipped);
     }
     if (done > 0 && RELEASING_KEYS.includes(action.kind)) await this.#listeners.keysReleased();
+    if (done > 0 && action.kind === 'remove') await this.#settleCorrections();
     return { matched: numbers.length, done, skipped, ...(next === undefined ? {} : { next }) };
   }
 
@@ -120,6 +122,13 @@ export class ActionRunner {
     const database: SqlDatabase = { batchReads, run: queries.run.bind(queries), transaction: (work) => work(queries) };
     await new ActionRunner({ ...this.#parts, database }, listeners).apply({ kind: 'cancel' }, { ids }, by);
     return cancellation;
+  }
+
+  /** The correction of a job that was cancelled while it ran holds a payload, which must not wait for a sweep. */
+  async #settleCorrections(): Promise<void> {
+    await applyCorrections(this.#parts.database, (jobs) =>
+      this.#listeners.changed(jobs.map(({ queue_id }) => queue_id)),
+    );
   }
 
   /** Applies the action to one slice, retrying the jobs that changed state in the meantime. */

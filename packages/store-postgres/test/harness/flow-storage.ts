@@ -5,5 +5,13 @@ import { useVirtualTime } from './virtual-time.js';
 
 export async function storageOf(harness: PostgresHarness, clock: VirtualClock): Promise<FlowStorage> {
   const open: FlowStorage['open'] = (retention) => harness.open({ retention, pollMs: 20, sweepMs: 50 });
-  return { open, connect: open, setTime: await useVirtualTime(harness, clock.now()) };
+  const readTables = async () => {
+    const tables: Record<string, object[]> = {};
+    const names = await harness.control<{ name: string }>(
+      `select table_name as name from information_schema.tables where table_schema = '${harness.schema}'`,
+    );
+    for (const { name } of names) tables[name] = await harness.control(`select * from ${harness.schema}.${name}`);
+    return tables;
+  };
+  return { open, connect: open, readTables, setTime: await useVirtualTime(harness, clock.now()) };
 }

@@ -28,6 +28,8 @@ export interface FlowStorage {
   connect?(retention: RetentionOptions): Promise<JobStore>;
   /** Sets the store's clock, unless the store reads the virtual clock itself. */
   setTime?(nowMs: number): Promise<unknown>;
+  /** Reads the rows of a database's tables. */
+  readTables?(): Promise<Record<string, readonly object[]>>;
 }
 
 export type CreateFlowStorage = (clock: VirtualClock) => Promise<FlowStorage>;
@@ -86,6 +88,11 @@ export class Deployment {
 
   queue(name: string): Queue {
     return new Queue(name, { store: this.store });
+  }
+
+  /** The rows of each table, if the store is a database. */
+  async tables(): Promise<Record<string, readonly object[]>> {
+    return (await this.#storage.readTables?.()) ?? {};
   }
 
   /** Starts a worker in each process. */

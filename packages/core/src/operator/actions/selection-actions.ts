@@ -2,6 +2,7 @@ import type {
   ActionOrigin,
   BulkAction,
   BulkTarget,
+  EraseOutcome,
   JobId,
   JobState,
   JobStore,
@@ -11,6 +12,7 @@ import type {
   SelectionPlan,
   Total,
 } from '@holdfast/contract';
+import { eraseJobs } from '../../erasure/erase-jobs.js';
 import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
 import { matchingPages } from '../../job-files/matching-jobs.js';
 import { type RescheduleOutcome, rescheduleJobs } from '../../producer/reschedule-jobs.js';
@@ -57,6 +59,14 @@ export class SelectionActions {
     const run = () => new JobRetry(this.#store, options).run(selected, actionOrigin(by));
     const parameters = actionTarget({ kind: 'redrive', ...options });
     return this.#activity.record(by, 'redrive', { ...target, ...parameters }, run, countsOf);
+  }
+
+  /** Like `Queue.erase`, for the jobs of any queues. */
+  async erase(ids: readonly JobId[], by: ActingPerson): Promise<EraseOutcome> {
+    await rejectInternalJobs(this.#store, ids);
+    const run = () => eraseJobs(this.#store, ids, actionOrigin(by));
+    const details = ({ spawned, ...outcome }: EraseOutcome) => ({ outcome, spawned });
+    return this.#activity.record(by, 'erase', selectionTarget({ ids }), run, details);
   }
 
   /** Only counts. A filter also matches redacted values, so the caller must be allowed to read those. */

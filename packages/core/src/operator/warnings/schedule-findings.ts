@@ -29,7 +29,7 @@ export async function failingSchedules(facts: Facts): Promise<Finding[]> {
       severity: isCritical ? 'critical' : 'warning',
       text: withError(job ? `${runs}. ${nameOf(job)} died` : runs, error),
       summary: summaryOf(runs, error),
-      alert: isCritical ? { incident } : { isDaily: true },
+      alert: { ...(isCritical ? { incident } : { isDaily: true }), evidence: { quotedJobId: jobId } },
     });
   }
   return findings;

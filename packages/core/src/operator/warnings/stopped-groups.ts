@@ -36,6 +36,7 @@ export async function heldGroups(facts: Facts, { name: queue }: QueueSummary): P
       path: total.value === 1 ? jobPath(job.id) : `${queuePath(queue)}&groups=held`,
       alert: {
         confirmMs: first.waiting > 0 ? 0 : RECENT_MS,
+        evidence: { quotedJobId: job.id },
         text: withError(`${ofAll} ${nameOf(job)} died`, error),
       },
     },

@@ -79,7 +79,7 @@ export function withBlocker(finding: Finding, example: Waiting | undefined): Fin
     summary: summaryOf(problem, error),
     path: jobPath(job.id),
     cause,
-    alert: { ...finding.alert, evidence: { ...finding.alert?.evidence, cause } },
+    alert: { ...finding.alert, evidence: { ...finding.alert?.evidence, cause, quotedJobId: job.id } },
   };
 }
 

@@ -4,7 +4,7 @@ import { identityOf, readPrefix } from '@holdfast/contract/internal';
 import { statesOf } from '../../flows/storage/current-states.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { idleFor, type PassResult } from '../../runtime/pass-loop.js';
-import type { Lifetime } from '../storage/step-records.js';
+import { isFence, type Lifetime } from '../storage/step-records.js';
 
 /** Few enough that a job which resumes meanwhile seldom makes the commit conflict. */
 export const ENTRIES_PER_PASS = 250;
@@ -42,6 +42,16 @@ export async function checkDueEntries(
     throw error;
   }
   return page.more ? { outcome: 'progress' } : idleFor((page.nextDueAtMs ?? Number.POSITIVE_INFINITY) - page.nowMs);
+}
+
+type Entries = Pick<EntryPage, 'entries' | 'nowMs'>;
+
+/** A fence holds no data, and must stay until it is due, because a run may not know yet that its job is erased. */
+export function withoutFences({ entries, nowMs }: Entries): Entries {
+  return {
+    entries: entries.filter(({ value, dueAtMs }) => dueAtMs === undefined || !isFence(JSON.parse(value))),
+    nowMs,
+  };
 }
 
 /** The records whose jobs have been deleted. */

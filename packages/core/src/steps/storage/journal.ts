@@ -85,6 +85,8 @@ export class Journal {
   #version: string | null = null;
   /** The store's time minus the monotonic time. */
   #offsetMs = 0;
+  /** The store's time at the last load. */
+  #loadedAtMs = 0;
   /** The mark that this attempt has stored. */
   #mark: JobMark['state'] | undefined;
   /** See `Head.latest`. */
@@ -130,6 +132,7 @@ export class Journal {
     this.#resets ??= head?.resets ?? 0;
     if ((head?.resets ?? 0) > this.#resets) throw new JobAbortedError(id, 'leaseLost');
     this.#offsetMs = nowMs - this.#clock.monotonicMs();
+    this.#loadedAtMs = nowMs;
     this.#version = version;
     if (head === undefined) return;
     if (head.identity !== this.identity) {
@@ -177,13 +180,18 @@ export class Journal {
     );
   }
 
+  /** A first write conflicts with the fence of an erasure only until the cleanup deletes that. */
+  get #mayHaveMissedFence(): boolean {
+    return !this.hasHead && this.nowMs - this.#loadedAtMs >= CHECK_MS_MIN;
+  }
+
   async #writePending(): Promise<void> {
     this.#isWriting = true;
     while (this.#pending.length > 0) {
       const updates = new Set(this.#pending.splice(0));
       try {
         do {
-          if (this.#isStale) await this.load();
+          if (this.#isStale || this.#mayHaveMissedFence) await this.load();
           this.#isStale = false;
           await this.#write(updates);
         } while (this.#isStale);

@@ -298,6 +298,8 @@ export const REDRIVES_BODY = z
     error: 'or allDead is required, but not both',
   });
 
+export const ERASURES_BODY = z.strictObject({ ids: ids.describe('The jobs to erase.'), reason }, BODY_ERROR);
+
 const priority = integer(0, STORE_LIMITS.priorityMax).describe('The priority. Jobs with a lower number run first.');
 const destination = queueName.describe('The name in the store of the queue to move to.');
 export const allowNewQueue = option('Accepts a new queue whose name looks like a misspelling of an existing one.');

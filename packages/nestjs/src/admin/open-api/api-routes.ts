@@ -7,6 +7,7 @@ import {
   CLONE_BODY,
   DEAD_GROUPS_QUERY,
   ENQUEUE_BODY,
+  ERASURES_BODY,
   FACETS_QUERY,
   FLOWS_QUERY,
   JOB_ACTION_BODY,
@@ -241,6 +242,14 @@ export const API_ROUTES: readonly ApiRoute[] = [
   described(
     operatorAction('redrives', 'Retry dead jobs by id, or all of them', 'RedrivesResponse', REDRIVES_BODY),
     'Skips the jobs that are not dead. Unless you pass one id or `includeStale`, it also skips the stale ones.',
+  ),
+  described(
+    {
+      ...operatorAction('erasures', 'Erase jobs and all that derives from them', 'ErasuresResponse', ERASURES_BODY),
+      role: 'admin',
+    },
+    `Cancels and deletes the jobs with their spawned jobs, steps, streams and messages, and the copies of their data. It
+    is safe to repeat. A log's files hold the data until they are compacted.`,
   ),
   action('redrive', 'Retry a dead job', 'operator', RETRY_BODY),
   action('runNow', 'Run a scheduled job now', 'operator'),

@@ -114,6 +114,7 @@ async function call(app: App, { method, path, query, body }: ApiRoute): Promise<
     ...(path.startsWith('schedules') && { key: 'nightly' }),
     ...(path === 'alerts/silence' && { key: 'storeNotOpen', durationMs: 1000 }),
     ...(path.endsWith('retry-from') && { step: 'charge', preview: true }),
+    ...(path === 'erasures' && { ids: app.ids }),
     ...(path.startsWith('groups/') && { group: 'other' }),
     planId: (await app.post('bulk/plans', target)).body.planId,
   };
@@ -159,6 +160,7 @@ function routeWalk(): ApiRoute[] {
     'redrives',
     'cancel',
     'remove',
+    'erasures',
   ];
   const rank = ({ path }: ApiRoute) => last.findIndex((end) => path.endsWith(end));
   const reads = API_ROUTES.filter(({ method }) => method === 'get');

@@ -126,6 +126,7 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
     'get export': [{}, { query: 'format=csv' }],
     'post import': [{ body: '{"queue":"mail","name":"send","payload":{}}' }, { query: 'preview=true', body: '{' }],
     'post redrives': [{ body: { ids: [jobs.completed] } }],
+    'post erasures': [{ body: { ids: ['abcde-999'] } }],
     'post jobs/:id/actions/redrive': [{ id: jobs.retried }],
     'post jobs/:id/actions/runNow': [{ id: jobs.started }],
     'post jobs/:id/actions/cancel': [{ id: jobs.running }],
