@@ -2,6 +2,8 @@ import type {
   ClearHoldBody,
   CloneBody,
   CloneResponse,
+  ErasuresBody,
+  ErasuresResponse,
   JobActionResponse,
   LimitActionResponse,
   QueuePauseBody,
@@ -44,6 +46,14 @@ export function useClone() {
   return useMutation({
     mutationFn: ({ id, ...body }: CloneBody & { readonly id: string }) =>
       postJson<CloneResponse>(['jobs', id, 'actions', 'clone'], body),
+    onSettled: () => invalidateAfterAction(client),
+  });
+}
+
+export function useErase() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: ErasuresBody) => postJson<ErasuresResponse>(['erasures'], body),
     onSettled: () => invalidateAfterAction(client),
   });
 }

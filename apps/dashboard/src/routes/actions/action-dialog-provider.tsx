@@ -2,10 +2,12 @@ import { createContext, type ReactNode, useContext, useState } from 'react';
 import { BulkDialog, type BulkRequest } from '../bulk/bulk-dialog.js';
 import { ClearHoldDialog, type ClearHoldRequest } from './clear-hold-dialog.js';
 import { CloneDialog, type CloneRequest } from './clone-dialog.js';
+import { EraseDialog, type EraseRequest } from './erase-dialog.js';
 import { JobActionDialog, type JobActionRequest } from './job-action-dialog.js';
 import { PauseDialog, type PauseRequest } from './pause-dialog.js';
 
-export type ActionRequest = JobActionRequest | BulkRequest | PauseRequest | CloneRequest | ClearHoldRequest;
+export type ActionRequest =
+  JobActionRequest | BulkRequest | PauseRequest | CloneRequest | EraseRequest | ClearHoldRequest;
 
 const ActionDialogContext = createContext<(request: ActionRequest) => void>(() => undefined);
 
@@ -28,6 +30,7 @@ function ActionDialog({ request, onClose }: { readonly request: ActionRequest; r
   if (request.kind === 'job') return <JobActionDialog request={request} onClose={onClose} />;
   if (request.kind === 'pause') return <PauseDialog request={request} onClose={onClose} />;
   if (request.kind === 'clone') return <CloneDialog request={request} onClose={onClose} />;
+  if (request.kind === 'erase') return <EraseDialog request={request} onClose={onClose} />;
   if (request.kind === 'clearHold') return <ClearHoldDialog request={request} onClose={onClose} />;
   return <BulkDialog request={request} onClose={onClose} />;
 }

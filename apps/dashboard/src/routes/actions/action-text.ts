@@ -1,7 +1,7 @@
-import type { AdminRole, BulkAction, JobResponse, LimitScope } from '@holdfast/contract';
+import type { AdminRole, BulkAction, EraseOutcome, JobResponse, LimitScope } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
 import { formatScope } from '../../format/limit-text.js';
-import { formatNoun } from '../../format/number.js';
+import { formatCount, formatNoun } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
 
 type ActionKind = BulkAction['kind'];
@@ -136,6 +136,17 @@ export const actionText = {
   cloneRepeatsSteps: 'The copy runs all steps again.',
   jobDone: (action: JobActionKind) => `1 job ${actionLabels[action].done}`,
   busy: 'Working…',
+  erase: 'Erase',
+  eraseTitle: (jobs: number) => (jobs === 1 ? 'Erase this job' : `Erase ${formatNoun(jobs, 'job')}`),
+  eraseDescription: (jobs: number) =>
+    `${jobs === 1 ? 'The job is' : 'The jobs are'} stopped and deleted at once, with all spawned jobs in any queue, ` +
+    'their steps, output and messages, and the copies of their results and errors. This cannot be undone.',
+  eraseNote:
+    'The data stays on the disk until the store reclaims the space. The audit trail keeps the IDs and the reason, ' +
+    'so do not enter personal data.',
+  andMore: (jobs: number) => `and ${formatCount(jobs)} more`,
+  erased: ({ done, spawned }: EraseOutcome) =>
+    `${formatNoun(done, 'job')}${spawned > 0 ? ` and ${formatNoun(spawned, 'spawned job')}` : ''} erased`,
   cloneButton: 'Clone',
   cloneTitle: 'Clone this job',
   cloneDescription:

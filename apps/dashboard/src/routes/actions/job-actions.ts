@@ -43,9 +43,9 @@ export function changesTime(action: JobActionKind): boolean {
   return action === 'runNow' || action === 'reschedule';
 }
 
-/** Deleting and cloning jobs require the admin role. */
-export function roleFor(action: JobActionKind | 'drain' | 'clone' | 'transfer'): AdminRole {
-  return action === 'remove' || action === 'clone' ? 'admin' : 'operator';
+/** Deleting, erasing and cloning jobs require the admin role. */
+export function roleFor(action: JobActionKind | 'drain' | 'clone' | 'erase' | 'transfer'): AdminRole {
+  return action === 'remove' || action === 'erase' || action === 'clone' ? 'admin' : 'operator';
 }
 
 const INTERNAL_PREFIX = 'holdfast.';

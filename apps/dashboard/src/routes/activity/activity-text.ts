@@ -10,6 +10,7 @@ const actionLabels: Readonly<Record<string, string>> = {
   reschedule: 'Reschedule',
   cancel: 'Cancel',
   remove: 'Delete',
+  erase: 'Erase',
   drain: 'Cancel waiting jobs',
   reprioritise: 'Change priority',
   transfer: 'Move',
@@ -82,7 +83,7 @@ export const activityText = {
   operation: (id: string) => `operation ${id}`,
   by: (actor: string, role: string) => `${actor} (${role})`,
   rate: (operation: BulkOperation) => `${formatRate(operation.ratePerSecond)} /s`,
-  outcome: ({ status, outcome, error, uncertain }: ActivityEntry) => {
+  outcome: ({ status, outcome, spawned, error, uncertain }: ActivityEntry) => {
     if (status === 'failed') {
       const failed = error === undefined ? 'failed' : `failed: ${error}`;
       return uncertain === true ? `${failed}; may have been applied` : failed;
@@ -91,9 +92,8 @@ export const activityText = {
     if (outcome === undefined) return 'done';
     const skipped = outcome.matched - outcome.done;
     const stale = staleText.summary(outcome.skipped);
-    return skipped === 0
-      ? `${formatCount(outcome.done)} done`
-      : `${formatCount(outcome.done)} done, ${formatCount(skipped)} skipped${stale && ` (${stale})`}`;
+    const done = `${formatCount(outcome.done)} done${spawned ? ` with ${formatNoun(spawned, 'spawned job')}` : ''}`;
+    return skipped === 0 ? done : `${done}, ${formatCount(skipped)} skipped${stale && ` (${stale})`}`;
   },
   ago: 'ago',
   previous: 'Newer',

@@ -5,7 +5,7 @@ import { useFeature } from '../../api/meta.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { ActionButton, useDeniedReason } from '../actions/action-button.js';
-import { useActionDialog } from '../actions/action-dialog-provider.js';
+import { type ActionRequest, useActionDialog } from '../actions/action-dialog-provider.js';
 import { actionText } from '../actions/action-text.js';
 import { actionsFor, appliesTo, changesTime, roleFor } from '../actions/job-actions.js';
 import { redriveRequest } from '../bulk/redrive-requests.js';
@@ -30,7 +30,15 @@ export function JobActionBar({ job, steps, why }: Pick<JobResponse, 'job' | 'ste
   const { open } = useOpenJob();
   useRedriveKey(job);
   const main = actions.find((action) => action === MAIN_ACTIONS[job.state]);
-  const others = [...(cloning ? (['clone'] as const) : []), ...actions.filter((action) => action !== main)];
+  const others = [
+    ...(cloning ? (['clone'] as const) : []),
+    ...actions.filter((action) => action !== main),
+    'erase' as const,
+  ];
+  const requestOf = (action: (typeof others)[number]): ActionRequest => {
+    if (action === 'erase') return { kind: 'erase', ids: [job.id] };
+    return action === 'clone' ? { kind: 'clone', job, steps, onDone: open } : { kind: 'job', action, job, steps };
+  };
   const button = (action: (typeof others)[number], variant: 'primary' | 'plain' | 'item', before?: () => void) => (
     <ActionButton
       key={action}
@@ -38,24 +46,25 @@ export function JobActionBar({ job, steps, why }: Pick<JobResponse, 'job' | 'ste
       variant={variant}
       onAction={() => {
         before?.();
-        openDialog(
-          action === 'clone' ? { kind: 'clone', job, steps, onDone: open } : { kind: 'job', action, job, steps },
-        );
+        openDialog(requestOf(action));
       }}
     >
-      {action === 'clone' ? actionText.cloneButton : actionText.jobVerb(action)}
+      {labelOf(action)}
     </ActionButton>
   );
   return (
     <>
       {main !== undefined && button(main, main === 'redrive' ? 'primary' : 'plain')}
-      {others.length > 0 && (
-        <PopoverButton label={jobText.more} title={jobText.moreActions} variant="plain" size="regular">
-          {(close) => others.map((action) => button(action, 'item', close))}
-        </PopoverButton>
-      )}
+      <PopoverButton label={jobText.more} title={jobText.moreActions} variant="plain" size="regular">
+        {(close) => others.map((action) => button(action, 'item', close))}
+      </PopoverButton>
     </>
   );
+}
+
+function labelOf(action: JobActionKind | 'clone' | 'erase'): string {
+  if (action === 'erase') return actionText.erase;
+  return action === 'clone' ? actionText.cloneButton : actionText.jobVerb(action);
 }
 
 /** Whether "Run now" ends this wait. */

@@ -43,6 +43,7 @@ export const jobsText = {
   selectAll: (total?: number) => `Select all ${matchingJobs(total)}`,
   selectFirst: 'Select jobs first.',
   tooMany: 'Select at most 1,000 individual jobs, or select all matching jobs.',
+  eraseNeedsIds: 'Select up to 1,000 jobs with their checkboxes, so that the audit trail does not keep your search.',
   actionLabel: (action: JobActionKind, count: number) => {
     const jobs = formatNoun(count, 'job');
     if (action === 'runNow') return `Run ${jobs} now`;

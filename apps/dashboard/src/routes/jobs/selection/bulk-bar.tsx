@@ -6,7 +6,7 @@ import { focusedRow } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
 import { ActionButton, useDeniedReason } from '../../actions/action-button.js';
 import { useActionDialog } from '../../actions/action-dialog-provider.js';
-import { actionLabels } from '../../actions/action-text.js';
+import { actionLabels, actionText } from '../../actions/action-text.js';
 import { actionsFor, roleFor } from '../../actions/job-actions.js';
 import { actionOf } from '../../bulk/incomplete-action.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
@@ -44,6 +44,7 @@ export function BulkBar({ selection, state, total, matching, shown }: BulkBarPro
         count={selection.all ? exactTotal : selection.size}
         currentSelection={currentSelection}
       />
+      <EraseButton selection={selection} />
       {!selection.all && matching && exactTotal !== shown && (
         <Button variant="quiet" size="small" onClick={selection.selectAll}>
           {jobsText.selectAll(exactTotal)}
@@ -89,6 +90,20 @@ function BulkActions({ selection, state, count, currentSelection }: BulkActionsP
         : actionLabels[action].verb}
     </ActionButton>
   ));
+}
+
+function EraseButton({ selection }: Pick<BulkBarProps, 'selection'>) {
+  const openDialog = useActionDialog();
+  return (
+    <ActionButton
+      requiredRole={roleFor('erase')}
+      size="small"
+      disabledReason={selection.all || selection.size > IDS_MAX ? jobsText.eraseNeedsIds : undefined}
+      onAction={() => openDialog({ kind: 'erase', ids: selection.ids, onDone: selection.clear })}
+    >
+      {actionText.erase}
+    </ActionButton>
+  );
 }
 
 /** `r` retries and `#` deletes the selection, or else the open job, or else the focused job. */
