@@ -6,6 +6,7 @@ import {
   LogVersionError,
   type StoreFailedError,
   StoreLockedError,
+  type StoreSealedError,
 } from '@holdfast/contract';
 import { didYouMean } from '@holdfast/contract/internal';
 import type { MoveInterruptedError, MoveRejectedError } from '@holdfast/contract/moving';
@@ -112,6 +113,9 @@ function storeError(thrown: unknown): CommandError | undefined {
   const cause = { cause: thrown };
   if (hasCode<MoveRejectedError>(thrown, 'MOVE_REFUSED')) {
     return new CommandError(EXIT.rejected, `${thrown.location} ${thrown.problem}.`, thrown.nextStep, cause);
+  }
+  if (hasCode<StoreSealedError>(thrown, 'STORE_SEALED')) {
+    return new CommandError(EXIT.rejected, thrown.problem, thrown.message.slice(thrown.problem.length + 1), cause);
   }
   if (hasCode<MoveInterruptedError>(thrown, 'MOVE_INTERRUPTED')) {
     return new CommandError(EXIT.unreadable, thrown.message, thrown.nextStep, cause);

@@ -29,6 +29,7 @@ const MAINTENANCE = [
   'snapshot',
   'restore',
   'move',
+  'unseal',
   'skip-ids',
   'dashboard',
   'serve',

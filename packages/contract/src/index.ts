@@ -42,6 +42,7 @@ export {
   StoreLockedError,
   StoreOpenError,
   StoreReadOnlyError,
+  StoreSealedError,
   WorkerClosedError,
 } from './errors.js';
 export {

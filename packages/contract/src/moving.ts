@@ -182,6 +182,19 @@ export interface StoreContents {
   requireUnchanged(): Promise<void>;
 }
 
+/** What a move records in its source. A store that has it rejects changes with `StoreSealedError`. */
+export interface MoveSeal {
+  /** The location of the target, without a password. */
+  readonly target: string;
+  readonly atMs: number;
+}
+
+/**
+ * Durably seals the store that is being read, before any waiting process can change it. Its contents cannot be read
+ * afterwards. If the store has a seal, this keeps it, and completes it if an earlier call was interrupted.
+ */
+export type SealStore = (seal: MoveSeal) => Promise<void>;
+
 /** A store that can be the source or the target of a move. */
 export interface MovableStore {
   /** For display. Never contains a password. */
@@ -191,16 +204,20 @@ export interface MovableStore {
   /** Returns the store's id, or `undefined` if the store does not exist or has never been used. */
   storeId(): Promise<string | undefined>;
   /**
-   * Calls `read` with a snapshot of the entire store.
+   * Calls `read` with a snapshot of the entire store, while no other process can change or move it.
    * @throws MoveRejectedError if the store is in use
    */
-  readWhole<Result>(read: (contents: StoreContents) => Promise<Result>): Promise<Result>;
+  readWhole<Result>(read: (contents: StoreContents, seal: SealStore) => Promise<Result>): Promise<Result>;
   /**
    * Atomically imports another store's contents and identity. `check` verifies the copy before it is committed; if it
    * throws, nothing is kept.
    * @throws MoveRejectedError if this store is not empty or is in use
    */
   take<Result>(contents: StoreContents, check: (copy: StoreContents) => Promise<Result>): Promise<Result>;
+  /** Returns `undefined` if the store is not sealed or does not exist. A copy of a log can lack the seal's fields. */
+  readSeal(): Promise<Partial<MoveSeal> | undefined>;
+  /** @returns whether the store was sealed */
+  unseal(): Promise<boolean>;
   close(): Promise<void>;
 }
 
@@ -237,7 +254,7 @@ export class MoveInterruptedError extends HoldfastError {
   /** The last error from the store or the network, as a sentence. */
   readonly detail: string;
   readonly nextStep =
-    'Run the move again when the store is reachable. An unfinished move leaves nothing behind, and a finished one is detected.';
+    'Run the move again when the store is reachable. It completes an unfinished move, and detects a finished one.';
 
   constructor(location: string, detail: string, options?: { cause?: unknown }) {
     super('MOVE_INTERRUPTED', 'unknown', `The connection to ${location} was lost during the move. ${detail}`, options);

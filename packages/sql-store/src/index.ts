@@ -38,6 +38,7 @@ export { MovableSqlStore, storeInUseError } from './moving/movable-sql-store.js'
 export { MoveFailures } from './moving/move-failures.js';
 export type {
   HeartbeatRow,
+  LockedSource,
   LockedStore,
   LockedTarget,
   MoveChecks,

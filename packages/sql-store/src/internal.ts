@@ -8,9 +8,11 @@ export { knexResponse, withoutPlugins } from './connection/driver-results.js';
 export { Pipeline, type PipelineDriver, together } from './connection/pipeline.js';
 export { acquireFromPool, type PoolAccess, type PoolUse } from './connection/pool-exhaustion.js';
 export { readTogether } from './connection/read-together.js';
+export { checkSeal } from './connection/seal-watch.js';
 export { withoutNewTraces } from './connection/tracing.js';
 export type { EntrySwap } from './entries/entry-statements.js';
 export type { EndedCountsRow, EndedState, MeasuredRow, SizedJobRow } from './maintenance/maintenance-statements.js';
+export { SEAL_VERSION, SEALED_WORDS, type SealRow } from './moving/move-seal.js';
 export { damagedStoreError } from './opening/damaged-store.js';
 export { MIGRATION_TIMEOUT_MS, upgradeOnOpen, withProgress } from './opening/schema-upgrade.js';
 export {

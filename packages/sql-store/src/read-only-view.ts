@@ -53,7 +53,9 @@ const WRITES = [
 ] as const;
 
 /** Exposes the queries of a store that was opened with `isView`, and rejects all changes. */
-export function readOnlyView<Transaction>(store: SqlStore<Transaction>, readOnly: StoreReadOnly): JobStore {
+export function readOnlyView<Transaction>(store: SqlStore<Transaction>, { because }: StoreReadOnly): JobStore {
+  const { sealNotice } = store;
+  const readOnly = { because: sealNotice ?? because };
   const reject = (): Promise<never> => Promise.reject(new StoreReadOnlyError(readOnly.because));
   const reads = Object.fromEntries(READS.map((name) => [name, store[name].bind(store)]));
   const writes = Object.fromEntries(WRITES.map((name) => [name, reject]));
@@ -66,6 +68,6 @@ export function readOnlyView<Transaction>(store: SqlStore<Transaction>, readOnly
     },
     // A view holds no leases.
     onLeasesCancelled: () => () => {},
-    health: () => ({ ...store.health(), asOfMs: realTime.now() }),
+    health: () => ({ ...store.health(), ...(sealNotice && { warnings: [sealNotice] }), asOfMs: realTime.now() }),
   };
 }

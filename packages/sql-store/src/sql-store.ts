@@ -101,6 +101,7 @@ import {
 import type { Action } from './actions/action-runner.js';
 import type { JobIdentity } from './caller-calls.js';
 import { reasonOf } from './connection/call-failure.js';
+import { checkSeal, SealWatch } from './connection/seal-watch.js';
 import { checkedCommitJobs, checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
 import type { SqlStoreParts } from './store-parts.js';
@@ -114,6 +115,9 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   readonly capabilities: StoreCapabilities;
   /** @internal */
   readonly backgroundTasks: BackgroundTasks;
+  /** Present in the view of a store that a move has sealed. @internal */
+  readonly sealNotice: string | undefined;
+  readonly #seal: SealWatch;
   readonly #runtime: StoreRuntime<Transaction>;
   readonly #threadRenewal: SqlStoreParts<Transaction>['threadRenewal'];
   /** Calls in flight. */
@@ -122,12 +126,19 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
 
   /** Called by the dialect packages. Applications use `openPostgresStore` or `openMysqlStore`. */
   static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<SqlStore<Transaction>> {
-    return new SqlStore(parts, await StoreRuntime.begin(parts));
+    const sealNotice = await checkSeal(parts);
+    return new SqlStore(parts, await StoreRuntime.begin(parts), sealNotice);
   }
 
-  private constructor({ kind, threadRenewal, isView }: SqlStoreParts<Transaction>, runtime: StoreRuntime<Transaction>) {
+  private constructor(
+    { kind, database, location, threadRenewal, isView }: SqlStoreParts<Transaction>,
+    runtime: StoreRuntime<Transaction>,
+    sealNotice: string | undefined,
+  ) {
     this.capabilities = { kind, ...COMMON_CAPABILITIES };
     this.#runtime = runtime;
+    this.sealNotice = sealNotice;
+    this.#seal = new SealWatch(database, location);
     this.#threadRenewal = threadRenewal;
     this.backgroundTasks = runtime.condition.tasks;
     if (!isView) publishFailures(this, `${hostname()}:${process.pid}`);
@@ -383,7 +394,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   }
 
   health(): StoreHealth {
-    return this.backgroundTasks.addTo(this.#runtime.condition.health());
+    return this.backgroundTasks.addTo(this.#seal.addTo(this.#runtime.condition.health()));
   }
 
   /** Never throws. @internal */
@@ -399,6 +410,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
 
   async close(): Promise<void> {
     releaseHeldCalls(this);
+    this.#seal.stop();
     this.#closing ??= this.#runtime.close(async () => {
       // One call can start another: an aborted claim releases its jobs.
       while (this.#calls.size > 0) await Promise.allSettled(this.#calls);
@@ -440,6 +452,8 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     this.#calls.add(called);
     try {
       return await called;
+    } catch (error) {
+      throw this.#seal.classify(error);
     } finally {
       this.#calls.delete(called);
     }

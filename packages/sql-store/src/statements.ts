@@ -6,6 +6,7 @@ import type { EntryStatements, EntrySwap } from './entries/entry-statements.js';
 import type { FollowerStatements } from './followers/follower-statements.js';
 import type { LimitStatements } from './limits/limit-statements.js';
 import type { DueWorkRow, ForgottenRow, MaintenanceStatements } from './maintenance/maintenance-statements.js';
+import type { SealRow } from './moving/move-seal.js';
 import type { BatchReads } from './queries/batch-reads.js';
 import type { QueryStatements } from './queries/query-statements.js';
 import type {
@@ -213,6 +214,8 @@ export interface Statements
   meta: StatementSignature<[], MetaRow>;
   /** Like `meta`, without marking the store. */
   readMeta: StatementSignature<[], MetaRow>;
+  /** Returns a row if a move has sealed the store. */
+  readSeal: StatementSignature<[], SealRow>;
   /**
    * Advances the counters of jobs, tokens, queues and processes if the database was restarted, promoted or restored
    * since they were last advanced. `incarnation` changes with each such event, and is null if the schema is too old.

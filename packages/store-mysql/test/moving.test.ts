@@ -24,7 +24,7 @@ async function endHolder(harness: MysqlHarness): Promise<void> {
   await harness.query(`kill ${holder?.id}`);
 }
 
-moveTest('names the missing privilege if the user cannot lock the source tables', async (harness) => {
+moveTest('names the missing privilege if the user cannot lock or seal the source', async (harness) => {
   const url = new URL(harness.url);
   url.username = `hf_${process.pid}`;
   url.password = 'secret';
@@ -40,10 +40,32 @@ moveTest('names the missing privilege if the user cannot lock the source tables'
     });
     await harness.query(`grant lock tables on ${harness.schema}.* to ${url.username}@'%'`);
     expect(await read()).toMatch(/^[0-9a-f]{32}$/);
+    const sealSource = () => store.readWhole((_, seal) => seal({ target: 'there', atMs: 1 }));
+    await expect(sealSource()).rejects.toMatchObject({ nextStep: expect.stringContaining('GRANT ALTER ON') });
+    expect(await store.readSeal()).toBeUndefined();
+    await harness.query(`grant alter on ${harness.schema}.* to ${url.username}@'%'`);
+    await sealSource();
+    expect(await store.unseal()).toBe(true);
   } finally {
     await store.close();
     await harness.query(`drop user ${url.username}@'%'`);
   }
+});
+
+moveTest('keeps counting changes after a seal has rebuilt their table', async (harness) => {
+  await (await harness.open()).close();
+  const changes = `${harness.schema}.job_change`;
+  await harness.query(`insert into ${changes} (id) values (1000)`);
+  await harness.query(`delete from ${changes}`);
+  const store = movableMysqlStore({ connectionString: harness.url, schema: harness.schema });
+  try {
+    await store.readWhole((_, seal) => seal({ target: 'there', atMs: 1 }));
+    await store.unseal();
+  } finally {
+    await store.close();
+  }
+  await harness.query(`insert into ${changes} () values ()`);
+  expect(await harness.query(`select 1 from ${changes} where id > 1000`)).toHaveLength(1);
 });
 
 moveTest('blocks every write of an open store until the read has finished', async (harness) => {

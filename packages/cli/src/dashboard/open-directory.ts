@@ -1,6 +1,6 @@
 import { type JobStore, StoreLockedError, StoreOpenError } from '@holdfast/contract';
 import { openLogKeepingFormat } from '@holdfast/core/internal';
-import { findLiveOwner, openLogView, requireLog } from '@holdfast/core/internal/log-tools';
+import { findLiveOwner, openLogView, requireLog, sealedLogNotice } from '@holdfast/core/internal/log-tools';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
 import { connectToApplication } from '../source/application-store.js';
@@ -21,7 +21,7 @@ export async function openDirectory(
 ): Promise<{ readonly store: JobStore; readonly notice: string }> {
   // Check first, because opening would create a store in a mistyped directory.
   requireLog(directory);
-  if (readOnly) {
+  if (readOnly || sealedLogNotice(directory) !== undefined) {
     const store = await openView(directory, READ_ONLY_FLAG);
     return { store, notice: readOnlyNotice(store) };
   }

@@ -1,4 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
+import { hasCode } from '../command-error.js';
 import { databaseSource, openDatabaseView } from '../source/guest-store.js';
 import { storePlace } from '../source/store-place.js';
 import type { DashboardCommand } from './dashboard-command.js';
@@ -28,8 +29,10 @@ const DATABASE_NOTICE =
 
 async function openDatabase({ store: url, schema, readOnly }: DashboardCommand): Promise<OpenedStore> {
   const source = await databaseSource(url, schema);
-  const store = await (readOnly ? openDatabaseView(url, schema, READ_ONLY_FLAG) : source.open());
+  const openView = () => openDatabaseView(url, schema, READ_ONLY_FLAG);
+  const viewIfSealed = (error: unknown) => (hasCode(error, 'STORE_SEALED') ? openView() : Promise.reject(error));
+  const store = await (readOnly ? openView() : source.open().catch(viewIfSealed));
   // The storage report only adds the schema to the location, so a failure is ignored.
   const { location } = await store.storage().catch(() => source);
-  return { store, location, notice: readOnly ? readOnlyNotice(store) : DATABASE_NOTICE };
+  return { store, location, notice: store.capabilities.readOnly ? readOnlyNotice(store) : DATABASE_NOTICE };
 }

@@ -25,9 +25,7 @@ export function printMove({ from, to, wasThere, counts, jobs, cutHistories, entr
     );
   }
   out.line();
-  out.line(
-    'The source is unchanged. Use only one of the two stores from now on, because both would assign the same ids.',
-  );
+  out.line('The source is sealed, so it can only be read. To go back to it, run: holdfast unseal <store>');
 }
 
 export function moveJson({ from, to, wasThere, counts, jobs, cutHistories, entries }: Moved) {

@@ -1,12 +1,15 @@
-import type { MovableStore, StoreContents } from '@holdfast/contract/moving';
-import { LogDirectory } from '@holdfast/core/internal/log-tools';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { StoreSealedError } from '@holdfast/contract';
+import type { MovableStore, MoveInterruptedError, StoreContents } from '@holdfast/contract/moving';
 import type { CommandContext } from '../command-context.js';
-import { CommandError } from '../command-error.js';
+import { CommandError, hasCode } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { storePlace } from '../source/store-place.js';
 import type { Progress } from '../terminal/progress.js';
 import { type Comparison, CopyDiffersError, compareStores, total } from './compare.js';
 import { type Moved, moveJson, printMove } from './move-text.js';
+import { withMovable } from './open-movable.js';
 
 interface MoveCommand {
   readonly name: 'move';
@@ -20,50 +23,106 @@ interface MoveCommand {
   readonly json: boolean;
 }
 
-/** Copies a store into another, atomically. */
+interface Move {
+  readonly source: MovableStore;
+  readonly target: MovableStore;
+  /** The target, as the seal names it. */
+  readonly sealTarget: string;
+}
+
+const BACKUP_WARNING =
+  'The continuous backup of the log is not sealed. A process that restores it runs the moved jobs again, so delete it ' +
+  'when you no longer need it.';
+/** MySQL records no more of a seal's target. */
+const TARGET_CHARACTERS_MAX = 255;
+
+/** Copies a store into another, atomically, and seals the source. */
 export async function move(command: MoveCommand, context: CommandContext): Promise<ExitCode> {
-  const moved = await withStore(command.from, command, context, (source) =>
-    withStore(command.to, command, context, (target) => moveAll(source, target, context)),
+  const moved = await withMovable(command.from, command, context, (source) =>
+    withMovable(command.to, command, context, (target) => {
+      const location = storePlace(command.to) === 'directory' ? resolve(command.to) : target.location;
+      return moveAll({ source, target, sealTarget: [...location].slice(0, TARGET_CHARACTERS_MAX).join('') }, context);
+    }),
   );
   context.progress.clear();
   if (command.json) context.out.jsonLines(moveJson(moved));
   else printMove(moved, context.out);
-  await context.out.flush();
+  if (storePlace(command.from) === 'directory' && existsSync(join(command.from, 'backup')))
+    context.err.line(BACKUP_WARNING, 'warning');
+  await Promise.all([context.out.flush(), context.err.flush()]);
   return EXIT.ok;
 }
 
-async function withStore<Result>(
-  place: string,
-  command: MoveCommand,
-  context: CommandContext,
-  work: (store: MovableStore) => Promise<Result>,
-): Promise<Result> {
-  const store = await openMovable(place, command, context);
-  try {
-    return await work(store);
-  } finally {
-    await store.close();
-  }
-}
-
-async function moveAll(source: MovableStore, target: MovableStore, context: CommandContext): Promise<Moved> {
+/**
+ * The source is sealed after the copy has been verified and before it is committed. Wherever the process is killed, at
+ * most one of the stores can therefore run the jobs, and one that is killed while it copies has changed nothing.
+ */
+export async function moveAll({ source, target, sealTarget }: Move, context: CommandContext): Promise<Moved> {
   const places = { from: source.location, to: target.location };
   await requireTwo(source, target);
   // Fail before reading the source if the target is unreachable.
   const storeId = await target.storeId();
-  return source.readWhole(async (contents): Promise<Moved> => {
-    if (storeId === contents.identity.storeId) {
-      const found = await target.readWhole((copy) => compareWith(contents, copy, context, 'there'));
-      return { ...places, ...found, wasThere: true };
-    }
-    const shown = withProgress(contents, total(await contents.counts()), context.progress);
-    const compared = await target.take(shown, async (copy) => {
-      const found = await compareWith(contents, copy, context, 'copy');
-      await contents.requireUnchanged();
-      return found;
+  await requireUnsealed(target);
+  let sealedId: string | undefined;
+  try {
+    return await source.readWhole(async (contents, seal): Promise<Moved> => {
+      const sealSource = async () => {
+        await contents.requireUnchanged();
+        await seal({ target: sealTarget, atMs: context.now() });
+      };
+      if (storeId === contents.identity.storeId) {
+        const found = await target.readWhole((copy) => compareWith(contents, copy, context, 'there'));
+        await sealSource();
+        return { ...places, ...found, wasThere: true };
+      }
+      const earlier = await source.readSeal();
+      if (earlier !== undefined && earlier.target !== sealTarget) throw new StoreSealedError(source.location, earlier);
+      const shown = withProgress(contents, total(await contents.counts()), context.progress);
+      const compared = await target.take(shown, async (copy) => {
+        const found = await compareWith(contents, copy, context, 'copy');
+        if (earlier === undefined) sealedId = contents.identity.storeId;
+        await sealSource();
+        return found;
+      });
+      return { ...places, ...compared, wasThere: false };
     });
-    return { ...places, ...compared, wasThere: false };
-  });
+  } catch (error) {
+    if (sealedId !== undefined) await undoSeal(source, target, sealedId, error);
+    throw error;
+  }
+}
+
+/**
+ * Removes the seal of a move that has failed, if the target certainly lacks the copy.
+ * @throws CommandError if the seal stays
+ */
+async function undoSeal(source: MovableStore, target: MovableStore, storeId: string, failure: unknown): Promise<void> {
+  // A commit whose response was lost can still take effect.
+  const isUncertain =
+    hasCode<MoveInterruptedError>(failure, 'MOVE_INTERRUPTED') && failure.location === target.location;
+  try {
+    if (!isUncertain && (await target.storeId()) !== storeId) return void (await source.unseal());
+  } catch {
+    // The first failure is the one to report.
+  }
+  if ((await source.readSeal().catch(() => undefined)) === undefined) return;
+  throw new CommandError(
+    EXIT.unreadable,
+    failure instanceof Error ? failure.message : String(failure),
+    `${source.location} stays sealed, because the target may have its jobs. Run the move again to finish it.`,
+    { cause: failure },
+  );
+}
+
+/** A move back must not end with two sealed stores, or revive a copy whose jobs have since run elsewhere. */
+async function requireUnsealed(target: MovableStore): Promise<void> {
+  const seal = await target.readSeal();
+  if (seal === undefined) return;
+  throw new CommandError(
+    EXIT.rejected,
+    new StoreSealedError(target.location, seal).problem,
+    'A move cannot update an old copy. Delete it first, or choose a new directory or schema.',
+  );
 }
 
 /** Without this check, a store would match itself and be reported as already moved. */
@@ -120,21 +179,4 @@ function withProgress(contents: StoreContents, all: number, progress: Progress):
       }
     },
   };
-}
-
-/** Opens the store for a database URL or a directory. */
-async function openMovable(
-  place: string,
-  { schema, keep }: MoveCommand,
-  { progress, now }: CommandContext,
-): Promise<MovableStore> {
-  const kind = storePlace(place);
-  if (kind !== 'postgres' && kind !== 'mysql') return new LogDirectory({ directory: place, keep, progress, now });
-  const options = { connectionString: place, ...(schema === undefined ? {} : { schema }) };
-  if (kind === 'mysql') {
-    const { movableMysqlStore } = await import('@holdfast/store-mysql/internal/moving');
-    return movableMysqlStore(options);
-  }
-  const { movablePostgresStore } = await import('@holdfast/store-postgres/internal/moving');
-  return movablePostgresStore(options);
 }

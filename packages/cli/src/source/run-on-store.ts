@@ -27,11 +27,14 @@ type Access = 'read' | 'write';
 export async function runOnStore(
   command: StoreCommand<string>,
   access: Access,
-  { out }: CommandContext,
+  { out, err }: CommandContext,
   work: (store: JobStore) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const store = await openStore(command, access);
   try {
+    // A view warns if the store is sealed.
+    if (store.capabilities.readOnly) for (const warning of store.health().warnings ?? []) err.line(warning, 'warning');
+    await err.flush();
     const exitCode = await work(store);
     await out.flush();
     return exitCode;

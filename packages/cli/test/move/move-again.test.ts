@@ -3,7 +3,7 @@ import type { JobStore } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
 import { holdfast, scratchDirectory } from '../harness/cli.js';
-import { DATABASES, move } from './move-harness.js';
+import { DATABASES, move, unseal } from './move-harness.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -46,6 +46,7 @@ describe.each(DATABASES)('repeating a move from a log to $kind', ({ schemaFor })
     const directory = await logAfter(comeAndGo);
     const words = [directory, schema.url, '--schema', schema.name];
     expect(await move(words)).toMatchObject({ code: 0 });
+    await unseal(directory);
     const store = await openLogStore({ directory });
     await comeAndGo(store);
     await store.close();

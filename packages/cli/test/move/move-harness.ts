@@ -1,10 +1,10 @@
 import process from 'node:process';
 import type { JobDetail, JobStore, QueueSummary, RetentionOptions } from '@holdfast/contract';
-import { openMysqlStore } from '@holdfast/store-mysql';
-import { openPostgresStore } from '@holdfast/store-postgres';
+import { mysqlTransaction, openMysqlStore } from '@holdfast/store-mysql';
+import { openPostgresStore, pgTransaction } from '@holdfast/store-postgres';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
-import { onTestFinished, type TestContext } from 'vitest';
+import { expect, onTestFinished, type TestContext } from 'vitest';
 import { type Ended, holdfast, until } from '../harness/cli.js';
 
 const CONNECT_TIMEOUT_MS = 2000;
@@ -15,6 +15,8 @@ interface OpenOptions {
 }
 
 interface Connection {
+  /** For a store call in the transaction that this connection has open. */
+  readonly transaction: unknown;
   query<Row extends object>(text: string): Promise<Row[]>;
   end(): Promise<void>;
 }
@@ -25,6 +27,7 @@ async function connectPostgres(connectionString: string): Promise<Connection> {
   client.on('error', () => {});
   await client.connect();
   return {
+    transaction: pgTransaction(client),
     query: async <Row extends object>(text: string) => (await client.query<Row & pg.QueryResultRow>(text)).rows,
     end: () => client.end().catch(() => {}),
   };
@@ -34,6 +37,7 @@ async function connectMysql(uri: string): Promise<Connection> {
   const connection = await mysql.createConnection({ uri, connectTimeout: CONNECT_TIMEOUT_MS });
   connection.on('error', () => {});
   return {
+    transaction: mysqlTransaction(connection),
     query: async <Row extends object>(text: string) => (await connection.query(text))[0] as Row[],
     end: () => connection.end().catch(() => {}),
   };
@@ -59,17 +63,30 @@ export abstract class Schema {
 
   /** The same database under another URL. */
   abstract get otherUrl(): string;
+  protected abstract readonly repeatableRead: string;
   abstract open(options?: OpenOptions): Promise<JobStore>;
   protected abstract connect(): Promise<Connection>;
   abstract drop(): Promise<void>;
   /** Resolves when no transaction holds a lock in the schema. */
   abstract isFree(): Promise<void>;
+  /** Resolves when a statement waits for a table of the schema. */
+  abstract hasWaitingWriter(): Promise<void>;
   /** Interferes with a move in progress from this schema. @returns the exit code that the move should end with */
   abstract disturb(): Promise<number>;
 
   async query<Row extends object>(text: string): Promise<Row[]> {
     this.#connection ??= this.connect();
     return (await this.#connection).query<Row>(text);
+  }
+
+  /** Starts a transaction and takes its snapshot, without locking a table that a move needs. */
+  async begin(): Promise<Pick<Connection, 'transaction' | 'end'>> {
+    const connection = await this.connect();
+    onTestFinished(connection.end);
+    await connection.query(this.repeatableRead);
+    await connection.query('start transaction');
+    await connection.query(`select 1 from ${this.name}.listening`);
+    return connection;
   }
 
   /** Clears the worker registry, as if every process had stopped long ago. */
@@ -93,6 +110,8 @@ export abstract class Schema {
 }
 
 class PostgresSchema extends Schema {
+  protected override readonly repeatableRead = "set default_transaction_isolation = 'repeatable read'";
+
   get otherUrl(): string {
     const url = new URL(this.url);
     url.searchParams.set('application_name', 'again');
@@ -118,6 +137,12 @@ class PostgresSchema extends Schema {
     await until(async () => (await this.query(query)).length === 0);
   }
 
+  async hasWaitingWriter(): Promise<void> {
+    const query = `select 1 from pg_locks l join pg_class c on c.oid = l.relation
+      where not l.granted and c.relnamespace = '${this.name}'::regnamespace`;
+    await until(async () => (await this.query(query)).length > 0);
+  }
+
   /** Sequences cannot be locked, so this works during a move. */
   async disturb(): Promise<number> {
     await this.query(`select nextval('${this.name}.job_number')`);
@@ -126,6 +151,8 @@ class PostgresSchema extends Schema {
 }
 
 class MysqlSchema extends Schema {
+  protected override readonly repeatableRead = 'set session transaction isolation level repeatable read';
+
   get otherUrl(): string {
     return this.url.replace(/^\w+:/, 'mariadb:');
   }
@@ -144,6 +171,12 @@ class MysqlSchema extends Schema {
 
   async isFree(): Promise<void> {
     await this.query(`update ${this.name}.meta set processes = processes`);
+  }
+
+  async hasWaitingWriter(): Promise<void> {
+    const query = `select 1 from information_schema.processlist
+      where state like 'Waiting for table%' and info like '%insert%${this.name}%'`;
+    await until(async () => (await this.query(query)).length > 0);
   }
 
   /** Kills the connection that locks the tables, which lets others use the store. */
@@ -212,6 +245,11 @@ export const DATABASES: readonly DatabaseKind[] = [POSTGRES, MYSQL];
 /** Runs `holdfast move` with the real clock. */
 export function move(words: readonly string[]): Promise<Ended> {
   return holdfast(['move', ...words], { now: () => Date.now() });
+}
+
+/** Lets a test use the source of a move again. */
+export async function unseal(...words: readonly string[]): Promise<void> {
+  expect(await holdfast(['unseal', ...words])).toMatchObject({ code: 0 });
 }
 
 /** Everything that an operator can see in a store. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { SeededRandom } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { makeRandomLog, openFrozen } from '../harness/random-log.js';
-import { DATABASES, move, viewOf } from './move-harness.js';
+import { DATABASES, move, unseal, viewOf } from './move-harness.js';
 
 const SEED = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 32));
 const RUNS = Number(process.env.HOLDFAST_RUNS ?? 3);
@@ -22,6 +22,7 @@ it.for(DATABASES)(
         const back = join(parent, 'back');
         expect(await move([directory, schema.url, '--schema', schema.name]), seed).toMatchObject({ code: 0, err: '' });
         expect(await move([schema.url, back, '--schema', schema.name]), seed).toMatchObject({ code: 0, err: '' });
+        await unseal(directory);
         expect(await view(back), seed).toEqual(await view(directory));
       } finally {
         rmSync(parent, { recursive: true, force: true });

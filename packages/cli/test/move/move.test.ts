@@ -13,7 +13,7 @@ import {
 } from '../harness/all-record-kinds.js';
 import { flipByte, holdfast, scratchDirectory, segmentsOf, stateOf, until } from '../harness/cli.js';
 import { kill, startSharing } from '../harness/sharing-process.js';
-import { DATABASES, move, type Schema, type StoreView, viewOf } from './move-harness.js';
+import { DATABASES, move, type Schema, type StoreView, unseal, viewOf } from './move-harness.js';
 
 /** A log with jobs in all states, as left by a process that was killed while two jobs were leased. */
 async function makeLog(): Promise<{ directory: string; sample: SampleJobs; view: StoreView }> {
@@ -103,7 +103,7 @@ async function withDatabase<Result>(schema: Schema, work: (store: JobStore) => P
 }
 
 describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
-  it('copies everything and leaves the log unchanged', async (context) => {
+  it('copies everything and leaves the files of the log unchanged', async (context) => {
     const schema = schemaFor(context);
     const written = await makeLog();
     const before = stateOf(written.directory);
@@ -112,7 +112,7 @@ describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
     // The entry counts the job that has expired.
     expect(moved.out).toContain(`${written.view.jobs.size} jobs and 1 entry (such as schedules), all read back`);
     expect(moved.out).toContain('  leased: 2 leased\n');
-    expect(stateOf(written.directory)).toEqual(before);
+    expect(stateOf(written.directory)).toEqual(expect.arrayContaining(before));
     await withDatabase(schema, async (store) => {
       await expectMoved(store, written);
       await expectGoesOn(store, written);
@@ -160,6 +160,7 @@ describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
     const last = ids.slice(0, 3).reverse();
     expect(await move([directory, some.url, '--schema', some.name, '--keep', '3'])).toMatchObject({ code: 0 });
     expect([...(await withDatabase(some, viewOf)).jobs.keys()]).toEqual(last);
+    await unseal(directory);
     expect(await move([directory, all.url, '--schema', all.name])).toMatchObject({ code: 0 });
     const store = await all.open({ retention: { completed: { count: 3 } } });
     const kept = async () => (await store.browse({}, { limit: 1 })).total.value;
@@ -184,6 +185,7 @@ describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
       expect(await store.enqueue([keyed])).toMatchObject([{ outcome: 'duplicate', state: 'completed' }]);
       expect((await viewOf(store)).jobs.size).toBe(0);
     };
+    await unseal(schema.url, '--schema', schema.name);
     await withDatabase(schema, expectTaken);
     await withLog(back, expectTaken);
   });
@@ -247,7 +249,7 @@ describe.each(DATABASES)('moving a log to $kind', ({ schemaFor }) => {
 });
 
 describe.each(DATABASES)('moving $kind to a log', ({ schemaFor }) => {
-  it('copies everything and leaves the database unchanged', async (context) => {
+  it('copies everything and leaves the jobs of the database unchanged', async (context) => {
     const schema = schemaFor(context);
     const written = await makeDatabase(schema);
     await schema.expireLeases();
@@ -263,6 +265,7 @@ describe.each(DATABASES)('moving $kind to a log', ({ schemaFor }) => {
       await expectGoesOn(store, written);
     });
     expect(await move([schema.url, directory, '--schema', schema.name])).toMatchObject({ code: 5 });
+    await unseal(schema.url, '--schema', schema.name);
     await withDatabase(schema, (store) => expectMoved(store, written));
   });
 

@@ -1,4 +1,4 @@
-import type { JobStore, RetentionOptions } from '@holdfast/contract';
+import { type JobStore, type RetentionOptions, StoreSealedError } from '@holdfast/contract';
 import { checkedRetention, checkInteger, checkOptions, optionsOf, WARN_OF_OTHERS } from '@holdfast/contract/internal';
 import { systemClock } from '../runtime/system-clock.js';
 import { logDirectoryPath } from './client/directory-path.js';
@@ -6,6 +6,7 @@ import { startViewThread } from './client/engine-thread-process.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { LogViewStore } from './client/log-view-store.js';
 import { afterOverdueWork } from './client/port-client.js';
+import { readMoveSeal } from './log/move-seal.js';
 import { NodeFileSystem } from './log/node-file-system.js';
 import { LogSnapshot } from './log/reading/log-snapshot.js';
 
@@ -65,5 +66,16 @@ export async function openLogView({ because, everyMs = EVERY_MS, ...given }: Log
     clock: systemClock,
     everyMs,
     because,
+    sealNotice: sealedLogNotice(directory),
   });
+}
+
+/** Returns the sentences that say that a log is sealed. A damaged log is left to the command that reads it. */
+export function sealedLogNotice(directory: string): string | undefined {
+  try {
+    const seal = readMoveSeal(new NodeFileSystem(), directory);
+    return seal && new StoreSealedError(directory, seal).message;
+  } catch {
+    return undefined;
+  }
 }

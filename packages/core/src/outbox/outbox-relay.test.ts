@@ -1,5 +1,11 @@
 import type { JobStore } from '@holdfast/contract';
-import { InvalidArgumentError, InvalidJobError, StoreFailedError, StoreFullError } from '@holdfast/contract';
+import {
+  InvalidArgumentError,
+  InvalidJobError,
+  StoreFailedError,
+  StoreFullError,
+  StoreSealedError,
+} from '@holdfast/contract';
 import { storeView } from '@holdfast/contract/internal';
 import { VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -223,6 +229,7 @@ describe('OutboxRelay', () => {
     new StoreFailedError('unknown', 'The engine was lost.'),
     new StoreFailedError('rejected', 'It cannot be reached.'),
     new StoreFullError('/data', 0),
+    new StoreSealedError('/data'),
   ])('keeps all rows unmarked when the store fails: %s', async (failure) => {
     outbox.put('a', 'b');
     harness.fail('enqueue', failure);

@@ -1,4 +1,5 @@
-import { HoldfastError, StoreFailedError, StoreFullError } from '@holdfast/contract';
+import { HoldfastError, StoreFailedError, StoreFullError, StoreSealedError } from '@holdfast/contract';
+import { isSealViolation } from '../moving/move-seal.js';
 import { PoolExhaustedError } from './pool-exhaustion.js';
 
 /**
@@ -57,6 +58,7 @@ export function isRetried(error: unknown, errors: DriverErrors): boolean {
 export function callFailure(error: unknown, phase: Phase, location: string, errors: DriverErrors): HoldfastError {
   if (error instanceof HoldfastError) return error;
   if (errors.isDiskFull(error)) return new StoreFullError(location, undefined);
+  if (isSealViolation(error)) return new StoreSealedError(location);
   const isUndone = phase === 'unsent' || phase === 'open' || (phase === 'sent' && errors.isRefusal(error));
   return new StoreFailedError(isUndone ? 'rejected' : 'unknown', errors.detailOf(error, location), { cause: error });
 }

@@ -1,10 +1,18 @@
 import { HEARTBEATS } from '@holdfast/contract/internal';
-import { type MovableStore, MoveRejectedError, occupiedTarget, type StoreContents } from '@holdfast/contract/moving';
+import {
+  type MovableStore,
+  MoveRejectedError,
+  type MoveSeal,
+  occupiedTarget,
+  type SealStore,
+  type StoreContents,
+} from '@holdfast/contract/moving';
 import type { MoveFailures } from './move-failures.js';
+import { sealOf } from './move-seal.js';
 import {
   type HeartbeatRow,
   identityOf,
-  type LockedStore,
+  type LockedSource,
   type LockedTarget,
   type MoveChecks,
   type MovingDatabase,
@@ -44,17 +52,17 @@ export class MovableSqlStore implements MovableStore {
     });
   }
 
-  async readWhole<Result>(read: (contents: StoreContents) => Promise<Result>): Promise<Result> {
+  async readWhole<Result>(read: (contents: StoreContents, seal: SealStore) => Promise<Result>): Promise<Result> {
     await this.#failures.told(() => this.#database.requireStore());
     await this.#requireNoHeartbeats();
     return this.#failures.across(
-      (work: (held: LockedStore) => Promise<Result>) => this.#database.reading(work),
-      async ({ looks: checks, rows }) => {
+      (work: (held: LockedSource) => Promise<Result>) => this.#database.reading(work),
+      async ({ looks: checks, rows, seal }) => {
         await this.#requireClosed(checks);
         await this.#requireNoLease(checks);
         const before = await checks.reach();
         const requireUnchanged = async () => this.#requireSame(before, await checks.reach());
-        return read(new StoreExport(rows, identityOf(before), this.location, requireUnchanged));
+        return read(new StoreExport(rows, identityOf(before), this.location, requireUnchanged), seal);
       },
     );
   }
@@ -77,6 +85,19 @@ export class MovableSqlStore implements MovableStore {
         return check(new StoreExport(rows, identityOf(await checks.reach()), this.location, async () => {}));
       },
     );
+  }
+
+  readSeal(): Promise<MoveSeal | undefined> {
+    return this.#failures.told(async () =>
+      (await this.#database.isThere()) ? sealOf(await this.#database.looks.sealRows()) : undefined,
+    );
+  }
+
+  unseal(): Promise<boolean> {
+    return this.#failures.told(async () => {
+      await this.#database.requireStore();
+      return this.#database.unseal();
+    });
   }
 
   close(): Promise<void> {

@@ -1,5 +1,6 @@
-import type { StoreIdentity } from '@holdfast/contract/moving';
+import type { SealStore, StoreIdentity } from '@holdfast/contract/moving';
 import type { TableReader, TableWriter } from './movable-rows.js';
+import type { SealRow } from './move-seal.js';
 
 /** The next value of each of a store's sequences. These are current values, even inside a snapshot. */
 export interface StoreCounters {
@@ -34,6 +35,7 @@ export interface MoveChecks {
   liveLease(): Promise<{ readonly worker: string; readonly leases: number } | undefined>;
   /** The heartbeats of the last `withinMs`, except those of processes that are known to have ended. */
   tellers(withinMs: number): Promise<readonly HeartbeatRow[]>;
+  sealRows(): Promise<readonly SealRow[]>;
   pauseAMoment(): Promise<unknown>;
 }
 
@@ -41,6 +43,10 @@ export interface MoveChecks {
 export interface LockedStore {
   readonly looks: MoveChecks;
   readonly rows: TableReader;
+}
+
+export interface LockedSource extends LockedStore {
+  readonly seal: SealStore;
 }
 
 export interface LockedTarget extends LockedStore {
@@ -67,12 +73,17 @@ export interface MovingDatabase {
    * Runs `work` while no other process can open or change the store.
    * @throws MoveRejectedError if the store is in use
    */
-  reading<Result>(work: (store: LockedStore) => Promise<Result>): Promise<Result>;
+  reading<Result>(work: (store: LockedSource) => Promise<Result>): Promise<Result>;
   /**
    * Runs `work` atomically while no other process can open the store.
    * @throws MoveRejectedError if the store is in use
    */
   writing<Result>(work: (store: LockedTarget) => Promise<Result>): Promise<Result>;
+  /**
+   * Removes the seal, or the part of it that an interrupted move has left.
+   * @returns whether the store was sealed
+   */
+  unseal(): Promise<boolean>;
   end(): Promise<void>;
 }
 

@@ -1,4 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
+import { SEAL_VERSION } from '../moving/move-seal.js';
 
 /** What the migrations of all dialects have in common. */
 export interface SchemaMigration {
@@ -34,7 +35,7 @@ export function pendingMigrations<Migration extends SchemaMigration>(
   rows: readonly { readonly version: number }[],
   { schema, location }: SchemaLocation,
 ): Migration[] {
-  const required = Math.max(0, ...rows.map(({ version }) => version));
+  const required = Math.max(0, ...rows.map(({ version }) => version).filter((version) => version !== SEAL_VERSION));
   const supported = known.at(-1)?.version ?? 0;
   if (required > supported) {
     const problem = `schema ${schema} requires version ${required}, but this package only supports up to ${supported}.`;

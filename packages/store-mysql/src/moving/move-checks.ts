@@ -4,6 +4,7 @@ import { SERVER_NOW } from '../connection/database.js';
 import type { Schema } from '../sql/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
+import { READ_SEAL } from '../statements/session.js';
 
 /** Identifies the server, whichever address was used. MySQL has `server_uuid`, and MariaDB has `server_uid`. */
 const SERVER = ['server_uuid', 'server_uid', 'hostname', 'port', 'datadir'];
@@ -61,6 +62,7 @@ export function moveChecks(
       runSql<HeartbeatRow>(sql`
         select process_id, told_at_ms, ${SERVER_NOW} - told_at_ms as ago_ms from hf.crew
         where told_at_ms > ${SERVER_NOW} - ${withinMs} and process_id not in (select id from hf.process)`),
+    sealRows: () => runSql(READ_SEAL),
     pauseAMoment: () => runSql(sql`select sleep(0.5)`),
   };
 }

@@ -1,7 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { MoveRejectedError } from '@holdfast/contract/moving';
+import { MoveRejectedError, type MoveSeal } from '@holdfast/contract/moving';
 import {
-  type LockedStore,
+  type LockedSource,
   type LockedTarget,
   type MoveChecks,
   type MoveFailures,
@@ -18,6 +18,7 @@ import { type MigrationPlan, missingMigrations } from '../schema/migrator.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { StatementContext } from '../sql/statement-context.js';
 import { moveChecks, serverName } from './move-checks.js';
+import { GUARDED_TABLES, removeSeal, type SealParts, writeSeal } from './move-seal.js';
 import { tableReader } from './table-reader.js';
 import { tableWriter } from './table-writer.js';
 
@@ -43,8 +44,8 @@ export class MysqlMoving implements MovingDatabase {
     this.#options = options;
     this.#connection = connection;
     this.#failures = failures;
-    // One connection reads or writes, and the other holds the table locks.
-    const { pool, end } = connection.pool(2);
+    // One connection reads or writes, one holds the table locks, and one records the seal.
+    const { pool, end } = connection.pool(3);
     this.location = location;
     this.end = end;
     this.#pool = new Database({ ...connection, pool, environment: REAL_ENVIRONMENT, reached: () => {} });
@@ -84,7 +85,7 @@ export class MysqlMoving implements MovingDatabase {
    * One connection locks the tables, and a second then reads from a snapshot. LOCK TABLES restricts the queries that
    * its own connection can run.
    */
-  async reading<Result>(work: (store: LockedStore) => Promise<Result>): Promise<Result> {
+  async reading<Result>(work: (store: LockedSource) => Promise<Result>): Promise<Result> {
     const found = await this.#find();
     return this.#holding(found, (holder) =>
       this.#transaction(found, READ, async (runSql) => {
@@ -94,7 +95,9 @@ export class MysqlMoving implements MovingDatabase {
           await holder(sql`select 1`);
           return checks.reach();
         };
-        return work({ looks: { ...checks, reach }, rows: tableReader(runSql) });
+        const seal = (given: MoveSeal) =>
+          this.#locking(() => writeSeal(this.#sealParts(found, holder), given), 'ALTER');
+        return work({ looks: { ...checks, reach }, rows: tableReader(runSql), seal });
       }),
     );
   }
@@ -109,6 +112,15 @@ export class MysqlMoving implements MovingDatabase {
     });
   }
 
+  async unseal(): Promise<boolean> {
+    const found = await this.#find();
+    return this.#holding(found, (holder) => this.#locking(() => removeSeal(this.#sealParts(found, holder)), 'ALTER'));
+  }
+
+  #sealParts({ schema }: MigrationPlan, holder: RunSql): SealParts {
+    return { schema, holder, runSql: this.#runSql };
+  }
+
   #holding<Result>(
     { database, server, schema }: MigrationPlan,
     work: (runSql: RunSql) => Promise<Result>,
@@ -121,7 +133,10 @@ export class MysqlMoving implements MovingDatabase {
         // The named lock lets an administrator find the connection that holds the tables.
         const [named] = await runSql<{ got: unknown }>(sql`select get_lock(${name}, 0) as got`);
         if (Number(named?.got) !== 1) throw storeInUseError(this.location);
-        const tables = LOCKED_TABLES.map((table) => `hf.${table} read`).join(', ');
+        const tables = [
+          ...GUARDED_TABLES.map((table) => `hf.${table} write`),
+          ...LOCKED_TABLES.map((table) => `hf.${table} read`),
+        ].join(', ');
         await this.#locking(() => runSql(new SqlText(`lock tables ${tables}`)));
         return await work(runSql);
       } finally {
@@ -139,9 +154,9 @@ export class MysqlMoving implements MovingDatabase {
     return database.begun([settingsOf(server), ...begin], (rows) => work(this.#guarded(rows)));
   }
 
-  async #locking(lock: () => Promise<unknown>): Promise<void> {
+  async #locking<Result>(work: () => Promise<Result>, privilege = 'LOCK TABLES'): Promise<Result> {
     try {
-      await lock();
+      return await work();
     } catch (error) {
       const number = error instanceof Error && error.cause instanceof Error && numberOf(error.cause);
       if (number === LOCK_WAIT_TIMEOUT) throw storeInUseError(this.location);
@@ -149,8 +164,8 @@ export class MysqlMoving implements MovingDatabase {
       const { schema } = await this.#find();
       throw new MoveRejectedError(
         this.location,
-        'cannot be locked for the move, because the database user lacks the LOCK TABLES privilege',
-        `As an administrator, run: GRANT LOCK TABLES ON ${schema.quotedDatabase}.* TO …`,
+        `cannot be locked, sealed or unsealed, because the database user lacks the ${privilege} privilege`,
+        `As an administrator, run: GRANT ${privilege} ON ${schema.quotedDatabase}.* TO …`,
       );
     }
   }
@@ -196,7 +211,6 @@ const LOCKED_TABLES = [
   'key_window',
   'request',
   'entry',
-  'entry_stripe',
 ];
 
 /** The transaction waits for the other store, so only lock waits have a short timeout. */

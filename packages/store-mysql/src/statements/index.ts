@@ -136,6 +136,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   nextProcess: session.nextProcess,
   meta: session.meta,
   readMeta: session.readMeta,
+  readSeal: session.readSeal,
   time: session.time,
   storage: session.storage,
   listenOn: events.listenOn,

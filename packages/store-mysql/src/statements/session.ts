@@ -1,3 +1,4 @@
+import { SEAL_VERSION, type SealRow } from '@holdfast/sql-store/internal';
 import { mysqlErrors } from '../connection/database-errors.js';
 import {
   INCARNATION_STRIPE,
@@ -69,6 +70,13 @@ function selectMeta({ now }: StatementContext): SqlText {
 export const readMeta: Statement<'readMeta'> = {
   scope: 'autocommit',
   run: async (db) => (await db.rows<StoredMetaRow>(selectMeta(db))).map((row) => ({ ...row, is_new: false })),
+};
+
+export const READ_SEAL = sql`select what as target, ran_at_ms as at_ms from hf.migration where version = ${SEAL_VERSION}`;
+
+export const readSeal: Statement<'readSeal'> = {
+  scope: 'autocommit',
+  run: (db) => db.rows<SealRow>(READ_SEAL),
 };
 
 export const meta: Statement<'meta'> = {

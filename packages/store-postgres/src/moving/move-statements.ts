@@ -1,3 +1,4 @@
+import { SEAL_VERSION, SEALED_WORDS } from '@holdfast/sql-store/internal';
 import { ALL_JOBS, FACT_COLUMNS, fromAnyState } from '../sql/fragments.js';
 import { FOLLOWS } from '../statements/followers.js';
 
@@ -18,13 +19,34 @@ from hf.meta m`;
 export const DATABASE = `
 select extract(epoch from pg_postmaster_start_time())::text || '/' || oid as database from pg_database where datname = current_database()`;
 
-/** Blocks processes that are opening the store, because they insert into this table. */
-export const BLOCK_OPENING = 'lock table hf.process in share mode';
+/** Blocks processes that are opening the store, because they insert into this table, and other moves. */
+export const BLOCK_OPENING = 'lock table hf.process in share row exclusive mode';
 
-/** Waits for current writers and blocks new ones. Every change to a job, queue, key or entry writes to one of these. */
-export const BLOCK_WRITES = `
-lock table hf.entry_stripe, hf.entry, hf.job, hf.lease, hf.ended, hf.ready, hf.scheduled, hf.queue, hf.key_holder,
-  hf.request in share mode`;
+/** Every change to a job, queue, key or entry writes to one of these. */
+const DATA_TABLES = 'entry_stripe entry job lease ended ready scheduled queue key_holder request'
+  .split(' ')
+  .map((table) => `hf.${table}`);
+
+/** Waits for current writers and blocks new ones. */
+export const BLOCK_WRITES = `lock table ${DATA_TABLES.join(', ')} in share mode`;
+
+export const RECORD_SEAL = `
+insert into hf.migration (version, what, ran_at) values (${SEAL_VERSION}, $1, to_timestamp($2::float8 / 1000))
+on conflict (version) do nothing returning 1`;
+
+/** Unlike a row, a trigger also stops a transaction with an older snapshot, and it costs other stores nothing. */
+export const REJECT_WRITES = [
+  `create or replace function hf.reject_write() returns trigger language plpgsql as $$
+begin
+  raise object_not_in_prerequisite_state using message = 'This store was ${SEALED_WORDS}';
+end $$`,
+  ...DATA_TABLES.map(
+    (table) => `create trigger sealed before insert or update or delete on ${table} execute function hf.reject_write()`,
+  ),
+];
+
+export const ALLOW_WRITES = 'drop function if exists hf.reject_write cascade';
+export const DELETE_SEAL = `delete from hf.migration where version = ${SEAL_VERSION} returning 1`;
 
 /** Blocks all readers and writers until the import commits. */
 export const BLOCK_ALL = 'lock table hf.meta, hf.queue, hf.job in access exclusive mode';

@@ -1,5 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
+import { MoveRejectedError, type MoveSeal } from '@holdfast/contract/moving';
 import {
+  type LockedSource,
   type LockedStore,
   type LockedTarget,
   type MoveChecks,
@@ -9,6 +11,7 @@ import {
 } from '@holdfast/sql-store';
 import { isOptional } from '@holdfast/sql-store/internal';
 import { Database } from '../connection/database.js';
+import { isDenied, isLockTimeout } from '../connection/database-errors.js';
 import { checkServer } from '../connection/server-checks.js';
 import { migratePostgresStore } from '../open-postgres-store.js';
 import type { CheckedConnection, PostgresConnection } from '../options.js';
@@ -68,9 +71,9 @@ export class PostgresMoving implements MovingDatabase {
   }
 
   /** The snapshot is taken after the locks are granted. */
-  reading<Result>(work: (store: LockedStore) => Promise<Result>): Promise<Result> {
+  reading<Result>(work: (store: LockedSource) => Promise<Result>): Promise<Result> {
     return this.#transaction('repeatable read', [text.BLOCK_OPENING, text.BLOCK_WRITES], (runSql) =>
-      work(this.#held(runSql)),
+      work({ ...this.#held(runSql), seal: (seal) => this.#seal(runSql, seal) }),
     );
   }
 
@@ -78,6 +81,20 @@ export class PostgresMoving implements MovingDatabase {
     return this.#transaction('read committed', [text.BLOCK_ALL], (runSql) =>
       work({ ...this.#held(runSql), tables: (atMs) => tableWriter(runSql, atMs) }),
     );
+  }
+
+  unseal(): Promise<boolean> {
+    return this.#transaction('read committed', [text.BLOCK_OPENING], async (runSql) => {
+      await this.#lock(runSql, text.ALLOW_WRITES);
+      return (await runSql(text.DELETE_SEAL)).length > 0;
+    });
+  }
+
+  /** The seal is committed in the transaction that holds the locks, so a writer that waits for them finds it. */
+  async #seal(runSql: RunSql, { target, atMs }: MoveSeal): Promise<void> {
+    const isNew = (await runSql(text.RECORD_SEAL, [target, atMs])).length > 0;
+    if (isNew) for (const statement of text.REJECT_WRITES) await this.#lock(runSql, statement);
+    await runSql('commit and chain');
   }
 
   #held(runSql: RunSql): LockedStore {
@@ -105,7 +122,14 @@ export class PostgresMoving implements MovingDatabase {
     try {
       await runSql(statement);
     } catch (error) {
-      throw isHeld(error) ? storeInUseError(this.location) : error;
+      const cause = error instanceof Error ? error.cause : undefined;
+      if (isLockTimeout(cause)) throw storeInUseError(this.location);
+      if (!isDenied(cause)) throw error;
+      throw new MoveRejectedError(
+        this.location,
+        'cannot be locked, sealed or unsealed by this role',
+        "Use the URL of the role that owns the store's schema and tables.",
+      );
     }
   }
 }
@@ -122,10 +146,3 @@ const SETTINGS = [
   'enable_mergejoin = off',
   'jit = off',
 ];
-
-const LOCK_NOT_AVAILABLE = '55P03';
-
-function isHeld(error: unknown): boolean {
-  if (!(error instanceof Error) || !(error.cause instanceof Error)) return false;
-  return 'code' in error.cause && error.cause.code === LOCK_NOT_AVAILABLE;
-}

@@ -12,6 +12,7 @@ import {
 } from '@holdfast/sql-store';
 import type { Queries } from '../connection/database.js';
 import { inSchema } from '../sql/schema.js';
+import { READ_SEAL } from '../statements/session.js';
 import * as text from './move-statements.js';
 
 /** Runs SQL in which `hf.` stands for the schema. */
@@ -34,6 +35,7 @@ export function moveChecks(runSql: RunSql, location: string): MoveChecks {
     openProcess: async () => (await runSql<{ host: string; pid: number }>(text.OPEN_PROCESS))[0],
     liveLease: async () => (await runSql<{ worker: string; leases: number }>(text.LIVE_LEASE))[0],
     tellers: (withinMs) => runSql<HeartbeatRow>(text.RECENT_HEARTBEATS, [withinMs]),
+    sealRows: () => runSql(READ_SEAL),
     pauseAMoment: () => runSql(text.SLEEP),
   };
 }

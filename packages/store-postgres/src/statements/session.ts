@@ -1,3 +1,5 @@
+import { SEAL_VERSION } from '@holdfast/sql-store/internal';
+
 export const NEXT_PROCESS = "select nextval('hf.process_id')::int4 as id";
 
 /** Registers process $1, which must already hold its lock, and deletes the rows of crashed processes. */
@@ -33,6 +35,9 @@ with first as (update hf.meta set opened = true where not opened returning 1)
 select ${META_COLUMNS}, exists (select from first) as is_new from hf.meta`;
 
 export const READ_META = `select ${META_COLUMNS}, false as is_new from hf.meta`;
+
+export const READ_SEAL = `
+select what as target, round(extract(epoch from ran_at) * 1000)::int8 as at_ms from hf.migration where version = ${SEAL_VERSION}`;
 
 const MARKS = "coalesce(current_setting('holdfast.calls', true), '')";
 

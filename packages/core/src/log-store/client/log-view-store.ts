@@ -43,6 +43,8 @@ export interface LogViewStoreOptions {
   readonly everyMs: number;
   /** The explanation included in `StoreReadOnlyError`. */
   readonly because: string;
+  /** Present if a move has sealed the log. It replaces `because`, and is a warning of `health()`. */
+  readonly sealNotice?: string | undefined;
 }
 
 /** One replay of the log. It serves queries until a newer one replaces it. */
@@ -93,7 +95,7 @@ export class LogViewStore implements JobStore {
     this.#options = options;
     this.#current = replayOf(store, asOfMs, options.clock);
     this.#fingerprint = fingerprint;
-    this.capabilities = { ...store.capabilities, readOnly: { because: options.because } };
+    this.capabilities = { ...store.capabilities, readOnly: { because: options.sealNotice ?? options.because } };
   }
 
   queues(names?: readonly string[]): Promise<QueueSummary[]> {
@@ -176,7 +178,7 @@ export class LogViewStore implements JobStore {
   }
 
   events(): never {
-    throw new StoreReadOnlyError(this.#options.because);
+    throw new StoreReadOnlyError(this.capabilities.readOnly?.because);
   }
 
   metrics(): Promise<StoreMetrics> {
@@ -189,7 +191,8 @@ export class LogViewStore implements JobStore {
 
   health(): StoreHealth {
     const { store, asOfMs } = this.#current;
-    const current = store.health();
+    const { sealNotice } = this.#options;
+    const current = { ...store.health(), ...(sealNotice && { warnings: [sealNotice] }) };
     if (this.#problem === undefined || current.status !== 'open') return { ...current, asOfMs };
     return { ...current, status: 'failed', detail: this.#problem, asOfMs };
   }
@@ -224,7 +227,7 @@ export class LogViewStore implements JobStore {
   }
 
   #reject(): Promise<never> {
-    return Promise.reject(new StoreReadOnlyError(this.#options.because));
+    return Promise.reject(new StoreReadOnlyError(this.capabilities.readOnly?.because));
   }
 
   async #request<Result>(query: (store: LogStoreClient) => Promise<Result>): Promise<Result> {

@@ -3,6 +3,7 @@ import { type RecoveryReport, type SegmentReport, StoreOpenError } from '@holdfa
 import type { FileSystem } from './disk/file-system.js';
 import type { SegmentHeader } from './format/segment-header.js';
 import { locationOffset, locationSegment, makeLocation, segmentName } from './format/segment-name.js';
+import { successorHeader } from './log-backup.js';
 import type { LogRecord, LogReplay, RecordSource } from './log-record.js';
 import { ReadAhead } from './reading/read-ahead.js';
 import { RecordReader, readRecord } from './reading/record-reader.js';
@@ -81,6 +82,13 @@ export class FrozenLog implements RecordSource {
       lastSeq: String(lastSeq),
       state: index === all.length - 1 ? 'active' : 'sealed',
     }));
+  }
+
+  /** The header of the log's unused last segment, or else of an empty segment that could follow the log. */
+  nextHeader(
+    floors: Pick<SegmentHeader, 'idFloor' | 'tokenFloor' | 'rankFloor' | 'createdAtMs' | 'salt'>,
+  ): SegmentHeader {
+    return this.#found.unused?.header ?? { ...successorHeader(this.#found), ...floors };
   }
 
   /** The last commit that the log's own frame headers prove durable. */

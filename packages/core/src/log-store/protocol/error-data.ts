@@ -16,6 +16,7 @@ import {
   StoreLockedError,
   StoreOpenError,
   StoreReadOnlyError,
+  StoreSealedError,
 } from '@holdfast/contract';
 
 /** An error as plain data. Structured clone keeps neither the class nor the fields of an error. */
@@ -46,6 +47,7 @@ const CLASSES = new Map(
     StoreLockedError,
     StoreOpenError,
     StoreReadOnlyError,
+    StoreSealedError,
   ].map((errorClass) => [errorClass.name, errorClass.prototype] as const),
 );
 

@@ -8,7 +8,7 @@ export { listBackup, restoreLog } from '../backup/open-backup.js';
 export { chooseBackupDirectory, chooseLogDirectory, holdsLog } from '../directory-choice.js';
 export { isDiskFull } from '../log/disk/system-error.js';
 export { SegmentNumbersError } from '../log/format/segment-numbers.js';
-export { openLogView } from '../open-log-view.js';
+export { openLogView, sealedLogNotice } from '../open-log-view.js';
 export { type DumpNotice, dumpLog } from './dump/dump.js';
 export { InvalidJobIdError, LogPathError, UnknownSegmentError } from './errors.js';
 export { LogDirectory } from './move/log-directory.js';

@@ -2,7 +2,7 @@ import { type Stats, statSync } from 'node:fs';
 import { StoreLockedError } from '@holdfast/contract';
 import type { FileLock } from '../log/disk/file-system.js';
 import { codeOf } from '../log/disk/system-error.js';
-import { inspectLock, lockDirectoryShared } from '../log/locking/lock-inspection.js';
+import { inspectLock, lockWithoutWriting } from '../log/locking/lock-inspection.js';
 import { NodeFileSystem } from '../log/node-file-system.js';
 import { LogSnapshot } from '../log/reading/log-snapshot.js';
 import { LogPathError } from './errors.js';
@@ -32,8 +32,11 @@ export function requireLog(directory: string): void {
  * @returns `undefined` if the log was never opened, so that it has no lock file
  * @throws StoreLockedError if a store has it open
  */
-export function lockSource(directory: string): Pick<FileLock, 'unlock'> | undefined {
-  const lock = lockDirectoryShared(directory);
+export function lockSource(
+  directory: string,
+  mode: 'shared' | 'exclusive' = 'shared',
+): Pick<FileLock, 'unlock'> | undefined {
+  const lock = lockWithoutWriting(directory, mode);
   if (lock !== undefined && 'holderPid' in lock) throw new StoreLockedError(directory, lock.holderPid);
   return lock;
 }

@@ -73,6 +73,7 @@ const STATUS_OF: Record<OperatorErrorCode | HoldfastErrorCode, number> = {
   STORE_FULL: 507,
   STORE_LOCKED: 503,
   STORE_READ_ONLY: 403,
+  STORE_SEALED: 503,
   STORE_OPEN_FAILED: 503,
   LOG_CORRUPT: 503,
   SNAPSHOT_FAILED: 503,

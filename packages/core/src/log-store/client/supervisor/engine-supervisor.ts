@@ -37,7 +37,7 @@ const STEADY_MS = 10_000;
 const CLOSE_MS_MAX = 30_000;
 
 /** Errors that need an operator, so reopening is not retried. */
-const PERMANENT_ERRORS = new Set<HoldfastError['code']>(['LOG_CORRUPT', 'LOG_VERSION']);
+const PERMANENT_ERRORS = new Set<HoldfastError['code']>(['LOG_CORRUPT', 'LOG_VERSION', 'STORE_SEALED']);
 
 /**
  * Opens the engine, reopens it with backoff when it is lost, and closes it. All state is in the log, so losing an

@@ -15,6 +15,8 @@ export const SEGMENT_HEADER_BYTES = 256;
 /** The on-disk format version that this package writes. */
 export const LOG_FORMAT_VERSION = 1;
 const KNOWN_FEATURES = Object.values(LOG_FEATURE).reduce((all: number, bit) => all | bit, 0);
+/** The bit of `readOnlyFeatures` that the last segment has while the store is sealed by a move. */
+export const MOVED_FEATURE = 128;
 const MAGIC = new TextEncoder().encode('HOLDFAST');
 const HEADER_CRC_AT = 252;
 const NUMBERS_AT = [40, 56, 64, 72, 80, 88, 96, 104, 112, 120, 132];
@@ -96,6 +98,10 @@ export function decodeSegmentHeader(bytes: Uint8Array, file: string): SegmentHea
     previousCrc: view.getUint32(128, true),
     rankFloor: readU64(view, 132),
   };
+}
+
+export function isMoved(header: SegmentHeader): boolean {
+  return (header.readOnlyFeatures & MOVED_FEATURE) !== 0;
 }
 
 /** @throws LogVersionError if the segment uses features that allow this version to read the log but not write to it */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { NodeFileSystem } from '../node-file-system.js';
-import { inspectLock, lockDirectoryShared } from './lock-inspection.js';
+import { inspectLock, lockWithoutWriting } from './lock-inspection.js';
 
 const fileSystem = new NodeFileSystem();
 const onLinux = process.platform === 'linux';
@@ -41,8 +41,8 @@ it('does not take the lock while inspecting it', () => {
 it('excludes owners but not other readers while the shared lock is held, and writes nothing', () => {
   take().unlock();
   const before = { text: readFileSync(path, 'utf8'), changedMs: statSync(path).mtimeMs };
-  const one = lockDirectoryShared(directory);
-  const other = lockDirectoryShared(directory);
+  const one = lockWithoutWriting(directory, 'shared');
+  const other = lockWithoutWriting(directory, 'shared');
   expect(fileSystem.lock(path)).toEqual({ holderPid: process.pid });
   expect({ text: readFileSync(path, 'utf8'), changedMs: statSync(path).mtimeMs }).toEqual(before);
   for (const kept of [one, other]) if (kept !== undefined && 'unlock' in kept) kept.unlock();
@@ -50,8 +50,8 @@ it('excludes owners but not other readers while the shared lock is held, and wri
 });
 
 it('returns undefined for a directory that was never opened, and the holder for one that is open', () => {
-  expect(lockDirectoryShared(directory)).toBeUndefined();
+  expect(lockWithoutWriting(directory, 'shared')).toBeUndefined();
   const lock = take();
-  expect(lockDirectoryShared(directory)).toEqual({ holderPid: process.pid });
+  expect(lockWithoutWriting(directory, 'shared')).toEqual({ holderPid: process.pid });
   lock.unlock();
 });

@@ -26,7 +26,7 @@ export interface LockState {
  */
 export function inspectLock(directory: string): LockState {
   const path = join(directory, LOCK_NAME);
-  const descriptor = openForReading(path);
+  const descriptor = openLockFile(path, constants.O_RDONLY);
   if (descriptor === undefined) return { held: 'no', holderPid: undefined };
   try {
     return { held: isHeld(fstatSync(descriptor, { bigint: true }).ino), holderPid: readHolderPid(path) };
@@ -36,27 +36,30 @@ export function inspectLock(directory: string): LockState {
 }
 
 /**
- * Takes a shared lock, which prevents a store from opening the directory until `unlock`. Other shared locks are
- * allowed. Writes nothing.
+ * Prevents a store from opening the directory until `unlock`. Unlike `lockDirectory`, it writes nothing. A `shared`
+ * lock allows other shared locks, and needs no permission to write.
  * @returns the lock; the holder if a store has the directory open; or `undefined` if there is no lock file, which means
  *   that the directory was never opened
  */
-export function lockDirectoryShared(directory: string): Pick<FileLock, 'unlock'> | LockHolder | undefined {
+export function lockWithoutWriting(
+  directory: string,
+  mode: 'shared' | 'exclusive',
+): Pick<FileLock, 'unlock'> | LockHolder | undefined {
   const path = join(directory, LOCK_NAME);
-  const descriptor = openForReading(path);
+  const descriptor = openLockFile(path, mode === 'shared' ? constants.O_RDONLY : constants.O_RDWR);
   if (descriptor === undefined) return undefined;
   let isLocked = false;
   try {
-    isLocked = tryLockFile(descriptor, 'shared');
+    isLocked = tryLockFile(descriptor, mode);
   } finally {
     if (!isLocked) closeSync(descriptor);
   }
   return isLocked ? { unlock: () => closeSync(descriptor) } : { holderPid: readHolderPid(path) };
 }
 
-function openForReading(path: string): number | undefined {
+function openLockFile(path: string, access: number): number | undefined {
   try {
-    return openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+    return openSync(path, access | constants.O_NOFOLLOW | constants.O_NONBLOCK);
   } catch (error) {
     if (codeOf(error) === 'ENOENT') return undefined;
     throw error;

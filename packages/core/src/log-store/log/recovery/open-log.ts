@@ -1,12 +1,13 @@
-import { HoldfastError, StoreOpenError } from '@holdfast/contract';
+import { HoldfastError, StoreOpenError, StoreSealedError } from '@holdfast/contract';
 import { InvariantError } from '../../../runtime/invariant.js';
 import { LIMITS } from '../../bounds.js';
 import { DiskSpace } from '../disk/disk-space.js';
 import type { FileLock } from '../disk/file-system.js';
-import { requireWritable, type SegmentHeader } from '../format/segment-header.js';
+import { isMoved, requireWritable, type SegmentHeader } from '../format/segment-header.js';
 import { lockDirectory } from '../locking/directory-lock.js';
 import type { LogOptions } from '../log-options.js';
 import type { LogRecovery, LogReplay } from '../log-record.js';
+import { readMoveDetails } from '../move-seal.js';
 import { ambiguousTailError, isAmbiguous } from './ambiguous-tail.js';
 import { examineAndReplay, type LogExamination } from './log-examination.js';
 import { type Recovered, recover } from './recovery.js';
@@ -60,10 +61,11 @@ function diskOptions(options: LogOptions) {
 
 function recoveryOptions(found: LogExamination, options: LogOptions, replay: LogReplay) {
   const segments = found.unused === undefined ? found.segments : [...found.segments, found.unused];
-  for (const { header, file } of segments) requireWritable(header, file);
+  const { fileSystem, directory, random, segmentBytes } = options;
   const headers = segments.map(({ header }) => header);
+  if (headers.some(isMoved)) throw new StoreSealedError(directory, readMoveDetails(fileSystem, directory));
+  for (const { header, file } of segments) requireWritable(header, file);
   requireSameStore(headers[0]?.storeId, options);
-  const { directory, random, segmentBytes } = options;
   const nowMs = options.now();
   const restored = restoredFloors(found, nowMs);
   const lastEpoch = largest(headers, (header) => header.epoch);

@@ -1,17 +1,19 @@
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
-import { type MovableStore, MoveRejectedError, type StoreContents } from '@holdfast/contract/moving';
+import type { MovableStore, MoveSeal, SealStore, StoreContents, StoreIdentity } from '@holdfast/contract/moving';
 import { systemClock } from '../../../runtime/system-clock.js';
+import { systemRandom } from '../../../runtime/system-random.js';
 import { highestNoticeNumber } from '../../engine/entries/notices.js';
 import { locationSegment } from '../../log/format/segment-name.js';
 import { FrozenLog } from '../../log/frozen-log.js';
-import { LOCK_NAME } from '../../log/locking/directory-lock.js';
+import { lockDirectory } from '../../log/locking/directory-lock.js';
 import { LOG_FEATURE } from '../../log/log-record.js';
+import { readMoveSeal, removeMoveSeal, writeMoveSeal } from '../../log/move-seal.js';
 import { NodeFileSystem } from '../../log/node-file-system.js';
-import { LogSnapshot } from '../../log/reading/log-snapshot.js';
+import type { LogSnapshot } from '../../log/reading/log-snapshot.js';
+import { randomSalt } from '../../log/recovery/recovery.js';
 import { KEEP_ALL_JOBS, newJobTable, replayInto } from '../job-tables.js';
-import { lockSource, openSource } from '../source-log.js';
+import { lockSource, openSource, requireLog } from '../source-log.js';
 import { LogTarget } from '../target/log-target.js';
 import { LogSink } from '../target/record-sink.js';
 import type { Progress, ReadOptions } from '../tool-options.js';
@@ -47,22 +49,19 @@ export class LogDirectory implements MovableStore {
   }
 
   async storeId(): Promise<string | undefined> {
-    const state = targetState(this.location);
-    if (state !== 'log') return undefined;
+    if (targetState(this.location) !== 'log') return undefined;
     return this.#lockedOut(() => {
       removeEmptyLeftover(this.location);
-      return this.#reading(openSource(this.location), this.#keep, async ({ identity }) => identity.storeId);
+      return this.#reading(this.location, this.#keep, async ({ identity }) => identity.storeId);
     });
   }
 
-  async readWhole<Result>(read: (contents: StoreContents) => Promise<Result>): Promise<Result> {
-    return this.#lockedOut((isLocked) => {
-      const snapshot = openSource(this.location);
-      const requireUnchanged = async () => {
-        if (!isLocked) this.#requireSame(snapshot);
-      };
-      return this.#reading(snapshot, this.#keep, read, requireUnchanged);
-    });
+  async readWhole<Result>(read: (contents: StoreContents, seal: SealStore) => Promise<Result>): Promise<Result> {
+    return this.#lockedOut(() =>
+      this.#reading(this.location, this.#keep, (contents, log) =>
+        read(contents, async (seal) => this.#seal(log, contents.identity, seal)),
+      ),
+    );
   }
 
   async take<Result>(contents: StoreContents, check: (copy: StoreContents) => Promise<Result>): Promise<Result> {
@@ -83,8 +82,7 @@ export class LogDirectory implements MovableStore {
     try {
       await writeLog(contents, new LogSink(written.log, nextNumber));
       written.log.close();
-      const copy = openSource(written.unfinished);
-      const result = await this.#reading(copy, STORE_LIMITS.retentionCountMax, check);
+      const result = await this.#reading(written.unfinished, STORE_LIMITS.retentionCountMax, (copy) => check(copy));
       written.place(MOVE_REPORT, `${JSON.stringify({ storeId, movedAtMs: this.#now() }, null, 2)}\n`);
       return result;
     } catch (error) {
@@ -93,46 +91,49 @@ export class LogDirectory implements MovableStore {
     }
   }
 
+  async readSeal(): Promise<Partial<MoveSeal> | undefined> {
+    return targetState(this.location) === 'log' ? readMoveSeal(new NodeFileSystem(), this.location) : undefined;
+  }
+
+  async unseal(): Promise<boolean> {
+    return this.#lockedOut(async () => removeMoveSeal(new NodeFileSystem(), this.location));
+  }
+
   async close(): Promise<void> {}
 
+  #seal(log: FrozenLog, { nextNumber, nextToken, rankFloorMs }: StoreIdentity, seal: MoveSeal): void {
+    const floors = { idFloor: nextNumber, tokenFloor: nextToken, rankFloor: rankFloorMs };
+    const next = log.nextHeader({ ...floors, createdAtMs: this.#now(), salt: randomSalt(systemRandom) });
+    writeMoveSeal(new NodeFileSystem(), this.location, next, seal);
+  }
+
   /** Runs `work` while holding the directory's lock. @throws StoreLockedError if another process holds it */
-  async #lockedOut<Result>(work: (isLocked: boolean) => Promise<Result>): Promise<Result> {
-    const lock = lockSource(this.location);
+  async #lockedOut<Result>(work: () => Promise<Result>): Promise<Result> {
+    // Locking would create a file in a mistyped directory.
+    requireLog(this.location);
+    const lock = lockSource(this.location, 'exclusive') ?? lockDirectory(new NodeFileSystem(), this.location);
     try {
-      return await work(lock !== undefined);
+      return await work();
     } finally {
-      lock?.unlock();
+      lock.unlock();
     }
   }
 
-  /** A log that was never opened has no lock file and cannot be locked, so check that it was not opened meanwhile. */
-  #requireSame({ fingerprint }: LogSnapshot): void {
-    const now = LogSnapshot.take(new NodeFileSystem(), this.location);
-    now.close();
-    if (!existsSync(join(this.location, LOCK_NAME)) && now.fingerprint === fingerprint) return;
-    throw new MoveRejectedError(
-      this.location,
-      'was opened while it was being read, so nothing was moved',
-      "Stop all of the application's processes, then try again.",
-    );
-  }
-
-  /** @param requireUnchanged can be omitted if no other process can change the log */
   async #reading<Result>(
-    snapshot: LogSnapshot,
+    directory: string,
     keep: number,
-    read: (contents: StoreContents) => Promise<Result>,
-    requireUnchanged = async () => {},
+    read: (contents: StoreContents, log: FrozenLog) => Promise<Result>,
   ): Promise<Result> {
+    const snapshot = openSource(directory);
     try {
-      return await read(this.#read(snapshot, keep, requireUnchanged));
+      return await read(...this.#read(snapshot, keep));
     } finally {
       snapshot.close();
     }
   }
 
   /** @throws LogCorruptError, LogVersionError */
-  #read(snapshot: LogSnapshot, keep: number, requireUnchanged: () => Promise<void>): LogJobs {
+  #read(snapshot: LogSnapshot, keep: number): [LogJobs, FrozenLog] {
     const kept = { ...KEEP_ALL_JOBS.completed, count: keep };
     const table = newJobTable({ ...KEEP_ALL_JOBS, completed: kept, cancelled: kept, requestIds: ALL_REQUEST_IDS });
     const log = FrozenLog.read(
@@ -147,6 +148,6 @@ export class LogDirectory implements MovableStore {
       nextToken: (log.reading(nowMs).epoch + 1) * WORD,
       nextEnd: Math.max((locationSegment(log.nextLocation) + 1) * WORD, highestNoticeNumber(table) + 1),
     };
-    return new LogJobs({ table, log, reach, nowMs, requireUnchanged });
+    return [new LogJobs({ table, log, reach, nowMs }), log];
   }
 }

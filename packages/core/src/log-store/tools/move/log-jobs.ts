@@ -36,26 +36,26 @@ interface ReplayedLog {
   readonly log: RecordSource;
   readonly reach: LogReach;
   readonly nowMs: number;
-  readonly requireUnchanged: () => Promise<void>;
 }
 
 /** The contents of a replayed log. Jobs are read from disk on demand. */
 export class LogJobs implements StoreContents {
   readonly identity: StoreContents['identity'];
-  readonly requireUnchanged: () => Promise<void>;
   readonly #table: JobTable;
   readonly #log: RecordSource;
   readonly #nowMs: number;
   readonly #tag: string;
 
-  constructor({ table, log, reach: { storeId, ...reach }, nowMs, requireUnchanged }: ReplayedLog) {
-    this.requireUnchanged = requireUnchanged;
+  constructor({ table, log, reach: { storeId, ...reach }, nowMs }: ReplayedLog) {
     this.#table = table;
     this.#log = log;
     this.#nowMs = nowMs;
     this.#tag = storeTag(storeId);
     this.identity = { ...reach, storeId: Buffer.from(storeId).toString('hex'), rankFloorMs: table.ranks.floorMs };
   }
+
+  /** The directory's lock rules out any change. */
+  async requireUnchanged(): Promise<void> {}
 
   async counts(): Promise<JobCounts> {
     return new Map(countJobs(this.#table).queues.map(({ queue, counts }) => [queue, counts]));
