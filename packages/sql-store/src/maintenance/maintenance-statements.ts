@@ -127,7 +127,7 @@ export interface MeasuredRow {
 
 export interface EndedCountsRow {
   readonly count: number;
-  /** How many jobs have ever left this state, by the counters. Null for cancelled jobs, which have no lifetime total. */
+  /** How many jobs have ever left this state. Null for cancelled jobs, which have no lifetime counter. */
   readonly departures: number | null;
   /** How many of the jobs come after the given end number, or 0 without one. */
   readonly newer: number;

@@ -21,7 +21,7 @@ import {
 const GRAIN_MS_MAX = 60_000;
 /** The most jobs that one statement adds to a running total, or checks against it. */
 const MEASURED_ROWS_MAX = 10_000;
-/** New jobs that would be within the bounds at this size each are added to the running total only every `MEASURE_MS`. */
+/** New jobs are measured only every `MEASURE_MS`, if they would be within the bounds even at this size each. */
 const LARGE_JOB_BYTES = 1024 * 1024;
 const MEASURE_MS = 2000;
 const NOTHING_FORGOTTEN: ForgottenRow = { count: 0, measured: 0, bytes: 0 };

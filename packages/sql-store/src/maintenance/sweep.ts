@@ -31,8 +31,8 @@ type BatchStatement = {
 }[StatementName];
 
 /**
- * A stage is blocked if other transactions had locked all of its work. That proves no recovery, because the other may be
- * a sweep that fails in the same way.
+ * A stage is blocked if other transactions had locked all of its work. That proves no recovery, because the other may
+ * be a sweep that fails in the same way.
  */
 type Outcome = 'done' | 'blocked';
 
