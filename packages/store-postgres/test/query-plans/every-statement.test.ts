@@ -137,7 +137,7 @@ for (const analyzed of ['full', 'drained']) {
 }
 
 it('a sweep reads no retained jobs, and a list none of other queues', async (harness) => {
-  await (await harness.open()).close();
+  await (await harness.open({ saveRetention: false })).close();
   let total = 0;
   const pool = explainingPool(harness.url, PLANNER, (_, plan) => {
     for (const node of nodesOf(plan))
