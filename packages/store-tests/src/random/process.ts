@@ -176,6 +176,13 @@ function narrowed({ signal: _, ...request }: ClaimRequest, narrowing: Partial<Cl
   return { ...request, queues, limit: Math.min(limit, request.limit), ...(isUnnamed && names && { names }), waitMs: 0 };
 }
 
+/** Another process can move a job between its choice and an action of its queue, which is then rejected. */
+export async function unlessTransferred(action: Promise<unknown>): Promise<void> {
+  await action.catch((error: Error) => {
+    if (!error.message.includes('was given a job of the queue')) throw error;
+  });
+}
+
 function isOutage(error: unknown): boolean {
   return error instanceof StoreFailedError && error.detail === OUTAGE;
 }

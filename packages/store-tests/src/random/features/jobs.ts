@@ -4,7 +4,7 @@ import { Queue } from '@holdfast/core';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { debounceKeyOf, describe, type ModelJob } from '../model.js';
-import type { Process } from '../process.js';
+import { type Process, unlessTransferred } from '../process.js';
 import { BY, JOB_NAMES, QUEUES } from '../scenario.js';
 import { lookAlikeStack } from './facts.js';
 
@@ -86,7 +86,7 @@ function reschedule({ random, model }: Cluster, process: Process): void {
   const waiting = model.jobs.filter(({ status }) => status === 'waiting' || status === 'suspended');
   if (waiting.length === 0) return;
   const [{ id, queue }, delayMs] = [random.pick(waiting), random.pick([0, random.below(1000)])];
-  process.spawn(() => process.queue(queue).reschedule([id], { delayMs }));
+  process.spawn(() => unlessTransferred(process.queue(queue).reschedule([id], { delayMs })));
 }
 
 /** A dead job that holds its group is retried even if a job of another group has its key. */

@@ -4,7 +4,7 @@ import { eraseDeletedData, Queue, type StepContext, type Worker } from '@holdfas
 import type { Cluster } from '../cluster.js';
 import type { Feature, Operation } from '../feature.js';
 import { describe, isUnfinished, type ModelJob } from '../model.js';
-import type { Process } from '../process.js';
+import { type Process, unlessTransferred } from '../process.js';
 import { BY } from '../scenario.js';
 import type { Call } from '../store-calls.js';
 import { MESSAGE_NAMES, StepMessages } from './step-messages.js';
@@ -149,7 +149,7 @@ class Steps implements Feature {
     const { id, queue } = script.job;
     // The store also wakes a job that waits in a step, which must then wait again.
     if (this.#cluster.random.chance(0.5)) process.spawn(() => process.store.runNow({ ids: [id] }, BY));
-    else process.spawn(() => process.queue(queue).runNow([id], BY));
+    else process.spawn(() => unlessTransferred(process.queue(queue).runNow([id], BY)));
   }
 
   #replace(process: Process): void {
