@@ -112,7 +112,7 @@ export {
   withLevel,
 } from './rules/option-levels.js';
 export { isUnderTestRunner, processEnvironment } from './rules/process-environment.js';
-export { QUEUE_RULES_NAMESPACE, REDACTION_NAMESPACE } from './rules/queue-rules.js';
+export { openingRulesOf, QUEUE_RULES_NAMESPACE, REDACTION_NAMESPACE, readOpeningRules } from './rules/queue-rules.js';
 export { readKeys, readPrefix, storeTime } from './rules/read-entries.js';
 export { readPages } from './rules/read-pages.js';
 export { followFakeTimers, realTime } from './rules/real-time.js';

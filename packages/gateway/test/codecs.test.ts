@@ -13,7 +13,7 @@ import {
 } from '@holdfast/core/internal';
 import { exportJobs, Operator } from '@holdfast/core/internal/operator';
 import { describe, expect, test, vi } from 'vitest';
-import { openStore, STORE_KINDS } from './harness.js';
+import { openStore, STORE_KINDS, storeOpener } from './harness.js';
 
 const VALUE = { account: 'DE-4711' };
 const TEXT = JSON.stringify(VALUE);
@@ -386,6 +386,21 @@ describe.for(process.env.HOLDFAST_TEST_FULL ? STORE_KINDS : ['log'])('on the %s 
     await own.close();
     expect(await Promise.all(calls)).toMatchObject([{ outcome: 'created' }, { outcome: 'created' }]);
     expect(seen).toEqual(['1', '2'].map((n) => [n, `{"n":"${n}"}`, n]));
+  });
+
+  test('a first write that cannot wait for the rules still needs the custom codec', async (context) => {
+    const open = await storeOpener(context, kind);
+    const application = await open();
+    await publishRules(application, 'q', { codec: sealed() });
+    await application.close();
+
+    const script = await open();
+    const unreadable = storeView(script, { entries: () => Promise.reject(new Error('The read failed.')) });
+    await expect(new Queue('q', { store: unreadable }).enqueue('x', VALUE)).rejects.toThrow('custom codec');
+    const beforeClose = expect(new Queue('q', { store: script }).enqueue('x', VALUE)).rejects.toThrow('custom codec');
+    await script.close();
+    await beforeClose;
+    expect(await (await open()).queues(['q'])).toEqual([]);
   });
 
   const requests = {

@@ -38,11 +38,19 @@ const DATABASES = {
 
 /** Opens an empty store that is deleted after the test. */
 export async function openStore(context: TestContext, kind: (typeof STORE_KINDS)[number] = 'log'): Promise<JobStore> {
+  return (await storeOpener(context, kind))();
+}
+
+/** Returns a function that opens the same store each time. It is closed and deleted after the test. */
+export async function storeOpener(context: TestContext, kind: (typeof STORE_KINDS)[number]) {
+  const closedLater = (store: JobStore): JobStore => {
+    context.onTestFinished(() => store.close());
+    return store;
+  };
   if (kind === 'log') {
     const directory = await mkdtemp(join(tmpdir(), 'holdfast-gateway-'));
-    const store = await openLogStore({ directory });
-    context.onTestFinished(() => store.close().then(() => rm(directory, { recursive: true })));
-    return store;
+    context.onTestFinished(() => rm(directory, { recursive: true }));
+    return () => openLogStore({ directory }).then(closedLater);
   }
   const { variable, local, open, drop } = DATABASES[kind];
   const connectionString = process.env[variable] ?? local;
@@ -51,9 +59,8 @@ export async function openStore(context: TestContext, kind: (typeof STORE_KINDS)
     context.skip(!(variable in process.env), `${kind} is not reachable at ${local}, and ${variable} is not set`);
     throw error;
   });
-  const store = await open({ connectionString, schema, connectionsMax: 4 });
-  context.onTestFinished(() => store.close().then(() => drop(connectionString, schema)));
-  return store;
+  context.onTestFinished(() => drop(connectionString, schema));
+  return () => open({ connectionString, schema, connectionsMax: 4 }).then(closedLater);
 }
 
 /** Serves both protocols on free loopback ports until the test ends. */

@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { checkOptions, optionsOf } from '@holdfast/contract/internal';
+import { checkOptions, optionsOf, readOpeningRules } from '@holdfast/contract/internal';
 import { systemClock } from '../runtime/system-clock.js';
 import { logDirectoryPath } from './client/directory-path.js';
 import type { LogStore } from './client/log-store.js';
@@ -36,7 +36,7 @@ export async function connectToLogStore(
   const openTimeoutMs = checkedOpenTimeout(options.openTimeoutMs);
   if (!isShared(directory)) return undefined;
   try {
-    return await LogStoreClient.open({
+    const store = await LogStoreClient.open({
       startEngine: (previousStoreTag) => startSharedEngine({ directory, previousStoreTag, openTimeoutMs }),
       clock: systemClock,
       afterOverdueWork,
@@ -44,6 +44,8 @@ export async function connectToLogStore(
       beforeSnapshot: (target) => prepareCopyDirectory(fileSystem, target, directory),
       openTimeoutMs,
     });
+    await readOpeningRules(store);
+    return store;
   } catch (error) {
     // The application may have stopped in the meantime.
     if (isShared(directory)) throw error;

@@ -11,6 +11,7 @@ import {
   optionsOf,
   processEnvironment,
   publishFailures,
+  readOpeningRules,
   withSavedRetention,
 } from '@holdfast/contract/internal';
 import { systemClock } from '../runtime/system-clock.js';
@@ -224,6 +225,7 @@ async function openIn(
   if (options.backup === undefined) warnOfOmittedBackup(directory, warn);
   watchCompaction(store, clock);
   if (shared) publishFailures(store, `${hostname()}:${process.pid}`);
+  await readOpeningRules(store);
   return withSavedRetention(store, options, (message) => warn('RETENTION', message));
 }
 

@@ -1,7 +1,12 @@
 /** Stores the rules of each queue in an entry, as far as they are data. */
 
 import type { JobStore } from '@holdfast/contract';
-import { QUEUE_RULES_NAMESPACE as namespace, perStore, STORE_LIMITS } from '@holdfast/contract/internal';
+import {
+  QUEUE_RULES_NAMESPACE as namespace,
+  openingRulesOf,
+  perStore,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import type { CodecProfile } from '../../codecs/codec-profile.js';
 import type { JobDefaults } from '../../job-options/job-options.js';
 import { chunksOf } from '../../runtime/chunks.js';
@@ -52,6 +57,11 @@ export async function syncPublished(
     else for (const key of replaced) replacedOn(store).add(key);
   }
   return published;
+}
+
+/** For a process that has not read the rules of a queue since it opened the store. */
+export function rulesAtOpening(store: object, queue: string): PublishedRules {
+  return rulesIn(JSON.parse(openingRulesOf(store).get(queue) ?? '{}'));
 }
 
 /** A worker publishes rules for its queue, as does an application that registers it. */

@@ -15,7 +15,7 @@ import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { endsWithin } from '../../runtime/delays.js';
 import { LruMap } from '../../runtime/lru-map.js';
 import { warnOnce } from '../../runtime/warn-once.js';
-import { type PublishedRules, type RuleChange, syncPublished } from './published-rules.js';
+import { type PublishedRules, type RuleChange, rulesAtOpening, syncPublished } from './published-rules.js';
 import { type DeclaredRules, QueueRules } from './queue-rules.js';
 
 export type RuleReader = (queue: string) => Promise<QueueRules>;
@@ -235,5 +235,5 @@ function knownRules(store: object, queue: string): KnownRules {
 
 function rulesOf(store: object, queue: string, published: PublishedRules | undefined): QueueRules {
   const warn = (message: string): void => warnOnce(store, 'codec', message);
-  return new QueueRules(queue, declaredRules(store, queue), published, warn);
+  return new QueueRules(queue, declaredRules(store, queue), published ?? rulesAtOpening(store, queue), warn);
 }
