@@ -63,12 +63,12 @@ export function recordApplicationDatabase(database: Database, requested: string 
   });
 }
 
-async function recordedDatabase(runSql: RunSql): Promise<string | undefined> {
+export async function recordedDatabase(runSql: RunSql): Promise<string | undefined> {
   const [row] = await runSql<{ what: string }>(sql`select what from ${MIGRATION} where version = ${RECORD_VERSION}`);
   return row?.what;
 }
 
-/** Only the server's error can tell, because `information_schema` also omits the databases that the user cannot access. */
+/** Only the server's error can tell, because `information_schema` also omits databases that the user cannot access. */
 async function isDropped(runSql: RunSql, name: string): Promise<boolean> {
   try {
     await runSql(new SqlText(`show create database ${mysql.escapeId(name, true)}`));
