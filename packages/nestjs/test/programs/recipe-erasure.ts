@@ -112,8 +112,7 @@ await mail.enqueueMany(addresses.map((address) => ({ ...options, payload: { cust
 await until(() => mail.counts().then(({ dead, completed }) => dead + completed === 3));
 await app.get(ErasureService).erase('h');
 const inChunk = addressesLeft();
-const quoting = (await Array.fromAsync(mail.jobs())).filter((job) => JSON.stringify(job.attemptLog).includes('chunk@'));
-await mail.erase(quoting.map(({ id }) => id));
+for await (const job of mail.jobs()) if (JSON.stringify(job.attemptLog).includes('chunk@')) await mail.erase([job.id]);
 const afterChunk = await compacted();
 
 const { rows } = await search('ids@example.org');
