@@ -9,6 +9,7 @@ import { codecs } from './features/codecs.js';
 import { crashes } from './features/crashes.js';
 import { deaths } from './features/deaths.js';
 import { deployments } from './features/deployments.js';
+import { erasures } from './features/erasures.js';
 import { errorGroups } from './features/error-groups.js';
 import { facts } from './features/facts.js';
 import { faults } from './features/faults.js';
@@ -39,6 +40,7 @@ const FEATURES = [
   jobs,
   flows,
   spawnedJobs,
+  erasures,
   steps,
   finalFailures,
   streams,

@@ -27,7 +27,8 @@ export function flows(cluster: Cluster): Feature {
     operations: weighted(operations, cluster),
     onStored(job, call) {
       operations.register(job);
-      if (job.label.startsWith('child')) spawns.add(call);
+      const writes = call.method === 'commit' ? call.args[0].writes : [];
+      if (writes.some(({ value }) => value?.includes('"spawnedBy"'))) spawns.add(call);
       if (job.stored.noticeTag !== undefined && random.chance(0.25)) job.losesResult = true;
       readers.onStored(job, operations.flowOf(job));
     },
