@@ -1,5 +1,11 @@
 import assert from 'node:assert/strict';
-import { type LeaseToken, StepFailedError, StepUsageError, UnrecoverableError } from '@holdfast/contract';
+import {
+  type LeaseToken,
+  StepFailedError,
+  StepUsageError,
+  StoreFullError,
+  UnrecoverableError,
+} from '@holdfast/contract';
 import type { StepContext } from '@holdfast/core';
 import { Operator, OperatorError } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
@@ -156,8 +162,8 @@ class FinalFailures implements Feature {
           return;
         order.reset = 'done';
       } catch (error) {
-        // Another operator can retry or delete the job first.
-        if (!(error instanceof OperatorError)) throw error;
+        // Another operator can retry or delete the job first, and the disk can be full.
+        if (!(error instanceof OperatorError || error instanceof StoreFullError)) throw error;
       }
     });
   }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { JobId, LeaseToken } from '@holdfast/contract';
+import { type JobId, type LeaseToken, StoreFullError } from '@holdfast/contract';
 import { STEPS_ACTOR } from '@holdfast/contract/internal';
 import type { FlowContext, StepContext } from '@holdfast/core';
 import { Operator, OperatorError } from '@holdfast/core/internal/operator';
@@ -182,7 +182,7 @@ async function spawnAgain({ store, clock }: Process, { id }: ModelJob): Promise<
   try {
     await actions.job.retryFrom(id, { step: 'children' }, { ...BY, role: 'admin' });
   } catch (error) {
-    // Another operation may have changed the job first.
-    if (!(error instanceof OperatorError)) throw error;
+    // Another operation may have changed the job first, or filled the disk.
+    if (!(error instanceof OperatorError || error instanceof StoreFullError)) throw error;
   }
 }
