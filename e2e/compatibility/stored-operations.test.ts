@@ -9,6 +9,7 @@ import {
   type Step,
   startWorker,
 } from '@holdfast/core';
+import { publishRules } from '@holdfast/core/internal';
 import { Operator } from '@holdfast/core/internal/operator';
 import { startGateway } from '@holdfast/gateway/internal';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -190,11 +191,14 @@ function testWork({ unavailable }: Source): void {
     expect(items.map(({ id }) => id)).toContain(expected.alerts.critical!.key);
   });
 
-  it.each(AGES)('%s: without the codecs, accepts JSON only for the one that reads it', async (age) => {
+  it.each(AGES)('%s: without the codecs, accepts JSON only once a worker allows it', async (age) => {
     const enqueue = (queue: string) => queueOf(age, queue).enqueue('plain', { order: 7 });
     for (const [queue, id] of Object.entries({ locked: 'key-1', twin: 'key-1', other: 'key-2' })) {
       await expect(enqueue(queue), queue).rejects.toThrow(new RegExp(`custom codec .${id}`));
     }
+    // This codec was recorded as one that reads JSON, which an encrypting codec may do as well.
+    await expect(enqueue('lenient')).rejects.toThrow('custom codec');
+    await publishRules(store, `${age}-lenient`, { codec: { ...SEALING_CODEC, allowPlainJson: true } });
     expect(await store.job((await enqueue('lenient')).id)).toMatchObject({ payload: '{"order":7}' });
   });
 
