@@ -1138,6 +1138,9 @@ importers:
       rxjs:
         specifier: 'catalog:'
         version: 7.8.2
+      signal-exit:
+        specifier: 4.1.0
+        version: 4.1.0
       supertest:
         specifier: 'catalog:'
         version: 7.3.2(supports-color@8.1.1)

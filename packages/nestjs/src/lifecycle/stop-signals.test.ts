@@ -53,7 +53,16 @@ it.each([
   expect(run(code)).toEqual(['application closed on its own', 'SIGTERM']);
 });
 
-it('shuts down after an exit hook that waits to be the only listener', () => {
+it('lets jobs finish before the hooks of signal-exit clean up', () => {
+  const code = `
+    import { onExit } from '${import.meta.resolve('signal-exit')}';
+    onExit(() => console.log('cleaned up'));
+    add(shutdown('a'));
+    raise('SIGTERM');`;
+  expect(run(code)).toEqual(['a closed on SIGTERM', 'cleaned up', 'SIGTERM']);
+});
+
+it('shuts down after another exit hook that waits to be the only listener', () => {
   const code = `
     process.on('SIGTERM', function hook() {
       if (process.listenerCount('SIGTERM') > 1) return;

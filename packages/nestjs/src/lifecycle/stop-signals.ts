@@ -30,14 +30,24 @@ export function removeSignalShutdown(shutdown: Shutdown): void {
 
 function onSignal(signal: StopSignal): void {
   if (isShuttingDown) return;
-  if (process.listenerCount(signal) === 1) {
+  if (process.listenerCount(signal) === 1 + signalExitListeners()) {
     void shutDown(signal);
     return;
   }
-  // Exit hooks such as signal-exit act only if they are alone. They then remove themselves and raise the signal again.
+  // Some exit hooks act only if they are alone. They then remove themselves and raise the signal again.
   process.off('removeListener', listenIfAlone);
   process.off(signal, listeners[signal]);
   process.on('removeListener', listenIfAlone);
+}
+
+/**
+ * Versions 3 and 4 of signal-exit publish the number of their listeners, which wait to be alone. Their hooks must run
+ * after the jobs, because libraries such as execa use them to kill the programs that a handler has started.
+ */
+function signalExitListeners(): number {
+  const version3: { count?: number } | undefined = Reflect.get(process, '__signal_exit_emitter__');
+  const version4: { count?: number } | undefined = Reflect.get(globalThis, Symbol.for('signal-exit emitter'));
+  return (version3?.count ?? 0) + (version4?.count ?? 0);
 }
 
 function listenIfAlone(event: string | symbol): void {
