@@ -8,7 +8,7 @@ export async function storageOf(harness: PostgresHarness, clock: VirtualClock): 
   const readTables = async () => {
     const tables: Record<string, object[]> = {};
     const names = await harness.control<{ name: string }>(
-      `select table_name as name from information_schema.tables where table_schema = '${harness.schema}'`,
+      `select table_name as name from information_schema.tables where table_schema = '${harness.schema}' order by 1`,
     );
     for (const { name } of names) tables[name] = await harness.control(`select * from ${harness.schema}.${name}`);
     return tables;
