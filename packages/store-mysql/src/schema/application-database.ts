@@ -39,7 +39,7 @@ export async function checkApplicationDatabase(runSql: RunSql, location: string)
       `application with the database ${recorded}, so they would run each other's jobs. To start with empty queues, ` +
       "set the store's schema option to a new name. If the jobs are this application's, set " +
       `schema: '${DEFAULT_SCHEMA}' to keep them, and give the other application a new name unless both are meant to ` +
-      'share the jobs.',
+      'share the jobs. In the CLI, the option is --schema.',
   );
 }
 
