@@ -80,5 +80,8 @@ it('moves groups and limits from a log through PostgreSQL and MySQL to a log', a
   expect(await featuresOf(back)).toBe(await featuresOf(directory));
   expect(await inLog(back, contentsOf)).toEqual(expected);
   await inLog(back, expectSampleLimitsWork);
-  for (const schema of [postgres, mysql]) await using(schema.open(), expectSampleLimitsWork);
+  for (const schema of [postgres, mysql]) {
+    expect(await holdfast(['unseal', schema.url, '--schema', schema.name])).toMatchObject({ code: 0 });
+    await using(schema.open(), expectSampleLimitsWork);
+  }
 });

@@ -59,6 +59,7 @@ it.for(DATABASES)('a move to $kind and back keeps marks and followers', async (d
   expect(await move([await sampleLog(), schema.url, '--schema', schema.name])).toMatchObject({ code: 0, err: '' });
   expect(await move([schema.url, back, '--schema', schema.name])).toMatchObject({ code: 0, err: '' });
   await using(openLogStore({ directory: back }), expectSampleWorks);
+  expect(await holdfast(['unseal', schema.url, '--schema', schema.name])).toMatchObject({ code: 0 });
   await using(schema.open(), expectSampleWorks);
 });
 
