@@ -1,5 +1,6 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
+export { checkRedactPaths } from './codecs/redact-paths.js';
 export { isCausedByAbort } from './errors/handler-errors.js';
 export { toJobError } from './errors/job-error.js';
 export { flowMethods } from './flows/flow-context.js';
@@ -10,7 +11,6 @@ export { jobWith } from './job-options/job-options.js';
 export { holdsLog } from './log-store/directory-choice.js';
 export { isOnContainerFileSystem } from './log-store/directory-risks.js';
 export { openLogKeepingFormat } from './log-store/open-log-store.js';
-export { checkRedactPaths } from './operator/redaction/redact-paths.js';
 export { checkQueue } from './producer/queue-options.js';
 export { runJobsNow } from './producer/run-jobs-now.js';
 export { REGISTER } from './queue-settings/declarations/declared-settings.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { checkRedactPaths } from '../../codecs/redact-paths.js';
 import { richCodec } from '../../codecs/rich-codec.js';
-import { checkRedactPaths } from './redact-paths.js';
 import { Redaction } from './redaction.js';
 
 const OPTION = 'redactPaths';

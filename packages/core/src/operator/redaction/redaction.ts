@@ -1,12 +1,12 @@
 import { hash } from 'node:crypto';
 import type { Attempt, DeadGroup, JobDetail, JobError, JobHeaders, JobMeta, Payload } from '@holdfast/contract';
 import { sourceHeaders, withoutMeta } from '@holdfast/contract/internal';
+import { ARRAY_INDEX, isBlank, type JobPart, RedactPaths } from '../../codecs/redact-paths.js';
 import { HiddenValues } from './hidden-values.js';
 import { redactChunks } from './redact-chunks.js';
 import { hasQuotedDetails, withDetailsInStack, withoutHiddenDetails } from './redact-details.js';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson } from './redact-json.js';
-import { ARRAY_INDEX, isBlank, type JobPart, RedactPaths } from './redact-paths.js';
 import { redactPattern } from './redact-pattern.js';
 import { COUNT_KEY, redactText, SECRET_KEY, unfinishedSecretAt } from './redact-text.js';
 import { type Change, removedValues } from './removed-values.js';
