@@ -77,11 +77,11 @@ class Erasures implements Feature {
     await this.#checkErased([...this.#recorded]);
   }
 
-  async #run({ label, ends }: ModelJob, { step }: StepContext, process: Process): Promise<void> {
+  async #run({ id, label, ends }: ModelJob, { step }: StepContext, process: Process): Promise<void> {
     const { random, scenario } = this.#cluster;
     const children = this.#children.get(label)!;
-    await step.run('look up', () => secretOf(label).repeat(random.pick([1, 300])));
-    if (children.length === 0 && ends === 0 && random.chance(0.5)) throw new Error(secretOf(label));
+    await step.run('look up', () => secretOf(id).repeat(random.pick([1, 300])));
+    if (children.length === 0 && ends === 0 && random.chance(0.5)) throw new Error(secretOf(id));
     const drafts = children.map((payload) => ({ queue: scenario.queue(), name: 'x', payload, maxAttempts: 1 }));
     await step.spawn('children', drafts);
     await process.work();
@@ -132,7 +132,7 @@ class Erasures implements Feature {
     for (const namespace of NAMESPACES) {
       for await (const { entries } of readPrefix(this.#cluster.store, namespace, '')) {
         for (const { key, value } of entries) {
-          const job = jobs.find(({ label }) => value.includes(secretOf(label)));
+          const job = jobs.find(({ id }) => value.includes(secretOf(id)));
           assert(job === undefined, `The entry ${key} of ${namespace} has data of the erased job ${job?.label}.`);
         }
       }
@@ -140,6 +140,7 @@ class Erasures implements Feature {
   }
 }
 
-function secretOf(label: string): string {
-  return `The address of ${label}.`;
+/** A label would not do, because a retry from an earlier step spawns another job with it. */
+function secretOf(id: string): string {
+  return `The address in job ${id}.`;
 }
