@@ -369,6 +369,8 @@ export class MemoryStore implements JobStore {
     if (!this.#closed && how === 'closed') this.#run.close();
     this.#run.abandon();
     this.#run.events.end();
+    // A log counts these from when it was opened.
+    this.#table.evictedDead.clear();
     this.#run = new StoreRun(this.#table, this.#clock, how);
     this.#closed = false;
   }
