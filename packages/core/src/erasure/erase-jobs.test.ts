@@ -63,6 +63,18 @@ it.each(['a repeated call', 'a coordinator'])('is finished by %s after a crash a
   }
 });
 
+it('finds the jobs of a spawn whose flow retention deletes meanwhile', async () => {
+  const { store, queue, work } = open();
+  const { id } = await queue.enqueue('order', null);
+  const label = new Queue('labels', { store }).draft('print', 'lovelace');
+  await work((_, { step }) => step.spawn('labels', [label]), { scheduled: 1 });
+  const { entries } = await store.entries({ namespace: 'holdfast.flows', prefix: '', limit: 99 });
+  const deletions = entries.map(({ key }) => ({ namespace: 'holdfast.flows', key, value: null }));
+  // The erasure has read the flows by the time of its first commit.
+  const commit = (change) => store.commit({ ...change, writes: [...deletions.splice(0), ...change.writes] });
+  expect(await new Queue('orders', { store: storeView(store, { commit }) }).erase([id])).toMatchObject({ spawned: 1 });
+});
+
 it('does not affect a job that later gets an id which was unknown', async () => {
   const { id } = await open().queue.enqueue('ship', null);
   const { clock, store, queue, work } = open();

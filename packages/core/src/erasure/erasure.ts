@@ -85,7 +85,7 @@ export class Erasure {
     const ids = spawns.flatMap(({ outcomes = [] }) => outcomes.map(({ jobId }) => jobId));
     for (const { flowId, outcomes } of spawns) {
       if (outcomes !== undefined || this.#tree.sizes.has(flowId!)) continue;
-      for await (const { id } of matchingJobs(this.#store, { flow: flowId! })) ids.push(id);
+      ids.push(...(await this.#search(flowId!)));
     }
     await this.#addChildren(
       spawns.map(({ flowId }) => flowId!),
@@ -96,8 +96,19 @@ export class Erasure {
   async #addChildren(flowIds: readonly FlowId[], ids: readonly JobId[]): Promise<void> {
     const flows = flowIds.filter((id) => !this.#spawnedFlows.has(id));
     const sizes = new Map(flows.map((id) => [id, this.#tree.sizes.get(id) ?? STEP_LIMITS.spawnedJobsMax]));
-    const children = new Set([...(await memberIds(this.#store, sizes)), ...ids]);
+    const members = await memberIds(this.#store, sizes);
+    const children = new Set([...members.values(), ids].flat());
+    for (const flowId of flows) {
+      // Retention may have deleted the flow since the tree was read.
+      if ((members.get(flowId)?.length ?? 0) >= (this.#tree.sizes.get(flowId) ?? 0)) continue;
+      for (const id of await this.#search(flowId)) children.add(id);
+    }
     await this.#add([...children].map((id) => ({ id, actor: this.#by.actor })));
     for (const id of flows) this.#spawnedFlows.add(id);
+  }
+
+  /** Scans all jobs, so it is only for a flow that is not stored. */
+  #search(flow: FlowId): Promise<JobId[]> {
+    return Array.fromAsync(matchingJobs(this.#store, { flow }), ({ id }) => id);
   }
 }

@@ -48,9 +48,11 @@ export function planKeys(id: FlowId, size: number): string[] {
 }
 
 /** The ids of the members of flows, including the jobs that have been deleted. */
-export async function memberIds(store: JobStore, sizes: ReadonlyMap<FlowId, number>): Promise<JobId[]> {
-  const keys = [...sizes].flatMap(([id, size]) => planKeys(id, size));
-  return keys.length === 0
-    ? []
-    : (await readKeys(store, FLOWS_NAMESPACE, keys)).entries.flatMap(({ jobIds }) => jobIds);
+export async function memberIds(store: JobStore, sizes: ReadonlyMap<FlowId, number>): Promise<Map<FlowId, JobId[]>> {
+  const flows = new Map([...sizes].flatMap(([id, size]) => planKeys(id, size).map((key) => [key, id] as const)));
+  const members = new Map<FlowId, JobId[]>();
+  if (flows.size === 0) return members;
+  for (const { key, jobIds } of (await readKeys(store, FLOWS_NAMESPACE, [...flows.keys()])).entries)
+    members.getOrInsert(flows.get(key)!, []).push(...jobIds);
+  return members;
 }
