@@ -86,6 +86,8 @@ export function lateRetries(cluster: Cluster): Feature {
   function onClaim(leased: LeasedJob): void {
     claims.set(leased.token, { ...leased, atMs: clock.now(), processTimeMs: processTimeMs() });
     firstStartsMs.getOrInsert(model.job(leased.id), clock.now());
+    // A lease can expire between the record of a snooze and its release.
+    if (leased.runMeta?.hasSnoozed) mayResume.add(model.job(leased.id));
   }
 
   function onRelease({ id, delayMs, hold }: ReleaseItem): void {
