@@ -3,10 +3,13 @@ import { DEATHS_NAMESPACE, listenedUntilMs } from '@holdfast/contract/internal';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
 import { describe, isDead, type ModelJob } from '../model.js';
+import { ERASURES_NAMESPACE } from './erasures.js';
 
 /** A worker reports every job that dies outside a handler, and every one that ends while it waits. */
 export function deaths({ model }: Cluster): Feature {
   const unreported = new Set<ModelJob>();
+  /** An erasure deletes the notice of a job's end, which has a copy of its payload. */
+  const erased = new Set<ModelJob>();
   const listeners = new Map<string, number | undefined>();
   const hasListener = ({ queue, stored: { name }, changedAtMs }: ModelJob, by: 'operator' | 'expiry') =>
     listenedUntilMs({ by }, { queue, name }, changedAtMs, (key) => listeners.get(key)) !== undefined;
@@ -24,13 +27,16 @@ export function deaths({ model }: Cluster): Feature {
     },
     onCall({ method, args, result }) {
       for (const job of cancelledInCall.splice(0)) if (job.deletedBy !== 'remove') unreported.add(job);
-      for (const { namespace, key, dueAtMs } of method === 'commit' ? args[0].writes : [])
+      for (const { namespace, key, dueAtMs } of method === 'commit' ? args[0].writes : []) {
         if (namespace === DEATHS_NAMESPACE) listeners.set(key, dueAtMs);
+        if (namespace === ERASURES_NAMESPACE) erased.add(model.job(key));
+      }
       if (method !== 'fail') return;
       for (const [index, { id }] of args[0].entries()) if (result[index] === 'ok') unreported.delete(model.job(id));
     },
     checkEmpty() {
-      assert(unreported.size === 0, `No worker reported the end of ${describe(...unreported)}.`);
+      const missed = unreported.difference(erased);
+      assert(missed.size === 0, `No worker reported the end of ${describe(...missed)}.`);
     },
   };
 }

@@ -9,7 +9,7 @@ import type { Process } from '../process.js';
 import { BY } from '../scenario.js';
 import type { Call } from '../store-calls.js';
 
-const ERASURES_NAMESPACE = 'holdfast.erasures';
+export const ERASURES_NAMESPACE = 'holdfast.erasures';
 const NAMESPACES = [STEPS_NAMESPACE, NOTICES_NAMESPACE, 'holdfast.flows', 'holdfast.streams'];
 /** Longer than a coordinator waits before it repeats an erasure, and than the fences then last. */
 const REPEAT_MS = 121_000;
