@@ -169,6 +169,8 @@ describe('a failing store', () => {
 describe('a worker that has lost its lease without knowing it', () => {
   const options = { concurrency: 1, leaseMs: 600_000 };
   async function takeOver(f, id, handler) {
+    // A later note of the stream's size would reveal the loss.
+    await f.advance(500);
     await f.store.release((await f.store.leases(1)).map(({ token }) => ({ id, token })));
     const next = startWorker({ store: f.store, clock: f.clock, queue: 'work', handler, scheduler: false });
     onTestFinished(() => void next.close());
