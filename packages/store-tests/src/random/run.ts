@@ -165,7 +165,10 @@ async function mixOperations(cluster: Cluster): Promise<void> {
 async function drain(cluster: Cluster): Promise<void> {
   const remaining = () => cluster.model.jobs.filter((job) => isUnfinished(job) || isDead(job));
   cluster.log('the faults stop');
-  for (const process of cluster.processes) process.isFrozen = false;
+  for (const process of cluster.processes.filter(({ isFrozen }) => isFrozen)) {
+    process.isFrozen = false;
+    process.wake(cluster.clock.now());
+  }
   await cluster.settle();
   let idleRounds = 0;
   do {
