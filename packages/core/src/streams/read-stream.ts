@@ -16,27 +16,36 @@ import {
 } from './stream-records.js';
 
 const PAGES_PER_READ = 32;
+const READ_LENGTH = 256 * 1024;
 
 export async function readHead(store: JobStore, id: JobId): Promise<{ entry: Entry | undefined; nowMs: number }> {
   const { entries, nowMs } = await store.entries({ namespace: STREAMS_NAMESPACE, keys: [streamKeys.head(id)] });
   return { entry: entries[0], nowMs };
 }
 
-/** Returns some of the values from a position on. Returns none if their page was deleted since the head was read. */
+/**
+ * Returns the values from a position on: about 256 KiB of them, or one. Returns none if their page was deleted since
+ * the head was read.
+ */
 export async function readValues(store: JobStore, head: StreamHead, from: number): Promise<StreamValue[]> {
   if (from >= head.paged) return fromGroups(head.tail).slice(from - head.paged);
-  const { entries } = await store.entries({
-    namespace: STREAMS_NAMESPACE,
-    prefix: streamKeys.pages(head.jobId, head.identity, head.generation),
-    after: streamKeys.page(head, from),
-    limit: PAGES_PER_READ,
-  });
-  let values: StreamValue[] = [];
-  for (const { value } of entries) {
-    const [start, groups]: Page = JSON.parse(value);
-    const position = from + values.length;
-    if (start > position || start >= head.paged) break;
-    values = values.concat(fromGroups(groups).slice(position - start));
+  const prefix = streamKeys.pages(head.jobId, head.identity, head.generation);
+  const values: StreamValue[] = [];
+  let [length, longest] = [0, 0];
+  // The size of a page is unknown until it is read, so the reads begin small.
+  for (let limit = 1; limit > 0 && from + values.length < head.paged;) {
+    const after = streamKeys.page(head, from + values.length);
+    const { entries } = await store.entries({ namespace: STREAMS_NAMESPACE, prefix, after, limit });
+    if (entries.length === 0) break;
+    for (const { value } of entries) {
+      const [start, groups]: Page = JSON.parse(value);
+      const position = from + values.length;
+      if (start > position || start >= head.paged || length >= READ_LENGTH) return values;
+      values.push(...fromGroups(groups).slice(position - start));
+      length += value.length;
+      longest = Math.max(longest, value.length);
+    }
+    limit = Math.min(8 * limit, Math.floor((READ_LENGTH - length) / longest));
   }
   return values;
 }
