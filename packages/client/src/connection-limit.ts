@@ -1,0 +1,54 @@
+// Over HTTP/1.1, all tabs of a browser share six connections to an origin. Streams take three of them. Polls take one
+// for visible pages and one for hidden pages, so that a page which is suspended during a poll delays no visible one.
+const HTTP1_STREAMS = 3;
+/** Servers commonly allow 100 concurrent requests on a connection of HTTP/2 or HTTP/3. */
+const MULTIPLEXED_STREAMS = 32;
+
+/** The locks of a page that has no Web Locks. Each promise resolves when its lock is released. */
+const pageLocks = new Map<string, Promise<void>>();
+
+/** Reserves a connection until `signal` is aborted. With `poll`, the request must end as soon as it has caught up. */
+export async function reserveConnection(origin: string, signal: AbortSignal): Promise<'stream' | 'poll'> {
+  // Only browsers have a location, and a limit.
+  if (!globalThis.location) return 'stream';
+  const isHidden = globalThis.document?.hidden;
+  const streams = isHidden ? 0 : isMultiplexed(origin) ? MULTIPLEXED_STREAMS : HTTP1_STREAMS;
+  for (let index = 0; index < streams; index++) {
+    if (await lock(`holdfast ${origin} stream ${index}`, signal, true)) return 'stream';
+  }
+  await lock(`holdfast ${origin} ${isHidden ? 'hidden' : 'visible'} poll`, signal, false);
+  return 'poll';
+}
+
+/** A browser reports the protocol of the page's own origin. That of another origin is private by default. */
+function isMultiplexed(origin: string): boolean {
+  const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return origin === location.origin && /^h[23]/.test(page?.nextHopProtocol ?? '');
+}
+
+/** Resolves to whether the lock was taken. It is held until `signal` is aborted. */
+async function lock(name: string, signal: AbortSignal, ifAvailable: boolean): Promise<boolean> {
+  signal.throwIfAborted();
+  const released = new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
+  try {
+    return await new Promise((resolve, reject) => {
+      const hold = (granted: Lock | null): Promise<void> | null => {
+        resolve(granted !== null);
+        return granted && released;
+      };
+      navigator.locks.request(name, ifAvailable ? { ifAvailable } : { signal }, hold).catch(reject);
+    });
+  } catch {
+    // An insecure origin has no Web Locks, and a page without access to storage may not use them.
+    while (pageLocks.has(name)) {
+      if (ifAvailable) return false;
+      await pageLocks.get(name);
+    }
+    signal.throwIfAborted();
+    pageLocks.set(
+      name,
+      released.then(() => void pageLocks.delete(name)),
+    );
+    return true;
+  }
+}

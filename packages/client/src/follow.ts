@@ -1,0 +1,134 @@
+import { ConnectionLost, type FollowOptions, StreamRoute, type StreamUpdate } from './stream-route.js';
+
+const POLL_MS = 1000;
+const FIRST_BACKOFF_MS = 1000;
+const MAX_BACKOFF_MS = 15_000;
+/** A longer timer would fire at once. */
+const MAX_TIMER_MS = 2 ** 31 - 1;
+
+/** What `follow` yields. */
+export interface FollowUpdate<Value = unknown, Progress = unknown> extends StreamUpdate<Value, Progress> {
+  /**
+   * The current values, with resets applied. It is a new array whenever it changes, and the same one otherwise. The
+   * values are consecutive: after an update with `dropped`, it starts again with that update's values.
+   */
+  readonly all: readonly Value[];
+  /** The number of the stream's values before the first one in `all`. It is 0 unless values were `dropped`. */
+  readonly omitted: number;
+  /**
+   * False in one update each time the connection is lost. That update has no `values`, and repeats the last known state
+   * of the job, which is `waiting` before the first response.
+   */
+  readonly connected: boolean;
+}
+
+/**
+ * Follows a job through a route that calls `sendStream`, until the job ends. Leaving the loop closes the connection.
+ * See docs/guides/streams.md.
+ *
+ * After a network error, the status 408, 429 or 5xx, or 45 seconds of silence, it yields `connected: false`, and
+ * reconnects for as long as it takes. No value is repeated.
+ *
+ * A browser allows six HTTP/1.1 connections to an origin, so only three streams stay open, across all tabs. The others,
+ * and those of hidden tabs, poll each second.
+ * @throws FollowError if the response has another status of 4xx, or is not a job's stream
+ * @throws TypeError if the URL, a header or `tail` is invalid
+ * @example
+ * ```ts
+ * for await (const { all } of follow<string>(`/answers/${id}/stream`)) output.textContent = all.join('');
+ * ```
+ */
+export function follow<Value = unknown, Progress = unknown>(
+  url: string | URL,
+  options: FollowOptions = {},
+): AsyncIterableIterator<FollowUpdate<Value, Progress>> {
+  const left = new AbortController();
+  const stop = AbortSignal.any(options.signal ? [left.signal, options.signal] : [left.signal]);
+  const updates = readUpdates(new StreamRoute<Value, Progress>(url, options), stop);
+  return {
+    next: () => updates.next().catch((error) => (left.signal.aborted ? updates.next() : Promise.reject(error))),
+    // A generator's own `return` would wait for a pending `next`.
+    return() {
+      left.abort();
+      return updates.return(undefined);
+    },
+    [Symbol.asyncIterator]() {
+      return this;
+    },
+  };
+}
+
+async function* readUpdates<Value, Progress>(
+  route: StreamRoute<Value, Progress>,
+  stop: AbortSignal,
+): AsyncGenerator<FollowUpdate<Value, Progress>> {
+  let last: FollowUpdate<Value, Progress> = { ...NO_VALUES, ...START };
+  let failures = 0;
+  for (;;) {
+    stop.throwIfAborted();
+    const startMs = performance.now();
+    try {
+      for await (const update of route.read(last.cursor, stop)) {
+        if (update === undefined) return;
+        failures = 0;
+        const previous = last;
+        last = apply(previous, update);
+        if (last.end) break;
+        // Each request begins with the job's state, which is rarely news for a poll.
+        if (last.reset || last.all !== previous.all || stateOf(last) !== stateOf(previous)) yield last;
+      }
+      stop.throwIfAborted();
+      if (last.end) return yield last;
+      await pause(startMs + POLL_MS - performance.now(), stop, true);
+    } catch (error) {
+      stop.throwIfAborted();
+      if (!(error instanceof ConnectionLost)) throw error;
+      const backoffMs = (Math.min(FIRST_BACKOFF_MS * 2 ** failures, MAX_BACKOFF_MS) * (1 + Math.random())) / 2;
+      const paused = pause(Math.max(error.waitMs, 0) + backoffMs, stop, error.waitMs <= 0);
+      if (failures++ === 0) {
+        const { dropped: _, ...state } = last;
+        last = { ...state, ...NO_VALUES };
+        yield last;
+      }
+      await paused;
+    }
+  }
+}
+
+const NO_VALUES = { values: [], reset: false, connected: false } as const;
+const START = { cursor: '', status: 'waiting', all: [], omitted: 0 } as const;
+
+function apply<Value, Progress>(
+  last: FollowUpdate<Value, Progress>,
+  update: StreamUpdate<Value, Progress>,
+): FollowUpdate<Value, Progress> {
+  const { values, reset, dropped = 0 } = update;
+  const kept = (reset || dropped > 0) && last.all.length > 0 ? [] : last.all;
+  return {
+    ...update,
+    // A server of release 0.5.0 sends no status.
+    status: update.status ?? update.end ?? (values.length > 0 ? 'running' : last.status),
+    all: values.length > 0 ? kept.concat(values) : kept,
+    omitted: reset ? dropped : last.omitted + last.all.length - kept.length + dropped,
+    connected: true,
+  };
+}
+
+function stateOf({ status, retryAtMs, progress, incomplete, omitted, connected }: FollowUpdate): string {
+  return JSON.stringify([status, retryAtMs, progress, incomplete, omitted, connected]);
+}
+
+/** Resolves early when `stop` is aborted. */
+function pause(ms: number, stop: AbortSignal, endsWhenOnline: boolean): Promise<void> {
+  return new Promise((resolve) => {
+    const over = new AbortController();
+    const end = (): void => {
+      clearTimeout(timer);
+      over.abort();
+      resolve();
+    };
+    const timer = setTimeout(end, Math.min(Math.max(ms, 0), MAX_TIMER_MS));
+    stop.addEventListener('abort', end, { signal: over.signal });
+    if (endsWhenOnline) globalThis.addEventListener?.('online', end, { signal: over.signal });
+  });
+}
