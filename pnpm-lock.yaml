@@ -273,6 +273,9 @@ importers:
       '@standard-schema/spec':
         specifier: 1.1.0
         version: 1.1.0
+      ai:
+        specifier: '*'
+        version: 7.1.30(zod@4.7.3)
       aws4:
         specifier: 1.13.2
         version: 1.13.2

@@ -3,14 +3,14 @@
 // A git URL installs exactly one package, the root. So the root stands in for @holdfast/nestjs and carries the others:
 //
 //   dist/node_modules/   every published package, built; they find each other as they would in an application
-//   dist/index.js        re-exports @holdfast/nestjs, and dist/testing.js its test module
+//   dist/index.js        re-exports @holdfast/nestjs, and the files beside it its other entry points
 //   dist/packages/       re-exports the others: @holdfast/nestjs/packages/core is @holdfast/core
 //   dist/bin.js          the holdfast command
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { root, startedByNpm } from './command.mjs';
 import { copyPackage, publishedPackages } from './published-packages.mjs';
-import { buildPublished } from './workspace.mjs';
+import { buildPackages } from './workspace.mjs';
 
 /** @import { Manifest } from './published-packages.mjs' */
 
@@ -18,7 +18,7 @@ const dist = join(root, 'dist');
 
 // pnpm runs this script too, after each install of the workspace.
 if (startedByNpm) {
-  process.exitCode = await buildPublished();
+  process.exitCode = await buildPackages(publishedPackages());
   if (process.exitCode === 0) assemble();
 }
 

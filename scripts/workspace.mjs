@@ -22,9 +22,13 @@ export function build(options, execute = runCommand) {
   return execute(localCommand('turbo', ['run', 'build', ...quietly, ...options]));
 }
 
-/** Installs the workspace and builds the published packages. The CLI depends on all the others. */
-export async function buildPublished() {
-  return (await install()) || build(['--filter=holdfast...']);
+/**
+ * Installs the workspace, and builds these packages and their dependencies.
+ *
+ * @param {readonly import('./published-packages.mjs').Package[]} packages
+ */
+export async function buildPackages(packages) {
+  return (await install()) || build(packages.map(({ manifest }) => `--filter=${manifest.name}`));
 }
 
 /**

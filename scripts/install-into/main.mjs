@@ -1,7 +1,7 @@
 // npm run install-into -- ../my-app
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { buildPublished } from '../workspace.mjs';
+import { buildPackages } from '../workspace.mjs';
 import { readApplication, saveDependencies } from './application.mjs';
 import { InstallError } from './install-error.mjs';
 import { checkPackageManager, installDependencies, lockfileFolderOf, packageManagerOf } from './package-manager.mjs';
@@ -14,6 +14,7 @@ Builds Holdfast, puts its tarballs in the application's ${VENDOR} and installs t
 Run it again to upgrade.
 
   --omit <parts>  Leave out any of these, separated by commas: ${Object.keys(OPTIONAL_PARTS).join(', ')}.
+                  For a front-end project, --omit server installs only @holdfast/client.
                   An upgrade keeps the previous choice. Use --omit none to install everything.`;
 
 /**
@@ -28,8 +29,10 @@ async function installInto(path, omit) {
   await checkPackageManager(packageManager, folder);
 
   console.log('Building Holdfast. The first build takes a few minutes.');
-  if ((await buildPublished()) !== 0) throw new InstallError('The build failed. The application was not changed.');
-  const dependencies = await writeTarballs(application, packagesWithout(omitted));
+  const packages = packagesWithout(omitted);
+  if ((await buildPackages(packages)) !== 0)
+    throw new InstallError('The build failed. The application was not changed.');
+  const dependencies = await writeTarballs(application, packages);
 
   console.log(`Installing into ${folder} with ${packageManager}.`);
   saveDependencies(folder, dependencies);

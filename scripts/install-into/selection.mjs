@@ -5,12 +5,16 @@ import { isVendored } from './tarballs.mjs';
 
 /** @import { Package } from '../published-packages.mjs' */
 
+const CLIENT = '@holdfast/client';
+
 /** The parts that --omit accepts, and their packages. The CLI loads the other parts only when a command needs them. */
 export const OPTIONAL_PARTS = {
   postgres: ['@holdfast/store-postgres', '@holdfast/sql-store'],
   mysql: ['@holdfast/store-mysql', '@holdfast/sql-store'],
   gateway: ['@holdfast/gateway'],
   cli: ['holdfast'],
+  // Everything except the client.
+  server: [],
 };
 
 /**
@@ -22,7 +26,9 @@ export const OPTIONAL_PARTS = {
  */
 export function omittedParts(omit, installed) {
   if (omit === undefined) {
-    if (!Object.values(installed).some(isVendored)) return [];
+    const vendored = Object.entries(installed).filter(([, range]) => isVendored(range));
+    if (vendored.length === 0) return [];
+    if (vendored.every(([name]) => name === CLIENT)) return ['server'];
     return Object.entries(OPTIONAL_PARTS)
       .filter(([, names]) => !names.every((name) => name in installed))
       .map(([part]) => part);
@@ -38,6 +44,7 @@ export function omittedParts(omit, installed) {
  * @returns {Package[]}
  */
 export function packagesWithout(omitted) {
+  if (omitted.includes('server')) return publishedPackages().filter(({ manifest }) => manifest.name === CLIENT);
   const optional = Object.values(OPTIONAL_PARTS).flat();
   const kept = Object.entries(OPTIONAL_PARTS).flatMap(([part, names]) => (omitted.includes(part) ? [] : names));
   return publishedPackages().filter(({ manifest: { name } }) => kept.includes(name) || !optional.includes(name));

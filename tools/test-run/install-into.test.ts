@@ -73,6 +73,7 @@ describe('install-into', () => {
     [undefined, {}, []],
     [undefined, { '@holdfast/nestjs': 'git+file:///holdfast' }, []],
     [undefined, { '@holdfast/nestjs': TARBALL, holdfast: TARBALL }, ['postgres', 'mysql', 'gateway']],
+    [undefined, { '@holdfast/client': TARBALL, vite: '^8.0.0' }, ['server']],
     [['none'], { '@holdfast/nestjs': TARBALL }, []],
     [['mysql,cli', 'gateway'], {}, ['mysql', 'cli', 'gateway']],
   ])('with --omit %j and the dependencies %j, omits %j', (omit, installed, parts) => {
@@ -86,6 +87,12 @@ describe('install-into', () => {
         .filter((name) => name.includes('store'));
     expect(stores('mysql')).toEqual(['@holdfast/sql-store', '@holdfast/store-postgres']);
     expect(stores('mysql', 'postgres')).toEqual([]);
+  });
+
+  it('always installs the browser client, and nothing else without the server', () => {
+    const names = (...omitted: string[]) => packagesWithout(omitted).map(({ manifest }) => manifest.name);
+    expect(names('postgres', 'mysql', 'gateway', 'cli')).toContain('@holdfast/client');
+    expect(names('server')).toEqual(['@holdfast/client']);
   });
 
   it('replaces earlier dependencies, and keeps the rest of package.json and its format', () => {

@@ -129,6 +129,10 @@ describe('published manifests', () => {
     expect(messages(rest as Manifest)).not.toEqual([]);
   });
 
+  it('lets any version of Node install the browser client', () => {
+    expect(messages({ ...complete, name: '@holdfast/client' })).toEqual(['must set engines.node to *']);
+  });
+
   it('finds exports without types, and dependencies that are not published', () => {
     const exports = { ...complete.exports, './log': { default: './dist/log.js' } };
     expect(messages({ ...complete, exports })).toEqual([expect.stringContaining('must export ./log with')]);

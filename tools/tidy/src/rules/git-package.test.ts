@@ -29,6 +29,14 @@ it('requires the version of the published packages', () => {
   expect(check('1.0.0-git')).toMatchObject([{ message: 'must have the version 1.1.0-git' }]);
 });
 
+it('requires the public entry points of the package with the same name', () => {
+  const exports = { '.': './index.js', './ai': './ai.js', './internal': './internal.js' };
+  const members = [{ folder: 'packages/nestjs', manifest: { name: 'root', exports } }];
+  expect(gitPackageFindings({ name: 'root', exports: { '.': './index.js' } }, members, catalog)).toMatchObject([
+    { message: expect.stringContaining('must export ./ai') },
+  ]);
+});
+
 it.each([
   [{}, '"zod": "4.0.0" in dependencies'],
   [{ dependencies: { zod: '3.0.0' } }, '"zod": "4.0.0" in dependencies'],

@@ -21,8 +21,12 @@ export function gitPackageFindings(
       .map(([name, range]) => [name, range === 'catalog:' ? catalog.get(name) : range]),
   );
   const release = members.find(isPublished)?.manifest.version;
+  const entryPoints = Object.keys(members.find(({ manifest }) => manifest.name === root.name)?.manifest.exports ?? {});
   const problems = [
     ...(release === undefined || root.version === `${release}-git` ? [] : [`must have the version ${release}-git`]),
+    ...entryPoints
+      .filter((path) => path !== './internal' && root.exports?.[path] === undefined)
+      .map((path) => `must export ${path}, as the package that it stands in for does`),
     ...typeFallbackProblems(root),
     ...[...needed]
       .filter(([name, version]) => root.dependencies?.[name] !== version)

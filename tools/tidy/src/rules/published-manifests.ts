@@ -35,6 +35,8 @@ function problemsOf(
   published: ReadonlySet<string>,
   version: string | undefined,
 ): string[] {
+  // The client runs in browsers, so it must not restrict the Node that builds a front end. Yarn would fail to install it.
+  const node = manifest.name === '@holdfast/client' ? '*' : root.engines?.node;
   const rules: readonly (readonly [boolean, string])[] = [
     [NAME.test(manifest.name), 'must be named holdfast or @holdfast/…'],
     [manifest.version !== undefined, 'has no version'],
@@ -44,7 +46,7 @@ function problemsOf(
     [manifest.repository?.url === root.repository?.url, 'must declare the same repository as the root'],
     [!root.repository || manifest.repository?.directory === folder, `must set repository.directory to ${folder}`],
     [manifest.sideEffects !== undefined, 'must declare sideEffects'],
-    [manifest.engines?.node === root.engines?.node, `must set engines.node to ${root.engines?.node}`],
+    [manifest.engines?.node === node, `must set engines.node to ${node}`],
     [
       manifest.files?.[0] === 'dist' && manifest.files.includes('!dist/**/*.map'),
       'must publish dist without source maps',
