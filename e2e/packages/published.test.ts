@@ -96,7 +96,12 @@ describe('an application that installs the packed packages', () => {
       const { code, output } = await run(join(app, 'dist', 'main.js'), [], { cwd: app });
       console.log(`Node ${process.version}, ${kind.modules}: ${JSON.stringify(dependenciesOf(kind))}`);
       expect(code, output).toBe(0);
-      expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({ result: 42, page: 200, script: 200 });
+      expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({
+        result: 42,
+        oversized: 413,
+        page: 200,
+        script: 200,
+      });
       const streamed = outputOf(await run(join(app, 'dist', 'stream.js'), [], { cwd: app, timeoutMs: 30_000 }));
       expect(JSON.parse(streamed)).toEqual({ values: ['word'], encoding: null, origin: '*', cookie: 'seen=yes' });
     },

@@ -49,6 +49,12 @@ class SumsController {
   async order() {
     return (await this.sums.enqueue('add', { one: 40, other: 2 })).id;
   }
+
+  @Post('oversized')
+  oversized() {
+    const payload = { one: 40, other: 2, note: 'x'.repeat(2 ** 20) };
+    return this.sums.enqueue('add', payload);
+  }
 }
 
 @Module({
@@ -71,12 +77,13 @@ async function main() {
   const origin = `http://127.0.0.1:${port}`;
   const id = await (await fetch(`${origin}/sums`, { method: 'POST' })).text();
   const result = await app.get(getQueueToken<Jobs>('sums')).waitFor(id);
+  const oversized = (await fetch(`${origin}/sums/oversized`, { method: 'POST' })).status;
   const page = await fetch(`${origin}/admin/queues`);
   const script = /src="([^"]+\.js)"/.exec(await page.text())?.[1] ?? 'no script in the page';
   const scriptResponse = await fetch(new URL(script, `${page.url}/`));
   await scriptResponse.text();
   await app.close();
-  console.log(JSON.stringify({ result, page: page.status, script: scriptResponse.status }));
+  console.log(JSON.stringify({ result, oversized, page: page.status, script: scriptResponse.status }));
 }
 
 // CommonJS has no top-level await.

@@ -3,6 +3,7 @@
 export { CANCELLING_ERRORS, cancellationByError, SCHEDULER_ACTOR, STEPS_ACTOR } from './cancellation.js';
 export { describedValue, escapedText, inWords, receivedValue, typeOnly } from './described-value.js';
 export { errorSummary } from './error-summary.js';
+export { asTooLarge } from './errors.js';
 export { didYouMean, hiddenDifference } from './filter/near-miss.js';
 export { formatDuration } from './format-duration.js';
 export { mustBe, oneOf, unknownOption } from './messages.js';
@@ -177,6 +178,6 @@ export {
   optionsOf,
   type Subject,
 } from './rules/validation/subject.js';
-export { payloadProblem, textProblem, tooLarge } from './rules/validation/text.js';
+export { payloadError, payloadProblem, textProblem, tooLarge } from './rules/validation/text.js';
 export { builtInTypeOf, haveSameOpaqueParts, isOpaque, objectsIn } from './rules/value-parts.js';
 export * from './rules.js';

@@ -161,7 +161,9 @@ function codesOfChain(chain: readonly unknown[]): Pick<ErrorDetails, 'status' | 
 function propertyCodes(chain: readonly unknown[]): Pick<ErrorDetails, 'status' | 'code'> {
   // Each of Holdfast's own errors has a class of its own, so its code adds nothing.
   const errors = chain.filter((error) => readOr(false, () => !(error instanceof HoldfastError)));
-  const status = errors.flatMap((error) => STATUS_PATHS.map((path) => valueAt(error, path))).find(isStatus);
+  // A step's copy of one has its `outcome`. Its status is meant for a route, and is not that of a failed request.
+  const foreign = errors.filter((error) => valueAt(error, ['outcome']) !== 'rejected');
+  const status = foreign.flatMap((error) => STATUS_PATHS.map((path) => valueAt(error, path))).find(isStatus);
   const code = errors.map((error) => valueAt(error, ['code'])).find(isCode);
   return { ...(status !== undefined && { status }), ...(code !== undefined && { code: String(code) }) };
 }

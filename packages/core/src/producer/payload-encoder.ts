@@ -1,5 +1,6 @@
 import { InvalidJobError, type Payload } from '@holdfast/contract';
 import {
+  asTooLarge,
   callTooLarge,
   checkPayload as checkStorable,
   inWords,
@@ -88,7 +89,7 @@ export function encodePayload(codec: PayloadCodec, value: unknown, index: number
   const payload = encodeWithin(codec, value, path, bytesMax);
   if (payload === OVERSIZED) {
     const problem = tooLarge(bytesMax, `more than ${OVERSIZE_FACTOR * bytesMax}`);
-    throw new InvalidJobError(index, 'payload', problem);
+    throw asTooLarge(new InvalidJobError(index, 'payload', problem));
   }
   if (lengthOf(payload) > bytesMax) checkStorable(payload, index);
   return payload;

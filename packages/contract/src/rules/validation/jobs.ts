@@ -1,5 +1,5 @@
 import { typeOnly } from '../../described-value.js';
-import { InvalidArgumentError, InvalidJobError } from '../../errors.js';
+import { asTooLarge, InvalidArgumentError, InvalidJobError } from '../../errors.js';
 import type { Backoff, BackoffOptions, Dedupe, JobHeaders, NewJob, Payload } from '../../job.js';
 import type { JobMeta } from '../../job-meta.js';
 import { integerRange, type JobLabel, jobLabel, mustBe, oneOf, unknownOption } from '../../messages.js';
@@ -11,6 +11,7 @@ import {
   jsonObjectProblem,
   nameProblem,
   objectJson,
+  payloadError,
   payloadProblem,
   textProblem,
   tooLarge,
@@ -80,12 +81,14 @@ export function callTooLarge(
   const argument =
     limit === 'enqueueJobsMax' ? 'enqueue.jobs.length' : 'The total size in bytes of payloads and headers';
   const hint = `Split the jobs${jobLabel(first)} into several calls.`;
-  return new InvalidArgumentError(argument, received, `at most ${LIMITS[limit]}`, hint);
+  return asTooLarge(new InvalidArgumentError(argument, received, `at most ${LIMITS[limit]}`, hint));
 }
 
 /** Adds the job's queue and name to an InvalidJobError. Returns any other error unchanged. */
 export function withJobLabel(error: unknown, job: JobLabel): unknown {
-  return error instanceof InvalidJobError ? new InvalidJobError(error.index, error.field, error.problem, job) : error;
+  if (!(error instanceof InvalidJobError)) return error;
+  const labelled = new InvalidJobError(error.index, error.field, error.problem, job);
+  return error.status === undefined ? labelled : asTooLarge(labelled);
 }
 
 /** Returns an upper bound: three bytes per UTF-16 unit. Invalid headers are rejected later. */
@@ -118,7 +121,8 @@ export function checkedShape(shape: JobShapeOptions, index: number): JobShape {
 /** @throws InvalidJobError */
 export function checkPayload(payload: Payload, index: number): void {
   const problem = payloadProblem(payload);
-  if (problem !== undefined) throw new InvalidJobError(index, 'payload', problem);
+  if (problem === undefined) return;
+  throw payloadError(new InvalidJobError(index, 'payload', problem), payload, LIMITS.payloadBytesMax);
 }
 
 /**

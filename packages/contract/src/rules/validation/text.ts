@@ -1,4 +1,5 @@
 import { inWords, typeOnly } from '../../described-value.js';
+import { asTooLarge, type HoldfastError } from '../../errors.js';
 import type { Payload } from '../../job.js';
 import { mustBe } from '../../messages.js';
 import { STORE_LIMITS as LIMITS } from '../bounds.js';
@@ -26,6 +27,11 @@ export function payloadProblem(payload: Payload, bytesMax: number = LIMITS.paylo
   if (!(payload instanceof Uint8Array)) return mustBe('a string or a Uint8Array', typeOnly(payload));
   if (isDetached(payload)) return mustBe('readable', inWords('a Uint8Array with a detached buffer'));
   return payload.length > bytesMax ? tooLarge(bytesMax, payload.length) : undefined;
+}
+
+/** Returns the error for a payload that has a `payloadProblem`, with the status 413 if it is too large. */
+export function payloadError(error: HoldfastError, payload: Payload, bytesMax: number): HoldfastError {
+  return payloadBytes([payload]) > bytesMax ? asTooLarge(error) : error;
 }
 
 /** @param bytes The size, or an estimate such as "more than 2048". */

@@ -1,5 +1,11 @@
 import { type FlowId, InvalidArgumentError, type JobId } from '@holdfast/contract';
-import { checkedRequestId, checkOptions, STORE_LIMITS as LIMITS, optionsOf } from '@holdfast/contract/internal';
+import {
+  asTooLarge,
+  checkedRequestId,
+  checkOptions,
+  STORE_LIMITS as LIMITS,
+  optionsOf,
+} from '@holdfast/contract/internal';
 import type { AddSequence, BatchAddOptions, BatchWriter } from './batch-writer.js';
 import { checkBatchDraft, encodeDrafts, type JobDraft } from './draft.js';
 
@@ -29,7 +35,9 @@ export class Batch {
     if (!Array.isArray(drafts)) throw new InvalidArgumentError('drafts', drafts, 'an array');
     if (drafts.length > LIMITS.enqueueJobsMax) {
       const hint = 'Add the jobs in several calls.';
-      throw new InvalidArgumentError('drafts.length', drafts.length, `at most ${LIMITS.enqueueJobsMax}`, hint);
+      throw asTooLarge(
+        new InvalidArgumentError('drafts.length', drafts.length, `at most ${LIMITS.enqueueJobsMax}`, hint),
+      );
     }
     const nameOf = (index: number): string => `drafts[${index}]`;
     for (const [index, draft] of drafts.entries()) checkBatchDraft(nameOf(index), draft, index, this.#writer.store);

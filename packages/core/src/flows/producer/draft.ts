@@ -1,5 +1,5 @@
 import { type IfFailed, InvalidArgumentError, InvalidJobError, type NewJob } from '@holdfast/contract';
-import { describedValue, STORE_LIMITS as LIMITS, underlyingStore } from '@holdfast/contract/internal';
+import { asTooLarge, describedValue, STORE_LIMITS as LIMITS, underlyingStore } from '@holdfast/contract/internal';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { checkJobOptions, type JobOptions } from '../../job-options/job-options.js';
 
@@ -94,11 +94,10 @@ export async function encodeDrafts(
     jobs.push(job);
     length += job.payload?.length ?? 0;
     if (length <= LIMITS.enqueueBytesMax) continue;
-    throw new InvalidArgumentError(
-      'drafts',
+    const message =
       `The payloads exceed ${LIMITS.enqueueBytesMax} bytes after ${jobs.length} jobs. ` +
-        'Store large data elsewhere, or add the jobs to a batch in several calls.',
-    );
+      'Store large data elsewhere, or add the jobs to a batch in several calls.';
+    throw asTooLarge(new InvalidArgumentError('drafts', message));
   }
   return jobs;
 }

@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import {
+  asTooLarge,
   checkObject,
   checkText,
   describedValue,
@@ -26,13 +27,9 @@ export function checkedGraph(byKey: Readonly<Record<string, JobDraft>>, store: o
   checkObject('drafts', byKey);
   const keys = Object.keys(byKey);
   if (keys.length === 0 || keys.length > LIMITS.flowJobsMax) {
-    const hint = keys.length === 0 ? undefined : 'Use a batch for more.';
-    throw new InvalidArgumentError(
-      'The number of jobs in the flow',
-      keys.length,
-      `from 1 to ${LIMITS.flowJobsMax}`,
-      hint,
-    );
+    const [argument, allowed] = ['The number of jobs in the flow', `from 1 to ${LIMITS.flowJobsMax}`];
+    if (keys.length === 0) throw new InvalidArgumentError(argument, 0, allowed);
+    throw asTooLarge(new InvalidArgumentError(argument, keys.length, allowed, 'Use a batch for more.'));
   }
   const drafts = keys.map((key) => byKey[key]!);
   let edges = 0;
@@ -43,12 +40,8 @@ export function checkedGraph(byKey: Readonly<Record<string, JobDraft>>, store: o
   }
   if (edges > LIMITS.flowEdgesMax) {
     const hint = 'Put one job between two large sets of jobs, instead of connecting each pair.';
-    throw new InvalidArgumentError(
-      'The number of dependencies in the flow',
-      edges,
-      `at most ${LIMITS.flowEdgesMax}`,
-      hint,
-    );
+    const argument = 'The number of dependencies in the flow';
+    throw asTooLarge(new InvalidArgumentError(argument, edges, `at most ${LIMITS.flowEdgesMax}`, hint));
   }
   const after = resolveKeys(keys, drafts);
   const { cycle } = sortByDependencies(after);

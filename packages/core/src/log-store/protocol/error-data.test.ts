@@ -12,6 +12,7 @@ import {
   StoreLockedError,
   StoreOpenError,
 } from '@holdfast/contract';
+import { asTooLarge } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { fromErrorData, toErrorData } from './error-data.js';
 
@@ -20,6 +21,7 @@ const ERRORS = [
   new HoldfastError('UNRECOVERABLE', 'rejected', 'as it is'),
   new InvalidArgumentError('limit', 0, 'at least 1'),
   new InvalidJobError(3, 'queue', 'is empty'),
+  asTooLarge(new InvalidJobError(0, 'payload', 'is too large')),
   new LogCorruptError('0000000001.segment', 512, 'its CRC is wrong'),
   new LogVersionError('0000000001.segment', 'version 9'),
   new RequestMismatchError('one'),

@@ -19,13 +19,15 @@ import {
   StoreSealedError,
 } from '@holdfast/contract';
 
+type Field = string | number | boolean | undefined;
+
 /** An error as plain data. Structured clone keeps neither the class nor the fields of an error. */
 export interface ErrorData {
   readonly class: string;
   readonly code: HoldfastErrorCode;
   readonly outcome: CallOutcome;
   readonly message: string;
-  readonly fields: Readonly<Record<string, string | number | undefined>>;
+  readonly fields: Readonly<Record<string, Field>>;
   /** The message of the cause, for diagnostics. */
   readonly cause?: string;
 }
@@ -81,10 +83,10 @@ export function fromErrorData(data: ErrorData): HoldfastError {
 const IN_EVERY_ERROR = new Set(['name', 'code', 'outcome', 'message', 'stack', 'cause']);
 
 function fieldsOf(error: HoldfastError): ErrorData['fields'] {
-  const fields: Record<string, string | number | undefined> = {};
+  const fields: Record<string, Field> = {};
   for (const [name, value] of Object.entries(error)) {
     if (IN_EVERY_ERROR.has(name)) continue;
-    if (typeof value === 'string' || typeof value === 'number' || value === undefined) fields[name] = value;
+    if (['string', 'number', 'boolean', 'undefined'].includes(typeof value)) fields[name] = value;
   }
   return fields;
 }

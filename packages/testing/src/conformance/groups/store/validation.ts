@@ -159,7 +159,7 @@ export const validationRules: TestGroup = {
     const { payloadBytesMax } = store.capabilities;
     for (const payload of ['x'.repeat(payloadBytesMax + 1), new Uint8Array(payloadBytesMax + 1)]) {
       const error = await rejected(() => store.enqueue([{ ...JOB, payload }]));
-      expect(error).toMatchObject({ code: 'INVALID_JOB', index: 0, field: 'payload' });
+      expect(error).toMatchObject({ code: 'INVALID_JOB', index: 0, field: 'payload', status: 413 });
     }
     const [result] = await store.enqueue([{ ...JOB, payload: 'x'.repeat(payloadBytesMax) }]);
     expect((await store.job(result?.id ?? ''))?.payloadBytes).toBe(payloadBytesMax);
