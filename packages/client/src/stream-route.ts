@@ -5,8 +5,8 @@ import { eventParser } from './event-parser.js';
 const SILENCE_MS = 45_000;
 /** A consumer that takes longer for an update gives up its connection, and gets another when it continues. */
 const CONSUMER_MS = 1000;
-/** The time for which a poll stays open on a server of release 0.5.0, which does not end it. */
-const UNENDED_POLL_MS = 250;
+/** A poll is closed this long after its first update. It may be far behind, and release 0.5.0 never ends one. */
+const POLL_OPEN_MS = 250;
 /** After these events, the page must not hold its connection, or the connection belongs to an earlier network. */
 const PAGE_EVENTS = ['visibilitychange', 'pagehide', 'freeze', 'online'];
 
@@ -101,21 +101,18 @@ export class StreamRoute<Value, Progress> {
   async *read(after: string, stop: AbortSignal): AsyncGenerator<StreamUpdate<Value, Progress> | undefined> {
     const connection = new Connection(stop);
     try {
-      const headers = await connection.wait(this.#readHeaders());
-      const isPoll = (await connection.wait(reserveConnection(this.#url.origin, connection.signal))) === 'poll';
-      const request = this.#request(after, isPoll, headers);
-      const response = await connection.wait(fetch(request, { signal: connection.signal }).catch(lose));
+      const { response, isPoll } = await connection.wait(this.#open(after, connection.signal));
       if (response.status === 204) return yield undefined;
       const reader = this.#bodyOf(response).getReader();
       const parse = eventParser();
-      let isPollAnswered = false;
+      let hasPollResult = false;
       for (;;) {
         const { done, value } = await connection.wait(reader.read().catch(lose));
-        if (done) return isPollAnswered ? undefined : lose();
+        if (done) return hasPollResult ? undefined : lose();
         for (const data of parse(value)) {
           const update = toUpdate<Value, Progress>(data) ?? this.#fail(response, 'an event that is not an update');
-          if (isPoll && !isPollAnswered && update.status === undefined) connection.closeAfter(UNENDED_POLL_MS);
-          isPollAnswered = isPoll;
+          if (isPoll && !hasPollResult) connection.closeAfter(POLL_OPEN_MS);
+          hasPollResult = isPoll;
           const keepOpen = connection.closeAfter(CONSUMER_MS);
           yield update;
           keepOpen();
@@ -128,6 +125,12 @@ export class StreamRoute<Value, Progress> {
     } finally {
       connection.close();
     }
+  }
+
+  async #open(after: string, signal: AbortSignal): Promise<{ response: Response; isPoll: boolean }> {
+    const headers = await this.#readHeaders();
+    const isPoll = (await reserveConnection(this.#url.origin, signal)) === 'poll';
+    return { response: await fetch(this.#request(after, isPoll, headers), { signal }).catch(lose), isPoll };
   }
 
   async #readHeaders(): Promise<HeadersInit | undefined> {
