@@ -1,1 +1,1 @@
-export {};
+export { type AnswerStatus, type CreateChatOptions, createChat } from './chat/create-chat.js';

@@ -1,1 +1,1 @@
-export {};
+export { type ChatPrompt, type StreamChatOptions, streamChat } from './stream-chat.js';
