@@ -14,9 +14,9 @@ export async function reserveConnection(origin: string, signal: AbortSignal): Pr
   const isHidden = globalThis.document?.hidden;
   const streams = isHidden ? 0 : isMultiplexed(origin) ? MULTIPLEXED_STREAMS : HTTP1_STREAMS;
   for (let index = 0; index < streams; index++) {
-    if (await lock(`holdfast ${origin} stream ${index}`, signal, true)) return 'stream';
+    if (await lock(`${origin} stream`, signal, index)) return 'stream';
   }
-  await lock(`holdfast ${origin} ${isHidden ? 'hidden' : 'visible'} poll`, signal, false);
+  await lock(`${origin} ${isHidden ? 'hidden' : 'visible'} poll`, signal);
   return 'poll';
 }
 
@@ -26,8 +26,12 @@ function isMultiplexed(origin: string): boolean {
   return origin === location.origin && /^h[23]/.test(page?.nextHopProtocol ?? '');
 }
 
-/** Resolves to whether the lock was taken. It is held until `signal` is aborted. */
-async function lock(name: string, signal: AbortSignal, ifAvailable: boolean): Promise<boolean> {
+/**
+ * Resolves to whether the lock was taken, and holds it until `signal` is aborted. With an `index`, it tries that one of
+ * several locks, and does not wait.
+ */
+async function lock(name: string, signal: AbortSignal, index?: number): Promise<boolean> {
+  const ifAvailable = index !== undefined;
   signal.throwIfAborted();
   const released = new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
   try {
@@ -36,10 +40,13 @@ async function lock(name: string, signal: AbortSignal, ifAvailable: boolean): Pr
         resolve(granted !== null);
         return granted && released;
       };
-      navigator.locks.request(name, ifAvailable ? { ifAvailable } : { signal }, hold).catch(reject);
+      navigator.locks
+        .request(`holdfast ${name} ${index ?? 0}`, ifAvailable ? { ifAvailable } : { signal }, hold)
+        .catch(reject);
     });
   } catch {
-    // An insecure origin has no Web Locks, and a page without access to storage may not use them.
+    // An insecure origin has no Web Locks, and a page without access to storage may not use them. Such a page
+    // cannot count the streams of other windows, so it ignores `index`, and takes only one.
     while (pageLocks.has(name)) {
       if (ifAvailable) return false;
       await pageLocks.get(name);

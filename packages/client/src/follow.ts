@@ -30,7 +30,7 @@ export interface FollowUpdate<Value = unknown, Progress = unknown> extends Strea
  * reconnects for as long as it takes. No value is repeated.
  *
  * A browser allows six HTTP/1.1 connections to an origin, so only three streams stay open, across all tabs. The others,
- * and those of hidden tabs, poll each second.
+ * and those of hidden tabs, poll each second. A page on an insecure origin cannot count across tabs, and keeps one open.
  * @throws FollowError if the response has another status of 4xx, or is not a job's stream
  * @throws TypeError if the URL, a header or `tail` is invalid
  * @example

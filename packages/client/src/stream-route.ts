@@ -99,38 +99,39 @@ export class StreamRoute<Value, Progress> {
    * @throws ConnectionLost
    */
   async *read(after: string, stop: AbortSignal): AsyncGenerator<StreamUpdate<Value, Progress> | undefined> {
-    const connection = new Connection(stop);
+    const { signal, closed, close, closeAfter } = startConnection(stop);
+    let pollTimer: number | undefined;
     try {
-      const { response, isPoll } = await connection.wait(this.#open(after, connection.signal));
+      closeAfter(SILENCE_MS, new ConnectionLost());
+      const [response, isPoll] = await Promise.race([this.#open(after, signal), closed]);
       if (response.status === 204) return yield undefined;
       const reader = this.#bodyOf(response).getReader();
       const parse = eventParser();
-      let hasPollResult = false;
       for (;;) {
-        const { done, value } = await connection.wait(reader.read().catch(lose));
-        if (done) return hasPollResult ? undefined : lose();
+        closeAfter(SILENCE_MS, new ConnectionLost());
+        const { done, value } = await reader.read().catch(lose);
+        // The only response that should end before its job is that of a poll, after an update.
+        if (done) return pollTimer === undefined ? lose() : undefined;
         for (const data of parse(value)) {
-          const update = toUpdate<Value, Progress>(data) ?? this.#fail(response, 'an event that is not an update');
-          if (isPoll && !hasPollResult) connection.closeAfter(POLL_OPEN_MS);
-          hasPollResult = isPoll;
-          const keepOpen = connection.closeAfter(CONSUMER_MS);
-          yield update;
-          keepOpen();
+          if (isPoll) pollTimer ??= setTimeout(close, POLL_OPEN_MS);
+          closeAfter(CONSUMER_MS);
+          yield toUpdate<Value, Progress>(data) ?? this.#fail(response, 'an event that is not an update');
           stop.throwIfAborted();
         }
       }
     } catch (error) {
-      if (!connection.signal.aborted) throw error;
-      if (connection.signal.reason instanceof ConnectionLost) throw connection.signal.reason;
+      if (!signal.aborted) throw error;
+      if (signal.reason instanceof ConnectionLost) throw signal.reason;
     } finally {
-      connection.close();
+      clearTimeout(pollTimer);
+      close();
     }
   }
 
-  async #open(after: string, signal: AbortSignal): Promise<{ response: Response; isPoll: boolean }> {
+  async #open(after: string, signal: AbortSignal): Promise<[Response, isPoll: boolean]> {
     const headers = await this.#readHeaders();
     const isPoll = (await reserveConnection(this.#url.origin, signal)) === 'poll';
-    return { response: await fetch(this.#request(after, isPoll, headers), { signal }).catch(lose), isPoll };
+    return [await fetch(this.#request(after, isPoll, headers), { signal }).catch(lose), isPoll];
   }
 
   async #readHeaders(): Promise<HeadersInit | undefined> {
@@ -184,41 +185,34 @@ export class StreamRoute<Value, Progress> {
   }
 }
 
-/** The lifetime of one request, with its lock, timers and listeners. */
-class Connection {
-  readonly #controller = new AbortController();
-  readonly signal = this.#controller.signal;
-  readonly close = (): void => this.#controller.abort();
+/** The lifetime of one request. Closing it releases the request's lock, timer and listeners. */
+interface Connection {
+  readonly signal: AbortSignal;
+  /** Rejects when the connection closes. */
+  readonly closed: Promise<never>;
+  close(): void;
+  /** Replaces the previous time limit. */
+  closeAfter(ms: number, reason?: ConnectionLost): void;
+}
 
-  constructor(stop: AbortSignal) {
-    // `freeze` does not bubble from the document.
-    const options = { signal: this.signal, capture: true };
-    stop.addEventListener('abort', this.close, options);
-    for (const type of PAGE_EVENTS) globalThis.addEventListener?.(type, this.close, options);
-  }
-
-  /** Rejects when the connection closes, which it does as lost if `step` takes too long. */
-  wait<Result>(step: Promise<Result>): Promise<Result> {
-    const { promise, resolve, reject } = Promise.withResolvers<Result>();
-    step.then(resolve, reject);
-    return promise.finally(this.closeAfter(SILENCE_MS, new ConnectionLost(), reject));
-  }
-
-  /** Returns a function that cancels the timer. Until then, `onClose` is called if the connection closes. */
-  closeAfter(ms: number, reason?: ConnectionLost, onClose?: () => void): () => void {
-    const timer = setTimeout(() => this.#controller.abort(reason), ms);
-    const cancel = (): void => {
+function startConnection(stop: AbortSignal): Connection {
+  const controller = new AbortController();
+  const { signal } = controller;
+  const close = (): void => controller.abort();
+  let timer: number | undefined;
+  // `freeze` does not bubble from the document.
+  for (const type of PAGE_EVENTS) globalThis.addEventListener?.(type, close, { signal, capture: true });
+  stop.addEventListener('abort', close, { signal });
+  signal.addEventListener('abort', () => clearTimeout(timer));
+  return {
+    signal,
+    closed: new Promise((_, reject) => signal.addEventListener('abort', reject)),
+    close,
+    closeAfter(ms, reason) {
       clearTimeout(timer);
-      this.signal.removeEventListener('abort', closed);
-    };
-    const closed = (): void => {
-      cancel();
-      onClose?.();
-    };
-    this.signal.addEventListener('abort', closed);
-    if (this.signal.aborted) closed();
-    return cancel;
-  }
+      if (!signal.aborted) timer = setTimeout(() => controller.abort(reason), ms);
+    },
+  };
 }
 
 function lose(): never {

@@ -42,49 +42,54 @@ it.each([
   ['h2', false, 1],
   ['http/1.1', true, 1],
 ])('on a page from %s, with the same origin: %s, polls for %i of 4 jobs', async (nextHopProtocol, isSame, count) => {
-  openPage(isSame ? origin : 'https://page.example');
+  openPage(isSame ? origin : 'https://page.example', { locks });
   vi.stubGlobal('performance', { __proto__: performance, getEntriesByType: () => [{ nextHopProtocol }] });
   expect(polls(await open(4))).toHaveLength(count);
 });
 
 describe.each([
-  ['with Web Locks', { locks }],
-  ['without Web Locks', {}],
-  ['that may not use Web Locks', { locks: { request: () => Promise.reject(new DOMException('', 'SecurityError')) } }],
-])('a page %s', (_, navigator) => {
+  ['with Web Locks', { locks }, 3],
+  ['without Web Locks', {}, 1],
+  [
+    'that may not use Web Locks',
+    { locks: { request: () => Promise.reject(new DOMException('', 'SecurityError')) } },
+    1,
+  ],
+])('a page %s', (_, navigator, streams) => {
   let page: ReturnType<typeof openPage>;
   beforeEach(() => {
     page = openPage(origin, navigator);
   });
 
-  it('polls for a fourth job each second, until a stream ends', async () => {
-    const jobs = await open(4);
-    expect(polls(jobs)).toEqual([jobs[3]]);
-    jobs[3].response.end();
+  it('polls for a further job each second, until a stream ends', async () => {
+    const jobs = await open(streams + 1);
+    const last = jobs.at(-1);
+    expect(polls(jobs)).toEqual([last]);
+    last.response.end();
     await advance(999);
-    expect(fetched).toHaveBeenCalledTimes(4);
+    expect(fetched).toHaveBeenCalledTimes(streams + 1);
     await advance(1);
     const second = (await accept()).send({ cursor: 'one' }, { values: [2], cursor: 'two' });
     expect(second.query).toEqual({ after: 'one', poll: '1' });
-    await jobs[3].update(1);
+    await last.update(1);
     await jobs[0].leave();
     await advance(1000);
     expect((await accept()).query).toEqual({ after: 'two' });
-    expect(jobs[3].updates).toMatchObject([{ all: [1] }, { all: [1, 2], connected: true }]);
+    expect(last.updates).toMatchObject([{ all: [1] }, { all: [1, 2], connected: true }]);
   });
 
   it('sends one poll at a time, and reports an outage to those that wait', async () => {
-    await open(3);
+    await open(streams);
     const jobs = [watch(url), watch(url), watch(url)];
     await accept();
     await advance(44_999);
-    expect(fetched).toHaveBeenCalledTimes(4);
+    expect(fetched).toHaveBeenCalledTimes(streams + 1);
     await advance(1);
     for (const job of jobs) expect(await job.update(0)).toMatchObject({ connected: false });
   });
 
   it('passes the connection to the next poll, also if the server does not end one', async () => {
-    const [, , , unended] = await open(4);
+    const unended = (await open(streams + 1)).at(-1);
     const [gone] = [watch(`${url}?job=gone`), watch(`${url}?job=next`)];
     await gone.leave();
     await advance(250);
