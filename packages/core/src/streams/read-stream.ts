@@ -69,12 +69,12 @@ export async function readRecordedSteps(store: JobStore, { jobId, identity }: St
 /**
  * Returns the head of a completed job's stream as readers must see it. A run that streams nothing does not touch the
  * stream, so if such a run has completed the job, the stale values of earlier runs are still stored.
- * @param job Absent if retention has deleted it.
+ * @param runs The length of the job's `attemptLog`, unless retention has deleted the job.
  */
-export async function completedHead(store: JobStore, head: StreamHead, job?: JobDetail): Promise<StreamHead> {
+export async function completedHead(store: JobStore, head: StreamHead, runs?: number): Promise<StreamHead> {
   if (head.isFinal) return head;
   // The only run is the writer, which was unable to store the end of its stream.
-  if (job?.attemptLog.length === 1) return { ...head, isCut: true };
+  if (runs === 1) return { ...head, isCut: true };
   const values = await readUpTo(store, head, head.count);
   const { stale, isAnyMissing } = (await readRecordedSteps(store, head)).review(values);
   const isCut = head.isCut || isAnyMissing || values.length < head.count || undefined;
@@ -106,7 +106,7 @@ export async function readLatestValues(
   const stored: StreamHead | undefined = entry && JSON.parse(entry.value);
   // A reader can have stored an empty head.
   if (stored?.identity !== identityOf(job) || (stored.writers.length === 0 && !stored.isCut)) return undefined;
-  const head = job.state === 'completed' ? await completedHead(store, stored, job) : stored;
+  const head = job.state === 'completed' ? await completedHead(store, stored, job.attemptLog.length) : stored;
   const values: Payload[] = [];
   let bytes = 0;
   for await (const { data } of bytesMax > 0 ? newestFirst(store, head) : []) {

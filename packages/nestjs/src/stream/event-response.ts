@@ -10,6 +10,10 @@ const PING_MS = 15_000;
 const RECONNECT_MS = 1000;
 /** At shutdown, a client that has not taken the end of its response after this time is disconnected. */
 const LAST_WRITE_MS = 100;
+/** A poll ends after this time even if the store does not respond, because a browser has few connections. */
+const POLL_MS_MAX = 10_000;
+/** A larger event is not copied, so that responses share the bytes of its values. */
+const COPIED_BYTES_MAX = 16 * 1024;
 
 const HEADERS = {
   'Content-Type': 'text/event-stream; charset=utf-8',
@@ -17,6 +21,10 @@ const HEADERS = {
   'Cache-Control': 'no-store, no-transform',
   'X-Accel-Buffering': 'no',
 };
+const ERROR_HEADERS = { ...HEADERS, 'Content-Type': 'application/json; charset=utf-8' };
+
+/** A `stream` stays open until its job ends. An `error` has a message in place of events. */
+export type ResponseKind = 'stream' | 'poll' | 'error';
 
 export interface FastifyReply {
   readonly raw: ServerResponse;
@@ -31,18 +39,19 @@ export class EventResponse {
   readonly #raw: ServerResponse;
   readonly #body: Writable;
   readonly #over = new AbortController();
-  readonly #ping: NodeJS.Timeout;
+  readonly #timer: NodeJS.Timeout;
   readonly #cleanups: (() => void)[] = [];
   #hasBegun = false;
 
   /** @param store identifies the application if the request came through another server than its own */
-  constructor(response: ServerResponse | FastifyReply, store: object | undefined) {
+  constructor(response: ServerResponse | FastifyReply, store: object | undefined, kind: ResponseKind) {
     this.#raw = rawResponse(response);
     // At shutdown, a library that has seen the response open would otherwise wait for its idle connection.
-    this.#raw.shouldKeepAlive = false;
+    if (kind === 'stream') this.#raw.shouldKeepAlive = false;
     this.#raw.once('close', () => this.#release());
-    this.#body = 'hijack' in response ? openOnFastify(response) : openOnExpress(response);
-    this.#ping = realTime.setInterval(() => this.#keepAlive(), PING_MS).unref();
+    const headers = kind === 'error' ? ERROR_HEADERS : HEADERS;
+    this.#body = 'hijack' in response ? openOnFastify(response, headers) : openOnExpress(response, headers);
+    this.#timer = realTime.setInterval(() => this.#tick(kind), kind === 'stream' ? PING_MS : POLL_MS_MAX).unref();
     const { server } = this.request.socket as { server?: object };
     for (const owner of [server, store]) {
       if (owner !== undefined) this.#cleanups.push(onStreamShutdown(owner, () => this.#shutDown()));
@@ -58,46 +67,42 @@ export class EventResponse {
     return this.#over.signal;
   }
 
+  get hasBegun(): boolean {
+    return this.#hasBegun;
+  }
+
   /** Whether other code, such as an exception filter, has ended the response before its first event. */
   get isPreempted(): boolean {
     return !this.#hasBegun && this.#raw.writableEnded;
   }
 
   /**
-   * Resolves when the client can take another event. Neither argument may contain a line break.
+   * Resolves when the client can take another event. No argument may contain a line break.
+   * @param data The parts of the event's data.
    * @throws an AbortError if the response ends in the meantime
    */
-  async send(id: string, data: string): Promise<void> {
-    if (!this.#write(`id: ${id}\ndata: ${data}\n\n`)) await once(this.#body, 'drain', { signal: this.signal });
-  }
-
-  /** Ends the response normally, so a client that still expects events reconnects. */
-  end(): void {
-    if (!this.#hasBegun) this.#write('');
-    this.#finish();
+  async send(id: string, data: readonly Buffer[]): Promise<void> {
+    const parts = [Buffer.from(`id: ${id}\ndata: `), ...data, Buffer.from('\n\n')];
+    const isLarge = data.some(({ length }) => length > COPIED_BYTES_MAX);
+    for (const part of isLarge ? parts : [Buffer.concat(parts)]) this.#write(part);
+    // On Fastify, the body drains as soon as it has passed an event on to the response.
+    for (const stream of [this.#body, this.#raw]) {
+      if (stream.writableNeedDrain) await once(stream, 'drain', { signal: this.signal });
+    }
+    if (!this.#isWritable) this.#over.abort();
+    this.signal.throwIfAborted();
   }
 
   /**
-   * Tells the client to give up. The status is not 500, because a client that survives a deployment retries after any
-   * 5xx. If the status has already been sent, the client reconnects, and that request fails before its first event.
+   * Ends the response. After the status 200, a client that still expects events reconnects.
+   * @param status Applies, like `body`, only if nothing has been sent.
    */
-  reject(): void {
-    if (!this.#hasBegun) this.#raw.statusCode = 422;
-    this.#finish();
-  }
-
-  get #isWritable(): boolean {
-    return !this.signal.aborted && !this.#raw.writableEnded;
-  }
-
-  #write(text: string): boolean {
-    if (!this.#isWritable) return false;
-    const preamble = this.#hasBegun ? '' : `retry: ${RECONNECT_MS}\n\n`;
-    this.#hasBegun = true;
-    return this.#body.write(preamble + text);
-  }
-
-  #finish(): void {
+  end(status = 200, body?: string): void {
+    if (this.#isWritable && !this.#hasBegun) {
+      this.#raw.statusCode = status;
+      if (status === 200) this.#write('');
+      else if (body !== undefined) this.#body.write(body);
+    }
     if (this.#isWritable) {
       this.#hasBegun = true;
       this.#body.end();
@@ -105,13 +110,26 @@ export class EventResponse {
     this.#over.abort();
   }
 
-  #keepAlive(): void {
+  get #isWritable(): boolean {
+    return !this.signal.aborted && !this.#raw.writableEnded;
+  }
+
+  #write(part: string | Buffer): void {
+    if (!this.#isWritable) return;
+    if (!this.#hasBegun) this.#body.write(`retry: ${RECONNECT_MS}\n\n`);
+    this.#hasBegun = true;
+    if (part.length > 0) this.#body.write(part);
+  }
+
+  #tick(kind: ResponseKind): void {
     // The response to a pipelined request has no socket yet, and so emits no 'close'.
     if (hasClientLeft(this.#raw)) this.#release();
+    else if (kind !== 'stream') this.end(503);
     else if (!this.#body.writableNeedDrain) this.#write(': ping\n\n');
   }
 
   #shutDown(): void {
+    this.#raw.shouldKeepAlive = false;
     this.end();
     const timer = realTime.setTimeout(() => this.#raw.destroy(), LAST_WRITE_MS).unref();
     this.#cleanups.push(() => realTime.clearTimeout(timer));
@@ -119,12 +137,12 @@ export class EventResponse {
 
   #release(): void {
     this.#over.abort();
-    realTime.clearInterval(this.#ping);
+    realTime.clearInterval(this.#timer);
     for (const cleanup of this.#cleanups.splice(0)) cleanup();
   }
 }
 
-function rawResponse(response: ServerResponse | FastifyReply): ServerResponse {
+export function rawResponse(response: ServerResponse | FastifyReply): ServerResponse {
   return 'hijack' in response ? response.raw : response;
 }
 
@@ -133,20 +151,20 @@ export function hasClientLeft(response: ServerResponse | FastifyReply): boolean 
   return raw.destroyed || raw.req.socket.destroyed;
 }
 
-function openOnExpress(response: ServerResponse): Writable {
+function openOnExpress(response: ServerResponse, headers: typeof HEADERS): Writable {
   if (response.headersSent) return response;
   response.statusCode = 200;
-  for (const [name, value] of Object.entries(HEADERS)) response.setHeader(name, value);
+  for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
   return response;
 }
 
 /** Goes through `send`, because plugins such as `@fastify/cookie` add their headers in its hooks. */
-function openOnFastify(reply: FastifyReply): Writable {
+function openOnFastify(reply: FastifyReply, headers: typeof HEADERS): Writable {
   const body = new PassThrough();
   // `@fastify/compress` ignores `no-transform`.
   reply.raw.req.headers['x-no-compression'] = 'true';
   reply.code(200);
-  reply.headers(HEADERS);
+  reply.headers(headers);
   reply.send(body);
   // Otherwise Fastify would send an empty response when the route returns, because no header has been written yet.
   reply.hijack();

@@ -1,13 +1,35 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { InvalidArgumentError, type JobId, StoreClosedError, StoreFailedError } from '@holdfast/contract';
-import { errorSummary, realTime } from '@holdfast/contract/internal';
+import { checkOptions, errorSummary, optionsOf, realTime } from '@holdfast/contract/internal';
 import { type Queue, type StreamUpdate } from '@holdfast/core';
-import { toJobError } from '@holdfast/core/internal';
+import {
+  FOR_RESPONSE,
+  PROGRESS_RULE,
+  type ReaderOptions,
+  repeatsEnd,
+  takeValuesAsJson,
+  toJobError,
+} from '@holdfast/core/internal';
 import { EscapingLogger } from '../escaping-logger.js';
 import { limited } from '../limited-log.js';
-import { EventResponse, type FastifyReply, hasClientLeft } from './event-response.js';
+import { EventResponse, type FastifyReply, hasClientLeft, rawResponse } from './event-response.js';
 
 type Source = Pick<Queue, 'stream'> & Partial<Pick<Queue, 'name' | 'store'>>;
+
+/** The options of `sendStream`. */
+export interface SendStreamOptions {
+  /**
+   * Adds the job's progress to the updates. A client cannot ask for it.
+   * @defaultValue false
+   */
+  readonly progress?: boolean | undefined;
+}
+
+interface StreamRequest extends Pick<ReaderOptions, 'after' | 'tail'> {
+  readonly isPoll: boolean;
+  /** Why the request is invalid. */
+  readonly problem?: string;
+}
 
 /** A client can repeat a failing request every second, so each queue's lines are limited. */
 const logs = new WeakMap<Source, ReturnType<typeof limited>>();
@@ -17,9 +39,12 @@ const logs = new WeakMap<Source, ReturnType<typeof limited>>();
  * the header `Last-Event-ID` or the query parameter `after`. Check first that the job belongs to the user, because ids
  * can be guessed. See docs/guides/streams.md#the-route.
  *
+ * With `tail=N` in the query, a client without a cursor gets only the last N values. With `poll=1`, the response ends
+ * once it has the values that are stored now. A client that has already received the job's end gets the status 204.
+ *
  * A BigInt is sent as a string. If the stream cannot be decoded, the response has the status 422.
  * @param response Express's response or Fastify's reply, from `@Res()` without `passthrough`.
- * @throws InvalidArgumentError if `response` or `queue` is something else
+ * @throws InvalidArgumentError if `response` or `queue` is something else, or an option is invalid
  * @example
  * ```ts
  * @Get(':id/stream')
@@ -32,6 +57,7 @@ export function sendStream(
   response: ServerResponse | { readonly raw: object; hijack(): unknown },
   queue: Pick<Queue, 'stream'>,
   id: JobId,
+  options: SendStreamOptions = {},
 ): void {
   if (!isResponse(response)) {
     throw new InvalidArgumentError(
@@ -42,11 +68,17 @@ export function sendStream(
   if (typeof queue?.stream !== 'function') {
     throw new InvalidArgumentError('queue', 'The second argument of sendStream() must be a queue from @InjectQueue().');
   }
+  checkOptions(optionsOf('sendStream'), options, { progress: PROGRESS_RULE });
   if (hasClientLeft(response)) return;
   const source: Source = queue;
-  const events = new EventResponse(response, source.store);
+  const { after, tail, isPoll, problem } = parseRequest(rawResponse(response).req);
+  const events = new EventResponse(response, source.store, problem ? 'error' : isPoll ? 'poll' : 'stream');
+  const reading = { after, tail, progress: options.progress, signal: events.signal, [FOR_RESPONSE]: { isPoll } };
   // Waits until the route has returned, because an interceptor may then set a header, which throws after a write.
-  realTime.setImmediate(() => void respond(events, source, id));
+  realTime.setImmediate(() => {
+    if (problem) events.end(400, JSON.stringify({ message: problem, error: 'Bad Request', statusCode: 400 }));
+    else void respond(events, source, id, reading);
+  });
 }
 
 function isResponse(value: unknown): value is ServerResponse | FastifyReply {
@@ -54,24 +86,38 @@ function isResponse(value: unknown): value is ServerResponse | FastifyReply {
   return typeof writeHead === 'function' || typeof hijack === 'function';
 }
 
-async function respond(events: EventResponse, queue: Source, id: JobId): Promise<void> {
+function parseRequest({ headers, url = '' }: IncomingMessage): StreamRequest {
+  const query = new URLSearchParams(url.includes('?') ? url.slice(url.indexOf('?')) : '');
+  const tail = query.get('tail');
+  if (tail !== null && !/^\d{1,15}$/.test(tail))
+    return { isPoll: false, problem: new InvalidArgumentError('tail', tail, 'a whole number of at least 0').message };
+  return {
+    // The header comes first, because `EventSource` reconnects to its original URL, whose cursor is older.
+    after: headers['last-event-id']?.toString() || query.get('after') || undefined,
+    tail: tail === null ? undefined : Number(tail),
+    isPoll: query.get('poll') === '1',
+  };
+}
+
+async function respond(events: EventResponse, queue: Source, id: JobId, options: ReaderOptions): Promise<void> {
   if (events.request.method === 'HEAD') return events.end();
   if (events.isPreempted) {
     const advice = 'Pass the object from @Res() without passthrough, and do not send anything else.';
     return logError(queue, id, `was not sent, because other code has ended the response. ${advice}`);
   }
   try {
-    if (!events.signal.aborted) await forward(events, queue, id);
+    if (!events.signal.aborted) await forward(events, queue, id, options);
+    events.end();
   } catch (error) {
-    if (!events.signal.aborted && !(error instanceof StoreClosedError)) {
-      logError(queue, id, 'could not be read', error);
-      if (!(error instanceof StoreFailedError)) events.reject();
-    }
+    if (events.signal.aborted || error instanceof StoreClosedError) return events.end();
+    logError(queue, id, 'could not be read', error);
+    // A client retries after a 5xx, and gives up after a 422. `EventSource` reconnects only after a 200.
+    if (error instanceof StoreFailedError) events.end(options[FOR_RESPONSE]?.isPoll ? 503 : 200);
+    else events.end(422);
   }
-  events.end();
 }
 
-async function forward(events: EventResponse, queue: Source, id: JobId): Promise<void> {
+async function forward(events: EventResponse, queue: Source, id: JobId, options: ReaderOptions): Promise<void> {
   let isIncomplete = false;
   const isSerializable = (value: unknown): boolean => {
     try {
@@ -83,24 +129,20 @@ async function forward(events: EventResponse, queue: Source, id: JobId): Promise
       return false;
     }
   };
-  const dataOf = (update: StreamUpdate): string => toJson(isIncomplete ? { ...update, incomplete: true } : update);
-  const after = cursorOf(events.request);
-  for await (const update of queue.stream(id, { ...(after && { after }), signal: events.signal })) {
-    if (update.reset) isIncomplete = false;
-    let data: string;
+  const valuesOf = (update: StreamUpdate): Buffer => {
     try {
-      data = dataOf(update);
+      return takeValuesAsJson(update, toJson);
     } catch {
-      data = dataOf({ ...update, values: update.values.filter(isSerializable) });
+      return Buffer.from(toJson(update.values.filter(isSerializable)));
     }
-    await events.send(update.cursor, data);
+  };
+  for await (const update of queue.stream(id, options)) {
+    if (!events.hasBegun && repeatsEnd(options.after ?? '', update)) return events.end(204);
+    if (update.reset) isIncomplete = false;
+    const values = valuesOf(update);
+    const rest = toJson({ ...update, values: undefined, incomplete: isIncomplete || update.incomplete });
+    await events.send(update.cursor, [Buffer.from('{"values":'), values, Buffer.from(`,${rest.slice(1)}`)]);
   }
-}
-
-/** The header comes first, because `EventSource` reconnects to its original URL, whose cursor is older. */
-function cursorOf({ headers, url = '' }: IncomingMessage): string | null {
-  const query = url.includes('?') ? url.slice(url.indexOf('?')) : '';
-  return headers['last-event-id']?.toString() || new URLSearchParams(query).get('after');
 }
 
 /** JSON escapes line breaks, so a value cannot end its event or begin another. */

@@ -15,8 +15,8 @@ import { readOr } from '../../errors/error-cause.js';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import type { Writable } from '../../runtime/writable.js';
 import { hasAnySteps } from '../../steps/read-heads.js';
-import type { FailingStep, Head } from '../../steps/storage/step-records.js';
-import { awaitsRetry, type ListedJob, readProgress, type StepProgress, withStates } from './step-progress.js';
+import { awaitsRetry, type FailingStep, type Head } from '../../steps/storage/step-records.js';
+import { type ListedJob, readProgress, type StepProgress, withStates } from './step-progress.js';
 
 /** Counts jobs by their steps. Stores do not index steps, so this reads a row and a head for each job. */
 

@@ -3,7 +3,13 @@ import { errorSummary, readPrefix, STEPS_NAMESPACE, stepKeys } from '@holdfast/c
 import { statesOf } from '../../flows/storage/current-states.js';
 import { mapInBatches } from '../../runtime/map-in-batches.js';
 import { readHeads } from '../../steps/read-heads.js';
-import { FAILING_KEPT_MS, type FailingStep, hasCallback, type StepRecord } from '../../steps/storage/step-records.js';
+import {
+  awaitsRetry,
+  FAILING_KEPT_MS,
+  type FailingStep,
+  hasCallback,
+  type StepRecord,
+} from '../../steps/storage/step-records.js';
 
 /** Reads how far many jobs have come, from the heads of their steps alone. */
 
@@ -53,10 +59,6 @@ export function isRetrying(
   // The job has left behind a step whose retry is due long before it wakes, and the list of failing steps drops that.
   const isAwaited = (step: JobStep): boolean => awaitsRetry(step) && runAtMs < (step.untilMs ?? 0) + FAILING_KEPT_MS;
   return state === 'scheduled' && (attempts > 0 || steps.some(isAwaited));
-}
-
-export function awaitsRetry({ state, failures = 0 }: JobStep): boolean {
-  return state === 'waiting' && failures > 0;
 }
 
 /** Adds to each row what its steps say. The error of a step that is being retried is shown as the job's own. */

@@ -13,9 +13,10 @@ import { readPages, STORE_LIMITS, storeView } from '@holdfast/contract/internal'
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { chunksOf } from '../../runtime/chunks.js';
+import { awaitsRetry } from '../../steps/storage/step-records.js';
 import { endedRunsOf } from '../../worker/retries/failure-rows.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
-import { awaitsRetry, readProgress, type StepProgress } from '../steps/step-progress.js';
+import { readProgress, type StepProgress } from '../steps/step-progress.js';
 import { withStepSearch } from '../steps/step-search.js';
 
 /** A caller that wants one failing job reads this many at a time. */
