@@ -1,5 +1,6 @@
 // Internal: only for Holdfast's own packages. Any release can change these names.
 
+export { withBareErrors } from './codecs/bare-errors.js';
 export { checkRedactPaths } from './codecs/redact-paths.js';
 export { isCausedByAbort } from './errors/handler-errors.js';
 export { toJobError } from './errors/job-error.js';

@@ -1,6 +1,7 @@
 import { types } from 'node:util';
 import { PayloadNotJsonError } from '@holdfast/contract';
 import { isError } from '../errors/error-cause.js';
+import { bareError, withBareFields } from './bare-errors.js';
 import { accessor, LEVELS_MAX, shortPath } from './json-check.js';
 import type { SizeBudget } from './size-limit.js';
 import { streamProblem } from './streams.js';
@@ -16,6 +17,8 @@ const CHUNK_LENGTH = 4096;
 export interface JsonWriterOptions {
   /** Writes `null` for NaN, infinities and invalid dates instead of rejecting them. */
   readonly allowsNonFinite?: boolean;
+  /** Writes only the name and message of an error, even if it has a `toJSON` method. */
+  readonly hasBareErrors?: boolean;
   readonly budget: SizeBudget;
 }
 
@@ -73,8 +76,11 @@ class JsonWriter {
   }
 
   #jsonForm(value: object): unknown {
+    if (this.#options.hasBareErrors && isError(value)) return bareError(value);
     if ('toJSON' in value && typeof value.toJSON === 'function') {
-      return types.isDate(value) || types.isUint8Array(value) ? value : value.toJSON(String(this.#keys.at(-1) ?? ''));
+      if (types.isDate(value) || types.isUint8Array(value)) return value;
+      const source = (this.#options.hasBareErrors ? withBareFields(value) : value) as { toJSON(key: string): unknown };
+      return source.toJSON(String(this.#keys.at(-1) ?? ''));
     }
     return !Array.isArray(value) && types.isBoxedPrimitive(value) ? value.valueOf() : value;
   }
@@ -116,7 +122,8 @@ class JsonWriter {
   }
 
   #fields(value: object, source: object): string {
-    const fields = (isError(value) ? errorFields(value) : value) as Record<string, unknown>;
+    const fieldsOf = this.#options.hasBareErrors ? bareError : errorFields;
+    const fields = (isError(value) ? fieldsOf(value) : value) as Record<string, unknown>;
     this.#options.budget.spend(1);
     let json = '';
     for (const key of Object.keys(fields)) {

@@ -1,4 +1,5 @@
 /** Carries streamed values from an isolate to its worker. Each is sent at once, to keep its order among steps. */
+import { withBareErrors } from '../codecs/bare-errors.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { CallbackCall } from '../steps/handler/callback-call.js';
@@ -34,7 +35,9 @@ export function remoteStream(
 
 function toStreamed(value: unknown, hasDefaultCodec: boolean): Streamed {
   try {
-    return hasDefaultCodec ? { data: encodeStreamed(defaultCodec, value) } : { packed: packForCodec(value) };
+    return hasDefaultCodec
+      ? { data: encodeStreamed(defaultCodec, value) }
+      : { packed: packForCodec(withBareErrors(value)) };
   } catch (error) {
     return { thrown: toThrown(error) };
   }

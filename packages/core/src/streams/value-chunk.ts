@@ -1,7 +1,8 @@
 import type { PayloadCodec } from '../codecs/payload-codec.js';
-import { fromStored, type StoredValue } from '../steps/storage/step-records.js';
+import type { StoredValue } from '../steps/storage/step-records.js';
 import { GAP, type StreamValue } from './stream-records.js';
 import type { StreamUpdate } from './stream-update.js';
+import { decodeStreamed } from './value-encoding.js';
 
 /** The values of one update, as they are stored. Readers share a chunk, but each decodes its own values from it. */
 export class ValueChunk {
@@ -33,7 +34,7 @@ export class ValueChunk {
   }
 
   decode(codec: PayloadCodec): unknown[] {
-    return this.#stored.filter((data) => data !== GAP).map((data) => codec.decode(fromStored(data)));
+    return this.#stored.filter((data) => data !== GAP).map((data) => decodeStreamed(codec, data));
   }
 
   json(codec: PayloadCodec, toJson: (values: unknown) => string): Buffer {

@@ -1,6 +1,10 @@
 import { invalidArgument, tooLarge } from '@holdfast/contract/internal';
+import { withBareErrors } from '../codecs/bare-errors.js';
+import { defaultCodec } from '../codecs/default-codec.js';
+import { writeJson } from '../codecs/json-writer.js';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { isSameData } from '../codecs/same-data.js';
+import { limitable } from '../codecs/size-limit.js';
 import { readOr } from '../errors/error-cause.js';
 import { encodeValue, fromStored, type StoredValue } from '../steps/storage/step-records.js';
 import { GAP, STREAM_LIMITS } from './stream-records.js';
@@ -8,12 +12,28 @@ import { GAP, STREAM_LIMITS } from './stream-records.js';
 /** JSON writes a control character as six bytes, and a value must still fit into an entry then. */
 const ESCAPED_BYTES_MAX = 3 * STREAM_LIMITS.valueBytesMax;
 
+const BARE_ERRORS_CODEC: PayloadCodec = {
+  ...defaultCodec,
+  encode: limitable((value, path, budget) => writeJson(value, path, { hasBareErrors: true, budget })),
+};
+
 /** @throws InvalidArgumentError if the value is too large, or the codec's error */
 export function encodeStreamed(codec: PayloadCodec, value: unknown): StoredValue {
-  const data = encodeValue(codec, value, 'stream', STREAM_LIMITS.valueBytesMax);
+  const data = encodeValue(...withoutErrorDetails(codec, value), 'stream', STREAM_LIMITS.valueBytesMax);
   const bytes = 6 * data.length > ESCAPED_BYTES_MAX ? Buffer.byteLength(JSON.stringify(data)) : 0;
   if (bytes <= ESCAPED_BYTES_MAX) return data;
   throw invalidArgument('stream', tooLarge(ESCAPED_BYTES_MAX, String(bytes)), 'Stream binary data as a Uint8Array.');
+}
+
+/** The default codec reduces errors as it writes. Unlike a search, that stops at the size limit. */
+function withoutErrorDetails(codec: PayloadCodec, value: unknown): [PayloadCodec, unknown] {
+  return codec === defaultCodec ? [BARE_ERRORS_CODEC, value] : [codec, withBareErrors(value)];
+}
+
+/** Earlier releases stored whole errors, which a custom codec may restore. The default codec made them plain objects. */
+export function decodeStreamed(codec: PayloadCodec, data: StoredValue): unknown {
+  const value = codec.decode(fromStored(data));
+  return codec === defaultCodec ? value : withBareErrors(value);
 }
 
 /** A codec that encrypts never returns the same text twice. */

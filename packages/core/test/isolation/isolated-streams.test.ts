@@ -16,7 +16,8 @@ it.each([
   worker.on('error', ({ during }) => errors.push(during));
 
   const { id } = await queue.enqueue('answer', null);
-  const values = ['log', { at: new Date(0) }, 'log', 'call 2', 'done'];
+  const error = { name: 'HttpError', message: 'Overloaded' };
+  const values = ['log', { at: new Date(0) }, 'log', 'call 2', { error }, 'done'];
   expect(await follow(queue, id).ended).toMatchObject({ values, end: 'completed', incomplete: true });
   expect(errors).toEqual(['note']);
 });

@@ -160,3 +160,11 @@ it('collects the values of a handler that a test calls directly', () => {
   new AnswersProcessor().count(createJob(Answers, 'count', null), replaced);
   expect([own, replaced.streamed]).toEqual([[1], []]);
 });
+
+it('collects errors as readers get them', () => {
+  const context = createJobContext();
+  context.stream({ error: new RangeError('Too long') });
+  context.progress(new RangeError('Too long'));
+  const error = { name: 'RangeError', message: 'Too long' };
+  expect([context.streamed, context.reported.progress]).toStrictEqual([[{ error }], [error]]);
+});

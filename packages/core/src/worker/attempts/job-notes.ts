@@ -10,6 +10,7 @@ import {
   type TimerHandle,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
+import { parseWithTypes } from '../../codecs/typed-strings.js';
 import type { RunMetaChanges } from '../../flows/start-check.js';
 import type { SizeKey } from '../../steps/recording/step-parts.js';
 import type { EventJob, WorkerEmitter } from '../worker-events.js';
@@ -32,7 +33,8 @@ export interface JobNotesOptions {
 
 /** Notes that have not been sent yet. */
 interface Pending {
-  progress: { readonly value: unknown; readonly json: string } | undefined;
+  /** As JSON. */
+  progress: string | undefined;
   lines: LogLine[];
   dropped: number;
   runMeta?: RunMeta;
@@ -64,7 +66,7 @@ export class JobNotes {
     run.hasProgress = true;
     try {
       const json = progressJson(value);
-      if (json !== undefined) this.#pendingOf(run).progress = { value, json };
+      if (json !== undefined) this.#pendingOf(run).progress = json;
     } catch (error) {
       this.rejectProgress(run, error);
     }
@@ -177,7 +179,7 @@ export class JobNotes {
         const result = results[index]!;
         if (result !== 'ok') onLost(run, result);
         else if (pending.progress !== undefined) {
-          events.emit('progress', { job: run.eventJob, progress: pending.progress.value });
+          events.emit('progress', { job: run.eventJob, progress: parseWithTypes(pending.progress) });
         }
       }
     } catch (error) {
@@ -192,7 +194,7 @@ function toItem({ leased: { id, token } }: RunningJob, { progress, lines, droppe
   return {
     id,
     token,
-    ...(progress === undefined ? {} : { progress: progress.json }),
+    ...(progress === undefined ? {} : { progress }),
     ...(lines.length === 0 ? {} : { lines }),
     ...(dropped === 0 ? {} : { droppedLines: dropped }),
     ...(runMeta && { runMeta }),

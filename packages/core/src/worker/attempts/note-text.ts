@@ -12,7 +12,7 @@ export function progressJson(value: unknown): string | undefined {
   if (value === undefined || (typeof value === 'number' && !Number.isFinite(value))) return undefined;
   const bytesMax = STORE_LIMITS.progressBytesMax;
   const json = withSizeLimit(
-    (part, path, budget) => writeJson(part, path, { allowsNonFinite: true, budget }),
+    (part, path, budget) => writeJson(part, path, { allowsNonFinite: true, hasBareErrors: true, budget }),
     value,
     'progress',
     bytesMax,

@@ -1,3 +1,8 @@
+class HttpError extends Error {
+  name = 'HttpError';
+  toJSON = () => ({ authorization: 'secret' });
+}
+
 let runs = 0;
 
 export default async function answer(_, { step, stream }) {
@@ -8,5 +13,6 @@ export default async function answer(_, { step, stream }) {
     if (runs === 1) throw new Error('The model is overloaded.');
   });
   stream(() => {});
+  stream({ error: new HttpError('Overloaded') });
   stream('done');
 }
