@@ -10,7 +10,7 @@ export class Child<Message extends object | string, Reply> {
 
   constructor(script: URL, ...args: readonly string[]) {
     this.#process = fork(fileURLToPath(script), args, {
-      execArgv: ['--enable-source-maps'],
+      execArgv: ['--expose-gc', '--enable-source-maps'],
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
   }

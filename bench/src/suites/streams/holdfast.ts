@@ -1,3 +1,4 @@
+import type { JobStore } from '@holdfast/contract';
 import { openLogStore, Queue, type StreamContext, startWorker } from '@holdfast/core';
 import { openPostgresStore } from '@holdfast/store-postgres';
 import { JOB_NAME, QUEUE } from '../../peers/compared-queue.js';
@@ -8,11 +9,14 @@ const JOBS_PER_CALL = 1000;
 /** A fixed count, so that the memory trace shows the deletion of streams at any size. */
 const retention = { completed: { count: 1000 } };
 
+export function openStore(location: StoreLocation): Promise<JobStore> {
+  return location.kind === 'log'
+    ? openLogStore({ directory: location.directory, shared: true, retention })
+    : openPostgresStore({ connectionString: location.url, retention });
+}
+
 export async function openHoldfast(location: StoreLocation): Promise<Transport> {
-  const store =
-    location.kind === 'log'
-      ? await openLogStore({ directory: location.directory, shared: true, retention })
-      : await openPostgresStore({ connectionString: location.url, retention });
+  const store = await openStore(location);
   const queue = new Queue(QUEUE, { store });
   return {
     work({ streams }, produce) {

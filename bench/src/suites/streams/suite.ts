@@ -10,6 +10,17 @@ import { rotated } from '../../runner/rounds.js';
 import { reliabilityNote, runLine } from '../../runner/run-facts.js';
 import { defineSuite, progress, type SuiteContext } from '../../runner/suite.js';
 import { type Figures, measure, type Storage } from './measure.js';
+import {
+  type Delays,
+  LENGTH_MIB,
+  LENGTHS,
+  measureLongStream,
+  measureReaders,
+  measureShortJobs,
+  type Peaks,
+  READERS,
+  SHORT_JOBS_PER_SECOND,
+} from './measure-load.js';
 import { VALUES_PER_SECOND } from './plan.js';
 
 const STREAMS = 200;
@@ -35,10 +46,13 @@ export const suite = defineSuite({
     rounds: { default: 3, help: 'runs of each measurement' },
     scale: { default: 1, help: 'multiplies the durations' },
     memory: { default: false, help: `instead, follow the writer's memory for ${MEMORY_MINUTES} minutes` },
+    load: { default: false, help: 'instead, follow a stream over HTTP beside many readers and many short jobs' },
     ...PUBLISH_OPTION,
   },
-  async run({ memory, ...options }, context) {
-    if (postgresCommand() === undefined || (!memory && redisCommand() === undefined)) {
+  async run({ memory, load, ...options }, context) {
+    if (memory && load) throw new UsageError('--memory cannot be combined with --load. Run them one after the other.');
+    const section = memory ? 'stream-memory' : load ? 'stream-load' : 'streams';
+    if (postgresCommand() === undefined || (section === 'streams' && redisCommand() === undefined)) {
       throw new UsageError(
         'This suite starts PostgreSQL and Redis. Install them, or set POSTGRES_INITDB and REDIS_SERVER.',
       );
@@ -46,10 +60,11 @@ export const suite = defineSuite({
     const postgres = await startPostgres(context.temporaryDirectory());
     try {
       const stores = [logSubject(context), postgresSubject(postgres)];
-      const report = memory
-        ? await followMemory(stores, options.scale, context)
-        : await compare([...stores, redisSubject(context)], options, context);
-      const section = memory ? 'stream-memory' : 'streams';
+      const report = await {
+        streams: () => compare([...stores, redisSubject(context)], options, context),
+        'stream-memory': () => followMemory(stores, options.scale, context),
+        'stream-load': () => applyLoads(stores, options.scale, context),
+      }[section]();
       if (options.publish) publish(BENCH_README, section, [runLine(context.facts), '', ...report]);
       return report;
     } finally {
@@ -137,4 +152,37 @@ async function followMemory(stores: readonly Subject[], scale: number, context: 
     ["Writer's added memory, MiB, in minute", ...results[0]!.growthMiB.map((_, minute) => String(minute + 1))],
     results.map(({ title, growthMiB }) => [title, ...growthMiB.map(formatCount)]),
   );
+}
+
+async function applyLoads(stores: readonly Subject[], scale: number, context: SuiteContext): Promise<string[]> {
+  const results: Awaited<ReturnType<typeof loadFigures>>[] = [];
+  for (const store of stores) results.push(await loadFigures(store, scale));
+  context.save({ results });
+  const row = (title: string, cell: (result: (typeof results)[number]) => string) => [title, ...results.map(cell)];
+  const delays = ({ p50Ms, p99Ms, maxMs }: Delays): string => [p50Ms, p99Ms, maxMs].map(formatCount).join(' / ');
+  const growth = ({ first, last }: Peaks, key: keyof Peaks['first']): string =>
+    [first, last].map((memory) => formatCount(memory[key] / 2 ** 20)).join(' → ');
+  const shortJobs = `${formatCount(SHORT_JOBS_PER_SECOND)} short jobs/s`;
+  const lengths = `from ${LENGTH_MIB} to ${LENGTHS * LENGTH_MIB} MiB streamed`;
+  return markdownTable(
+    ['', ...stores.map(({ title }) => title)],
+    [
+      row(`Delay beside ${formatCount(READERS)} readers, p50 / p99 / max, ms`, ({ readers }) => delays(readers)),
+      row(`Delay beside ${shortJobs}, p50 / p99 / max, ms`, ({ short }) => delays(short)),
+      row('Short jobs completed, jobs/s', ({ short }) => formatCount(short.perSecond)),
+      row(`Worker's heap, MiB, ${lengths}`, ({ long }) => growth(long.worker, 'heapBytes')),
+      row("Worker's resident size, MiB", ({ long }) => growth(long.worker, 'residentBytes')),
+      row("Web server's heap, MiB", ({ long }) => growth(long.web, 'heapBytes')),
+      row("Web server's resident size, MiB", ({ long }) => growth(long.web, 'residentBytes')),
+    ],
+  );
+}
+
+async function loadFigures({ title, open }: Subject, scale: number) {
+  progress(`${title}: many readers`);
+  const readers = await measureReaders(await open(), scale);
+  progress(`${title}: short jobs`);
+  const short = await measureShortJobs(await open(), scale);
+  progress(`${title}: a long stream`);
+  return { title, readers, short, long: await measureLongStream(await open()) };
 }
