@@ -18,7 +18,10 @@ export interface StreamUpdate<Value = unknown, Progress = unknown> {
   readonly reset: boolean;
   /** An opaque string. As the query parameter `after`, it continues the stream after this update. */
   readonly cursor: string;
-  /** The job's status. It is `retrying` from a failed attempt until the next one begins. */
+  /**
+   * The job's status. It is `retrying` from a failed or lost run until the next one begins. Values can follow a final
+   * status, so read until `end`.
+   */
   readonly status: 'waiting' | 'running' | 'retrying' | 'completed' | 'dead' | 'cancelled' | 'missing';
   /** The time of the next attempt, by the server's clock, while it lies ahead. */
   readonly retryAtMs?: number;
@@ -87,7 +90,7 @@ export class StreamRoute<Value, Progress> {
     }
     const { tail } = options;
     if (tail !== undefined && !(Number.isSafeInteger(tail) && tail >= 0)) {
-      throw new TypeError(`tail must be an integer of 0 or more, but received the ${typeof tail} ${tail}.`);
+      throw new TypeError(`tail must be a whole number of at least 0, but received the ${typeof tail} ${tail}.`);
     }
     this.#url = new URL(url, base);
     this.#options = options;
