@@ -127,6 +127,8 @@ export const SLOW_UNIT_TESTS = [
 export const RELEASE_TESTS = [
   // The matrix of Nest versions, HTTP platforms and module systems, on the packed packages.
   'e2e/packages/published.test.ts',
+  // The browser client in a Vite project, with each package manager.
+  'e2e/packages/front-end.test.ts',
   // The example's Dockerfile, which installs from the registry, and its Compose file.
   'e2e/examples/docker.test.ts',
   // Records the current build, and runs the compatibility tests on the result.

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
@@ -56,4 +57,18 @@ describe.each(['cjs', 'esm'] as const)('a single-file %s bundle made by esbuild'
       console.log(Queue === require('@holdfast/core').Queue);`;
     expect(await bundleAndRun(source)).toEqual({ code: 0, output: 'true\n' });
   });
+});
+
+it('bundles follow and createChat for a browser in less than 5,000 compressed bytes, without other packages', async () => {
+  const contents = `export { follow } from '@holdfast/client'; export { createChat } from '@holdfast/client/ai';`;
+  const { outputFiles, metafile } = await build({
+    stdin: { contents, resolveDir: import.meta.dirname },
+    bundle: true,
+    format: 'esm',
+    minify: true,
+    metafile: true,
+    write: false,
+  });
+  expect(Object.keys(metafile.inputs).filter((path) => !path.includes('packages/client/dist/'))).toEqual(['<stdin>']);
+  expect(gzipSync(outputFiles[0]!.contents).length).toBeLessThan(5000);
 });
