@@ -9,6 +9,7 @@ export default {
   entryPoints: [
     '../packages/core',
     '../packages/nestjs',
+    '../packages/client',
     '../packages/gateway',
     '../packages/testing',
     '../packages/store-postgres',

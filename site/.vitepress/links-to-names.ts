@@ -5,8 +5,11 @@ import type { MarkdownRenderer } from 'vitepress';
 /** The documented entry points and their generated folders. A name links to the first that exports it. */
 export const ENTRY_POINTS: Readonly<Record<string, string>> = {
   nestjs: 'nestjs/index',
+  'nestjs/ai': 'nestjs/ai',
   'nestjs/testing': 'nestjs/testing',
   core: 'core',
+  client: 'client/index',
+  'client/ai': 'client/ai',
   'store-postgres': 'store-postgres',
   'store-mysql': 'store-mysql',
   gateway: 'gateway',
