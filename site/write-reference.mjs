@@ -196,7 +196,7 @@ function propertiesOf(words) {
       const inVariants = variants.map((variant) => variant.getProperty(symbol.name));
       const property = { symbol, type, isRequired: inVariants.every(isPresent), inVariants };
       if (name.startsWith('-')) properties.delete(symbol.name);
-      else if (type.flags & ts.TypeFlags.Never) continue;
+      else if (type.flags & ts.TypeFlags.Never || isFromLibrary(symbol)) continue;
       else if (!properties.has(symbol.name)) properties.set(symbol.name, property);
     }
   }
@@ -212,6 +212,15 @@ function propertiesOf(words) {
 function bySourceOrder(a, b) {
   const [first, second] = [declarationOf(a), declarationOf(b)];
   return first.getSourceFile().fileName.localeCompare(second.getSourceFile().fileName, 'en') || first.pos - second.pos;
+}
+
+/**
+ * Another project documents its own options.
+ *
+ * @param {ts.Symbol} symbol
+ */
+function isFromLibrary(symbol) {
+  return program.isSourceFileFromExternalLibrary(declarationOf(symbol).getSourceFile());
 }
 
 /** @param {ts.Symbol | undefined} symbol */
