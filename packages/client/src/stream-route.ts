@@ -49,7 +49,11 @@ export interface FollowOptions {
    * @defaultValue `same-origin`
    */
   readonly credentials?: RequestCredentials | undefined;
-  /** Starts with only this many of the latest values, and does so again after a reset. */
+  /**
+   * Starts with only this many of the latest values, and does so again after a reset.
+   * @defaultValue All values
+   * @range 0 or more
+   */
   readonly tail?: number | undefined;
   /** Closes the connection, and makes the loop throw the signal's reason. */
   readonly signal?: AbortSignal | undefined;

@@ -20,7 +20,7 @@ type Source = Pick<Queue, 'stream'> & Partial<Pick<Queue, 'name' | 'store'>>;
 export interface SendStreamOptions {
   /**
    * Adds the job's progress to the updates. A client cannot ask for it.
-   * @defaultValue false
+   * @defaultValue `false`
    */
   readonly progress?: boolean | undefined;
 }
