@@ -1,120 +1,120 @@
 import type { Page } from '@playwright/test';
-import { isPostgresAvailable, NO_POSTGRES, temporaryStore } from '../dashboard/temporary-store.js';
-import { buildGuide } from '../streams/build-guide.js';
-import { GuideSite } from '../streams/guide-site.js';
-import { test as base, closePages, expect } from './fixtures/base.js';
+import type { HandlerCall } from '../streams/handler-calls.js';
+import { expect, expectState, retryNow, test } from './fixtures/guide.js';
 
-const headers = { authorization: 'Bearer ada' };
+const MAIN = { tag: ['@main', '@postgres'] };
+const OTHER = { tag: '@postgres' };
 
-const test = base.extend<{ site: GuideSite }>({
-  site: async ({ context, storeKind }, use, testInfo) => {
-    testInfo.skip(storeKind === 'postgres' && !(await isPostgresAvailable()), NO_POSTGRES);
-    const guide = await buildGuide();
-    const store = await temporaryStore(storeKind);
-    const site = new GuideSite(guide, store);
-    try {
-      await site.start();
-      await use(site);
-      await closePages(context);
-    } finally {
-      await site.stop();
-      await Promise.all([store.remove(), guide.remove()]);
-    }
-    if (testInfo.status !== testInfo.expectedStatus) {
-      await testInfo.attach('application output', { body: site.output, contentType: 'text/plain' });
-    }
-  },
+test('a page follows the tail of a build through a retry', MAIN, async ({ page, site }) => {
+  const lines = Array.from({ length: 150 }, (_, index) => `line ${index}`);
+  const expectPage = async (status: string, shown: string[]): Promise<void> => {
+    const texts = () => page.locator('pre, [role=status]').allTextContents();
+    await expect.poll(texts, { intervals: [50] }).toEqual([shown.join('\n'), status]);
+  };
+  const { id } = await site.queue('builds').enqueue('build', { userId: 'ada' });
+  const build = await site.calls.next();
+  build.write(...lines);
+  build.throw('The compiler crashed.');
+  await expectState(site, 'builds', id, 'scheduled');
+  await page.goto(`${site.url}/?build=${id}`);
+  await expectPage('retrying', lines.slice(50));
+
+  await retryNow(site, 'builds', id);
+  const retry = await site.calls.next();
+  retry.write('again');
+  await expectPage('running', ['again']);
+  retry.end();
+  await expectPage('completed', ['again']);
+  await expect(page.getByRole('alert')).toHaveText('ended');
 });
 
-test.use({ expectedErrors: [/Failed to load resource: .* (502|404)/] });
-
-/** The first sentences of an answer of the mock model. `call` is the worker's name and the number of its call. */
-function answer(call: string, sentences: number): string {
-  const word = (index: number): string => `${call}-${Math.floor(index / 5) + 1}-${(index % 5) + 1}é\n`;
-  return Array.from({ length: sentences * 5 }, (_, index) => word(index)).join('');
-}
-
-/** Compares exactly, whereas `toHaveText` would normalize white space. */
-async function expectAnswers(pages: readonly Page[], ...texts: string[]): Promise<void> {
-  for (const page of pages) {
-    await expect.poll(() => page.locator('output').allTextContents(), { intervals: [50] }).toEqual(texts);
-  }
-}
-
-async function ask(chat: Page): Promise<string> {
-  const [response] = await Promise.all([chat.waitForResponse('**/answers'), chat.getByRole('button').click()]);
-  return (await response.json()).id;
-}
-
-test('the streams guide: a page ends with exactly the result of its job', { tag: '@postgres' }, async ({
-  context,
-  page: chat,
-  site,
-}) => {
-  const plain = await context.newPage();
-  const pages = [chat, plain];
-  await chat.goto(`${site.url}/?user=ada`);
-  const id = await ask(chat);
-  await plain.goto(`${site.url}/?user=ada&id=${id}`);
-  await expectAnswers(pages, answer('a1', 1));
-
-  await test.step('the answer of a killed worker is replaced', async () => {
-    site.model('continue');
-    await expectAnswers(pages, answer('a1', 2));
-    await site.killWorker();
-    await site.startWorker('b');
-    await expectAnswers(pages, answer('b1', 1));
-  });
-
-  await test.step('a reload shows the answer so far, and follows the rest', async () => {
-    await Promise.all(pages.map((page) => page.reload()));
-    await expectAnswers(pages, answer('b1', 1));
-    site.model('continue');
-    await expectAnswers(pages, answer('b1', 2));
-  });
-
-  await test.step('an error of the model fails the attempt, whose answer is replaced', async () => {
-    site.model('fail');
-    await expectAnswers(pages, answer('b2', 1));
-  });
-
-  await test.step('the pages resume from their cursors after a restart of the web process', async () => {
-    const responses = (status: number): Promise<unknown> =>
-      Promise.all([
-        ...pages.map((page) => page.waitForResponse((r) => r.status() === status && r.url().includes('?after='))),
-        plain.waitForResponse((r) => r.status() === status && r.url().endsWith('/progress')),
-      ]);
-    await Promise.all([responses(502), site.stopWeb()]);
-    site.model('continue');
-    await Promise.all([responses(200), site.startWeb()]);
-    await expectAnswers(pages, answer('b2', 2));
-  });
-
-  await test.step('the pages end with the result', async () => {
-    site.model('finish');
-    for (const page of pages) await expect(page.locator('#state')).toHaveText('ready');
-    const job = await (await context.request.get(`${site.url}/jobs/${id}`, { headers })).json();
-    expect(job).toMatchObject({ state: 'completed', result: answer('b2', 2) });
-    await expectAnswers(pages, job.result);
-    // The application reports the number of the attempt as its progress.
-    await expect(plain.locator('progress')).toHaveJSProperty('value', 3);
-  });
-
-  await test.step('the next answer is a new message, and its cancellation is shown as an error', async () => {
-    const next = await ask(chat);
-    await expectAnswers([chat], answer('b2', 2), answer('b3', 1));
-    await context.request.post(`${site.url}/jobs/${next}/cancel`, { headers });
-    await expect(chat.locator('#state')).toHaveText('The job is cancelled.');
-  });
-
-  await test.step("the client gives up on another user's job, and on an invalid id", async () => {
-    for (const [user, job] of [
-      ['bob', id],
-      ['ada', 'invalid'],
-    ]) {
-      await plain.goto(`${site.url}/?user=${user}&id=${job}`);
-      await expect(plain.locator('#state')).toHaveText(`/answers/${job}/stream returned 404.`);
-      await expectAnswers([plain], '');
+test(
+  'ten jobs in each of two tabs progress over HTTP/1.1, and other requests complete',
+  MAIN,
+  async ({ context, site }) => {
+    const tabs: { page: Page; builds: HandlerCall[] }[] = [];
+    const expectTab = ({ page }: { page: Page }, text: (index: number) => string): Promise<void> =>
+      expect(page.locator('article')).toHaveText(Array.from({ length: 10 }, (_, index) => text(index)));
+    while (tabs.length < 2) {
+      const [ids, builds]: [string[], HandlerCall[]] = [[], []];
+      for (let index = 0; index < 10; index++) {
+        ids.push((await site.queue('builds').enqueue('build', { userId: 'ada' })).id);
+        builds.push(await site.calls.next());
+        builds[index]!.write(`build ${index}`);
+      }
+      const tab = { page: await context.newPage(), builds };
+      tabs.push(tab);
+      await tab.page.goto(`${site.url}/?builds=${ids}`);
+      await expectTab(tab, (index) => `running: build ${index}`);
     }
-  });
+
+    for (const { builds } of tabs) for (const build of builds) build.write('more');
+    for (const tab of tabs) {
+      await expectTab(tab, (index) => `running: build ${index}, more`);
+      const outcome = await tab.page.evaluate(async () => {
+        const responses = await Promise.all(Array.from({ length: 10 }, (_, index) => fetch(`/?other=${index}`)));
+        const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
+        const protocols = new Set(requests.map(({ nextHopProtocol }) => nextHopProtocol).filter(Boolean));
+        return { completed: responses.filter(({ ok }) => ok).length, protocols: [...protocols] };
+      });
+      expect(outcome).toEqual({ completed: 10, protocols: ['http/1.1'] });
+    }
+    await expect.poll(() => site.openStreams).toBe(3);
+
+    await test.step('the second tab takes over the connections of the first', async () => {
+      const [first, second] = [tabs[0]!, tabs[1]!];
+      for (const build of first.builds) build.end();
+      await expectTab(first, (index) => `completed: build ${index}, more`);
+      await expect.poll(() => site.openStreams).toBe(3);
+      for (const build of second.builds) build.end();
+      await expectTab(second, (index) => `completed: build ${index}, more`);
+      await expect.poll(() => site.openStreams).toBe(0);
+    });
+  },
+);
+
+test(
+  'across origins on Fastify, progress arrives and a plain EventSource stops at the end',
+  OTHER,
+  async ({ context, page, site }) => {
+    const server = await site.start('fastify');
+    const { id } = await site.queue('exports').enqueue('export', { userId: 'ada' });
+    const job = await site.calls.next();
+    await context.addCookies([{ name: 'token', value: 'ada', url: server }]);
+    await page.goto(`${site.url}/?export=${id}&server=${server}`);
+    const plain = await page.evaluateHandle((url) => {
+      const view = { source: new EventSource(url, { withCredentials: true }), updates: [] as { end?: string }[] };
+      view.source.onmessage = ({ data }) => view.updates.push(JSON.parse(data));
+      return view;
+    }, `${server}/exports/${id}/progress`);
+    const updates = () => plain.evaluate((view) => view.updates);
+
+    for (const progress of [40, 100]) {
+      job.write(progress);
+      await expect(page.getByRole('progressbar')).toHaveJSProperty('value', progress);
+      await expect.poll(async () => (await updates()).at(-1)).toMatchObject({ progress });
+    }
+    const last = page.waitForResponse((r) => r.status() === 204 && r.request().resourceType() === 'eventsource');
+    job.end();
+    await expect(page.getByRole('alert')).toHaveText('ended');
+    await expect(page.getByRole('progressbar')).toHaveJSProperty('value', 100);
+    await last;
+    await expect.poll(() => plain.evaluate(({ source }) => source.readyState === source.CLOSED)).toBe(true);
+    expect((await updates()).flatMap(({ end }) => end ?? [])).toEqual(['completed']);
+    await site.stop('fastify', 'SIGTERM');
+  },
+);
+
+test.describe('with rejected requests', () => {
+  test.use({ expectedErrors: [/Failed to load resource: .* 404/] });
+
+  for (const name of ['build', 'export']) {
+    test(`another user cannot follow the ${name}`, MAIN, async ({ page, site }) => {
+      const { id } = await site.queue(`${name}s`).enqueue(name, { userId: 'ada' });
+      const job = await site.calls.next();
+      await page.goto(`${site.url}/?${name}=${id}&user=bob`);
+      await expect(page.getByRole('alert')).toHaveText('failed with 404');
+      job.end();
+    });
+  }
 });

@@ -1,11 +1,12 @@
 import { execFile } from 'node:child_process';
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 
 const E2E = join(import.meta.dirname, '..');
-const PAGES = ['guides/streams.md', 'recipes/live-progress.md'];
+const APP = join(import.meta.dirname, 'app');
+const PAGES = ['guides/streams.md', 'guides/chat.md', 'recipes/live-progress.md'];
 const TSCONFIG = {
   compilerOptions: {
     target: 'es2023',
@@ -32,7 +33,10 @@ export interface BuiltGuide {
   remove(): Promise<void>;
 }
 
-/** Type-checks and builds the code blocks of the manual's pages, together with the files in `app`. */
+/**
+ * Type-checks and builds the code blocks of the manual's pages, together with the files in `app`. Those files must
+ * contain each fragment word for word, so that it runs too.
+ */
 export async function buildGuide(): Promise<BuiltGuide> {
   // Inside node_modules, the imports resolve to the dependencies of this package.
   const root = await mkdtemp(join(E2E, 'node_modules', '.guide-'));
@@ -53,16 +57,27 @@ export async function buildGuide(): Promise<BuiltGuide> {
 }
 
 async function writeSources(root: string): Promise<void> {
-  await cp(join(import.meta.dirname, 'app'), join(root, 'src'), { recursive: true });
+  await cp(APP, join(root, 'src'), { recursive: true });
   await writeFile(join(root, 'package.json'), JSON.stringify({ type: 'module' }));
   await writeFile(join(root, 'tsconfig.json'), JSON.stringify(TSCONFIG));
+  const appFiles = await Promise.all((await readdir(APP)).map((name) => readFile(join(APP, name), 'utf8')));
+  const appCode = withoutLayout(appFiles.join(''));
   for (const page of PAGES) {
     const text = await readFile(join(E2E, '../docs', page), 'utf8');
-    for (const [, source = ''] of text.matchAll(/^```[jt]s\n([\s\S]*?)^```$/gm)) {
+    for (const [, language, source = ''] of text.matchAll(/^```(js|ts|typescript)\n([\s\S]*?)^```$/gm)) {
+      if (language === 'typescript') {
+        if (appCode.includes(withoutLayout(source))) continue;
+        throw new Error(`No file in ${APP} contains this fragment of ${page}:\n${source}`);
+      }
       const path = /^\/\/ (src\/\S+)\n/.exec(source)?.[1];
       if (path === undefined) throw new Error(`A code block in ${page} does not start with its file name.`);
       await mkdir(dirname(join(root, path)), { recursive: true });
       await writeFile(join(root, path), source);
     }
   }
+}
+
+/** Removes what the formatter may change: white space and trailing commas. */
+function withoutLayout(code: string): string {
+  return code.replaceAll(/\s+|,(?=\s*[)}\]])/g, '');
 }

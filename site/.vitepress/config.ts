@@ -83,6 +83,7 @@ export default defineConfig({
             { text: 'Retries', link: '/docs/guides/retries' },
             { text: 'Durable steps', link: '/docs/guides/steps' },
             { text: 'Streaming output', link: '/docs/guides/streams' },
+            { text: 'AI chat', link: '/docs/guides/chat' },
             { text: 'Limits and groups', link: '/docs/guides/limits' },
             { text: 'Schedules', link: '/docs/guides/schedules' },
             { text: 'Flows and batches', link: '/docs/guides/flows' },

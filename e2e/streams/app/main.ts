@@ -1,32 +1,33 @@
-// Runs the code of the streams guide and the live-progress recipe, as a web process or as a worker.
+// Runs the manual's code as a worker, or as a web process on Express or Fastify.
 import 'reflect-metadata';
-import { getQueueToken, HoldfastModule, InjectQueue, logStore, Processor, Queue } from '@holdfast/nestjs';
+import cors from '@fastify/cors';
+import { getQueueToken, HoldfastModule, logStore } from '@holdfast/nestjs';
 import { postgresStore } from '@holdfast/store-postgres';
-import { Controller, Get, Module, Param, Post, UnauthorizedException } from '@nestjs/common';
-import { NestFactory } from '@nestjs/core';
-import { AnswersController } from './answers.controller.js';
-import { AnswersProcessor } from './answers.processor.js';
-import { ProgressController } from './progress.controller.js';
+import { Body, Controller, type INestApplication, Module, Post, UnauthorizedException } from '@nestjs/common';
+import { ModuleRef, NestFactory } from '@nestjs/core';
+import type { NestExpressApplication } from '@nestjs/platform-express';
+import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { builds } from './builds.js';
+import { chats } from './chats.js';
 
-const { WORKER_NAME, STORE = '' } = process.env;
+const { ROLE, PAGE_ORIGIN = '', STORE = '' } = process.env;
 const location = JSON.parse(STORE);
+const revokedTokens = new Set<string>();
 
-/** A short lease, so that the job of a killed worker is retried soon. */
-@Processor('answers', { leaseMs: 1000 })
-class ShortLeaseProcessor extends AnswersProcessor {}
+@Controller('test')
+class TestController {
+  constructor(private readonly modules: ModuleRef) {}
 
-@Controller('jobs')
-class JobsController {
-  constructor(@InjectQueue('answers') private readonly answers: Queue) {}
-
-  @Get(':id')
-  job(@Param('id') id: string) {
-    return this.answers.job(id);
+  @Post('queue')
+  async call(@Body() { queue, method, args }: { queue: string; method: string; args: unknown[] }) {
+    const target = this.modules.get(getQueueToken(queue), { strict: false });
+    return { result: await Reflect.apply(Reflect.get(target, method), target, args) };
   }
 
-  @Post(':id/cancel')
-  cancel(@Param('id') id: string) {
-    return this.answers.cancel([id]);
+  @Post('revoke')
+  revoke(@Body('token') token: string) {
+    revokedTokens.add(token);
+    return {};
   }
 }
 
@@ -34,34 +35,44 @@ class JobsController {
   imports: [
     HoldfastModule.forRoot({
       store: 'directory' in location ? logStore(location) : postgresStore(location),
-      workers: WORKER_NAME !== undefined,
-      defaults: { backoff: { kind: 'fixed', baseMs: 0 } },
-      around(job, context, work) {
-        context.progress(job.attempt);
-        return work();
-      },
+      workers: ROLE === 'worker',
+      // The test decides when a retry begins.
+      defaults: { backoff: { kind: 'fixed', baseMs: 3_600_000, jitter: 'none' } },
     }),
-    HoldfastModule.registerQueue({ name: 'answers' }),
+    ...[...chats.queues, ...builds.queues].map((name) => HoldfastModule.registerQueue({ name })),
   ],
-  controllers: [AnswersController, ProgressController, JobsController],
-  providers: [ShortLeaseProcessor, { provide: getQueueToken('exports'), useExisting: getQueueToken('answers') }],
+  controllers: [...chats.controllers, ...builds.controllers, TestController],
+  providers: [...chats.providers, ...builds.providers],
 })
 class AppModule {}
 
-if (WORKER_NAME === undefined) {
-  const app = await NestFactory.create(AppModule, { logger: ['error', 'warn'] });
+/** A token is a user's name and an optional suffix, such as `ada.2`. `EventSource` has to send it as a cookie. */
+async function listen(app: INestApplication): Promise<void> {
   app.useGlobalGuards({
     canActivate(context) {
       const request = context.switchToHttp().getRequest();
-      const id = request.headers.authorization?.replace('Bearer ', '');
-      if (id === undefined) throw new UnauthorizedException();
-      request.user = { id };
+      const token = (request.headers.authorization ?? request.headers.cookie)?.replace(/^(Bearer |token=)/, '');
+      if (token === undefined || revokedTokens.has(token)) throw new UnauthorizedException();
+      request.user = { id: token.split('.')[0] };
       return true;
     },
   });
   await app.enableShutdownHooks().listen(0, '127.0.0.1');
   process.send?.(await app.getUrl());
+}
+
+const options = { logger: ['error' as const, 'warn' as const] };
+if (ROLE === 'express') {
+  const app = await NestFactory.create<NestExpressApplication>(AppModule, options);
+  app.useBodyParser('json', { limit: '10mb' });
+  await listen(app);
+} else if (ROLE === 'fastify') {
+  const { FastifyAdapter } = await import('@nestjs/platform-fastify');
+  const app = await NestFactory.create<NestFastifyApplication>(AppModule, new FastifyAdapter(), options);
+  // Unlike `enableCors`, the plugin sets its headers only on Fastify's reply.
+  await app.register(cors, { origin: PAGE_ORIGIN, credentials: true });
+  await listen(app);
 } else {
-  await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] });
+  await NestFactory.createApplicationContext(AppModule, options);
   process.send?.('ready');
 }

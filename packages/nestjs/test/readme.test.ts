@@ -86,8 +86,8 @@ it('compiles the examples in the guides, the operations pages and the package RE
   const packages = ['core', 'gateway', 'nestjs', 'store-mysql', 'store-postgres', 'testing'];
   const pages = [
     'docs/concepts.md',
-    // The streams guide needs the AI SDK, so e2e/streams compiles it.
-    ...pagesIn('docs/guides').filter((page) => page !== 'docs/guides/streams.md'),
+    // The chat guide needs the AI SDK, so e2e/streams compiles it.
+    ...pagesIn('docs/guides').filter((page) => page !== 'docs/guides/chat.md'),
     ...pagesIn('docs/operations'),
     ...packages.map((name) => `packages/${name}/README.md`),
   ].filter((page) => /^```ts$/m.test(readFileSync(join(ROOT, page), 'utf8')));

@@ -13,7 +13,6 @@ const PAGES = [
   'outbox',
   'idempotent-handlers',
   'long-jobs',
-  'live-progress',
   'webhooks',
   'sentry-and-pino',
   'erasing-personal-data',
@@ -26,7 +25,6 @@ const PROGRAMS = [
   'outbox-mysql',
   'accounts',
   'exports',
-  'progress',
   'webhooks',
   'reporting',
   'sentry-tracing',
@@ -171,13 +169,6 @@ describe('recipes', () => {
       completed: 1,
       requested: [0, 100, 200, 200, 250],
       exported: 250,
-    });
-  }, 60_000);
-
-  it('live progress: passes global interceptors, and ends its streams at a shutdown of a shared store', async () => {
-    expect(await run('progress', 'streams', { DIRECTORY: temporaryDirectory() })).toEqual({
-      open: { status: 200, type: 'text/event-stream', lines: ['data: {"state":"ready"}'] },
-      late: { status: 200, type: 'text/event-stream', lines: [] },
     });
   }, 60_000);
 
