@@ -2,7 +2,6 @@ import { on, once } from 'node:events';
 import { createServer } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
-import { WAIT_TIMEOUT_MS } from '../../../tools/test-run/vitest-defaults.mjs';
 import { follow } from '../src/index.js';
 
 /** Starts a server to whose requests the test responds. `accept` resolves to the next one. */
@@ -53,7 +52,7 @@ export function controlTime() {
 
 /** Waits for a condition. `vi.waitUntil` would advance the fake timers. */
 export async function until(condition) {
-  const timeout = AbortSignal.timeout(WAIT_TIMEOUT_MS);
+  const timeout = AbortSignal.timeout(10_000);
   while (!(await condition())) await setImmediate(undefined, { signal: timeout });
 }
 
