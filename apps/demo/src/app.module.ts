@@ -1,6 +1,7 @@
 import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import { type DynamicModule, Module } from '@nestjs/common';
 import { APP_FILTER } from '@nestjs/core';
+import { AssistantModule } from './assistant/assistant.module.js';
 import { CatalogModule } from './catalog/catalog.module.js';
 import { CustomerModule } from './customer/customer.module.js';
 import { authorizeDashboard, DASHBOARD_PATH } from './dashboard-access.js';
@@ -49,6 +50,7 @@ export class AppModule {
         ReportsModule,
         ShippingModule,
         CatalogModule,
+        AssistantModule,
         CustomerModule,
         ShopPageModule,
       ],

@@ -24,6 +24,7 @@ it('lists the URLs, the data directories and commands to try', () => {
   expect(text).toContain('Dashboard  http://127.0.0.1:3000/admin/queues');
   expect(text).toContain('/home/ada/demo-data/queue');
   expect(text).toContain('kill -9 4711');
+  expect(text).toContain('http://127.0.0.1:3000/assistant');
   expect(text).toContain('curl -s -X POST http://127.0.0.1:3000/receiver/fix');
 });
 

@@ -36,6 +36,8 @@ export function startupBanner(config: DemoConfig, { port, pid, recovery, process
     `    ${shop}/#approvals-heading`,
     '  Let a job write a report, and watch its output arrive:',
     `    ${shop}/#report-heading`,
+    '  Chat with the shop assistant, and make its mock model fail in the middle of an answer:',
+    `    ${shop}/assistant`,
     '  Fix the flaky webhook receiver, then retry the dead letters in the dashboard:',
     `    curl -s -X POST ${shop}/receiver/fix`,
     '  Start a flow of six jobs, and watch it under Flows in the dashboard:',

@@ -1,22 +1,23 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** This path works from both `src` and `dist`. */
-const DIRECTORY = join(import.meta.dirname, '..', '..', 'public');
+const DEMO = join(import.meta.dirname, '..', '..');
 
 export interface ShopFile {
   readonly contentType: string;
-  readonly bytes: Buffer;
+  readonly path: string;
 }
 
-/** Loaded once at startup, so that request paths never reach the file system. */
+/** The files that the shop serves, by name. A request's path never reaches the file system. */
 export const SHOP_FILES: ReadonlyMap<string, ShopFile> = new Map(
   (
     [
-      ['index.html', 'text/html; charset=utf-8'],
-      ['shop.css', 'text/css; charset=utf-8'],
-      ['shop.js', 'text/javascript; charset=utf-8'],
-      ['icon.svg', 'image/svg+xml'],
+      ['public', 'index.html', 'text/html; charset=utf-8'],
+      ['public', 'assistant.html', 'text/html; charset=utf-8'],
+      ['public', 'shop.css', 'text/css; charset=utf-8'],
+      ['public', 'shop.js', 'text/javascript; charset=utf-8'],
+      ['public', 'icon.svg', 'image/svg+xml'],
+      ['dist/browser', 'assistant.js', 'text/javascript; charset=utf-8'],
     ] as const
-  ).map(([name, contentType]) => [name, { contentType, bytes: readFileSync(join(DIRECTORY, name)) }]),
+  ).map(([folder, name, contentType]) => [name, { contentType, path: join(DEMO, folder, name) }]),
 );

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { type ServerResponse } from 'node:http';
 import { Controller, Get, NotFoundException, Param, Res } from '@nestjs/common';
 import { Customer } from '../customer/customer.js';
@@ -25,14 +26,19 @@ export class ShopPageController {
   ) {}
 
   @Get()
-  page(@Res() response: ServerResponse): void {
-    sendFile(response, 'index.html');
+  page(@Res() response: ServerResponse): Promise<void> {
+    return sendFile(response, 'index.html');
+  }
+
+  @Get('assistant')
+  assistant(@Res() response: ServerResponse): Promise<void> {
+    return sendFile(response, 'assistant.html');
   }
 
   /** Browsers request this for pages that declare no icon, such as a raw mail. */
   @Get('favicon.ico')
-  icon(@Res() response: ServerResponse): void {
-    sendFile(response, 'icon.svg');
+  icon(@Res() response: ServerResponse): Promise<void> {
+    return sendFile(response, 'icon.svg');
   }
 
   @Get('shop/state')
@@ -52,14 +58,16 @@ export class ShopPageController {
   }
 
   @Get('shop/:file')
-  file(@Param('file') file: string, @Res() response: ServerResponse): void {
-    sendFile(response, file);
+  file(@Param('file') file: string, @Res() response: ServerResponse): Promise<void> {
+    return sendFile(response, file);
   }
 }
 
-function sendFile(response: ServerResponse, name: string): void {
+/** Reads the file for each request, so that a reload shows a change under `npm run dev`. */
+async function sendFile(response: ServerResponse, name: string): Promise<void> {
   const file = SHOP_FILES.get(name);
   if (file === undefined) throw new NotFoundException('File not found.');
+  const bytes = await readFile(file.path);
   response.writeHead(200, {
     'Content-Type': file.contentType,
     'Content-Security-Policy': CONTENT_SECURITY_POLICY,
@@ -67,5 +75,5 @@ function sendFile(response: ServerResponse, name: string): void {
     'Referrer-Policy': 'no-referrer',
     'Cache-Control': 'no-cache',
   });
-  response.end(file.bytes);
+  response.end(bytes);
 }

@@ -3,6 +3,7 @@ import 'reflect-metadata';
 import { HoldfastModule } from '@holdfast/nestjs';
 import { type DynamicModule } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { AssistantModule } from '../assistant/assistant.module.js';
 import { CatalogModule } from '../catalog/catalog.module.js';
 import { DemoConfigModule } from '../demo-config.module.js';
 import { explain } from '../explain-error.js';
@@ -30,6 +31,7 @@ function workerModule({ config, mailPort, receiverUrl }: WorkerSetup): DynamicMo
       ReportsModule,
       ShippingModule,
       CatalogModule,
+      AssistantModule,
     ],
     providers: [
       { provide: MailServer, useValue: { port: mailPort } },
