@@ -66,7 +66,7 @@ export class FollowError extends Error {
   /** The HTTP status of the response. */
   readonly status: number;
 
-  constructor(message: string, status: number, options?: ErrorOptions) {
+  constructor(message: string, status: number, options?: { readonly cause?: unknown }) {
     super(message, options);
     this.status = status;
   }
