@@ -25,7 +25,7 @@ export class ChunkCache {
   readonly #store: JobStore;
   readonly #turns: ReaderTurns;
   readonly #budget: ChunkBudget;
-  /** The id of the writer of each chunk, oldest first. */
+  /** The id of the writer of each chunk, least recently used first. */
   readonly #chunks = new Map<ValueChunk, string>();
   readonly #pending = new Map<string, Promise<ValueChunk>>();
   #isShared = false;
@@ -44,8 +44,7 @@ export class ChunkCache {
 
   /** Returns the next values from a position on, or none if their page has been deleted. */
   async read(head: StreamHead, from: number, isLive: boolean): Promise<ValueChunk> {
-    const writer = head.writers.at(-1)![0];
-    const key = `${writer}.${from}.${head.count}`;
+    const key = `${writerOf(head)}.${from}.${head.count}`;
     const cached = this.#find(head, from);
     if (cached !== undefined) return cached;
     return await this.#pending.getOrInsertComputed(key, () => {
@@ -56,22 +55,26 @@ export class ChunkCache {
   }
 
   /** Prefers the chunk that reaches furthest, so that readers with different cursors come to share the same ones. */
-  #find({ writers, count }: StreamHead, from: number): ValueChunk | undefined {
-    let best: ValueChunk | undefined;
-    for (const [chunk, writer] of this.#chunks) {
-      const isUsable = writer === writers.at(-1)![0] && chunk.from <= from && chunk.end <= count;
-      if (isUsable && chunk.end > (best?.end ?? from)) best = chunk;
-      else if (isUsable && chunk.end === best?.end && chunk.from === from) best = chunk;
-    }
-    if (best !== undefined) this.#budget.get(best);
-    return best?.startingAt(from);
+  #find(head: StreamHead, from: number): ValueChunk | undefined {
+    const [best] = [...this.#chunks]
+      .filter(([, writer]) => writer === writerOf(head))
+      .map(([chunk]) => chunk)
+      .filter((chunk) => chunk.from <= from && from < chunk.end && chunk.end <= head.count)
+      .sort((one, other) => other.end - one.end || other.from - one.from);
+    return best && this.#keep(this.#keep(best, head).startingAt(from), head);
   }
 
   async #load(head: StreamHead, from: number): Promise<ValueChunk> {
-    const chunk = ValueChunk.of(from, (await readValues(this.#store, head, from)).slice(0, CHUNK_VALUES_MAX));
-    if (!this.#isShared || chunk.end === from) return chunk;
+    const values = await readValues(this.#store, head, from);
+    const stored = values.slice(0, CHUNK_VALUES_MAX).map(({ data }) => data);
+    return this.#keep(new ValueChunk(from, stored), head);
+  }
+
+  #keep(chunk: ValueChunk, head: StreamHead): ValueChunk {
+    if (!this.#isShared) return chunk;
+    this.#remove(chunk);
     if (this.#chunks.size === CHUNKS_PER_JOB_MAX) this.#remove(this.#chunks.keys().next().value!);
-    this.#chunks.set(chunk, head.writers.at(-1)![0]);
+    this.#chunks.set(chunk, writerOf(head));
     this.#budget.set(chunk, () => this.#chunks.delete(chunk), chunk.bytes);
     return chunk;
   }
@@ -80,4 +83,8 @@ export class ChunkCache {
     this.#chunks.delete(chunk);
     this.#budget.delete(chunk);
   }
+}
+
+function writerOf({ writers }: StreamHead): string {
+  return writers.at(-1)![0];
 }

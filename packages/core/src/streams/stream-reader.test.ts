@@ -48,7 +48,7 @@ it('resets for a cursor that it does not know, and rejects one that is not a str
   const f = streamFixture(({ stream }) => stream('value'));
   const id = await f.start();
   const { cursor } = await f.finish(id);
-  for (const after of ['1', 'nonsense', `${cursor}0`, 'x'.repeat(5000)])
+  for (const after of ['1', 'nonsense', `${cursor}0`, cursor.replace('.1.', '.2.'), 'x'.repeat(5000)])
     expect(await f.follow(id, after).ended).toMatchObject({ values: ['value'], resets: 1 });
   await expect(f.follow(id, ['a'] as never).ended).rejects.toThrow(InvalidArgumentError);
 });

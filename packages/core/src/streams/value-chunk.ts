@@ -1,6 +1,6 @@
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import type { StoredValue } from '../steps/storage/step-records.js';
-import { GAP, type StreamValue } from './stream-records.js';
+import { GAP } from './stream-records.js';
 import type { StreamUpdate } from './stream-update.js';
 import { decodeStreamed } from './value-encoding.js';
 
@@ -8,25 +8,16 @@ import { decodeStreamed } from './value-encoding.js';
 export class ValueChunk {
   readonly from: number;
   readonly end: number;
+  /** Estimates the memory of the values and their JSON. */
+  readonly bytes: number;
   readonly #stored: readonly StoredValue[];
   #json: { readonly codec: PayloadCodec; readonly bytes: Buffer } | undefined;
 
   constructor(from: number, stored: readonly StoredValue[]) {
     this.from = from;
     this.end = from + stored.length;
+    this.bytes = stored.reduce((sum, data) => sum + 2 * data.length + 32, 256);
     this.#stored = stored;
-  }
-
-  static of(from: number, values: readonly StreamValue[]): ValueChunk {
-    return new ValueChunk(
-      from,
-      values.map(({ data }) => data),
-    );
-  }
-
-  /** Estimates the memory of the values and their JSON. */
-  get bytes(): number {
-    return this.#stored.reduce((sum, data) => sum + 2 * data.length + 32, 256);
   }
 
   startingAt(position: number): ValueChunk {

@@ -37,6 +37,7 @@ export interface FastifyReply {
 /** A response of server-sent events, on Express or Fastify. Its status and headers are sent with the first write. */
 export class EventResponse {
   readonly #raw: ServerResponse;
+  readonly #kind: ResponseKind;
   readonly #body: Writable;
   readonly #over = new AbortController();
   readonly #timer: NodeJS.Timeout;
@@ -46,12 +47,13 @@ export class EventResponse {
   /** @param store identifies the application if the request came through another server than its own */
   constructor(response: ServerResponse | FastifyReply, store: object | undefined, kind: ResponseKind) {
     this.#raw = rawResponse(response);
+    this.#kind = kind;
     // At shutdown, a library that has seen the response open would otherwise wait for its idle connection.
     if (kind === 'stream') this.#raw.shouldKeepAlive = false;
     this.#raw.once('close', () => this.#release());
     const headers = kind === 'error' ? ERROR_HEADERS : HEADERS;
     this.#body = 'hijack' in response ? openOnFastify(response, headers) : openOnExpress(response, headers);
-    this.#timer = realTime.setInterval(() => this.#tick(kind), kind === 'stream' ? PING_MS : POLL_MS_MAX).unref();
+    this.#timer = realTime.setInterval(() => this.#tick(), kind === 'stream' ? PING_MS : POLL_MS_MAX).unref();
     const { server } = this.request.socket as { server?: object };
     for (const owner of [server, store]) {
       if (owner !== undefined) this.#cleanups.push(onStreamShutdown(owner, () => this.#shutDown()));
@@ -94,10 +96,11 @@ export class EventResponse {
   }
 
   /**
-   * Ends the response. After the status 200, a client that still expects events reconnects.
+   * Ends the response. By default, a client that still expects events reconnects: `EventSource` does so only after the
+   * status 200, and a poll without an event must not pass for one that has found nothing new.
    * @param status Applies, like `body`, only if nothing has been sent.
    */
-  end(status = 200, body?: string): void {
+  end(status = this.#kind === 'poll' ? 503 : 200, body?: string): void {
     if (this.#isWritable && !this.#hasBegun) {
       this.#raw.statusCode = status;
       if (status === 200) this.#write('');
@@ -121,10 +124,10 @@ export class EventResponse {
     if (part.length > 0) this.#body.write(part);
   }
 
-  #tick(kind: ResponseKind): void {
+  #tick(): void {
     // The response to a pipelined request has no socket yet, and so emits no 'close'.
     if (hasClientLeft(this.#raw)) this.#release();
-    else if (kind !== 'stream') this.end(503);
+    else if (this.#kind !== 'stream') this.end();
     else if (!this.#body.writableNeedDrain) this.#write(': ping\n\n');
   }
 

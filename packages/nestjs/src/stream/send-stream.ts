@@ -100,7 +100,7 @@ function parseRequest({ headers, url = '' }: IncomingMessage): StreamRequest {
 }
 
 async function respond(events: EventResponse, queue: Source, id: JobId, options: ReaderOptions): Promise<void> {
-  if (events.request.method === 'HEAD') return events.end();
+  if (events.request.method === 'HEAD') return events.end(200);
   if (events.isPreempted) {
     const advice = 'Pass the object from @Res() without passthrough, and do not send anything else.';
     return logError(queue, id, `was not sent, because other code has ended the response. ${advice}`);
@@ -111,9 +111,9 @@ async function respond(events: EventResponse, queue: Source, id: JobId, options:
   } catch (error) {
     if (events.signal.aborted || error instanceof StoreClosedError) return events.end();
     logError(queue, id, 'could not be read', error);
-    // A client retries after a 5xx, and gives up after a 422. `EventSource` reconnects only after a 200.
-    if (error instanceof StoreFailedError) events.end(options[FOR_RESPONSE]?.isPoll ? 503 : 200);
-    else events.end(422);
+    // The status is not 500, because a client that survives a deployment retries after any 5xx. If the status has
+    // already been sent, the client reconnects, and that request fails before its first event.
+    events.end(error instanceof StoreFailedError ? undefined : 422);
   }
 }
 

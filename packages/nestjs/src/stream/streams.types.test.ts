@@ -91,6 +91,10 @@ class Calls extends WorkerHost {
     const { id } = await answers.enqueue('count', null);
     expectTypeOf(answers.stream(id, { after: 'cursor' })).toEqualTypeOf<AsyncIterable<StreamUpdate<number>>>();
     expectTypeOf(answers.stream(String(id))).toEqualTypeOf<AsyncIterable<StreamUpdate>>();
+    const answer = await answers.enqueue('answer', 'Why?');
+    expectTypeOf(answers.stream(answer.id, { tail: 0, progress: true })).toEqualTypeOf<
+      AsyncIterable<StreamUpdate<string, number>>
+    >();
     expectTypeOf(plain.stream(id)).toEqualTypeOf<AsyncIterable<StreamUpdate>>();
   }
 

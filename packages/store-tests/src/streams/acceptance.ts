@@ -32,6 +32,8 @@ export function exerciseStreams(test: FlowTest): void {
   add('a run that completes without streaming takes back the values of a snoozed one', (it) =>
     completeSilently(it, new Snooze(HOUR_MS)),
   );
+  add('readers see whether a job waits, runs or is retried, and its progress if they ask', reportStatus);
+  add('a tail has the newest values, also after a reset, and counts the others as dropped', readTail);
   add('a transferred job continues its stream, which both queues can read', transfer);
   add('a clone starts with an empty stream', clone);
   add('an erasure deletes the streams of removed and replaced jobs, and no other', erase);
@@ -80,7 +82,7 @@ async function resume(deployment: Deployment): Promise<void> {
   await deployment.restart();
   const queue = deployment.queue(QUEUE);
   for (const view of earlier) expect(await view.follow(queue, id)).toMatchObject({ ...WHOLE, values, resets: 0 });
-  for (const cursor of ['1', 'nonsense', `${live.cursor}0`, 'x'.repeat(5000)]) {
+  for (const cursor of ['1', 'nonsense', live.cursor!.replace(/\.\d+/, '$&0'), 'x'.repeat(5000)]) {
     expect(await new StreamView(['old'], cursor).follow(queue, id)).toMatchObject({ ...WHOLE, values, resets: 1 });
   }
   expect(await new StreamView().follow(deployment.queue('other'), id)).toMatchObject({ values: [], end: 'missing' });
@@ -104,6 +106,67 @@ async function completeSilently(deployment: Deployment, error: Error): Promise<v
   expect(await ended).toMatchObject({ ...WHOLE, values: ['log'] });
   for (const view of [away, new StreamView(), live.copy()]) {
     expect(await view.follow(queue, id)).toMatchObject({ ...WHOLE, values: ['log'] });
+  }
+}
+
+async function reportStatus(deployment: Deployment): Promise<void> {
+  const events = new EventEmitter();
+  const backoff = { kind: 'fixed', baseMs: HOUR_MS, jitter: 'none' } as const;
+  const errors = [new Error('In the step.'), new Error('In the handler.')];
+  work(deployment, async (_, { step, stream, progress }) => {
+    await step.run('call', () => errors.length === 2 && Promise.reject(errors.shift()), { maxAttempts: 2, backoff });
+    await step.receive('approval');
+    if (errors.length > 0) throw errors.shift();
+    stream('answer');
+    progress('half');
+    await once(events, 'seen');
+    progress('all');
+  });
+  const queue = deployment.queue(QUEUE);
+  const id = await enqueue(queue, null, { delayMs: HOUR_MS });
+  const live = StreamView.with({ progress: true });
+  const ended = live.follow(queue, id);
+  const expectStatus = async (status: string) => {
+    await deployment.eventually(async () => {
+      const { runAtMs } = (await queue.job(id))!;
+      const expected = [status, status === 'retrying' ? runAtMs : undefined];
+      const late = await new StreamView().follow(queue, id, () => true);
+      for (const { last } of [late, live]) expect([last?.status, last?.retryAtMs]).toEqual(expected);
+      expect(late.last).not.toHaveProperty('progress');
+    });
+  };
+  await expectStatus('waiting');
+  await queue.runNow([id]);
+  await expectStatus('retrying');
+  await queue.runNow([id]);
+  await deployment.eventually(async () => expect(await queue.steps(id)).toMatchObject([{}, { state: 'waiting' }]));
+  await untilCounts(deployment, { scheduled: 1 });
+  await expectStatus('waiting');
+  await queue.send(id, 'approval');
+  await expectStatus('retrying');
+  await queue.runNow([id]);
+  await deployment.eventually(async () => expect(live.last).toMatchObject({ status: 'running', progress: 'half' }));
+  events.emit('seen');
+  expect(await ended).toMatchObject({ ...WHOLE, values: ['answer'], last: { status: 'completed', progress: 'all' } });
+}
+
+async function readTail(deployment: Deployment): Promise<void> {
+  const [draft, answer] = [words('draft', 200), words('answer', 300)];
+  work(deployment, ({ attempt }, { stream }) => {
+    for (const value of attempt === 1 ? draft : answer) stream(value);
+    if (attempt === 1) throw new Error('Overloaded.');
+  });
+  const queue = deployment.queue(QUEUE);
+  const id = await enqueue(queue);
+  await untilCounts(deployment, { scheduled: 1 });
+  const away = await StreamView.with({ tail: 150 }).followTo(queue, id, draft.at(-1));
+  expect(away).toMatchObject({ values: draft.slice(50), dropped: 50, resets: 0 });
+  await queue.runNow([id]);
+  await untilCounts(deployment, { completed: 1 });
+  expect(await away.follow(queue, id)).toMatchObject({ ...WHOLE, values: answer.slice(150), dropped: 150, resets: 1 });
+  for (const [tail, dropped] of [0, 1, 300, 301].map((length) => [length, Math.max(0, 300 - length)])) {
+    const view = await StreamView.with({ tail }).follow(queue, id);
+    expect(view).toMatchObject({ ...WHOLE, values: answer.slice(dropped), dropped, resets: 0 });
   }
 }
 
