@@ -29,6 +29,6 @@ async function readStepRetryTime(store: JobStore, job: JobDetail): Promise<numbe
     .filter(awaitsRetry)
     .map(({ untilMs = 0 }) => untilMs)
     // The last run has passed over a retry that was due, so a deployment has removed that step.
-    .filter((untilMs) => untilMs >= Math.floor(release.startedAtMs));
+    .filter((untilMs) => untilMs > release.startedAtMs);
   return times.length === 0 ? undefined : Math.min(...times);
 }

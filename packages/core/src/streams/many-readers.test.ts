@@ -35,18 +35,17 @@ describe('the readers of one job', () => {
   it('share their reads, but only while one of them remains', async () => {
     const f = streamFixture(({ stream }) => lines('line').forEach(stream));
     const id = await f.start();
-    const [pageReads, jobReads] = [countPageReads(f.store), vi.spyOn(f.store, 'job')];
+    const pageReads = countPageReads(f.store);
     const readTogether = async (length) => {
       const all = await Promise.all(Array.from({ length }, () => valuesOf(open(f.queue, id))));
       expect(all.at(-1)).toEqual(lines('line'));
-      return [pageReads(), jobReads.mock.calls.splice(0).length];
+      return pageReads();
     };
-    const [pages] = await readTogether(1);
-    for (let round = 0; round < 2; round++) {
-      const [pagesOfAll, jobsOfAll] = await readTogether(50);
-      expect(pagesOfAll).toBe(pages);
-      expect(jobsOfAll).toBeLessThan(50);
-    }
+    const ofOne = await readTogether(1);
+    expect([await readTogether(20), await readTogether(20)]).toEqual([ofOne, ofOne]);
+    const jobReads = vi.spyOn(f.store, 'job');
+    await Promise.all(Array.from({ length: 20 }, () => stalled(f.queue, id)));
+    expect(jobReads).toHaveBeenCalledOnce();
   });
 
   it('each get values and progress of their own', async () => {
