@@ -1,5 +1,5 @@
 import { type JobEnd, type JobId, type JobStore, StoreFailedError } from '@holdfast/contract';
-import { beginWait } from '../runtime/current-caller.js';
+import { reportedWait } from '../runtime/current-caller.js';
 
 /** How often a call is repeated after a StoreFailedError. Stores recover automatically, so it is worth retrying. */
 const RETRIES_MAX = 3;
@@ -7,11 +7,10 @@ const RETRIES_MAX = 3;
 /** Waits for a job to end, and lets the calling handler's worker know what it waits for. */
 export function waitForEnd(store: JobStore, queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
   const ending = retried(() => store.waitForEnd(queue, id, signal));
-  const endWait = beginWait(store, { jobId: id });
-  return endWait === undefined ? ending : ending.finally(endWait);
+  return reportedWait(store, { jobId: id }, ending);
 }
 
-async function retried<Value>(call: () => Promise<Value>): Promise<Value> {
+export async function retried<Value>(call: () => Promise<Value>): Promise<Value> {
   for (let retries = 0; ; retries++) {
     try {
       return await call();

@@ -30,3 +30,9 @@ export function beginWait(store: object, awaited: Awaited): (() => void) | undef
     endInTest();
   };
 }
+
+/** Calls `beginWait` for the time until `wait` has settled. */
+export function reportedWait<Value>(store: object, awaited: Awaited, wait: Promise<Value>): Promise<Value> {
+  const endWait = beginWait(store, awaited);
+  return endWait === undefined ? wait : wait.finally(endWait);
+}

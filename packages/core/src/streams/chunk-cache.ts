@@ -56,12 +56,14 @@ export class ChunkCache {
 
   /** Prefers the chunk that reaches furthest, so that readers with different cursors come to share the same ones. */
   #find(head: StreamHead, from: number): ValueChunk | undefined {
-    const [best] = [...this.#chunks]
-      .filter(([, writer]) => writer === writerOf(head))
-      .map(([chunk]) => chunk)
-      .filter((chunk) => chunk.from <= from && from < chunk.end && chunk.end <= head.count)
-      .sort((one, other) => other.end - one.end || other.from - one.from);
-    return best && this.#keep(this.#keep(best, head).startingAt(from), head);
+    let best: ValueChunk | undefined;
+    for (const [chunk, writer] of this.#chunks) {
+      if (chunk.end <= from || chunk.from > from || chunk.end > head.count || writer !== writerOf(head)) continue;
+      if (best === undefined || chunk.end > best.end || (chunk.end === best.end && chunk.from === from)) best = chunk;
+    }
+    if (best === undefined) return undefined;
+    this.#keep(best, head);
+    return best.from === from ? best : this.#keep(best.startingAt(from), head);
   }
 
   async #load(head: StreamHead, from: number): Promise<ValueChunk> {

@@ -9,7 +9,9 @@ import {
   StoreFailedError,
 } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
+import { orAborted } from '../runtime/abort-listener.js';
 import { batched } from '../runtime/batched.js';
+import { reportedWait } from '../runtime/current-caller.js';
 import { seal } from './amend-head.js';
 import { ChunkCache } from './chunk-cache.js';
 import { type JobStatus, readStatus } from './job-status.js';
@@ -60,6 +62,7 @@ export interface Snapshot {
  */
 const RECHECK_MS_MIN = 1000;
 const RECHECK_MS_PER_JOB = 20;
+const MISSING: JobStatus = { status: 'missing' };
 
 /** The reads that the readers of one job share. It exists only while the job has any. */
 export class FollowedJob {
@@ -71,7 +74,9 @@ export class FollowedJob {
   readonly #store: JobStore;
   readonly #clock: Clock;
   readonly #ofQueue: Map<JobId, FollowedJob>;
+  readonly #abandoned = new AbortController();
   #readers = 0;
+  #ending: Promise<JobEnd['state']> | undefined;
   #latest: JobFacts | undefined;
   #recheckAtMs = 0;
   #parsed: { readonly value: string; readonly head: StreamHead } | undefined;
@@ -102,7 +107,20 @@ export class FollowedJob {
 
   leave(): void {
     this.chunks.setShared(--this.#readers > 1);
-    if (this.#readers === 0) this.#ofQueue.delete(this.id);
+    if (this.#readers > 0) return;
+    this.#ofQueue.delete(this.id);
+    if (this.#ending !== undefined) this.#abandoned.abort();
+  }
+
+  /** The readers share one wait, because the store sends the job's result to each. */
+  waitForEnd(signal: AbortSignal): Promise<JobEnd['state']> {
+    this.#ending ??= this.source
+      .waitForEnd(this.id, this.#abandoned.signal)
+      .then(({ state }) => state)
+      .finally(() => {
+        this.#ending = undefined;
+      });
+    return reportedWait(this.#store, { jobId: this.id }, orAborted(this.#ending, signal));
   }
 
   /** Whether a reader that knows these facts must read them again, although the job's state is the same. */
@@ -154,5 +172,3 @@ export class FollowedJob {
     });
   }
 }
-
-const MISSING: JobStatus = { status: 'missing' };

@@ -48,6 +48,17 @@ describe('the readers of one job', () => {
     expect(jobReads).toHaveBeenCalledOnce();
   });
 
+  it('share one wait for its end, which outlasts the reader that began it', async () => {
+    const f = streamFixture(() => f.slowly(1000)());
+    const id = await f.start();
+    const waits = vi.spyOn(f.store, 'waitForEnd');
+    const [first, second] = [await stalled(f.queue, id), await stalled(f.queue, id)];
+    await first.return();
+    expect(waits.mock.calls).toEqual([['work', id, expect.objectContaining({ aborted: false })]]);
+    await second.return();
+    expect(waits.mock.calls[0][2].aborted).toBe(true);
+  });
+
   it('each get values and progress of their own', async () => {
     const f = streamFixture(({ stream, progress }) => [stream({ list: [] }), progress({ list: [] })]);
     const id = await f.start();
@@ -96,7 +107,7 @@ describe('the readers of one job', () => {
 });
 
 it('ends a poll although the stream grows faster than it is read', async () => {
-  let write;
+  let write: () => void;
   const f = streamFixture(({ stream }) => {
     write = () => lines('line').forEach(stream);
     write();

@@ -39,7 +39,7 @@ export class StreamChanges {
   /** Begins to wait for the job's end. Only this wait finds the end of a job that retention deletes at once. */
   ending(): Promise<JobEnd['state']> {
     if (this.#ending !== undefined) return this.#ending;
-    this.#ending = this.#job.source.waitForEnd(this.#job.id, this.#stop.signal).then(({ state }) => state);
+    this.#ending = this.#job.waitForEnd(this.#stop.signal);
     this.#ending.then(
       () => {
         this.#hasEnded = true;

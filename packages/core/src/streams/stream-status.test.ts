@@ -18,7 +18,11 @@ describe('the first update', () => {
     ['a failed attempt', 'retrying', fail],
     ["a step's backoff", 'retrying', ({ step }) => step.run('call', fail, { maxAttempts: 2, backoff })],
     ['a sleep', 'waiting', ({ step }) => step.sleep('pause', HOUR_MS)],
-    ['a wait for a message', 'waiting', ({ step }) => step.receive('approval', { timeoutMs: HOUR_MS })],
+    [
+      'a wait for a message',
+      'waiting',
+      ({ step }) => step.receive('approval', { messages: ['approval'], timeoutMs: HOUR_MS }),
+    ],
     ['a snooze', 'waiting', () => Promise.reject(new Snooze(HOUR_MS))],
   ])('after %s says %s, and nothing else about the job', async (_, status, script) => {
     const f = streamFixture((context) => [context.progress('private'), script(context)][1]);

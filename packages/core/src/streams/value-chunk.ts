@@ -21,7 +21,7 @@ export class ValueChunk {
   }
 
   startingAt(position: number): ValueChunk {
-    return position === this.from ? this : new ValueChunk(position, this.#stored.slice(position - this.from));
+    return new ValueChunk(position, this.#stored.slice(position - this.from));
   }
 
   decode(codec: PayloadCodec): unknown[] {

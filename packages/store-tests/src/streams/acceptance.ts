@@ -115,7 +115,7 @@ async function reportStatus(deployment: Deployment): Promise<void> {
   const errors = [new Error('In the step.'), new Error('In the handler.')];
   work(deployment, async (_, { step, stream, progress }) => {
     await step.run('call', () => errors.length === 2 && Promise.reject(errors.shift()), { maxAttempts: 2, backoff });
-    await step.receive('approval', { timeoutMs: DAY_MS });
+    await step.receive('approval', { messages: ['approval'], timeoutMs: DAY_MS });
     if (errors.length > 0) throw errors.shift();
     stream('answer');
     progress('half');
