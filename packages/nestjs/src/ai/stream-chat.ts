@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { UnrecoverableError } from '@holdfast/contract';
 import type { Job, StreamContext } from '@holdfast/core';
 import {
@@ -43,21 +44,26 @@ export interface ChatPrompt {
 export interface StreamChatOptions<Message extends UIMessage = UIMessage>
   extends Pick<UIMessageStreamOptions<Message>, 'messageMetadata' | 'sendReasoning' | 'sendSources'> {
   /**
-   * The conversation, if you load it from your own database. An answer that this job has saved there is ignored.
+   * The conversation, if you load it from your own database.
+   *
+   * An answer that this job has saved there is ignored.
    * @defaultValue The payload's `messages`, which must not include a system message
    */
   readonly messages?: readonly Message[];
   /** The model's tools. They are needed here only if one of them has `toModelOutput`. */
   readonly tools?: ToolSet;
   /**
-   * Receives the finished `responseMessage`, and all `messages`. It is not called for an answer that fails or is
-   * stopped, and the attempt fails if it throws. The message has the same id in every attempt, so save it by its id.
+   * Receives the finished `responseMessage`, and all `messages`.
+   *
+   * It is not called for an answer that fails or is stopped, and the attempt fails if it throws. The message has the
+   * same id in every attempt, so save it by its id. It lacks the parts that you write with `context.stream`.
    */
   readonly onEnd?: UIMessageStreamOnEndCallback<Message>;
   /**
-   * Replaces an error that your tool throws with the result of `onError`, and writes it to the job's log. The model
-   * gets the same text as the user, because it could repeat the original, and some providers reject a history that
-   * differs from what the model has read. With `false`, both get the error's own text.
+   * Replaces an error that your tool throws with the result of `onError`, and writes it to the job's log.
+   *
+   * The model gets the same text as the user, because it could repeat the original, and some providers reject a history
+   * that differs from what the model has read. With `false`, both get the error's own text.
    * @defaultValue `true`
    */
   readonly redactToolErrors?: boolean;
@@ -74,6 +80,7 @@ export interface StreamChatOptions<Message extends UIMessage = UIMessage>
  * docs/guides/chat.md.
  *
  * An error of the model fails the attempt, and no reader sees it. A retry calls the model and its tools again.
+ * @param context In a step with a timeout, pass `{ stream, log, signal }` with the step's signal.
  * @throws UnrecoverableError if the messages are invalid
  * @example
  * ```ts
@@ -93,12 +100,15 @@ export async function streamChat<Tools extends ToolSet, Message extends UIMessag
   // Another store, or one that was emptied, uses the same job ids again.
   const messageId = `${job.id}-${job.enqueuedAtMs.toString(36)}`;
   const history = (await readMessages(job, options)).filter(({ id }) => id !== messageId);
+  // A stopped or failed answer can leave a tool call without a result, which providers reject.
+  const messages = await convertToModelMessages(history, { tools, ignoreIncompleteToolCalls: true }).catch((error) => {
+    throw error?.code === 'ERR_INVALID_URL' ? invalidConversation(error) : error;
+  });
   const redact = redactToolErrors ? toolErrorRedactor(context, onError) : () => {};
   const failure = new AbortController();
   try {
     const answer = await start({
-      // A stopped or failed answer can leave a tool call without a result, which providers reject.
-      messages: await convertToModelMessages(history, { tools, ignoreIncompleteToolCalls: true }),
+      messages: messages.filter((message) => !isEmptyAnswer(message)),
       abortSignal: AbortSignal.any([context.signal, failure.signal]),
       onError: () => {},
       // Waits until the SDK has passed the original error to its telemetry.
@@ -149,6 +159,11 @@ async function readMessages<Message extends UIMessage>(
   return messages;
 }
 
+/** An early stop leaves such a message, which some providers reject. */
+function isEmptyAnswer({ role, content }: ModelMessage): boolean {
+  return role === 'assistant' && Array.isArray(content) && content.every((part) => part.type === 'text' && !part.text);
+}
+
 /** Returns a function that changes a tool's error in place, because the SDK makes the model's input from that object. */
 function toolErrorRedactor(
   context: Pick<StreamContext, 'log'>,
@@ -160,7 +175,7 @@ function toolErrorRedactor(
     const { toolName, error } = output;
     output.error = toText(error);
     texts.add(output.error);
-    context.log(`The tool ${toolName} failed: ${Error.isError(error) ? error.stack : JSON.stringify(error)}`);
+    context.log(`The tool ${toolName} failed: ${Error.isError(error) ? error.stack : inspect(error)}`);
   };
 }
 
@@ -171,10 +186,21 @@ async function* checkedParts<Tools extends ToolSet>(
   redact: (output: ToolOutput) => void,
 ): AsyncGenerator<TextStreamPart<Tools>> {
   const invalidCalls = new Set<string>();
+  let isWriting = false;
   for await (const part of parts) {
     signal.throwIfAborted();
     if (part.type === 'error') throw part.error;
     if (part.type === 'abort') throw new Error(`The model's answer was aborted: ${part.reason ?? 'no reason given'}`);
+    // `other` is also the reason for a response that was cut off.
+    if (
+      part.type === 'finish-step' &&
+      (part.finishReason === 'error' || (part.finishReason === 'other' && isWriting))
+    ) {
+      throw new Error(
+        `The model did not finish its answer. Its reason was '${part.rawFinishReason ?? part.finishReason}'.`,
+      );
+    }
+    isWriting = part.type.endsWith('-delta');
     if (part.type === 'tool-call' && part.invalid) invalidCalls.add(part.toolCallId);
     // Readers must not see the error even if the application has replaced `onToolExecutionEnd`.
     if (part.type === 'tool-error' && !part.providerExecuted && !invalidCalls.has(part.toolCallId)) {
@@ -187,6 +213,9 @@ async function* checkedParts<Tools extends ToolSet>(
 function toJobFailure(error: unknown): unknown {
   // Only the provider's own error has the status and headers, which a queue's retry rules may need.
   if (RetryError.isInstance(error)) return error.lastError;
-  if (!AISDKError.isInstance(error) || !INVALID_CONVERSATION.has(error.name)) return error;
+  return AISDKError.isInstance(error) && INVALID_CONVERSATION.has(error.name) ? invalidConversation(error) : error;
+}
+
+function invalidConversation(error: Error): Error {
   return new UnrecoverableError(`The conversation cannot be sent to the model. ${error.message}`, { cause: error });
 }
