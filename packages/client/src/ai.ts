@@ -1,1 +1,2 @@
-export { type AnswerStatus, type CreateChatOptions, createChat } from './chat/create-chat.js';
+export type { AnswerStatus, CreateChatOptions } from './chat/chat-options.js';
+export { createChat } from './chat/create-chat.js';
