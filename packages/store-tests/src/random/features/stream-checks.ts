@@ -26,6 +26,7 @@ export class StreamChecks {
   check(view: StreamView<Word>): void {
     const { job, hasMetFullDisk } = this;
     const isGone = job.deletedBy !== undefined;
+    this.#checkStatus(view);
     this.#checkUnmixed(view);
     const mayLackValues = hasMetFullDisk || isGone || this.scripts.some(({ hasSlowTransaction }) => hasSlowTransaction);
     // The writer of a lost commit cannot know whether its kept values were stored.
@@ -41,6 +42,14 @@ export class StreamChecks {
     if (view.end !== 'completed') return;
     this.#require(job.status === 'completed', view, 'has ended before its job');
     if (!view.incomplete) this.#checkWhole(view);
+  }
+
+  #checkStatus(view: StreamView<Word>): void {
+    const { status, retryAtMs, end, progress } = view.last!;
+    this.#require(end === undefined || status === end, view, `has ended as ${end} with the status ${status}`);
+    this.#require(status !== 'completed' || this.job.status === status, view, 'is completed before its job');
+    this.#require(retryAtMs === undefined || status === 'retrying', view, `has retryAtMs while it is ${status}`);
+    this.#require(progress === undefined, view, 'has progress that was not requested');
   }
 
   #checkUnmixed(view: StreamView<Word>): void {

@@ -95,11 +95,25 @@ class Streams implements Feature {
   async checkIdle(): Promise<void> {
     for (const stream of this.#completed.splice(0)) {
       const earlier = this.#readers.filter((reader) => reader.stream === stream).map(({ view }) => view.copy());
-      for (const view of [new StreamView<Word>(), ...earlier]) {
+      const whole = new StreamView<Word>();
+      for (const view of [whole, ...earlier]) {
         await this.#follow({ name: 'a late reader', stream, view }, this.#cluster.store);
         assert(view.end === 'completed' || stream.job.deletedBy, `${describe(stream.job)} ended as ${view.end}.`);
       }
+      if (whole.end === 'completed' && !whole.incomplete) await this.#checkTail(stream.job, whole);
     }
+  }
+
+  async #checkTail(job: ModelJob, whole: StreamView<Word>): Promise<void> {
+    const { random, store, scenario } = this.#cluster;
+    const { codec } = scenario.worker;
+    const tail = random.below(whole.values.length + 2);
+    const queue = new Queue(job.stored.queue, { store, ...(codec && { codec }) });
+    const { values, dropped, end } = await StreamView.with({ tail }).follow(queue, job.id);
+    if (end === 'missing' && job.deletedBy) return;
+    const skipped = Math.max(0, whole.values.length - tail);
+    const expected = { values: whole.values.slice(skipped), dropped: whole.dropped + skipped };
+    assert.deepEqual({ values, dropped }, expected, `The tail of ${tail} values of ${describe(job)} is wrong.`);
   }
 
   async checkDrained(): Promise<void> {
