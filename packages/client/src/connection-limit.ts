@@ -1,29 +1,20 @@
 // Over HTTP/1.1, all tabs of a browser share six connections to an origin. Streams take three of them. Polls take one
 // for visible pages and one for hidden pages, so that a page which is suspended during a poll delays no visible one.
-const HTTP1_STREAMS = 3;
-/** Servers commonly allow 100 concurrent requests on a connection of HTTP/2 or HTTP/3. */
-const MULTIPLEXED_STREAMS = 32;
+const STREAMS = 3;
 
 /** The locks of a page that has no Web Locks. Each promise resolves when its lock is released. */
 const pageLocks = new Map<string, Promise<void>>();
 
-/** Reserves a connection until `signal` is aborted. With `poll`, the request must end as soon as it has caught up. */
-export async function reserveConnection(origin: string, signal: AbortSignal): Promise<'stream' | 'poll'> {
+/** Reserves a connection until `signal` is aborted. Resolves to whether it may stay open, or else is for a poll. */
+export async function reserveConnection(origin: string, signal: AbortSignal): Promise<boolean> {
   // Only browsers have a location, and a limit.
-  if (!globalThis.location) return 'stream';
+  if (!globalThis.location) return true;
   const isHidden = globalThis.document?.hidden;
-  const streams = isHidden ? 0 : isMultiplexed(origin) ? MULTIPLEXED_STREAMS : HTTP1_STREAMS;
-  for (let index = 0; index < streams; index++) {
-    if (await lock(`${origin} stream`, signal, index)) return 'stream';
+  for (let index = 0; !isHidden && index < STREAMS; index++) {
+    if (await lock(`${origin} stream`, signal, index)) return true;
   }
   await lock(`${origin} ${isHidden ? 'hidden' : 'visible'} poll`, signal);
-  return 'poll';
-}
-
-/** A browser reports the protocol of the page's own origin. That of another origin is private by default. */
-function isMultiplexed(origin: string): boolean {
-  const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return origin === location.origin && /^h[23]/.test(page?.nextHopProtocol ?? '');
+  return false;
 }
 
 /**

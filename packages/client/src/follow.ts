@@ -1,23 +1,25 @@
+import { startLifetime } from './lifetime.js';
 import { ConnectionLost, type FollowOptions, StreamRoute, type StreamUpdate } from './stream-route.js';
 
 const POLL_MS = 1000;
 const FIRST_BACKOFF_MS = 1000;
 const MAX_BACKOFF_MS = 15_000;
-/** A longer timer would fire at once. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
+const DISCONNECTED = { values: [], reset: false, connected: false } as const;
 
 /** What `follow` yields. */
 export interface FollowUpdate<Value = unknown, Progress = unknown> extends StreamUpdate<Value, Progress> {
   /**
-   * The current values, with resets applied. It is a new array whenever it changes, and the same one otherwise. The
-   * values are consecutive: after an update with `dropped`, it starts again with that update's values.
+   * The current values, with resets applied. It is a new array whenever it changes, and the same one otherwise.
+   *
+   * The values are consecutive: after an update with `dropped`, it starts again with that update's values.
    */
   readonly all: readonly Value[];
   /** The number of the stream's values before the first one in `all`. It is 0 unless values were `dropped`. */
   readonly omitted: number;
   /**
-   * False in one update each time the connection is lost. That update has no `values`, and repeats the last known state
-   * of the job, which is `waiting` before the first response.
+   * False in one update each time the connection is lost.
+   *
+   * That update has no `values`, and repeats the job's last known state, which is `waiting` before the first response.
    */
   readonly connected: boolean;
 }
@@ -30,7 +32,7 @@ export interface FollowUpdate<Value = unknown, Progress = unknown> extends Strea
  * reconnects for as long as it takes. No value is repeated.
  *
  * A browser allows six HTTP/1.1 connections to an origin, so only three streams stay open, across all tabs. The others,
- * and those of hidden tabs, poll each second. A page on an insecure origin cannot count across tabs, and keeps one open.
+ * and those of hidden tabs, poll each second. A page on an insecure origin cannot see other tabs, and keeps one open.
  * @throws FollowError if the response has another status of 4xx, or is not a job's stream
  * @throws TypeError if the URL, a header or `tail` is invalid
  * @example
@@ -44,28 +46,25 @@ export function follow<Value = unknown, Progress = unknown>(
 ): AsyncIterableIterator<FollowUpdate<Value, Progress>> {
   const left = new AbortController();
   const stop = AbortSignal.any(options.signal ? [left.signal, options.signal] : [left.signal]);
-  const updates = readUpdates(new StreamRoute<Value, Progress>(url, options), stop);
-  return {
-    next: () => updates.next().catch((error) => (left.signal.aborted ? updates.next() : Promise.reject(error))),
-    // A generator's own `return` would wait for a pending `next`.
-    return() {
-      left.abort();
-      return updates.return(undefined);
-    },
-    [Symbol.asyncIterator]() {
-      return this;
-    },
+  const updates = readUpdates(new StreamRoute<Value, Progress>(url, options), stop, options.signal);
+  // A generator's own `return` would wait for a pending `next`.
+  const finish = updates.return.bind(updates);
+  updates.return = (value) => {
+    left.abort();
+    return finish(value);
   };
+  return updates;
 }
 
+/** Ends when `stop` is aborted, with an error only if the caller's `signal` is the cause. */
 async function* readUpdates<Value, Progress>(
   route: StreamRoute<Value, Progress>,
   stop: AbortSignal,
+  signal: AbortSignal | undefined,
 ): AsyncGenerator<FollowUpdate<Value, Progress>> {
-  let last: FollowUpdate<Value, Progress> = { ...NO_VALUES, ...START };
+  let last: FollowUpdate<Value, Progress> = { ...DISCONNECTED, cursor: '', status: 'waiting', all: [], omitted: 0 };
   let failures = 0;
-  for (;;) {
-    stop.throwIfAborted();
+  while (!stop.aborted) {
     const startMs = performance.now();
     try {
       for await (const update of route.read(last.cursor, stop)) {
@@ -77,26 +76,22 @@ async function* readUpdates<Value, Progress>(
         // Each request begins with the job's state, which is rarely news for a poll.
         if (last.reset || last.all !== previous.all || stateOf(last) !== stateOf(previous)) yield last;
       }
-      stop.throwIfAborted();
       if (last.end) return yield last;
       await pause(startMs + POLL_MS - performance.now(), stop, true);
     } catch (error) {
-      stop.throwIfAborted();
       if (!(error instanceof ConnectionLost)) throw error;
       const backoffMs = (Math.min(FIRST_BACKOFF_MS * 2 ** failures, MAX_BACKOFF_MS) * (1 + Math.random())) / 2;
       const paused = pause(Math.max(error.waitMs, 0) + backoffMs, stop, error.waitMs <= 0);
       if (failures++ === 0) {
         const { dropped: _, ...state } = last;
-        last = { ...state, ...NO_VALUES };
+        last = { ...state, ...DISCONNECTED };
         yield last;
       }
       await paused;
     }
   }
+  signal?.throwIfAborted();
 }
-
-const NO_VALUES = { values: [], reset: false, connected: false } as const;
-const START = { cursor: '', status: 'waiting', all: [], omitted: 0 } as const;
 
 function apply<Value, Progress>(
   last: FollowUpdate<Value, Progress>,
@@ -120,15 +115,7 @@ function stateOf({ status, retryAtMs, progress, incomplete, omitted, connected }
 
 /** Resolves early when `stop` is aborted. */
 function pause(ms: number, stop: AbortSignal, endsWhenOnline: boolean): Promise<void> {
-  return new Promise((resolve) => {
-    const over = new AbortController();
-    const end = (): void => {
-      clearTimeout(timer);
-      over.abort();
-      resolve();
-    };
-    const timer = setTimeout(end, Math.min(Math.max(ms, 0), MAX_TIMER_MS));
-    stop.addEventListener('abort', end, { signal: over.signal });
-    if (endsWhenOnline) globalThis.addEventListener?.('online', end, { signal: over.signal });
-  });
+  const { ended, endAfter } = startLifetime(stop, endsWhenOnline ? ['online'] : []);
+  endAfter(ms);
+  return ended.catch(() => {});
 }

@@ -1,5 +1,6 @@
 import { reserveConnection } from './connection-limit.js';
 import { eventParser } from './event-parser.js';
+import { startLifetime } from './lifetime.js';
 
 /** The server sends a comment every 15 seconds. */
 const SILENCE_MS = 45_000;
@@ -87,16 +88,15 @@ export class StreamRoute<Value, Progress> {
 
   constructor(url: string | URL, options: FollowOptions) {
     const base = globalThis.document?.baseURI ?? globalThis.location?.href;
-    if (!url || !URL.canParse(url, base) || !/^https?:$/.test(new URL(url, base).protocol)) {
-      throw new TypeError(
-        `follow() needs an HTTP URL, which can be relative only in a browser, but received '${url}'.`,
-      );
+    const parsed = URL.parse(url, base);
+    if (!url || !parsed?.protocol.startsWith('http')) {
+      throw new TypeError(`url must be an HTTP URL, or relative to a page, but received '${url}'.`);
     }
     const { tail } = options;
     if (tail !== undefined && !(Number.isSafeInteger(tail) && tail >= 0)) {
       throw new TypeError(`tail must be a whole number of at least 0, but received the ${typeof tail} ${tail}.`);
     }
-    this.#url = new URL(url, base);
+    this.#url = parsed;
     this.#options = options;
   }
 
@@ -106,22 +106,22 @@ export class StreamRoute<Value, Progress> {
    * @throws ConnectionLost
    */
   async *read(after: string, stop: AbortSignal): AsyncGenerator<StreamUpdate<Value, Progress> | undefined> {
-    const { signal, closed, close, closeAfter } = startConnection(stop);
+    const { signal, ended, end, endAfter } = startLifetime(stop, PAGE_EVENTS);
     let pollTimer: number | undefined;
     try {
-      closeAfter(SILENCE_MS, new ConnectionLost());
-      const [response, isPoll] = await Promise.race([this.#open(after, signal), closed]);
+      endAfter(SILENCE_MS, new ConnectionLost());
+      const [response, isPoll] = await Promise.race([this.#open(after, signal), ended]);
       if (response.status === 204) return yield undefined;
       const reader = this.#bodyOf(response).getReader();
       const parse = eventParser();
       for (;;) {
-        closeAfter(SILENCE_MS, new ConnectionLost());
+        endAfter(SILENCE_MS, new ConnectionLost());
         const { done, value } = await reader.read().catch(lose);
         // The only response that should end before its job is that of a poll, after an update.
         if (done) return pollTimer === undefined ? lose() : undefined;
         for (const data of parse(value)) {
-          if (isPoll) pollTimer ??= setTimeout(close, POLL_OPEN_MS);
-          closeAfter(CONSUMER_MS);
+          if (isPoll) pollTimer ??= setTimeout(end, POLL_OPEN_MS);
+          endAfter(CONSUMER_MS);
           yield toUpdate<Value, Progress>(data) ?? this.#fail(response, 'an event that is not an update');
           stop.throwIfAborted();
         }
@@ -131,13 +131,13 @@ export class StreamRoute<Value, Progress> {
       if (signal.reason instanceof ConnectionLost) throw signal.reason;
     } finally {
       clearTimeout(pollTimer);
-      close();
+      end();
     }
   }
 
   async #open(after: string, signal: AbortSignal): Promise<[Response, isPoll: boolean]> {
     const headers = await this.#readHeaders();
-    const isPoll = (await reserveConnection(this.#url.origin, signal)) === 'poll';
+    const isPoll = !(await reserveConnection(this.#url.origin, signal));
     return [await fetch(this.#request(after, isPoll, headers), { signal }).catch(lose), isPoll];
   }
 
@@ -156,21 +156,18 @@ export class StreamRoute<Value, Progress> {
   }
 
   /** Unlike `fetch`, the constructor of `Request` throws only for invalid arguments. */
-  #request(after: string, isPoll: boolean, headers: HeadersInit = {}): Request {
-    const { tail, credentials = 'same-origin' } = this.#options;
+  #request(after: string, isPoll: boolean, headers?: HeadersInit): Request {
+    const { tail, credentials } = this.#options;
     const url = new URL(this.#url);
     // The header `Last-Event-ID` would need a CORS preflight.
-    const added = new URLSearchParams({
-      ...(after && { after }),
-      ...(tail !== undefined && { tail: `${tail}` }),
-      ...(isPoll && { poll: '1' }),
-    });
+    const added = new URLSearchParams();
+    if (after) added.set('after', after);
+    if (tail !== undefined) added.set('tail', `${tail}`);
+    if (isPoll) added.set('poll', '1');
     // A change through `searchParams` would encode the application's parameters anew, which can break a signature.
     const own = url.search.split(/^\?|&/).filter((pair) => !added.has(pair.replace(/=.*/, '')));
     url.search = [...own, `${added}`].filter(Boolean).join('&');
-    const request = new Request(url, { headers, credentials });
-    request.headers.set('Accept', 'text/event-stream');
-    return request;
+    return new Request(url, { headers, credentials } as RequestInit);
   }
 
   #bodyOf(response: Response): ReadableStream<Uint8Array> {
@@ -179,47 +176,16 @@ export class StreamRoute<Value, Progress> {
       const retryAfter = headers.get('Retry-After') ?? '';
       throw new ConnectionLost(Number(retryAfter) * 1000 || Date.parse(retryAfter) - Date.now() || 0);
     }
-    if (!response.ok)
-      this.#fail(response, `the status ${status}`, 'Check the URL, and that the user may read the job.');
+    if (!response.ok) this.#fail(response, `the status ${status}`);
     const type = headers.get('Content-Type') ?? '';
-    return body && /^text\/event-stream/i.test(type) ? body : this.#fail(response, `the content type '${type}'`);
+    return body && type.startsWith('text/event-stream') ? body : this.#fail(response, `the content type '${type}'`);
   }
 
-  #fail({ status }: Response, what: string, advice = 'Check that the URL reaches a route with sendStream().'): never {
+  #fail({ status }: Response, what: string): never {
     // The query is left out, because it can hold a token.
-    const { origin, pathname } = this.#url;
-    throw new FollowError(`${origin}${pathname} responded with ${what}. ${advice}`, status, this.#headersFailure);
+    const problem = `${this.#url.origin}${this.#url.pathname} responded with ${what}.`;
+    throw new FollowError(`${problem} Check the URL and the user's access.`, status, this.#headersFailure);
   }
-}
-
-/** The lifetime of one request. Closing it releases the request's lock, timer and listeners. */
-interface Connection {
-  readonly signal: AbortSignal;
-  /** Rejects when the connection closes. */
-  readonly closed: Promise<never>;
-  close(): void;
-  /** Replaces the previous time limit. */
-  closeAfter(ms: number, reason?: ConnectionLost): void;
-}
-
-function startConnection(stop: AbortSignal): Connection {
-  const controller = new AbortController();
-  const { signal } = controller;
-  const close = (): void => controller.abort();
-  let timer: number | undefined;
-  // `freeze` does not bubble from the document.
-  for (const type of PAGE_EVENTS) globalThis.addEventListener?.(type, close, { signal, capture: true });
-  stop.addEventListener('abort', close, { signal });
-  signal.addEventListener('abort', () => clearTimeout(timer));
-  return {
-    signal,
-    closed: new Promise((_, reject) => signal.addEventListener('abort', reject)),
-    close,
-    closeAfter(ms, reason) {
-      clearTimeout(timer);
-      if (!signal.aborted) timer = setTimeout(() => controller.abort(reason), ms);
-    },
-  };
 }
 
 function lose(): never {
@@ -229,7 +195,7 @@ function lose(): never {
 function toUpdate<Value, Progress>(data: string): StreamUpdate<Value, Progress> | undefined {
   try {
     const update = JSON.parse(data);
-    return Array.isArray(update.values) && typeof update.cursor === 'string' ? update : undefined;
+    return Array.isArray(update.values) && update.cursor ? update : undefined;
   } catch {
     return undefined;
   }

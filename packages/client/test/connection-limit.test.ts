@@ -36,17 +36,6 @@ it('resolves a relative URL as fetch does', async () => {
   expect((await accept()).url).toBe('/app/jobs/1?a=b');
 });
 
-it.each([
-  ['h2', true, 0],
-  ['h3', true, 0],
-  ['h2', false, 1],
-  ['http/1.1', true, 1],
-])('on a page from %s, with the same origin: %s, polls for %i of 4 jobs', async (nextHopProtocol, isSame, count) => {
-  openPage(isSame ? origin : 'https://page.example', { locks });
-  vi.stubGlobal('performance', { __proto__: performance, getEntriesByType: () => [{ nextHopProtocol }] });
-  expect(polls(await open(4))).toHaveLength(count);
-});
-
 describe.each([
   ['with Web Locks', { locks }, 3],
   ['without Web Locks', {}, 1],

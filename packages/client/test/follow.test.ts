@@ -197,9 +197,7 @@ describe('an error', () => {
   });
 
   it.each([['/stream'], ['localhost:3000/stream'], ['http://'], [undefined]])('is thrown for the URL %s', (invalid) => {
-    expect(() => follow(invalid)).toThrow(
-      `needs an HTTP URL, which can be relative only in a browser, but received '${invalid}'`,
-    );
+    expect(() => follow(invalid)).toThrow(`must be an HTTP URL, or relative to a page, but received '${invalid}'`);
   });
 
   it.each([-1, 1.5, Number.NaN, '5'])('is thrown for the tail %j', (tail) => {

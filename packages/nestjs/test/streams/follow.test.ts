@@ -13,8 +13,11 @@ const numbers = (count: number) => Array.from({ length: count }, (_, index) => `
 function openPage(url: string, hidden: boolean) {
   vi.stubGlobal('location', new URL(url));
   vi.stubGlobal('document', { hidden });
-  // Only the listeners of an open connection capture.
-  vi.stubGlobal('addEventListener', (_type, listener, { capture }) => capture || setTimeout(listener, 10));
+  const ofRequests = new WeakSet();
+  vi.stubGlobal('addEventListener', (type, listener) => {
+    if (type !== 'online') ofRequests.add(listener);
+    else setTimeout(() => ofRequests.has(listener) || listener(), 10);
+  });
   onTestFinished(() => void vi.unstubAllGlobals());
 }
 
