@@ -38,7 +38,7 @@ const commands = {
   async serve(): Promise<void> {
     queue = new Queue(QUEUE, { store: await openStore(location) });
     const server = createServer((request, response) => sendStream(response, queue, request.url!.slice(1)));
-    await once(server.listen({ host: '127.0.0.1', backlog: 2 * CONCURRENCY }), 'listening');
+    await once(server.listen({ host: '127.0.0.1', port: 0, backlog: 2 * CONCURRENCY }), 'listening');
     origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   },
 
