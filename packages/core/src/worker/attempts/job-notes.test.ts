@@ -67,6 +67,23 @@ async function attemptOf(id: string) {
 }
 
 describe('progress and log lines', () => {
+  it('share one call among the jobs that end while another call is pending', async () => {
+    const { contexts, ends, ids, worker } = await begun(5);
+    const pending = Promise.withResolvers<void>();
+    const { note } = store;
+    store.note = (items) => pending.promise.then(() => note(items));
+    for (const [index, context] of contexts.entries()) {
+      context.log('done');
+      ends[index]!();
+      await settled();
+    }
+    pending.resolve();
+    await settled();
+    expect(calls).toEqual([1, 4]);
+    for (const id of ids) expect(await attemptOf(id)).toMatchObject({ lines: ['done'] });
+    await end(worker);
+  });
+
   it('are stored after 250 ms, in one call for all jobs', async () => {
     const { contexts, ids, worker } = await begun(3);
     for (const [index, { progress, log }] of bound(contexts).entries()) {

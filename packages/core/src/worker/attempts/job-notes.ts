@@ -52,8 +52,11 @@ export class JobNotes {
   readonly #pending = new Map<RunningJob, Pending>();
   readonly #rejected = new WeakSet<RunningJob>();
   readonly #runMeta = new WeakMap<RunningJob, WantedRunMeta>();
+  /** The runs whose notes go into the next call. */
+  readonly #due = new Set<RunningJob>();
+  #nextCall: Promise<void> | undefined;
   #timer: TimerHandle | undefined;
-  /** Resolves when all calls made so far have finished. Never rejects. */
+  /** Resolves when the latest call has finished. Never rejects. */
   #sent: Promise<void> = Promise.resolve();
 
   constructor(options: JobNotesOptions) {
@@ -112,9 +115,9 @@ export class JobNotes {
   /** Resolves when the store has accepted or rejected all notes of these runs. Never rejects. */
   async flush(runs: readonly RunningJob[]): Promise<void> {
     if (!runs.some((run) => run.hasNotes)) return;
-    // Keeps notes in order.
-    await this.#sent;
-    await this.#send(runs);
+    for (const run of runs) this.#due.add(run);
+    this.#nextCall ??= this.#sendDue();
+    await this.#nextCall;
   }
 
   /** Discards unsent notes. Their leases have ended, and the store may be about to close. */
@@ -144,7 +147,11 @@ export class JobNotes {
   }
 
   #setTimer(): void {
-    this.#timer ??= this.#options.clock.setTimer(NOTE_EVERY_MS, () => void this.#sendDue(), true);
+    const flushAll = (): void => {
+      this.#timer = undefined;
+      void this.flush([...this.#pending.keys()]);
+    };
+    this.#timer ??= this.#options.clock.setTimer(NOTE_EVERY_MS, flushAll, true);
   }
 
   #clearTimer(): void {
@@ -152,23 +159,19 @@ export class JobNotes {
     this.#timer = undefined;
   }
 
-  /** Waits for the previous call, so that a slow store gets larger batches rather than more calls. */
+  /** Waits for the previous call, which keeps notes in order, and gives a slow store larger batches, not more calls. */
   async #sendDue(): Promise<void> {
-    this.#timer = undefined;
     await this.#sent;
-    await this.#send([...this.#pending.keys()]);
-  }
-
-  #send(runs: readonly RunningJob[]): Promise<void> {
-    const batch = runs.flatMap((run) => {
+    const batch = [...this.#due].flatMap((run) => {
       const pending = this.#pending.get(run);
       this.#pending.delete(run);
       return pending === undefined ? [] : [{ run, pending }];
     });
-    const before = this.#sent;
-    if (batch.length > 0) this.#sent = this.#write(batch).then(() => before);
+    this.#due.clear();
+    this.#nextCall = undefined;
     if (this.#pending.size === 0) this.#clearTimer();
-    return this.#sent;
+    if (batch.length > 0) this.#sent = this.#write(batch);
+    await this.#sent;
   }
 
   async #write(batch: readonly { readonly run: RunningJob; readonly pending: Pending }[]): Promise<void> {
