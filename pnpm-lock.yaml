@@ -639,9 +639,6 @@ importers:
       '@types/react':
         specifier: 19.3.5
         version: 19.3.5
-      '@types/react-dom':
-        specifier: 19.3.0
-        version: 19.3.0(@types/react@19.3.5)
       ai:
         specifier: 'catalog:'
         version: 7.1.30(zod@4.7.3)
