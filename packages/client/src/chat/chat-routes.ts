@@ -10,10 +10,8 @@ export interface ChatRoutes {
   /** Resolves to the job's id. */
   start(body: object): Promise<string>;
   follow(jobId: string, signal: AbortSignal): AsyncIterable<FollowUpdate<UIMessageChunk>>;
-  /** Repeats the request until the server has handled it. */
-  cancel(jobId: string): Promise<void>;
-  /** Returns the jobs for which `cancel` has not finished, also before a reload. */
-  cancelling(): string[];
+  /** Cancels the job, if one is given, and any whose cancellation has not reached the server, also before a reload. */
+  cancel(...jobIds: string[]): void;
 }
 
 /** `callHeaders` are those of one call, such as `sendMessage`. */
@@ -32,6 +30,13 @@ export function chatRoutes(
   };
   const request = async (url: string, init: RequestInit): Promise<Response> =>
     fetch(url, { ...init, credentials, headers: { ...init.headers, ...(await allHeaders()) } });
+  const cancel = async (jobId: string): Promise<void> => {
+    const { status } = await request(urlOf(jobId), { method: 'DELETE', keepalive: true }).catch(Response.error);
+    if (!status || status === 408 || status === 429 || status >= 500)
+      return void setTimeout(cancel, CANCEL_RETRY_MS, jobId);
+    const others = cancelling().filter((id) => id !== jobId);
+    tab.save(key, others.length > 0 && others);
+  };
 
   return {
     async start(body) {
@@ -44,17 +49,10 @@ export function chatRoutes(
       throw Object.assign(new Error(`POST ${api} returned ${status}: ${reason}`), { status });
     },
     follow: (jobId, signal) => follow(urlOf(jobId, '/stream'), { headers: allHeaders, credentials, signal }),
-    async cancel(jobId) {
-      const others = (): string[] => cancelling().filter((id) => id !== jobId);
-      tab.save(key, [...others(), jobId]);
-      for (;;) {
-        const { status } = await request(urlOf(jobId), { method: 'DELETE', keepalive: true }).catch(Response.error);
-        if (status && status < 500 && status !== 408 && status !== 429) break;
-        await new Promise((resolve) => setTimeout(resolve, CANCEL_RETRY_MS));
-      }
-      if (others().length > 0) tab.save(key, others());
-      else tab.save(key);
+    cancel(...jobIds) {
+      const all = [...cancelling(), ...jobIds];
+      tab.save(key, all.length > 0 && all);
+      all.forEach(cancel);
     },
-    cancelling,
   };
 }

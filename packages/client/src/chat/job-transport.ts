@@ -13,11 +13,14 @@ export class JobTransport implements ChatTransport<UIMessage> {
   readonly #options: CreateChatOptions;
   readonly #tab = currentTab();
   readonly #key: string;
+  /** They have the headers of the latest call. */
+  #routes: ChatRoutes;
   #reader: AbortController | undefined;
   #status = '';
 
   constructor(options: CreateChatOptions) {
     this.#options = options;
+    this.#routes = chatRoutes(this.#tab, options);
     this.#key = `holdfast ${options.api} ${options.id}`;
   }
 
@@ -30,9 +33,9 @@ export class JobTransport implements ChatTransport<UIMessage> {
     const { id, prepareBody = (body) => body } = this.#options;
     void this.cancel();
     const sent = sentMessages(messages, messageId);
-    const routes = chatRoutes(this.#tab, this.#options, headers);
-    const started = routes.start(prepareBody({ ...body, id, messages, trigger, messageId }));
-    const turn = { sent, routes, started };
+    this.#routes = chatRoutes(this.#tab, this.#options, headers);
+    const started = this.#routes.start(prepareBody({ ...body, id, messages, trigger, messageId }));
+    const turn = { sent, started };
     const save = (): void => {
       if (this.#tab.turns.get(this.#key) === turn) this.#tab.save(this.#key, sent, withoutFiles(sent));
     };
@@ -50,28 +53,28 @@ export class JobTransport implements ChatTransport<UIMessage> {
   }
 
   async reconnectToStream(request: ChatRequestOptions & { abortSignal?: AbortSignal }): Promise<Chunks | null> {
-    const routes = chatRoutes(this.#tab, this.#options, request.headers);
-    routes.cancelling().forEach(routes.cancel);
-    const turn = this.#currentTurn(routes);
+    this.#routes = chatRoutes(this.#tab, this.#options, request.headers);
+    this.#routes.cancel();
+    const turn = this.#currentTurn();
     return turn ? this.#read(turn, request.abortSignal, this.chat.messages) : null;
   }
 
   /** Cancels the job as soon as its id is known. */
   async cancel(): Promise<void> {
-    const turn = this.#currentTurn(chatRoutes(this.#tab, this.#options));
+    const turn = this.#currentTurn();
     if (!turn) return;
     this.#end(turn);
     turn.reader?.abort();
     const jobId = turn.sent.jobId ?? (await turn.started?.catch(() => {}));
     if (!jobId) return;
-    void turn.routes.cancel(jobId);
+    this.#routes.cancel(jobId);
     if (!this.isReading()) this.#report(jobId, { status: 'cancelled', connected: true });
   }
 
-  #currentTurn(routes: ChatRoutes): Turn | undefined {
+  #currentTurn(): Turn | undefined {
     const { turns, load } = this.#tab;
     const sent = !turns.has(this.#key) && load<SentMessages>(this.#key);
-    if (sent) turns.set(this.#key, { sent, routes });
+    if (sent) turns.set(this.#key, { sent });
     return turns.get(this.#key);
   }
 
@@ -135,7 +138,7 @@ export class JobTransport implements ChatTransport<UIMessage> {
       throw new Error('The message may not have been sent.');
     }
     try {
-      for await (const update of turn.routes.follow(jobId, signal)) {
+      for await (const update of this.#routes.follow(jobId, signal)) {
         const { all, end } = update;
         this.#report(jobId, update);
         if (!update.connected) continue;

@@ -6,7 +6,7 @@ export interface Tab {
   readonly turns: Map<string, Turn>;
   load<Value>(key: string): Value | undefined;
   /** Stores the first of the values that fits in `sessionStorage`. If none does, the key is removed. */
-  save(key: string, ...values: object[]): void;
+  save(key: string, ...values: (object | false)[]): void;
 }
 
 const turnsByWindow = new WeakMap<object, Map<string, Turn>>();
@@ -24,7 +24,7 @@ export function currentTab(window = globalThis.window ?? {}): Tab {
       } catch {}
     },
     save(key, ...values) {
-      for (const value of [...values, undefined]) {
+      for (const value of [...values, false]) {
         try {
           if (value) window.sessionStorage.setItem(key, JSON.stringify(value));
           else window.sessionStorage.removeItem(key);

@@ -1,10 +1,8 @@
 import type { UIMessage } from 'ai';
-import type { ChatRoutes } from './chat-routes.js';
 
 /** A request whose answer has not ended. */
 export interface Turn {
   readonly sent: SentMessages;
-  readonly routes: ChatRoutes;
   /** Resolves to the job's id. It is missing after a reload. */
   readonly started?: Promise<string>;
   /** Stops the chat that shows the answer. */

@@ -39,6 +39,16 @@ describe('a request', () => {
     expect({ ...page.sessionStorage }).toEqual({});
   });
 
+  it('for the stream can be repeated with other headers', async () => {
+    const { page, server } = await startChatApp(['A']);
+    server.before = () => server.requests.at(-1).headers.token === 'expired' && server.jobs.length > 0 && 401;
+    const chat = page.createChat();
+    await chat.sendMessage({ text: 'Q' }, { headers: { token: 'expired' } });
+    expect(chat.error.status).toBe(401);
+    await chat.resumeStream({ headers: { token: 'new' } });
+    expect([chat.status, ...texts(chat)]).toEqual(['ready', 'Q', 'A']);
+  });
+
   it('can leave out the history', async () => {
     const { page, server } = await startChatApp(['A']);
     const prepareBody = ({ messages }) => ({ messages: messages.slice(-1) });
