@@ -10,11 +10,11 @@ export function eventParser(): (bytes: Uint8Array) => string[] {
   return (bytes) => {
     const text = decoder.decode(bytes, { stream: true });
     const [first, ...others] = text.slice(isAfterCr && text[0] === '\n' ? 1 : 0).split(/\r\n?|\n/);
-    if (text !== '') isAfterCr = text.endsWith('\r');
+    if (text) isAfterCr = text.endsWith('\r');
     const events: string[] = [];
     line += first;
     for (const next of others) {
-      if (line.startsWith('data:')) data.push(line.slice('data:'.length));
+      if (line.startsWith('data:')) data.push(line.slice(5));
       if (line === '' && data.length > 0) {
         events.push(data.join('\n'));
         data = [];

@@ -68,7 +68,7 @@ async function* readUpdates<Value, Progress>(
     const startMs = performance.now();
     try {
       for await (const update of route.read(last.cursor, stop)) {
-        if (update === undefined) return;
+        if (!update) return;
         failures = 0;
         const previous = last;
         last = apply(previous, update);

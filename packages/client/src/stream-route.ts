@@ -93,7 +93,7 @@ export class StreamRoute<Value, Progress> {
       throw new TypeError(`url must be an HTTP URL, or relative to a page, but received '${url}'.`);
     }
     const { tail } = options;
-    if (tail !== undefined && !(Number.isSafeInteger(tail) && tail >= 0)) {
+    if (tail !== undefined && !(Number.isInteger(tail) && tail >= 0)) {
       throw new TypeError(`tail must be a whole number of at least 0, but received the ${typeof tail} ${tail}.`);
     }
     this.#url = parsed;
@@ -118,7 +118,7 @@ export class StreamRoute<Value, Progress> {
         endAfter(SILENCE_MS, new ConnectionLost());
         const { done, value } = await reader.read().catch(lose);
         // The only response that should end before its job is that of a poll, after an update.
-        if (done) return pollTimer === undefined ? lose() : undefined;
+        if (done) return pollTimer ? undefined : lose();
         for (const data of parse(value)) {
           if (isPoll) pollTimer ??= setTimeout(end, POLL_OPEN_MS);
           endAfter(CONSUMER_MS);
@@ -149,7 +149,7 @@ export class StreamRoute<Value, Progress> {
       this.#headersFailure = undefined;
     } catch (cause) {
       // The refresh of a token fails both in an outage and after a logout. The response to the request shows which.
-      if (this.#headers === undefined && globalThis.navigator?.onLine !== false) throw cause;
+      if (!this.#headers && globalThis.navigator?.onLine !== false) throw cause;
       this.#headersFailure = { cause };
     }
     return this.#headers;
