@@ -1,7 +1,8 @@
 /** What the next release adds to the previous recording. Rewrite this file for each release. */
 
 import type { Clock, FailItem, JobError, JobStore } from '@holdfast/contract';
-import { FIELDS } from './expected-data.js';
+import { type Job, Queue, type StreamContext, startWorker } from '@holdfast/core';
+import { FIELDS, LONG_STREAM } from './expected-data.js';
 
 const WEEK_MS = 7 * 86_400_000;
 
@@ -14,7 +15,23 @@ export const NEW_DATA: Readonly<Record<string, (store: JobStore, clock: Clock) =
     ended: await storeFailure(store, FIELDS.errors.ended, 'dead'),
     retrying: await storeFailure(store, FIELDS.errors.retrying, { retryInMs: WEEK_MS }),
   }),
+  longStream: storeLongStream,
 };
+
+async function storeLongStream(store: JobStore, clock: Clock): Promise<string> {
+  const handler = async ({ attempt }: Job, { step, stream }: StreamContext): Promise<void> => {
+    await step.run('build', () => {
+      for (const value of LONG_STREAM) stream(value);
+    });
+    stream(`attempt ${attempt}`.padEnd(20_000));
+    throw new Error('The upload failed.');
+  };
+  const queue = new Queue('long-streams', { store });
+  const { id } = await queue.enqueue('build', null, { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 0 } });
+  const worker = startWorker({ store, clock, queue: queue.name, handler, scheduler: false });
+  for await (const { end } of queue.stream(id, { tail: 0 })) if (end !== undefined) await worker.close();
+  return id;
+}
 
 async function storeFailure(store: JobStore, error: JobError, then: FailItem['then']): Promise<string> {
   await store.enqueue([{ queue: 'fields', name: 'send', payload: '{}', timeoutMs: 70_000, ...FIELDS.job }]);

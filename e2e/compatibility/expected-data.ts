@@ -22,6 +22,11 @@ export const TYPED = {
 };
 /** What the step of each recorded stream wrote. It fills several pages. */
 export const STREAMED = Array.from({ length: 200 }, (_, index) => `value ${index}`.padEnd(100, '.'));
+/** Lines that exceed the limit of a stream, and then a value that is stored in parts. */
+export const LONG_STREAM = [
+  ...Array.from({ length: 120 }, (_, index) => `line ${index}`.padEnd(100_000, '.')),
+  'ünï'.repeat(200_000),
+];
 /** What was stored in the queue `fields`. Each JSON object has a key that no release knows. */
 export const FIELDS = {
   job: {
@@ -186,10 +191,12 @@ interface RecordedApplication {
   readonly requests: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The expected data of a release that stores levels, meta and the details of errors in fields. */
+/** The expected data of a release that stores levels, meta and the details of errors in fields, and long streams. */
 export interface ExpectedFields extends ExpectedStreams {
   /** The ids of two jobs that were stored with `FIELDS`, by the name of their error. */
   readonly fields: Readonly<Record<keyof typeof FIELDS.errors, string>>;
+  /** The id of a dead job whose step streamed `LONG_STREAM`, and whose second attempt replaced the pages after that. */
+  readonly longStream: string;
 }
 
 /** The options with which to open a copy. A saved retention must apply without being passed again. */

@@ -16,7 +16,9 @@ export interface Source {
  * Every store and backup of the releases whose expected data has this section. The latest release has every kind of
  * data, so only the jobs of earlier ones are tested outside the release suite.
  */
-export function sourcesWith(section: 'jobs' | 'features' | 'durable' | 'facts' | 'streams'): Promise<Source[]> {
+export function sourcesWith(
+  section: 'jobs' | 'features' | 'durable' | 'facts' | 'streams' | 'longStream',
+): Promise<Source[]> {
   const isFull = section === 'jobs' || process.env.HOLDFAST_TEST_FULL === '1';
   const releases = RELEASES.slice(isFull ? 0 : -1).filter((release) => release.has(section));
   return Promise.all(

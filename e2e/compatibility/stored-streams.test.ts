@@ -3,7 +3,7 @@ import { type Job, Queue, type StreamContext, startWorker } from '@holdfast/core
 import { Operator } from '@holdfast/core/internal/operator';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { StreamView } from '../../packages/store-tests/src/streams/stream-view.js';
-import { type ExpectedStreams, STREAMED, TYPED } from './expected-data.js';
+import { type ExpectedFields, type ExpectedStreams, LONG_STREAM, STREAMED, TYPED } from './expected-data.js';
 import type { RestoredStore } from './restored-store.js';
 import { sourcesWith } from './sources.js';
 
@@ -73,6 +73,25 @@ describe.each(await sourcesWith('streams'))('streams and retry limits in the $na
     });
   });
 });
+
+for (const { name, unavailable, restore } of await sourcesWith('longStream')) {
+  it(`continues a stream with dropped and split values in the ${name}`, async ({ skip }) => {
+    skip(unavailable !== undefined, unavailable);
+    copy = await restore();
+    store = await copy.open();
+    onTestFinished(() => store.close().finally(copy.remove));
+    const { longStream } = copy.expected as ExpectedFields;
+    const queue = new Queue('long-streams', { store });
+    const view = await new StreamView().follow(queue, longStream);
+    const values = LONG_STREAM.slice(view.dropped);
+    expect(view.dropped).toBeGreaterThan(0);
+    expect(view).toMatchObject({ values: [...values, 'attempt 2'.padEnd(20_000)], end: 'dead', incomplete: false });
+    await queue.redrive([longStream]);
+    work(queue.name, (_, { step, stream }) => step.run('build', () => {}).then(() => stream('done')));
+    const ended = { values: [...values, 'done'], end: 'completed', incomplete: false };
+    expect(await view.follow(queue, longStream)).toMatchObject(ended);
+  });
+}
 
 function work(queue: string, handler: (job: Job, context: StreamContext) => unknown): void {
   const worker = startWorker({ store, clock: copy.clock, queue, handler, scheduler: false });

@@ -29,7 +29,7 @@ function startInProcess(): void {
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
   const server = serveHandlers(module, systemClock, (message) => {
     listen();
-    process.send?.(message);
+    return process.send?.(message);
   });
   process.on('exit', server.flush);
   // Handlers must not start, and possibly block this thread, before the watchdog thread runs.

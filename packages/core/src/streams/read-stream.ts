@@ -1,22 +1,28 @@
 import type { Entry, JobDetail, JobId, JobStore, Payload } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
 import { inOrder, readStored } from '../steps/storage/read-steps.js';
-import { fromStored } from '../steps/storage/step-records.js';
+import { fromStored, type StepRecord } from '../steps/storage/step-records.js';
+import { newestPagesFirst, oldestPagesFirst, readDropped, readPages, wholeValues } from './read-pages.js';
 import { RecordedSteps } from './recorded-steps.js';
 import {
   fromGroups,
   GAP,
+  gapsOf,
+  hasSameOwner,
   isIncomplete,
-  type Page,
+  type Owner,
+  type SelectedRange,
   STREAMS_NAMESPACE,
   type StreamHead,
   type StreamValue,
   streamKeys,
-  toGroups,
 } from './stream-records.js';
 
-const PAGES_PER_READ = 32;
-const READ_LENGTH = 256 * 1024;
+/** Consecutive values of one owner. Either all or none of them are gaps. */
+interface Run extends Owner {
+  count: number;
+  readonly isGap: boolean;
+}
 
 export async function readHead(store: JobStore, id: JobId): Promise<{ entry: Entry | undefined; nowMs: number }> {
   const { entries, nowMs } = await store.entries({ namespace: STREAMS_NAMESPACE, keys: [streamKeys.head(id)] });
@@ -24,46 +30,37 @@ export async function readHead(store: JobStore, id: JobId): Promise<{ entry: Ent
 }
 
 /**
- * Returns the values from a position on: about 256 KiB of them, or one. Returns none if their page was deleted since
- * the head was read.
+ * Returns the values from a position on: about 256 KiB of them, or one. Returns none if their page was deleted or
+ * replaced since the head was read.
+ * @param from At least `head.dropped`.
  */
 export async function readValues(store: JobStore, head: StreamHead, from: number): Promise<StreamValue[]> {
+  if (head.selection !== undefined) return await readSelected(store, head.selection, from);
   if (from >= head.paged) return fromGroups(head.tail).slice(from - head.paged);
-  const prefix = streamKeys.pages(head.jobId, head.identity, head.generation);
-  const values: StreamValue[] = [];
-  let [length, longest] = [0, 0];
-  // The size of a page is unknown until it is read, so the reads begin small.
-  for (let limit = 1; limit > 0 && from + values.length < head.paged;) {
-    const after = streamKeys.page(head, from + values.length);
-    const { entries } = await store.entries({ namespace: STREAMS_NAMESPACE, prefix, after, limit });
-    if (entries.length === 0) break;
-    for (const { value } of entries) {
-      const [start, groups]: Page = JSON.parse(value);
-      const position = from + values.length;
-      if (start > position || start >= head.paged || length >= READ_LENGTH) return values;
-      values.push(...fromGroups(groups).slice(position - start));
-      length += value.length;
-      longest = Math.max(longest, value.length);
-    }
-    limit = Math.min(8 * limit, Math.floor((READ_LENGTH - length) / longest));
-  }
-  return values;
+  const pages = await readPages(store, head, from);
+  const last = pages.at(-1);
+  if (last === undefined) return [];
+  const values = pages.flatMap((page) => page.values).slice(from - pages[0]!.start);
+  if (last.parts === 0) return values;
+  return values.length > 1 ? values.slice(0, -1) : ((await wholeValues(store, head, last))?.slice(-1) ?? []);
 }
 
-/** Returns the values before `end`, or those before the first page that was deleted. */
-export async function readUpTo(store: JobStore, head: StreamHead, end: number): Promise<StreamValue[]> {
-  const values: StreamValue[] = [];
-  while (values.length < end) {
-    const more = await readValues(store, head, values.length);
-    if (more.length === 0) break;
-    for (const value of more) values.push(value);
-  }
-  return values.slice(0, end);
+async function readSelected(
+  store: JobStore,
+  { of, ranges }: NonNullable<StreamHead['selection']>,
+  from: number,
+): Promise<StreamValue[]> {
+  const rest = ranges.slice(ranges.findLastIndex((range) => range.from <= from));
+  const start = rest[0]!.storedFrom + from - rest[0]!.from;
+  const values = await readValues(store, of, start);
+  return rest.flatMap(({ storedFrom, count }) =>
+    values.slice(Math.max(0, storedFrom - start), storedFrom + count - start),
+  );
 }
 
-export async function readRecordedSteps(store: JobStore, { jobId, identity }: StreamHead): Promise<RecordedSteps> {
+export async function readStepRecords(store: JobStore, { jobId, identity }: StreamHead): Promise<StepRecord[]> {
   const { head, paged } = await readStored(store, jobId, identity);
-  return new RecordedSteps(head?.identity === identity ? inOrder(head, paged) : []);
+  return head?.identity === identity ? inOrder(head, paged) : [];
 }
 
 /**
@@ -75,18 +72,45 @@ export async function completedHead(store: JobStore, head: StreamHead, runs?: nu
   if (head.isFinal) return head;
   // The only run is the writer, which was unable to store the end of its stream.
   if (runs === 1) return { ...head, isCut: true };
-  const values = await readUpTo(store, head, head.count);
-  const { stale, isAnyMissing } = (await readRecordedSteps(store, head)).review(values);
-  const isCut = head.isCut || isAnyMissing || values.length < head.count || undefined;
-  if (stale.size === 0) return { ...head, isCut };
-  const kept = values.filter((value) => !stale.has(value));
-  const [count, gaps] = [kept.length, kept.filter(({ data }) => data === GAP).length];
+  const [dropped, stored] = [await readDropped(store, head), await readRuns(store, head)];
+  const storedEnd = stored.reduce((end, { count }) => end + count, head.dropped ?? 0);
+  if (dropped === undefined) return { ...head, isCut: true };
+  const { stale, isAnyMissing } = new RecordedSteps(await readStepRecords(store, head)).review([...dropped, ...stored]);
+  const isCut = head.isCut || isAnyMissing || storedEnd < head.count || undefined;
+  if (stale.every((count) => count === 0)) return { ...head, isCut };
+  let [count, gaps, storedFrom] = [0, 0, head.dropped ?? 0];
+  for (const [index, group] of dropped.entries()) {
+    count += group.count - stale[index]!;
+    if (group.count > stale[index]!) gaps += group.gaps;
+  }
+  const first = count;
+  const ranges: SelectedRange[] = [];
+  for (const [index, run] of stored.entries()) {
+    const kept = run.count - stale[dropped.length + index]!;
+    if (kept > 0) ranges.push({ from: count, storedFrom, count: kept });
+    count += kept;
+    if (run.isGap) gaps += kept;
+    storedFrom += run.count;
+  }
   const writers = [[`${head.writers.at(-1)![0]}-end`, count] as const];
-  return { ...head, writers, count, gaps, paged: 0, tail: toGroups(kept), isCut };
+  return { ...head, writers, count, gaps, hidden: 0, dropped: first, isCut, selection: { of: head, ranges } };
+}
+
+async function readRuns(store: JobStore, head: StreamHead): Promise<Run[]> {
+  const runs: Run[] = [];
+  for await (const { start, parts, values } of oldestPagesFirst(store, head)) {
+    for (const value of values.slice(Math.max(0, (head.dropped ?? 0) - start))) {
+      const isGap = value.data === GAP && !(parts > 0 && value === values.at(-1));
+      const last = runs.at(-1);
+      if (last?.isGap === isGap && hasSameOwner(value, last)) last.count++;
+      else runs.push({ step: value.step, place: value.place, count: 1, isGap });
+    }
+  }
+  return runs;
 }
 
 export interface LatestValues {
-  /** The number of values in the whole stream. */
+  /** The number of values in the whole stream, including the dropped ones. */
   readonly count: number;
   /** Oldest first. */
   readonly values: Payload[];
@@ -114,20 +138,20 @@ export async function readLatestValues(
     if (bytes > bytesMax && values.length > 0) break;
     if (data !== GAP) values.push(fromStored(data));
   }
-  return { count: head.count - head.gaps, values: values.reverse(), incomplete: isIncomplete(head) };
+  return { count: head.count - gapsOf(head), values: values.reverse(), incomplete: isIncomplete(head) };
 }
 
 async function* newestFirst(store: JobStore, head: StreamHead): AsyncGenerator<StreamValue> {
-  yield* fromGroups(head.tail).reverse();
-  const prefix = streamKeys.pages(head.jobId, head.identity, head.generation);
-  for (let end = head.paged; end > 0;) {
-    const query = { prefix, after: streamKeys.page(head, end + 1), descending: true, limit: PAGES_PER_READ };
-    const { entries } = await store.entries({ namespace: STREAMS_NAMESPACE, ...query });
-    if (entries.length === 0) return;
-    for (const { value } of entries) {
-      const [start, groups]: Page = JSON.parse(value);
-      yield* fromGroups(groups).reverse();
-      end = start;
+  const { dropped = 0, count } = head;
+  const { of, ranges } = head.selection ?? { of: head, ranges: [{ storedFrom: dropped, count: count - dropped }] };
+  let range = ranges.length - 1;
+  for await (const page of newestPagesFirst(store, of)) {
+    const values = await wholeValues(store, of, page);
+    if (values === undefined) return;
+    for (let position = page.end - 1; position >= page.start; position--) {
+      while (range >= 0 && position < ranges[range]!.storedFrom) range--;
+      if (range < 0) return;
+      if (position < ranges[range]!.storedFrom + ranges[range]!.count) yield values[position - page.start]!;
     }
   }
 }

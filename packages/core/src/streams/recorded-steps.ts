@@ -1,14 +1,19 @@
 import type { StepRecord } from '../steps/storage/step-records.js';
-import { ANY_STEP, type StreamValue } from './stream-records.js';
+import { ANY_STEP, isKept, type OwnedValues } from './stream-records.js';
 
 /** What the records of a job's steps say about the values in its stream. */
 export class RecordedSteps {
   readonly #byName: ReadonlyMap<string, StepRecord>;
-  readonly #passedPlaces: ReadonlySet<string | undefined>;
+  readonly #ofEarlierRuns = new Map<string, StepRecord>();
+  readonly #followers = new Map<string | undefined, string>();
 
-  constructor(steps: readonly StepRecord[]) {
+  /** @param isNew Whether the current run is the first to call a step. */
+  constructor(steps: readonly StepRecord[], isNew: (step: string) => boolean = () => false) {
     this.#byName = new Map(steps.map((step) => [step.name, step]));
-    this.#passedPlaces = new Set(steps.map(({ follows }) => follows));
+    for (const step of steps.filter(({ name }) => !isNew(name)).sort((one, other) => one.order - other.order)) {
+      this.#ofEarlierRuns.set(step.name, step);
+      if (step.follows !== undefined) this.#followers.getOrInsert(step.follows, step.name);
+    }
   }
 
   isCompleted(step: string | undefined): boolean {
@@ -19,26 +24,40 @@ export class RecordedSteps {
     return this.#byName.get(step)?.state === 'failed';
   }
 
-  /** Whether a run has gone on from this place to a step that is recorded. */
-  isPassed(place: string): boolean {
-    return this.#passedPlaces.has(place);
+  /** The record of a step that an earlier run has started. */
+  earlier(step: string): StepRecord | undefined {
+    return this.#ofEarlierRuns.get(step);
+  }
+
+  /** The first recorded step to which an earlier run has gone on from this place. */
+  followerOf(place: string | undefined): string | undefined {
+    return this.#followers.get(place);
+  }
+
+  isPassed(place: string | undefined): boolean {
+    return this.#followers.has(place);
   }
 
   /**
    * Finds the values of unfinished work, which the next run repeats.
-   * @returns those values, and whether a step has recorded more values than the stream has
+   * @param groups The whole stream, in its order.
+   * @returns how many of each group's last values are stale, and whether a step has recorded more than the stream has
    */
-  review(values: readonly StreamValue[]): { stale: Set<StreamValue>; isAnyMissing: boolean } {
+  review(groups: readonly OwnedValues[]): { stale: number[]; isAnyMissing: boolean } {
     const left = new Map([...this.#byName].map(([name, { streamed = 0 }]) => [name, streamed]));
-    const stale = new Set<StreamValue>();
-    for (const value of values) {
-      const { step, place } = value;
-      const recorded = step === undefined ? 0 : (left.get(step) ?? 0);
-      if (recorded > 0) left.set(step!, recorded - 1);
-      else if (step === undefined ? place !== undefined && !this.isPassed(place) : !this.#keepsValues(step))
-        stale.add(value);
-    }
-    return { stale, isAnyMissing: [...left.values()].some((count) => count > 0) };
+    const stale = groups.map(({ step, place, count }) => {
+      if (step === undefined) return place === undefined || this.isPassed(place) ? 0 : count;
+      const recorded = Math.min(count, left.get(step) ?? 0);
+      if (recorded > 0) left.set(step, left.get(step)! - recorded);
+      return this.#keepsValues(step) ? 0 : count - recorded;
+    });
+    // No record follows a step that a deployment has put before recorded ones, but their values do.
+    const finished = groups.findLastIndex(
+      (group, index) =>
+        stale[index]! < group.count && !isKept(group) && (group.step === undefined || group.place === undefined),
+    );
+    for (let index = 0; index < finished; index++) if (groups[index]!.step === undefined) stale[index] = 0;
+    return { stale, isAnyMissing: left.values().some((count) => count > 0) };
   }
 
   /** A failed step may never run again. Neither may a transaction, which can commit before its step is completed. */

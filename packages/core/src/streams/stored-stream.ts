@@ -1,26 +1,24 @@
 import type { Clock, EntryWrite, JobStore, LeasedJob } from '@holdfast/contract';
 import { identityOf } from '@holdfast/contract/internal';
+import { oldestPagesFirst, readDropped, wholeValues } from './read-pages.js';
 import { readHead } from './read-stream.js';
-import { deletePages } from './stream-cleanup.js';
-import type { StreamContent } from './stream-content.js';
+import { type PageChanges, StoredPages } from './stored-pages.js';
+import { deleteKeys, deletePages } from './stream-cleanup.js';
 import {
-  hasSameOwner,
   headWrite,
   noValues,
-  type Page,
   randomId,
   STREAMS_NAMESPACE,
   type StreamHead,
   type StreamValue,
   streamKeys,
-  toGroups,
 } from './stream-records.js';
+import { ValueList } from './value-list.js';
+import { storedBytes } from './value-parts.js';
 
-/** Every commit rewrites the values in the head, so those of earlier commits move to a page at this length. */
-const PAGE_LENGTH_MIN = 1024;
-/** A whole stream in pages of this length fits into one commit. */
-const PAGE_LENGTH_MAX = 16 * 1024;
 const WRITERS_MAX = 16;
+
+type HeadFields = Omit<StreamHead, 'jobId' | 'identity' | 'token' | 'atMs'>;
 
 /** The entries of one job's stream, as one run sees and changes them. */
 export class StoredStream {
@@ -32,10 +30,16 @@ export class StoredStream {
   readonly #clock: Clock;
   readonly #job: LeasedJob;
   readonly #identity: string;
-  /** The earlier generations whose pages are still to be deleted. */
+  /** Present from `readList` until another run changes the stream. */
+  #pages: StoredPages | undefined;
+  /** A commit is repeated unchanged until it has succeeded, because an earlier try may have taken effect. */
+  #pending: { readonly head: HeadFields; readonly pages: PageChanges } | undefined;
+  /** The earlier generations and the dropped pages that are still to be deleted. */
   readonly #replaced = new Set<string>();
+  #droppedKeys: readonly string[] = [];
   #version: string | null = null;
-  #writer = { id: '', generation: '' };
+  #headBytes = 0;
+  #writer: string | undefined;
   /** The store's time minus the monotonic time. */
   #offsetMs = 0;
 
@@ -51,6 +55,21 @@ export class StoredStream {
     return this.head?.token === this.#job.token;
   }
 
+  /** Whether the list from `readList` still applies. */
+  get isRead(): boolean {
+    return this.#pages !== undefined;
+  }
+
+  /** Whether `save` must be called again before the list changes. */
+  get isSaving(): boolean {
+    return this.#pending !== undefined;
+  }
+
+  /** The size of all entries after the last `save`. */
+  get bytes(): number {
+    return this.#headBytes + this.#pages!.bytes;
+  }
+
   /** Reads the head. Returns false if a later lease has written it, or if it was deleted with its job. */
   async load(): Promise<boolean> {
     const { id, token } = this.#job;
@@ -60,98 +79,124 @@ export class StoredStream {
     const isOfReplacedJob = head !== undefined && head.identity !== this.#identity;
     if (isOfReplacedJob) await deletePages(this.#store, [streamKeys.pages(id, head.identity)]);
     this.#offsetMs = nowMs - this.#clock.monotonicMs();
-    this.#adopt(isOfReplacedJob ? undefined : head, entry?.version ?? null);
+    const version = entry?.version ?? null;
+    // Until this run has committed, an earlier one can change the stream.
+    if (head?.token !== token && version !== this.#version) this.#pages = this.#pending = undefined;
+    this.#adopt(isOfReplacedJob ? undefined : head, version);
     return true;
   }
 
+  /** Reads what earlier runs have stored, up to the first page that is missing. */
+  async readList(): Promise<{ list: ValueList; isIntact: boolean }> {
+    const { head } = this;
+    const pages = new StoredPages({ jobId: this.#job.id, identity: this.#identity });
+    const groups = head === undefined ? [] : await readDropped(this.#store, head);
+    const list = new ValueList(groups ?? [{ count: head!.dropped!, gaps: 0 }]);
+    if (list.count > 0) pages.droppedBytes = storedBytes(`t${JSON.stringify(groups)}`);
+    for await (const page of head === undefined ? [] : oldestPagesFirst(this.#store, head)) {
+      const values = await wholeValues(this.#store, head!, page);
+      if (values === undefined) break;
+      for (const value of values.slice(list.count - page.start)) list.load(value);
+      const { start, end, revision, parts, bytes } = page;
+      const partsBytes = parts === 0 ? 0 : storedBytes(values.at(-1)!.data);
+      if (start < head!.paged) pages.add({ start, end, revision, parts, bytes: bytes + partsBytes });
+    }
+    const isIntact = groups !== undefined && list.count === (head?.count ?? 0);
+    if (!isIntact) list.changedFrom = 0;
+    this.#pages = pages;
+    return { list, isIntact };
+  }
+
+  /** Reads the values that a list has released. Returns false if a page is missing. */
+  async restore(list: ValueList): Promise<boolean> {
+    const released: StreamValue[] = [];
+    for await (const page of oldestPagesFirst(this.#store, this.head!)) {
+      if (page.start >= list.released) break;
+      const values = await wholeValues(this.#store, this.head!, page);
+      if (values === undefined) break;
+      released.push(...values);
+    }
+    if (released.length === list.released) list.restore(released);
+    return list.released === 0;
+  }
+
   /** Stores what has changed. Returns false after a conflict. */
-  async save(content: StreamContent, isFinal: boolean): Promise<boolean> {
-    const { generation, count, gaps } = content;
-    const base = this.head?.generation === generation ? this.head : undefined;
-    if (this.isOwn && base?.count === count && isFinal === (base.isFinal === true)) return true;
-    const from = base?.paged ?? 0;
-    const values = content.valuesFrom(from);
-    const ends = pageEnds(values, (base?.count ?? 0) - from);
-    const inPages = ends.at(-1) ?? 0;
-    const head = this.#headWith({
-      generation,
-      writers: base?.count === count ? base.writers : this.#writersAfter(base, content),
-      count,
-      gaps,
-      paged: from + inPages,
-      tail: toGroups(values.slice(inPages)),
-      isFinal: isFinal || undefined,
-      isCut: this.head?.isCut,
-    });
-    const pages = ends.map((end, index): EntryWrite => {
-      const start = ends[index - 1] ?? 0;
-      const page: Page = [from + start, toGroups(values.slice(start, end))];
-      return { namespace: STREAMS_NAMESPACE, key: streamKeys.page(head, from + end), value: JSON.stringify(page) };
-    });
-    return await this.#commit(head, pages, false);
+  async save(list: ValueList, isFinal: boolean): Promise<boolean> {
+    if (this.#pending === undefined && this.isOwn && !this.#differsFrom(list, isFinal)) return true;
+    this.#pending ??= this.#prepare(list, isFinal);
+    const { head, pages } = this.#pending;
+    const writes = [...pages.writes].map(([key, value]): EntryWrite => ({ namespace: STREAMS_NAMESPACE, key, value }));
+    if (!(await this.#commit({ ...head, isCut: this.head?.isCut }, writes, false))) return false;
+    this.#droppedKeys = this.#droppedKeys.concat(pages.droppedKeys);
+    this.#pending = undefined;
+    return true;
   }
 
   /** Marks the stream as incomplete, and leaves its values as they are. Returns false after a conflict. */
   async cut(): Promise<boolean> {
+    this.#pending = undefined;
     if (this.head?.isCut && (this.head.isFinal || !this.isOwn)) return true;
-    const head = this.#headWith({ ...(this.head ?? noValues()), isFinal: this.isOwn || undefined, isCut: true });
-    return await this.#commit(head, [], true);
+    return await this.#commit(
+      { ...(this.head ?? noValues()), isFinal: this.isOwn || undefined, isCut: true },
+      [],
+      true,
+    );
   }
 
   /** Pages that a crash leaves behind are deleted with the job. */
-  async deleteReplacedPages(): Promise<void> {
-    if (this.#replaced.size === 0) return;
-    const prefixes = [...this.#replaced].map((generation) =>
-      streamKeys.pages(this.#job.id, this.#identity, generation),
-    );
-    await deletePages(this.#store, prefixes);
+  async deleteUnusedPages(): Promise<void> {
+    if (this.#replaced.size === 0 && this.#droppedKeys.length === 0) return;
+    await deleteKeys(this.#store, this.#droppedKeys);
+    this.#droppedKeys = [];
+    await deletePages(this.#store, [...this.#replaced]);
     this.#replaced.clear();
   }
 
-  async #commit(head: StreamHead, pages: readonly EntryWrite[], essential: boolean): Promise<boolean> {
+  #differsFrom({ count, dropped, changedFrom, movedFrom }: ValueList, isFinal: boolean): boolean {
+    const head = this.head!;
+    if (Math.min(changedFrom, movedFrom) < head.count || isFinal !== (head.isFinal === true)) return true;
+    return count !== head.count || dropped.count !== (head.dropped ?? 0);
+  }
+
+  #prepare(list: ValueList, isFinal: boolean): { head: HeadFields; pages: PageChanges } {
+    const writers = this.#writersOf(list);
+    const pages = this.#pages!.update(this.head, list);
+    const hidden = list.dropped.count + this.#pages!.splitValues;
+    const counts = { count: list.count, gaps: list.gaps + hidden, hidden: hidden || undefined };
+    return { head: { ...pages.layout, writers, ...counts, isFinal: isFinal || undefined }, pages };
+  }
+
+  /** The cursors up to the first changed value stay valid. */
+  #writersOf({ count, changedFrom }: ValueList): StreamHead['writers'] {
+    const { writers = [], count: stored = 0 } = this.head ?? {};
+    if (changedFrom < stored) this.#writer = undefined;
+    else if (count === stored && writers.length > 0) return writers;
+    this.#writer ??= randomId();
+    const others = writers
+      .map(([id, reached]) => [id, Math.min(reached, changedFrom)] as const)
+      .filter(([id, reached]) => id !== this.#writer && reached > 0);
+    return [...others.slice(1 - WRITERS_MAX), [this.#writer, count]];
+  }
+
+  async #commit(fields: HeadFields, pages: readonly EntryWrite[], essential: boolean): Promise<boolean> {
+    const { id: jobId, token } = this.#job;
+    const atMs = Math.round(this.#offsetMs + this.#clock.monotonicMs());
+    const head = Object.assign(fields, { jobId, identity: this.#identity, token, atMs });
+    const write = headWrite(head, this.#version);
     this.isOutdated = true;
-    const result = await this.#store.commit({ writes: [headWrite(head, this.#version), ...pages], essential });
-    if (result.outcome === 'committed') this.#adopt(head, result.written[0]!.version!);
-    return !this.isOutdated;
+    const result = await this.#store.commit({ writes: [write, ...pages], essential });
+    if (result.outcome !== 'committed') return false;
+    this.#adopt(head, result.written[0]!.version!);
+    this.#headBytes = Buffer.byteLength(write.value!);
+    return true;
   }
 
   #adopt(head: StreamHead | undefined, version: string | null): void {
     const last = this.head;
     if (last !== undefined && last.paged > 0 && last.generation !== head?.generation)
-      this.#replaced.add(last.generation);
+      this.#replaced.add(streamKeys.generation(last));
     this.head = head;
     this.#version = version;
     this.isOutdated = false;
   }
-
-  #headWith(fields: Omit<StreamHead, 'jobId' | 'identity' | 'token' | 'atMs'>): StreamHead {
-    const { id: jobId, token } = this.#job;
-    const atMs = Math.round(this.#offsetMs + this.#clock.monotonicMs());
-    return Object.assign(fields, { jobId, identity: this.#identity, token, atMs });
-  }
-
-  #writersAfter(base: StreamHead | undefined, { generation, count }: StreamContent): StreamHead['writers'] {
-    if (this.#writer.generation !== generation) this.#writer = { id: randomId(), generation };
-    const { id } = this.#writer;
-    const others = base?.writers.filter(([other]) => other !== id) ?? [];
-    return [...others.slice(1 - WRITERS_MAX), [id, count]];
-  }
-}
-
-/**
- * Divides values into pages, and returns the index at which each ends. A small commit leaves its new values in the
- * head, so that a reader which keeps up needs no page.
- * @param stored How many of the values are in the head already.
- */
-function pageEnds(values: readonly StreamValue[], stored: number): number[] {
-  const ends: number[] = [];
-  let length = 0;
-  for (const [index, value] of values.entries()) {
-    const { step = '', place = '', data } = value;
-    length += data.length + 3 + (hasSameOwner(value, values[index - 1]) ? 0 : step.length + place.length);
-    if (length < (index + 1 === stored ? PAGE_LENGTH_MIN : PAGE_LENGTH_MAX)) continue;
-    ends.push(index + 1);
-    length = 0;
-  }
-  return ends;
 }

@@ -1,4 +1,4 @@
-import { Snooze, StoreFailedError, StoreFullError } from '@holdfast/contract';
+import { StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { expectWarnings } from '../../test/expect-warnings.js';
 import { fail } from '../../test/steps/step-fixture.js';
@@ -34,14 +34,13 @@ it('leaves a stream complete if a batch begins while its run ends', async () => 
 
 describe('a value that cannot be stored', () => {
   it.each([
-    ['the codec rejects it', { price: Number.NaN }, undefined, 'stream.price'],
-    ['it is too large', 'x'.repeat(300_000), undefined, '262144'],
-    ['its escapes are too large', '\u0001'.repeat(200_000), { encode: String, decode: String }, 'Uint8Array'],
-  ])('is left out and reported once if %s', async (_, invalid, codec, message) => {
-    const f = streamFixture(({ stream }) => ['a', invalid, 'b', invalid, 'c'].forEach(stream), codec && { codec });
+    ['the codec rejects it', { price: Number.NaN }, 'stream.price'],
+    ['it is too large', 'x'.repeat(STREAM_LIMITS.valueBytesMax), '4194304'],
+  ])('is left out and reported once if %s', async (_, invalid, message) => {
+    const f = streamFixture(({ stream }) => ['a', invalid, 'b', invalid, 'c'].forEach(stream));
     const onError = vi.fn();
     f.worker.on('error', ({ failure }) => onError(failure.message));
-    const read = await f.finish(await f.start({}, 'payload'));
+    const read = await f.finish(await f.start());
     expect(read).toMatchObject({ values: ['a', 'b', 'c'], end: 'completed', incomplete: true });
     expect(f.errors).toEqual(['note']);
     expect(onError).toHaveBeenCalledWith(expect.stringContaining(message));
@@ -60,37 +59,6 @@ describe('a value that cannot be stored', () => {
     const f = streamFixture(() => {}, { chunks: { main: { size: 1, handler } } });
     expect(await f.finish(await f.start())).toMatchObject({ values: [], end: 'completed', incomplete: true });
     expect(f.errors).toEqual(['note']);
-  });
-});
-
-describe('a stream at its limit', () => {
-  it.each([
-    ['values', STREAM_LIMITS.valuesMax + 1, 0, STREAM_LIMITS.valuesMax],
-    ['bytes', 100, 100_000, 83],
-    ['bytes, far beyond it', 1000, 100_000, 83],
-  ])('of %s stops there, and its job completes', async (_, count, length, stored) => {
-    const f = streamFixture(({ stream }) => {
-      for (let index = 0; index < count; index++) stream(String(index).padEnd(length));
-      stream('end');
-    });
-    const { values, end, incomplete } = await f.finish(await f.start());
-    expect([values.length, Number(values.at(-1)), end, incomplete]).toEqual([stored, stored - 1, 'completed', true]);
-    expect(f.errors).toEqual(['note']);
-  });
-
-  it('is not reset by a run that repeats it, and has space again for one that differs', async () => {
-    const f = streamFixture(({ stream }, run) => {
-      if (run === 3) return stream('short');
-      for (let index = 0; index < 90; index++) stream(String(index).padEnd(100_000));
-      throw new Snooze(1000);
-    });
-    const id = await f.start();
-    const live = f.follow(id);
-    await live.has(83);
-    await f.advance(1000);
-    await nextBatch();
-    expect(live.resets).toBe(0);
-    expect(await f.finish(id)).toMatchObject({ values: ['short'], incomplete: false });
   });
 });
 

@@ -1,4 +1,3 @@
-import { invalidArgument, tooLarge } from '@holdfast/contract/internal';
 import { withBareErrors } from '../codecs/bare-errors.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { writeJson } from '../codecs/json-writer.js';
@@ -9,9 +8,6 @@ import { readOr } from '../errors/error-cause.js';
 import { encodeValue, fromStored, type StoredValue } from '../steps/storage/step-records.js';
 import { GAP, STREAM_LIMITS } from './stream-records.js';
 
-/** JSON writes a control character as six bytes, and a value must still fit into an entry then. */
-const ESCAPED_BYTES_MAX = 3 * STREAM_LIMITS.valueBytesMax;
-
 const BARE_ERRORS_CODEC: PayloadCodec = {
   ...defaultCodec,
   encode: limitable((value, path, budget) => writeJson(value, path, { hasBareErrors: true, budget })),
@@ -19,10 +15,7 @@ const BARE_ERRORS_CODEC: PayloadCodec = {
 
 /** @throws InvalidArgumentError if the value is too large, or the codec's error */
 export function encodeStreamed(codec: PayloadCodec, value: unknown): StoredValue {
-  const data = encodeValue(...withoutErrorDetails(codec, value), 'stream', STREAM_LIMITS.valueBytesMax);
-  const bytes = 6 * data.length > ESCAPED_BYTES_MAX ? Buffer.byteLength(JSON.stringify(data)) : 0;
-  if (bytes <= ESCAPED_BYTES_MAX) return data;
-  throw invalidArgument('stream', tooLarge(ESCAPED_BYTES_MAX, String(bytes)), 'Stream binary data as a Uint8Array.');
+  return encodeValue(...withoutErrorDetails(codec, value), 'stream', STREAM_LIMITS.valueBytesMax);
 }
 
 /** The default codec reduces errors as it writes. Unlike a search, that stops at the size limit. */

@@ -21,3 +21,18 @@ it.each([
   expect(await follow(queue, id).ended).toMatchObject({ values, end: 'completed', incomplete: true });
   expect(errors).toEqual(['note']);
 });
+
+it.each(['thread', 'process'] as const)('keeps the end of a burst in a %s', { timeout: 60_000 }, async (isolation) => {
+  const store = await openLogStore({ directory: scratchDirectory() });
+  const queue = new Queue('work', { store });
+  const file = new URL('handlers/long-stream.mjs', import.meta.url);
+  const worker = startWorker({ store, queue: 'work', isolation, file, concurrency: 1 });
+  onTestFinished(() => worker.close().then(() => store.close()));
+
+  const { id } = await queue.enqueue('build', { lines: 400 });
+  await queue.waitFor(id);
+  const { values, dropped, incomplete } = await follow(queue, id).ended;
+  expect([values.pop().length, incomplete]).toEqual([3_000_000, false]);
+  expect(values.length).toBeGreaterThan(40);
+  expect(values.map(Number)).toEqual(Array.from({ length: 400 }, (_, line) => line).slice(dropped));
+});

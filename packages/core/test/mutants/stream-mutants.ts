@@ -30,4 +30,15 @@ export const STREAM_MUTANTS: readonly Mutant[] = [
     replacement: 'false',
     caughtBy: { file: `${STREAMS}/reruns.test.ts`, title: 'stay if the step fails for good and the handler returns' },
   },
+  {
+    name: 'replaced-page-read-with-old-head',
+    mistake: 'A reader joins the values of two attempts.',
+    file: `${STREAMS}/read-pages.ts`,
+    text: 'revision > (head.revision ?? revision)',
+    replacement: 'false',
+    caughtBy: {
+      file: `${STREAMS}/long-streams.test.ts`,
+      title: 'gives a reader with an old head nothing from pages that have been replaced since',
+    },
+  },
 ];

@@ -34,9 +34,11 @@ export function streamFixture(
 export function follow(queue: Pick<Queue, 'stream'>, id: JobId, after?: string) {
   const stop = new AbortController();
   onTestFinished(() => stop.abort());
-  const view = { values: [] as unknown[], resets: 0, cursor: after, end: undefined, incomplete: false };
+  const view = { values: [] as unknown[], dropped: 0, resets: 0, cursor: after, end: undefined, incomplete: false };
   const ended = (async () => {
-    for await (const { values, reset, cursor, end, incomplete } of queue.stream(id, { after, signal: stop.signal })) {
+    for await (const update of queue.stream(id, { after, signal: stop.signal })) {
+      const { values, reset, cursor, end, incomplete, dropped = 0 } = update;
+      view.dropped = dropped + (reset ? 0 : view.dropped);
       const all = reset ? [...values] : view.values.concat(values);
       Object.assign(view, { values: all, resets: view.resets + Number(reset), cursor, end, incomplete: !!incomplete });
     }

@@ -34,6 +34,7 @@ export function exerciseStreams(test: FlowTest): void {
   );
   add('readers see whether a job waits, runs or is retried, and its progress if they ask', reportStatus);
   add('a tail has the newest values, also after a reset, and counts the others as dropped', readTail);
+  add('the largest values arrive whole, and a long stream keeps its end', keepEnd);
   add('a transferred job continues its stream, which both queues can read', transfer);
   add('a clone starts with an empty stream', clone);
   add('an erasure deletes the streams of removed and replaced jobs, and no other', erase);
@@ -168,6 +169,19 @@ async function readTail(deployment: Deployment): Promise<void> {
     const view = await StreamView.with({ tail }).follow(queue, id);
     expect(view).toMatchObject({ ...WHOLE, values: answer.slice(dropped), dropped, resets: 0 });
   }
+}
+
+async function keepEnd(deployment: Deployment): Promise<void> {
+  // JSON escapes every character of the last value, and SQL would escape it again.
+  const all = [...words('line', 120).map((word) => word.padEnd(100_000, "'")), '\\'.repeat(2 * 1024 * 1024 - 1)];
+  work(deployment, (_, { stream }) => {
+    for (const value of all) stream(value);
+  });
+  const queue = deployment.queue(QUEUE);
+  const view = await new StreamView().follow(queue, await enqueue(queue));
+  expect([view.end, view.incomplete, view.dropped + view.values.length]).toEqual(['completed', false, all.length]);
+  expect(view.dropped).toBeGreaterThan(0);
+  expect(view.values.findIndex((value, index) => value !== all[view.dropped + index])).toBe(-1);
 }
 
 async function transfer(deployment: Deployment): Promise<void> {

@@ -2,7 +2,16 @@ import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import type { StreamView } from '../../streams/stream-view.js';
 import { describe, type ModelJob } from '../model.js';
-import { BRANCHES, KEPT, LEVELS, type StreamScript, show, type Word } from './stream-script.js';
+import {
+  BRANCHES,
+  fillerOf,
+  KEPT,
+  LEVELS,
+  type StreamScript,
+  show,
+  type Word,
+  withoutFiller,
+} from './stream-script.js';
 
 /** What the readers of one job id may hold. */
 export class StreamChecks {
@@ -27,6 +36,11 @@ export class StreamChecks {
     const { job, hasMetFullDisk } = this;
     const isGone = job.deletedBy !== undefined;
     this.#checkStatus(view);
+    const isWhole = view.values.every((word) => word.filler === undefined || word.filler === fillerOf(word));
+    view.values = view.values.map(withoutFiller);
+    this.#require(isWhole, view, 'has a part of a large value');
+    const isLong = this.scripts.some((script) => script.isLong);
+    this.#require(view.dropped === 0 || isLong, view, 'has dropped values before its limit');
     this.#checkUnmixed(view);
     const mayLackValues = hasMetFullDisk || isGone || this.scripts.some(({ hasSlowTransaction }) => hasSlowTransaction);
     // The writer of a lost commit cannot know whether its kept values were stored.
@@ -35,7 +49,8 @@ export class StreamChecks {
     this.#require(!view.incomplete || mayLackValues || mayLackKept(), view, 'is incomplete without a cause');
     this.#require(view.end !== 'missing' || isGone, view, 'is missing');
     // A new value of one parallel step removes those that another has not repeated yet.
-    const repeats = this.script?.isRepeatable && !this.script.hasParallelSteps;
+    // Dropped values cannot be revived, and neither can those before which a run ended at an added step.
+    const repeats = this.script?.isRepeatable && !this.script.hasParallelSteps && !this.script.changesSteps && !isLong;
     const isStable = this.scripts[0] === this.script && repeats && !mayLackValues;
     this.#require(view.resets === 0 || !isStable, view, 'was reset although every run wrote the same values');
     this.kept.push(...view.values.filter((word) => word.owner === KEPT && !includes(this.kept, word)));
@@ -64,7 +79,8 @@ export class StreamChecks {
           ? held.every(({ text }, index) => index === held.findIndex((other) => other.text === text))
           : calls!.get(owner)!.some((written) => {
               // An incomplete stream can lack values from before a checkpoint.
-              const stored = view.incomplete ? written.filter((word) => includes(held, word)) : written;
+              const stored =
+                view.incomplete || view.dropped > 0 ? written.filter((word) => includes(held, word)) : written;
               return isDeepStrictEqual(stored.slice(0, held.length), held);
             });
       this.#require(isRight, view, `has values of "${owner}" that no single call began with`);
@@ -78,6 +94,14 @@ export class StreamChecks {
   #checkWhole(view: StreamView<Word>): void {
     const { job, script } = this;
     const isHeld = (result: readonly Word[]): boolean =>
+      view.dropped === 0
+        ? isInOrder(result)
+        : isCounted(result) && isInOrder(result.filter((word) => includes(view.values, word)));
+    const isCounted = ({ length }: readonly Word[]): boolean => {
+      const kept = view.values.length + view.dropped - length;
+      return kept >= view.values.filter(({ owner }) => owner === KEPT).length && kept <= script!.kept.length;
+    };
+    const isInOrder = (result: readonly Word[]): boolean =>
       BRANCHES.every((branch) =>
         (script?.isRepeatable ? [undefined] : LEVELS).every((level) => {
           const isCompared = ({ owner }: Word) => owner !== KEPT && !owner.endsWith(branch) && !level?.test(owner);
@@ -89,7 +113,7 @@ export class StreamChecks {
     const unacked = script === undefined || script.writers.has(job.ackedToken!) ? [] : script.results.values();
     this.#require([result, ...unacked].some(isHeld), view, `differs from the result ${show(result)}`);
     const lost = this.kept.filter((word) => word.job === job.label && !includes(view.values, word));
-    this.#require(lost.length === 0, view, `has lost ${show(lost)}`);
+    this.#require(lost.length <= view.dropped, view, `has lost ${show(lost)}`);
     this.#require(
       view.values.every((word) => word.job === job.label),
       view,

@@ -11,6 +11,8 @@ const KINDS = [...BRANCH_KINDS, 'nested', 'parallel', 'parallel', 'fallback', 's
 const OPTIONS: StepOptions[] = [{}, {}, { timeoutMs: 1000 }, STEP_RETRIES];
 /** Enough to move values from their stream's head to a page. */
 const LARGE_BYTES = 5000;
+/** Those of a long stream. The first makes a rewrite keep earlier pages, and two or three of the last reach the limit. */
+const FILLER_BYTES = [70_000, 0, 900_000, 4_000_000, 3_000_000];
 /** How long a transaction step waits for its values to be stored. */
 const TRANSACTION_WAIT_MS = 1000;
 /** The ends of the names of parallel steps. */
@@ -26,6 +28,8 @@ export interface Word {
   /** The step that wrote it, a place between steps, or `KEPT`. */
   readonly owner: string;
   readonly text: string;
+  /** Only streamed, because the result of a step could not hold it. Readers check and remove it. */
+  readonly filler?: string;
 }
 
 /** One call of a handler. */
@@ -54,6 +58,10 @@ export class StreamScript {
   readonly writers = new Set<LeaseToken>();
   /** Every call of an owner writes the same values. */
   readonly isRepeatable: boolean;
+  /** Its values can exceed the limit of a stream. */
+  readonly isLong: boolean;
+  /** Each run has other steps among the handler's values, as if it followed a deployment. */
+  readonly changesSteps: boolean;
   hasParallelSteps = false;
   /** A transaction may have been recorded without the number of its values. */
   hasSlowTransaction = false;
@@ -68,17 +76,19 @@ export class StreamScript {
     const { random } = cluster;
     this.job = job;
     this.label = job.label;
-    this.isRepeatable = random.chance(0.25);
+    this.isRepeatable = random.chance(0.35);
+    this.changesSteps = this.isRepeatable && random.chance(0.5);
+    this.isLong = random.chance(0.1);
     this.#cluster = cluster;
     this.#keepRate = random.pick([0, 0, 0.3]);
     for (let index = random.below(4); index > 0; index--) {
       const place = `place ${this.#parts.length}`;
       // A replay that wrote nothing here would leave the earlier values, which its result cannot know.
-      if (random.chance(0.5)) this.#parts.push((run) => this.#write(run, place, this.#begin(place), 1));
+      if (random.chance(0.5)) this.#parts.push((run) => this.#writeAt(run, place, 1));
       this.#parts.push(this.#generate(String(this.#parts.length), KINDS));
     }
     this.#parts.push(async (run) => {
-      const written = await this.#write(run, 'last place', this.#begin('last place'));
+      const written = await this.#writeAt(run, 'last place', 0);
       await run.process.work();
       return written;
     });
@@ -183,22 +193,43 @@ export class StreamScript {
     return written;
   }
 
+  async #writeAt(run: StreamRun, place: string, countMin: number): Promise<Word[]> {
+    const written = this.#begin(place);
+    if (!this.changesSteps) return await this.#write(run, place, written, countMin);
+    const { random } = this.#cluster;
+    const names = ['a', 'b', 'c'].map((name) => `${name} at ${place}`);
+    for (let burst = 0; burst < 2; burst++) {
+      while (names.length > 0 && random.chance(0.5)) {
+        const [name] = names.splice(random.below(names.length), 1);
+        this.#cluster.log(`  ${this.label}: run ${run.context.token} calls ${name}`);
+        await run.context.step.run(name!, () => {});
+      }
+      await this.#write(run, place, written, countMin);
+    }
+    return written;
+  }
+
+  /** A replay cannot compare the values of the handler that were dropped. */
+  #repeats(owner: string): boolean {
+    return this.isRepeatable || (this.isLong && owner.includes('place'));
+  }
+
   /** The work between two bursts can fail, hang or outlast the lease. The second burst ignores any abort. */
   async #write(run: StreamRun, owner: string, written: Word[], countMin = 0, signal?: AbortSignal): Promise<Word[]> {
     this.#say(run, owner, written, countMin, signal);
     if (this.#cluster.random.chance(0.4)) await run.process.work();
-    if (!this.isRepeatable) this.#say(run, owner, written, 0, signal);
+    if (!this.#repeats(owner)) this.#say(run, owner, written, 0, signal);
     return written;
   }
 
   #say(run: StreamRun, owner: string, written: Word[], countMin: number, signal?: AbortSignal): void {
     const { random } = this.#cluster;
     const position = `${owner} ${written.length}`;
-    if (!this.isRepeatable || !this.#counts.has(position)) this.#counts.set(position, countMin + random.below(3));
+    if (!this.#repeats(owner) || !this.#counts.has(position)) this.#counts.set(position, countMin + random.below(3));
     const burst: Word[] = [];
     for (let count = this.#counts.get(position)!; count > 0; count--) {
       const index = written.length + burst.length;
-      const text = this.isRepeatable || random.chance(0.5) ? `same ${index}` : `text ${++this.#texts}`;
+      const text = this.#repeats(owner) || random.chance(0.5) ? `same ${index}` : `text ${++this.#texts}`;
       burst.push({ job: this.label, owner, text: text.padEnd((index + owner.length) % 4 === 0 ? LARGE_BYTES : 0) });
     }
     written.push(...burst);
@@ -210,8 +241,17 @@ export class StreamScript {
     }
     this.#cluster.log(`  ${this.label}: run ${run.context.token} streams ${show(burst)} in ${owner}`);
     if (burst.length > 0) this.writers.add(run.context.token);
-    for (const word of burst) run.context.stream(word, { keep: word.owner === KEPT });
+    for (const word of burst)
+      run.context.stream(this.isLong ? { ...word, filler: fillerOf(word) } : word, { keep: word.owner === KEPT });
   }
+}
+
+export function fillerOf({ owner, text }: Word): string {
+  return '.'.repeat(FILLER_BYTES[(owner.length + Number(/\d+/.exec(text)![0])) % FILLER_BYTES.length]!);
+}
+
+export function withoutFiller({ filler: _, ...word }: Word): Word {
+  return word;
 }
 
 export function show(words: readonly Word[]): string {

@@ -19,7 +19,7 @@ import { describe, isDead, isUnfinished, type ModelJob } from '../model.js';
 import { OUTAGE, type Process } from '../process.js';
 import type { Call, PendingCall } from '../store-calls.js';
 import { StreamChecks } from './stream-checks.js';
-import { type StreamRun, StreamScript, show, type Word } from './stream-script.js';
+import { type StreamRun, StreamScript, show, type Word, withoutFiller } from './stream-script.js';
 
 interface Reader {
   readonly name: string;
@@ -113,7 +113,8 @@ class Streams implements Feature {
     if (end === 'missing' && job.deletedBy) return;
     const skipped = Math.max(0, whole.values.length - tail);
     const expected = { values: whole.values.slice(skipped), dropped: whole.dropped + skipped };
-    assert.deepEqual({ values, dropped }, expected, `The tail of ${tail} values of ${describe(job)} is wrong.`);
+    const actual = { values: (values as Word[]).map(withoutFiller), dropped };
+    assert.deepEqual(actual, expected, `The tail of ${tail} values of ${describe(job)} is wrong.`);
   }
 
   async checkDrained(): Promise<void> {
@@ -171,7 +172,9 @@ class Streams implements Feature {
     const [label, queue] = [job.label, job.stored.queue];
     let count = 0;
     const leaves = (): boolean => {
-      this.#cluster.log(`  ${job.label}: ${name} holds ${show(view.values)} at ${view.cursor} ${view.end ?? ''}`);
+      this.#cluster.log(
+        `  ${job.label}: ${name} holds ${show(view.values)} after ${view.dropped} at ${view.cursor} ${view.end ?? ''}`,
+      );
       // A job that was transferred and then replaced is no longer in the reader's queue.
       const isElsewhere = job.label !== label && job.stored.queue !== queue;
       if (!(isElsewhere && view.end === 'missing')) stream.check(view);
