@@ -19,7 +19,7 @@ const STATEMENT_ERROR = new Error('statement');
 const stored: Write = async (calls) => calls.map(() => []);
 const hanging: Write = () => new Promise(() => {});
 
-function groupCommit(respond: Write, hasSharedLocks = false) {
+function groupCommit(respond: Write, hasSharedLocks = false, options = {}) {
   const write = vi.fn(respond);
   const isStatementError = (error: unknown) => error === STATEMENT_ERROR;
   const groups = new GroupCommit({
@@ -29,6 +29,7 @@ function groupCommit(respond: Write, hasSharedLocks = false) {
     hasSharedLocks,
     lockWaitsMax: 1,
     callTimeoutMs: 30_000,
+    ...options,
   });
   const enqueue = ({ payload = '', requestId }: { payload?: string; requestId?: string } = {}) => {
     const request = requestId === undefined ? undefined : { id: requestId, fingerprint: '' };
@@ -53,6 +54,18 @@ it.each([
   const { enqueue, sizes } = groupCommit(stored);
   await Promise.all(times(most + 1, (index) => enqueue(call(index))));
   expect(sizes()).toEqual([most, 1]);
+});
+
+it('starts no group beside an exclusive one, unless that hangs', async () => {
+  const { enqueue, sizes } = groupCommit(hanging, false, { exclusiveCallsMin: 4, namesMax: GROUP_LIMITS.rows });
+  let requests = 0;
+  for (const count of [3, 4, 1, GROUP_LIMITS.names]) {
+    times(count, () => enqueue({ requestId: String(requests++) }));
+    await vi.advanceTimersByTimeAsync(1);
+  }
+  expect(sizes()).toEqual([3, 4]);
+  await vi.advanceTimersByTimeAsync(SLOW_GROUP_MS);
+  expect(sizes()).toEqual([3, 4, GROUP_LIMITS.names + 1]);
 });
 
 it('collects calls while the groups are in flight, and passes groups that hang', async () => {

@@ -38,6 +38,13 @@ export interface GroupCommitOptions<Call, Result> {
   readonly retriesAlone?: boolean;
   /** Whether a call can be deferred because of another name's lock. It is then checked before it waits. */
   readonly hasSharedLocks?: boolean;
+  /** Replaces `GROUP_LIMITS.names` if the names take no entries in the lock table. */
+  readonly namesMax?: number;
+  /**
+   * A group of this many calls holds locks that nearly any other needs. No group starts beside it, so that the calls
+   * that arrive meanwhile share the next commit, instead of waiting for several in a row.
+   */
+  readonly exclusiveCallsMin?: number;
   /** How many calls may occupy a connection while they wait for a lock. The others poll. */
   readonly lockWaitsMax: number;
   /** A call is not retried after this time. */
@@ -103,13 +110,18 @@ export class GroupCommit<Call, Result> {
     this.#isScheduled = true;
     realTime.nextTick(() => {
       this.#isScheduled = false;
-      while (this.#groups.size < GROUPS_MAX) {
+      while (this.#mayStartGroup()) {
         const group = this.#takeGroup();
         if (group.length === 0) return;
         // A call with that many names would rarely find all of them free at once.
         void this.#runGroup(group, group[0]!.names.length > GROUP_LIMITS.names ? 'wait' : 'defer');
       }
     });
+  }
+
+  #mayStartGroup(): boolean {
+    const { exclusiveCallsMin = Number.POSITIVE_INFINITY } = this.#options;
+    return this.#groups.size < GROUPS_MAX && this.#groups.values().every(({ length }) => length < exclusiveCallsMin);
   }
 
   /** Removes the next group from the queue, passing over the calls that cannot run yet. */
@@ -119,6 +131,7 @@ export class GroupCommit<Call, Result> {
     const passedNames = new Set<string>();
     const isTaken = (name: string) => this.#namesInFlight.has(name) || passedNames.has(name);
     const size = { rows: 0, bytes: 0, names: 0 };
+    const { namesMax = GROUP_LIMITS.names } = this.#options;
     for (const pending of this.#queue) {
       if (pending.isPaused || pending.names.some(isTaken)) {
         passed.push(pending);
@@ -129,7 +142,7 @@ export class GroupCommit<Call, Result> {
       size.bytes += pending.bytes;
       size.names += pending.names.length;
       const [first] = group;
-      const fits = size.bytes <= GROUP_LIMITS.bytes && size.names <= GROUP_LIMITS.names;
+      const fits = size.bytes <= GROUP_LIMITS.bytes && size.names <= namesMax;
       if (first !== undefined && (!fits || size.rows > first.groupRowsMax)) break;
       group.push(pending);
     }

@@ -12,7 +12,7 @@ import { type DriverErrors, failBeforeWrite, isStatementError, LockTimeoutError 
 import { LockQueue } from '../connection/lock-queue.js';
 import { runDeferred, together } from '../connection/pipeline.js';
 import type { DecidedRow, DecisionRow } from '../decisions/decision-statements.js';
-import { GroupCommit } from '../enqueue/group-commit.js';
+import { GROUP_LIMITS, GroupCommit } from '../enqueue/group-commit.js';
 import type { CheckedJob } from '../enqueue/new-jobs.js';
 import type { Start } from '../leases/claim-waker.js';
 import { locate } from '../leases/settlement.js';
@@ -29,7 +29,7 @@ import type { LocatedRow, Queries, SqlDatabase } from '../statements.js';
 import { type CommitCall, groupRows, runsAlone, sizeOf, withoutConflicts } from './commit-group.js';
 import { commitRows, keyOf } from './commit-rows.js';
 import { type DeathNoticeParts, writeDeathNotices } from './death-notices.js';
-import { stripesOf } from './stripes.js';
+import { STRIPES, stripesOf } from './stripes.js';
 
 /** What other components must learn of once a commit is durable. */
 export interface CommitEffects {
@@ -83,6 +83,8 @@ export class EntryWriter {
       write: (calls) => (calls.length === 1 ? this.#writeAlone(calls[0]!) : this.#write(calls, LOCK_WAIT_MS)),
       isStatementError: (error) => error instanceof Conflict || isStatementError(error, parts.errors),
       retriesAlone: true,
+      exclusiveCallsMin: STRIPES,
+      namesMax: GROUP_LIMITS.rows,
       lockWaitsMax: 0,
       callTimeoutMs: parts.callTimeoutMs,
     });

@@ -3,7 +3,7 @@ import { compareKeys } from '@holdfast/contract/internal';
 import type { EntryKeyRow, StripeRow } from '../rows/entry-rows.js';
 
 /** Per namespace. All processes must map a key to the same stripe, so neither this nor the hash may ever change. */
-const STRIPES = 16;
+export const STRIPES = 16;
 
 /** The distinct stripes of the entries, in the order in which every commit locks them, so that none deadlock. */
 export function stripesOf(entries: readonly EntryKeyRow[]): StripeRow[] {
