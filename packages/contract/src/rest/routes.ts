@@ -205,8 +205,9 @@ export interface JobResponse extends ServerTime {
     /** The number of values in the whole stream. */
     readonly count: number;
     /**
-     * The last 16 KiB, redacted. Strings are joined, and any other value is one line of JSON. Absent if `redact` or
-     * `redactPaths` is set, because those rules cannot find a secret that spans several values.
+     * The last 16 KiB, redacted. Strings and the text of `streamChat` are joined, and any other value is one line of
+     * JSON. Absent if `redact` or `redactPaths` is set, because those rules cannot find a secret that spans several
+     * values.
      */
     readonly text?: string;
     /** Present if there is earlier output than `text`. */

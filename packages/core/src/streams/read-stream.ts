@@ -118,7 +118,7 @@ export interface LatestValues {
 }
 
 /**
- * Returns the newest values of a job that fit into `bytesMax`, and at least one unless that is 0. Returns `undefined`
+ * Returns the newest values of a job, up to the one that reaches `bytesMax`, or none if that is 0. Returns `undefined`
  * if the job has no stream.
  */
 export async function readLatestValues(
@@ -135,8 +135,8 @@ export async function readLatestValues(
   let bytes = 0;
   for await (const { data } of bytesMax > 0 ? newestFirst(store, head) : []) {
     bytes += Buffer.byteLength(data);
-    if (bytes > bytesMax && values.length > 0) break;
     if (data !== GAP) values.push(fromStored(data));
+    if (bytes >= bytesMax && values.length > 0) break;
   }
   return { count: head.count - gapsOf(head), values: values.reverse(), incomplete: isIncomplete(head) };
 }

@@ -57,9 +57,31 @@ describe('the text', () => {
     ['single characters', [...'0123456789'.repeat(5000)]],
     ['one large value', ['0123456789'.repeat(20_000)]],
     ['a short value after a large one', ['0123456789'.repeat(20_000), 'end']],
+    ['a short value after one of 4 MB', ['start', '0123456789'.repeat(400_000), 'end']],
+    ['a stream whose start was dropped', Array.from({ length: 120 }, (_, index) => `${index} `.padStart(100_000))],
   ])('has the last 16 KiB of %s', async (_, values) => {
     const text = values.join('').slice(-SHOWN_BYTES);
     expect(await shown(values)).toEqual({ count: values.length, text, truncated: true });
+  });
+
+  it.each([
+    ['an object', { url: 'x'.repeat(4_000_000) }, '4,000,010'],
+    ['bytes', Buffer.alloc(2_400_000), '3,200,014'],
+  ])('names the size of %s too large to show, and reads it once', async (_, large, bytes) => {
+    const { store, show } = await run(['before', large, 'after']);
+    const entries = vi.spyOn(store, 'entries');
+    const text = `(A value of ${bytes} bytes is not shown.)\nafter`;
+    expect((await show()).stream).toEqual({ count: 3, text, truncated: true });
+    const pages = await Promise.all(entries.mock.results.map(({ value }) => value));
+    const read = pages.flatMap((page) => page.entries).reduce((sum, { value }) => sum + value.length, 0);
+    expect(read).toBeLessThan(6_000_000);
+  });
+
+  it("joins and redacts the text of a chat's answer", async () => {
+    const deltas = ['Use pass', 'word=hun', 'ter2 now'].map((delta) => ({ type: 'text-delta', id: '0', delta }));
+    expect((await shown([{ type: 'start' }, ...deltas, { type: 'finish' }]))?.text).toBe(
+      '{"type":"start"}\nUse password=[redacted] now\n{"type":"finish"}\n',
+    );
   });
 
   it('never starts inside a character', async () => {

@@ -14,6 +14,8 @@ const SHOWN_BYTES_MAX = 16 * 1024;
 const CONTEXT_BYTES = 8 * 1024;
 /** A short value is stored in several times the space of its text, so the first read may not be enough. */
 const READ_BYTES = [64 * 1024, 256 * 1024, 1024 * 1024] as const;
+/** A longer value would take too long to redact at every refresh, and its end would be all that is shown. */
+const VALUE_LENGTH_MAX = 256 * 1024;
 
 type ShownStream = NonNullable<JobResponse['stream']>;
 
@@ -44,10 +46,12 @@ async function readText(store: JobStore, job: JobDetail, rules: StreamRedaction)
     const { count, values, incomplete } = latest;
     const { profile } = await readRules(store, job.queue);
     const mayContinue = job.state !== 'completed' && job.state !== 'dead' && job.state !== 'cancelled';
-    const text = Buffer.from(joined(partsOf(values, profile?.format), rules, mayContinue));
-    const isWhole = values.length >= count;
-    if (!isWhole && text.length < CONTEXT_BYTES + SHOWN_BYTES_MAX && bytesMax !== READ_BYTES.at(-1)) continue;
-    let start = Math.max(text.length - SHOWN_BYTES_MAX, isWhole ? 0 : Math.min(CONTEXT_BYTES, text.length >> 1));
+    const { parts, notice = '', isShortened } = limitedParts(values, profile?.format);
+    const text = Buffer.from(notice + joined(parts, rules, mayContinue));
+    const isWhole = values.length >= count && !isShortened;
+    const needsContext = !isWhole && notice === '';
+    if (needsContext && text.length < CONTEXT_BYTES + SHOWN_BYTES_MAX && bytesMax !== READ_BYTES.at(-1)) continue;
+    let start = Math.max(text.length - SHOWN_BYTES_MAX, needsContext ? Math.min(CONTEXT_BYTES, text.length >> 1) : 0);
     // Skips the rest of a character that the limit divides.
     while (((text[start] ?? 0) & 0xc0) === 0x80) start++;
     return {
@@ -58,6 +62,21 @@ async function readText(store: JobStore, job: JobDetail, rules: StreamRedaction)
     };
   }
   return undefined;
+}
+
+/** Starts at the last value that is too long. If that is a text, its end stays. Otherwise a notice takes its place. */
+function limitedParts(
+  values: readonly Payload[],
+  format: CodecProfile['format'] | undefined,
+): { parts: Part[]; notice?: string; isShortened: boolean } {
+  const index = values.findLastIndex(({ length }) => length > VALUE_LENGTH_MAX);
+  const long = values[index];
+  if (long === undefined) return { parts: partsOf(values, format), isShortened: false };
+  const mayBeText = format === 'raw' || long[0] === '"';
+  const [first, ...rest] = mayBeText ? partsOf(values.slice(index), format) : [];
+  if (typeof first === 'string') return { parts: [first.slice(-VALUE_LENGTH_MAX), ...rest], isShortened: true };
+  const notice = `(A value of ${Buffer.byteLength(long).toLocaleString('en-US')} bytes is not shown.)\n`;
+  return { parts: partsOf(values.slice(index + 1), format), notice, isShortened: index > 0 };
 }
 
 /** A custom codec is not applied to its values, as to its payloads, so that the dashboard never decrypts anything. */
@@ -74,10 +93,17 @@ function jsonPart(stored: Payload): Part {
   try {
     const value = defaultCodec.decode(stored);
     // Rewriting the JSON removes the escapes that mark dates, BigInts and bytes.
-    return typeof value === 'string' ? value : { line: JSON.stringify(JSON.parse(payloadText(stored))) };
+    return textOf(value) ?? { line: JSON.stringify(JSON.parse(payloadText(stored))) };
   } catch {
     return storedPart(stored);
   }
+}
+
+/** A string, or the text in a chunk that `streamChat` has streamed. */
+function textOf(value: unknown): string | undefined {
+  const { type, id, delta } = Object(value);
+  const text: unknown = type === 'text-delta' && id !== undefined ? delta : value;
+  return typeof text === 'string' ? text : undefined;
 }
 
 /** A value that JSON cannot hold, such as a Map, is shown as stored. */
