@@ -7,6 +7,7 @@ import { follow, nextBatch, RETRIES, streamFixture, words } from '../../test/str
 import { eraseDeletedData } from '../producer/erase-deleted-data.js';
 import { Queue } from '../producer/queue.js';
 import { readLatestValues } from './read-stream.js';
+import { deleteStreamsOfMissingJobs } from './stream-cleanup.js';
 import { STREAMS_NAMESPACE, streamKeys } from './stream-records.js';
 
 describe('a stream ends', () => {
@@ -95,6 +96,19 @@ it('is deleted after its job, and not before', async () => {
   expect((await f.streamKeys()).filter((key) => !key.includes(identity))).toEqual([streamKeys.head(kept)]);
   expect((await f.streamKeys()).filter((key) => key.includes(removed))).toEqual([]);
   expect((await f.finish(kept)).values).toEqual(words('word', 3000));
+});
+
+it('is deleted without a read of its own if it has no pages', async () => {
+  const f = streamFixture(({ stream }, _, job) => words('word', job.payload).forEach(stream));
+  const lengths = Array.from({ length: 100 }, (_, index) => ([20, 50, 51].includes(index) ? 3000 : 1));
+  const jobs = await f.queue.enqueueMany(lengths.map((payload) => ({ name: 'main', payload })));
+  for (const { id } of jobs) await f.finish(id);
+  await f.queue.remove(jobs.toSpliced(50, 1).map(({ id }) => id));
+  const reads = vi.spyOn(f.store, 'entries');
+  await deleteStreamsOfMissingJobs(f.store);
+  expect(reads.mock.calls.length).toBeLessThan(10);
+  expect((await f.streamKeys()).filter((key) => !key.includes(jobs[50].id))).toEqual([]);
+  expect((await f.finish(jobs[50].id)).values).toEqual(words('word', 3000));
 });
 
 it('gives operators its newest values, without those that the last run has left behind', async () => {
