@@ -48,6 +48,7 @@ describe.each([
     ['renames a step that streams', 'a A:x b WAIT', 'a X:y b WAIT c REST d', 'a x b y c d'],
     ['reorders steps', 'a A b B c WAIT', 'a B b A c WAIT d REST', 'a b c d'],
     ['reorders steps with their values', 'A a B b WAIT', 'B b A a WAIT c', 'a b c'],
+    ['moves the last step to the front', 'a A B b !', 'B X a A b REST c', 'a b c'],
     ['moves a value behind a step', 'a A WAIT', 'A a WAIT b', 'a b'],
     ['adds a step among equal values', '. A . WAIT', '. A X . WAIT . Y:. REST .', '. . . . .'],
     ['removes a step among equal values', '. A . B . WAIT', '. A . . WAIT . REST .', '. . . . .'],

@@ -22,6 +22,8 @@ interface Span {
   readonly own: Earlier[];
   /** For each step, the values that it shares with the handler and that can no longer be taken back. */
   shared: readonly Earlier[][];
+  /** Whether this run has left out the step that preceded it in earlier runs. */
+  readonly isEarly: boolean;
   /** Whether earlier runs have got further than this. */
   readonly isReplayed: boolean;
   /** Whether earlier values show where in the stream it is. */
@@ -73,7 +75,7 @@ export class HandlerReplay {
     const byPlace = (all: Earlier[]) => Map.groupBy(all.toReversed(), ({ value }) => value.place!);
     this.#ownAhead = new Map([...byPlace(this.#unshared)].sort(([a], [b]) => this.#orderOf(a) - this.#orderOf(b)));
     this.#sharedAhead = byPlace(shared);
-    this.#span = this.#open('', false);
+    this.#span = this.#open('', false, false);
   }
 
   /** Whether this run has gone on from a place to a step. */
@@ -92,12 +94,14 @@ export class HandlerReplay {
     const isAdded = isSameWay && steps.isPassed(span.place) && steps.followerOf(span.place) !== step;
     if (isAdded && !this.#ownAhead.has(step) && !this.#sharedAhead.has(step)) span.isInserting &&= !hasValues;
     else {
-      this.close(record?.order ?? 0);
-      this.#span = this.#open(step, span.isInserting && !isSameWay && steps.isPassed(step));
+      this.close(isSameWay ? 0 : record!.order);
+      // A step that has moved forward shows nothing about how far the replay is.
+      const isEarly = record?.follows === undefined ? span.isEarly && !span.hasWritten : !this.hasLeft(record.follows);
+      this.#span = this.#open(step, isEarly, span.isInserting && !isSameWay && steps.isPassed(step));
     }
   }
 
-  /** Ends the current span at the step with this order. */
+  /** Ends the current span. This run has left out the steps before `order` that it has not called. */
   close(order: number): void {
     const { place, own, hasWritten, differs } = this.#span;
     if (hasWritten) for (const value of takeListed(own)) this.#parts.makeStale(value);
@@ -167,13 +171,23 @@ export class HandlerReplay {
     this.#latest = value;
   }
 
-  #open(place: string, isInserting: boolean): Span {
+  #open(place: string, isEarly: boolean, isInserting: boolean): Span {
     const own = this.#ownAhead.get(place) ?? [];
     const shared = [...Map.groupBy(this.#sharedAhead.get(place) ?? [], ({ value }) => value.step).values()];
     this.#ownAhead.delete(place);
     this.#sharedAhead.delete(place);
-    const isReplayed = this.#parts.steps.isPassed(place) || this.#hasValuesAhead();
-    return { place, own, shared, isReplayed, isLocated: false, hasWritten: false, differs: false, isInserting };
+    const isReplayed = isEarly || this.#parts.steps.isPassed(place) || this.#hasValuesAhead();
+    return {
+      place,
+      own,
+      shared,
+      isEarly,
+      isReplayed,
+      isLocated: false,
+      hasWritten: false,
+      differs: false,
+      isInserting,
+    };
   }
 
   #hasValuesAhead(): boolean {
