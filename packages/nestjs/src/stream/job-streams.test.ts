@@ -91,7 +91,7 @@ describe("a processor's stream", () => {
     const logged = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => {});
     onTestFinished(() => logged.mockRestore());
     const { app } = await startApp({ imports: [answers()], providers: [Answers] });
-    const large = 'x'.repeat(300 * 1024);
+    const large = 'x'.repeat(5 * 1024 * 1024);
     const page = await run(app, 'words', ['one', large, large, 'two']);
     expect(await page.done).toEqual(['one', 'two']);
     expect(page.last).toMatchObject({ end: 'completed', incomplete: true });
