@@ -24,6 +24,12 @@ class Answers {
     for (const word of payload) stream(word);
   }
 
+  @Process('oversized')
+  oversized(_job, { stream }) {
+    const large = 'x'.repeat(5 * 1024 * 1024);
+    for (const value of ['one', large, large, 'two']) stream(value);
+  }
+
   @Process('retried')
   retried({ attempt }, { stream }) {
     stream(`attempt ${attempt}`, { keep: true });
@@ -91,8 +97,7 @@ describe("a processor's stream", () => {
     const logged = vi.spyOn(Logger.prototype, 'error').mockImplementation(() => {});
     onTestFinished(() => logged.mockRestore());
     const { app } = await startApp({ imports: [answers()], providers: [Answers] });
-    const large = 'x'.repeat(5 * 1024 * 1024);
-    const page = await run(app, 'words', ['one', large, large, 'two']);
+    const page = await run(app, 'oversized');
     expect(await page.done).toEqual(['one', 'two']);
     expect(page.last).toMatchObject({ end: 'completed', incomplete: true });
     expect(logged.mock.calls.map(([line]) => line)).toEqual([
