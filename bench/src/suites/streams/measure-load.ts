@@ -17,6 +17,8 @@ const READERS_SECONDS = 15;
 const READERS_BACKLOG = 6000;
 /** The streams of deleted jobs are first deleted after ten seconds. */
 const SHORT_JOBS_SECONDS = 30;
+/** A new process is slower until the JIT compiler has seen several thousand jobs. */
+const WARM_UP_SECONDS = 3;
 const LINE_LENGTH = 1024;
 const LINES_PER_SECOND = 3000;
 /** Lets the live stream's job start and its reader connect. */
@@ -74,14 +76,14 @@ export function measureReaders(storage: Storage, scale: number): Promise<Delays>
 export function measureShortJobs(storage: Storage, scale: number): Promise<Delays & { perSecond: number }> {
   return withSite(storage, async (site) => {
     const seconds = Math.ceil(scale * SHORT_JOBS_SECONDS);
+    const enqueueFor = (length: number): Promise<void> =>
+      site.web.call('enqueueShortJobs', { jobs: length * SHORT_JOBS_PER_SECOND, perSecond: SHORT_JOBS_PER_SECOND });
+    await enqueueFor(WARM_UP_SECONDS);
     let perSecond = 0;
     const delays = await liveDelays(site, seconds, async () => {
-      const startMs = monotonicMs();
-      await site.web.call('enqueueShortJobs', {
-        jobs: seconds * SHORT_JOBS_PER_SECOND,
-        perSecond: SHORT_JOBS_PER_SECOND,
-      });
-      perSecond = (1000 * (await site.worker.call('completed'))) / (monotonicMs() - startMs);
+      const [startMs, before] = [monotonicMs(), await site.worker.call('completed')];
+      await enqueueFor(seconds);
+      perSecond = (1000 * ((await site.worker.call('completed')) - before)) / (monotonicMs() - startMs);
     });
     return { ...delays, perSecond };
   });
