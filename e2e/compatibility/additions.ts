@@ -24,7 +24,8 @@ async function storeLongStream(store: JobStore, clock: Clock): Promise<string> {
       for (const value of LONG_STREAM) stream(value);
     });
     stream(`attempt ${attempt}`.padEnd(20_000));
-    throw new Error('The upload failed.');
+    // A stack would record this machine's paths.
+    throw Object.assign(new Error('The upload failed.'), { stack: '' });
   };
   const queue = new Queue('long-streams', { store });
   const { id } = await queue.enqueue('build', null, { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 0 } });

@@ -52,6 +52,8 @@ describe.each([
     ['moves a value behind a step', 'a A WAIT', 'A a WAIT b', 'a b'],
     ['adds a step among equal values', '. A . WAIT', '. A X . WAIT . Y:. REST .', '. . . . .'],
     ['removes a step among equal values', '. A . B . WAIT', '. A . . WAIT . REST .', '. . . . .'],
+    ['moves the last step before a value', 'a A b !', 'A X a b', 'a b'],
+    ['removes a step with its value, and repeats that later', 'A . B WAIT', 'B WAIT . REST', '. .'],
     ['changes nothing, and repeats a value later', '.? A WAIT', '.? A WAIT . REST', '. .'],
     ['adds a step, and repeats a value later', '.? A WAIT', '.? A X WAIT . REST', '. .'],
   ])('%s', async (_, before, after, values) => {

@@ -1,7 +1,7 @@
 import type { StoredValue } from '../steps/storage/step-records.js';
 import { hashOf } from './dropped-values.js';
 import type { RecordedSteps } from './recorded-steps.js';
-import { ANY_STEP, type DroppedGroup, isKept, type Owner } from './stream-records.js';
+import { ANY_STEP, type DroppedGroup, hasSameOwner, isKept, type Owner } from './stream-records.js';
 import type { ListedValue, ValueList } from './value-list.js';
 
 /** A value that an earlier run's handler has written, or a group of such values that were dropped. */
@@ -53,6 +53,7 @@ export class HandlerReplay {
   readonly #leftPlaces = new Set<string | undefined>();
   #byData: Map<StoredValue | undefined, Earlier[]> | undefined;
   #place = '';
+  #hasCaughtUp = false;
   #span: Span;
   /** The index after that of the last value that was repeated or replaced. */
   #next = 0;
@@ -123,9 +124,12 @@ export class HandlerReplay {
     span.hasWritten = true;
     const repeats = (earlier: Earlier | undefined): boolean =>
       isPending(earlier) && this.#repeats(earlier, owner, data);
+    const own = nextOf(span.own);
     const found =
-      [span.own, ...span.shared].map(nextOf).find(repeats) ??
-      (span.differs || owner.step !== undefined ? undefined : this.#elsewhere(data).find(repeats));
+      [own, ...span.shared.map(nextOf)].find(repeats) ??
+      (span.differs || owner.step !== undefined ? undefined : this.#elsewhere(data).find(repeats)) ??
+      // Dropped values cannot be compared, so whatever is written at their place repeats them.
+      (own !== undefined && !isListed(own.value) && hasSameOwner(own.value, owner) ? own : undefined);
     if (found === undefined) return undefined;
     found.isStarted = true;
     if (found.index === -1) return found;
@@ -176,7 +180,9 @@ export class HandlerReplay {
     const shared = [...Map.groupBy(this.#sharedAhead.get(place) ?? [], ({ value }) => value.step).values()];
     this.#ownAhead.delete(place);
     this.#sharedAhead.delete(place);
-    const isReplayed = isEarly || this.#parts.steps.isPassed(place) || this.#hasValuesAhead();
+    const { steps } = this.#parts;
+    this.#hasCaughtUp ||= !isEarly && place === steps.lastOfHandler;
+    const isReplayed = isEarly || steps.isPassed(place) || (!this.#hasCaughtUp && this.#hasValuesAhead());
     return {
       place,
       own,
@@ -200,11 +206,12 @@ export class HandlerReplay {
 
   /** The values of other places that a write may repeat, because the steps have changed. */
   #elsewhere(data: StoredValue | undefined): (Earlier | undefined)[] {
-    const last = this.#unshared[this.#next - 1];
-    const next = last?.isStarted && isPending(last) ? last : this.#unshared[this.#next];
+    const matched = this.#unshared[this.#next - 1];
+    const next = matched?.isStarted && isPending(matched) ? matched : this.#unshared[this.#next];
     const { isReplayed, own } = this.#span;
     // Beyond the replay, an equal value is a new one, unless it continues the work at which the last run stopped.
-    if (!isReplayed) return this.#parts.steps.isPassed(next?.value.place) ? [] : [next];
+    const last = this.#unshared.at(-1);
+    if (!isReplayed) return isPending(last) && !this.#parts.steps.isPassed(last.value.place) ? [next] : [];
     if (data === undefined || nextOf(own) !== undefined) return [next];
     if (next !== undefined && isListed(next.value) && next.value.data === data && isPending(next)) return [next];
     this.#byData ??= Map.groupBy(this.#unshared.toReversed(), ({ value }) =>
@@ -217,7 +224,7 @@ export class HandlerReplay {
     const { list, isStale, isSame } = this.#parts;
     const isUnshared = value.step === undefined && owner.step === undefined;
     if (!isListed(value)) {
-      if (isStarted || (isUnshared && value.place === owner.place)) return true;
+      if (isStarted) return true;
       return data === undefined || value.first === undefined ? isUnshared : value.first === hashOf(data);
     }
     // Stale values can be revived only from the first on, and only by values that can be compared.

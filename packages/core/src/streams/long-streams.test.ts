@@ -123,6 +123,7 @@ describe('a stream at its limit', () => {
     const all = lines('line', 300);
     const sizes: number[] = [];
     const f = streamFixture(async ({ stream }) => {
+      await f.slowly(1000)();
       for (const [index, line] of all.entries()) {
         stream(line, { keep: index % 2 === 0 });
         if (index % 30 < 29) continue;
@@ -130,9 +131,9 @@ describe('a stream at its limit', () => {
         sizes.push(await storedBytes(f));
       }
     });
-    const { id } = await f.queue.enqueue('main', null);
+    const id = await f.start();
     const live = f.follow(id);
-    await f.advance();
+    await f.advance(1000);
     expect(labels((await live.ended).values)).toEqual(labels(all));
     expect([live.resets, live.dropped, live.incomplete, f.errors]).toEqual([0, 0, false, []]);
     expectEnd(await f.finish(id), all);
@@ -261,6 +262,7 @@ describe('the cost of a stream', () => {
     const traffic = measureTraffic(f);
     const { values, incomplete } = await f.finish(await f.start(RETRIES));
     expect([values, incomplete]).toEqual([words('turn', 100).flatMap(turn), false]);
+    await f.worker.close();
     expect(traffic.length).toBeLessThan(8 * (await storedBytes(f)));
   });
 

@@ -3,6 +3,8 @@ import { ANY_STEP, isKept, type OwnedValues } from './stream-records.js';
 
 /** What the records of a job's steps say about the values in its stream. */
 export class RecordedSteps {
+  /** The last step that the handler of an earlier run has started. */
+  readonly lastOfHandler: string | undefined;
   readonly #byName: ReadonlyMap<string, StepRecord>;
   readonly #ofEarlierRuns = new Map<string, StepRecord>();
   readonly #followers = new Map<string | undefined, string>();
@@ -12,6 +14,7 @@ export class RecordedSteps {
     this.#byName = new Map(steps.map((step) => [step.name, step]));
     for (const step of steps.filter(({ name }) => !isNew(name)).sort((one, other) => one.order - other.order)) {
       this.#ofEarlierRuns.set(step.name, step);
+      if (step.parent === undefined) this.lastOfHandler = step.name;
       if (step.follows !== undefined) this.#followers.getOrInsert(step.follows, step.name);
     }
   }

@@ -88,7 +88,7 @@ export class StreamChecks {
   }
 
   /**
-   * Parallel steps may interleave, and a step that writes other values in a rerun adds them after those of its recorded
+   * Parallel steps may interleave, and a step whose values a rerun has removed adds its new ones after those of its
    * nested step. The order is therefore compared without each of these in turn.
    */
   #checkWhole(view: StreamView<Word>): void {
@@ -103,7 +103,7 @@ export class StreamChecks {
     };
     const isInOrder = (result: readonly Word[]): boolean =>
       BRANCHES.every((branch) =>
-        (script?.isRepeatable ? [undefined] : LEVELS).every((level) => {
+        (script?.isRepeatable && !script.hasParallelSteps ? [undefined] : LEVELS).every((level) => {
           const isCompared = ({ owner }: Word) => owner !== KEPT && !owner.endsWith(branch) && !level?.test(owner);
           return isDeepStrictEqual(view.values.filter(isCompared), result.filter(isCompared));
         }),

@@ -197,8 +197,9 @@ export class StreamScript {
     const written = this.#begin(place);
     if (!this.changesSteps) return await this.#write(run, place, written, countMin);
     const { random } = this.#cluster;
-    const names = ['a', 'b', 'c'].map((name) => `${name} at ${place}`);
     for (let burst = 0; burst < 2; burst++) {
+      // No step moves across a value, because a value that has moved behind the last recorded step is a new one.
+      const names = ['a', 'b', 'c'].map((name) => `${name}${burst} at ${place}`);
       while (names.length > 0 && random.chance(0.5)) {
         const [name] = names.splice(random.below(names.length), 1);
         this.#cluster.log(`  ${this.label}: run ${run.context.token} calls ${name}`);
