@@ -24,6 +24,11 @@ export function createChat<Message extends UIMessage, Chat extends AbstractChat<
   Chat: new (init: ChatInit<Message>) => Chat & AbstractChat<Message>,
   options: CreateChatOptions<Message>,
 ): Chat;
+/** The same, for a framework's package that has its own version of `ai`, and therefore of `AbstractChat`. */
+export function createChat<Chat extends { messages: UIMessage[] }>(
+  Chat: new (init: object) => Chat,
+  options: CreateChatOptions<Chat['messages'][number]>,
+): Chat;
 export function createChat(
   Chat: new (init: ChatInit<UIMessage>) => AbstractChat<UIMessage>,
   options: CreateChatOptions,
