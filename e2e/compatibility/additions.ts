@@ -29,7 +29,9 @@ async function storeLongStream(store: JobStore, clock: Clock): Promise<string> {
   };
   const queue = new Queue('long-streams', { store });
   const { id } = await queue.enqueue('build', null, { maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 0 } });
-  const worker = startWorker({ store, clock, queue: queue.name, handler, scheduler: false });
+  // Background tasks would change the data of earlier releases.
+  const onlyJobs = { scheduler: false, coordinator: false, reportDeaths: false };
+  const worker = startWorker({ ...onlyJobs, store, clock, queue: queue.name, handler });
   for await (const { end } of queue.stream(id, { tail: 0 })) if (end !== undefined) await worker.close();
   return id;
 }
