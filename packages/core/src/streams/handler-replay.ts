@@ -209,6 +209,9 @@ export class HandlerReplay {
     const matched = this.#unshared[this.#next - 1];
     const next = matched?.isStarted && isPending(matched) ? matched : this.#unshared[this.#next];
     const { isReplayed, own } = this.#span;
+    // A step has cut its place short, and recorded steps still lie ahead.
+    if (!this.#hasCaughtUp && isPending(next) && isListed(next.value) && !isReplayed && this.#parts.isStale(next.value))
+      return [next];
     // Beyond the replay, an equal value is a new one, unless it continues the work at which the last run stopped.
     const last = this.#unshared.at(-1);
     if (!isReplayed) return isPending(last) && !this.#parts.steps.isPassed(last.value.place) ? [next] : [];
