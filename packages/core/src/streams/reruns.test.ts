@@ -1,6 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
 import { Snooze } from '@holdfast/contract';
+import { STEPS_NAMESPACE } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { fail } from '../../test/steps/step-fixture.js';
 import { nextBatch, RETRIES, streamFixture, words } from '../../test/streams/stream-fixture.js';
@@ -127,6 +128,25 @@ describe('the values of steps', () => {
     expect(await f.finish(id)).toMatchObject({ values: ['saved', 'unsaved 1'], end: 'dead' });
     await f.redrive(id);
     expect(await f.finish(id)).toMatchObject({ values: ['saved', 'unsaved 2'], end: 'completed' });
+  });
+
+  it('are stored if the retry of a dead job resets their step while the stream reads its record', async () => {
+    const [read, streamed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const f = streamFixture(async ({ step, stream }, run) => {
+      stream('start');
+      if (run === 2) await read.promise;
+      await step.run('answer', () => (run === 1 ? fail() : [stream('answer'), streamed.resolve()]));
+    });
+    const id = await f.start();
+    await f.finish(id);
+    let reads = 0;
+    f.faults.override('entries', async (proceed, query) => {
+      const page = await proceed(query);
+      if (query.namespace === STEPS_NAMESPACE && reads++ === 0) await Promise.all([read.resolve(), streamed.promise]);
+      return page;
+    });
+    await f.redrive(id);
+    expect(await f.finish(id)).toMatchObject({ values: ['start', 'answer'], end: 'completed', incomplete: false });
   });
 
   it('that follow a checkpoint are replaced, even if they are saved with it', async () => {
