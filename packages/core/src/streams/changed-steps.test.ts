@@ -9,13 +9,13 @@ const ENCRYPTING = {
 };
 
 /**
- * Runs the first release of a handler, and then the second. In their texts, `A` is a step, `A:x` one that streams `x`,
- * `WAIT` and `REST` are sleeps, `!` fails the first run, `a?` is streamed only by the first run, and `a#` with the number
+ * Runs the first release of a handler, and then the next. In their texts, `A` is a step, `A:x` one that streams `x`,
+ * `WAIT` and `REST` are sleeps, `!` fails the run, `a?` is streamed only by the first run, and `a#` with the number
  * of the run. Any other word is streamed.
  */
-async function deploy(before: string, after: string, options = {}) {
+async function deploy(before: string, after: string, options = {}, third = after) {
   const f = streamFixture(async ({ step, stream }, run) => {
-    for (const word of (run === 1 ? before : after).split(' ')) {
+    for (const word of ([before, after][run - 1] ?? third).split(' ')) {
       const [name, value] = word.split(':');
       if (/^(WAIT|REST)/.test(word)) await step.sleep(word, 1000);
       else if (/^[A-Z]/.test(word)) await step.run(name, () => stream(value));
@@ -72,4 +72,13 @@ it.each([
   ['reorders steps with their announcements', 'a A b B c C d WAIT', 'b B a A c C d WAIT e', 'b a c d e'],
 ])('repeats no value after a deployment that %s', async (_, before, after, values) => {
   expect((await deploy(before, after)).values).toBe(values);
+});
+
+it.each([
+  ['removes a step, and the next restores it', 'a A B b !', 'a A b !', 'a A X B b WAIT'],
+  ['renames the first step, and its run is retried', 'A a b B !', 'X a b B !', 'X a b B'],
+  ['replaces a step, and its run is retried', 'A a b B !', 'a X b B !', 'a X b B WAIT'],
+  ['adds a step, and its run is retried', 'a A b !', 'a A X b !', 'a A X b'],
+])('repeats no value if a deployment %s', async (_, first, second, third) => {
+  expect((await deploy(first, second, {}, third)).values).toBe('a b');
 });

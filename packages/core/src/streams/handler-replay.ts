@@ -51,6 +51,8 @@ export class HandlerReplay {
   readonly #ownAhead: Map<string, Earlier[]>;
   readonly #sharedAhead: Map<string, Earlier[]>;
   readonly #leftPlaces = new Set<string | undefined>();
+  /** The places whose values precede a step that this run has called. */
+  readonly #overtaken = new Set<string | undefined>();
   #byData: Map<StoredValue | undefined, Earlier[]> | undefined;
   #place = '';
   #hasCaughtUp = false;
@@ -91,6 +93,7 @@ export class HandlerReplay {
     if (step === from) return;
     this.#place = step;
     this.#leftPlaces.add(from).delete(step);
+    this.#overtake(step);
     const isSameWay = (record?.follows ?? from) === from;
     const isAdded = isSameWay && steps.isPassed(span.place) && steps.followerOf(span.place) !== step;
     if (isAdded && !this.#ownAhead.has(step) && !this.#sharedAhead.has(step)) span.isInserting &&= !hasValues;
@@ -136,9 +139,10 @@ export class HandlerReplay {
     this.#next = found.index + 1;
     this.#latest = isListed(found.value) ? found.value : undefined;
     span.isLocated = true;
-    // Its old place would mislead the next run, for which this one has passed it.
-    if (this.#latest !== undefined && !this.#parts.steps.isPassed(this.#latest.place))
-      this.#parts.list.move(this.#latest, owner.place!);
+    // A value must precede the first step that follows its place, also if this run is the one to record that step.
+    const { list, steps } = this.#parts;
+    if (this.#latest !== undefined && !steps.isPassed(this.#latest.place) && !steps.isPassed(owner.place))
+      list.move(this.#latest, owner.place!);
     return found;
   }
 
@@ -175,6 +179,17 @@ export class HandlerReplay {
     this.#latest = value;
   }
 
+  #overtake(step: string): void {
+    const { steps } = this.#parts;
+    for (let later = step; ;) {
+      const place = steps.earlier(later)?.follows;
+      // Any later follower was added by a deployment, which may have put it before the place's values.
+      if (place === undefined || this.#overtaken.has(place) || steps.followerOf(place) !== later) return;
+      this.#overtaken.add(place);
+      later = place;
+    }
+  }
+
   #open(place: string, isEarly: boolean, isInserting: boolean): Span {
     const own = this.#ownAhead.get(place) ?? [];
     const shared = [...Map.groupBy(this.#sharedAhead.get(place) ?? [], ({ value }) => value.step).values()];
@@ -209,12 +224,9 @@ export class HandlerReplay {
     const matched = this.#unshared[this.#next - 1];
     const next = matched?.isStarted && isPending(matched) ? matched : this.#unshared[this.#next];
     const { isReplayed, own } = this.#span;
-    // A step has cut its place short, and recorded steps still lie ahead.
-    if (!this.#hasCaughtUp && isPending(next) && isListed(next.value) && !isReplayed && this.#parts.isStale(next.value))
-      return [next];
-    // Beyond the replay, an equal value is a new one, unless it continues the work at which the last run stopped.
+    // Beyond the replay, an equal value is a new one, unless this run has yet to reach the last earlier value.
     const last = this.#unshared.at(-1);
-    if (!isReplayed) return isPending(last) && !this.#parts.steps.isPassed(last.value.place) ? [next] : [];
+    if (!isReplayed) return isPending(last) && !this.#overtaken.has(last.value.place) ? [next] : [];
     if (data === undefined || nextOf(own) !== undefined) return [next];
     if (next !== undefined && isListed(next.value) && next.value.data === data && isPending(next)) return [next];
     this.#byData ??= Map.groupBy(this.#unshared.toReversed(), ({ value }) =>
