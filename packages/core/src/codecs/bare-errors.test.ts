@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, it, vi } from 'vitest';
 import { streamFixture } from '../../test/streams/stream-fixture.js';
 import { toStored } from '../steps/storage/step-records.js';
-import { decodeStreamed, encodeStreamed } from '../streams/value-encoding.js';
+import { decodeStreamed, encodeStreamed } from '../streams/storage/value-encoding.js';
 import { progressJson } from '../worker/attempts/note-text.js';
 import { withBareErrors } from './bare-errors.js';
 import { defaultCodec } from './default-codec.js';

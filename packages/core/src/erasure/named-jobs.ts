@@ -6,7 +6,7 @@ import { type PlannedMember, SECTION_MEMBERS } from '../flows/storage/flow-recor
 import { chunksOf } from '../runtime/chunks.js';
 import { mapInBatches } from '../runtime/map-in-batches.js';
 import { type Head, queueOfOutcome } from '../steps/storage/step-records.js';
-import { STREAMS_NAMESPACE, streamKeys } from '../streams/stream-records.js';
+import { STREAMS_NAMESPACE, streamKeys } from '../streams/storage/stream-records.js';
 import { planKeys, type SpawnTree } from './spawn-tree.js';
 import { stepsWithCopies } from './step-copies.js';
 

@@ -12,7 +12,7 @@ import {
   recordWrite,
   type StepRecord,
 } from '../steps/storage/step-records.js';
-import { headWrite, noValues, STREAMS_NAMESPACE, streamKeys } from '../streams/stream-records.js';
+import { headWrite, noValues, STREAMS_NAMESPACE, streamKeys } from '../streams/storage/stream-records.js';
 import { commitEach, rewriteEntries } from './rewrite-entries.js';
 
 /**

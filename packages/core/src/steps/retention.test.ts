@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { fail, type Script, stepFixture } from '../../test/steps/step-fixture.js';
-import { STREAMS_NAMESPACE } from '../streams/stream-records.js';
+import { STREAMS_NAMESPACE } from '../streams/storage/stream-records.js';
 
 const PAGE = 'x'.repeat(20_000);
 const TWO_PAGES = { bytes: 50_000 };

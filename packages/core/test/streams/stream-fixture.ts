@@ -1,7 +1,7 @@
 import type { JobId } from '@holdfast/contract';
 import { onTestFinished, vi } from 'vitest';
 import type { Queue } from '../../src/producer/queue.js';
-import { STREAMS_NAMESPACE } from '../../src/streams/stream-records.js';
+import { STREAMS_NAMESPACE } from '../../src/streams/storage/stream-records.js';
 import type { Job, StreamContext } from '../../src/worker/handlers/handler.js';
 import { stepFixture } from '../steps/step-fixture.js';
 

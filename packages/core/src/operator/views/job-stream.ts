@@ -6,7 +6,7 @@ import { richCodec } from '../../codecs/rich-codec.js';
 import { encodeWithin } from '../../codecs/size-limit.js';
 import { readOr } from '../../errors/error-cause.js';
 import { readRules } from '../../queue-settings/rules/rule-table.js';
-import { readLatestValues } from '../../streams/read-stream.js';
+import { readLatestValues } from '../../streams/storage/read-stream.js';
 import type { Redaction, StreamRedaction } from '../redaction/redaction.js';
 
 const SHOWN_BYTES_MAX = 16 * 1024;
