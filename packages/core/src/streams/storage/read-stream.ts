@@ -96,6 +96,14 @@ export async function completedHead(store: JobStore, head: StreamHead, runs?: nu
   return { ...head, writers, count, gaps, hidden: 0, dropped: first, isCut, selection: { of: head, ranges } };
 }
 
+/** Includes the dropped values. */
+export async function countByStep(store: JobStore, head: StreamHead): Promise<Map<string | undefined, number>> {
+  const counts = new Map<string | undefined, number>();
+  for (const { step, count } of [...((await readDropped(store, head)) ?? []), ...(await readRuns(store, head))])
+    counts.set(step, (counts.get(step) ?? 0) + count);
+  return counts;
+}
+
 async function readRuns(store: JobStore, head: StreamHead): Promise<Run[]> {
   const runs: Run[] = [];
   for await (const { start, parts, values } of oldestPagesFirst(store, head)) {

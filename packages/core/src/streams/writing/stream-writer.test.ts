@@ -97,6 +97,24 @@ describe('a failing store', () => {
     expect(f.errors).toEqual(['note']);
   });
 
+  it('that was full at a checkpoint still lets later attempts replace the values after it', async () => {
+    const f = streamFixture(({ step, stream }, run) =>
+      step.run('rows', async ({ cursor, checkpoint }) => {
+        if (cursor === undefined) {
+          await Promise.all([stream('stored'), checkpoint(1)]);
+          const full = f.faults.override('commit', (proceed, change) =>
+            isOfStreams(change) && !change.essential ? Promise.reject(new StoreFullError('full')) : proceed(change),
+          );
+          await Promise.all([stream('lost'), checkpoint(2)]);
+          full.remove();
+        }
+        stream(`unsaved ${run}`);
+        if (run < 3) fail();
+      }),
+    );
+    expect(await f.finish(await f.start(RETRIES))).toMatchObject({ values: ['stored', 'unsaved 3'], incomplete: true });
+  });
+
   it.each([
     [true, ['stored', 'retry'], true],
     [false, ['retry'], false],

@@ -8,7 +8,7 @@ import { codeOf } from '../../steps/recording/store-calls.js';
 import type { StepRecord, StoredValue } from '../../steps/storage/step-records.js';
 import { batchTimerOf } from '../start-streams.js';
 import { markIncomplete } from '../storage/amend-head.js';
-import { readStepRecords } from '../storage/read-stream.js';
+import { countByStep, readStepRecords } from '../storage/read-stream.js';
 import { RecordedSteps } from '../storage/recorded-steps.js';
 import { ANY_STEP, GAP, isKept, type Owner } from '../storage/stream-records.js';
 import { isSameValue } from '../storage/value-encoding.js';
@@ -76,6 +76,7 @@ export class StreamWriter implements StepStream {
   #content: StreamContent | undefined;
   /** `cutting` until the head says that this run has stopped writing, and `fenced` once it may not write. */
   #state: 'writing' | 'cutting' | 'cut' | 'fenced' = 'writing';
+  #countsAtCut: ReadonlyMap<string | undefined, number> | undefined;
   /** Whether the latest save has failed in an outage. */
   #isInOutage = false;
   #isFinal = false;
@@ -130,7 +131,12 @@ export class StreamWriter implements StepStream {
 
   async save(step: string): Promise<number> {
     await this.#saves.take(() => this.#save(true));
-    return this.#state === 'writing' ? this.#content!.confirmedOf(step) : UNCOUNTED;
+    if (this.#state === 'writing') return this.#content!.confirmedOf(step);
+    // With `UNCOUNTED`, the values of later calls would seem to precede this checkpoint, and never be replaced.
+    const { head } = this.#stored;
+    if (!head?.isCut) return UNCOUNTED;
+    this.#countsAtCut ??= await countByStep(this.#store, head);
+    return this.#countsAtCut.get(step) ?? 0;
   }
 
   /** Call before the run's outcome is stored. It waits through outages while it has the lease, and never rejects. */

@@ -103,7 +103,7 @@ export class StreamChecks {
     };
     const isInOrder = (result: readonly Word[]): boolean =>
       BRANCHES.every((branch) =>
-        (script?.isRepeatable && !script.hasParallelSteps ? [undefined] : LEVELS).every((level) => {
+        (script?.isRepeatable && !script.hasParallelSteps && !script.isLong ? [undefined] : LEVELS).every((level) => {
           const isCompared = ({ owner }: Word) => owner !== KEPT && !owner.endsWith(branch) && !level?.test(owner);
           return isDeepStrictEqual(view.values.filter(isCompared), result.filter(isCompared));
         }),
