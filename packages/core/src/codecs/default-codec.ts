@@ -1,6 +1,6 @@
 import type { Payload } from '@holdfast/contract';
 import { findJsonProblem } from './json-check.js';
-import { writeJson } from './json-writer.js';
+import { type JsonWriterOptions, writeJson } from './json-writer.js';
 import { type PayloadCodec, payloadText } from './payload-codec.js';
 import { limitable } from './size-limit.js';
 import { parseWithTypes } from './typed-strings.js';
@@ -17,13 +17,16 @@ import { parseWithTypes } from './typed-strings.js';
  * It reads everything that `jsonCodec` has written, and writes plain JSON in the same way.
  */
 export const defaultCodec: PayloadCodec = {
-  encode: limitable((value, path, budget) => {
-    if (findJsonProblem(value, budget) === undefined) return JSON.stringify(value);
-    budget.reset();
-    return writeJson(value, path, { budget });
-  }),
+  encode: limitable((value, path, budget) => encodeJson(value, path, { budget })),
 
   decode(payload: Payload): unknown {
     return parseWithTypes(payloadText(payload));
   },
 };
+
+/** Returns what `writeJson` does, but leaves plain JSON to `JSON.stringify`, which is faster. */
+export function encodeJson(value: unknown, path: string, options: JsonWriterOptions): string {
+  if (findJsonProblem(value, options.budget) === undefined) return JSON.stringify(value);
+  options.budget.reset();
+  return writeJson(value, path, options);
+}

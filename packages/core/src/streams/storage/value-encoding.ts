@@ -1,6 +1,5 @@
 import { withBareErrors } from '../../codecs/bare-errors.js';
-import { defaultCodec } from '../../codecs/default-codec.js';
-import { writeJson } from '../../codecs/json-writer.js';
+import { defaultCodec, encodeJson } from '../../codecs/default-codec.js';
 import type { PayloadCodec } from '../../codecs/payload-codec.js';
 import { isSameData } from '../../codecs/same-data.js';
 import { limitable } from '../../codecs/size-limit.js';
@@ -10,7 +9,7 @@ import { GAP, STREAM_LIMITS } from './stream-records.js';
 
 const BARE_ERRORS_CODEC: PayloadCodec = {
   ...defaultCodec,
-  encode: limitable((value, path, budget) => writeJson(value, path, { hasBareErrors: true, budget })),
+  encode: limitable((value, path, budget) => encodeJson(value, path, { hasBareErrors: true, budget })),
 };
 
 /** @throws InvalidArgumentError if the value is too large, or the codec's error */

@@ -125,6 +125,7 @@ export class HandlerReplay {
   match(owner: Owner, data: StoredValue | undefined): Earlier | undefined {
     const span = this.#span;
     span.hasWritten = true;
+    if (span.differs && span.own.length === 0) return undefined;
     const repeats = (earlier: Earlier | undefined): boolean =>
       isPending(earlier) && this.#repeats(earlier, owner, data);
     const own = nextOf(span.own);
@@ -157,6 +158,7 @@ export class HandlerReplay {
   /** Removes what a different value of the handler replaces. Returns the value that it must precede, if any. */
   replace(): ListedValue | undefined {
     const span = this.#span;
+    if (span.differs && span.own.length === 0 && !span.isInserting) return undefined;
     const last = nextOf(span.own) && span.own[0];
     const replaced = takeListed(span.own);
     // After steps were reordered, the place's earlier values can precede what this run has written.
