@@ -26,7 +26,7 @@ export const defaultCodec: PayloadCodec = {
 
 /** Returns what `writeJson` does, but leaves plain JSON to `JSON.stringify`, which is faster. */
 export function encodeJson(value: unknown, path: string, options: JsonWriterOptions): string {
-  if (findJsonProblem(value, options.budget) === undefined) return JSON.stringify(value);
+  if (findJsonProblem(value, options) === undefined) return JSON.stringify(value);
   options.budget.reset();
   return writeJson(value, path, options);
 }

@@ -12,13 +12,20 @@ export interface JsonProblem {
   readonly problem: string;
 }
 
+export interface JsonCheck {
+  /** Whether each error must become its name and message, even if it has a `toJSON` method. */
+  readonly hasBareErrors?: boolean;
+  readonly budget: SizeBudget;
+}
+
 /**
  * Finds what `JSON.stringify` would change or drop. A replacer cannot do this, because it runs after `toJSON`, and it
  * is slower. The path is built only after a problem is found.
  *
  * Exceeding the budget counts as a problem. The size is an estimate: it includes inherited fields and ignores `toJSON`.
  */
-export function findJsonProblem(value: unknown, budget: SizeBudget, level = 0): JsonProblem | undefined {
+export function findJsonProblem(value: unknown, check: JsonCheck, level = 0): JsonProblem | undefined {
+  const { budget } = check;
   if (!budget.trySpend(typeof value === 'string' ? value.length + 2 : 1)) return { path: '', problem: 'is too large' };
   switch (typeof value) {
     case 'string':
@@ -29,7 +36,9 @@ export function findJsonProblem(value: unknown, budget: SizeBudget, level = 0): 
     case 'object':
       if (value === null) return undefined;
       if (level === LEVELS_MAX) return { path: '', problem: `is nested ${LEVELS_MAX} levels deep or is circular` };
-      return Array.isArray(value) ? findInList(value, budget, level + 1) : findInObject(value, budget, level + 1);
+      if (check.hasBareErrors && 'toJSON' in value)
+        return { path: '', problem: 'has toJSON, which can return an error' };
+      return Array.isArray(value) ? findInList(value, check, level + 1) : findInObject(value, check, level + 1);
     case 'undefined':
       return { path: '', problem: 'is undefined, which JSON cannot hold (use null)' };
     case 'bigint':
@@ -39,16 +48,16 @@ export function findJsonProblem(value: unknown, budget: SizeBudget, level = 0): 
   }
 }
 
-function findInList(list: readonly unknown[], budget: SizeBudget, level: number): JsonProblem | undefined {
+function findInList(list: readonly unknown[], check: JsonCheck, level: number): JsonProblem | undefined {
   for (let index = 0; index < list.length; index++) {
-    budget.trySpend(1);
-    const found = findJsonProblem(list[index], budget, level);
+    check.budget.trySpend(1);
+    const found = findJsonProblem(list[index], check, level);
     if (found !== undefined) return within(`[${index}]`, found);
   }
   return undefined;
 }
 
-function findInObject(value: object, budget: SizeBudget, level: number): JsonProblem | undefined {
+function findInObject(value: object, check: JsonCheck, level: number): JsonProblem | undefined {
   const problem = describeUnsupportedClass(value);
   if (problem !== undefined) return { path: '', problem: problem };
   const record = value as Record<string, unknown>;
@@ -57,8 +66,8 @@ function findInObject(value: object, budget: SizeBudget, level: number): JsonPro
     isEmpty = false;
     const part = record[key];
     if (part === undefined) continue;
-    budget.trySpend(key.length + 4);
-    const found = findJsonProblem(part, budget, level);
+    check.budget.trySpend(key.length + 4);
+    const found = findJsonProblem(part, check, level);
     if (found !== undefined) return within(accessor(key), found);
   }
   // The only method of an async iterable can have a symbol as its key.

@@ -13,12 +13,12 @@ import { limitable, SizeBudget } from './size-limit.js';
  */
 export const jsonCodec: PayloadCodec = {
   encode: limitable((value, path, budget) => {
-    let problem = findJsonProblem(value, budget);
+    let problem = findJsonProblem(value, { budget });
     if (budget.isExceeded) {
       // The check may have overestimated the size. The writer does not, and throws if the value is too large.
       budget.reset();
       writeJson(value, path, { budget });
-      problem = findJsonProblem(value, new SizeBudget());
+      problem = findJsonProblem(value, { budget: new SizeBudget() });
     }
     if (problem !== undefined) throw new PayloadNotJsonError(`${path}${shortPath(problem.path)}`, problem.problem);
     return JSON.stringify(value);

@@ -2,8 +2,7 @@ import { types } from 'node:util';
 import { PayloadNotJsonError } from '@holdfast/contract';
 import { isError } from '../errors/error-cause.js';
 import { bareError, withBareFields } from './bare-errors.js';
-import { accessor, LEVELS_MAX, shortPath } from './json-check.js';
-import type { SizeBudget } from './size-limit.js';
+import { accessor, type JsonCheck, LEVELS_MAX, shortPath } from './json-check.js';
 import { streamProblem } from './streams.js';
 import { writeBigInt, writeBytes, writeDate } from './typed-strings.js';
 
@@ -14,12 +13,9 @@ const CACHED_LABELS_MAX = 500;
 /** A long list is flattened in chunks of about this many characters. */
 const CHUNK_LENGTH = 4096;
 
-export interface JsonWriterOptions {
+export interface JsonWriterOptions extends JsonCheck {
   /** Writes `null` for NaN, infinities and invalid dates instead of rejecting them. */
   readonly allowsNonFinite?: boolean;
-  /** Writes only the name and message of an error, even if it has a `toJSON` method. */
-  readonly hasBareErrors?: boolean;
-  readonly budget: SizeBudget;
 }
 
 /**
