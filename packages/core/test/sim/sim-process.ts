@@ -3,7 +3,7 @@ import type { Done } from '../../src/log-store/engine/engine-calls.js';
 import type { LogEngine } from '../../src/log-store/engine/log-engine.js';
 import type { Moment } from './checks/delivery-check.js';
 import type { Ledger } from './checks/ledger.js';
-import { leasesExpired } from './checks/settle-check.js';
+import { leasesExpired, leasesExpiring } from './checks/settle-check.js';
 import type { SimFileSystem } from './sim-file-system.js';
 import type { SimWorld } from './sim-world.js';
 
@@ -140,6 +140,7 @@ export class SimProcess {
   expireLeases(): number {
     const pingedMs = this.#pingedMs ?? Number.NEGATIVE_INFINITY;
     this.#pingedMs = undefined;
+    leasesExpiring(this.ledger, pingedMs);
     this.engine.expireLeases();
     this.endTurn();
     return this.fatal === undefined ? leasesExpired(this.ledger, pingedMs, this.moment) : 0;

@@ -70,15 +70,20 @@ function attemptEnded(job: KnownJob, then: Ending, reason: 'failed' | 'expired',
  */
 export function leasesExpired(ledger: Ledger, askedMs: number, at: Moment): number {
   const over = ledger.leased.filter(({ deadlineMs }) => deadlineMs <= askedMs);
-  for (const job of over) {
-    // A pending action may already have ended the lease.
-    if (!job.openCalls.some((open) => ACTIONS.includes(open))) attemptEnded(job, 'backoff', 'expired', at);
-    else {
-      job.uncertainUpToSeq = Number.POSITIVE_INFINITY;
-      job.repeat = 'expired';
-    }
-  }
+  for (const job of over) if (!hasPendingAction(job)) attemptEnded(job, 'backoff', 'expired', at);
   return over.length;
+}
+
+/** Call before the turn that expires leases. A pending action may have ended one, and can return in that turn. */
+export function leasesExpiring(ledger: Ledger, askedMs: number): void {
+  for (const job of ledger.leased.filter((one) => one.deadlineMs <= askedMs && hasPendingAction(one))) {
+    job.uncertainUpToSeq = Number.POSITIVE_INFINITY;
+    job.repeat = 'expired';
+  }
+}
+
+function hasPendingAction({ openCalls }: KnownJob): boolean {
+  return openCalls.some((open) => ACTIONS.includes(open));
 }
 
 /** The states in which each call may leave a job. */
