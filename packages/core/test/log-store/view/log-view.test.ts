@@ -14,8 +14,8 @@ const BY = { actor: 'grace' };
 /** Small, so that tests see segments created and deleted. */
 const SEGMENT_BYTES = 64 * 1024;
 
-async function own(directory: string): Promise<JobStore> {
-  const store = await openLogStore({ directory, segmentBytes: SEGMENT_BYTES });
+async function own(directory: string, options = {}): Promise<JobStore> {
+  const store = await openLogStore({ directory, segmentBytes: SEGMENT_BYTES, ...options });
   onTestFinished(() => store.close());
   return store;
 }
@@ -128,7 +128,8 @@ it('picks up later writes and advances asOfMs', async () => {
 
 it('keeps serving calls while segments are sealed, compacted and deleted', async () => {
   const directory = scratchDirectory();
-  const owner = await own(directory);
+  // With the default retention, the log would have a thousand segments before compaction deleted one.
+  const owner = await own(directory, { retention: { completed: { count: 1000 } } });
   const kept = await owner.enqueue([{ ...JOB, queue: 'kept' }]);
   const shown = await view(directory, 10);
   const payload = JSON.stringify({ text: 'x'.repeat(1000) });
