@@ -145,7 +145,7 @@ describe('a stream at its limit', () => {
   it.each([
     ['bytes', () => lines('line', 400)],
     ['values', () => words('', 2 * STREAM_LIMITS.valuesMax + 100)],
-  ])('keeps the end of a burst of %s, which a replay does not restore', { timeout: 30_000 }, async (_, create) => {
+  ])('keeps the end of a burst of %s, which a replay does not restore', async (_, create) => {
     const all = create();
     const f = streamFixture(async ({ step, stream }) => {
       all.forEach(stream);
