@@ -46,7 +46,7 @@ export interface DroppedGroup extends OwnedValues {
 /** Consecutive values of one owner. */
 type Group = [step: string | null, place: string | null, data: StoredValue[]];
 
-/** Values that have moved out of the head. If it has `parts`, they hold its last value, and `groups` has a gap there. */
+/** Values that have moved out of the head. Any `parts` hold its last value, for which `groups` has a gap. */
 export type Page = readonly [from: number, groups: readonly Group[], revision?: number, parts?: number];
 
 /** Release 0.5.0 reads this as an empty page. */

@@ -20,8 +20,8 @@ export interface Skip<Owner> {
 type Item<Owner, Value, Event> = Write<Owner, Value> | Skip<Owner> | Event;
 
 /**
- * Values that wait to be stored or sent, and the events between them. Its memory is bounded during a burst or an outage,
- * because it only counts the oldest values.
+ * Values that wait to be stored or sent, and the events between them. Its memory is bounded during a burst or an
+ * outage, because it only counts the oldest values.
  */
 export class Backlog<Owner, Value, Event extends { readonly kind: string } = never> {
   readonly #lengthOf: (value: Value) => number;

@@ -149,8 +149,8 @@ function writeParts(keys: readonly string[], parts: readonly string[], writes: M
 }
 
 /**
- * Divides values into pages, and returns the index at which each ends. A large value ends its page. A small commit leaves
- * its new values in the head, so that a reader which keeps up needs no page.
+ * Divides values into pages, and returns the index at which each ends. A large value ends its page. A small commit
+ * leaves its new values in the head, so that a reader which keeps up needs no page.
  * @param stored How many of the values were stored before.
  */
 function pageEnds(values: readonly StreamValue[], stored: number): number[] {

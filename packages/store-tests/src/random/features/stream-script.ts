@@ -11,7 +11,7 @@ const KINDS = [...BRANCH_KINDS, 'nested', 'parallel', 'parallel', 'fallback', 's
 const OPTIONS: StepOptions[] = [{}, {}, { timeoutMs: 1000 }, STEP_RETRIES];
 /** Enough to move values from their stream's head to a page. */
 const LARGE_BYTES = 5000;
-/** Those of a long stream. The first makes a rewrite keep earlier pages, and two or three of the last reach the limit. */
+/** In a long stream. The first size makes a rewrite keep earlier pages, and a few of the last reach the limit. */
 const FILLER_BYTES = [70_000, 0, 900_000, 4_000_000, 3_000_000];
 /** How long a transaction step waits for its values to be stored. */
 const TRANSACTION_WAIT_MS = 1000;
