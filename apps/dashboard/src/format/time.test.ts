@@ -27,7 +27,7 @@ it('applies the selected time zone to every format', () => {
   expect([formatClock(atMs), formatMinute(atMs), formatDateTime(atMs)]).toEqual([
     '00:59:59',
     '00:59',
-    '29 Mar 2026, 00:59:59',
+    '29 Mar 2026, 00:59:59 UTC',
   ]);
   showTimesIn('local');
   expect(formatClock(atMs)).toBe(new Date(atMs).toTimeString().slice(0, 8));

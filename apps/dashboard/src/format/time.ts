@@ -31,6 +31,7 @@ function formatsOf(zone: Zone) {
   const minute = { hour: '2-digit', minute: '2-digit' } as const;
   return {
     clock: new Intl.DateTimeFormat('en-GB', { ...minute, second: '2-digit', ...timeZone }),
+    zonedClock: new Intl.DateTimeFormat('en-GB', { ...minute, second: '2-digit', timeZoneName: 'short', ...timeZone }),
     minute: new Intl.DateTimeFormat('en-GB', { ...minute, ...timeZone }),
     shortDay: new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', ...timeZone }),
     day: new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', ...timeZone }),
@@ -51,8 +52,9 @@ export function formatClock(atMs: number): string {
 
 /** Formats a time of day, adding the date unless it is today. */
 export function formatMoment(atMs: number, nowMs: number): string {
-  const isToday = isTime(atMs) && formats.day.format(atMs) === formats.day.format(nowMs);
-  return isToday ? formatClock(atMs) : formatDateTime(atMs);
+  if (!isTime(atMs)) return String(atMs);
+  const day = formats.day.format(atMs);
+  return day === formats.day.format(nowMs) ? formatClock(atMs) : `${day}, ${formatClock(atMs)}`;
 }
 
 /** Formats a time for chart axes: `10:41`. */
@@ -70,9 +72,9 @@ export function formatDayAndMinute(atMs: number): string {
   return `${formatDay(atMs)}, ${formatMinute(atMs)}`;
 }
 
-/** Formats a date and time in the selected zone: `29 Nov 2026, 10:41:07`. */
+/** Formats a date and time in the selected zone, and names that zone: `29 Nov 2026, 10:41:07 CET`. */
 export function formatDateTime(atMs: number): string {
-  return isTime(atMs) ? `${formats.day.format(atMs)}, ${formats.clock.format(atMs)}` : String(atMs);
+  return isTime(atMs) ? `${formats.day.format(atMs)}, ${formats.zonedClock.format(atMs)}` : String(atMs);
 }
 
 /** The value for a `datetime` attribute, or `undefined` if the timestamp is out of range (such as the year 300,000). */

@@ -123,7 +123,7 @@ it.each(['', '\n    at send (/srv/mail/send.js:1:1)', '\n    at node:internal/ti
     expect(screen.getByText(/not retried/).textContent).toContain(end);
     screen.getByText('It failed in the step "b", inside "a". The error has the status 503.');
     screen.getByText(
-      /^The error has the code EPIPE. The whole chunk of 40 jobs .* Failing since \d.Jan.2027, [\d:]+\.$/,
+      /^The error has the code EPIPE. The whole chunk of 40 jobs .* Failing since \d.Jan.2027, [\d:]+ \S+\.$/,
     );
     await user.click(screen.getAllByRole('button', { name: 'Copy the stack trace' })[0]);
     expect(await navigator.clipboard.readText()).toBe(

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { formatInZone, timingInWords } from './timing-text.js';
+import { formatDateTime } from '../../format/time.js';
+import { formatScheduleTime, timingInWords } from './timing-text.js';
 
 it.each([
   ['0 3 * * *', 'At 03:00'],
@@ -29,7 +30,11 @@ it.each([
 });
 
 it('tells the two passes of a repeated hour apart', () => {
-  expect(formatInZone(Date.UTC(2027, 9, 31, 0, 30), 'Europe/Berlin')).toMatch(/31 Oct 2027, 02:30:00 CEST$/);
-  expect(formatInZone(Date.UTC(2027, 9, 31, 1, 30), 'Europe/Berlin')).toMatch(/31 Oct 2027, 02:30:00 CET$/);
-  expect(formatInZone(0, 'Mars/Olympus')).toBeUndefined();
+  expect(formatScheduleTime(Date.UTC(2027, 9, 31, 0, 30), { cron: '@daily', zone: 'Europe/Berlin' })).toMatch(
+    /31 Oct 2027, 02:30:00 CEST$/,
+  );
+  expect(formatScheduleTime(Date.UTC(2027, 9, 31, 1, 30), { cron: '@daily', zone: 'Europe/Berlin' })).toMatch(
+    /31 Oct 2027, 02:30:00 CET$/,
+  );
+  expect(formatScheduleTime(0, { cron: '@daily', zone: 'Mars/Olympus' })).toBe(formatDateTime(0));
 });

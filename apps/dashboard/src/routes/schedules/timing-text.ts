@@ -1,6 +1,6 @@
 import type { ScheduleTiming } from '@holdfast/contract';
 import { Cron } from 'croner';
-import { exactDuration } from '../../format/time.js';
+import { exactDuration, formatDateTime } from '../../format/time.js';
 
 /** The options with which the scheduler parses an expression, so that the words describe the ticks that it makes. */
 const CRON_OPTIONS = { utcOffset: 0, sloppyRanges: true, mode: '5-or-6-parts' } as const;
@@ -22,8 +22,12 @@ function cronInWords(cron: string): string {
   }
 }
 
-/** Formats a tick in the schedule's own zone: `Fri, 1 Jan 2027, 03:00:00 CET`. `undefined` if that is not possible. */
-export function formatInZone(atMs: number, timeZone: string): string | undefined {
+/**
+ * Formats a time in the zone of a cron expression, so that the two can be compared: `Fri, 1 Jan 2027, 03:00:00 CET`.
+ * An interval has no zone, so its times are in the dashboard's.
+ */
+export function formatScheduleTime(atMs: number, { cron, zone: timeZone = 'UTC' }: ScheduleTiming): string {
+  if (cron === undefined) return formatDateTime(atMs);
   try {
     return new Date(atMs).toLocaleString('en-GB', {
       ...{ weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' },
@@ -31,6 +35,6 @@ export function formatInZone(atMs: number, timeZone: string): string | undefined
     });
   } catch {
     // The browser's zone data may be older than the server's.
-    return undefined;
+    return formatDateTime(atMs);
   }
 }

@@ -6,7 +6,7 @@ import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatCount } from '../../../format/number.js';
 import { JobHeaders } from '../../job-detail/job-headers.js';
 import panel from '../../job-detail/job-panel.module.css';
-import { Property, Timestamp } from '../../job-detail/job-properties.js';
+import { Property } from '../../job-detail/job-properties.js';
 import { jobText } from '../../job-detail/job-text.js';
 import { scheduleJobsHref } from '../../jobs/filter-hrefs.js';
 import { Panel } from '../../queue/panel.js';
@@ -15,6 +15,7 @@ import { ScheduleBadge } from '../schedule-status.js';
 import { timingInWords } from '../timing-text.js';
 import styles from './schedule.module.css';
 import { scheduleText as text } from './schedule-text.js';
+import { ScheduleTime } from './schedule-time.js';
 
 const { properties: labels } = text;
 
@@ -22,6 +23,12 @@ const { properties: labels } = text;
 export function Definition({ schedule }: { readonly schedule: ShownSchedule }) {
   const { queue, timing, policy, counts } = schedule;
   const { jitterMs = 0, runsMax } = policy;
+  const time = (label: string, atMs: number | undefined) =>
+    atMs !== undefined && (
+      <Property label={label}>
+        <ScheduleTime atMs={atMs} timing={timing} />
+      </Property>
+    );
   return (
     <Panel title={text.definition} note={schedule.declared ? text.declared : text.definedByCall}>
       <dl className={classNames(panel.properties, styles.body)}>
@@ -41,9 +48,9 @@ export function Definition({ schedule }: { readonly schedule: ShownSchedule }) {
         <Property label={labels.overlap}>{text.overlap(policy)}</Property>
         {jitterMs > 0 && <Property label={labels.jitter}>{text.jitter(jitterMs)}</Property>}
         {runsMax !== undefined && <Property label={labels.runsMax}>{text.runs(counts.enqueued, runsMax)}</Property>}
-        <TimeProperty label={labels.starts} atMs={timing.startAtMs} />
-        <TimeProperty label={labels.ends} atMs={timing.endAtMs} />
-        <TimeProperty label={labels.created} atMs={schedule.createdAtMs} />
+        {time(labels.starts, timing.startAtMs)}
+        {time(labels.ends, timing.endAtMs)}
+        {time(labels.created, schedule.createdAtMs)}
       </dl>
     </Panel>
   );
@@ -69,15 +76,6 @@ function Timing({ timing }: Pick<ShownSchedule, 'timing'>) {
         <VisibleText text={timing.zone ?? 'UTC'} />
       </Property>
     </>
-  );
-}
-
-function TimeProperty({ label, atMs }: { readonly label: string; readonly atMs: number | undefined }) {
-  if (atMs === undefined) return null;
-  return (
-    <Property label={label}>
-      <Timestamp atMs={atMs} />
-    </Property>
   );
 }
 

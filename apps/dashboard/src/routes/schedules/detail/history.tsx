@@ -5,23 +5,16 @@ import table from '../../../components/data/table.module.css';
 import { TableHead } from '../../../components/data/table-head.js';
 import { Age, Until } from '../../../components/text/relative-time.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
-import { formatDateTime, isoTime } from '../../../format/time.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
 import { Panel } from '../../queue/panel.js';
 import { OutcomeJobState } from '../schedule-status.js';
-import { formatInZone } from '../timing-text.js';
 import styles from './schedule.module.css';
 import { scheduleText as text } from './schedule-text.js';
+import { ScheduleTime } from './schedule-time.js';
 
 type Timing = ShownSchedule['timing'];
 
 const OUTCOME_COLUMNS = ['tick', 'outcome', 'job', 'state'] as const;
-
-/** A tick of a cron expression is shown in that expression's zone, so that the two can be compared. */
-function TickTime({ atMs, timing }: { readonly atMs: number; readonly timing: Timing }) {
-  const inZone = timing.cron === undefined ? undefined : formatInZone(atMs, timing.zone ?? 'UTC');
-  return <time dateTime={isoTime(atMs)}>{inZone ?? formatDateTime(atMs)}</time>;
-}
 
 export function NextTicks({ schedule }: { readonly schedule: ShownSchedule }) {
   return (
@@ -29,7 +22,7 @@ export function NextTicks({ schedule }: { readonly schedule: ShownSchedule }) {
       <ol>
         {schedule.nextTicks.map((atMs) => (
           <li key={atMs} className={styles.line}>
-            <TickTime atMs={atMs} timing={schedule.timing} />
+            <ScheduleTime atMs={atMs} timing={schedule.timing} />
             <span className={table.muted}>
               {text.in} <Until atMs={atMs} due={text.now} />
             </span>
@@ -62,7 +55,7 @@ function OutcomeRow({ outcome, timing }: { readonly outcome: ShownTickOutcome; r
   return (
     <tr data-row={id}>
       <td>
-        <TickTime atMs={outcome.tickAtMs} timing={timing} />
+        <ScheduleTime atMs={outcome.tickAtMs} timing={timing} />
       </td>
       <td>{text.outcome(outcome)}</td>
       <td className={table.mono}>
@@ -86,7 +79,7 @@ function jobOf(outcome: ShownTickOutcome): string | undefined {
   return outcome.kind === 'skipped' ? outcome.previousJobId : outcome.jobId;
 }
 
-export function RecentActions({ actions }: Pick<ShownSchedule, 'actions'>) {
+export function RecentActions({ schedule: { actions, timing } }: { readonly schedule: ShownSchedule }) {
   return (
     <Panel title={text.actions} note={text.actionsNote}>
       <ol>
@@ -94,7 +87,7 @@ export function RecentActions({ actions }: Pick<ShownSchedule, 'actions'>) {
           // biome-ignore lint/suspicious/noArrayIndexKey: actions have no id, and the items hold no state.
           <li key={index} className={styles.line}>
             <span>
-              {text.action(action)}
+              {text.action(action, timing)}
               {action.reason !== undefined && (
                 <span className={table.muted}>
                   : <VisibleText text={action.reason} />

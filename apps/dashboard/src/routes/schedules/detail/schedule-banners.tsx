@@ -4,7 +4,6 @@ import { Banner } from '../../../components/feedback/banner.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { FailingJobNote } from '../../job-detail/failing-job.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
-import { queuesText } from '../../queues/queues-text.js';
 import styles from './schedule.module.css';
 import { scheduleText as text } from './schedule-text.js';
 
@@ -22,7 +21,7 @@ export function ScheduleBanners({ schedule, nowMs }: { readonly schedule: ShownS
     <>
       {paused !== undefined && (
         <Banner tone="caution" title={text.paused}>
-          <VisibleText text={queuesText.pausedBy(paused, nowMs)} />
+          <VisibleText text={text.pausedBy(paused, schedule.timing)} />
         </Banner>
       )}
       {failing !== undefined && (

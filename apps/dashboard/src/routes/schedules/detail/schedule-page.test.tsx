@@ -131,3 +131,12 @@ it('replaces a schedule that somebody else removes with the explanation from the
   expect(screen.getByText('"olga" removed it.')).toBeDefined();
   expect(screen.queryByRole('button', { name: 'Pause' })).toBeNull();
 });
+
+it("shows every time in the schedule's zone", async () => {
+  await show({
+    timing: { cron: '0 3 * * *', zone: 'Asia/Tokyo', startAtMs: AT_MS, endAtMs: AT_MS },
+    paused: { actor: 'ada', sinceMs: AT_MS },
+    actions: [{ kind: 'backfill', actor: 'ada', atMs: AT_MS, backfill: { fromMs: AT_MS, toMs: AT_MS, jobs: 1 } }],
+  });
+  expect(document.body.textContent.match(/\d\d:\d\d:\d\d.{6}/g)).toEqual(Array(10).fill('11:00:00 GMT+9'));
+});

@@ -61,7 +61,7 @@ function Schedule({ schedule, nowMs }: { readonly schedule: ShownSchedule; reado
         <RecentTicks schedule={schedule} />
         <div className={layout.pair}>
           <JobTemplate job={schedule.job} />
-          <RecentActions actions={schedule.actions} />
+          <RecentActions schedule={schedule} />
         </div>
       </div>
     </>

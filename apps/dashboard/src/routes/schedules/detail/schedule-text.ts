@@ -1,6 +1,7 @@
 import type { FailingJob, ScheduleAction, ScheduleWarning, ShownSchedule, TickOutcome } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../../format/number.js';
-import { exactDuration, formatAge, formatDateTime } from '../../../format/time.js';
+import { exactDuration, formatAge } from '../../../format/time.js';
+import { formatScheduleTime } from '../timing-text.js';
 
 type Policy = ShownSchedule['policy'];
 
@@ -93,13 +94,15 @@ export const scheduleText = {
   outcome: describeOutcome,
   actions: 'Recent actions',
   actionsNote: 'Changes by code, the command line and this dashboard.',
-  action: ({ kind, backfill }: ScheduleAction) =>
+  action: ({ kind, backfill }: ScheduleAction, timing: ShownSchedule['timing']) =>
     backfill === undefined
       ? ACTION_LABELS[kind]
-      : `${ACTION_LABELS[kind]} ${formatNoun(backfill.jobs, 'job')} from ${formatDateTime(backfill.fromMs)} ` +
-        `until ${formatDateTime(backfill.toMs)}`,
+      : `${ACTION_LABELS[kind]} ${formatNoun(backfill.jobs, 'job')} ` +
+        `from ${formatScheduleTime(backfill.fromMs, timing)} until ${formatScheduleTime(backfill.toMs, timing)}`,
   ago: 'ago',
   paused: 'This schedule is paused.',
+  pausedBy: ({ actor, sinceMs, reason }: NonNullable<ShownSchedule['paused']>, timing: ShownSchedule['timing']) =>
+    [`Paused by ${actor} since ${formatScheduleTime(sinceMs, timing)}`, reason].filter(Boolean).join(' · '),
   waiting: 'A tick is waiting for the previous job to end.',
   failing: ({ overlap }: Policy, { ancestorId }: FailingJob) =>
     `The previous job ${ancestorId === undefined ? 'is failing' : 'waits for a failing child'}${CONSEQUENCES[overlap]}.`,
