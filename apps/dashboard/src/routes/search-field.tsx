@@ -11,13 +11,15 @@ interface SearchFieldProps {
   readonly text: string | undefined;
   /** Default: `q`. */
   readonly parameter?: string;
+  /** Other parameters to set together with a text. */
+  readonly paramsFor?: (text: string) => Record<string, string | undefined>;
   readonly label: string;
   readonly placeholder: string;
   readonly disabled?: boolean;
 }
 
 /** Sets a URL parameter after a pause in typing, and returns to the first page. Pressing `/` focuses the `q` field. */
-export function SearchField({ text = '', parameter = 'q', ...rest }: SearchFieldProps) {
+export function SearchField({ text = '', parameter = 'q', paramsFor, ...rest }: SearchFieldProps) {
   const [path, navigate] = useLocation();
   const search = useSearch();
   const [typed, setTyped] = useState(text);
@@ -26,7 +28,8 @@ export function SearchField({ text = '', parameter = 'q', ...rest }: SearchField
   useEffect(() => setTyped(text), [text]);
   useEffect(() => {
     if (typed === text) return undefined;
-    const find = () => navigate(`${path}${withParams(search, { [parameter]: typed || undefined, cursor: undefined })}`);
+    const changes = { [parameter]: typed, ...paramsFor?.(typed), cursor: undefined };
+    const find = () => navigate(`${path}${withParams(search, changes)}`);
     const timer = setTimeout(find, TYPING_MS);
     return () => clearTimeout(timer);
   });

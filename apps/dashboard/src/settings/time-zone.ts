@@ -1,5 +1,5 @@
 import { showTimesIn } from '../format/time.js';
-import { StoredSetting } from './stored-setting.js';
+import { StoredSetting, useSetting } from './stored-setting.js';
 
 export type TimeZone = 'local' | 'utc';
 
@@ -10,6 +10,15 @@ export const timeZoneSetting = new StoredSetting<TimeZone>(
 );
 
 showTimesIn(timeZoneSetting.get());
+
+/** The IANA name of the zone in which times are shown. */
+export function displayedZone(zone = timeZoneSetting.get()): string {
+  return zone === 'utc' ? 'UTC' : new Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
+export function useDisplayedZone(): string {
+  return displayedZone(useSetting(timeZoneSetting));
+}
 
 export function toggleTimeZone(): void {
   const zone = timeZoneSetting.get() === 'utc' ? 'local' : 'utc';

@@ -9,10 +9,9 @@ import { QueryBoundary } from '../../errors/query-boundary.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { useSetting } from '../../settings/stored-setting.js';
-import { timeZoneSetting } from '../../settings/time-zone.js';
 import { EnqueueButton } from '../enqueue/enqueue-button.js';
 import { JobFileButtons } from '../job-files/job-file-buttons.js';
+import { OtherZoneNote } from '../other-zone-note.js';
 import { usePagination, withLoadingState } from '../pagination.js';
 import { ViewTabs } from '../view-tabs.js';
 import { Facets } from './facets/facets.js';
@@ -47,7 +46,7 @@ const RETRY_VIEWS = [
 export default function JobsPage() {
   const [path, navigate] = useLocation();
   const view = parseJobsView(useSearch());
-  const query = useJobsFilter(view);
+  const query = jobsFilterOf(view);
   const isSearch = view.q !== undefined || query.retrying || view.sort;
   // A sorted list is one page. The list is read beside the groups too, for the filter as the server parses it.
   const found = useJobSearch(
@@ -78,6 +77,7 @@ export default function JobsPage() {
         summary={view.q === undefined ? '' : summaryOf(filter ?? {})}
         onText={(next) => navigate(`${path}${formatJobsView(withFilterText(view, next, known))}`)}
       />
+      <OtherZoneNote zone={view.tz} />
       <div className={styles.body}>
         <Facets facets={facets} />
         <div>
@@ -97,15 +97,10 @@ export default function JobsPage() {
   );
 }
 
-/** The server parses the text, reading dates in the displayed time zone. */
-function useJobsFilter(view: JobsView): JobsFilter {
-  const isUtc = useSetting(timeZoneSetting) === 'utc';
+/** The server parses the text. */
+function jobsFilterOf(view: JobsView): JobsFilter {
   const q = filterText(view);
-  return {
-    ...stateFilter(view.state),
-    ...(q === '' ? {} : { q }),
-    ...(view.q === undefined || isUtc ? {} : { tz: new Intl.DateTimeFormat().resolvedOptions().timeZone }),
-  };
+  return { ...stateFilter(view.state), ...(q && { q }), ...(view.tz && { tz: view.tz }) };
 }
 
 function filterProblemOf(error: Error | null): string | undefined {
@@ -179,6 +174,6 @@ function NoJobs({ view, search, warnings }: NoJobsProps) {
 
 function ClearFilterLink({ view }: { readonly view: JobsView }) {
   const [path] = useLocation();
-  const cleared = withFilter(view, { queue: undefined, name: undefined, q: undefined });
+  const cleared = withFilter(view, { queue: undefined, name: undefined, q: undefined, tz: undefined });
   return <Link href={`${path}${formatJobsView(cleared)}`}>{jobsText.clearFilter}</Link>;
 }

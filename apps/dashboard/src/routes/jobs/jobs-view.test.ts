@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { displayedZone } from '../../settings/time-zone.js';
 import { withParams } from '../search-params.js';
 import {
   formatJobsView,
@@ -96,5 +97,25 @@ describe('a facet and the search field', () => {
 
   it('lets a choice replace a misspelt term', () => {
     expect(withFacet({ q: 'queue:mial took:>2s' }, 'queue', 'mail', known)).toEqual({ queue: 'mail', q: 'took:>2s' });
+  });
+});
+
+describe('the time zone of a filter', () => {
+  it.each(['enqueued:2027-01-04T10:00..', 'dead 04.01.2027', 'changed:today'])('is stored with %s', (q) => {
+    const view = withFilterText({}, q);
+    expect(view).toEqual({ q, tz: displayedZone() });
+    expect(parseJobsView(formatJobsView(view), 'Asia/Tokyo')).toEqual(view);
+  });
+
+  it.each(['age:<5m', 'enqueued:2027-01-04T10:00Z..', 'text:2027-01-04', ''])('is not needed for "%s"', (q) => {
+    expect(withFilterText({ q: '2027-01-04', tz: 'Asia/Tokyo' }, q).tz).toBeUndefined();
+  });
+
+  it.each(['enqueued:2027-01-04 dead', 'enqueued:2027-01-'])('stays while the filter is edited to %s', (q) => {
+    expect(withFilterText({ q: 'enqueued:2027-01-04', tz: 'Asia/Tokyo' }, q).tz).toBe('Asia/Tokyo');
+  });
+
+  it('is UTC if the URL names none', () => {
+    expect(parseJobsView('?q=2027-01-04')).toEqual({ q: '2027-01-04', tz: 'UTC' });
   });
 });

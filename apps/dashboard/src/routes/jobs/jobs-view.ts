@@ -1,6 +1,8 @@
 import type { JobFilter, JobState } from '@holdfast/contract';
 import { clausesOf, type FilterContext, parseFilter, stateOf } from '@holdfast/contract/internal/filter';
 import type { JobSort } from '../../api/jobs.js';
+import { displayedZone } from '../../settings/time-zone.js';
+import { zoneOfDates } from '../date-zone.js';
 import { token } from './filter/filter-tokens.js';
 
 /** A scheduled job is either `retrying` or `upcoming`. Only the second is called Scheduled on screen. */
@@ -13,6 +15,8 @@ export interface JobsView {
   readonly name?: string;
   /** The text of the search field. */
   readonly q?: string;
+  /** The time zone of the dates in `q`. */
+  readonly tz?: string;
   /** Without it, the newest jobs come first. */
   readonly sort?: JobSort;
   /** Groups the jobs by error, while the state is `retrying`. */
@@ -42,16 +46,21 @@ export const JOB_SORTS: readonly JobSort[] = ['slowest', 'due'];
 const FACETS: readonly Facet[] = ['state', 'queue', 'name'];
 const TEXTS = ['queue', 'name', 'q', 'cursor', 'job'] as const;
 
-/** An unknown state becomes part of the filter text, where it is reported instead of being ignored. */
-export function parseJobsView(search: string): JobsView {
+/**
+ * An unknown state becomes part of the filter text, where it is reported instead of being ignored.
+ * @param defaultZone the zone of the dates in a URL that names none
+ */
+export function parseJobsView(search: string, defaultZone = 'UTC'): JobsView {
   const params = new URLSearchParams(search);
   const texts = TEXTS.flatMap((name) => {
     const value = params.get(name);
     return value === null || value === '' ? [] : [[name, value] as const];
   });
   const sort = JOB_SORTS.find((known) => known === params.get('sort'));
+  const tz = zoneOfDates(params.get('q') ?? '', params.get('tz') || undefined, defaultZone);
   const view: JobsView = {
     ...Object.fromEntries(texts),
+    ...(tz && { tz }),
     ...(sort && { sort }),
     ...(params.get('view') === 'errors' && { view: 'errors' }),
   };
@@ -65,7 +74,7 @@ export function parseJobsView(search: string): JobsView {
 /** Returns the query string for a view, or `''` for the default view. */
 export function formatJobsView(view: JobsView): string {
   const params = new URLSearchParams();
-  for (const name of [...FACETS, 'q', 'sort', 'view', 'cursor', 'job'] as const) {
+  for (const name of [...FACETS, 'q', 'tz', 'sort', 'view', 'cursor', 'job'] as const) {
     const value = view[name];
     if (value !== undefined && value !== '') params.set(name, value);
   }
@@ -76,7 +85,7 @@ export function formatJobsView(view: JobsView): string {
 /** Changes the filter or the order, and returns to the first page. The open job stays open. */
 export function withFilter(
   view: JobsView,
-  change: { readonly [Name in Facet | 'q' | 'sort' | 'view']?: JobsView[Name] | undefined },
+  change: { readonly [Name in Facet | 'q' | 'tz' | 'sort' | 'view']?: JobsView[Name] | undefined },
 ): JobsView {
   const { cursor: _, ...rest } = view;
   const merged = { ...rest, ...change };
@@ -96,7 +105,8 @@ export function filterText({ queue, name, q }: JobsView): string {
 export function withFilterText(view: JobsView, text: string, known: KnownNames = {}): JobsView {
   const { filter } = parseFilter(text, { ...known, nowMs: 0 });
   const replaced = FACETS.filter((facet) => filter[facet] !== undefined).map((facet) => [facet, undefined]);
-  return withFilter(view, { ...Object.fromEntries(replaced), q: text });
+  const tz = zoneOfDates(text, view.tz, displayedZone());
+  return withFilter(view, { ...Object.fromEntries(replaced), q: text, tz });
 }
 
 /** The view for a choice in a facet, which replaces any term for that facet in the search field. */

@@ -13,13 +13,12 @@ import dialog from '../../components/overlays/dialog.module.css';
 import { useKeepRange } from '../../history/use-time-range.js';
 import { togglePause } from '../../live/pause.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { useSetting } from '../../settings/stored-setting.js';
 import { chooseTheme } from '../../settings/theme.js';
 import { toggleTimeZone } from '../../settings/time-zone.js';
 import { useDeniedReason } from '../actions/action-button.js';
 import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { useResume } from '../actions/use-resume.js';
-import { savedViews } from '../jobs/views/saved-views.js';
+import { useSavedViews } from '../jobs/views/saved-views.js';
 import styles from './command-palette.module.css';
 import { type Command, commandsOf, matching, searchesFor } from './commands.js';
 import { closePalette, togglePalette, usePaletteOpen } from './palette-open.js';
@@ -136,7 +135,7 @@ function useCommands(): readonly Command[] {
   const resume = useResume();
   const canOperate = useDeniedReason('operator') === undefined;
   const queues = useInitialQueues();
-  const views = useSetting(savedViews);
+  const views = useSavedViews();
   const keepRange = useKeepRange();
   return commandsOf({
     queues,

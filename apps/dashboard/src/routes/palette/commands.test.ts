@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { displayedZone } from '../../settings/time-zone.js';
 import { type CommandContext, commandsOf, matching, searchesFor } from './commands.js';
 
 function context(change: Partial<CommandContext> = {}): CommandContext {
@@ -46,17 +47,18 @@ it('offers to look up the typed text as a job ID, name or error', () => {
   const go = vi.fn();
   const [, open, named, error] = searchesFor('a "b" c', go);
   open?.run();
-  expect(go).toHaveBeenLastCalledWith('/jobs?job=a%20%22b%22%20c');
+  expect(go).toHaveBeenLastCalledWith('/jobs?job=a+%22b%22+c');
   named?.run();
-  expect(go).toHaveBeenLastCalledWith('/jobs?name=a%20%22b%22%20c');
+  expect(go).toHaveBeenLastCalledWith('/jobs?name=a+%22b%22+c');
   error?.run();
-  expect(go).toHaveBeenLastCalledWith(`/jobs?q=${encodeURIComponent('error:"a \\"b\\" c"')}`);
+  expect(go).toHaveBeenLastCalledWith(`/jobs?${new URLSearchParams({ q: 'error:"a \\"b\\" c"' })}`);
 });
 
 it.each([
   ['BK-890668', 'k7vqm-1', '/jobs?q=BK-890668'],
   ['order-12345', 'k7vqm-1', '/jobs?q=order-12345'],
-  ['dead took:>2s', 'k7vqm-1', '/jobs?q=dead%20took%3A%3E2s'],
+  ['dead took:>2s', 'k7vqm-1', '/jobs?q=dead+took%3A%3E2s'],
+  ['2027-01-04', undefined, `/jobs?q=2027-01-04&${new URLSearchParams({ tz: displayedZone() })}`],
   ['k7vqm-2f', 'k7vqm-1', '/jobs?job=k7vqm-2f'],
   ['k7vqm-2f', undefined, '/jobs?q=k7vqm-2f'],
 ])('searches for %s first, unless it is an ID like %s', (text, sampleId, path) => {

@@ -5,6 +5,7 @@ import type { Theme } from '../../settings/theme.js';
 import type { ActionRequest } from '../actions/action-dialog-provider.js';
 import { redriveAllRequest } from '../bulk/redrive-requests.js';
 import { token } from '../jobs/filter/filter-tokens.js';
+import { formatJobsView, type JobsView, withFilterText } from '../jobs/jobs-view.js';
 import type { SavedView } from '../jobs/views/saved-views.js';
 import { queueHref } from '../queue/queue-href.js';
 import { SCHEDULE_WARNINGS_HREF, schedulesHref } from '../schedules/schedule-href.js';
@@ -112,18 +113,18 @@ function queueCommands(
 export function searchesFor(text: string, go: (path: string) => void, sampleId?: string): readonly Command[] {
   if (text === '') return [];
   const shown = visibleText(text);
-  const command = (label: string, parameter: string, value: string): Command => ({
+  const command = (label: string, view: JobsView): Command => ({
     group: 'job',
     label,
-    run: () => go(`/jobs?${parameter}=${encodeURIComponent(value)}`),
+    run: () => go(`/jobs${formatJobsView(view)}`),
   });
-  const search = command(paletteText.search(shown), 'q', text);
-  const open = command(paletteText.openJob(shown), 'job', text);
+  const search = command(paletteText.search(shown), withFilterText({}, text));
+  const open = command(paletteText.openJob(shown), { job: text });
   const isId = sampleId !== undefined && text.startsWith(`${sampleId.split('-')[0]}-`);
   return [
     ...(isId ? [open, search] : [search, open]),
-    command(paletteText.findName(shown), 'name', text),
-    command(paletteText.findError(shown), 'q', token('error', text)),
+    command(paletteText.findName(shown), { name: text }),
+    command(paletteText.findError(shown), { q: token('error', text) }),
   ];
 }
 

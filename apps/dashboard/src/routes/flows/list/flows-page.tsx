@@ -11,7 +11,9 @@ import { PageHeader } from '../../../components/page-header.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { SEARCH_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
-import { timeZoneSetting } from '../../../settings/time-zone.js';
+import { displayedZone } from '../../../settings/time-zone.js';
+import { zoneOfDates } from '../../date-zone.js';
+import { OtherZoneNote } from '../../other-zone-note.js';
 import { NextButton, PreviousButton, pagerText } from '../../pager.js';
 import pager from '../../pager.module.css';
 import { usePagination, withLoadingState } from '../../pagination.js';
@@ -29,7 +31,8 @@ export default function FlowsPage() {
   const search = useSearch();
   const state = STATES.find((known) => known === paramOf(search, 'view'));
   const [q, created] = [paramOf(search, 'q'), paramOf(search, 'created')];
-  const period = periodOf(created);
+  const zone = zoneOf(created, paramOf(search, 'tz'), 'UTC');
+  const period = periodOf(created, zone);
   return (
     <>
       <PageHeader title={text.title} note={text.note}>
@@ -37,10 +40,12 @@ export default function FlowsPage() {
         <SearchField
           parameter="created"
           text={created}
+          paramsFor={(typed) => ({ tz: zoneOf(typed, zone, displayedZone()) })}
           label={text.columns.created}
           placeholder={text.createdExample}
         />
       </PageHeader>
+      <OtherZoneNote zone={zone} />
       <ViewTabs label={text.views} views={VIEWS} current={state} />
       {typeof period === 'string' ? (
         <EmptyState title={visibleText(period)} />
@@ -51,10 +56,13 @@ export default function FlowsPage() {
   );
 }
 
+function zoneOf(created: string | undefined, current: string | undefined, initial: string): string | undefined {
+  return created ? zoneOfDates(filterToken('enqueued', created), current, initial) : undefined;
+}
+
 /** Reads a date or a range as the job filter does. @returns a message if it is invalid */
-function periodOf(created: string | undefined): FlowsQuery | string {
+function periodOf(created: string | undefined, timeZone: string | undefined): FlowsQuery | string {
   if (created === undefined) return {};
-  const timeZone = timeZoneSetting.get() === 'utc' ? 'UTC' : new Intl.DateTimeFormat().resolvedOptions().timeZone;
   const { filter, problems } = parseFilter(filterToken('enqueued', created), { nowMs: serverClock.now(), timeZone });
   if (problems[0] !== undefined) return problems[0].message;
   return {

@@ -1,6 +1,8 @@
+import { useMemo } from 'react';
 import { mountPath } from '../../../mount.js';
-import { StoredSetting } from '../../../settings/stored-setting.js';
-import { formatJobsView, type JobsView } from '../jobs-view.js';
+import { StoredSetting, useSetting } from '../../../settings/stored-setting.js';
+import { useDisplayedZone } from '../../../settings/time-zone.js';
+import { formatJobsView, type JobsView, parseJobsView } from '../jobs-view.js';
 
 /** A named filter, stored as the query string of the Jobs page. */
 export interface SavedView {
@@ -13,6 +15,16 @@ export const VIEW_NAME_MAX = 60;
 
 /** Stored per mount path, because another dashboard on the same origin has different queues. */
 export const savedViews = new StoredSetting<readonly SavedView[]>(`jobViews ${mountPath()}`, [], isViews);
+
+/** Views that 0.5.0 or earlier saved have no `tz`. Their dates stay in the displayed zone. */
+export function useSavedViews(): readonly SavedView[] {
+  const views = useSetting(savedViews);
+  const zone = useDisplayedZone();
+  return useMemo(
+    () => views.map(({ name, search }) => ({ name, search: formatJobsView(parseJobsView(search, zone)) })),
+    [views, zone],
+  );
+}
 
 /** The query string to save for a view, without the page cursor and the open job. */
 export function searchToSave({ cursor: _cursor, job: _job, ...view }: JobsView): string {

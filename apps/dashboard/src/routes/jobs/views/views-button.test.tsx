@@ -1,6 +1,6 @@
 import { cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { renderInPage } from '../../../testing/render-in-page.js';
 import type { JobsView } from '../jobs-view.js';
 import { savedViews } from './saved-views.js';
@@ -38,6 +38,19 @@ it('overwrites a view with the same name, and deletes views', async () => {
   await userEvent.click(screen.getByRole('button', { expanded: false }));
   await userEvent.click(screen.getByRole('button', { name: 'Delete view mine' }));
   expect(savedViews.get()).toEqual([]);
+});
+
+it('keeps the time zone of a view, and gives the displayed one to a view that was saved without', async () => {
+  vi.stubEnv('TZ', 'America/New_York');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  savedViews.set([{ name: 'earlier', search: '?q=2027-01-04' }]);
+  await openViews({ q: '2027-01-04', tz: 'Asia/Tokyo' });
+  await userEvent.type(screen.getByRole('textbox'), 'later{Enter}');
+  await userEvent.click(screen.getByRole('button', { name: 'later' }));
+  expect(screen.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual([
+    '/jobs?q=2027-01-04&tz=America%2FNew_York',
+    '/jobs?q=2027-01-04&tz=Asia%2FTokyo',
+  ]);
 });
 
 it('closes on Escape and restores focus', async () => {

@@ -5,15 +5,14 @@ import { Icon } from '../../../components/icon.js';
 import { PopoverButton } from '../../../components/overlays/popover-button.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { visibleText } from '../../../format/untrusted-text.js';
-import { useSetting } from '../../../settings/stored-setting.js';
 import { jobsText } from '../jobs-text.js';
 import type { JobsView } from '../jobs-view.js';
-import { deleteView, type SavedView, savedViews, saveView, searchToSave, VIEW_NAME_MAX } from './saved-views.js';
+import { deleteView, type SavedView, saveView, searchToSave, useSavedViews, VIEW_NAME_MAX } from './saved-views.js';
 import styles from './views-button.module.css';
 
 /** Lists and saves named filters. Each view is an ordinary link that can be copied and shared. */
 export function ViewsButton({ view }: { readonly view: JobsView }) {
-  const views = useSetting(savedViews);
+  const views = useSavedViews();
   const search = searchToSave(view);
   const current = views.find((saved) => saved.search === search);
   return (
