@@ -41,6 +41,7 @@ export class AppModule {
         HoldfastAdminModule.forRoot({
           path: DASHBOARD_PATH,
           authorize: authorizeDashboard,
+          allowEnqueue: true,
           environment: { label: 'demo', tone: 'neutral' },
         }),
         OrdersModule,

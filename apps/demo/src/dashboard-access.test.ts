@@ -14,8 +14,8 @@ describe('authorizeDashboard', () => {
     ['127.0.0.1', '127.0.0.1:3000'],
     ['::1', '[::1]:3000'],
     ['::ffff:127.0.0.1', 'localhost'],
-  ])('grants the operator role to peer %s with host %s', (peer, host) => {
-    expect(visit(peer, host)).toEqual({ role: 'operator', actor: 'local visitor' });
+  ])('grants the admin role to peer %s with host %s', (peer, host) => {
+    expect(visit(peer, host)).toEqual({ role: 'admin', actor: 'local visitor' });
   });
 
   it.each([

@@ -11,7 +11,7 @@ interface DashboardRequest {
 }
 
 /**
- * Grants the operator role to requests from this machine and denies all others. Checking the Host header as well
+ * Grants the admin role to requests from this machine and denies all others. Checking the Host header as well
  * prevents DNS rebinding.
  *
  * A deployed application would check its session instead:
@@ -19,5 +19,5 @@ interface DashboardRequest {
  */
 export function authorizeDashboard({ request, headers }: AdminContext<DashboardRequest>): AdminIdentity | null {
   const local = LOOPBACK_PEERS.includes(request.socket.remoteAddress) && OWN_HOST.test(headers.host ?? '');
-  return local ? { role: 'operator', actor: 'local visitor' } : null;
+  return local ? { role: 'admin', actor: 'local visitor' } : null;
 }
