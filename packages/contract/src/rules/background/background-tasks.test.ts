@@ -44,6 +44,17 @@ it('logs a repeating failure every ten minutes, and its recovery', () => {
   ]);
 });
 
+it('logs a second cause within a minute, and does not repeat either', () => {
+  const { task, lines, failEverySecond } = setUp();
+  failEverySecond(10);
+  for (let run = 0; run < 150; run++) {
+    task.failed(new Error(`no space for ${run} bytes`));
+    vi.advanceTimersByTime(1000);
+    failEverySecond(1);
+  }
+  expect(lines).toEqual([expect.stringContaining('denied'), expect.stringContaining('no space')]);
+});
+
 it('logs a task that keeps relapsing once a minute', () => {
   const { task, lines, failEverySecond } = setUp();
   for (let relapse = 0; relapse < 30; relapse++) {

@@ -8,8 +8,9 @@ import { perStore } from '../store-views.js';
 /** Fewer failures in a row are transient. */
 const FAILURES_MIN = 3;
 const REMINDER_MS = 600_000;
-/** Limits the log lines of a task that alternates between failing and recovering. */
-const RELAPSE_MS = 60_000;
+/** Limits the log lines of a task whose error changes, or that alternates between failing and recovering. */
+const NEW_CAUSE_MS = 60_000;
+const CAUSES_MAX = 10;
 const MESSAGE_LENGTH_MAX = 1000;
 
 interface TaskLogger {
@@ -72,7 +73,7 @@ export class BackgroundTask {
   readonly #tasks: BackgroundTasks;
   readonly #report: (failure: FailingTask | undefined) => void;
   /** The current run of failures. `outage` identifies the last outage that was counted. */
-  #streak: { readonly sinceMs: number; count: number; isLogged: boolean; outage?: number } | undefined;
+  #streak: { readonly sinceMs: number; count: number; logged: Set<string>; outage?: number } | undefined;
   #loggedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(name: string, options: TaskOptions, tasks: BackgroundTasks, report: (failure?: FailingTask) => void) {
@@ -102,7 +103,7 @@ export class BackgroundTask {
   failed(error: unknown): void {
     const { critical = false, reportsOutages = false } = this.#options;
     const [nowMs, health] = [realTime.now(), this.#tasks.storeHealth()];
-    this.#streak ??= { sinceMs: nowMs, count: 0, isLogged: false };
+    this.#streak ??= { sinceMs: nowMs, count: 0, logged: new Set() };
     const streak = this.#streak;
     if (health !== undefined && health.status !== 'open' && !reportsOutages) {
       if (streak.outage === health.reopened) return;
@@ -111,15 +112,17 @@ export class BackgroundTask {
     if (++streak.count < FAILURES_MIN) return;
     const message = messageOf(error).slice(0, MESSAGE_LENGTH_MAX);
     this.#report({ task: this.#name, critical, message, sinceMs: streak.sinceMs });
+    const cause = message.replace(/\d+/g, '');
+    const isNew = !streak.logged.has(cause) && streak.logged.size < CAUSES_MAX;
     // The difference is negative if the clock was set back.
-    if (Math.abs(nowMs - this.#loggedAtMs) < (streak.isLogged ? REMINDER_MS : RELAPSE_MS)) return;
+    if (Math.abs(nowMs - this.#loggedAtMs) < (isNew ? NEW_CAUSE_MS : REMINDER_MS)) return;
     this.#loggedAtMs = nowMs;
-    streak.isLogged = true;
+    if (isNew) streak.logged.add(cause);
     this.#tasks.logger.error(`Background task "${this.#name}" has failed ${streak.count} times in a row: ${message}`);
   }
 
   succeeded(): void {
-    if (this.#streak?.isLogged) this.#tasks.logger.log(`Background task "${this.#name}" has recovered.`);
+    if (this.#streak?.logged.size) this.#tasks.logger.log(`Background task "${this.#name}" has recovered.`);
     this.reset();
   }
 
