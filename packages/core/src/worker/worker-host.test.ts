@@ -60,10 +60,10 @@ it('prints the deaths outside a handler, and summarizes a flood', async () => {
   await store.claim({ queues: ['mail'], limit: 35, leaseMs: 100, worker: 'lost' });
   await clock.advance(200);
   start({ handler() {} });
-  await clock.advance(10_000);
+  await clock.advance(MINUTE_MS + 10_000);
   expect(lines).toEqual([
     ...Array(10).fill(expect.stringContaining('is dead after attempt 1, because no attempts were left: LeaseExpired')),
-    '[Holdfast] More jobs are dead: 25 with LeaseExpired.',
+    expect.stringMatching(/^\[Holdfast] 25 more dead jobs of this kind in the last minute.*LeaseExpired/),
   ]);
 });
 

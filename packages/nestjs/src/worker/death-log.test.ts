@@ -88,7 +88,7 @@ it('calls the hook for each dead dependant within drain, and summarizes them in 
   expect(errors).toEqual([
     expect.stringContaining('is dead, because no attempts were left: Error: Declined'),
     ...Array(10).fill(expect.stringContaining('(orders/step) is dead without having run: DependencyDead: ')),
-    'More jobs are dead: 25 with DependencyDead.',
+    expect.stringMatching(/^25 more dead jobs of this kind.*DependencyDead/),
   ]);
 });
 

@@ -62,21 +62,21 @@ async function start(providers, options = {}, queue = 'mail') {
 }
 
 it.each([
-  ['send', 'failed', '35 more failed attempts'],
-  ['chunk', 'failed', '35 more failed attempts'],
-  ['step', 'stepFailed', '55 more step failures'],
+  ['send', 'failed', '30 more failed attempts'],
+  ['chunk', 'failed', '30 more failed attempts'],
+  ['step', 'stepFailed', '50 more step failures'],
 ])('counts the repeats of an error in %s, but keeps events, deaths and new errors', async (name, kind, count) => {
   const onFailure = vi.fn();
   const { app, run } = await start([Mail], { onFailure });
   await run(name, 20);
-  expect(warnings()).toHaveLength(5);
+  expect(warnings()).toHaveLength(10);
   expect(linesWith('is dead')).toHaveLength(20);
   expect(entries.filter(({ level }) => level === 'debug').length).toBeLessThanOrEqual(5);
-  expect(onFailure.mock.calls.filter(([event]) => event.kind === kind)).toHaveLength(Number.parseInt(count, 10) + 5);
+  expect(onFailure.mock.calls.filter(([event]) => event.kind === kind)).toHaveLength(Number.parseInt(count, 10) + 10);
   await run('bug', 1);
   expect(linesWith('No template')).toHaveLength(3);
   await app.close();
-  expect(linesWith('of this kind')).toEqual([expect.stringMatching(`^${count} .* The latest: Job .*Mail server`)]);
+  expect(linesWith('of this kind')).toEqual([expect.stringMatching(`^${count} .* Job .*Mail server`)]);
 });
 
 it.each([
@@ -91,6 +91,16 @@ it.each([
   await app.close();
   expect(linesWith('" waits for this job.')).toHaveLength(heldUp);
   expect(linesWith(', which stops the ordered group "')).toHaveLength(stopped);
+});
+
+it('counts deaths beyond 100 a minute, and still names a new cause', async () => {
+  const { app, run } = await start([Mail]);
+  await run('send', 150);
+  await run('bug', 1);
+  await app.close();
+  expect(linesWith('is dead')).toHaveLength(112);
+  expect(linesWith('TypeError: No template').filter((line) => line.includes('is dead'))).toHaveLength(1);
+  expect(linesWith('more dead jobs')).toEqual([expect.stringMatching(/^40 more/)]);
 });
 
 it('logs each attempt with logEveryAttempt', async () => {

@@ -1,17 +1,13 @@
 import { type ErrorDetails, type GroupDefaults, HoldfastError, type JobError } from '@holdfast/contract';
-import { endReasonText, errorKind, errorSummary, formatDuration, generalStep } from '@holdfast/contract/internal';
+import { endReasonText, errorSummary, generalStep } from '@holdfast/contract/internal';
 import { cancellationText, detailTexts } from '@holdfast/contract/internal/filter';
 import { toJobError } from '../../errors/job-error.js';
 import { type StepWait, stepRuns } from '../../steps/step-runs.js';
 import type { JobFacts, WorkerEvents } from '../worker-events.js';
-import type { RepeatLimit, RepeatLog } from './repeat-log.js';
+import { durationText, type LineLogger, type LogEntry, type RepeatedLine, type RepeatLog } from './repeat-log.js';
 
-/** It must escape what it writes, because names and errors can contain any character. */
-export interface JobLogger {
+export interface JobLogger extends LineLogger {
   debug(line: string): void;
-  log(line: string): void;
-  warn(line: string): void;
-  error(line: string, stack?: string): void;
 }
 
 type AddListener = <Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void) => void;
@@ -19,25 +15,25 @@ type AddListener = <Name extends keyof WorkerEvents>(name: Name, listener: (even
 const ENDS: ReadonlySet<string> = new Set(['dead', 'cancelled', 'expired']);
 const RETRYING_STEPS: ReadonlySet<StepWait['kind']> = new Set(['run', 'transaction']);
 
-/** One failure can make thousands of jobs dead without running them, so most of such a flood is only counted. */
-const DEATHS_OUTSIDE_HANDLERS: RepeatLimit = { lines: 10, periodMs: 10_000, calmCount: Infinity };
-
-/** Such an error repeats with every retry, and its lines would be identical. */
-const ERRORS_WITHOUT_JOB: RepeatLimit = { lines: 1, periodMs: 60_000, calmCount: 0 };
+/** Someone may need the id of each dead job, so deaths are counted only at a higher rate than other lines. */
+const OCCASIONAL_DEATHS_MAX = 100;
 
 type NamedJob = Pick<JobFacts, 'id' | 'queue' | 'name'>;
-type Entry = [line: string, stack?: string | undefined];
+type LineFacts = Pick<RepeatedLine, 'kind' | 'occasionalMax'> & {
+  readonly job?: NamedJob | undefined;
+  readonly error?: unknown;
+};
 
 /** Logs the events of a queue's workers, without payloads. Each line about a job names the queue and the job. */
 export class JobLog {
-  readonly #queue: string;
+  readonly #scope: string;
   readonly #logger: JobLogger;
   readonly #repeats: RepeatLog;
   readonly #groups: GroupDefaults;
 
   constructor(queue: string, logger: JobLogger, repeats: RepeatLog, groups: GroupDefaults = {}) {
     this.#groups = groups;
-    this.#queue = queue;
+    this.#scope = `the queue "${queue}"`;
     this.#logger = logger;
     this.#repeats = repeats;
   }
@@ -45,64 +41,64 @@ export class JobLog {
   /** Logs the failures of jobs, and why jobs have ended without completing. */
   followFailures(on: AddListener): void {
     on('failed', (event) => {
-      this.#repeated('warn', 'failed attempt', kindOf(event.error), () => [
-        retryLine(event) + this.#heldGroup(event.job),
-      ]);
+      this.#write('warn', 'failed attempt', event, () => [retryLine(event) + this.#heldGroup(event.job)]);
     });
     on('stepFailed', (event) => {
-      const kind = `${generalStep(event.step)} ${kindOf(event.error)}`;
-      this.#repeated('warn', 'step failure', kind, () => [
-        stepLine(event) + (event.retryInMs === undefined ? '' : this.#heldGroup(event.job)),
+      const { job, error, step, retryInMs } = event;
+      this.#write('warn', 'step failure', { job, error, kind: generalStep(step) }, () => [
+        stepLine(event) + (retryInMs === undefined ? '' : this.#heldGroup(job)),
       ]);
     });
-    on('dead', (event) => {
-      if (event.outsideHandler) this.#diedOutsideHandler(event);
-      else this.#logger.error(deathLine(event, this.#stoppedGroup(event.job)), stackOf(event.error));
-    });
+    on('dead', (event) => this.#died(event));
     on('cancelled', ({ job, outsideHandler, ...cancellation }) => {
-      this.#repeated('log', 'cancelled job', cancellation.by, () => [
+      this.#write('log', 'cancelled job', { job, kind: cancellation.by }, () => [
         `${outsideHandler ? labelOf(job) : nameOf(job)} ${cancellationText(cancellation)}`,
       ]);
     });
-    on('expired', ({ job }) => this.#repeated('warn', 'expired job', '', () => [expiryLine(job)]));
+    on('expired', ({ job }) => this.#write('warn', 'expired job', { job }, () => [expiryLine(job)]));
   }
 
-  /** For jobs that have no event. The store's count already limits these lines to one a minute for each job name. */
-  expiries(latest: NamedJob, count: number): void {
-    this.#logger.warn(expiryLine(latest) + (count > 1 ? ` So did ${count - 1} more with this name.` : ''));
+  /** For jobs that have no event, which the store counts by name. */
+  expiries(job: NamedJob, count: number): void {
+    this.#write('warn', 'expiry report', { job }, () => [
+      expiryLine(job) + (count > 1 ? ` So did ${count - 1} more with this name.` : ''),
+    ]);
   }
 
   follow(worker: string, on: AddListener): void {
     this.followFailures(on);
     on('runaway', ({ job, step, timeoutMs }) => {
-      this.#repeated('warn', 'ignored timeout', '', () => [
+      this.#write('warn', 'ignored timeout', { job }, () => [
         `${nameOf(job)} timed out after ${timeoutMs} ms, but its ${runawayName(step)} ignores the abort signal and is still running.`,
       ]);
     });
     on('runawayEnded', ({ job, step, durationMs }) => {
-      this.#repeated('log', 'late ending', '', () => [
+      this.#write('log', 'late ending', { job }, () => [
         `${nameOf(job)} had timed out, and its ${runawayName(step)} finally ended after ${Math.round(durationMs)} ms.`,
       ]);
     });
     on('released', (event) => this.#released(event));
     on('leaseLost', ({ job }) => {
-      this.#repeated('warn', 'lost lease', '', () => [
+      this.#write('warn', 'lost lease', { job }, () => [
         `${nameOf(job)} lost its lease while running and may run twice. Its signal was aborted.`,
       ]);
     });
     on('blocked', ({ blockedMs, job }) => {
       const during = job === undefined ? '' : ` ${nameOf(job)} is running.`;
-      this.#logger.warn(`The event loop was blocked for at least ${Math.round(blockedMs)} ms.${during}`);
+      this.#write('warn', 'blocked event loop', { job }, () => [
+        `The event loop was blocked for at least ${Math.round(blockedMs)} ms.${during}`,
+      ]);
     });
     on('stale', ({ job, outcome }) => {
-      this.#repeated('warn', 'discarded outcome', '', () => [
+      this.#write('warn', 'discarded outcome', { job }, () => [
         `${nameOf(job)} ended (${outcome}) after its lease had expired. The outcome was discarded, and the job may run again.`,
       ]);
     });
     on('error', (event) => {
-      const kind = `${event.during} ${kindOf(event.error)}`;
-      const limit = event.job === undefined ? ERRORS_WITHOUT_JOB : undefined;
-      this.#repeated('error', 'worker error', kind, () => errorEntry(worker, event), limit);
+      const { job, error, during } = event;
+      // Without a job, the lines of one error would be identical.
+      const facts = { job, error, kind: during, ...(job === undefined && { occasionalMax: 1 }) };
+      this.#write('error', 'worker error', facts, () => errorEntry(worker, event));
     });
   }
 
@@ -110,11 +106,11 @@ export class JobLog {
   hookErrors(eventName: keyof WorkerEvents | 'unhandled'): (hook: string, error: unknown, event: unknown) => void {
     return (hook, error, event) => {
       const { job } = event as { readonly job?: JobFacts };
-      const about = job === undefined ? `the queue "${this.#queue}"` : `job ${job.id} (${job.queue}/${job.name})`;
+      const about = job === undefined ? this.#scope : `job ${job.id} (${job.queue}/${job.name})`;
       const line = `The hook ${hook} failed on the event "${eventName}" of ${about}: ${summaryOf(error)}`;
       // Nothing repeats the work for a job that has ended, such as a refund, so someone needs the id of each.
       if (ENDS.has(eventName)) this.#logger.error(line, stackOf(error));
-      else this.#repeated('error', 'hook failure', `${hook} ${kindOf(error)}`, () => [line, stackOf(error)]);
+      else this.#write('error', 'hook failure', { job, error, kind: hook }, () => [line, stackOf(error)]);
     };
   }
 
@@ -135,48 +131,37 @@ export class JobLog {
     const line = (what: string): string => `${nameOf(job)} was ${what}. The attempt does not count.`;
     if (delayMs === undefined) this.#logger.log(line('returned to the queue unfinished at shutdown'));
     else if (hold !== undefined) {
-      this.#repeated('log', 'rate-limited attempt', '', () => [line(`rate limited for ${durationText(delayMs)}`)]);
+      this.#write('log', 'rate-limited attempt', { job }, () => [line(`rate limited for ${durationText(delayMs)}`)]);
     } else if (wait === undefined) this.#logger.debug(line(`snoozed for ${durationText(delayMs)}`));
     // The wait for a step's next attempt needs no count, because its failure has one.
-    else if (!RETRYING_STEPS.has(wait.kind) || this.#repeats.admits(`${this.#queue}\nstep retry`)) {
+    else if (!RETRYING_STEPS.has(wait.kind) || this.#isOccasional('step retry')) {
       this.#logger.debug(waitLine(job, wait));
     }
   }
 
-  #diedOutsideHandler({ job, error, errorDetails }: WorkerEvents['dead']): void {
-    const { class: cause, message } = toJobError(error);
-    const summarize = (count: number): void => this.#logger.error(`More jobs are dead: ${count} with ${cause}.`);
-    if (!this.#repeats.admits(`${this.#queue}\ndeath\n${cause}`, summarize, DEATHS_OUTSIDE_HANDLERS)) return;
-    const when = job.attempt === 0 ? 'without having run' : `after attempt ${job.attempt}${because(errorDetails)}`;
-    this.#logger.error(`${labelOf(job)} is dead ${when}: ${cause}: ${errorSummary(message)}`);
+  #died(event: WorkerEvents['dead']): void {
+    const { job, error, outsideHandler } = event;
+    const entry = (): LogEntry =>
+      outsideHandler ? [outsideDeathLine(event)] : [deathLine(event, this.#stoppedGroup(job)), stackOf(error)];
+    // One failure can make thousands of jobs dead without running them.
+    if (!outsideHandler && this.#isOccasional('death', OCCASIONAL_DEATHS_MAX)) this.#logger.error(...entry());
+    else this.#write('error', 'dead job', { job, error, occasionalMax: outsideHandler ? 10 : 0 }, entry);
   }
 
-  /** Logs an entry, or counts it if there have been too many with the same `noun` and `kind`. */
-  #repeated(
-    level: 'log' | 'warn' | 'error',
-    noun: string,
-    kind: string,
-    entry: () => Entry,
-    limit?: RepeatLimit,
-  ): void {
-    const summarize = (count: number, elapsedMs: number): void => {
-      const omitted = `${count} more ${noun}${count === 1 ? '' : 's'} of this kind in the last ${durationText(elapsedMs).replace(/^1 (?=\w+$)/, '')}`;
-      this.#logger[level](`${omitted}. The latest: ${entry()[0]}`);
-    };
-    if (!this.#repeats.admits(`${this.#queue}\n${noun}\n${kind}`, summarize, limit)) return;
-    const [line, ...stack] = entry();
-    if (level === 'error') this.#logger.error(line, ...stack);
-    else this.#logger[level](line);
+  #isOccasional(key: string, countMax?: number): boolean {
+    return this.#repeats.isOccasional(this.#scope, this.#logger, key, countMax);
   }
-}
 
-/** Errors that differ only in ids or numbers are of one kind. */
-function kindOf(error: unknown): string {
-  return errorKind(toJobError(error)).fingerprint;
+  #write(level: RepeatedLine['level'], noun: string, facts: LineFacts, entry: () => LogEntry): void {
+    const { job, kind, occasionalMax } = facts;
+    const error = 'error' in facts ? toJobError(facts.error) : undefined;
+    const line = { level, noun, kind, subject: job?.name, error, occasionalMax, entry };
+    this.#repeats.write(this.#scope, this.#logger, line);
+  }
 }
 
 /** The log entry for a worker error that does not fail an attempt. */
-export function errorEntry(worker: string, { error, during, job }: WorkerEvents['error']): Entry {
+export function errorEntry(worker: string, { error, during, job }: WorkerEvents['error']): LogEntry {
   const who = job === undefined ? `Worker ${worker}` : nameOf(job);
   if (during !== 'result') {
     const what =
@@ -233,6 +218,12 @@ function deathLine(event: WorkerEvents['dead'], effect: string): string {
   return `${what}${effect}: ${summaryOf(error)}`;
 }
 
+function outsideDeathLine({ job, error, errorDetails }: WorkerEvents['dead']): string {
+  const { class: cause, message } = toJobError(error);
+  const when = job.attempt === 0 ? 'without having run' : `after attempt ${job.attempt}${because(errorDetails)}`;
+  return `${labelOf(job)} is dead ${when}: ${cause}: ${errorSummary(message)}`;
+}
+
 function because(details: ErrorDetails): string {
   const reason = endReasonText(details);
   return reason === undefined ? '' : `, because ${reason}`;
@@ -258,10 +249,6 @@ function waitLine(job: JobFacts, { name, kind, messages = [], remainingMs }: Ste
     default:
       return `${labelOf(job)} is waiting ${time} for the next attempt of ${step}.`;
   }
-}
-
-function durationText(ms: number): string {
-  return formatDuration(ms, { inWords: ms >= 1000 });
 }
 
 /** Adds the top stack frame outside Node, which locates the bug without logging a full stack for every attempt. */

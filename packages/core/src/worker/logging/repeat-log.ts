@@ -1,35 +1,45 @@
-import type { Clock, TimerHandle } from '@holdfast/contract';
-import { LruMap } from '../../runtime/lru-map.js';
+import type { Clock, JobError, TimerHandle } from '@holdfast/contract';
+import { errorKind, errorSummary, formatDuration } from '@holdfast/contract/internal';
+import { type Cause, LogPeriod } from './log-period.js';
 
-/** Beyond this, the subject that has been quiet for longest is summarized early, and forgotten. */
-const SUBJECTS_MAX = 1000;
+const PERIOD_MS = 60_000;
+const OCCASIONAL_MAX = 5;
+const MESSAGE_LENGTH_MAX = 500;
+/** Also matches file names and property paths, which then count as different messages of one kind. */
+const HOST_NAME = /(?<![\w.-])(?:[a-z\d-]{1,63}\.){1,10}[a-z]{2,24}\b/gi;
 
-export interface RepeatLimit {
-  /** How many lines a subject gets before it is only counted. */
-  readonly lines: number;
-  readonly periodMs: number;
-  /** A subject gets its lines again after a period in which it occurred at most this often. */
-  readonly calmCount: number;
+export type LogEntry = [line: string, stack?: string | undefined];
+
+/** It must escape what it writes, because names and errors can contain any character. */
+export interface LineLogger {
+  log(line: string): void;
+  warn(line: string): void;
+  error(line: string, stack?: string): void;
 }
 
-/** An occasional error always has a line. A frequent one has five, and then a count a minute until it is rare again. */
-const ERRORS: RepeatLimit = { lines: 5, periodMs: 60_000, calmCount: 5 };
-
-/** Logs how many lines were omitted in the last `elapsedMs`. */
-type Summarize = (count: number, elapsedMs: number) => void;
+/** A line that an outage may repeat any number of times. */
+export interface RepeatedLine {
+  readonly level: keyof LineLogger;
+  /** What a summary counts, in the singular, such as "failed attempt". */
+  readonly noun: string;
+  /** Tells kinds of one noun and error apart. */
+  readonly kind?: string | undefined;
+  /** Who is affected, such as a job name. */
+  readonly subject?: string | undefined;
+  readonly error?: JobError | undefined;
+  /** A kind that occurs at most this often a minute has a line each time. Default: 5. */
+  readonly occasionalMax?: number | undefined;
+  entry(): LogEntry;
+}
 
 type RunInContext = (work: () => void) => void;
 
-interface Subject {
-  readonly key: string;
-  readonly limit: RepeatLimit;
-  linesLeft: number;
-  /** The rest describes the current period. */
-  startedAtMs: number;
-  count: number;
-  omitted: number;
-  summarize?: Summarize | undefined;
-  timer?: TimerHandle;
+interface Scope {
+  readonly name: string;
+  readonly logger: LineLogger;
+  readonly period: LogPeriod<RepeatedLine>;
+  readonly startedAtMs: number;
+  readonly timer: TimerHandle;
 }
 
 /** The logs that have omitted lines. They share one `exit` listener, because each worker can have a log. */
@@ -39,11 +49,9 @@ function closeAll(): void {
   for (const log of unclosed) log.close();
 }
 
-/** Replaces lines that repeat with counts. Each subject has a limit of its own, so that none can hide another. */
+/** Names each cause, and replaces its repeats with a count a minute. Each scope, such as a queue, has its own bound. */
 export class RepeatLog {
-  readonly #subjects = new LruMap<string, Subject>(SUBJECTS_MAX, (subject) => this.#forget(subject));
-  /** The subjects that have omitted lines. */
-  readonly #unsummarized = new Set<Subject>();
+  readonly #scopes = new Map<string, Scope>();
   readonly #clock: Clock;
   readonly #runInFreshContext: RunInContext;
   #isLimiting: boolean;
@@ -54,64 +62,78 @@ export class RepeatLog {
     this.#isLimiting = isLimiting;
   }
 
-  /**
-   * Returns whether the caller should log its line.
-   * @param summarize Is called at the end of the period, if this was the last line that was omitted.
-   */
-  admits(key: string, summarize?: Summarize, limit = ERRORS): boolean {
-    if (!this.#isLimiting) return true;
-    const subject = this.#subjects.get(key) ?? this.#add(key, limit);
-    subject.count++;
-    if (subject.linesLeft-- > 0) return true;
-    subject.omitted++;
-    subject.summarize = summarize;
+  /** Logs the line, or counts it. `scope` is a phrase for the summary, such as `the queue "mail"`. */
+  write(scope: string, logger: LineLogger, line: RepeatedLine): void {
+    const { level, occasionalMax = OCCASIONAL_MAX } = line;
+    if (!this.#isLimiting || this.#periodOf(scope, logger).admits(causeOf(line), line, occasionalMax)) {
+      log(logger, level, line.entry());
+      return;
+    }
     // An application can exit without closing.
     if (unclosed.size === 0) process.once('exit', closeAll);
     unclosed.add(this);
-    this.#unsummarized.add(subject);
-    return false;
+  }
+
+  /** Counts an occurrence of `key`. Returns whether it has had at most `countMax` a minute. */
+  isOccasional(scope: string, logger: LineLogger, key: string, countMax = OCCASIONAL_MAX): boolean {
+    return !this.#isLimiting || this.#periodOf(scope, logger).isOccasional(key, countMax);
   }
 
   /** Logs the remaining counts. Later lines are all admitted, because nothing would log their count. */
   close(): void {
     this.#isLimiting = false;
-    this.#runInFreshContext(() => this.#subjects.clear());
-  }
-
-  #add(key: string, limit: RepeatLimit): Subject {
-    const subject: Subject = { key, limit, linesLeft: limit.lines, startedAtMs: 0, count: 0, omitted: 0 };
-    // A count is about many jobs, so it must not be logged in the async context of this one.
     this.#runInFreshContext(() => {
-      this.#subjects.set(key, subject, 1);
-      this.#startPeriod(subject);
+      for (const scope of this.#scopes.values()) this.#end(scope);
     });
-    return subject;
   }
 
-  #startPeriod(subject: Subject): void {
-    subject.startedAtMs = this.#clock.monotonicMs();
-    subject.count = 0;
-    subject.timer = this.#clock.setTimer(subject.limit.periodMs, () => this.#endPeriod(subject), true);
+  #periodOf(name: string, logger: LineLogger): LogPeriod<RepeatedLine> {
+    // A count is about many jobs, so it must not be logged in the async context of this one.
+    if (!this.#scopes.has(name)) this.#runInFreshContext(() => this.#start(name, logger, new LogPeriod()));
+    return this.#scopes.get(name)!.period;
   }
 
-  #endPeriod(subject: Subject): void {
-    this.#summarize(subject);
-    if (subject.count <= subject.limit.calmCount) this.#subjects.delete(subject.key);
-    else this.#startPeriod(subject);
+  #start(name: string, logger: LineLogger, period: LogPeriod<RepeatedLine>): void {
+    const timer = this.#clock.setTimer(PERIOD_MS, () => this.#end(scope), true);
+    const scope: Scope = { name, logger, period, startedAtMs: this.#clock.monotonicMs(), timer };
+    this.#scopes.set(name, scope);
   }
 
-  #forget(subject: Subject): void {
-    if (subject.timer !== undefined) this.#clock.clearTimer(subject.timer);
-    this.#summarize(subject);
+  #end({ name, logger, period, startedAtMs, timer }: Scope): void {
+    const { summaries, others } = period.summarize();
+    this.#clock.clearTimer(timer);
+    this.#scopes.delete(name);
+    if (this.#isLimiting && !period.isEmpty) this.#start(name, logger, new LogPeriod(period));
+    if (this.#scopes.size === 0 && unclosed.delete(this) && unclosed.size === 0) process.off('exit', closeAll);
+    const since = `in the last ${durationText(this.#clock.monotonicMs() - startedAtMs).replace(/^1 (?=\w+$)/, '')}`;
+    for (const { count, latest, unnamed } of summaries) {
+      const [example, stack] = (unnamed ?? latest).entry();
+      const which = unnamed === undefined || unnamed === latest ? 'The latest' : 'Among them';
+      const line = `${more(count, latest.noun)} of this kind ${since}. ${which}: ${example}`;
+      log(logger, latest.level, unnamed === undefined ? [line] : [line, stack]);
+    }
+    if (others > 0) logger.warn(`Omitted ${more(others, 'line')} about ${name} ${since}, with rarer causes.`);
   }
+}
 
-  #summarize(subject: Subject): void {
-    if (!this.#unsummarized.delete(subject)) return;
-    if (this.#unsummarized.size === 0) unclosed.delete(this);
-    if (unclosed.size === 0) process.off('exit', closeAll);
-    const { omitted, summarize, startedAtMs } = subject;
-    subject.omitted = 0;
-    subject.summarize = undefined;
-    summarize?.(omitted, this.#clock.monotonicMs() - startedAtMs);
-  }
+export function durationText(ms: number): string {
+  return formatDuration(ms, { inWords: ms >= 1000 });
+}
+
+function more(count: number, noun: string): string {
+  return `${count} more ${noun}${count === 1 ? '' : 's'}`;
+}
+
+function log(logger: LineLogger, level: keyof LineLogger, [line, stack]: LogEntry): void {
+  if (level === 'error' && stack !== undefined) logger.error(line, stack);
+  else logger[level](line);
+}
+
+/** An origin is a class of error and the place that throws it. A kind also has its message, without the values. */
+function causeOf({ noun, kind = '', subject = '', error }: RepeatedLine): Cause {
+  if (error === undefined) return [noun, kind, subject, ''];
+  const message = error.message.slice(0, MESSAGE_LENGTH_MAX).replace(HOST_NAME, 'host.name');
+  const { errorClass, frame, fingerprint } = errorKind({ ...error, message });
+  const summary = errorSummary(error.message).slice(0, MESSAGE_LENGTH_MAX);
+  return [`${noun} ${errorClass} ${frame}`, `${kind} ${fingerprint}`, subject, summary];
 }

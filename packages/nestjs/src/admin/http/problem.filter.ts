@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
 import type { Problem } from '@holdfast/contract';
-import { type ArgumentsHost, Catch, type ExceptionFilter } from '@nestjs/common';
+import { RepeatLog, runInFreshContext, systemClock, toJobError } from '@holdfast/core/internal';
+import { type ArgumentsHost, Catch, type ExceptionFilter, type OnApplicationShutdown } from '@nestjs/common';
 import { EscapingLogger } from '../../escaping-logger.js';
 import { errorPage } from '../dashboard/error-page.js';
 import { AdminReply } from './admin-reply.js';
@@ -12,15 +13,21 @@ import { explain } from './api-error.js';
  * Handles every error on an admin route, including those from the application's guards. It is bound only to the admin
  * controllers. The cause goes to the log, and the client gets only a message that is safe to show.
  */
-abstract class AdminExceptionFilter implements ExceptionFilter {
+abstract class AdminExceptionFilter implements ExceptionFilter, OnApplicationShutdown {
   protected readonly reply: AdminReply;
   readonly #logger = new EscapingLogger('HoldfastAdmin');
+  /** An open dashboard repeats its requests every few seconds throughout an outage. */
+  readonly #repeats = new RepeatLog(systemClock, runInFreshContext);
 
   constructor(reply: AdminReply) {
     this.reply = reply;
   }
 
   protected abstract respond(response: unknown, problem: Problem): void;
+
+  onApplicationShutdown(): void {
+    this.#repeats.close();
+  }
 
   catch(thrown: unknown, host: ArgumentsHost): void {
     const http = host.switchToHttp();
@@ -47,7 +54,13 @@ abstract class AdminExceptionFilter implements ExceptionFilter {
     // The detail may quote a field name from the client, including line breaks.
     const detail = problem.detail.replace(/\p{Cc}/gu, ' ');
     if (problem.status >= 500 && problem.code !== 'DASHBOARD_NOT_BUILT') {
-      this.#logger.error(line, thrown instanceof Error ? causes(thrown) : String(thrown));
+      this.#repeats.write('the dashboard', this.#logger, {
+        level: 'error',
+        noun: 'failed request',
+        subject: request.method === 'GET' ? undefined : place,
+        error: toJobError(thrown),
+        entry: () => [line, thrown instanceof Error ? causes(thrown) : String(thrown)],
+      });
     } else if (request.method === 'GET') {
       this.#logger.debug(`${line}: ${detail}`);
     } else {

@@ -66,6 +66,21 @@ describe.each(PLATFORMS)('error responses on %s', (platform) => {
     expect(line).not.toContain('t0p');
   });
 
+  it('counts the requests that keep failing for one cause, and logs another cause', async () => {
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
+    for (const [requests, detail] of [
+      [20, 'The engine is gone.'],
+      [1, 'The disk is gone.'],
+    ]) {
+      faults.fail('browse', new StoreFailedError('rejected', detail), { times: requests });
+      for (let request = 0; request < requests; request++) await app.http.get('/admin/queues/api/v1/jobs').expect(503);
+    }
+    const failures = () => app.log.lines.filter((line) => line.includes(': 503 '));
+    expect(failures()).toEqual([...Array(5).fill(expect.stringContaining('engine')), expect.stringContaining('disk')]);
+    await app.close();
+    expect(failures().slice(6)).toEqual([expect.stringMatching(/^error 15 more failed requests/)]);
+  });
+
   it('prevents log injection through the request', async () => {
     app = await startAdminApp(platform, { settings: viewer });
     await app.http.get('/admin/queues/api/v1/jobs?x%0Aforged%1B=1').expect(400);
