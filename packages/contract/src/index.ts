@@ -187,6 +187,7 @@ export type {
   Alert,
   AlertMessage,
   AlertNotification,
+  AlertSilence,
   AlertsResponse,
   SilenceAlertBody,
   SilenceAlertResponse,

@@ -482,7 +482,7 @@ export interface ActivityEntry {
   readonly cloned?: JobId;
   /** The number of spawned jobs that an erasure deleted with the target. */
   readonly spawned?: number;
-  /** The error code, if the action failed. */
+  /** The error code if the action failed, or why a test alert was not delivered. */
   readonly error?: string;
   /** The action failed with an unknown outcome, so it may have been applied. */
   readonly uncertain?: boolean;

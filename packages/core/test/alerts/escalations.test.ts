@@ -1,5 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { App, bounce, isCritical, isFiring, MINUTE, SECOND, STORY_OPTIONS } from './story-fixture.js';
+import {
+  App,
+  bounce,
+  HOUR,
+  isCritical,
+  isFiring,
+  MINUTE,
+  retryEvery,
+  SECOND,
+  STORY_OPTIONS,
+  succeed,
+} from './story-fixture.js';
 
 const sentBy = (app: App) => app.delivered.filter(isFiring);
 
@@ -27,7 +38,29 @@ describe('a warning about deaths', STORY_OPTIONS, () => {
     expect([await kill(2), await kill(17), await kill(1)]).toEqual([['2'], [], ['20']]);
     await app.restart();
     expect([await kill(179), await kill(1)]).toEqual([[], ['200']]);
-    expect(new Set(sentBy(app).map(({ id }) => id)).size).toBe(1);
+    // A pager ignores an id that it knows, and keeps an incident open until its id has cleared.
+    expect(new Set(sentBy(app).map(({ id }) => id)).size).toBe(3);
+    expect(app.openAlerts()).toEqual([sentBy(app).at(-1)]);
+    await app.clock.advance(20 * MINUTE);
+    expect(app.openAlerts()).toEqual([]);
+  });
+
+  it('is sent at ten times the number although it is silenced', async () => {
+    const { app, kill } = start();
+    await kill(2);
+    await app.silence(app.delivered[0], HOUR);
+    expect([await kill(17), await kill(1)]).toEqual([[], ['20']]);
+  });
+
+  it('is sent at 100 deaths during a silence that has outlasted its day', async () => {
+    const { app, kill } = start();
+    await kill(2, 20);
+    await app.silence(app.delivered[0], 48 * HOUR);
+    await app.stopWorkers();
+    app.clock.stall(24 * HOUR);
+    await app.restart();
+    app.work(({ payload: name }) => name && Promise.reject(Object.assign(new Error(), { name })));
+    expect([await kill(2), await kill(97), await kill(1)]).toEqual([[], [], ['100']]);
   });
 
   it('is sent after an earlier one has cleared, and counts beyond one page', async () => {
@@ -52,7 +85,7 @@ describe('a warning about deaths', STORY_OPTIONS, () => {
     const { app, kill } = start();
     expect([await kill(150, 10), await kill(1, 10), await kill(1, 10)]).toEqual([['150'], [], []]);
     expect(await kill(100)).toEqual(['252']);
-    expect(app.delivered).toHaveLength(2);
+    expect(sentBy(app)).toHaveLength(2);
   });
 
   it('is sent although ten rare errors of the name are open', async () => {
@@ -111,6 +144,61 @@ describe('a critical failure', STORY_OPTIONS, () => {
     expect(open.length).toBeLessThanOrEqual(2);
     await run(app, [[0, 6]]);
     expect(app.openAlerts().filter(isCritical)).toEqual([]);
+  });
+
+  it('pages each time that it becomes worse than the alert that was silenced', async () => {
+    const app = start();
+    for (const phase of [
+      [55, 8, 12],
+      [100, 6, 12],
+      [100, 4, 200],
+    ] as const) {
+      expect(await run(app, [phase]), app.explain(`The pages in the phase ${phase}`)).toEqual([1]);
+      await app.silence(
+        app.delivered.findLast((alert) => isFiring(alert) && isCritical(alert)),
+        HOUR,
+      );
+    }
+  });
+});
+
+describe('a silenced early warning', STORY_OPTIONS, () => {
+  async function silenced(stage: (app: App) => unknown, durationMs: number): Promise<App> {
+    const app = Object.assign(new App({}), { isBroken: true });
+    app.monitor();
+    await stage(app);
+    await app.clock.advance(2 * MINUTE);
+    expect(app.delivered).toMatchObject([{ severity: 'warning' }]);
+    await app.silence(app.delivered[0], durationMs);
+    return app;
+  }
+
+  it('pages only when the silence ends, also after a restart', async () => {
+    const app = await silenced((app) => app.add(1, 'send'), 20 * MINUTE);
+    await app.restart();
+    await app.clock.advance(19 * MINUTE);
+    expect(app.delivered).toHaveLength(1);
+    await app.clock.advance(2 * MINUTE);
+    expect(app.delivered.filter(isCritical)).toMatchObject([{ kind: 'nobodyWorks' }]);
+  });
+
+  it('never pages if the problem ends just before the silence', async () => {
+    const app = await silenced((app) => app.add(1, 'send'), 10 * MINUTE);
+    await app.clock.advance(9 * MINUTE);
+    app.work(succeed);
+    await app.clock.advance(5 * MINUTE);
+    expect([app.delivered.filter(isCritical), app.openAlerts()]).toEqual([[], []]);
+  });
+
+  it('covers neither another job name nor new deaths', async () => {
+    const app = await silenced((app) => {
+      app.work(app.call);
+      return app.add(20, 'send', { ...retryEvery(4 * MINUTE), maxAttempts: 2 });
+    }, HOUR);
+    await app.add(20, 'charge', retryEvery(HOUR));
+    await app.clock.advance(7 * MINUTE);
+    expect(app.delivered.filter(isCritical)).toMatchObject([{ jobName: 'charge' }]);
+    expect(app.delivered).toContainEqual(expect.objectContaining({ kind: 'newError', jobName: 'send' }));
   });
 });
 

@@ -152,6 +152,12 @@ export class App {
     for (const options of workers) this.#startWorker(options);
   }
 
+  /** Silences an alert, as an operator in another process would. */
+  silence({ key }: DeliveredAlert, durationMs: number) {
+    const { alerts } = new Operator({ store: this.store, clock: this.clock, warn() {} });
+    return alerts.silence(key, durationMs, { actor: 'ada', role: 'operator' });
+  }
+
   /** The alerts that the receiver considers open, as they were last delivered. */
   openAlerts(): DeliveredAlert[] {
     return [...new Map(this.delivered.map((alert) => [alert.id, alert])).values()].filter(isFiring);

@@ -7,9 +7,9 @@ export const ALERT_MUTANTS: readonly Mutant[] = [
   {
     name: 'silence-covers-all-queues',
     mistake: 'Silencing one queue silences all.',
-    file: `${OPERATOR}/alerts/alert-state.ts`,
-    text: 'keys.includes(key)',
-    replacement: "keys.includes(key) || key.startsWith('queue:')",
+    file: `${OPERATOR}/alerts/silences.ts`,
+    text: 'scopes.includes(silence.key)',
+    replacement: "scopes.includes(silence.key) || silence.key.startsWith('queue:')",
     caughtBy: { file: TESTS, title: 'silences only the named queue' },
   },
   {

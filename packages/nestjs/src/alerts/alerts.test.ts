@@ -125,7 +125,7 @@ it('lists and silences alerts from a dashboard that sends none and hides more', 
   expect((await get('activity')).body.entries).toMatchObject([
     { act: 'unsilenceAlert' },
     { act: 'silenceAlert', target: { alert: key } },
-    { act: 'testAlert' },
+    { act: 'testAlert', status: 'failed', error: expect.stringContaining('No running process') },
   ]);
 });
 
@@ -153,6 +153,10 @@ it("reports a test's outcome without the webhook's URL", async () => {
   expect((await test()).error).toBe('The webhook responded with HTTP status 302.');
   expect((await test()).error).toBe('The webhook responded with HTTP status 404.');
   expect((await test()).error).toMatch(/^The webhook could not be reached \(\w+\)\.$/);
+  const { entries } = (await get('activity')).body;
+  expect(entries.map(({ status }) => status)).toEqual(['failed', 'failed', 'failed', 'done']);
+  expect(entries[1].error).toBe('The webhook responded with HTTP status 404.');
+  expect(JSON.stringify(entries)).not.toContain('swordfish');
 });
 
 it('calls the heartbeat URL, even without a receiver for alerts', async () => {

@@ -9,7 +9,7 @@ import type { Redaction } from '../redaction/redaction.js';
 import { alertKey, EARLY_SUFFIX, queueOf, type Warning } from '../warnings/finding.js';
 import type { Warnings } from '../warnings/warnings.js';
 import { AlertSender, type Deliver } from './alert-sender.js';
-import type { MonitorRecord, StoredAlert } from './alert-state.js';
+import { announce, type MonitorRecord, type StoredAlert } from './alert-state.js';
 import { ALERTS_NAMESPACE, type Draft, MemoryAlerts, StoredAlerts } from './alert-storage.js';
 import { applyObservation, type Condition, covers, type Observation } from './apply-observation.js';
 import { endOrphanedAlerts, readQuickRestarts, register, STORE_ALERT } from './store-alert.js';
@@ -125,7 +125,7 @@ export class AlertMonitor {
     await adoptPublishedRedaction(store, this.#options.redaction);
     const observation = await this.#observe(before.firing.map(({ alert }) => alert));
     const quickRestarts = await readQuickRestarts(store, before);
-    const outages = [...this.#memory.cleared];
+    const { outages, undelivered } = this.#endedOutages();
     const needsTrim = await this.#stored.update(({ state, nowMs, cleared }) => {
       this.#memory.state.silences = state.silences;
       if (clock.monotonicMs() - startMs > CHECK_MS_MAX) {
@@ -133,12 +133,25 @@ export class AlertMonitor {
       }
       cleared.push(...outages, ...applyObservation(state, observation, nowMs));
       register(state, this.#record, outages, nowMs);
+      for (const outage of undelivered) announce(state, outage);
       if (store.health().status === 'open') cleared.push(...endOrphanedAlerts(state, quickRestarts, nowMs));
       if (Math.abs(nowMs - (state.heartbeatAtMs ?? 0)) >= HEARTBEATS.alerts.renewalMs) state.heartbeatAtMs = nowMs;
       return cleared.length > 0 || state.heartbeatAtMs === nowMs;
     });
     this.#memory.cleared.splice(0, outages.length);
     if (needsTrim) await this.#stored.trim();
+  }
+
+  /**
+   * Storing an outage deletes the record from which another process would send its end. So it waits for the delivery of
+   * that end, and if the delivery fails, the end is stored too.
+   */
+  #endedOutages(): Record<'outages' | 'undelivered', StoredAlert[]> {
+    const { cleared, state } = this.#memory;
+    const pending = [...state.unsent, ...(state.outgoing?.message.alerts ?? [])];
+    const undelivered = cleared.filter((outage) => pending.some(({ id }) => id === outage.id));
+    const isSending = undelivered.length > 0 && state.outgoing?.error === undefined;
+    return isSending ? { outages: [], undelivered: [] } : { outages: [...cleared], undelivered };
   }
 
   async #observe(open: readonly StoredAlert[]): Promise<Observation> {

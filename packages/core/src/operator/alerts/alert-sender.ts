@@ -2,7 +2,7 @@ import type { AlertMessage, AlertNotification, Clock } from '@holdfast/contract'
 import type { BackgroundTask } from '@holdfast/contract/internal';
 import { endsWithin } from '../../runtime/delays.js';
 import { messageOf, testMessage, toNotification } from './alert-message.js';
-import { trimUnsent } from './alert-state.js';
+import { announce } from './alert-state.js';
 import type { AlertStorage, Draft } from './alert-storage.js';
 
 const TIMEOUT_MS = 10_000;
@@ -64,7 +64,6 @@ export class AlertSender {
       // The receiver still has to learn which alerts have ended.
       const ended = abandoned.filter(({ clearedAtMs }) => clearedAtMs !== undefined);
       unsent.unshift(...ended.map(({ plainText, ...alert }) => ({ ...alert, text: plainText })));
-      trimUnsent(state);
       const omitted = state.omitted + abandoned.length - ended.length;
       state.outgoing = {
         message: messageOf(this.#options.label, unsent, omitted, this.#options.dashboardUrl),
@@ -73,6 +72,9 @@ export class AlertSender {
       };
       state.unsent = [];
       state.omitted = 0;
+      // The receiver may only be down, so the pages that it has missed follow in a message of their own.
+      for (const { alert } of state.firing)
+        if (alert.severity === 'critical' && abandoned.some(({ id }) => id === alert.id)) announce(state, alert);
     }
     if (state.outgoing === undefined) return undefined;
     state.outgoing.attempts++;

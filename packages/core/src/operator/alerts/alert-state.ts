@@ -1,11 +1,13 @@
-import type { Alert, AlertMessage, AlertsResponse, TestAlertResponse } from '@holdfast/contract';
-import { type AlertPolicy, type Deaths, EARLY_SUFFIX } from '../warnings/finding.js';
+import type { Alert, AlertMessage, TestAlertResponse } from '@holdfast/contract';
+import type { AlertPolicy, Deaths } from '../warnings/finding.js';
 import { currentPath } from '../warnings/job-paths.js';
 import type { Baseline } from './escalation.js';
+import { isSilenced, type StoredSilence } from './silences.js';
 
 /** Bounds each list of the state, which must fit in one entry. */
 export const ALERTS_MAX = 150;
-const UNSENT_MAX = 200;
+/** Bounds the alerts whose start or end the receiver has yet to learn. */
+const UNRESOLVED_MAX = 200;
 
 export interface StoredAlert extends Alert, Pick<AlertPolicy, 'incident' | 'evidence' | 'isDaily'> {
   /** The application's `redact` function was applied. */
@@ -25,6 +27,8 @@ export interface Firing {
   absentSinceMs?: number;
   refreshedAtMs?: number;
   baseline?: Baseline;
+  /** The deaths at which a daily alert became due, while it is silenced or held back. */
+  heldDeaths?: Deaths | undefined;
 }
 
 interface SentToday {
@@ -54,7 +58,7 @@ export interface AlertState {
   /** The daily alerts that have been sent within a day. */
   sentToday?: SentToday[];
   monitors?: MonitorRecord[];
-  silences: AlertsResponse['silences'];
+  silences: StoredSilence[];
   /** The changes for the next message, and the number of older ones that did not fit. */
   unsent: StoredAlert[];
   omitted: number;
@@ -71,23 +75,21 @@ export function emptyState(): AlertState {
   return { firing: [], recentlyCleared: [], silences: [], unsent: [], omitted: 0, nextSendAtMs: 0 };
 }
 
-/** Adds a change to the next message. The end of an alert is never silenced. @returns false if it is silenced */
-export function announce(state: AlertState, alert: StoredAlert): boolean {
-  const keys = ['*', alert.key, alert.key.replace(EARLY_SUFFIX, ''), alert.queue && `queue:${alert.queue}`];
-  if (alert.clearedAtMs === undefined && state.silences.some(({ key }) => keys.includes(key))) return false;
-  state.unsent.push(publicAlert(alert));
-  trimUnsent(state);
-  return true;
+/** False while an alert is silenced, or while so many are unresolved that there might be no space for its end. */
+export function mayAnnounce(state: AlertState, alert: Omit<StoredAlert, 'id' | 'firedAtMs'>, isWorse = false): boolean {
+  const announced = state.firing.filter(({ isAnnounced }) => isAnnounced).map((firing) => firing.alert);
+  const unresolved = [...announced, ...state.unsent, ...(state.outgoing?.message.alerts ?? [])];
+  return !isSilenced(state.silences, alert, isWorse) && new Set(unresolved.map(({ id }) => id)).size < UNRESOLVED_MAX;
 }
 
-/** Drops only changes that a later one of the same condition outdates, so that a receiver ends in the right state. */
-export function trimUnsent(state: AlertState): void {
+/** Adds a change to the next message. In a long list, the end of an alert replaces its start. */
+export function announce(state: AlertState, alert: StoredAlert): void {
   const { unsent } = state;
+  unsent.push(publicAlert(alert));
   while (unsent.length > ALERTS_MAX) {
-    const outdated = unsent.findIndex(({ key }, index) => unsent.findLastIndex((other) => other.key === key) > index);
-    if (outdated < 0 && unsent.length <= UNSENT_MAX) return;
-    // The oldest changes may end alerts that the receiver knows.
-    unsent.splice(outdated < 0 ? ALERTS_MAX : outdated, 1);
+    const outdated = unsent.findIndex(({ id }, index) => unsent.findLastIndex((other) => other.id === id) > index);
+    if (outdated < 0) return;
+    unsent.splice(outdated, 1);
     state.omitted++;
   }
 }

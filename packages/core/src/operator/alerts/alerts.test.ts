@@ -143,6 +143,9 @@ it('moves on from a message that has been rejected for a day', async () => {
   clock.stall(DAY_MS);
   await idle(['mail', 'sms'], 2 * MINUTE_MS);
   expect(messages().at(-1)).toMatchObject({ alerts: [{ queue: 'sms' }], text: expect.stringContaining('omitted: 1') });
+  deliver.mockReset();
+  await idle(['mail', 'sms'], 2 * MINUTE_MS);
+  expect(messages()).toMatchObject([{ alerts: [{ queue: 'sms' }] }, { alerts: [{ queue: 'mail' }] }]);
 });
 
 it.each([
@@ -177,6 +180,38 @@ it.each(['full', 'failed'])('clears the alert about a %s store after its process
   await clock.advance(10 * MINUTE_MS);
   expect(changes()).toEqual(['+storeNotOpen', '-storeNotOpen']);
   expect(messages()[1].alerts[0].id).toBe(messages()[0].alerts[0].id);
+});
+
+it('clears the alert about the store if its process is replaced before it could deliver the end', async () => {
+  const { store, clock, monitors, start, deliver, messages } = setUp(1);
+  await clock.advance(MINUTE_MS);
+  const health = vi.spyOn(store, 'health').mockReturnValue({ status: 'failed', reopened: 0 });
+  await clock.advance(MINUTE_MS);
+  const [{ id }] = messages()[0].alerts;
+  health.mockRestore();
+  deliver.mockRejectedValue(new Error('Unavailable'));
+  await clock.advance(MINUTE_MS);
+  await monitors[0].stop();
+  deliver.mockReset();
+  start({ processName: 'web:2' });
+  await clock.advance(5 * MINUTE_MS);
+  expect(messages()).toMatchObject([{ alerts: [{ id, clearedAtMs: expect.any(Number) }] }]);
+});
+
+it('ends every id and reports the current problems, however many come and go while the receiver is down', async () => {
+  const { idle, deliver } = setUp(1);
+  const open = new Map();
+  const receive = ({ alerts }) => {
+    for (const { id, queue, clearedAtMs } of alerts) clearedAtMs ? open.delete(id) : open.set(id, queue);
+  };
+  const queues = (prefix: string) => Array.from({ length: 120 }, (_, index) => prefix + index);
+  deliver.mockImplementation(receive);
+  await idle(queues('a'));
+  deliver.mockRejectedValue(new Error('Unavailable'));
+  for (const prefix of ['b', 'a', 'c']) await idle(queues(prefix), 2 * MINUTE_MS);
+  deliver.mockImplementation(receive);
+  await idle(queues('c'), 15 * MINUTE_MS);
+  expect([...open.values()].sort()).toEqual(queues('c').sort());
 });
 
 it('lists the alert about a full store while it is open', async () => {
@@ -216,7 +251,9 @@ it('updates the text of a daily alert, and repeats it only after a day', () => {
   observe('50 jobs', DAY_MS / 2);
   expect(state.firing[0].alert.text).toBe('50 jobs');
   observe('90 jobs', DAY_MS);
-  expect(state.unsent).toMatchObject([{ text: '1 job' }, { text: '90 jobs', id: state.unsent[0].id }]);
+  const [first, , repeat] = state.unsent;
+  expect(state.unsent).toMatchObject([{ text: '1 job' }, { id: first.id, clearedAtMs: DAY_MS }, { text: '90 jobs' }]);
+  expect(repeat.id).not.toBe(first.id);
 });
 
 it('repeats a daily alert that an earlier release sent without a count, at ten deaths', () => {
@@ -228,14 +265,28 @@ it('repeats a daily alert that an earlier release sent without a count, at ten d
   expect(state.unsent).toMatchObject([{ text: '10 jobs' }]);
 });
 
-it.each([
-  ['key', []],
-  ['key:early-warning', ['key']],
-])('with a silence of %s, sends %j of an alert and its early warning', (key, sent) => {
+it.each(['key', 'key:early-warning'])('sends neither an alert nor its early warning during a silence of %s', (key) => {
   const state = { ...emptyState(), silences: [{ key, untilMs: DAY_MS, actor: 'test' }] };
   const early = { ...CONDITION, key: 'key:early-warning', severity: 'warning' };
   applyObservation(state, { conditions: [early, CONDITION] }, 0);
-  expect(state.unsent.map((alert) => alert.key)).toEqual(sent);
+  expect(state.unsent).toEqual([]);
+});
+
+it('lets a silence cover, and end for, the critical alert of another kind that follows an early warning', async () => {
+  const { check, clock, alerts, changes } = setUp();
+  const early = { incident: 'send:early-warning', evidence: { isEarly: true } };
+  const warning = { ...CONDITION, id: 'failureRate:early-warning', severity: 'warning', alert: early };
+  check.mockResolvedValue(checkWith([warning]));
+  await clock.advance(MINUTE_MS);
+  const untilMs = await alerts.silence(warning.id, DAY_MS, BY);
+  check.mockResolvedValue(checkWith([{ ...CONDITION, id: 'failingSteps', alert: { incident: 'send' } }]));
+  await clock.advance(MINUTE_MS);
+  expect(changes()).toEqual([`+${warning.id}`]);
+  const silence = { key: warning.id, untilMs, actor: 'test' };
+  expect((await alerts.list(ALL)).alerts.map((alert) => alert.silence)).toEqual([silence, silence]);
+  await alerts.silence('failingSteps', 0, BY);
+  await clock.advance(MINUTE_MS);
+  expect(changes().slice(1)).toEqual(['+failingSteps']);
 });
 
 it('reports a frozen store, and stops without it', async () => {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Alert, AlertsResponse, Clock, JobStore } from '@holdfast/contract';
-import { HEARTBEATS, isAlive } from '@holdfast/contract/internal';
+import { HEARTBEATS, isAlive, maskAddresses } from '@holdfast/contract/internal';
 import { Alarm } from '../../runtime/alarm.js';
 import { monitoringView } from '../../runtime/monitoring-view.js';
 import type { ActingPerson } from '../audit/acting-person.js';
@@ -19,6 +19,7 @@ import {
   type TestOutcome,
 } from './alert-state.js';
 import { StoredAlerts } from './alert-storage.js';
+import { problemOf, publicSilence, silencesProblem } from './silences.js';
 import { STORE_ALERT } from './store-alert.js';
 
 /** Outlasts the interval between checks, in case the notification of the request is lost, and then a delivery. */
@@ -68,11 +69,16 @@ export class Alerts {
     );
     const page = await this.#parts.warnings.withSummaries(matching.slice(0, query.limit));
     const deliveryError = state.outgoing?.error;
+    const silences = state.silences.filter(({ untilMs }) => untilMs > nowMs);
+    const alerts = page.map((alert) => {
+      const silence = silences.find((each) => silencesProblem(each, alert));
+      return { ...shown(alert, this.#parts.redaction), ...(silence && { silence: publicSilence(silence) }) };
+    });
     return {
       configured: hasSender(state, nowMs),
-      alerts: page.map((alert) => shown(alert, this.#parts.redaction)),
+      alerts,
       more: matching.length > query.limit,
-      silences: state.silences.filter(({ untilMs }) => untilMs > nowMs),
+      silences: silences.map(publicSilence),
       ...(deliveryError !== undefined && { deliveryError }),
     };
   }
@@ -91,14 +97,9 @@ export class Alerts {
   async silence(key: string, durationMs: number, by: ActingPerson): Promise<number> {
     const { state } = await this.#storage.read();
     const queues = (await this.#store.queues()).map(({ name }) => ({ key: `queue:${name}` }));
-    const known = [
-      STORE_ALERT,
-      { key: '*' },
-      ...queues,
-      ...state.silences,
-      ...allAlerts(state, await this.#storage.history()),
-    ];
-    if (!known.some((other) => other.key === key)) {
+    const alert = allAlerts(state, await this.#storage.history()).find((other) => other.key === key);
+    const otherKeys = [STORE_ALERT, { key: '*' }, ...queues, ...state.silences];
+    if (alert === undefined && !otherKeys.some((other) => other.key === key)) {
       throw new OperatorError(
         'INVALID_REQUEST',
         'key must be the key of an alert that GET alerts lists, "queue:" and the name of a queue, or "*".',
@@ -107,8 +108,8 @@ export class Alerts {
     }
     const run = () =>
       this.#storage.update(({ state, nowMs }) => {
-        const silence = { key, untilMs: nowMs + durationMs, actor: by.actor };
-        const others = state.silences.filter((other) => other.key !== key);
+        const silence = { key, untilMs: nowMs + durationMs, actor: by.actor, problem: alert && problemOf(alert) };
+        const others = state.silences.filter((other) => !(alert ? silencesProblem(other, alert) : other.key === key));
         state.silences = [...others, silence].filter(({ untilMs }) => untilMs > nowMs);
         if (state.silences.length <= ALERTS_MAX) return silence.untilMs;
         throw new OperatorError(
@@ -122,7 +123,7 @@ export class Alerts {
   /** Has one of the processes that send alerts deliver a test message. Concurrent requests share one. */
   async test(by: ActingPerson): Promise<TestOutcome> {
     const storage = this.#storage;
-    return this.#parts.activity.record(by, 'testAlert', {}, async () => {
+    const run = async (): Promise<TestOutcome> => {
       const isRequested = await storage.update(({ state, nowMs }) => {
         if (!hasSender(state, nowMs)) return false;
         const isPending = state.test !== undefined && state.test.outcome === undefined && state.test.untilMs > nowMs;
@@ -130,7 +131,11 @@ export class Alerts {
         return true;
       });
       return (isRequested ? await this.#testOutcome() : undefined) ?? { delivered: false, error: NO_SENDER };
-    });
+    };
+    // The error of a `notify` function may quote its URL, which is often a secret.
+    return this.#parts.activity.record(by, 'testAlert', {}, run, ({ error }) =>
+      error === undefined ? {} : { status: 'failed', error: maskAddresses(error) },
+    );
   }
 
   async #testOutcome(): Promise<TestOutcome | undefined> {

@@ -4,8 +4,9 @@ import type { Alert } from '@holdfast/contract';
 import { failureIncident } from '../warnings/failure-level.js';
 import type { AlertPolicy, FailureLevel } from '../warnings/finding.js';
 import { RECENT_MS } from '../warnings/thresholds.js';
-import { ALERTS_MAX, type AlertState, announce, type Firing, type StoredAlert } from './alert-state.js';
-import { haveDeathsGrown, isWorse, subsided, updateBaseline } from './escalation.js';
+import { ALERTS_MAX, type AlertState, announce, type Firing, mayAnnounce, type StoredAlert } from './alert-state.js';
+import { haveDeathsGrown, haveHeldDeathsGrown, isWorse, subsided, updateBaseline } from './escalation.js';
+import { isSilenced, WORSE_SUFFIX } from './silences.js';
 
 /** Longer than the interval between checks, so an alert stays while any one process observes its condition. */
 const CLEAR_AFTER_MS = 25_000;
@@ -39,8 +40,9 @@ export function applyObservation(state: AlertState, observation: Observation, no
   cleared.push(...escalateFailures(state, observation, nowMs));
   lowerSentDeaths(state, observation, nowMs);
   for (const firing of state.firing) {
-    if (firing.alert.isDaily) announceDaily(state, firing, observation, nowMs);
-    else firing.isAnnounced ||= announce(state, firing.alert);
+    if (firing.alert.isDaily) cleared.push(...announceDaily(state, firing, observation, nowMs));
+    // A problem that has ended during its silence must not page while its alert waits to clear.
+    else if (firing.absentSinceMs === undefined) announceOnce(state, firing);
   }
   return cleared;
 }
@@ -48,6 +50,12 @@ export function applyObservation(state: AlertState, observation: Observation, no
 /** Whether an alert stands for a condition, so that the condition needs no alert of its own. */
 export function covers(alert: Condition, { key, incident, severity }: Condition): boolean {
   return alert.key === key || (incident !== undefined && alert.incident === incident && alert.severity === severity);
+}
+
+function announceOnce(state: AlertState, firing: Firing, isWorse = false): void {
+  if (firing.isAnnounced || !mayAnnounce(state, firing.alert, isWorse)) return;
+  announce(state, firing.alert);
+  firing.isAnnounced = true;
 }
 
 function clearAbsent(state: AlertState, { conditions, unrecovered }: Observation, nowMs: number): StoredAlert[] {
@@ -95,13 +103,14 @@ function fire(state: AlertState, condition: Condition, nowMs: number): void {
   if (!isFull || peers.length === 0) open(state, condition, nowMs);
 }
 
-function open({ firing, recentlyCleared }: AlertState, condition: Condition, nowMs: number): void {
+function open({ firing, recentlyCleared }: AlertState, condition: Condition, nowMs: number): Firing {
   const leastMs = recentlyCleared.some(({ key }) => key === condition.key) ? FLAPPING_MS : CLEAR_AFTER_MS;
   firing.push({
     alert: alertOf(condition, { id: condition.id ?? randomUUID(), firedAtMs: nowMs }),
     clearAfterMs: Math.max(leastMs, condition.clearAfterMs ?? 0),
     isAnnounced: false,
   });
+  return firing.at(-1)!;
 }
 
 function alertOf(
@@ -130,7 +139,7 @@ function escalateFailures(state: AlertState, { conditions, levels }: Observation
     if (incident.length > 1) replaced.push(clear(state, firing, nowMs));
     if (state.firing.length >= ALERTS_MAX) continue;
     const text = `The failure has become worse. ${condition.text}`;
-    open(state, { ...condition, key: `${incident[0]!.alert.key}:worse`, text }, nowMs);
+    announceOnce(state, open(state, { ...condition, key: incident[0]!.alert.key + WORSE_SUFFIX, text }, nowMs), true);
   }
   return replaced;
 }
@@ -147,28 +156,44 @@ function lowerSentDeaths({ sentToday = [], firing }: AlertState, { conditions }:
   }
 }
 
-function announceDaily(state: AlertState, firing: Firing, { conditions }: Observation, nowMs: number): void {
+/**
+ * Sends an alert once a day, and whenever its deaths have grown tenfold. A repeat has a new id, like a worse failure.
+ * @returns the alert that the repeat has replaced
+ */
+function announceDaily(state: AlertState, firing: Firing, { conditions }: Observation, nowMs: number): StoredAlert[] {
   const { key } = firing.alert;
   const condition = conditions.find((each) => each.key === key);
-  if (condition === undefined) return;
+  if (condition === undefined) return [];
   const { sentToday = [] } = state;
   const sent = sentToday.find((each) => each.key === key);
-  const { queue, jobName, evidence: { deaths } = {} } = condition;
-  if (sent !== undefined) {
-    if (deaths === undefined || !haveDeathsGrown(deaths, sent.deaths)) return;
-    // A critical alert is reporting these deaths.
-    const incidents =
-      queue === undefined ? [] : [failureIncident({ queue }), failureIncident({ queue, name: jobName })];
-    if (conditions.some(({ severity, incident = '' }) => severity === 'critical' && incidents.includes(incident))) {
-      sent.deaths = deaths;
-      return;
-    }
+  const { deaths } = condition.evidence ?? {};
+  const isWorse =
+    deaths !== undefined &&
+    (sent ? haveDeathsGrown(deaths, sent.deaths) : haveHeldDeathsGrown(deaths, firing.heldDeaths));
+  if (sent !== undefined && !isWorse) return [];
+  if (sent !== undefined && isReportedAsCritical(state, condition, conditions)) {
+    sent.deaths = deaths;
+    return [];
   }
-  const alert = alertOf(condition, firing.alert);
-  if (!announce(state, alert)) return;
-  firing.alert = alert;
+  if (!mayAnnounce(state, condition, isWorse)) {
+    firing.heldDeaths ??= deaths;
+    return [];
+  }
+  const replaced = firing.isAnnounced ? [{ ...firing.alert, clearedAtMs: nowMs }] : [];
+  firing.alert = alertOf(condition, firing.isAnnounced ? { id: randomUUID(), firedAtMs: nowMs } : firing.alert);
   firing.isAnnounced = true;
+  firing.heldDeaths = undefined;
+  for (const change of [...replaced, firing.alert]) announce(state, change);
   state.sentToday = [...sentToday.filter((each) => each !== sent), { key, untilMs: nowMs + DAY_MS, deaths }];
+  return replaced;
+}
+
+function isReportedAsCritical({ silences }: AlertState, deaths: Condition, conditions: readonly Condition[]): boolean {
+  const { queue, jobName } = deaths;
+  const incidents = queue === undefined ? [] : [failureIncident({ queue }), failureIncident({ queue, name: jobName })];
+  return conditions.some(
+    (each) => each.severity === 'critical' && incidents.includes(each.incident ?? '') && !isSilenced(silences, each),
+  );
 }
 
 function refresh(firing: Firing, condition: Condition, nowMs: number): void {

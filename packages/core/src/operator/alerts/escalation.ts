@@ -24,6 +24,11 @@ export function haveDeathsGrown(deaths: Deaths, sent: Deaths = { total: 1, recen
   return deaths.total >= GROWTH_FACTOR * sent.total || deaths.recent >= GROWTH_FACTOR * sent.recent;
 }
 
+/** An operator who has silenced an error expects a few more deaths, so these must reach 100. */
+export function haveHeldDeathsGrown(deaths: Deaths, held: Deaths = deaths): boolean {
+  return haveDeathsGrown(deaths, { total: Math.max(FEW_JOBS, held.total), recent: Math.max(FEW_JOBS, held.recent) });
+}
+
 /** Lowers the numbers that were sent as the deaths subside, so that a large incident does not hide the next one. */
 export function subsided(sent: Deaths, { total = 0, recent = 0 }: Partial<Deaths> = {}): Deaths {
   return {

@@ -35,7 +35,9 @@ export interface PendingEntry {
 export type StoredEntry = Omit<ActivityEntry, 'id'>;
 
 /** What the result of an action adds to its entry. */
-export type EntryDetails = Partial<Pick<ActivityEntry, 'target' | 'outcome' | 'cloned' | 'spawned'>>;
+export type EntryDetails = Partial<
+  Pick<ActivityEntry, 'target' | 'outcome' | 'cloned' | 'spawned' | 'status' | 'error'>
+>;
 
 type Ended = EntryDetails & Pick<ActivityEntry, 'status' | 'error' | 'uncertain'>;
 

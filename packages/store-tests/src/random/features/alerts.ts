@@ -31,10 +31,10 @@ export function alerts(cluster: Cluster): Feature {
     // Each process reports an unresponsive store on its own.
     for (const { id, key, severity, clearedAtMs } of message.alerts.filter(({ kind }) => kind !== 'storeNotOpen')) {
       const isFiring = clearedAtMs === undefined;
+      assert(!isFiring || !severities.has(id), `The alert ${key} is sent again under an id that a pager would ignore.`);
       assert.equal(severity, severities.get(id) ?? severity, `The alert ${key} has changed its severity.`);
       severities.set(id, severity);
       assert(severity === 'warning' || !key.endsWith(':early-warning'), `The early warning ${key} pages.`);
-      // A daily alert is sent again under its id.
       assert.equal(firingIds.get(key) ?? (isFiring && id), id, `The alert ${key} is repeated or out of order.`);
       if (isFiring) firingIds.set(key, id);
       else firingIds.delete(key);
