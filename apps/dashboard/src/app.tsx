@@ -12,7 +12,7 @@ import { layoutText } from './layout/layout-text.js';
 import { EventSync } from './live/event-sync.js';
 import { RefetchOnResume } from './live/refetch-on-resume.js';
 import { mountPath } from './mount.js';
-import { ActionDialogProvider } from './routes/actions/action-dialog-provider.js';
+import { DialogHost } from './routes/actions/dialog-host.js';
 import { OperationCards } from './routes/bulk/operation-cards.js';
 import { CheckedParameters } from './routes/checked-parameters.js';
 import { JobSplitView } from './routes/job-detail/job-split-view.js';
@@ -45,13 +45,13 @@ export function App() {
       <RefetchOnResume />
       <TooltipProvider>
         <Router base={mountPath()} searchHook={useEscapedSearch}>
-          <ActionDialogProvider>
+          <DialogHost>
             <AppLayout notices={<OperationCards />} palette={<CommandPalette />} onCommands={togglePalette}>
               <CheckedParameters>
                 <Pages />
               </CheckedParameters>
             </AppLayout>
-          </ActionDialogProvider>
+          </DialogHost>
         </Router>
       </TooltipProvider>
     </QueryClientProvider>

@@ -46,8 +46,9 @@ export class ApiProblem extends Error implements Problem {
   }
 }
 
+/** Whether Holdfast has reported that something does not exist. A proxy's 404, as in a deployment, proves nothing. */
 export function isNotFound(error: unknown): boolean {
-  return error instanceof ApiProblem && error.status === 404;
+  return error instanceof ApiProblem && error.status === 404 && error.code !== 'HTTP_404';
 }
 
 export function isAccessDenied(error: unknown): error is ApiProblem {
@@ -138,7 +139,8 @@ export function sessionExpired(): ApiProblem {
     title: 'Sign in again',
     status: 401,
     detail:
-      'The request was redirected or returned a web page, so your session has probably expired. Reload this page.',
+      'The request was redirected or returned a web page, so your session has probably expired. Reload this page, ' +
+      'or sign in from another tab to keep what you have typed.',
     code: 'SIGN_IN_AGAIN',
     requestId: '',
   });

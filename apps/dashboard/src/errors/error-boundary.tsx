@@ -4,7 +4,9 @@ import { ErrorView } from './error-view.js';
 
 interface ErrorBoundaryProps {
   /** The current path. Navigating to another page clears the error. */
-  readonly page: string;
+  readonly page?: string;
+  /** Wraps the error, if it does not take the place of the page. */
+  readonly frame?: (error: ReactNode) => ReactNode;
   readonly children: ReactNode;
 }
 
@@ -32,7 +34,9 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, BoundaryState> 
 
   override render(): ReactNode {
     const { error } = this.state;
-    if (error === undefined) return this.props.children;
-    return <ErrorView heading="h1" error={error} onRetry={() => this.#retry(error)} />;
+    const { frame, children } = this.props;
+    if (error === undefined) return children;
+    const view = <ErrorView heading={frame ? 'h2' : 'h1'} error={error} onRetry={() => this.#retry(error)} />;
+    return frame?.(view) ?? view;
   }
 }

@@ -11,8 +11,8 @@ interface QueryBoundaryProps<Data extends ServerTime> {
   readonly query: UseQueryResult<Data, Error>;
   /** Shown until the first response. */
   readonly loading: ReactNode;
-  /** Shown instead of the error view after a 404. */
-  readonly notFound?: ReactNode;
+  /** Replaces the content after a 404. `wasShown` means that it has been deleted since an earlier response. */
+  readonly notFound?: (wasShown: boolean) => ReactNode;
   readonly children: (response: Data) => ReactNode;
 }
 
@@ -20,7 +20,6 @@ interface QueryBoundaryProps<Data extends ServerTime> {
  * Renders the loading, error or success state of a query.
  *
  * - If a refetch fails, the old data stays visible under an error banner. Nested boundaries do not repeat it.
- * - An error stays visible during a retry, although React Query clears it.
  * - A 401 or 403 is not shown until `meta` has loaded. If that is denied too, the layout shows one error for all pages.
  */
 export function QueryBoundary<Data extends ServerTime>({
@@ -29,12 +28,11 @@ export function QueryBoundary<Data extends ServerTime>({
   notFound,
   children,
 }: QueryBoundaryProps<Data>) {
-  const lastError = useRef<Error>(null);
+  const error = useLastError(query);
   const hasOuterBanner = useContext(HasBanner);
   const isMetaLoading = useIsMetaLoading();
-  if (query.error !== null || query.data !== undefined) lastError.current = query.error;
-  const error = lastError.current;
   const retry = () => void query.refetch();
+  if (notFound !== undefined && isNotFound(error)) return notFound(query.data !== undefined);
   if (query.data !== undefined) {
     return (
       <HasBanner value={hasOuterBanner || error !== null}>
@@ -46,6 +44,12 @@ export function QueryBoundary<Data extends ServerTime>({
     );
   }
   if (error === null || (isAccessDenied(error) && isMetaLoading)) return loading;
-  if (notFound !== undefined && isNotFound(error)) return notFound;
   return <ErrorView error={error} onRetry={retry} />;
+}
+
+/** Keeps a query's error during a retry, although React Query clears it. */
+export function useLastError(query: UseQueryResult<unknown, Error>): Error | null {
+  const lastError = useRef<Error>(null);
+  if (query.error !== null || query.data !== undefined) lastError.current = query.error;
+  return lastError.current;
 }

@@ -51,10 +51,10 @@ function isPopoverOpen(): boolean {
   return document.querySelector('[data-popover]') !== null;
 }
 
-/** Shortcuts are ignored in form fields (except checkboxes) and in dialogs. */
+/** Shortcuts are ignored in form fields (except checkboxes), and while a dialog is open. */
 function ignoresShortcuts(target: EventTarget | null): boolean {
+  if (document.querySelector('[role="dialog"]') !== null) return true;
   if (!(target instanceof Element)) return false;
-  if (target.closest('[role="dialog"]') !== null) return true;
   const field = target.closest('input, textarea, select, [contenteditable="true"]');
   return field !== null && !(field instanceof HTMLInputElement && field.type === 'checkbox');
 }

@@ -32,8 +32,10 @@ function oldestUpdate(cache: QueryCache): number | undefined {
   const times = cache
     .getAll()
     .filter((query) => query.meta?.live === true && query.isActive() && query.state.dataUpdatedAt > 0)
-    // An open job or schedule that has been deleted never refreshes, which does not make the page stale.
-    .filter((query) => !isNotFound(query.state.error) || !['job', 'schedule'].includes(String(query.queryKey[0])))
+    // An open job, flow or schedule that has been deleted never refreshes, which does not make the page stale.
+    .filter(
+      (query) => !isNotFound(query.state.error) || !['job', 'flow', 'schedule'].includes(String(query.queryKey[0])),
+    )
     .map((query) => query.state.dataUpdatedAt);
   return times.length === 0 ? undefined : Math.min(...times);
 }

@@ -5,7 +5,7 @@ import { Router } from 'wouter';
 import { memoryLocation } from 'wouter/memory-location';
 import { Toasts } from '../components/feedback/toasts.js';
 import { TooltipProvider } from '../components/overlays/tooltip.js';
-import { ActionDialogProvider } from '../routes/actions/action-dialog-provider.js';
+import { DialogHost } from '../routes/actions/dialog-host.js';
 
 /** Renders an element inside the app's providers, with an in-memory router whose history the test can inspect. */
 export function renderInPage(
@@ -18,7 +18,7 @@ export function renderInPage(
     <QueryClientProvider client={client}>
       <TooltipProvider>
         <Router hook={location.hook} searchHook={location.searchHook}>
-          <ActionDialogProvider>{element}</ActionDialogProvider>
+          <DialogHost>{element}</DialogHost>
           <Toasts label="Results" dismissLabel="Dismiss" />
         </Router>
       </TooltipProvider>

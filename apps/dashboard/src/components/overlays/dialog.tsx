@@ -1,9 +1,11 @@
 import { Dialog as Radix } from 'radix-ui';
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { classNames } from '../class-names.js';
 import { Button } from '../controls/button.js';
 import { Icon } from '../icon.js';
 import styles from './dialog.module.css';
+
+const KEPT_OPEN = 'You have changed this form. To discard your changes, use the close button.';
 
 interface DialogProps {
   readonly open: boolean;
@@ -15,11 +17,13 @@ interface DialogProps {
 }
 
 /**
- * A modal dialog that traps focus, closes on Escape and restores focus. It has its own backdrop because Radix's overlay
- * locks scrolling by injecting a style sheet, which the Content Security Policy forbids.
+ * A modal dialog that traps and restores focus. Escape or a click outside closes it, unless a field has been edited.
+ * It has its own backdrop because Radix's overlay locks scrolling by injecting a style sheet, which the Content
+ * Security Policy forbids.
  */
 export function Dialog({ open, title, closeLabel, onClose, children, wide = false }: DialogProps) {
   const restoreFocus = useRestoreFocus(open);
+  const { wasKeptOpen, handlers } = useEditGuard(open);
   return (
     <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal>
@@ -28,6 +32,7 @@ export function Dialog({ open, title, closeLabel, onClose, children, wide = fals
           className={classNames(styles.content, wide && styles.wide)}
           aria-describedby={undefined}
           onCloseAutoFocus={restoreFocus}
+          {...handlers}
         >
           <header className={styles.header}>
             <Radix.Title className={styles.title}>{title}</Radix.Title>
@@ -38,10 +43,37 @@ export function Dialog({ open, title, closeLabel, onClose, children, wide = fals
             </Radix.Close>
           </header>
           {children}
+          {wasKeptOpen && (
+            <p role="status" className={styles.keptOpen}>
+              {KEPT_OPEN}
+            </p>
+          )}
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
   );
+}
+
+/** Once a field has changed, only a button closes the dialog, and the browser asks before it leaves the page. */
+function useEditGuard(open: boolean) {
+  const [state, setState] = useState<'untouched' | 'edited' | 'keptOpen'>('untouched');
+  if (!open && state !== 'untouched') setState('untouched');
+  const isEdited = state !== 'untouched';
+  useEffect(() => {
+    if (!isEdited) return undefined;
+    const ask = (event: Event) => event.preventDefault();
+    window.addEventListener('beforeunload', ask);
+    return () => window.removeEventListener('beforeunload', ask);
+  }, [isEdited]);
+  const keepOpen = (event: Event) => {
+    if (!isEdited) return;
+    event.preventDefault();
+    setState('keptOpen');
+  };
+  return {
+    wasKeptOpen: state === 'keptOpen',
+    handlers: { onChange: () => setState('edited'), onEscapeKeyDown: keepOpen, onInteractOutside: keepOpen },
+  };
 }
 
 /**

@@ -1,30 +1,13 @@
-import { createContext, type ReactNode, useContext, useState } from 'react';
 import { BulkDialog, type BulkRequest } from '../bulk/bulk-dialog.js';
 import { ClearHoldDialog, type ClearHoldRequest } from './clear-hold-dialog.js';
 import { CloneDialog, type CloneRequest } from './clone-dialog.js';
+import { useOpenDialog } from './dialog-host.js';
 import { EraseDialog, type EraseRequest } from './erase-dialog.js';
 import { JobActionDialog, type JobActionRequest } from './job-action-dialog.js';
 import { PauseDialog, type PauseRequest } from './pause-dialog.js';
 
 export type ActionRequest =
   JobActionRequest | BulkRequest | PauseRequest | CloneRequest | EraseRequest | ClearHoldRequest;
-
-const ActionDialogContext = createContext<(request: ActionRequest) => void>(() => undefined);
-
-/**
- * Renders the confirmation dialog for any action requested through `useActionDialog`. At most one is open at a time.
- */
-export function ActionDialogProvider({ children }: { readonly children: ReactNode }) {
-  const [current, setCurrent] = useState<{ readonly request: ActionRequest; readonly number: number }>();
-  const open = (request: ActionRequest) => setCurrent((previous) => ({ request, number: (previous?.number ?? 0) + 1 }));
-  const close = () => setCurrent(undefined);
-  return (
-    <ActionDialogContext value={open}>
-      {children}
-      {current !== undefined && <ActionDialog key={current.number} request={current.request} onClose={close} />}
-    </ActionDialogContext>
-  );
-}
 
 function ActionDialog({ request, onClose }: { readonly request: ActionRequest; readonly onClose: () => void }) {
   if (request.kind === 'job') return <JobActionDialog request={request} onClose={onClose} />;
@@ -35,6 +18,8 @@ function ActionDialog({ request, onClose }: { readonly request: ActionRequest; r
   return <BulkDialog request={request} onClose={onClose} />;
 }
 
+/** Opens the dialog of an action that several pages offer. */
 export function useActionDialog(): (request: ActionRequest) => void {
-  return useContext(ActionDialogContext);
+  const openDialog = useOpenDialog();
+  return (request) => openDialog((close) => <ActionDialog request={request} onClose={close} />);
 }

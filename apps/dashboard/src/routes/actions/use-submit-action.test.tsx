@@ -57,7 +57,7 @@ async function confirmAndClose(confirm: string) {
   const button = await screen.findByRole('button', { name: confirm });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBe('false'));
   await userEvent.click(button);
-  await userEvent.keyboard('{Escape}');
+  await userEvent.click(screen.getByRole('button', { name: 'Close' }));
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
 }
 

@@ -55,7 +55,7 @@ export function SampleJobs({ ids }: { readonly ids: readonly JobId[] }) {
 function ExampleStack({ example }: Required<Pick<ErrorGroup, 'example'>>) {
   const query = useQuery(exampleJobQuery(example.id));
   return (
-    <QueryBoundary query={query} loading={<Skeleton rows={2} label={text.stackLoading} />} notFound={null}>
+    <QueryBoundary query={query} loading={<Skeleton rows={2} label={text.stackLoading} />} notFound={() => null}>
       {({ job, waitingStep }) => {
         // The job may have been retried since the groups were read.
         const error = waitingStep?.error ?? (job.lastError && job.attemptLog.at(-1)?.error);

@@ -21,7 +21,10 @@ export default function JobDetails({ query }: { readonly query: UseQueryResult<J
     <QueryBoundary
       query={query}
       loading={<Skeleton rows={6} label={jobText.loading} />}
-      notFound={<EmptyState title={jobText.missingTitle}>{jobText.missingNote}</EmptyState>}
+      notFound={(wasShown) => {
+        const { title, note } = wasShown ? jobText.deleted : jobText.missing;
+        return <EmptyState title={title}>{note}</EmptyState>;
+      }}
     >
       {(response) => (
         <div className={styles.details}>

@@ -73,18 +73,6 @@ it.each([
   expect(textContent.includes('Last heartbeat')).toBe(isShown);
 });
 
-it('hides the actions of an open job that was deleted, and does not mark the page stale', async () => {
-  const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue({ status: 404, body: {} });
-  mockApi({ 'GET jobs/a': job });
-  const { client } = renderInPage(<Page />);
-  await screen.findByRole('button', { name: /^Retry/ });
-  await screen.findByText('stack 1');
-  await refreshPage(client);
-  expect(screen.queryByRole('button', { name: /^Retry/ })).toBeNull();
-  expect(screen.getByLabelText('freshness').textContent).toBe('waiting');
-  expect(screen.queryByText('stack 1')).not.toBeNull();
-});
-
 it('links a job to its schedule', async () => {
   const job = { ...jobAfter().body.job, schedule: { queue: 'reports', key: 'nightly sum', tickAtMs: 1000 } };
   mockApi({ 'GET jobs/a': () => ({ body: { job, why: [] } }) });
@@ -193,4 +181,22 @@ it('expands a step in the timeline, and pages through the steps that the timelin
   await screen.findByText('ship');
   await userEvent.click(screen.getByRole('button', { name: /^Earlier/ }));
   await screen.findByText('11–30 of 50');
+});
+
+it('shows an open job as deleted, without actions, but not after the 404 of a proxy', async () => {
+  const job = vi.fn().mockReturnValue(jobAfter(1));
+  mockApi({ 'GET meta': () => ({ body: { role: 'admin', features: {} } }), 'GET jobs/a': job });
+  const { client } = renderInPage(<Page />);
+  await screen.findByText('stack 1');
+  job.mockReturnValue({ status: 404, body: {} });
+  await refreshPage(client);
+  expect(screen.getByRole('alert').textContent).toContain('Could not refresh');
+  expect(screen.getByText('stack 1')).toBeDefined();
+
+  job.mockReturnValue({ status: 404, body: { code: 'JOB_NOT_FOUND' } });
+  await refreshPage(client);
+  expect(screen.getByText('Deleted')).toBeDefined();
+  expect(screen.getByLabelText('freshness').textContent).toBe('waiting');
+  expect([screen.queryByRole('alert'), screen.queryByText('stack 1')]).toEqual([null, null]);
+  expect(screen.queryByRole('button', { name: /^(Retry|More)/ })).toBeNull();
 });

@@ -129,8 +129,14 @@ export const jobText = {
   bytes: (bytes: number) => formatBytes(bytes),
   record: 'Log record',
   recordAt: (offset: number, bytes: number) => `${formatNoun(bytes, 'byte')} at offset ${formatCount(offset)}`,
-  missingTitle: 'Job not found',
-  missingNote: 'It may have been deleted or passed its retention period, or the ID may be wrong.',
+  missing: {
+    title: 'Job not found',
+    note: 'It may have been deleted or passed its retention period, or the ID may be wrong.',
+  },
+  deleted: {
+    title: 'Deleted',
+    note: 'Someone has deleted this job, or it has passed its retention period. Activity lists deletions by operators.',
+  },
   output: {
     title: 'Output',
     count: (count: number) => formatNoun(count, 'value'),

@@ -1,9 +1,10 @@
-import { lazy, Suspense, useState } from 'react';
+import { lazy } from 'react';
 import { useFeature } from '../../api/meta.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { chunkLoadFailed } from '../../errors/chunk-load-error.js';
 import { apiUrl, type QueryParameters } from '../../mount.js';
 import { ActionButton } from '../actions/action-button.js';
+import { useOpenDialog } from '../actions/dialog-host.js';
 import styles from './job-files.module.css';
 
 const ImportDialog = lazy(() => import('./import-dialog.js').catch(chunkLoadFailed));
@@ -18,11 +19,12 @@ const FORMATS = [
  * allowed.
  */
 export function JobFileButtons({ filter }: { readonly filter: QueryParameters | undefined }) {
-  const [isImporting, setImporting] = useState(false);
+  const openDialog = useOpenDialog();
+  const openImport = () => openDialog((close) => <ImportDialog onClose={close} />);
   return (
     <>
       {useFeature('enqueue') && (
-        <ActionButton requiredRole="admin" variant="quiet" size="small" onAction={() => setImporting(true)}>
+        <ActionButton requiredRole="admin" variant="quiet" size="small" onAction={openImport}>
           Import
         </ActionButton>
       )}
@@ -35,7 +37,6 @@ export function JobFileButtons({ filter }: { readonly filter: QueryParameters | 
           )
         }
       </PopoverButton>
-      <Suspense>{isImporting && <ImportDialog onClose={() => setImporting(false)} />}</Suspense>
     </>
   );
 }

@@ -9,6 +9,7 @@ import { ActionButton } from '../../actions/action-button.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
+import { useOpenDialog } from '../../actions/dialog-host.js';
 import { staleText, staleTotal } from '../../actions/stale-text.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
 import { StaleJobsBanner } from '../../bulk/stale-jobs-banner.js';
@@ -16,7 +17,7 @@ import { flowActionText } from './flow-action-text.js';
 
 /** The buttons that retry, cancel or delete a whole flow or batch. Each opens a dialog. */
 export function FlowActions({ flow }: { readonly flow: FlowDetail }) {
-  const [open, setOpen] = useState<FlowActionKind>();
+  const openDialog = useOpenDialog();
   // The counts of a batch leave out its callback.
   const hasDead = flow.counts.dead > 0 || flow.members.some(({ state }) => state === 'dead');
   const available = { retry: hasDead, cancel: flow.state === 'running' || hasDead, remove: flow.state !== 'running' };
@@ -28,12 +29,11 @@ export function FlowActions({ flow }: { readonly flow: FlowDetail }) {
           requiredRole={kind === 'remove' ? 'admin' : 'operator'}
           variant={kind === 'retry' && hasDead ? 'primary' : 'plain'}
           disabledReason={available[kind] ? undefined : flowActionText[kind].unavailable}
-          onAction={() => setOpen(kind)}
+          onAction={() => openDialog((close) => <FlowActionDialog kind={kind} flow={flow} onClose={close} />)}
         >
           {flowActionText[kind].label(flow.kind)}
         </ActionButton>
       ))}
-      {open !== undefined && <FlowActionDialog kind={open} flow={flow} onClose={() => setOpen(undefined)} />}
     </>
   );
 }
@@ -62,7 +62,7 @@ function FlowActionDialog({ kind, flow, onClose }: FlowActionDialogProps) {
       }),
     onSuccessIfMounted({ outcome: { skipped } }) {
       if (kind === 'remove') navigate('/flows', { replace: true });
-      else if (staleTotal(skipped) > 0) setStale(skipped);
+      if (staleTotal(skipped) > 0) setStale(skipped);
       else onClose();
     },
   });

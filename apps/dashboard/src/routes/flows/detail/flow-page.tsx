@@ -10,7 +10,7 @@ import { Skeleton } from '../../../components/feedback/skeleton.js';
 import { PageHeader } from '../../../components/page-header.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { chunkLoadFailed } from '../../../errors/chunk-load-error.js';
-import { QueryBoundary } from '../../../errors/query-boundary.js';
+import { QueryBoundary, useLastError } from '../../../errors/query-boundary.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
 import { DeadJobs } from '../../dead/dead-jobs.js';
@@ -47,8 +47,9 @@ function LiveFlow({ id }: { readonly id: FlowId }) {
   const [isLarge, setLarge] = useState(false);
   const query = useQuery(flowQuery(id, useRefresh(isLarge ? SLOW_REFRESH_MS : FAST_REFRESH_MS)));
   if (!isLarge && (query.data?.flow.members.length ?? 0) > FAST_REFRESH_JOBS_MAX) setLarge(true);
-  // Also replaces a flow that is deleted while it is shown.
-  if (query.error !== null && isNotFound(query.error)) return <NotFound detail={query.error.message} />;
+  const error = useLastError(query);
+  if (error !== null && isNotFound(error))
+    return <NotFound detail={error.message} wasShown={query.data !== undefined} />;
   return (
     <>
       {query.data === undefined && <PageHeader title={text.kinds.flow} />}
@@ -97,10 +98,10 @@ function Members({ members }: { readonly members: readonly FlowMember[] }) {
   );
 }
 
-function NotFound({ detail }: { readonly detail: string }) {
+function NotFound({ detail, wasShown = false }: { readonly detail: string; readonly wasShown?: boolean }) {
   return (
     <>
-      <PageHeader title={text.notFound} />
+      <PageHeader title={wasShown ? text.deleted : text.notFound} />
       <p>
         <VisibleText text={detail} />
       </p>

@@ -6,6 +6,7 @@ export const flowText = {
   kinds: { flow: 'Flow', batch: 'Batch' },
   loading: 'Loading the flow',
   notFound: 'Flow not found',
+  deleted: 'Deleted',
   incompleteLink: 'The link does not name a flow.',
   allFlows: 'All flows',
   summary: 'Summary',

@@ -10,6 +10,7 @@ import { ActionButton } from '../../actions/action-button.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
+import { useOpenDialog } from '../../actions/dialog-host.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
 import { stepsText } from './steps-text.js';
 
@@ -24,15 +25,12 @@ export function SendMessageButton({
   step,
   ...look
 }: Omit<MessageDialogProps, 'onClose'> & Pick<ButtonProps, 'variant' | 'size'>) {
-  // The dialog keeps the step for which it was opened, even if the job moves on to another.
-  const [receiver, setReceiver] = useState<ShownStep>();
+  const openDialog = useOpenDialog();
+  const open = () => openDialog((close) => <MessageDialog jobId={jobId} step={step} onClose={close} />);
   return (
-    <>
-      <ActionButton {...look} requiredRole="admin" onAction={() => setReceiver(step)}>
-        {stepsText.send}
-      </ActionButton>
-      {receiver && <MessageDialog jobId={jobId} step={receiver} onClose={() => setReceiver(undefined)} />}
-    </>
+    <ActionButton {...look} requiredRole="admin" onAction={open}>
+      {stepsText.send}
+    </ActionButton>
   );
 }
 

@@ -11,6 +11,7 @@ import { ActionButton } from '../../actions/action-button.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
+import { useOpenDialog } from '../../actions/dialog-host.js';
 import { FinalFailuresBanner } from '../../actions/final-failures-banner.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
 import { stepsText } from './steps-text.js';
@@ -24,14 +25,12 @@ interface RetryFromDialogProps {
 const text = stepsText.retryFrom;
 
 export function RetryStepButton({ jobId, request }: Omit<RetryFromDialogProps, 'onClose'>) {
-  const [isOpen, setOpen] = useState(false);
+  const openDialog = useOpenDialog();
+  const open = () => openDialog((close) => <RetryFromDialog jobId={jobId} request={request} onClose={close} />);
   return (
-    <>
-      <ActionButton requiredRole="admin" size="small" onAction={() => setOpen(true)}>
-        {request.only ? stepsText.retryOnly.button : text.button}
-      </ActionButton>
-      {isOpen && <RetryFromDialog jobId={jobId} request={request} onClose={() => setOpen(false)} />}
-    </>
+    <ActionButton requiredRole="admin" size="small" onAction={open}>
+      {request.only ? stepsText.retryOnly.button : text.button}
+    </ActionButton>
   );
 }
 

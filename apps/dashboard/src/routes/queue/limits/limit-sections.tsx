@@ -6,6 +6,7 @@ import { type GroupsFilter, groupsQuery, limitsQuery } from '../../../api/limit-
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { QueryBoundary } from '../../../errors/query-boundary.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
+import { useOpenDialog } from '../../actions/dialog-host.js';
 import { paramOf } from '../../search-params.js';
 import { revealSection, Section } from '../section.js';
 import { GroupsPanel, type GroupsPanelProps } from './groups-panel.js';
@@ -50,7 +51,8 @@ interface SectionsProps extends Pick<GroupsPanelProps, 'filter' | 'query' | 'rec
 function Sections({ status, ...groups }: SectionsProps) {
   const { filter, query, recentKeys } = groups;
   const { queue } = filter;
-  const [request, setRequest] = useState<LimitRequest>();
+  const openDialog = useOpenDialog();
+  const onRequest = (request: LimitRequest) => openDialog((close) => <LimitDialog request={request} onClose={close} />);
   const isSearching = filter.prefix !== undefined || filter.heldBy !== undefined;
   const linked = paramOf(useSearch(), 'section') ?? (isSearching ? 'groups' : undefined);
   useEffect(() => {
@@ -68,7 +70,7 @@ function Sections({ status, ...groups }: SectionsProps) {
         note={query.data && !isSearching ? groupsText.summary(query.data.groups) : undefined}
         startsOpen={hasGroups || query.isError}
       >
-        <GroupsPanel {...groups} queue={queue} defaults={defaults.limits} onRequest={setRequest} />
+        <GroupsPanel {...groups} queue={queue} defaults={defaults.limits} onRequest={onRequest} />
       </Section>
       <Section
         id="limits"
@@ -77,9 +79,8 @@ function Sections({ status, ...groups }: SectionsProps) {
         // The summary has the declared limits, but not who has changed them or what holds the jobs back.
         startsOpen={limited.some(({ override, use }) => override ?? use?.heldUntilMs)}
       >
-        <LimitsPanel subjects={subjects} onRequest={setRequest} />
+        <LimitsPanel subjects={subjects} onRequest={onRequest} />
       </Section>
-      {request !== undefined && <LimitDialog request={request} onClose={() => setRequest(undefined)} />}
     </>
   );
 }

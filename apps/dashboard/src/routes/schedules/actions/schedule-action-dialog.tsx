@@ -28,7 +28,10 @@ export function ScheduleActionDialog({ kind, schedule: { queue, key }, onClose }
   const send = useSubmitAction({
     send: action.mutateAsync,
     onSuccess: () => showToast({ tone: 'done', text: text.done(name) }),
-    onSuccessIfMounted: () => (kind === 'remove' ? navigate(schedulesHref(queue), { replace: true }) : onClose()),
+    onSuccessIfMounted() {
+      if (kind === 'remove') navigate(schedulesHref(queue), { replace: true });
+      onClose();
+    },
   });
   return (
     <Dialog open title={text.title(name)} closeLabel={actionText.close} onClose={onClose}>

@@ -126,8 +126,11 @@ it('validates a backfill range, and repeats a failed request with the same id', 
 
 it('replaces a schedule that somebody else removes with the explanation from the server', async () => {
   const page = await show({});
-  mockApi({ 'GET schedules/detail': () => ({ status: 404, body: { detail: '"olga" removed it.' } }) });
+  mockApi({
+    'GET schedules/detail': () => ({ status: 404, body: { code: 'SCHEDULE_NOT_FOUND', detail: '"olga" removed it.' } }),
+  });
   await refreshPage(page.client);
+  expect(screen.getByRole('heading', { name: 'Deleted' })).toBeDefined();
   expect(screen.getByText('"olga" removed it.')).toBeDefined();
   expect(screen.queryByRole('button', { name: 'Pause' })).toBeNull();
 });

@@ -6,7 +6,7 @@ import { scheduleQuery } from '../../../api/schedules.js';
 import { Skeleton } from '../../../components/feedback/skeleton.js';
 import { PageHeader } from '../../../components/page-header.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
-import { QueryBoundary } from '../../../errors/query-boundary.js';
+import { QueryBoundary, useLastError } from '../../../errors/query-boundary.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 import { FAST_REFRESH_MS, useRefresh } from '../../../live/refresh.js';
 import layout from '../../queue/queue.module.css';
@@ -34,8 +34,9 @@ export default function SchedulePage() {
 
 function LiveSchedule({ name }: { readonly name: ScheduleQuery }) {
   const query = useQuery(scheduleQuery(name, useRefresh(FAST_REFRESH_MS)));
-  // Also replaces a schedule that is removed while it is shown.
-  if (query.error !== null && isNotFound(query.error)) return <NotFound detail={query.error.message} />;
+  const error = useLastError(query);
+  if (error !== null && isNotFound(error))
+    return <NotFound detail={error.message} wasShown={query.data !== undefined} />;
   return (
     <>
       {query.data === undefined && <PageHeader title={text.title} />}
@@ -68,10 +69,10 @@ function Schedule({ schedule, nowMs }: { readonly schedule: ShownSchedule; reado
   );
 }
 
-function NotFound({ detail }: { readonly detail: string }) {
+function NotFound({ detail, wasShown = false }: { readonly detail: string; readonly wasShown?: boolean }) {
   return (
     <>
-      <PageHeader title={text.notFound} />
+      <PageHeader title={wasShown ? text.deleted : text.notFound} />
       <p>
         <VisibleText text={detail} />
       </p>

@@ -33,6 +33,7 @@ export const scheduleText = {
   title: 'Schedule',
   loading: 'Loading the schedule',
   notFound: 'Schedule not found',
+  deleted: 'Deleted',
   incompleteLink: 'The link must name a queue and a key.',
   allSchedules: 'All schedules',
   definition: 'Definition',
