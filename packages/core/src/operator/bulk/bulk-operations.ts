@@ -10,7 +10,7 @@ import { OperatorError } from '../operator-error.js';
 import { enqueueInternal } from '../records/enqueue-internal.js';
 import { newestOf, type StoredRecord } from '../records/records.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
-import type { Redaction } from '../redaction/redaction.js';
+import type { Redaction, StoredLabel } from '../redaction/redaction.js';
 import type { RetryGroupReader } from '../views/retry-group-reader.js';
 import { actionTarget, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
 import {
@@ -139,13 +139,13 @@ export class BulkOperations {
   }
 
   /** Stored with the operation, because a group disappears with its last job. */
-  async #labelOf({ target }: Plan): Promise<Pick<BulkOperation, 'errorLabel'>> {
+  async #labelOf({ target }: Plan): Promise<StoredLabel> {
     const filter = filterOf(target);
     if (filter?.errorFingerprint === undefined) return {};
     const { errors, retries } = this.#groups;
     const fingerprint = filter.errorFingerprint;
     const errorLabel = await (isRetryFingerprint(fingerprint) ? retries.label(filter) : errors.label(fingerprint));
-    return errorLabel === undefined ? {} : { errorLabel };
+    return errorLabel === undefined ? {} : this.#redaction.labelToStore(errorLabel);
   }
 
   /** Handles a repeated request. The run job is missing if the server stopped right after it stored the record. */

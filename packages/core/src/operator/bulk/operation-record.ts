@@ -1,5 +1,6 @@
 import type { BulkAction, BulkOperation, JobId } from '@holdfast/contract';
 import type { PendingEntry } from '../audit/activity-log.js';
+import type { StoredLabel } from '../redaction/redaction.js';
 
 /**
  * Records written by the first release have no `format`. The plan's fingerprint can be of version 2 from format 4 on,
@@ -12,7 +13,7 @@ export type RequestedState = 'run' | 'pause' | 'abort';
 /**
  * The stored progress of an operation, which only its runner updates. The field names are part of the stored format.
  */
-export interface OperationRecord extends Omit<BulkOperation, 'id'> {
+export interface OperationRecord extends Omit<BulkOperation, 'id'>, StoredLabel {
   readonly format?: number;
   readonly key: string;
   readonly asOf: string;
@@ -47,7 +48,7 @@ export interface StoredOperation {
 }
 
 /** The operation as the API returns it. If no runner is active, a requested pause or abort shows immediately. */
-export function toResponse({ id, record, requested }: StoredOperation): BulkOperation {
+export function toResponse({ id, record, requested }: StoredOperation): BulkOperation & StoredLabel {
   const {
     format: _format,
     key: _key,

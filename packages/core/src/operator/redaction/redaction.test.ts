@@ -138,3 +138,9 @@ it('hides a secret of the payload that an error or a log line quotes without its
   expect(JSON.stringify(redaction.job(job))).not.toContain('battery');
   expect(redaction.stepError(job, error).message).toBe('ada@example.org cannot use [redacted]');
 });
+
+it.each([{ redact: (job) => job }, { redactPaths: ['patient'] }])('shows only labels stored with %o', (options) => {
+  const [errorLabel, strict] = ['Error: No consent from Doe', new Redaction(options)];
+  expect(strict.labelled(strict.labelToStore(errorLabel))).toEqual({ errorLabel });
+  expect(strict.labelled(redaction.labelToStore(errorLabel))).toEqual({});
+});

@@ -42,6 +42,13 @@ export interface StreamRedaction {
   unfinished(text: string): string;
 }
 
+/** The label of an error group, and the rules that were applied to it. The field names are stored. */
+export interface StoredLabel {
+  readonly errorLabel?: string;
+  readonly customRedaction?: true;
+  readonly lacksPaths?: true;
+}
+
 /** See `HoldfastAdminSettings`. */
 export interface RedactionOptions {
   readonly redactByDefault?: boolean;
@@ -273,13 +280,23 @@ export class Redaction {
     return { ...group, message: this.hasPaths ? REDACTED : this.#pattern(group.message) };
   }
 
+  /** @param errorLabel redacted by these rules */
+  labelToStore(errorLabel: string): StoredLabel {
+    return {
+      errorLabel,
+      ...(this.hasOwnFunction && { customRedaction: true }),
+      ...(!this.hasPaths && { lacksPaths: true }),
+    };
+  }
+
   /**
-   * Redacts the label of an audit target or a bulk operation, which a process with other rules may have written. With
-   * `redact`, the label is omitted: the function needs the job that had the error, which has been retried or deleted.
+   * Redacts the label of an audit target or a bulk operation, which a process with other rules may have written.
+   * `redact` and `redactPaths` need the job that had the error, so a label that was stored without them is omitted.
    */
-  labelled<Stored extends { readonly errorLabel?: string }>(stored: Stored): Omit<Stored, 'errorLabel'> {
-    const { errorLabel, ...rest } = stored;
-    if (errorLabel === undefined || this.needsWholeJob) return rest;
+  labelled<Stored extends StoredLabel>(stored: Stored): Omit<Stored, keyof StoredLabel> & { errorLabel?: string } {
+    const { errorLabel, customRedaction, lacksPaths, ...rest } = stored;
+    const lacksRules = (this.needsWholeJob && !customRedaction) || (this.hasPaths && lacksPaths);
+    if (errorLabel === undefined || lacksRules) return rest;
     return { ...rest, errorLabel: errorLabel.replace(AFTER_ERROR_CLASS, (message) => this.#pattern(message)) };
   }
 

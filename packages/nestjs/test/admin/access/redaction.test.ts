@@ -28,6 +28,8 @@ function hidePatient(job: JobDetail): JobDetail {
   return Object.assign(job, JSON.parse(JSON.stringify(job).replaceAll(patient, '[password]')));
 }
 
+const asAdmin = () => ({ role: 'admin', actor: 'ada' }) as const;
+
 const BUILT_IN: Policy = { settings: {}, field: 'password', text: `Rejected "password": ${SECRET}`, key: 'public' };
 const LINK = `https://example.org/reset?token=${SECRET}`;
 const IN_LINK: Policy = { ...BUILT_IN, field: 'link', value: LINK, text: `Rejected /login?code=${SECRET}` };
@@ -218,8 +220,7 @@ describe.each([
 
   it('does not appear in labels that were stored without redaction', async () => {
     const directory = temporaryDirectory();
-    const authorize = () => ({ role: 'admin', actor: 'ada' }) as const;
-    const writer = await startRealApp('express', { authorize, redactByDefault: false }, [], directory);
+    const writer = await startRealApp('express', { authorize: asAdmin, redactByDefault: false }, [], directory);
     const { errorFingerprint } = await plant(writer.store, policy);
     const target = { act: { kind: 'remove' }, selection: { filter: { errorFingerprint } } };
     const { planId } = (await writer.post('bulk/plans', target)).body;
@@ -228,12 +229,23 @@ describe.each([
     expect(errorLabel).toContain(SECRET);
     await writer.close();
 
-    const { get, post } = await startRealApp('express', { authorize, ...policy.settings }, [], directory);
+    const { get, post } = await startRealApp('express', { authorize: asAdmin, ...policy.settings }, [], directory);
     const reads = ['activity', 'bulk/operations', `bulk/operations/${id}`].map(get);
     for (const { text } of await Promise.all([...reads, post('bulk/operations', request)])) {
       expect(text).toContain(errorFingerprint);
       expect(text).not.toContain(SECRET);
     }
+  });
+
+  it('leaves the text around it in the label of a deleted group', async () => {
+    const { store, get, post } = await startRealApp('express', { authorize: asAdmin, ...policy.settings });
+    const { errorFingerprint } = await plant(store, policy);
+    const { errorClass, message } = (await get('dead/groups')).body.groups[0];
+    const target = { act: { kind: 'remove' }, selection: { filter: { errorFingerprint } } };
+    await post('bulk/operations', { planId: (await post('bulk/plans', target)).body.planId, reason: 'test' });
+    const errorLabel = `${errorClass}: ${message}`;
+    expect((await get('activity')).body.entries[0].target).toEqual({ ...target.selection, errorLabel });
+    expect((await get('bulk/operations')).body.operations).toMatchObject([{ errorLabel }]);
   });
 
   it('leaves the text around it searchable, page by page', async () => {
