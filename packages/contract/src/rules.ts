@@ -30,7 +30,7 @@ export {
   histogramPercentile,
   mergedHistogram,
 } from './rules/histogram-buckets.js';
-export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './rules/identity.js';
+export { compareIds, formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './rules/identity.js';
 export { metaOfClone } from './rules/job-meta.js';
 export { leaseExpiredError, processEndedError } from './rules/lease-errors.js';
 export { type HoldTimes, moveHoldBack } from './rules/limiting/hold-times.js';

@@ -47,6 +47,11 @@ export function parseId(tag: string, text: string): number | undefined {
   return Number.isSafeInteger(id) ? id : undefined;
 }
 
+/** Sorts the ids of one store oldest first. They end in a counter without leading zeros. */
+export function compareIds(one: string, other: string): number {
+  return one.length - other.length || (one < other ? -1 : Number(one > other));
+}
+
 export function makeToken(epoch: number, counter: number): number {
   return epoch * COUNTERS + counter;
 }

@@ -13,6 +13,7 @@ import {
   StoreFullError,
 } from '@holdfast/contract';
 import {
+  compareIds,
   DEAD_SPAWNS_NAMESPACE,
   STORE_LIMITS as LIMITS,
   readPrefix,
@@ -74,9 +75,7 @@ export class JobDependencies {
     jobs: { readonly ids: readonly JobId[] } | { readonly filters: readonly JobFilter[] },
     signal?: AbortSignal,
   ): Promise<JobId[]> {
-    // The ids of the included stores end in a counter.
-    const byNumber = new Intl.Collator('en', { numeric: true }).compare;
-    const ids = 'ids' in jobs ? jobs.ids.toSorted(byNumber) : await this.#oldestFirst(jobs.filters, signal);
+    const ids = 'ids' in jobs ? jobs.ids.toSorted(compareIds) : await this.#oldestFirst(jobs.filters, signal);
     if (ids.length < 2) return ids;
     const flows = await this.#flowsWithDeadJobs();
     return childrenFirst(movedToEnd(ids, await this.#runningInAnyCase(flows)), await this.deadChildren(flows));
