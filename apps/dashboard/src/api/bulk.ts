@@ -6,7 +6,7 @@ import type {
   BulkTarget,
 } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import { OPERATION_REFRESH_MS, type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
+import { FAST_REFRESH_MS, OPERATION_REFRESH_MS, type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
 import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
 import { isNotFound } from './problem.js';
@@ -55,7 +55,7 @@ export function operationsQuery(refresh: RefreshOptions) {
   });
 }
 
-/** Polls an operation until it finishes or no longer exists. Polls less often after an error. */
+/** Polls an operation until it finishes, or for longer if its jobs can die again. Polls less often after an error. */
 export function operationQuery(id: string, refresh: RefreshOptions) {
   return queryOptions({
     queryKey: ['operation', id],
@@ -65,12 +65,17 @@ export function operationQuery(id: string, refresh: RefreshOptions) {
     meta: { live: false, eventRefetch: false },
     refetchInterval: ({ state: { data, error } }) => {
       const { refetchInterval } = refresh;
-      if (refetchInterval === false || (data !== undefined && isFinished(data.operation)) || isNotFound(error))
-        return false;
+      const isOver = data !== undefined && isFinished(data.operation);
+      if (refetchInterval === false || isNotFound(error) || (isOver && !canDieAgain(data.operation))) return false;
+      if (error !== null) return Math.max(refetchInterval, SLOW_REFRESH_MS);
       // Events do not refetch this query, so it must not slow down while the event stream is connected.
-      return error === null ? OPERATION_REFRESH_MS : Math.max(refetchInterval, SLOW_REFRESH_MS);
+      return isOver ? FAST_REFRESH_MS : OPERATION_REFRESH_MS;
     },
   });
+}
+
+function canDieAgain({ act, jobsRecorded }: BulkOperationResponse['operation']): boolean {
+  return act.kind === 'redrive' && jobsRecorded === true;
 }
 
 export function isFinished({ status }: BulkOperationResponse['operation']): boolean {

@@ -47,7 +47,8 @@ export function createEventHandler(client: QueryClient): (event: ServerSentEvent
       refetchFast();
       refetchSlow();
     } else if (event.event === 'operation') {
-      void replaceData<BulkOperationResponse>(client, ['operation', event.data.operation.id], event.data);
+      const queryKey = ['operation', event.data.operation.id];
+      void replaceData(client, queryKey, withKnownDeaths(event.data, client.getQueryData(queryKey)));
       refetchWhenIdle(client, { queryKey: ['operations'] });
     } else if (event.event === 'resync' || !event.data.resumed) {
       void client.invalidateQueries({ predicate: ({ meta }) => meta?.live === true });
@@ -72,6 +73,12 @@ function refetchWhenIdle(client: QueryClient, filters: QueryFilters): void {
       );
     else refetch();
   }
+}
+
+/** Only a GET counts the jobs that died again. */
+function withKnownDeaths(next: BulkOperationResponse, known?: BulkOperationResponse): BulkOperationResponse {
+  const diedAgain = known?.operation.diedAgain;
+  return diedAgain === undefined ? next : { ...next, operation: { ...next.operation, diedAgain } };
 }
 
 /** Cancels any request in flight first, because its older response would overwrite the event's data. */

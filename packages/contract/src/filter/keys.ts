@@ -40,6 +40,7 @@ const KEYS: Readonly<Record<string, Key>> = {
   worker: { read: (worker) => ({ worker }) },
   key: { read: (key) => ({ key }) },
   step: { read: (step) => ({ step }) },
+  operation: { read: (operation) => ({ operation }) },
   id: { read: (id) => (jobIdOf(id) === '' ? 'Add a job id after "#".' : { id: jobIdOf(id) }) },
   text: { spans: 'phrase', read: (text) => ({ text: text.normalize() }) },
   error: { spans: 'phrase', read: (text) => ({ errorText: text.normalize() }) },

@@ -1,4 +1,4 @@
-import type { JobId, JobState } from '../job.js';
+import type { JobId, JobState, Total } from '../job.js';
 import type { JobFilter, StaleReason } from '../job-selection.js';
 import type { AdminRole } from './shared.js';
 import type { RedriveOptions } from './steps.js';
@@ -26,6 +26,16 @@ export interface BulkOperation extends BulkTarget {
   /** The number of eligible jobs in the plan. */
   readonly planned: number;
   readonly done: number;
+  /**
+   * The filter `operation:ID` selects the jobs that were changed, as far as they are retained. Absent after a deletion,
+   * and if a full disk or an earlier release has left some of them unrecorded.
+   */
+  readonly jobsRecorded?: true;
+  /**
+   * For a retry with `jobsRecorded`, in the response to a GET: the jobs that are dead again, which the filter
+   * `state:dead operation:ID` selects. One request checks a limited number, so poll while this is a lower bound.
+   */
+  readonly diedAgain?: Total;
   /**
    * Skipped jobs by state, and a retry's stale jobs by reason. `changed` is set at the end and counts planned jobs that
    * ran, were modified or were deleted in the meantime.

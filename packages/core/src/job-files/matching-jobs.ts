@@ -34,3 +34,18 @@ export async function* jobDetails(
     yield* jobs.filter((job) => job !== undefined);
   }
 }
+
+/** Reduces a job to its list row, which has no payload, result or stack. */
+export function rowOf(job: JobRow): JobRow {
+  const { id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
+  const { payloadBytes, expiresAtMs, keptUntilMs, lease, lastError, group, suspended } = job;
+  return {
+    ...{ id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs, payloadBytes },
+    ...(expiresAtMs === undefined ? {} : { expiresAtMs }),
+    ...(keptUntilMs === undefined ? {} : { keptUntilMs }),
+    ...(group === undefined ? {} : { group }),
+    ...(suspended && { suspended }),
+    ...(lease === undefined ? {} : { lease }),
+    ...(lastError === undefined ? {} : { lastError }),
+  };
+}

@@ -40,18 +40,19 @@ function OperationCard({ id }: { readonly id: string }) {
   const operation = data?.operation;
   const finished = operation !== undefined && isFinished(operation);
   const hasStaleJobs = operation !== undefined && staleTotal(operation.skipped) > 0;
+  const needsAttention = hasStaleJobs || (operation !== undefined && hasProblem(operation));
   const client = useQueryClient();
   useEffect(() => {
-    if (!finished) return undefined;
-    invalidateAfterAction(client);
-    // The operator has yet to decide about the stale jobs.
-    if (hasStaleJobs) return undefined;
+    if (finished) invalidateAfterAction(client);
+  }, [finished, client]);
+  useEffect(() => {
+    if (!finished || needsAttention) return undefined;
     const timer = setTimeout(() => unwatchOperation(id), DISMISS_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [finished, hasStaleJobs, id, client]);
+  }, [finished, needsAttention, id]);
   if (operation === undefined) return error === null ? null : <UnknownCard id={id} error={error} />;
   return (
-    <div className={classNames(styles.card, styles[operation.status])}>
+    <div className={classNames(styles.card, styles[hasProblem(operation) ? 'failed' : operation.status])}>
       <span className={styles.icon}>
         <Icon name={iconOf(operation)} />
       </span>
@@ -114,7 +115,11 @@ function Countdown({ operation }: { readonly operation: BulkOperation }) {
 
 function Outcome({ operation }: { readonly operation: BulkOperation }) {
   const detail = operation.problem ?? bulkText.skipped(operation);
-  return detail === undefined ? null : <p className={styles.detail}>{detail}</p>;
+  return detail === undefined ? null : (
+    <p className={styles.detail}>
+      <VisibleText text={detail} />
+    </p>
+  );
 }
 
 /** Opens a new preview, because the selection may match other jobs by now. */
@@ -160,9 +165,14 @@ function Dismiss({ id }: { readonly id: string }) {
   );
 }
 
-function iconOf({ status }: BulkOperation): IconName {
+function hasProblem({ status, diedAgain }: BulkOperation): boolean {
+  return status === 'failed' || (diedAgain?.value ?? 0) > 0;
+}
+
+function iconOf(operation: BulkOperation): IconName {
+  const { status } = operation;
+  if (hasProblem(operation)) return 'warning';
   if (status === 'done') return 'completed';
-  if (status === 'failed') return 'warning';
   if (status === 'aborted') return 'cancelled';
   return status === 'running' ? 'leased' : 'pause';
 }

@@ -3,7 +3,6 @@ import {
   type JobActionResponse,
   type JobDetail,
   type JobId,
-  type JobRow,
   type JobState,
   type JobStore,
   LIFECYCLE,
@@ -12,6 +11,7 @@ import {
   type RetryFromBody,
 } from '@holdfast/contract';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { rowOf } from '../../job-files/matching-jobs.js';
 import { type RescheduleOutcome, rescheduleJobs, SKIP_REASONS } from '../../producer/reschedule-jobs.js';
 import { runJobsNow } from '../../producer/run-jobs-now.js';
 import { checkTransfer } from '../../queue-settings/rules/check-transfer.js';
@@ -150,19 +150,4 @@ function stillRedacted(): OperatorError {
   const detail =
     'payload contains "[redacted]" in place of a hidden value. Enter the value, or omit payload to copy the original.';
   return new OperatorError('INVALID_REQUEST', `${detail} Nothing was changed.`, 'payload');
-}
-
-/** Reduces a job to its list row, which has no payload, result or stack. */
-function rowOf(job: JobRow & object): JobRow {
-  const { id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
-  const { payloadBytes, expiresAtMs, keptUntilMs, lease, lastError, group, suspended } = job;
-  return {
-    ...{ id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs, payloadBytes },
-    ...(expiresAtMs === undefined ? {} : { expiresAtMs }),
-    ...(keptUntilMs === undefined ? {} : { keptUntilMs }),
-    ...(group === undefined ? {} : { group }),
-    ...(suspended && { suspended }),
-    ...(lease === undefined ? {} : { lease }),
-    ...(lastError === undefined ? {} : { lastError }),
-  };
 }

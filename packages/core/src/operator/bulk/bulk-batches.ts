@@ -1,9 +1,10 @@
-import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
+import type { JobFilter, JobId, JobStore } from '@holdfast/contract';
 import { errorKindAs, fingerprintVersion, readPages, STORE_LIMITS } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
 import { allGroups, lastErrorOf } from '../redaction/error-groups.js';
 import { eligibleStates, eventOf, filterOf } from './bulk-plan.js';
+import { withInterruptedBatch } from './changed-jobs.js';
 import { type OperationRecord, RECORD_FORMAT } from './operation-record.js';
 
 /** An upgraded record stays below `RECORD_FORMAT`, because each of its runners must look for `movedJobs`. */
@@ -73,25 +74,12 @@ async function nextBatch(store: JobStore, record: OperationRecord, limit: number
 /**
  * Prepares a stored record for a new runner: counts what an interrupted batch changed, and upgrades an older format.
  */
-export async function resumedRecord(store: JobStore, stored: OperationRecord): Promise<OperationRecord> {
-  const { inFlight = [], ...record } = (stored.format ?? 1) < UPGRADED_FORMAT ? await upgraded(store, stored) : stored;
-  const changed: JobId[] = [];
-  // One at a time, because each job comes with its payload.
-  for (const id of inFlight) if (wasChangedBy(record, await store.job(id))) changed.push(id);
+export async function resumedRecord(store: JobStore, id: string, stored: OperationRecord): Promise<OperationRecord> {
+  const current = (stored.format ?? 1) < UPGRADED_FORMAT ? await upgraded(store, stored) : stored;
+  const record = await withInterruptedBatch(store, id, current);
   // A retry by filter lists the stale jobs again, because they are still dead.
   const skipped = eventOf(record) === 'redrive' && 'filter' in record.selection ? {} : record.skipped;
-  const recovered = [...(record.recovered ?? []), ...changed];
-  return { ...record, done: record.done + changed.length, skipped, recovered };
-}
-
-/** A job that has disappeared since the batch began was deleted by it, or has finished and was not retained. */
-function wasChangedBy(record: OperationRecord, job: JobDetail | undefined): boolean {
-  if (job === undefined) return true;
-  const event = eventOf(record);
-  return job.acts.some(
-    ({ act, atMs, actor, reason }) =>
-      act === event && atMs >= record.startsAtMs && actor === record.actor && reason === record.reason,
-  );
+  return { ...record, skipped };
 }
 
 /**

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ActivityEntry, BulkOperation, BulkTarget, Clock, JobId, JobStore } from '@holdfast/contract';
 import { bulkActionForPrevious, isRetryFingerprint, SerialQueue } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
+import { monitoringView } from '../../runtime/monitoring-view.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { selectionTarget } from '../audit/entry-parts.js';
@@ -13,6 +14,8 @@ import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { Redaction, StoredLabel } from '../redaction/redaction.js';
 import type { RetryGroupReader } from '../views/retry-group-reader.js';
 import { actionTarget, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
+import { DiedAgain } from './died-again.js';
+import { expireOperationJobs } from './operation-jobs.js';
 import {
   isOver,
   type OperationRecord,
@@ -58,6 +61,7 @@ export interface StartOptions {
  * store's entries if it has them. One that is stored as jobs stays there.
  */
 export class BulkOperations {
+  readonly diedAgain: DiedAgain;
   readonly #store: JobStore;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #activity: ActivityLog;
@@ -76,6 +80,7 @@ export class BulkOperations {
     groups: GroupViews,
     redaction: Redaction,
   ) {
+    this.diedAgain = new DiedAgain(monitoringView(store));
     this.#store = store;
     this.#clock = clock;
     this.#activity = activity;
@@ -110,6 +115,7 @@ export class BulkOperations {
       const problem = 'The database has restarted or failed over since the plan was made.';
       throw new OperatorError('PLAN_EXPIRED', `${problem} Create a new plan. Nothing was changed.`);
     }
+    await expireOperationJobs(this.#store, async (id) => (await this.find(id)) !== undefined);
     const label = await this.#labelOf(plan);
     const activity = await this.#activity.begin(
       by,
@@ -268,7 +274,9 @@ export class BulkOperations {
    * have read the previous requested state.
    */
   async enqueueRun(id: string, record: OperationRecord): Promise<void> {
-    const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
+    // 0.5.0 would fail an operation with this filter, and does not claim this name.
+    const name = filterOf(record)?.operation === undefined ? 'run' : 'runByOperation';
+    const job = { queue: RUNS_QUEUE, name, payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
     const delayMs = record.startsAtMs - this.#clock.now();

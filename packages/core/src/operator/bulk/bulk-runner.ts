@@ -10,7 +10,7 @@ import {
   type NamedJobs,
   Snooze,
 } from '@holdfast/contract';
-import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { type BackgroundTask, backgroundTasksOf, storeTime } from '@holdfast/contract/internal';
 import { sumOfOutcomes } from '../../flows/flow-actions.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { rescheduleJobs } from '../../producer/reschedule-jobs.js';
@@ -26,6 +26,7 @@ import { actionOrigin } from '../audit/acting-person.js';
 import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf, planRequest } from './bulk-plan.js';
+import { withBatch } from './changed-jobs.js';
 import { isOver, type OperationRecord } from './operation-record.js';
 
 /** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
@@ -102,8 +103,8 @@ export class BulkRunner {
       scheduler: false,
       // An operation saves its progress in its own record, and must outlast any number of restarts.
       maxCrashes: null,
-      // Releases up to 0.5.0 stored jobs with the other names.
-      handlers: { run, runEntry: run, runExtended: run, runTimed: run, runRetries: run },
+      // Releases up to 0.5.0 stored jobs with the last four names.
+      handlers: { run, runByOperation: run, runEntry: run, runExtended: run, runTimed: run, runRetries: run },
     });
     const { warn } = this.#options;
     worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));
@@ -128,7 +129,7 @@ export class BulkRunner {
   }
 
   async #runBatches(id: string, stored: OperationRecord, { signal, token }: JobContext): Promise<void> {
-    const resumed = await resumedRecord(this.#store, stored);
+    const resumed = await resumedRecord(this.#store, id, stored);
     let record = await this.#operations.save({ ...resumed, status: 'running', runner: token });
     const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
     const nextBatch = await batchSource(this.#store, record, limit, signal);
@@ -151,7 +152,7 @@ export class BulkRunner {
       }
       const batch = await nextBatch(record);
       if (batch === undefined) return this.#end(record, 'done');
-      const next = await this.#apply(record, batch, change);
+      const next = await this.#apply(id, record, batch, change);
       // Time lost to a slow store is not made up for.
       dueAtMs = Math.max(
         dueAtMs + ((next.done - record.done) * 1000) / record.ratePerSecond,
@@ -179,15 +180,17 @@ export class BulkRunner {
   }
 
   /** @returns the progress after the batch, which is saved with the next one */
-  async #apply(record: OperationRecord, { ids, next }: OperationSlice, change: Change): Promise<OperationRecord> {
+  async #apply(id: string, record: OperationRecord, slice: OperationSlice, change: Change): Promise<OperationRecord> {
+    const { ids, next } = slice;
     if (ids.length === 0) return { ...record, at: next };
-    await this.#operations.save({ ...record, inFlight: ids });
+    const begun = { ...record, batchAtMs: Math.floor(await storeTime(this.#store)) };
+    await this.#operations.save({ ...begun, inFlight: ids });
     const by = actionOrigin(record);
     const outcome = await change({ ids, asOf: record.asOf }, by).finally(this.#options.onChange);
     // A filter also finds jobs outside the plan, so those that the store has skipped are counted at the end.
     const counted = 'ids' in record.selection ? outcome : { ...outcome, skipped: staleCountsIn(outcome.skipped) };
     const { skipped } = sumOfOutcomes({ ...record, matched: 0 }, counted);
-    return { ...record, at: next, done: record.done + outcome.done, skipped };
+    return withBatch(this.#store, id, { ...begun, at: next, skipped }, ids, outcome.done);
   }
 }
 

@@ -8,12 +8,15 @@ import type { StoredLabel } from '../redaction/redaction.js';
  */
 export const RECORD_FORMAT = 5;
 
+/** How long an operation is retained after its last change. */
+export const OPERATION_RETENTION_MS = 30 * 86_400_000;
+
 export type RequestedState = 'run' | 'pause' | 'abort';
 
 /**
  * The stored progress of an operation, which only its runner updates. The field names are part of the stored format.
  */
-export interface OperationRecord extends Omit<BulkOperation, 'id'>, StoredLabel {
+export interface OperationRecord extends Omit<BulkOperation, 'id' | 'jobsRecorded' | 'diedAgain'>, StoredLabel {
   readonly format?: number;
   readonly key: string;
   readonly asOf: string;
@@ -33,6 +36,10 @@ export interface OperationRecord extends Omit<BulkOperation, 'id'>, StoredLabel 
   readonly runner?: string;
   /** The batch being applied. It is saved first, so that the next runner can count what a killed one changed. */
   readonly inFlight?: readonly JobId[];
+  /** The store's time before the latest batch. */
+  readonly batchAtMs?: number;
+  /** How many of the jobs in `done` were passed to `addOperationJobs`. Releases up to 0.5.0 record none. */
+  readonly recorded?: number;
   /** Jobs of interrupted batches that are already counted in `done`. */
   readonly recovered?: readonly JobId[];
   /** In an upgraded record: the error groups to process instead of the filter's `errorFingerprint`. */
@@ -62,12 +69,15 @@ export function toResponse({ id, record, requested }: StoredOperation): BulkOper
     activity: _activity,
     runner: _runner,
     inFlight: _inFlight,
+    batchAtMs: _batchAtMs,
+    recorded,
     recovered: _recovered,
     fingerprints: _fingerprints,
     resumed: _resumed,
     ...stored
   } = record;
-  const rest = { ...stored, act: requestedAction(record.act) };
+  const jobsRecorded = record.done > 0 && recorded === record.done;
+  const rest = { ...stored, act: requestedAction(record.act), ...(jobsRecorded && { jobsRecorded }) };
   if (record.status !== 'waiting' && record.status !== 'paused') return { id, ...rest };
   const wanted = { run: record.status, pause: 'paused', abort: 'aborted' } as const;
   return { id, ...rest, status: wanted[requested] };

@@ -5,10 +5,8 @@ import { JobRecords } from '../records/job-records.js';
 import type { CreatedRecord, Records } from '../records/records.js';
 import { needsRetrySearch } from '../search/retry-search.js';
 import { filterOf } from './bulk-plan.js';
-import { isOver, type OperationRecord, type RequestedState } from './operation-record.js';
+import { isOver, OPERATION_RETENTION_MS, type OperationRecord, type RequestedState } from './operation-record.js';
 
-/** How long an operation is retained after its last change. */
-const RETENTION_MS = 30 * 86_400_000;
 /** The job name of a record until its operation ends. */
 const UNFINISHED = 'unfinished';
 
@@ -50,7 +48,7 @@ export class EntryOperationStorage implements OperationStorage {
   constructor(store: JobStore, namespace: string) {
     this.namespace = namespace;
     const isUnfinished = (record: OperationRecord) => !isOver(record);
-    this.records = new EntryRecords(store, { namespace, retentionMs: RETENTION_MS, isUnfinished });
+    this.records = new EntryRecords(store, { namespace, retentionMs: OPERATION_RETENTION_MS, isUnfinished });
   }
 
   unfinishedIds(): Promise<string[]> {
@@ -87,7 +85,7 @@ export class JobOperationStorage implements OperationStorage {
   readonly #requests: JobRecords<{ readonly wish: RequestedState }>;
 
   constructor(store: JobStore) {
-    const retentionMs = RETENTION_MS;
+    const retentionMs = OPERATION_RETENTION_MS;
     const nameOf = (record: OperationRecord) => (isOver(record) ? 'note' : UNFINISHED);
     this.records = new JobRecords(store, { queue: 'holdfast.operations', retentionMs, nameOf });
     this.#requests = new JobRecords(store, { queue: 'holdfast.operation-wishes', retentionMs, nameOf: () => 'note' });

@@ -35,9 +35,9 @@ export class JobFilters {
       throw new OperatorError('FILTER_INVALID', problems.map(({ message }) => message).join(' '), field);
     }
     this.check(filter, parameters.payloadPath === undefined ? `payload.${filter.payload?.path}` : 'payloadPath');
-    const { step, retrying, upcoming, ...ofStore } = filter;
+    const { step, operation, retrying, upcoming, ...ofStore } = filter;
     const kind = { ...(retrying && { retrying }), ...(upcoming && { upcoming }) };
-    return { ...checkedFilter(ofStore), ...(step !== undefined && { step }), ...kind };
+    return { ...checkedFilter(ofStore), ...(step !== undefined && { step }), ...(operation && { operation }), ...kind };
   }
 
   /**

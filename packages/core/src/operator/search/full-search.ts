@@ -3,6 +3,7 @@ import { storeView } from '@holdfast/contract/internal';
 import { withRedactedSearch } from '../redaction/redacted-search.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { withStepSearch } from '../steps/step-search.js';
+import { withOperationSearch } from './operation-search.js';
 import { withRetrySearch } from './retry-search.js';
 
 /**
@@ -12,7 +13,8 @@ import { withRetrySearch } from './retry-search.js';
  */
 export function withFullSearch(store: JobStore, redaction?: Redaction, signal?: AbortSignal): JobStore {
   const timed = signal ? untilAborted(store, signal) : store;
-  return withRetrySearch(withStepSearch(redaction ? withRedactedSearch(timed, redaction) : timed, redaction));
+  const redacted = redaction ? withRedactedSearch(timed, redaction) : timed;
+  return withOperationSearch(withRetrySearch(withStepSearch(redacted, redaction)));
 }
 
 function untilAborted(store: JobStore, signal: AbortSignal): JobStore {

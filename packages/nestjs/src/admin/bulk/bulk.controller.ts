@@ -37,12 +37,16 @@ export class BulkController extends OperatorController {
   @Get('operations')
   async list(@Res() response: unknown): Promise<void> {
     await this.operator.bulkRunner.wakeIfNeeded();
-    this.reply.json<BulkOperationsResponse>(response, { operations: await this.operator.bulkOperations.list() });
+    const { bulkOperations } = this.operator;
+    const operations = await bulkOperations.diedAgain.addTo(await bulkOperations.list());
+    this.reply.json<BulkOperationsResponse>(response, { operations });
   }
 
   @Get('operations/:id')
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const operation = await this.operator.bulkOperations.get(String(request.params.id));
+    const { bulkOperations } = this.operator;
+    const stored = await bulkOperations.get(String(request.params.id));
+    const [operation = stored] = await bulkOperations.diedAgain.addTo([stored]);
     this.reply.json<BulkOperationResponse>(response, { operation });
   }
 

@@ -91,6 +91,10 @@ const FILTER_TEXTS = {
   group: optional(groupKey, 'Only jobs of this group.'),
   flow: optional(text(STORE_LIMITS.noticeTagBytesMax), 'Only jobs of the flow or batch with this id.'),
   step: optional(text(NAME_LENGTH_MAX), 'Only unfinished and dead jobs whose current step has this name.'),
+  operation: optional(
+    text(ID_LENGTH_MAX),
+    'Only jobs that the bulk operation with this id has changed. A retry loses the jobs that are retried again.',
+  ),
   schedule: optional(text(STORE_LIMITS.scheduleKeyBytesMax), 'Only jobs of the schedules with this key.'),
   worker: optional(text(STORE_LIMITS.workerNameBytesMax), 'Only jobs whose latest attempt is on this worker.'),
   key: optional(text(STORE_LIMITS.dedupeKeyBytesMax), 'Only jobs that were enqueued with this dedupe key.'),

@@ -16,6 +16,7 @@ const PHRASES: Phrases = {
   worker: (name) => `latest worker is “${name}”`,
   key: (key) => `dedupe key is “${key}”`,
   step: (name) => `current step is “${name}”`,
+  operation: (id) => `changed by the bulk operation ${id}`,
   id: (id) => `id matches ${id}`,
   text: (text) => `payload, error or name contains “${text}”`,
   errorText: (text) => `last error contains “${text}”`,
