@@ -170,9 +170,9 @@ function rejectedAction(cause: OperatorError): CommandError {
     const message = `The queue "${cause.queue}" is reserved for Holdfast.`;
     return new CommandError(EXIT.usage, message, 'Nothing was changed.', { cause });
   }
-  return new CommandError(EXIT.rejected, cause.message.replace(/ Nothing was changed\.$/, ''), 'Nothing was changed.', {
-    cause,
-  });
+  const exitCode = cause.code === 'INVALID_REQUEST' && cause.field === 'queue' ? EXIT.usage : EXIT.rejected;
+  const message = cause.message.replace(/ Nothing was changed\.$/, '');
+  return new CommandError(exitCode, message, 'Nothing was changed.', { cause });
 }
 
 /** An application can be installed without the SQL stores and the gateway, which commands load on demand. */

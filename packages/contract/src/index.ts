@@ -235,7 +235,14 @@ export type {
   QueueWaitingResponse,
   RecentError,
 } from './rest/queue-statistics.js';
-export type { QueueNamesResponse, QueueRow, QueuesQuery, QueuesResponse } from './rest/queues.js';
+export type {
+  QueueNamesResponse,
+  QueueNameVerdict,
+  QueueRow,
+  QueuesQuery,
+  QueuesResponse,
+  QueueVerdictResponse,
+} from './rest/queues.js';
 export type { RetryGroup, RetryGroupsResponse } from './rest/retry-groups.js';
 export type {
   ActivityEntry,

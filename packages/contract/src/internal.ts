@@ -178,6 +178,6 @@ export {
   optionsOf,
   type Subject,
 } from './rules/validation/subject.js';
-export { payloadError, payloadProblem, textProblem, tooLarge } from './rules/validation/text.js';
+export { nameProblem, payloadError, payloadProblem, textProblem, tooLarge } from './rules/validation/text.js';
 export { builtInTypeOf, haveSameOpaqueParts, isOpaque, objectsIn } from './rules/value-parts.js';
 export * from './rules.js';

@@ -1,4 +1,5 @@
 import type { JobStore } from '@holdfast/contract';
+import { judgeQueueName } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -25,6 +26,7 @@ export async function importBullmq(command: ImportBullmqCommand, context: Comman
     const sources = found.filter(({ name }) => targets.has(name));
     await requireNoLocks(sources);
     return await runOnStore(command, command.dryRun ? 'read' : 'write', context, async (store) => {
+      await requireValidTargets(store, targets);
       const preview = await new ImportPass(store, context, { dryRun: true }).run(sources, targets);
       const report = command.dryRun ? preview : await write(sources, targets, store, context);
       context.progress.clear();
@@ -78,6 +80,16 @@ function selectTargets(found: SourceQueue[], { prefix, queue: wanted }: ImportBu
     targets.set(name, target);
   }
   return targets;
+}
+
+/** A name that no store accepts is left to the import, which reports each of its jobs. */
+async function requireValidTargets(store: JobStore, targets: ReadonlyMap<string, string>): Promise<void> {
+  for (const [name, target] of targets) {
+    const verdict = isValidTarget(target) ? await judgeQueueName(store, target) : undefined;
+    if (verdict?.kind !== 'invalid') continue;
+    const nextStep = `Nothing was changed. To choose another name, use --queue "${name}=<name>".`;
+    throw new CommandError(EXIT.usage, verdict.detail, nextStep);
+  }
 }
 
 async function requireNoLocks(sources: readonly SourceQueue[]): Promise<void> {

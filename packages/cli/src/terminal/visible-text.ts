@@ -12,6 +12,11 @@ export function visibleText(text: string): string {
   return PLAIN.test(text) ? text : text.replace(UNSAFE, escaped);
 }
 
+/** Also shows the white space around a name that is printed without quotes. */
+export function visibleName(name: string): string {
+  return visibleText(name).replace(/^\s|\s$/g, escaped);
+}
+
 /**
  * Writes JSON in printable ASCII, without changing its value. That is safe for a terminal, and survives a redirect in
  * Windows PowerShell, which decodes a program's output with the console's code page.

@@ -51,3 +51,17 @@ export interface QueuesResponse extends ServerTime {
 export interface QueueNamesResponse extends ServerTime {
   readonly queues: readonly { readonly name: string; readonly isPaused?: true; readonly hasDeadJobs?: true }[];
 }
+
+/** How actions treat the name of a queue that they write to. `detail` explains a rejection. */
+export type QueueNameVerdict =
+  /** The name is accepted. `new`: the store has no such queue yet. */
+  | { readonly kind: 'existing' | 'new' }
+  /** The queue is new and resembles the queue `similar`, so an action needs `allowNewQueue`. */
+  | { readonly kind: 'misspelled'; readonly similar: string; readonly detail: string }
+  /** The name is always rejected. */
+  | { readonly kind: 'invalid'; readonly detail: string };
+
+/** GET queues/verdict?queue=… */
+export interface QueueVerdictResponse extends ServerTime {
+  readonly verdict: QueueNameVerdict;
+}

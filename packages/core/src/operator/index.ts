@@ -10,7 +10,7 @@ export { type ActingPerson, actingPerson } from './audit/acting-person.js';
 export { RUNS_QUEUE } from './bulk/bulk-operations.js';
 export type { Plan } from './bulk/bulk-plan.js';
 export { isOver, type RequestedState } from './bulk/operation-record.js';
-export { checkQueueName } from './checks/queue-names.js';
+export { checkQueueName, judgeQueueName } from './checks/queue-names.js';
 export { type ExportFormat, exportJobs } from './export-jobs.js';
 export { importJobs } from './importing/import-jobs.js';
 export {

@@ -1,9 +1,23 @@
-import type { BulkTarget, JobId, JobStore } from '@holdfast/contract';
-import { checkText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/internal';
+import type { BulkTarget, JobId, JobStore, QueueNameVerdict } from '@holdfast/contract';
+import {
+  checkText,
+  didYouMean,
+  escapedText,
+  isInternalQueue,
+  nameProblem,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { nearMiss } from '@holdfast/contract/internal/filter';
 import { jobDetails } from '../../job-files/matching-jobs.js';
+import { readConfiguredQueues } from '../../queue-settings/declarations/queues-in-use.js';
+import { Limits } from '../../queue-settings/limits/limits.js';
 import { isDeclared } from '../../queue-settings/rules/rule-table.js';
-import { InternalQueueError, MisspelledQueueError } from '../operator-error.js';
+import { InternalQueueError, MisspelledQueueError, OperatorError } from '../operator-error.js';
+
+const OUTER_SPACE = /^\p{White_Space}|\p{White_Space}$/u;
+/** Joiners between two characters and variation selectors are allowed, because emoji and some scripts need them. */
+const INVISIBLE = /[[\p{Cc}\p{DI}\p{Zl}\p{Zp}\u2800]--[\p{Join_C}\p{VS}]]|^[\p{Join_C}\p{VS}]|\p{Join_C}$/v;
+const UNREADABLE = /[[\p{C}\p{Z}\p{DI}\u2800]--[ ]]/gv;
 
 export interface NamedQueue {
   readonly queue: string;
@@ -14,7 +28,7 @@ export interface NamedQueue {
 /**
  * Checks a queue that an action is about to write to. A store creates any queue that is named, so a typo would pause or
  * fill a queue that no worker reads.
- * @throws InternalQueueError, MisspelledQueueError
+ * @throws OperatorError, InvalidArgumentError
  */
 export async function checkQueueName(
   store: JobStore,
@@ -23,14 +37,61 @@ export async function checkQueueName(
 ): Promise<{ isNew: boolean }> {
   rejectInternalQueue(queue, field);
   checkText(field, queue, STORE_LIMITS.queueNameBytesMax);
+  const verdict = await judgeQueueName(store, queue);
+  if (verdict.kind === 'invalid')
+    throw new OperatorError('INVALID_REQUEST', `${verdict.detail} Nothing was changed.`, field);
+  if (verdict.kind === 'misspelled' && !allowNewQueue) throw new MisspelledQueueError(queue, verdict.similar, field);
+  return { isNew: verdict.kind !== 'existing' };
+}
+
+/**
+ * Decides how actions treat a queue name. Only a name that nothing uses yet can be misspelled or have hidden characters.
+ * @param stored The names of the store's queues, if the caller has read them.
+ */
+export async function judgeQueueName(
+  store: JobStore,
+  queue: string,
+  stored?: readonly string[],
+): Promise<QueueNameVerdict> {
+  if (isInternalQueue(queue)) return invalid(`${quoted(queue)} is reserved for Holdfast.`);
+  const problem = nameProblem(queue, STORE_LIMITS.queueNameBytesMax);
+  if (problem !== undefined) return invalid(`${problem}.`);
   // Listing every queue is expensive, and only needed for a suggestion.
-  if ((await store.queues([queue]))[0]?.name === queue) return { isNew: false };
-  if (allowNewQueue === true || isDeclared(store, queue)) return { isNew: true };
-  const names = (await store.queues()).map(({ name }) => name).filter((name) => !isInternalQueue(name));
-  const similar = nearMiss(queue, names);
-  if (similar === undefined || (await store.workers()).some(({ queues }) => queues.includes(queue)))
-    return { isNew: true };
-  throw new MisspelledQueueError(queue, similar, field);
+  if ((stored ?? (await storedNames(store, [queue]))).includes(queue)) return { kind: 'existing' };
+  if (isDeclared(store, queue)) return { kind: 'new' };
+  const others = (stored ?? (await storedNames(store))).filter((name) => !isInternalQueue(name));
+  const objection = objectionTo(queue, nearMiss(queue, others));
+  return objection === undefined || (await hasWorkersOrSettings(store, queue)) ? { kind: 'new' } : objection;
+}
+
+function objectionTo(queue: string, similar: string | undefined): QueueNameVerdict | undefined {
+  const hidden = OUTER_SPACE.test(queue)
+    ? 'starts or ends with white space'
+    : INVISIBLE.test(queue) && 'has an invisible character';
+  if (hidden) {
+    const advice = similar === undefined ? 'Remove it.' : `Did you mean ${quoted(similar)}?`;
+    return invalid(`${quoted(queue)} ${hidden}. ${advice}`);
+  }
+  if (similar === undefined) return undefined;
+  return { kind: 'misspelled', similar, detail: `Unknown queue ${quoted(queue)}. ${didYouMean(queue, similar)}` };
+}
+
+/** Neither makes a store create the queue. */
+async function hasWorkersOrSettings(store: JobStore, queue: string): Promise<boolean> {
+  if ((await readConfiguredQueues(store)).has(queue)) return true;
+  return (await new Limits(store).groups({ queue, limit: 1 })).groups.length > 0;
+}
+
+async function storedNames(store: JobStore, only?: readonly string[]): Promise<string[]> {
+  return (await store.queues(only)).map(({ name }) => name);
+}
+
+function invalid(problem: string): QueueNameVerdict {
+  return { kind: 'invalid', detail: `The queue name ${problem}` };
+}
+
+function quoted(queue: string): string {
+  return escapedText(queue, UNREADABLE);
 }
 
 /** Without this check, an admin could delete their own audit trail. @throws InternalQueueError */

@@ -51,6 +51,7 @@ import {
   EVENTS_QUERY,
   OVERVIEW_QUERY,
   PROCESSES_QUERY,
+  QUEUE_VERDICT_QUERY,
   QUEUES_QUERY,
 } from '../queues/queue-schemas.js';
 
@@ -176,6 +177,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
     the last minute, the response omits \`problem\`.`,
   ),
   get('queues/names', 'List the names of the queues in use', 'QueueNamesResponse'),
+  get('queues/verdict', 'Check whether actions accept a queue name', 'QueueVerdictResponse', QUEUE_VERDICT_QUERY),
   described(
     get(
       'queues/statistics',

@@ -22,6 +22,8 @@ export const QUEUES_QUERY = HISTORY_RANGE_QUERY.safeExtend({
   limit: limitParameter(),
 });
 
+export const QUEUE_VERDICT_QUERY = z.strictObject({ queue: z.string().describe('The name to check.') });
+
 export const PROCESSES_QUERY = z.strictObject({ queue: optional(queueName, 'Only the workers of this queue.') });
 
 // These routes were released without parameters, so they ignore unknown ones.

@@ -1,11 +1,18 @@
-import type { QueueNamesResponse, QueuePauseResponse, QueueResumeResponse, QueuesResponse } from '@holdfast/contract';
+import type {
+  QueueNamesResponse,
+  QueuePauseResponse,
+  QueueResumeResponse,
+  QueuesResponse,
+  QueueVerdictResponse,
+} from '@holdfast/contract';
+import { judgeQueueName } from '@holdfast/core/internal/operator';
 import { Get, Post, Req, Res } from '@nestjs/common';
 import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { OperatorController } from '../http/operator-controller.js';
 import { QUEUE_PAUSE_BODY, QUEUE_RESUME_BODY, validate } from '../http/request-schema.js';
-import { QUEUES_QUERY } from './queue-schemas.js';
+import { QUEUE_VERDICT_QUERY, QUEUES_QUERY } from './queue-schemas.js';
 
 /** The queue name is in the body, because it may contain characters that proxies rewrite in a path. */
 @ApiController('queues')
@@ -19,6 +26,12 @@ export class QueuesController extends OperatorController {
   @Get('names')
   async names(@Res() response: unknown): Promise<void> {
     this.reply.json<QueueNamesResponse>(response, { queues: await this.operator.queueList.names() });
+  }
+
+  @Get('verdict')
+  async verdict(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const { queue } = validate(QUEUE_VERDICT_QUERY, request.query, 'query');
+    this.reply.json<QueueVerdictResponse>(response, { verdict: await judgeQueueName(this.operator.store, queue) });
   }
 
   @Post('pause')

@@ -120,6 +120,7 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
     'post jobs/:id/messages': [{ id: jobs.waiting, body: { name: 'yes', step: 'review' } }],
     'post jobs/:id/retry-from': [{ id: jobs.failedStep, body: { step: 'pay' } }],
     'get queues/steps': [{ query: 'queue=orders' }],
+    'get queues/verdict': [{ query: 'queue=orders' }, { query: 'queue=Orders' }, { query: 'queue=orders%20' }],
     'get queues/waiting': [{ query: 'queue=orders' }],
     'get latency': [{ query: 'measure=sync&stepMs=1000' }],
     'get queues/statistics': [{ query: 'queue=mail' }],

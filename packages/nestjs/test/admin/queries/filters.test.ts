@@ -165,16 +165,23 @@ describe('a text search', () => {
 });
 
 describe('a misspelled queue', () => {
-  it.each(['Webhooks', 'webhooks ', 'webhook'])('%j is rejected for pause, resume and transfer', async (queue) => {
-    const { store, ids, post } = await start([{}]);
+  it.each([
+    ['Webhooks', 'misspelled', 'QUEUE_MISSPELLED'],
+    ['webhook', 'misspelled', 'QUEUE_MISSPELLED'],
+    ['webhooks ', 'invalid', 'INVALID_REQUEST'],
+  ])('%j is rejected for pause, resume, limits and transfer, as its verdict says', async (queue, kind, code) => {
+    const { app, store, ids, post } = await start([{}]);
+    expect((await app.http.get(`${API}/queues/verdict`).query({ queue })).body.verdict.kind).toBe(kind);
     for (const [path, body] of [
       ['queues/pause', { queue }],
       ['queues/resume', { queue }],
+      ['groups/pause', { queue, group: 'g' }],
+      ['limits/set', { target: { kind: 'queue', queue }, limits: { concurrency: 1 } }],
       [`jobs/${ids[0]}/actions/transfer`, { queue }],
       ['bulk/plans', { act: { kind: 'transfer', queue }, selection: { ids } }],
     ] as const) {
       const detail = expect.stringContaining('Did you mean "webhooks"?');
-      expect((await post(path, body).expect(400)).body).toMatchObject({ code: 'QUEUE_MISSPELLED', detail });
+      expect((await post(path, body).expect(400)).body).toMatchObject({ code, detail });
     }
     expect((await store.queues()).map(({ name }) => name)).toEqual(['webhooks']);
   });
